@@ -1,3 +1,4 @@
+import { bigEndian, difference, hashWord, headOf, wordAt } from './key-words.ts';
 import { type Chunk, RecordMemory } from './record-memory.ts';
 
 /**
@@ -63,23 +64,17 @@ export class KeyEntries {
     let word = 0;
     let at = start;
     for (; at + 4 <= end; at += 4, word++) {
-      const next =
-        (bytes[at] as number) |
-        ((bytes[at + 1] as number) << 8) |
-        ((bytes[at + 2] as number) << 16) |
-        ((bytes[at + 3] as number) << 24);
+      const next = wordAt(bytes, at);
       change |= (sought[word] as number) ^ next;
       sought[word] = next;
-      hash = Math.imul(hash ^ next, 0x9e37_79b1);
-      hash ^= hash >>> 15;
+      hash = hashWord(hash, next);
     }
     if (at < end) {
       let next = 0;
       for (let shift = 0; at < end; at++, shift += 8) next |= (bytes[at] as number) << shift;
       change |= (sought[word] as number) ^ next;
       sought[word] = next;
-      hash = Math.imul(hash ^ next, 0x9e37_79b1);
-      hash ^= hash >>> 15;
+      hash = hashWord(hash, next);
     }
     this.#soughtBytes = length;
     this.#soughtHash = hash;
@@ -152,8 +147,27 @@ export class KeyEntries {
     const { words } = this.#chunks[entry >>> 12] as Chunk;
     const at = (entry & 0xfff) * 4;
     if (word * 4 >= (words[at + keyBytesWord] as number)) return 0;
-    const bytes = words[at + keyWord + word] as number;
-    return ((bytes << 24) | ((bytes & 0xff00) << 8) | ((bytes >>> 8) & 0xff00) | (bytes >>> 24)) >>> 0;
+    return bigEndian(words[at + keyWord + word] as number) >>> 0;
+  }
+
+  /** Four bytes of the key from byte `from` on, as a signed number that orders like them. Missing ones are zero. */
+  head(entry: number, from: number): number {
+    const { words } = this.#chunks[entry >>> 12] as Chunk;
+    const at = (entry & 0xfff) * 4;
+    return headOf(words, at + keyWord, words[at + keyBytesWord] as number, from);
+  }
+
+  /** The same for the sought key. */
+  soughtHead(from: number): number {
+    return headOf(this.#sought, 0, this.#soughtBytes, from);
+  }
+
+  /** How many leading bytes two keys share. */
+  commonBytes(left: number, right: number): number {
+    const max = Math.min(this.keyBytes(left), this.keyBytes(right));
+    const word = this.commonWords(left, right, 0, max >>> 2);
+    const bits = Math.clz32(this.orderedWord(left, word) ^ this.orderedWord(right, word));
+    return Math.min(max, word * 4 + (bits >>> 3));
   }
 
   /** How many leading words two keys share, at most `max`. They are known to share the first `from`. */
@@ -326,7 +340,12 @@ export class KeyEntries {
     return this.#word(entry, keyBytesWord) === this.#soughtBytes && this.#compare(entry, 0) === 0;
   }
 
-  /** Starts a search at the root of the tree: clears the known bounds of the sought key. */
+  /** Zero if the sought key begins with the entry's first `bytes`. Otherwise negative if those are below it. */
+  comparePrefix(entry: number, bytes: number): number {
+    return this.#compare(entry, 0, bytes);
+  }
+
+  /** Starts a search: clears the known bounds of the sought key. */
   beginSearch(): void {
     this.#commonBelow = 0;
     this.#commonAbove = 0;
@@ -334,12 +353,12 @@ export class KeyEntries {
 
   /**
    * Index of the first entry, from `from` on, whose key is at least the sought one, or above it if `isAbove`. The
-   * entries must be sorted. On the way down the tree, each search starts from the bounds that the previous one found.
+   * entries must be sorted. Returns `to` if there is none before it.
    */
-  search(entries: readonly number[], from: number, isAbove: boolean): number {
+  search(entries: ArrayLike<number>, from: number, isAbove: boolean, to: number = entries.length): number {
     const belowMax = isAbove ? 0 : -1;
     let low = from;
-    let high = entries.length;
+    let high = to;
     while (low < high) {
       const middle = (low + high) >>> 1;
       const skipped = Math.min(this.#commonBelow, this.#commonAbove);
@@ -356,15 +375,15 @@ export class KeyEntries {
 
   /**
    * Negative, zero or positive if the entry's key is below, equal to or above the sought one. The first `from` words
-   * are known to be equal.
+   * are known to be equal. Only the first `bytesMax` of both count.
    */
-  #compare(entry: number, from: number): number {
+  #compare(entry: number, from: number, bytesMax = 0x3fff_ffff): number {
     const { words } = this.#chunks[entry >>> 12] as Chunk;
     const sought = this.#sought;
     const at = (entry & 0xfff) * 4;
     const key = at + keyWord;
     const keyBytes = words[at + keyBytesWord] as number;
-    const bytes = Math.min(keyBytes, this.#soughtBytes);
+    const bytes = Math.min(keyBytes, this.#soughtBytes, bytesMax);
     const whole = bytes >>> 2;
     for (let word = from; word < whole; word++) {
       const left = words[key + word] as number;
@@ -381,7 +400,7 @@ export class KeyEntries {
       const right = (sought[whole] as number) & mask;
       if (left !== right) return difference(left, right);
     }
-    return keyBytes - this.#soughtBytes;
+    return bytes === bytesMax ? 0 : keyBytes - this.#soughtBytes;
   }
 
   /** Allocates an entry that holds the sought key and zeroes otherwise. */
@@ -426,11 +445,4 @@ export class KeyEntries {
     this.#older[number] = this.#older[0] as number[];
     this.#freeOlder.push(number);
   }
-}
-
-/** The difference between the first bytes in which two unequal words differ. */
-function difference(left: number, right: number): number {
-  const bits = left ^ right;
-  const shift = (31 - Math.clz32(bits & -bits)) & 24;
-  return ((left >>> shift) & 0xff) - ((right >>> shift) & 0xff);
 }

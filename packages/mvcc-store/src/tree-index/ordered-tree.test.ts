@@ -125,3 +125,31 @@ it('adding keys in order and removing all of them keeps the tree consistent', ()
   add(keys, tree, 'again', 50_000);
   expect(tree.count(first, undefined, 50_000)).toBe(1);
 });
+
+it.each([1, 2, 3])('keys that begin alike, end in zeros or contain each other are found (seed %i)', (seed) => {
+  const part = fc.constantFrom('\0', '\0', '\0\0\0', '\x01', '\x7f', '\x80', '\xff', '/registry/pods/');
+  const sample = fc.sample(fc.array(part, { minLength: 1, maxLength: 9 }), { seed, numRuns: 20_000 });
+  const names = [...new Set(sample.map((parts) => parts.join('')))];
+  const keys = new KeyEntries();
+  const tree = new OrderedTree(keys);
+  const entries = new Map<string, number>();
+  const isWrong = (name: string) => {
+    keys.seek(keyBytes(name), 0, name.length);
+    return tree.find() !== (entries.get(name) ?? 0);
+  };
+  for (const share of [0.7, 0.05, 1, 0.1, 0, 0.5]) {
+    for (const [index, name] of names.entries()) {
+      const entry = entries.get(name);
+      if (index < share * names.length) entries.set(name, entry ?? add(keys, tree, name, 2));
+      else if (entry !== undefined) {
+        keys.delete(entry, 3, 0);
+        tree.wrote(entry, -1);
+        tree.remove(entry);
+        keys.free(entry);
+        entries.delete(name);
+      }
+    }
+    expect(namesIn({ keys, tree }, '', undefined)).toEqual([...entries.keys()].sort());
+    expect(names.flatMap((name) => [name, `${name}\0`, name.slice(0, -1)]).filter(isWrong)).toEqual([]);
+  }
+});

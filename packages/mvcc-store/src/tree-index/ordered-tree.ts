@@ -1,17 +1,13 @@
 import { assert } from '@quorate/ports';
 import type { KeyEntries } from './key-entries.ts';
+import { KeyList, listLengthMax } from './key-list.ts';
+import { RecordMemory } from './record-memory.ts';
 
-/**
- * Maximum number of entries in a leaf and of children in a branch: few enough to shift on insertion, enough to keep the
- * tree flat.
- */
-const fanOutMax = 64;
-
-/** The same when a tree is built from sorted entries, with room for keys that are added later. */
+/** Entries in a leaf and children in a branch when a tree is built, with room for keys that are added later. */
 const fanOutBuilt = 48;
 
-/** A leaf: entries in key order. */
-class Leaf {
+/** A leaf is its list of entries. Reaching a separate one would be another miss in the processor's cache. */
+class Leaf extends KeyList {
   /** Stored in each entry, to find its leaf. */
   readonly number: number;
   parent: Branch | undefined = undefined;
@@ -19,13 +15,12 @@ class Leaf {
   live = 0;
   /** No entry in it was written after this revision. */
   newest = 0;
-  entries: number[];
   next: Leaf | undefined = undefined;
   previous: Leaf | undefined = undefined;
 
-  constructor(number: number, entries: number[]) {
+  constructor(number: number, keys: KeyEntries, memory: RecordMemory, sorted: ArrayLike<number>) {
+    super(keys, memory, sorted);
     this.number = number;
-    this.entries = entries;
   }
 }
 
@@ -34,15 +29,12 @@ class Branch {
   live = 0;
   newest = 0;
   children: (Leaf | Branch)[];
-  /**
-   * `lowest[i]` is an entry, owned by the branch, whose key is a lower bound for all keys in child i. It is 0 for the
-   * first child, which has no bound.
-   */
-  lowest: number[];
+  /** For each child but the first, an entry whose key is a lower bound of the child's keys. The branch owns them. */
+  readonly bounds: KeyList;
 
-  constructor(children: (Leaf | Branch)[], lowest: number[]) {
+  constructor(children: (Leaf | Branch)[], bounds: KeyList) {
     this.children = children;
-    this.lowest = lowest;
+    this.bounds = bounds;
   }
 }
 
@@ -64,6 +56,7 @@ type Path = readonly number[];
  */
 export class OrderedTree {
   readonly #keys: KeyEntries;
+  readonly #lists = new RecordMemory();
   /** By number, from 1 on. */
   readonly #leaves: (Leaf | undefined)[] = [undefined];
   readonly #freeNumbers: number[] = [];
@@ -77,6 +70,8 @@ export class OrderedTree {
    */
   #pathLeaf: Leaf | undefined;
   #pathSeek = 0;
+  /** Whether the last search found its key. */
+  #isFound = false;
   #countStoppedAt = 0;
   #looked = 0;
   #looksMax = 0;
@@ -100,22 +95,20 @@ export class OrderedTree {
 
   /** The entry with the sought key; 0 for none. */
   find(): number {
-    const entry = this.#search().entries[this.#path.at(-1) as number];
-    return entry !== undefined && this.#keys.isSought(entry) ? entry : 0;
+    const leaf = this.#search();
+    return this.#isFound ? leaf.at(this.#path.at(-1) as number) : 0;
   }
 
   /** Adds an entry for the sought key, which must not be in the tree yet. */
   add(entry: number): void {
     const leaf = this.#search();
-    const index = this.#path.at(-1) as number;
-    const next = leaf.entries[index];
-    assert(next === undefined || !this.#keys.isSought(next), 'a key has one entry');
-    insert(leaf.entries, index, entry);
+    assert(!this.#isFound, 'a key has one entry');
+    leaf.insert(this.#path.at(-1) as number, entry);
     this.#pathLeaf = undefined;
     this.#keys.setLeaf(entry, leaf.number);
     this.#size++;
     noteWrite(leaf, this.#keys.isDeleted(entry) ? 0 : 1, this.#keys.main(entry));
-    if (leaf.entries.length > fanOutMax) this.#splitLeaf(leaf);
+    if (leaf.length === listLengthMax) this.#splitLeaf(leaf);
   }
 
   /**
@@ -129,12 +122,12 @@ export class OrderedTree {
   /** Removes an entry whose key is deleted. */
   remove(entry: number): void {
     const leaf = this.#leafOf(entry);
-    const index = leaf.entries.indexOf(entry);
+    const index = leaf.all.indexOf(entry);
     assert(index >= 0 && this.#keys.isDeleted(entry), 'a dead entry stands in its leaf');
-    leaf.entries.splice(index, 1);
+    leaf.remove(index);
     this.#pathLeaf = undefined;
     this.#size--;
-    if (leaf.entries.length < fanOutMax / 4) this.#joinLeaf(leaf);
+    if (leaf.length < listLengthMax / 4) this.#joinLeaf(leaf);
   }
 
   /**
@@ -148,10 +141,9 @@ export class OrderedTree {
     let leaf: Leaf | undefined = this.#searchFor(start);
     let index = this.#path.at(-1) as number;
     for (; leaf !== undefined; leaf = leaf.next, index = 0) {
-      const { entries } = leaf;
-      const stop = leaf === last ? lastIndex : entries.length;
+      const stop = leaf === last ? lastIndex : leaf.length;
       for (; index < stop; index++) {
-        if (!visit(entries[index] as number)) return;
+        if (!visit(leaf.at(index))) return;
       }
       if (leaf === last) return;
     }
@@ -166,7 +158,7 @@ export class OrderedTree {
     const last = end === undefined ? undefined : this.#searchFor(end);
     let size = 0;
     for (let leaf: Leaf | undefined = this.#searchFor(start); leaf !== undefined; leaf = leaf.next) {
-      size += leaf.entries.length;
+      size += leaf.length;
       if (leaf === last) break;
     }
     return size;
@@ -204,15 +196,15 @@ export class OrderedTree {
     let count = 0;
     const first = from?.[depth] ?? 0;
     if (node instanceof Leaf) {
-      const end = to?.[depth] ?? node.entries.length;
+      const end = to?.[depth] ?? node.length;
       if (first >= end) return 0;
       if (this.#looked >= this.#looksMax) {
-        this.#countStoppedAt = node.entries[first] as number;
+        this.#countStoppedAt = node.at(first);
         return 0;
       }
       this.#looked += end - first;
       for (let index = first; index < end; index++) {
-        if (this.#keys.isAliveAt(node.entries[index] as number, revision)) count++;
+        if (this.#keys.isAliveAt(node.at(index), revision)) count++;
       }
       return count;
     }
@@ -234,7 +226,7 @@ export class OrderedTree {
     let lowest: number[] = [];
     let previous: Leaf | undefined;
     for (let from = 0; from < sorted.length; from += fanOutBuilt) {
-      const leaf = this.#newLeaf([...sorted.subarray(from, from + fanOutBuilt)]);
+      const leaf = this.#newLeaf(sorted.subarray(from, from + fanOutBuilt));
       this.#adopt(leaf);
       leaf.previous = previous;
       if (previous !== undefined) previous.next = leaf;
@@ -247,7 +239,7 @@ export class OrderedTree {
       const lowestOfBranches: number[] = [];
       for (let from = 0; from < nodes.length; from += fanOutBuilt) {
         const [first, ...others] = lowest.slice(from, from + fanOutBuilt);
-        const branch = new Branch(nodes.slice(from, from + fanOutBuilt), [0, ...others]);
+        const branch = new Branch(nodes.slice(from, from + fanOutBuilt), this.#listOf(others));
         for (const child of branch.children) child.parent = branch;
         recount(branch);
         branches.push(branch);
@@ -269,16 +261,20 @@ export class OrderedTree {
     const keys = this.#keys;
     if (this.#pathLeaf !== undefined && this.#pathSeek === keys.seekCount) return this.#pathLeaf;
     const path = this.#path;
-    keys.beginSearch();
     let node = this.#root;
     let depth = 0;
+    let sharedBytes = 0;
     for (; node instanceof Branch; depth++) {
-      const index = keys.search(node.lowest, 1, true) - 1;
+      const bound = node.bounds.search(sharedBytes);
+      const index = bound < 0 ? ~bound : bound + 1;
       path[depth] = index;
+      sharedBytes = Math.max(sharedBytes, node.bounds.sharedBefore(index));
       node = node.children[index] as Leaf | Branch;
     }
-    path[depth] = keys.search(node.entries, 0, false);
-    path.length = depth + 1;
+    const found = node.search(sharedBytes);
+    this.#isFound = found >= 0;
+    path[depth] = found < 0 ? ~found : found;
+    if (path.length > depth + 1) path.length = depth + 1;
     this.#pathLeaf = node;
     this.#pathSeek = keys.seekCount;
     return node;
@@ -288,9 +284,13 @@ export class OrderedTree {
     return this.#leaves[this.#keys.leaf(entry)] as Leaf;
   }
 
-  #newLeaf(entries: number[]): Leaf {
+  #listOf(sorted: ArrayLike<number>): KeyList {
+    return new KeyList(this.#keys, this.#lists, sorted);
+  }
+
+  #newLeaf(sorted: ArrayLike<number>): Leaf {
     const number = this.#freeNumbers.pop() ?? this.#leaves.length;
-    const leaf = new Leaf(number, entries);
+    const leaf = new Leaf(number, this.#keys, this.#lists, sorted);
     this.#leaves[number] = leaf;
     return leaf;
   }
@@ -298,21 +298,21 @@ export class OrderedTree {
   #splitLeaf(leaf: Leaf): void {
     // Splitting the last leaf at its end leaves it full, which suits keys added in order. Other leaves are split in
     // half.
-    const at = leaf.next === undefined ? leaf.entries.length - 1 : leaf.entries.length >>> 1;
-    const right = this.#newLeaf(leaf.entries.slice(at));
-    leaf.entries.length = at;
+    const at = leaf.next === undefined ? leaf.length - 1 : leaf.length >>> 1;
+    const right = this.#newLeaf(leaf.all.subarray(at));
+    leaf.truncate(at);
     right.next = leaf.next;
     right.previous = leaf;
     if (right.next !== undefined) right.next.previous = right;
     leaf.next = right;
     this.#adopt(right);
     leaf.live -= right.live;
-    this.#addSibling(leaf, right, this.#keys.createBound(right.entries[0] as number));
+    this.#addSibling(leaf, right, this.#keys.createBound(right.at(0)));
   }
 
   /** Takes over the entries of a leaf that was just created. */
   #adopt(leaf: Leaf): void {
-    for (const entry of leaf.entries) {
+    for (const entry of leaf.all) {
       this.#keys.setLeaf(entry, leaf.number);
       if (!this.#keys.isDeleted(entry)) leaf.live++;
       leaf.newest = Math.max(leaf.newest, this.#keys.main(entry));
@@ -322,7 +322,7 @@ export class OrderedTree {
   #addSibling(left: Leaf | Branch, right: Leaf | Branch, lowest: number): void {
     const parent = left.parent;
     if (parent === undefined) {
-      const root = new Branch([left, right], [0, lowest]);
+      const root = new Branch([left, right], this.#listOf([lowest]));
       left.parent = root;
       right.parent = root;
       recount(root);
@@ -332,20 +332,20 @@ export class OrderedTree {
     right.parent = parent;
     const index = parent.children.indexOf(left) + 1;
     parent.children.splice(index, 0, right);
-    parent.lowest.splice(index, 0, lowest);
-    if (parent.children.length > fanOutMax) this.#splitBranch(parent);
+    parent.bounds.insert(index - 1, lowest);
+    if (parent.bounds.length === listLengthMax) this.#splitBranch(parent);
   }
 
   #splitBranch(branch: Branch): void {
     const last = branch.children.length - 1;
     const isRightmost = branch.parent === undefined || branch.parent.children.at(-1) === branch;
     const at = isRightmost ? last - 1 : branch.children.length >>> 1;
-    const [lowest, ...lowestOfRight] = branch.lowest.splice(at);
-    const right = new Branch(branch.children.splice(at), [0, ...lowestOfRight]);
+    const right = new Branch(branch.children.splice(at), this.#listOf(branch.bounds.all.subarray(at)));
+    branch.bounds.truncate(at);
     for (const child of right.children) child.parent = right;
     recount(branch);
     recount(right);
-    this.#addSibling(branch, right, lowest as number);
+    this.#addSibling(branch, right, branch.bounds.remove(at - 1));
   }
 
   /** Merges a leaf with few entries into its left sibling, if they fit. */
@@ -354,17 +354,16 @@ export class OrderedTree {
     if (parent === undefined) return;
     const index = parent.children.indexOf(leaf);
     const left = index > 0 ? (parent.children[index - 1] as Leaf) : undefined;
-    if (leaf.entries.length > 0) {
-      if (left === undefined || left.entries.length + leaf.entries.length > fanOutMax) return;
-      for (const entry of leaf.entries) {
-        this.#keys.setLeaf(entry, left.number);
-        left.entries.push(entry);
-      }
+    if (leaf.length > 0) {
+      if (left === undefined || left.length + leaf.length >= listLengthMax) return;
+      for (const entry of leaf.all) this.#keys.setLeaf(entry, left.number);
+      left.append(leaf.all);
       left.live += leaf.live;
       left.newest = Math.max(left.newest, leaf.newest);
     }
     if (leaf.previous !== undefined) leaf.previous.next = leaf.next;
     if (leaf.next !== undefined) leaf.next.previous = leaf.previous;
+    leaf.free();
     this.#leaves[leaf.number] = undefined;
     this.#freeNumbers.push(leaf.number);
     this.#removeChild(parent, index);
@@ -373,16 +372,13 @@ export class OrderedTree {
   #removeChild(branch: Branch, index: number): void {
     branch.children.splice(index, 1);
     // The first child then needs no bound.
-    const [lowest] = branch.lowest.splice(Math.max(index, 1), 1);
-    if (lowest !== undefined) this.#keys.free(lowest);
-    const parent = branch.parent;
-    if (branch.children.length > 0) {
-      if (parent === undefined && branch.children.length === 1) {
-        this.#root = branch.children[0] as Leaf | Branch;
-        this.#root.parent = undefined;
-      }
-    } else if (parent === undefined) {
-      this.#root = this.#newLeaf([]);
+    if (branch.bounds.length > 0) this.#keys.free(branch.bounds.remove(Math.max(index - 1, 0)));
+    const { parent, children } = branch;
+    if (children.length > (parent === undefined ? 1 : 0)) return;
+    branch.bounds.free();
+    if (parent === undefined) {
+      this.#root = children[0] ?? this.#newLeaf([]);
+      this.#root.parent = undefined;
     } else {
       this.#removeChild(parent, parent.children.indexOf(branch));
     }
@@ -403,11 +399,4 @@ function recount(branch: Branch): void {
     branch.live += live;
     if (newest > branch.newest) branch.newest = newest;
   }
-}
-
-/** Does the same as `splice`, which is slower for a single element in so short an array. */
-function insert(entries: number[], at: number, entry: number): void {
-  entries.push(entry);
-  for (let index = entries.length - 1; index > at; index--) entries[index] = entries[index - 1] as number;
-  entries[at] = entry;
 }

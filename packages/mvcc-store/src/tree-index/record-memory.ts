@@ -87,8 +87,15 @@ export class RecordMemory {
     const number = this.#freeNumbers.pop() ?? this.chunks.length;
     assert(number < chunksMax, 'the index takes less than 32 GiB');
     const buffer = new ArrayBuffer(units * unitBytes);
-    const views = { bytes: new Uint8Array(buffer), words: new Int32Array(buffer), doubles: new Float64Array(buffer) };
-    this.chunks[number] = { ...views, recordUnits, records: 0, fresh: 0, freed: -1 };
+    this.chunks[number] = {
+      bytes: new Uint8Array(buffer),
+      words: new Int32Array(buffer),
+      doubles: new Float64Array(buffer),
+      recordUnits,
+      records: 0,
+      fresh: 0,
+      freed: -1,
+    };
     return number;
   }
 
