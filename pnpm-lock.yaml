@@ -299,6 +299,9 @@ importers:
 
   packages/bbolt:
     dependencies:
+      '@quorate/crc32c':
+        specifier: workspace:^
+        version: link:../crc32c
       '@quorate/ports':
         specifier: workspace:^
         version: link:../ports
@@ -306,9 +309,6 @@ importers:
         specifier: workspace:^
         version: link:../sharing
     devDependencies:
-      '@quorate/crc32c':
-        specifier: workspace:*
-        version: link:../crc32c
       '@quorate/node-ports':
         specifier: workspace:*
         version: link:../node-ports

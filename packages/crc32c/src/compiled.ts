@@ -1,9 +1,14 @@
-/** Positions in the module's memory, in bytes: first the tables, then the data. */
-const dataStart = 16 * 1024;
-/** Data processed per call. The copy then still fits into the processor's second-level cache. */
-const dataBytesMax = 64 * 1024;
+import { makeTable, type Polynomial, stride } from './table.ts';
+
+/** What is left of data after folding, in bytes: whole strides, and at least the degree of a polynomial's multiple. */
+const foldedBytes = 304;
+/** Positions in the module's memory, in bytes: the tables, the folded data, zeros, and the data. */
+const foldedStart = 16 * 1024;
+const dataStart = foldedStart + 1024;
+/** Data processed per call. The copy then still fits into the processor's first-level cache. */
+const dataBytesMax = 16 * 1024;
 /** Pages of 64 KiB. */
-const memoryPages = 2;
+const memoryPages = 1;
 
 /** The instructions used here, from section 5.4 of the WebAssembly specification. */
 const loop = [0x03, 0x40];
@@ -13,28 +18,26 @@ const getLocal = 0x20;
 const setLocal = 0x21;
 const teeLocal = 0x22;
 const load32 = 0x28;
-const load64 = 0x29;
+const load8 = 0x2d;
 const constant32 = 0x41;
-const constant64 = 0x42;
 const isBelow32 = 0x49;
 const add32 = 0x6a;
 const and32 = 0x71;
 const xor32 = 0x73;
 const shiftLeft32 = 0x74;
-const xor64 = 0x85;
-const shiftRight64 = 0x88;
-const wrap64 = 0xa7;
-const extend32 = 0xad;
+const shiftRight32 = 0x76;
+const load128 = [0xfd, 0x00, 0];
+const store128 = [0xfd, 0x0b, 0];
+const zero128 = [0xfd, 0x0c, ...new Uint8Array(16)];
+const xor128 = [0xfd, 0x51];
 
 const int32 = 0x7f;
-const int64 = 0x7e;
 
-// The function's parameters, and after them its variables: the two halves of a stride.
+// The functions' parameters.
 const crc = 0;
+const out = 0;
 const at = 1;
 const dataEnd = 2;
-const low = 3;
-const high = 4;
 
 /** A number as LEB128, for numbers that are not negative. Signed ones need a zero as their top bit. */
 function leb(value: number, isSigned = false): number[] {
@@ -44,84 +47,118 @@ function leb(value: number, isSigned = false): number[] {
 
 const constant = (value: number): number[] => [constant32, ...leb(value, true)];
 
-/** Looks up byte `byte` of a variable in the table for `distance` bytes that follow it. */
-function lookUp(variable: number, byte: number, distance: number): number[] {
-  const shifted = byte === 0 ? [] : [constant64, ...leb(byte * 8, true), shiftRight64];
-  const address = [getLocal, variable, ...shifted, wrap64, ...constant(255), and32, ...constant(2), shiftLeft32];
-  return [...address, load32, 2, ...leb(distance * 1024)];
+const nextStride = [getLocal, at, ...constant(stride), add32, teeLocal, at, getLocal, dataEnd, isBelow32, branchIf, 0];
+
+/** Looks up a byte of the stride in the table for as many bytes as follow it. The first four are mixed into `crc`. */
+function lookUp(byte: number): number[] {
+  const value =
+    byte < 4
+      ? [getLocal, crc, ...constant(byte * 8), shiftRight32, ...constant(255), and32]
+      : [getLocal, at, load8, 0, byte];
+  return [...value, ...constant(2), shiftLeft32, load32, 2, ...leb((15 - byte) * 1024)];
 }
 
 /**
  * The same steps as in `crc32c`, for the data from `at` up to `dataEnd`. That must be at least one stride, and only
  * whole ones:
  *
- *   do { low = load64(at) ^ crc; high = load64(at + 8); crc = sixteen look-ups; at += 16 } while (at < dataEnd)
+ *   do { crc ^= load32(at); crc = sixteen look-ups; at += 16 } while (at < dataEnd)
  */
-function functionBody(): number[] {
-  const lookUps = Array.from({ length: 16 }, (_, byte) => {
-    const found = lookUp(byte < 8 ? low : high, byte % 8, 15 - byte);
-    return byte === 0 ? found : [...found, xor32];
-  });
+function updateBody(): number[] {
+  // The look-ups that need the last stride's result come last, so that the processor does the others ahead of time.
+  const lookUps = Array.from({ length: 15 }, (_, done) => [...lookUp(14 - done), xor32]);
   return [
     ...loop,
-    ...[getLocal, at, load64, 0, 0, getLocal, crc, extend32, xor64, setLocal, low],
-    ...[getLocal, at, load64, 0, 8, setLocal, high],
-    ...[...lookUps.flat(), setLocal, crc],
-    ...[getLocal, at, ...constant(16), add32, teeLocal, at, getLocal, dataEnd, isBelow32, branchIf, 0],
+    ...[getLocal, at, load32, 0, 0, getLocal, crc, xor32, setLocal, crc],
+    ...[...lookUp(15), ...lookUps.flat(), setLocal, crc],
+    ...nextStride,
     ...[end, getLocal, crc, end],
+  ];
+}
+
+/**
+ * Adding a multiple of the polynomial to data does not change its checksum. So a byte can be removed by adding it to a
+ * few later ones, at the distances between the multiple's terms. (Those count bits, but the multiple's eighth
+ * power has the same ones in bytes.) This folds data of any length into its last bytes, sixteen at a time:
+ *
+ *   do { sum = data[at] ^ data[at - distance] ^ …; data[at] = 0; memory[out] = sum; … } while (at < dataEnd)
+ *
+ * Bytes that are removed keep their sum in place, where later ones find it. The last ones are written elsewhere. `at`
+ * and `dataEnd` count from `dataStart`.
+ */
+function foldBody({ multiple }: Polynomial): number[] {
+  const load = (exponent: number) => [getLocal, at, ...load128, ...leb(dataStart - (multiple[0] - exponent))];
+  const sum = [...zero128, ...multiple.flatMap((exponent) => [...load(exponent), ...xor128])];
+  return [
+    ...loop,
+    ...[getLocal, out, ...sum],
+    ...[getLocal, at, ...zero128, ...store128, ...leb(dataStart)],
+    ...[...store128, 0, getLocal, out, ...constant(stride), add32, setLocal, out],
+    ...nextStride,
+    ...[end, getLocal, out, end],
   ];
 }
 
 const section = (id: number, content: readonly number[]): number[] => [id, ...leb(content.length), ...content];
 
-/** A module that exports its memory as `m` and the function as `f`. */
-function makeModule(): Uint8Array<ArrayBuffer> {
-  const code = [1, 2, int64, ...functionBody()];
+/** A module that exports its memory as `m`, and the functions as `u` (update) and `f` (fold). */
+function makeModule(polynomial: Polynomial): Uint8Array<ArrayBuffer> {
+  const code = [updateBody(), foldBody(polynomial)].flatMap((body) => [...leb(body.length + 1), 0, ...body]);
   return Uint8Array.from([
     ...[0, 0x61, 0x73, 0x6d, 1, 0, 0, 0],
     ...section(1, [1, 0x60, 3, int32, int32, int32, 1, int32]),
-    ...section(3, [1, 0]),
+    ...section(3, [2, 0, 0]),
     ...section(5, [1, 0, memoryPages]),
-    ...section(7, [2, 1, 0x6d, 2, 0, 1, 0x66, 0, 0]),
-    ...section(10, [1, ...leb(code.length), ...code]),
+    ...section(7, [3, 1, 0x6d, 2, 0, 1, 0x75, 0, 0, 1, 0x66, 0, 1]),
+    ...section(10, [2, ...code]),
   ]);
 }
 
 interface Compiled {
   readonly m: { readonly buffer: ArrayBuffer };
-  readonly f: (crc: number, at: number, dataEnd: number) => number;
+  readonly f: (out: number, at: number, dataEnd: number) => number;
+  readonly u: (crc: number, at: number, dataEnd: number) => number;
 }
 
 /** The part of the engine's interface used here. TypeScript declares it only for browsers. */
 interface WebAssemblyApi {
+  readonly validate: (bytes: Uint8Array) => boolean;
   readonly Module: new (bytes: Uint8Array) => object;
   readonly Instance: new (module: object) => { readonly exports: unknown };
 }
 
-/** Continues a checksum, whose bits are inverted, with `bytes[start … end)`. The length must be a multiple of 16. */
-export type CompiledCrc = (crc: number, bytes: Uint8Array, start: number, end: number) => number;
+/** Continues a checksum with `bytes[start … end)`. */
+export type CompiledCrc = (bytes: Uint8Array, seed: number, start: number, end: number) => number;
 
 /**
- * The checksum in WebAssembly, which reads eight bytes at once and needs no bounds checks. Undefined where the engine
- * has no WebAssembly, as with `--jitless`.
+ * The checksum in WebAssembly, which has vectors and needs no bounds checks. Undefined where the engine has no
+ * WebAssembly, as with `--jitless`, or the processor no vectors.
  */
-export function compileCrc(table: Int32Array): CompiledCrc | undefined {
+export function compileCrc(polynomial: Polynomial, table: Int32Array = makeTable(polynomial)): CompiledCrc | undefined {
   const { WebAssembly: engine } = globalThis as { readonly WebAssembly?: WebAssemblyApi };
-  if (engine === undefined) return undefined;
-  const { exports } = new engine.Instance(new engine.Module(makeModule()));
-  const {
-    m: { buffer },
-    f: update,
-  } = exports as Compiled;
-  new Int32Array(buffer).set(table);
-  const data = new Uint8Array(buffer, dataStart, dataBytesMax);
-  return (seed, bytes, start, bytesEnd) => {
-    let value = seed;
-    for (let from = start; from < bytesEnd; from += dataBytesMax) {
-      const part = bytes.subarray(from, Math.min(bytesEnd, from + dataBytesMax));
+  const module = makeModule(polynomial);
+  if (!engine?.validate(module)) return undefined;
+  const { m: memory, u: update, f: fold } = new engine.Instance(new engine.Module(module)).exports as Compiled;
+  const words = new Int32Array(memory.buffer);
+  const data = new Uint8Array(memory.buffer, dataStart, dataBytesMax);
+  words.set(table);
+  const ofStrides = (value: number, length: number): number => {
+    if (length < 2 * foldedBytes) return update(value, dataStart, dataStart + length);
+    words[dataStart / 4] = (words[dataStart / 4] as number) ^ value;
+    fold(dataStart, 0, length - foldedBytes);
+    return update(0, foldedStart, fold(foldedStart, length - foldedBytes, length));
+  };
+  return (bytes, seed, start, bytesEnd) => {
+    const stridesEnd = bytesEnd - ((bytesEnd - start) % stride);
+    let value = ~seed;
+    for (let from = start; from < stridesEnd; from += dataBytesMax) {
+      const part = bytes.subarray(from, Math.min(stridesEnd, from + dataBytesMax));
       data.set(part);
-      value = update(value, dataStart, dataStart + part.length);
+      value = ofStrides(value, part.length);
     }
-    return value;
+    for (let index = stridesEnd; index < bytesEnd; index++) {
+      value = (table[(value ^ (bytes[index] as number)) & 255] as number) ^ (value >>> 8);
+    }
+    return ~value >>> 0;
   };
 }

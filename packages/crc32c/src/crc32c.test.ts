@@ -1,5 +1,7 @@
+import { crc32 } from 'node:zlib';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { compileCrc32 } from './crc32.ts';
 import { crc32c } from './crc32c.ts';
 
 /** CRC-32C straight from its definition, bit by bit. */
@@ -63,4 +65,14 @@ it('refuses a range outside the bytes', () => {
   expect(() => crc32c(new Uint8Array(4), 0, 0, 5)).toThrow(RangeError);
   expect(() => crc32c(new Uint8Array(4), 0, -1, 2)).toThrow(RangeError);
   expect(() => crc32c(new Uint8Array(4), 0, 3, 2)).toThrow(RangeError);
+});
+
+it('folded data has the checksum of the definition, and that of zlib, at every length', () => {
+  const bytes = Uint8Array.from(fc.sample(fc.nat(255), { seed: 1, numRuns: 18_000 }));
+  const compiled = compileCrc32();
+  for (let end = 3; end < bytes.length; end += end < 1_300 ? 1 : 97) {
+    const seed = Math.imul(end, 0x9e3779b1) >>> 0;
+    expect(crc32c(bytes, seed, 3, end)).toBe(slow(bytes.subarray(3, end), seed));
+    expect(compiled?.(bytes, seed, 3, end)).toBe(crc32(bytes.subarray(3, end), seed));
+  }
 });

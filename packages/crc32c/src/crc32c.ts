@@ -1,8 +1,11 @@
 import { compileCrc } from './compiled.ts';
-import { makeTable, stride } from './table.ts';
+import { makeTable, type Polynomial, stride } from './table.ts';
 
-const table = makeTable();
-const compiled = compileCrc(table);
+/** 0x1EDC6F41 (RFC 3720, section 12.1). */
+const castagnoli: Polynomial = { reversed: 0x82f63b78, multiple: [209, 144, 54, 39, 14, 0] };
+
+const table = makeTable(castagnoli);
+const compiled = compileCrc(castagnoli, table);
 
 /** From this length on, the compiled function is faster, although the bytes are copied for it. */
 const compiledBytesMin = 256;
@@ -19,14 +22,11 @@ export function crc32c(bytes: Uint8Array, seed = 0, start = 0, end: number = byt
   if (start < 0 || end > bytes.length || start > end) {
     throw new RangeError(`crc32c of bytes ${start} to ${end} of an array of ${bytes.length}`);
   }
+  if (compiled !== undefined && end - start >= compiledBytesMin) return compiled(bytes, seed, start, end);
   const t = table;
   const b = bytes;
   let crc = ~seed;
   let i = start;
-  if (compiled !== undefined && end - start >= compiledBytesMin) {
-    i = end - ((end - start) % stride);
-    crc = compiled(crc, b, start, i);
-  }
   for (const last = end - stride; i <= last; i += stride) {
     const x = crc ^ (byteAt(b, i) | (byteAt(b, i + 1) << 8) | (byteAt(b, i + 2) << 16) | (byteAt(b, i + 3) << 24));
     crc =

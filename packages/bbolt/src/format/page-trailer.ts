@@ -1,4 +1,5 @@
 import { crc32 } from 'node:zlib';
+import { compileCrc32 } from '@quorate/crc32c';
 
 /**
  * bbolt's pages have no checksum, but it never reads past the data of a page's last element. There, at the very end of
@@ -6,12 +7,18 @@ import { crc32 } from 'node:zlib';
  *
  *   | magic u32 | CRC-32 u32, over everything before the magic |
  *
- * Node computes CRC-32 natively, four times as fast as CRC-32C in JavaScript. Both detect every burst of up to 32 bits,
- * and any 1, 2 or 3 flipped bits in a page of 4 KiB. The format stays compatible with bbolt in both directions. Pages
- * written by bbolt end in zeros, or in data if they are full.
+ * It detects every burst of up to 32 bits, and any 1, 2 or 3 flipped bits in a page of 4 KiB. The format stays
+ * compatible with bbolt in both directions. Pages written by bbolt end in zeros, or in data if they are full.
  */
 export const trailerBytes = 8;
 const magic = 0x5170_c327;
+
+const compiled = compileCrc32();
+
+function checksumOf(bytes: Uint8Array): number {
+  const end = bytes.length - trailerBytes;
+  return compiled ? compiled(bytes, 0, 0, end) : crc32(bytes.subarray(0, end));
+}
 
 /**
  * Writes the trailer of the encoded page in `bytes`, which includes its overflow, and returns `bytes`. The last
@@ -22,7 +29,7 @@ export function sealPage(
   words: Uint32Array = new Uint32Array(bytes.buffer, bytes.byteOffset, bytes.length >>> 2),
 ): Uint8Array<ArrayBuffer> {
   words[words.length - 2] = magic;
-  words[words.length - 1] = crc32(bytes.subarray(0, bytes.length - trailerBytes));
+  words[words.length - 1] = checksumOf(bytes);
   return bytes;
 }
 
@@ -37,7 +44,7 @@ export function checkTrailer(
   if (words[words.length - 2] !== magic) {
     return 'absent';
   }
-  return words[words.length - 1] === crc32(bytes.subarray(0, bytes.length - trailerBytes)) ? 'good' : 'wrong';
+  return words[words.length - 1] === checksumOf(bytes) ? 'good' : 'wrong';
 }
 
 /**
