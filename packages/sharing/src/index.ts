@@ -8,3 +8,4 @@ export { Sharing, type SharingOptions } from './sharing.ts';
 export type { Slices } from './sliced-work.ts';
 export type { Task } from './task.ts';
 export { Turns } from './turns.ts';
+export type { Reader, UnreadAnswers } from './unread-answers.ts';

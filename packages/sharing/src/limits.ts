@@ -33,13 +33,16 @@ function memory(mebibytes: number, percent: number, why: string): MemoryLimit {
 export const limits = {
   lightTurn: time(10, 'for clients that have used little time lately, in each turn of the event loop'),
   heavyTurn: time(5, 'for all other clients together, in each turn'),
-  heavyTurnOfMany: time(0.5, 'the same while there are others, whose requests pass through several turns'),
+  heavyTurnOfMany: time(0.3, 'the same while there are others, or as long as those take, if that is more'),
+  steadyTurn: time(0.5, 'for clients that have used much time, but far less than the busiest one, in each turn'),
   upkeepTurn: time(5, 'for compactions, hashes, copies and the like, in each turn'),
-  applyTurn: time(50, 'for entries of the log, before a leader has to send heartbeats again'),
+  applyBatch: time(1, 'for entries of the log, before their answers are sent and new writes go to the disk'),
+  applyTurn: time(50, 'the same on a busy member, before a leader has to send heartbeats again'),
 
   pageCache: memory(32, 3, 'pages of the database; the operating system caches the file as well'),
   valueCache: memory(32, 3, 'latest values of keys, so that most reads need no page'),
   backups: memory(64, 4, 'the newest changes, until they are backed up; older ones are read from the database'),
+  garbage: memory(128, 4, 'garbage between two collections, or as much as the heap holds, if that is more'),
 
   clients: memory(4096, 50, 'everything below that clients make a member hold'),
   requests: memory(256, 8, 'requests that have not arrived completely'),

@@ -4,9 +4,11 @@ import { Gate } from './gate.ts';
 import { bytesAllowed, limits, type MemoryLimit } from './limits.ts';
 import { Reads } from './reads.ts';
 import { Turns } from './turns.ts';
+import { UnreadAnswers } from './unread-answers.ts';
 
 export interface SharingOptions {
-  readonly clock: Pick<Clock, 'monotonicMs' | 'nextTurn'>;
+  /** Without `setTimer`, the system's timers are used. */
+  readonly clock: Pick<Clock, 'monotonicMs' | 'nextTurn'> & Partial<Pick<Clock, 'setTimer'>>;
   /** The memory that the process may use, in bytes. Default: as much as it likes. */
   readonly processBytes?: number;
 }
@@ -23,6 +25,8 @@ export class Sharing {
   readonly requests: Budget;
   readonly answers: Budget;
   readonly stalledAnswers: Budget;
+  /** Fills the two budgets of answers. */
+  readonly unread: UnreadAnswers;
   readonly reads: Reads;
   /** The memory that the process may use, in bytes. */
   readonly processBytes: number;
@@ -37,6 +41,7 @@ export class Sharing {
     this.requests = this.#budget('unfinished_messages', limits.requests, this.clients);
     this.answers = this.#budget('unread_answers', limits.answers, this.clients);
     this.stalledAnswers = this.#budget('unread_answers', limits.stalledAnswers, this.answers);
+    this.unread = new UnreadAnswers(this, clock.setTimer?.bind(clock));
     this.reads = new Reads(this.turns, this.bytesMax(limits.reads));
   }
 

@@ -189,3 +189,14 @@ it('a steady client is served at once beside greedy ones, however long it has be
   }
   expect(steady.usedMs).toBeGreaterThan(40);
 });
+
+it('long work gets as much time as short requests take, unless that was a single pause', () => {
+  const loop = new Loop();
+  loop.turns.offer(loop.client('L', Number.POSITIVE_INFINITY, 0.5));
+  for (let turn = 0; turn < 10; turn++) loop.turn();
+  const after = (ms: number) => {
+    loop.turns.offer(loop.client('s', 1, ms));
+    return loop.turn().ms;
+  };
+  expect([0.125, 4, 0.125, 3, 3, 9, 9].map(after)).toEqual([0.5, 0.5, 0.5, 0.5, 3, 3, 5]);
+});

@@ -38,6 +38,8 @@ export class Turns {
   #lightServedMs = Number.NEGATIVE_INFINITY;
   /** The most time that an account has used, and since when. */
   readonly #busiest = { usedMs: 0, sinceMs: 0 };
+  /** When heavy work was last left waiting, and for how long it waited before this turn and the one before. */
+  readonly #wait = { sinceMs: Number.POSITIVE_INFINITY, lastMs: 0, earlierMs: 0 };
   #isScheduled = false;
   #isRestScheduled = false;
 
@@ -126,7 +128,10 @@ export class Turns {
 
   get #heavyMsMax(): number {
     const isAlone = this.#nowMs - this.#lightServedMs > lightAgainMs;
-    return isAlone ? limits.heavyTurn.max : limits.heavyTurnOfMany.max;
+    if (isAlone) return limits.heavyTurn.max;
+    // Where turns are long anyway, a fixed time would be almost nothing. A single long one does not count.
+    const othersMs = Math.min(this.#wait.lastMs, this.#wait.earlierMs, limits.heavyTurn.max);
+    return Math.max(limits.heavyTurnOfMany.max, othersMs);
   }
 
   #isHeavy({ account, expectedMs }: Task): boolean {
@@ -217,10 +222,14 @@ export class Turns {
     this.#isRestScheduled = false;
     this.#callUrgent();
     this.#readClock();
-    while (this.#spent.heavyMs < limits.heavyTurnOfMany.max && this.#stepOf(this.#steadyTask()));
+    const wait = this.#wait;
+    wait.earlierMs = wait.lastMs;
+    wait.lastMs = Math.max(0, this.#nowMs - wait.sinceMs);
+    while (this.#spent.heavyMs < limits.steadyTurn.max && this.#stepOf(this.#steadyTask()));
     // One heavy account after the other has a step in each turn, however much it has used.
     this.#stepOf(first(this.#heavy));
     while (this.#spent.heavyMs < this.#heavyMsMax && this.#stepOf(leastUsed(this.#heavy)));
+    wait.sinceMs = this.#heavy.size > 0 ? this.#nowMs : Number.POSITIVE_INFINITY;
     // Only one, because it goes on after this turn.
     this.#upkeep.shift()?.();
     if (this.#heavy.size + this.#upkeep.length > 0) this.#scheduleRest();

@@ -10,7 +10,6 @@ import { type AccessControlOptions, accessCheck, withAccessControl } from '../ht
 import type { HttpHandler } from '../http/http-message.ts';
 import { createHttp1Server, type Http1Client, type UpgradeHandler } from '../http/http1-server.ts';
 import { RequestMemory } from '../message/request-memory.ts';
-import { UnreadAnswers } from '../message/unread-answers.ts';
 import type { Peer } from '../rpc/call.ts';
 import type { GrpcServer } from '../transport/grpc-server.ts';
 import { type ListenAddress, listenTcp } from './listen-tcp.ts';
@@ -77,7 +76,6 @@ export class ClientListener {
   readonly #http1: HttpServer;
   readonly #http: HttpHandler | undefined;
   readonly #sharing: Sharing;
-  readonly #unreadAnswers: UnreadAnswers;
   readonly #http1Clients = new WeakMap<Duplex, Http1Client>();
   readonly #sockets = new Set<Socket>();
   /** By the client's address, which a connection keeps when it is encrypted. */
@@ -92,7 +90,6 @@ export class ClientListener {
     this.#options = options;
     const { accessControl = {} } = options;
     this.#sharing = options.sharing ?? options.grpc?.sharing ?? new Sharing({ clock: systemClock });
-    this.#unreadAnswers = new UnreadAnswers(this.#sharing);
     const isFree = accessControl === 'none';
     const ownPort = () => this.#port;
     this.#http = isFree ? options.http : options.http && withAccessControl(options.http, accessControl, ownPort);
@@ -268,8 +265,8 @@ export class ClientListener {
       secure: socket instanceof TLSSocket,
       memory: new RequestMemory(this.#sharing, account),
     });
-    this.#unreadAnswers.add(connection);
-    connection.on('close', () => this.#unreadAnswers.delete(connection));
+    this.#sharing.unread.add(connection);
+    connection.on('close', () => this.#sharing.unread.delete(connection));
     this.#http1.emit('connection', connection);
   }
 

@@ -11,11 +11,11 @@ import {
   type StreamHandler,
   type Transport,
 } from '@quorate/http2';
+import type { Reader } from '@quorate/sharing';
 import { Account, Gate, limits, type Sharing } from '@quorate/sharing';
 import type { HttpHandler } from '../http/http-message.ts';
 import { serveHttp } from '../http/http2-exchange.ts';
 import { RequestMemory } from '../message/request-memory.ts';
-import type { Reader } from '../message/unread-answers.ts';
 import type { Peer } from '../rpc/call.ts';
 import type { ServerCore } from '../rpc/server-core.ts';
 import type { GrpcServerOptions, KeepaliveOptions } from '../rpc/server-options.ts';

@@ -1,7 +1,6 @@
 import { type Http2Clock, type Http2Counter, http2Counters, systemClock, type Transport } from '@quorate/http2';
 import { Sharing } from '@quorate/sharing';
 import type { HttpHandler } from '../http/http-message.ts';
-import { UnreadAnswers } from '../message/unread-answers.ts';
 import type { Peer } from '../rpc/call.ts';
 import type { CallMetricsSnapshot } from '../rpc/call-metrics.ts';
 import { LocalCall } from '../rpc/local-call.ts';
@@ -37,7 +36,6 @@ export class GrpcServer {
   /** How its clients share time and memory. */
   readonly sharing: Sharing;
   readonly #clock: Http2Clock;
-  readonly #unreadAnswers: UnreadAnswers;
   readonly #core: ServerCore;
   readonly #options: GrpcServerOptions;
   readonly #connections = new Set<GrpcConnection>();
@@ -49,7 +47,6 @@ export class GrpcServer {
     this.#options = options;
     this.sharing = options.sharing ?? new Sharing({ clock: systemClock });
     this.#clock = { ...systemClock, nextTurn: (callback) => this.sharing.turns.urgent(callback) };
-    this.#unreadAnswers = new UnreadAnswers(this.sharing);
     this.#core = new ServerCore(options);
   }
 
@@ -72,10 +69,10 @@ export class GrpcServer {
         this.#http2[name]++;
       },
       onDisconnect: this.#options.onDisconnect,
-      onWaiting: (reader) => this.#unreadAnswers.add(reader),
+      onWaiting: (reader) => this.sharing.unread.add(reader),
       onClose: (closed) => {
         this.#connections.delete(closed);
-        this.#unreadAnswers.delete(closed);
+        this.sharing.unread.delete(closed);
       },
     });
     this.#connections.add(connection);

@@ -15,7 +15,7 @@ interface Items<T> {
 }
 
 /**
- * Does the same in slices of a few milliseconds. The items must not be touched until the generator has finished. With a
+ * Does the same in slices of a millisecond. The items must not be touched until the generator has finished. With a
  * count, only that many items at the front are put in order, which is much faster if they are few.
  */
 export function sortInSlices<T>(
@@ -27,7 +27,7 @@ export function sortInSlices<T>(
 }
 
 /** Comparisons per slice. Long values that begin alike take about a microsecond each. */
-const sliceComparisonsMax = 2_000;
+const sliceComparisonsMax = 500;
 
 /** Slices up to this length are sorted by insertion. */
 const insertionMax = 12;

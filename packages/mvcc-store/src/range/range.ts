@@ -6,8 +6,8 @@ import { requireSendable } from './answer-size.ts';
 import { hasFilters, isReordered } from './range-order.ts';
 import { RangeScan, requireKnownOrder } from './range-scan.ts';
 
-/** Keys and bytes read per slice. Either limit takes about a third of a millisecond. */
-export const sliceKeysMax = 250;
+/** Keys and bytes read per slice. Either limit takes about 0.1 ms, and a write waits for two slices. */
+export const sliceKeysMax = 125;
 export const sliceBytesMax = 512 * 1024;
 
 /** Up to this many keys are sorted without a pause. */

@@ -1,9 +1,30 @@
-import { systemClock } from '@quorate/http2';
-import { Account, Sharing } from '@quorate/sharing';
 import { expect, it } from 'vitest';
-import { type Reader, UnreadAnswers } from './unread-answers.ts';
+import { Account } from './account.ts';
+import { Sharing } from './sharing.ts';
+import type { Reader } from './unread-answers.ts';
 
 const mebibyte = 1024 * 1024;
+
+function setUp() {
+  const timers = new Set<() => void>();
+  const setTimer = (_ms: number, callback: () => void) => {
+    timers.add(callback);
+    return { cancel: () => timers.delete(callback) };
+  };
+  const wait = () => {
+    for (const callback of [...timers]) if (timers.delete(callback)) callback();
+  };
+  return { timers, wait, unread: new Sharing({ clock: { monotonicMs: () => 0, nextTurn() {}, setTimer } }).unread };
+}
+
+it('no timer keeps the process alive after the last connection', () => {
+  const { unread, timers } = setUp();
+  const reader = { account: new Account(), bytesQueued: 1, stats: { bytesSent: 0 } };
+  unread.add(reader);
+  expect(timers.size).toBe(1);
+  unread.delete(reader);
+  expect(timers.size).toBe(0);
+});
 
 /**
  * Simulates connections with a number of unread MiB, which read between checks or not. Returns the names of those
@@ -12,7 +33,7 @@ const mebibyte = 1024 * 1024;
 function dropped(waiting: Readonly<Record<string, readonly [mib: number, reads: boolean]>>): string {
   const names: string[] = [];
   let looks = 0;
-  const unread = new UnreadAnswers(new Sharing({ clock: systemClock }));
+  const { unread, wait } = setUp();
   for (const [name, [mib, reads]] of Object.entries(waiting)) {
     const reader: Reader = {
       account: new Account(() => names.push(name)),
@@ -25,7 +46,7 @@ function dropped(waiting: Readonly<Record<string, readonly [mib: number, reads: 
     };
     unread.add(reader);
   }
-  for (; looks < 3; looks++) unread.look();
+  for (; looks < 3; looks++) wait();
   return names.join(' ');
 }
 
@@ -41,7 +62,7 @@ it('clients that read are closed only if far too much is unread', () => {
 });
 
 it('connections that say when bytes wait are looked at only then', () => {
-  const unread = new UnreadAnswers(new Sharing({ clock: systemClock }));
+  const { unread, wait } = setUp();
   let looks = 0;
   let bytesQueued = 0;
   const dropped: string[] = [];
@@ -55,10 +76,10 @@ it('connections that say when bytes wait are looked at only then', () => {
     stats: { bytesSent: 7 },
   };
   unread.add(reader);
-  for (let look = 0; look < 3; look++) unread.look();
+  for (let look = 0; look < 3; look++) wait();
   expect(looks).toBe(1);
   bytesQueued = 1_200 * mebibyte;
   unread.add(reader);
-  for (let look = 0; look < 3; look++) unread.look();
+  for (let look = 0; look < 3; look++) wait();
   expect(dropped).toHaveLength(1);
 });

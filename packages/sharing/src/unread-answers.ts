@@ -1,4 +1,6 @@
-import type { Account, Budget, Holding, Sharing } from '@quorate/sharing';
+import { type Clock, hostTimerMsMax, type Timer } from '@quorate/ports';
+import type { Account } from './account.ts';
+import type { Budget, Holding } from './budget.ts';
 
 /** Interval between checks, in milliseconds: too short for a client to request much more than it is allowed. */
 const periodMs = 500;
@@ -13,6 +15,11 @@ export interface Reader {
   readonly stats: { readonly bytesSent: number };
 }
 
+interface Budgets {
+  readonly answers: Budget;
+  readonly stalledAnswers: Budget;
+}
+
 interface Waiting {
   readonly budget: Budget;
   readonly holding: Holding;
@@ -24,14 +31,16 @@ interface Waiting {
  * Without this, a client could request the whole store on any number of connections and read nothing.
  */
 export class UnreadAnswers {
-  readonly #sharing: Sharing;
+  readonly #budgets: Budgets;
+  readonly #setTimer: Clock['setTimer'];
   readonly #readers = new Set<Reader>();
   /** Of connections with unread bytes. */
   readonly #waiting = new Map<Reader, Waiting>();
-  #timer: NodeJS.Timeout | undefined;
+  #timer: Timer | undefined;
 
-  constructor(sharing: Sharing) {
-    this.#sharing = sharing;
+  constructor(budgets: Budgets, setTimer: Clock['setTimer'] = setSystemTimer) {
+    this.#budgets = budgets;
+    this.#setTimer = setTimer;
   }
 
   /**
@@ -40,19 +49,26 @@ export class UnreadAnswers {
    */
   add(reader: Reader): void {
     this.#readers.add(reader);
-    this.#timer ??= setInterval(() => this.look(), periodMs).unref();
+    this.#schedule();
   }
 
   delete(reader: Reader): void {
     this.#readers.delete(reader);
     this.#forget(reader);
+    if (this.#readers.size > 0) return;
+    this.#timer?.cancel();
+    this.#timer = undefined;
   }
 
-  look(): void {
-    if (this.#readers.size === 0) {
-      clearInterval(this.#timer);
+  #schedule(): void {
+    this.#timer ??= this.#setTimer(periodMs, () => {
       this.#timer = undefined;
-    }
+      this.#look();
+      if (this.#readers.size > 0) this.#schedule();
+    });
+  }
+
+  #look(): void {
     const grown: { readonly holding: Holding; readonly bytesQueued: number }[] = [];
     for (const reader of this.#readers) {
       const { bytesQueued } = reader;
@@ -73,7 +89,7 @@ export class UnreadAnswers {
   /** Clients that have read nothing since the last look have a smaller budget. */
   #count(reader: Reader, bytesSent: number): Waiting {
     const before = this.#waiting.get(reader);
-    const { answers, stalledAnswers } = this.#sharing;
+    const { answers, stalledAnswers } = this.#budgets;
     const budget = before?.bytesSent === bytesSent ? stalledAnswers : answers;
     if (before?.budget === budget) {
       before.bytesSent = bytesSent;
@@ -89,4 +105,9 @@ export class UnreadAnswers {
     this.#waiting.get(reader)?.holding.release();
     this.#waiting.delete(reader);
   }
+}
+
+function setSystemTimer(delayMs: number, callback: () => void): Timer {
+  const timer = setTimeout(callback, Math.min(delayMs, hostTimerMsMax)).unref();
+  return { cancel: () => clearTimeout(timer) };
 }
