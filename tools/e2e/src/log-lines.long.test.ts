@@ -67,6 +67,19 @@ async function provoke(options: MemberOptions): Promise<Record<string, LogLine>>
   );
 }
 
+it('the line of a slow request names its user and counts the keys of a long answer', async () => {
+  await using cluster = await Cluster.start([{ flags: ['--warning-unary-request-duration=1us'] }]);
+  const [member] = cluster.members as [MemberProcess];
+  const etcdctl = new Etcdctl('3.5', [member.endpoint]);
+  for (const key of ['k1', 'k2', 'k3']) await etcdctl.output(['put', key, 'v'.repeat(40_000)]);
+  await etcdctl.output(['user', 'add', 'root:secret']);
+  await etcdctl.output(['auth', 'enable']);
+  await etcdctl.output(['--user=root:secret', 'get', '--prefix', 'k']);
+  await expect
+    .poll(() => member.log.parsed().find((line) => line['response type'] === '/etcdserverpb.KV/Range'))
+    .toMatchObject({ user: 'root', 'response count': 3 });
+});
+
 const etcd = findRealEtcd('etcd', '3.7');
 const remark = 'missing' in etcd ? ` (not compared with etcd's: ${etcd.missing})` : '';
 

@@ -24,6 +24,7 @@ import type { ServerConfig } from '../config/server-config.ts';
 import type { CountedServices } from '../metrics/client-metrics.ts';
 import type { ServerTls } from '../tls/server-tls.ts';
 import type { MemberTracing } from '../tracing/member-tracing.ts';
+import type { MemberBackend } from './backend/etcd-backend.ts';
 import { ClientListeners, type Served } from './client-listeners.ts';
 import { consoleAtRoot } from './console-at-root.ts';
 import { requestStats } from './request-stats.ts';
@@ -58,7 +59,7 @@ export class ClientSide {
   }
 
   /** Creates a member's services and `more` methods, and returns them for their metrics. */
-  createServices(backend: EtcdBackend, tracing?: MemberTracing, more: readonly AnyMethod[] = []): CountedServices {
+  createServices(backend: MemberBackend, tracing?: MemberTracing, more: readonly AnyMethod[] = []): CountedServices {
     const config = this.#config;
     const failpoints = this.#failpoints;
     const services = etcdServices(backend, {
@@ -85,7 +86,7 @@ export class ClientSide {
         clientIntervalMsMin: config.grpcKeepaliveMinTimeMs,
       },
       timesCalls: config.metrics === 'extensive',
-      slowCalls: this.#slowCalls(),
+      slowCalls: this.#slowCalls(backend),
       onDisconnect: this.#listeners.onDisconnect,
     });
     this.#grpc = grpc;
@@ -94,13 +95,14 @@ export class ClientSide {
   }
 
   /** As in etcd, every unary call is logged at level debug, and slow ones as warnings. */
-  #slowCalls(): NonNullable<GrpcServerOptions['slowCalls']> {
+  #slowCalls({ identity }: MemberBackend): NonNullable<GrpcServerOptions['slowCalls']> {
     const { warningUnaryRequestDurationMs: warnMs, log } = this.#config;
     return {
       limitMs: log.level === 'debug' ? -1 : warnMs,
-      report: (call) => {
-        const level = call.durationMs > warnMs ? 'warn' : 'debug';
-        this.#logger[level]('request stats', requestStats(call));
+      report: (slow) => {
+        const level = slow.durationMs > warnMs ? 'warn' : 'debug';
+        const user = slow.call && identity.nameOf(slow.call);
+        this.#logger[level]('request stats', { ...requestStats(slow), ...(user ? { user } : {}) });
       },
     };
   }

@@ -49,7 +49,7 @@ function countsOf({ path, request, response }: SlowCall): Counts | undefined {
   if (request === undefined) return undefined;
   switch (path) {
     case '/etcdserverpb.KV/Range':
-      return { requests: 0, responses: numberIn(response, countField) };
+      return { requests: 0, responses: numberIn(endOfRange(response), countField) };
     case '/etcdserverpb.KV/Put':
       return { requests: 1, responses: 0 };
     case '/etcdserverpb.KV/DeleteRange':
@@ -63,6 +63,11 @@ function countsOf({ path, request, response }: SlowCall): Counts | undefined {
     default:
       return undefined;
   }
+}
+
+/** A long range has its count in a last part of its own. Skipping 100,000 keys to get there would take 5 ms. */
+function endOfRange(response: EncodedMessage | undefined): Uint8Array | undefined {
+  return response instanceof Uint8Array ? response : response?.at(-1);
 }
 
 /**

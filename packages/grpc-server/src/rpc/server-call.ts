@@ -200,6 +200,7 @@ export abstract class ServerCall implements StreamCall, Expiring {
     const { slowCalls } = core;
     if (slowCalls === undefined || durationMs <= slowCalls.limitMs || registered.name.kind !== 'unary') return;
     slowCalls.report({
+      call: this,
       path: registered.name.path,
       durationMs,
       peerAddress: this.peer.address,

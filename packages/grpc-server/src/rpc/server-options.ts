@@ -72,6 +72,8 @@ export interface KeepaliveOptions {
 
 /** A unary call that exceeded the time limit. */
 export interface SlowCall {
+  /** The call itself, for its headers and its peer. */
+  readonly call?: Call;
   readonly path: string;
   readonly durationMs: number;
   readonly peerAddress: string;

@@ -19,16 +19,33 @@ export class CallIdentity {
 
   /** @throws AuthError `invalid-token`, at once or as a rejection */
   of(call: Call): Caller | Promise<Caller> {
-    const token = tokenOf(call)?.replace(/^Bearer /, '');
-    // Connections from the HTTP gateway do not identify the caller, because they may come from a proxy.
-    const byCertificate = this.#certificatesCount && !call.peer.viaGateway;
-    const credentials = { token, commonName: byCertificate ? call.peer.commonName : undefined };
+    const credentials = this.#credentialsOf(call);
+    const { token } = credentials;
     try {
       const caller = this.#member.admission.callers.identify(credentials);
       return caller instanceof Promise ? caller.catch((error) => this.#refuse(token, error)) : caller;
     } catch (error) {
       return this.#refuse(token, error);
     }
+  }
+
+  /** The caller's name for the log; undefined if it has none, or if that is not known at once. */
+  nameOf(call: Call): string | undefined {
+    try {
+      const caller = this.#member.admission.callers.identify(this.#credentialsOf(call));
+      if (!(caller instanceof Promise)) return caller.name || undefined;
+      caller.catch(() => {});
+    } catch {
+      // The call itself has reported its invalid token.
+    }
+    return undefined;
+  }
+
+  #credentialsOf(call: Call) {
+    const token = tokenOf(call)?.replace(/^Bearer /, '');
+    // Connections from the HTTP gateway do not identify the caller, because they may come from a proxy.
+    const byCertificate = this.#certificatesCount && !call.peer.viaGateway;
+    return { token, commonName: byCertificate ? call.peer.commonName : undefined };
   }
 
   #refuse(token = '', error: unknown): never {
