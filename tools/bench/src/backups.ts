@@ -57,8 +57,9 @@ function serverWith(name: string, flags: string): string {
 }
 const plain = serverWith('plain', '');
 const backedUp = (place: string) => serverWith('with-backups', `--backup-to='${place}' --backup-verify=0`);
-const options = { members: 1, tls: false, cpus: undefined, directory: work, firstPort: 22_500 };
-const start = (program: string) => Cluster.start({ side: 'quorate', program, version: '' }, options);
+const options = { members: 1, tls: false, cpus: undefined, directory: work };
+const start = (program: string, index = 0) =>
+  Cluster.start({ side: 'quorate', program, version: '' }, { ...options, firstPort: 22_500 + 2 * index });
 
 /** Waits for the copy of the whole database with which backups begin. It comes once a day, and would count in full. */
 async function firstCopy(endpoint = ''): Promise<void> {
@@ -69,18 +70,34 @@ async function firstCopy(endpoint = ''): Promise<void> {
   }
 }
 
-/** Puts per second of 256 bytes to random keys, over 100 connections with 10 streams each. */
-async function putsPerSecond(program: string, seed: number): Promise<number> {
-  const cluster = await start(program);
-  const { endpoints } = cluster;
-  if (program !== plain) await firstCopy(endpoints[0]);
-  const shape = { connections: 100, streams: 10, warmUpSeconds: 2 };
-  const load = await runGenerator(
-    { kind: 'calls', work: 'put-many', keys: 100_000, seed, endpoints, seconds, ...shape },
-    undefined,
+/** How long each of two servers runs while the other one is stopped, in milliseconds. */
+const turnMs = 250;
+
+/**
+ * Puts per second of 256 bytes to random keys, over 100 connections with 10 streams each, for each program. A
+ * machine's speed changes by more from one second to the next than backups cost, so the servers take short turns.
+ */
+async function putsPerSecond(programs: readonly string[], seed: number): Promise<number[]> {
+  const clusters = await Promise.all(programs.map(start));
+  for (const { program, endpoints } of clusters) if (program.program !== plain) await firstCopy(endpoints[0]);
+  const { length } = clusters;
+  const shape = { connections: 100, streams: 10, warmUpSeconds: 2 * length, seconds: seconds * length };
+  const runOnly = (running: readonly (Cluster | undefined)[]) => {
+    for (const cluster of clusters) {
+      for (const pid of cluster.pids) process.kill(pid, running.includes(cluster) ? 'SIGCONT' : 'SIGSTOP');
+    }
+  };
+  let turn = 0;
+  const turns = setInterval(() => runOnly([clusters[turn++ % length]]), turnMs);
+  const loads = await Promise.all(
+    clusters.map(({ endpoints }) =>
+      runGenerator({ kind: 'calls', work: 'put-many', keys: 100_000, seed, endpoints, ...shape }, undefined),
+    ),
   );
-  await cluster.stop();
-  return load.requestsPerSecond;
+  clearInterval(turns);
+  runOnly(clusters);
+  for (const cluster of clusters) await cluster.stop();
+  return loads.map(({ requestsPerSecond }) => requestsPerSecond * length);
 }
 
 async function run(program: string, ...words: readonly string[]): Promise<number> {
@@ -101,10 +118,9 @@ function report(what: string, unit: string, reference: readonly number[], measur
 
 const puts = { plain: [] as number[], 'with backups': [] as number[] };
 for (let round = 0; round < rounds; round++) {
-  // Whoever comes second may find a slower disk, so the order changes.
-  const order = ['plain', 'with backups'] as const;
-  for (const name of round % 2 === 0 ? order : order.toReversed())
-    puts[name].push(await putsPerSecond(name === 'plain' ? plain : backedUp(emptyPlace()), round));
+  const [without = 0, withBackups = 0] = await putsPerSecond([plain, backedUp(emptyPlace())], round);
+  puts.plain.push(without);
+  puts['with backups'].push(withBackups);
 }
 report('puts without and with backups', '/s', puts.plain, puts['with backups']);
 

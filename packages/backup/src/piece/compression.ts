@@ -12,6 +12,9 @@ export interface Compression {
 /** The fastest level: most backups are limited by the network or by what the member can spare. */
 const level = 1;
 
+/** Room for a usual block after compression. What is left of it is garbage, which a busy member has to collect. */
+const compressedBytes = 128 * 1024;
+
 /** Room for most blocks at once. With less, each needs many small results, and a restore takes twice as long. */
 const restoredBytes = 1024 * 1024 + 64 * 1024;
 
@@ -20,9 +23,7 @@ export const zstd: Compression = {
   async compress(block) {
     requireZstd();
     const params = { [zlib.constants.ZSTD_c_compressionLevel]: level };
-    // With room for any result, one pass does it, without further buffers.
-    const chunkSize = block.length + Math.ceil(block.length / 128) + 1024;
-    return promisify(zlib.zstdCompress)(block, { params, chunkSize, pledgedSrcSize: block.length });
+    return promisify(zlib.zstdCompress)(block, { params, chunkSize: compressedBytes, pledgedSrcSize: block.length });
   },
   async decompress(block) {
     requireZstd();

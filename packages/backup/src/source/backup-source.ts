@@ -36,6 +36,8 @@ export interface SourceView {
   /** Adds leases, users and alarms: either all of them, or what has changed since the last call. */
   addState(entries: EntryBlocks, isWhole: boolean): Promise<void>;
   close(): void;
+  /** Lets the source overwrite the blocks that `addRecords` has added. They outlive `close`. */
+  readonly giveBack?: (() => void) | undefined;
 }
 
 /** A copy of the whole database, in the format of a saved snapshot. */
