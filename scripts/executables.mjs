@@ -127,7 +127,7 @@ try {
     output: join(output, 'quorate'),
     disableExperimentalSEAWarning: true,
     // The same flags that bin/quorate starts the server with.
-    execArgv: ['--disable-sigusr1', '--max-semi-space-size=8'],
+    execArgv: ['--disable-sigusr1', '--max-semi-space-size=8', '--concurrent-marking-max-worker-num=1'],
     assets: {
       ...assetsOf(code),
       ...assetsOf(join(root, 'apps/console/dist/page'), 'page/'),

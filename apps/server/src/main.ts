@@ -1,5 +1,4 @@
 #!/usr/bin/env node
-import { setFlagsFromString } from 'node:v8';
 
 /** The oldest Node version that supports the syntax and APIs used by the server. */
 const nodeMajorMin = 22;
@@ -10,25 +9,10 @@ if (nodeMajor < nodeMajorMin) {
   process.exit(1);
 }
 
-/**
- * Sets when V8 collects garbage. Call this when everything is loaded: after a change of flags, V8 ignores the
- * precompiled code of Node's own modules, which costs a start a tenth of a second.
- */
-function tuneCollector(): void {
-  // By default, garbage may grow to several times the size of the live data, but a server shares its machine. Measured
-  // with transactions that create 100,000 keys: a tenth less memory for a twentieth more processor time. A value of 50
-  // instead of 100 would cost a fifth more processor time.
-  setFlagsFromString('--heap-growing-percent=100');
-  // By default, every few dozen megabytes of new buffers start a collection, which takes a tenth of the time of a bulk
-  // load. Older versions of V8 do not know these flags.
-  if (nodeMajor < 26) return;
-  setFlagsFromString('--external-memory-accounted-in-global-limit');
-  setFlagsFromString('--external-memory-max-growing-factor=1.1');
-}
-
 // Loaded on demand, because an older Node would fail on the syntax of these files before the message above is printed.
 const { ignoreSignalsLikeGo } = await import('@quorate/node-ports');
 ignoreSignalsLikeGo();
+const { tuneCollector } = await import('./process/tune-collector.ts');
 const [subCommand, ...words] = process.argv.slice(2);
 if (subCommand === 'gateway') {
   const { runSubCommand } = await import('./sub-command/run-sub-command.ts');
@@ -49,7 +33,7 @@ if (subCommand === 'gateway') {
     const { serveMember } = await import('./compose/start-member.ts');
     const { openFailpoints } = await import('./process/open-failpoints.ts');
     const server = await serveMember(config, log, { failpoints: await openFailpoints(process.env, log) });
-    tuneCollector();
+    tuneCollector(config.memoryLimitBytes);
     return server;
   });
 }

@@ -24,7 +24,7 @@ it('few blocks wait to be used again', () => {
   }
   let blocks = 0;
   while (spare.take() !== undefined) blocks++;
-  expect(blocks).toBe(64);
+  expect(blocks).toBe(128);
 });
 
 it('values that were read keep their bytes, whatever is written later', async () => {

@@ -5,7 +5,7 @@ const blockPages = 16;
  * Maximum size in bytes of blocks that wait for the next commit: as much as a commit usually writes when many large
  * values arrive.
  */
-const spareBytesMax = 4 * 1024 * 1024;
+const spareBytesMax = 8 * 1024 * 1024;
 
 /** A block of memory shared by several pages. It is freed only when none of them is in use. */
 export interface PageMemory {

@@ -62,8 +62,8 @@ export interface FileCommitsOptions {
 
 /** Maximum number of pages per write. It is limited by the number of buffers that one system call accepts. */
 const pagesPerWriteMax = 1024;
-/** Number of concurrent writes: the default size of Node's thread pool. */
-const concurrentWrites = 4;
+/** Number of concurrent writes. Node's pool has four threads, and the log must not wait for one. */
+const concurrentWrites = 2;
 /** From this size on, a file grows in steps of this size, so that few commits have to make a new file size durable. */
 const growthStepBytes = 16 * 1024 * 1024;
 const fileBytesMin = 32 * 1024;

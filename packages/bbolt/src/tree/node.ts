@@ -140,6 +140,10 @@ export class Node {
   }
 
   insertChild(index: number, key: Uint8Array, id: number, changed: Node | Page | undefined): void {
+    if (index === this.keys.length) {
+      this.appendChild(key, id, changed);
+      return;
+    }
     this.keys.splice(index, 0, key);
     this.childIds.splice(index, 0, id);
     this.changedChildren.splice(index, 0, changed);
@@ -211,5 +215,6 @@ export class Node {
 /** Moves the elements from `index` on to the end of another array, without an array in between. */
 function moveFrom<Element>(elements: Element[], index: number, to: Element[]): void {
   for (let at = index; at < elements.length; at++) to.push(elements[at] as Element);
-  elements.length = index;
+  // Setting the length is a call into the engine, which takes longer than removing a few.
+  while (elements.length > index) elements.pop();
 }

@@ -184,8 +184,7 @@ export class WritableTree extends Tree {
         throw circle(this.rootId);
       }
     }
-    this.#path.length = depth;
-    this.#path.push(node);
+    this.#endPath(depth, node);
     if (isTail) {
       this.#tail = node;
     }
@@ -200,8 +199,12 @@ export class WritableTree extends Tree {
       this.#pathIndexes[depth] = node.count - 1;
       node = this.nodeAt(node, node.count - 1);
     }
-    this.#path.length = depth;
-    this.#path.push(node);
+    this.#endPath(depth, node);
+  }
+
+  #endPath(depth: number, leaf: Node): void {
+    this.#path[depth] = leaf;
+    if (this.#path.length > depth + 1) this.#path.length = depth + 1;
   }
 
   /** `isAppending`: the leaf has grown at its end, and so will the tree. */

@@ -45,7 +45,7 @@ function setUp(error?: Error, applyMs = 0, turns = 1) {
     slowApplies: new SlowApplies(100, silentLogger, measures),
   };
   const applier = new EntryApplier(options as unknown as EntryApplierOptions);
-  return { own, outcomes, applier, applied, consistentIndex };
+  return { own, outcomes, applier, applied, consistentIndex, wait: (ms: number) => (nowMs += ms) };
 }
 
 const put = (id: bigint, text = '') => {
@@ -65,8 +65,19 @@ it('an entry with an unsupported request stops the member instead of being skipp
   expect(consistentIndex.index).toBe(0);
 });
 
+it('entries get more time in a turn the longer they had to wait for it, up to a bound', () => {
+  const { applier, applied, wait } = setUp(undefined, 2);
+  const entries = Array.from({ length: 100 }, (_, i) => ({ ...put(9n), index: i + 1 }));
+  const appliedAfter = (ms: number) => {
+    wait(ms);
+    applier.apply(entries);
+    return applied.splice(0).length;
+  };
+  expect([1000, 0, 10, 1000].map(appliedAfter)).toEqual([1, 1, 11, 26]);
+});
+
 it('a series of slow requests is applied over several turns, each request once', () => {
-  const { applier, applied } = setUp(undefined, 30);
+  const { applier, applied } = setUp(undefined, 0.6);
   const entries = Array.from({ length: 5 }, (_, i) => ({ ...put(9n, `key${i}`), index: i + 1 }));
   expect([applier.apply(entries), applied.length]).toEqual([false, 2]);
   expect([applier.apply(entries), applied.length]).toEqual([false, 4]);

@@ -25,6 +25,9 @@ import type { Applier } from './applier.ts';
 import type { SlowApplies } from './slow-applies.ts';
 import { applyV2Request } from './v2-request.ts';
 
+/** Entries that had to wait get this many times as long as everything else took, so that a busy member keeps up. */
+const catchUpFactor = 2;
+
 /**
  * Whether an error counts as a result: it is the same on every member, so the member continues. Damage to this member's
  * own files is not, because the other members apply the entry.
@@ -56,6 +59,8 @@ export class EntryApplier {
   readonly #options: EntryApplierOptions;
   /** An entry that takes several turns, and when it was begun. */
   #unfinished: { readonly entry: Entry; readonly startedMs: number } | undefined;
+  /** When entries were last left for a later turn; undefined if none are left. */
+  #pausedMs: number | undefined;
 
   constructor(options: EntryApplierOptions) {
     this.#options = options;
@@ -66,12 +71,22 @@ export class EntryApplier {
    * are left for a later turn: then call it again with the same entries.
    */
   apply(entries: readonly Entry[]): boolean {
+    const { clock } = this.#options;
+    const nowMs = clock.monotonicMs();
+    const waitedMs = nowMs - (this.#pausedMs ?? nowMs);
+    const turnMs = Math.min(limits.applyTurn.max, Math.max(limits.applyBatch.max, catchUpFactor * waitedMs));
+    const isDone = this.#applyUntil(entries, nowMs + turnMs);
+    this.#pausedMs = isDone ? undefined : clock.monotonicMs();
+    return isDone;
+  }
+
+  #applyUntil(entries: readonly Entry[], untilMs: number): boolean {
     const { clock, state } = this.#options;
     const { consistentIndex } = state;
-    const startedMs = clock.monotonicMs();
+    const before = consistentIndex.index;
     for (const entry of entries) {
       if (entry.index <= consistentIndex.index) continue;
-      if (clock.monotonicMs() - startedMs > limits.applyTurn.max) return false;
+      if (consistentIndex.index > before && clock.monotonicMs() > untilMs) return false;
       if (entry.type !== EntryType.EntryNormal) this.#applyConfChange(entry);
       else if (!this.#applyNormal(entry)) return false;
       // Set last, so that an entry that could not be applied is applied again after a restart.

@@ -110,5 +110,5 @@ it('once it is full, a request that writes many values adds only the first', () 
   const cache = new ValueCache(1_000_000);
   expect(admitted(cache)).toBe(99);
   for (let i = 0; i < 1_000; i++) keep(cache, 1_000);
-  expect(admitted(cache)).toBe(31);
+  expect(admitted(cache)).toBe(7);
 });

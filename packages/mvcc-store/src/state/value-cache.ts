@@ -13,7 +13,7 @@ const missesPerKept = 8;
  * Once the cache is full, a request adds at most this many of its values. Otherwise a load of many keys would replace
  * everything that is read often, and the memory that it frees would keep the garbage collector busy.
  */
-const writesPerRequestMax = 32;
+const writesPerRequestMax = 8;
 
 interface Chunk {
   readonly buffer: ArrayBuffer;

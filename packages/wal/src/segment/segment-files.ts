@@ -32,13 +32,13 @@ export class SegmentFiles {
   }
 
   /**
-   * Appends bytes to the last segment. From time to time it writes zeros after them in the same system call, which
-   * allocates the next blocks: a sync without allocations takes a third less time. `durably` makes
-   * these bytes durable, and no earlier ones.
+   * Appends bytes to the last segment. `durably` makes them durable, and no earlier ones. From time to time, such a
+   * write adds zeros after them, which allocates the next blocks: a sync without allocations takes a third less time.
    */
   async write(bytes: Uint8Array, durably = false): Promise<void> {
     const end = this.#offset + bytes.length;
-    const fill = bytes.length <= filledWriteBytesMax && end > this.#filledTo ? this.#segmentBytes - end : 0;
+    const fills = durably && bytes.length <= filledWriteBytesMax && end > this.#filledTo;
+    const fill = fills ? this.#segmentBytes - end : 0;
     const ahead = zeros.subarray(0, Math.max(0, Math.min(fill, fillBytes)));
     try {
       const sources = ahead.length > 0 ? [bytes, ahead] : [bytes];
