@@ -138,6 +138,8 @@ async function answers(program: readonly string[] | undefined): Promise<string[]
       .replaceAll(String(header.clusterId), 'CLUSTER')
       .replaceAll(member.peerUrl, 'PEER')
       .replaceAll(member.endpoint, 'CLIENT')
+      // Go's protobuf puts one or two spaces between fields, depending on the build.
+      .replaceAll('  alarm:', ' alarm:')
       .replace(/"version":"3\.7\.\d+"/, '"version":"3.7"')
       .replace(/"(dbSize|dbSizeInUse|raftIndex|raftAppliedIndex)":\d+/g, '"$1":0');
   const lines: string[] = [];

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { comparable } from './comparable.ts';
 import { bothDo } from './compare-step.ts';
@@ -9,6 +10,8 @@ let ground: Ground;
 
 beforeAll(async () => {
   ground = await Ground.start(threeMembers);
+  // etcd refuses to add a member until the others have been connected for five seconds.
+  await sleep(5_500);
 });
 
 afterAll(() => ground[Symbol.asyncDispose]());
