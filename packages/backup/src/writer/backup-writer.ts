@@ -19,8 +19,10 @@ const saveAfterMs = 6000;
 const takeoverMsMax = 5 * 60_000;
 /** Without changes, a piece says so as often as this. */
 const idleMsMax = 30_000;
-/** How often the other members look whether the place has backups, until they have seen some. */
-const askEveryMs = 600_000;
+/** How often the other members look whether a bucket has backups, until they have seen some. Each look costs money. */
+const askBucketEveryMs = 10_000;
+/** A member warns if it has seen none for this long. */
+const unseenMsMax = 600_000;
 /** Pauses after a failure: the first, and the longest. */
 const retryMsMin = 2000;
 const retryMsMax = 60_000;
@@ -81,7 +83,8 @@ export class BackupWriter {
   readonly #writer: string;
   readonly #marks = new Marks();
   readonly #place: KnownPlace | undefined;
-  #askedMs = Number.NEGATIVE_INFINITY;
+  #askAtMs = 0;
+  #warnAtMs: number;
   #timer: Timer | undefined;
   #session: Session | undefined;
   /** Whether the newest history in the target cannot be continued. */
@@ -101,6 +104,7 @@ export class BackupWriter {
     this.#format = { compression, random, key };
     this.#writer = Buffer.from(random.bytes(4)).toString('hex');
     this.#place = memory && new KnownPlace(memory, target, source.clusterId);
+    this.#warnAtMs = options.clock.monotonicMs() + unseenMsMax;
   }
 
   get status(): BackupStatus {
@@ -218,10 +222,25 @@ export class BackupWriter {
 
   /** A member that does not write learns that the place has backups, in case that it takes over without its disk. */
   async #learnPlace(): Promise<void> {
-    const { clock, source, target } = this.#options;
-    if (this.#place === undefined || clock.monotonicMs() < this.#askedMs + askEveryMs) return;
-    this.#askedMs = clock.monotonicMs();
-    if (!(await this.#place.isKnown())) await this.#place.check(await readCatalogs(target, source.clusterId));
+    const { clock, logger, source, target } = this.#options;
+    const place = this.#place;
+    const nowMs = clock.monotonicMs();
+    if (place === undefined || (await place.isKnown())) return;
+    if (nowMs >= this.#warnAtMs) {
+      this.#warnAtMs = Number.POSITIVE_INFINITY;
+      logger.warn('this member sees no backups of its cluster', {
+        'backup-to': target.url,
+        'what-to-do': 'give all members the same place, which all of them can reach',
+      });
+    }
+    if (nowMs < this.#askAtMs) return;
+    // A place that does not respond is asked only once.
+    this.#askAtMs = Number.POSITIVE_INFINITY;
+    try {
+      await place.check(await readCatalogs(target, source.clusterId));
+    } finally {
+      this.#askAtMs = target.mayBeUnmounted ? nowMs : nowMs + askBucketEveryMs;
+    }
   }
 
   async #attempt(work: () => Promise<void>): Promise<void> {

@@ -57,19 +57,29 @@ it('an empty folder that had backups gets none, until its disk is mounted again'
 });
 
 it('a member that takes over knows of backups that others have written', async () => {
-  const { cluster, disk, start, write, lead } = await rememberingCluster();
-  const writers = [start(0), start(1)];
-  await write(20);
-  await disk.rename('/backups', '/unmounted');
-  await write(10);
-  // The first look came too early, and the next one comes after ten minutes.
-  await disk.rename('/unmounted', '/backups');
-  await cluster.clock.advance(600 * second);
+  const { disk, start, write, lead } = await rememberingCluster();
+  const writers = [start(1), start(0)].reverse();
+  await write(3);
   await disk.rename('/backups', '/unmounted');
   lead(1);
   await write(20);
   expect(writers[1]?.status.problem).toContain('mount its disk');
   for (const writer of writers) writer.stop();
+});
+
+it('a member whose folder is not the one of the leader says so', async () => {
+  const { cluster, disk, start } = await rememberingCluster();
+  const warnings: string[] = [];
+  const follower = (name: string, target: FolderTarget) => {
+    const logger = { ...silentLogger, warn: (message: string) => warnings.push(`${name}: ${message}`) };
+    return cluster.writer({ target, logger, memory: { disk, path: `/data/${name}` }, isResponsible: () => false });
+  };
+  const followers = [follower('shared', cluster.target), follower('apart', new FolderTarget(disk, '/local'))];
+  const leader = start(0);
+  for (const writer of followers) writer.start();
+  await cluster.clock.advance(700 * second);
+  for (const writer of [leader, ...followers]) writer.stop();
+  expect(warnings).toEqual(['apart: this member sees no backups of its cluster']);
 });
 
 it('backups begin anew in a folder that was emptied if somebody allows it, and only once', async () => {
