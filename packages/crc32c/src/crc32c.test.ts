@@ -1,7 +1,7 @@
 import { crc32 } from 'node:zlib';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { compileCrc32 } from './crc32.ts';
+import { compileCrc32 } from './compiled.ts';
 import { crc32c } from './crc32c.ts';
 
 /** CRC-32C straight from its definition, bit by bit. */

@@ -1,3 +1,2 @@
-export type { CompiledCrc } from './compiled.ts';
-export { compileCrc32 } from './crc32.ts';
+export { type CompiledCrc, compileCrc32 } from './compiled.ts';
 export { crc32c } from './crc32c.ts';

@@ -1,5 +1,5 @@
 import { crc32 } from 'node:zlib';
-import { compileCrc32 } from '@quorate/crc32c';
+import { type CompiledCrc, compileCrc32 } from '@quorate/crc32c';
 
 /**
  * bbolt's pages have no checksum, but it never reads past the data of a page's last element. There, at the very end of
@@ -13,10 +13,12 @@ import { compileCrc32 } from '@quorate/crc32c';
 export const trailerBytes = 8;
 const magic = 0x5170_c327;
 
-const compiled = compileCrc32();
+/** Compiled on first use. Null where the engine cannot. */
+let compiled: CompiledCrc | null | undefined;
 
 function checksumOf(bytes: Uint8Array): number {
   const end = bytes.length - trailerBytes;
+  if (compiled === undefined) compiled = compileCrc32() ?? null;
   return compiled ? compiled(bytes, 0, 0, end) : crc32(bytes.subarray(0, end));
 }
 
