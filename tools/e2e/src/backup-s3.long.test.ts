@@ -66,6 +66,25 @@ describe.runIf(program)(`backups in S3${program ? '' : ' (SKIPPED: no SeaweedFS 
     expect(await quoratectl('list')).toContain('MB');
   });
 
+  const ctl = async (...words: string[]): Promise<string> =>
+    (await run(inRepository('bin/quoratectl'), [...words, `--endpoints=${member.endpoint}`])).stdout;
+
+  it('equal the cluster after a deletion and a compaction up to it', async () => {
+    const { header } = JSON.parse(await ctl('del', '--prefix', 'key-1', '-w', 'json'));
+    await ctl('compact', '--physical', `${header.revision}`);
+    expect(await quoratectl('verify')).toContain(`The backup equals the cluster at revision ${header.revision}`);
+  });
+
+  it('show each key in one line, whatever bytes it has', async () => {
+    const key = 'odd\ndeleted \x1b[2J';
+    const { header } = JSON.parse(await ctl('put', key, 'value', '-w', 'json'));
+    await ctl('del', key);
+    await quoratectl('verify');
+    const chosen = [`--revision=${header.revision}`, '--prefix=odd'];
+    expect(await quoratectl('diff', ...chosen)).toBe('deleted odd\\ndeleted \\x1b[2J\n');
+    expect(await quoratectl('recover', '--yes', ...chosen)).toContain('put back odd\\ndeleted \\x1b[2J\n');
+  });
+
   it.each<StoreFault>(['silent', 'throttled', 'expired', 'interrupted'])(
     'catch up after the store was %s, and no write waits for it',
     async (fault) => {

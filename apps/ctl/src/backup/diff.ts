@@ -1,5 +1,5 @@
 import { type KeyChange, keyChanges, keysOf } from '@quorate/backup';
-import { type CommandContext, changeLines, print } from '@quorate/ctl/extend';
+import { type CommandContext, changeLines, print, visibleKey } from '@quorate/ctl/extend';
 import { backupPlace, chosenMoment, explained, withMoment } from './backup-place.ts';
 import { chosenKeys } from './chosen-keys.ts';
 import { clusterOf, keysBelow, withClient } from './cluster-keys.ts';
@@ -42,7 +42,7 @@ async function printChanges(context: CommandContext, changes: readonly KeyChange
   await print(context, {
     simple: (out) => {
       for (const [index, { key, what }] of rows.entries()) {
-        out.line(`${what} `, key);
+        out.line(`${what} ${visibleKey(key)}`);
         for (const line of lines[index] ?? []) out.line(...line);
       }
     },
@@ -55,7 +55,7 @@ async function printChanges(context: CommandContext, changes: readonly KeyChange
       })),
     table: () => ({
       headings: ['Change', 'Key', 'Revision Before', 'Revision After'],
-      rows: rows.map(({ key, what, before, after }) => [what, Buffer.from(key).toString(), `${before}`, `${after}`]),
+      rows: rows.map(({ key, what, before, after }) => [what, visibleKey(key), `${before}`, `${after}`]),
     }),
   });
 }

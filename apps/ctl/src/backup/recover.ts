@@ -1,5 +1,5 @@
 import { keyChanges, keysOf, Recovery } from '@quorate/backup';
-import { type CommandContext, CtlError, exitCode, isConfirmed, ProgressBar } from '@quorate/ctl/extend';
+import { type CommandContext, CtlError, exitCode, isConfirmed, ProgressBar, visibleKey } from '@quorate/ctl/extend';
 import { RecoveryAction } from '@quorate/protocol';
 import { backupPlace, chosenMoment, explained, withMoment } from './backup-place.ts';
 import { chosenKeys } from './chosen-keys.ts';
@@ -28,7 +28,7 @@ export function recoverKeys(context: CommandContext): Promise<void> {
           if (includes(change.key)) recovery.add(change);
         }
         for (const line of linesOf(recovery)) io.stdout.write(`${line}\n`);
-        for (const warning of await recovery.warnings()) io.stdout.write(`warning: ${warning}\n`);
+        for (const warning of await recovery.warnings()) io.stdout.write(`warning: ${visibleKey(warning)}\n`);
         if (recovery.size === 0) return;
         if (!flags.bool('yes') && !(await isConfirmed(io, questionOf(context, recovery.size)))) {
           throw new CtlError(exitCode.error, 'nothing was changed');
@@ -61,15 +61,15 @@ function linesOf({ plan }: Recovery): readonly string[] {
   if (plan.length === 0) return ['Nothing is different: there are no such keys, or all of them are as they were.'];
   const chosen = (wanted: RecoveryAction) => plan.filter(({ action }) => action === wanted);
   const written = plan.flatMap(({ key, action }) => {
-    if (action === RecoveryAction.PutBack) return [`put back ${Buffer.from(key)}`];
-    return action === RecoveryAction.Overwrite ? [`overwrite ${Buffer.from(key)}`] : [];
+    if (action === RecoveryAction.PutBack) return [`put back ${visibleKey(key)}`];
+    return action === RecoveryAction.Overwrite ? [`overwrite ${visibleKey(key)}`] : [];
   });
   const created = chosen(RecoveryAction.KeepCreated).length;
   const leased = chosen(RecoveryAction.LeaseEnded).length;
   return [
     ...written,
     ...chosen(RecoveryAction.Keep).map(
-      ({ key }) => `keep ${Buffer.from(key)}, which was changed since (--overwrite replaces it)`,
+      ({ key }) => `keep ${visibleKey(key)}, which was changed since (--overwrite replaces it)`,
     ),
     ...(created > 0 ? [`keep ${created} keys that were created since`] : []),
     ...(leased > 0 ? [`leave out ${leased} keys whose lease has ended (--without-leases recovers them)`] : []),

@@ -1,9 +1,19 @@
 import { setTimeout } from 'node:timers/promises';
-import { type Catalog, reachableSpans, readCatalogs, storeCheck, timeText } from '@quorate/backup';
-import { type CommandContext, CtlError, exitCode, longCall } from '@quorate/ctl/extend';
-import { hex16 } from '@quorate/protocol';
+import {
+  type Catalog,
+  comparedKeys,
+  keysOf,
+  type OpenMoment,
+  reachableSpans,
+  readCatalogs,
+  storeCheck,
+  timeText,
+} from '@quorate/backup';
+import { CompactedError, type EtcdClient } from '@quorate/client';
+import { type CommandContext, CtlError, exitCode, longCall, visibleKey } from '@quorate/ctl/extend';
+import { hex16, KeyValue } from '@quorate/protocol';
 import { type BackupPlace, backupPlace, explained, storedWithinMs, withMoment } from './backup-place.ts';
-import { withClient } from './cluster-keys.ts';
+import { keysBelow, withClient } from './cluster-keys.ts';
 
 /** `backup verify`: restores the newest state and compares its hash with the running cluster's. */
 export function verifyBackup(context: CommandContext): Promise<void> {
@@ -13,16 +23,12 @@ export function verifyBackup(context: CommandContext): Promise<void> {
       const { header } = await client.maintenance.status();
       const clusterId = hex16(header?.clusterId ?? 0n);
       const stored = await onceStored(context, place, clusterId, header?.revision ?? 0);
-      await withMoment(context, place, { clusterId }, async ({ store, revision }) => {
-        const live = await client.maintenance.hashKv(revision, longCall(context));
-        // The cluster may have compacted its history since. Hashes are equal only after the same compaction.
-        if (live.compactRevision > store.compactRevision) await store.compact(live.compactRevision).done;
-        const { hash } = await store.hashKv(revision);
-        if (hash !== live.hash) {
-          throw new CtlError(
-            exitCode.error,
-            `the backup differs from the cluster at revision ${revision}: hash ${hash} instead of ${live.hash}`,
-          );
+      await withMoment(context, place, { clusterId }, async (opened) => {
+        const { revision } = opened;
+        const difference = await differenceOf(opened, client, context);
+        if (difference !== undefined) {
+          const differs = `the backup differs from the cluster at revision ${revision}`;
+          throw new CtlError(exitCode.error, `${differs}: ${difference}`);
         }
         // Whoever verifies may have no right to write there.
         if (stored) await storeCheck(place.target, stored, revision, Date.now()).catch(() => {});
@@ -30,6 +36,33 @@ export function verifyBackup(context: CommandContext): Promise<void> {
       });
     });
   });
+}
+
+/** Says how a restored moment differs from the cluster; undefined if it does not. */
+async function differenceOf(
+  opened: OpenMoment,
+  { kv, maintenance }: EtcdClient,
+  context: CommandContext,
+): Promise<string | undefined> {
+  const { store, revision } = opened;
+  const live = await maintenance.hashKv(revision, longCall(context));
+  // The cluster may have compacted its history since. Hashes are equal only after the same compaction.
+  if (live.compactRevision > store.compactRevision) await store.compact(live.compactRevision).done;
+  const { hash } = await store.hashKv(revision);
+  if (hash === live.hash) return undefined;
+  const hasHistory = await kv.get('\0', { revision: revision - 1 }).then(
+    () => true,
+    (error) => (error instanceof CompactedError ? false : Promise.reject(error)),
+  );
+  if (hasHistory) return `hash ${hash} instead of ${live.hash}`;
+  // For the revision of a compaction, members answer with a hash of what they had before it, which no backup needs to
+  // have. The keys are all that is left.
+  const all = keysBelow('');
+  for await (const { key, before, after } of comparedKeys(keysOf(opened, all), kv.scan(all, { revision }))) {
+    const isSame = before && after && Buffer.compare(KeyValue.encode(before), KeyValue.encode(after)) === 0;
+    if (!isSame) return `the key ${visibleKey(key)} is not the same`;
+  }
+  return undefined;
 }
 
 /** Waits until the backups have a revision that the cluster has just reached, and returns their history. */

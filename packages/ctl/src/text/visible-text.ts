@@ -15,6 +15,11 @@ export function visibleText(data: string | Uint8Array): string {
     .replace(/[^\n\t -~]/g, escaped);
 }
 
+/** Shows a key, or a sentence about one, in a single line. */
+export function visibleKey(key: string | Uint8Array): string {
+  return visibleText(key).replaceAll('\n', '\\n');
+}
+
 function escaped(character: string): string {
   return `\\x${character.charCodeAt(0).toString(16).padStart(2, '0')}`;
 }

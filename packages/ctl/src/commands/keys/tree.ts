@@ -5,7 +5,7 @@ import { Cluster } from '../../connection/cluster.ts';
 import { readAllowed } from '../../connection/read-allowed.ts';
 import { badArguments } from '../../ctl-error.ts';
 import { TextWriter } from '../../printing/text-writer.ts';
-import { visibleText } from '../../text/visible-text.ts';
+import { visibleKey } from '../../text/visible-text.ts';
 import { keyTree, treeLines } from './key-tree.ts';
 import { missingKey } from './missing-key.ts';
 
@@ -27,7 +27,7 @@ export async function tree(context: CommandContext): Promise<void> {
   const below = found.filter((key) => key.subarray(0, Buffer.byteLength(folder)).equals(Buffer.from(folder)));
   const [root, keys] = below.length > 0 ? [folder, below] : [given, found];
   // A line holds one key, whatever is in it.
-  const names = keys.map((key) => visibleText(key.subarray(Buffer.byteLength(root))).replaceAll('\n', '\\n'));
+  const names = keys.map((key) => visibleKey(key.subarray(Buffer.byteLength(root))));
   const out = new TextWriter();
   out.line(root === '' ? '.' : root);
   for (const line of treeLines(keyTree(names, separator), flags.number('depth') || Number.POSITIVE_INFINITY))
