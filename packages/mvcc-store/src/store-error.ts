@@ -9,6 +9,7 @@ const answers = {
   'invalid-sort-option': 'invalid-sort-option',
   'too-many-operations': 'too-many-ops',
   'answer-too-large': 'answer-too-large',
+  'answer-beyond-memory': 'answer-beyond-memory',
   closed: 'store-closed',
   corrupt: 'store-damaged',
 } as const satisfies Record<string, ServerErrorCode>;

@@ -11,6 +11,8 @@ const heavyMs = 20;
 export class Account {
   /** Ends the client's connection. Called when memory is short and nobody holds more of `what`. */
   drop: (what: string) => void;
+  /** The user of the client's latest call, for the log. */
+  user: string | undefined = undefined;
   #usedMs = 0;
   #sinceMs = 0;
 

@@ -41,12 +41,10 @@ it('a budget also counts for the one above it', () => {
   expect([all.bytes, answers.bytes, requests.bytes]).toEqual([50, 0, 50]);
 });
 
-it('the shares of memory leave half of it to the store, and what clients hold fits into theirs', () => {
+it('what clients hold fits into their share of memory', () => {
   const percent = (...of: MemoryLimit[]) => of.reduce((sum, each) => sum + each.percent, 0);
-  expect(limits.clients.percent).toBeLessThanOrEqual(50);
-  expect(percent(limits.requests, limits.answers, limits.reads, limits.writes)).toBeLessThanOrEqual(
-    limits.clients.percent,
-  );
+  expect(limits.reads.percent).toBeLessThan(limits.answers.percent);
+  expect(percent(limits.requests, limits.answers, limits.writes)).toBeLessThanOrEqual(limits.clients.percent);
 });
 
 it('a small process allows its clients less', () => {
@@ -54,6 +52,21 @@ it('a small process allows its clients less', () => {
   const mebibyte = 1024 ** 2;
   const small = new Sharing({ clock, processBytes: 512 * mebibyte });
   const large = new Sharing({ clock, processBytes: 64 * 1024 * mebibyte });
-  expect(small.answers.bytesMax).toBe(128 * mebibyte);
-  expect(large.answers.bytesMax).toBe(2048 * mebibyte);
+  expect(small.answers.bytesMax).toBe(256 * mebibyte);
+  expect(large.answers.bytesMax).toBe(3072 * mebibyte);
+  expect(large.answerBytesMax).toBeGreaterThan(2 ** 31);
+});
+
+it('clients get what the data leaves, and a little in any case', () => {
+  const sharing = new Sharing({ clock: new VirtualClock(), processBytes: 1000 });
+  const left = (dataBytes: number) => {
+    sharing.leaveRoomFor(dataBytes);
+    return [sharing.clients.bytesMax, sharing.answerBytesMax];
+  };
+  expect([left(100), left(550), left(880), left(100)]).toEqual([
+    [650, 420],
+    [300, 220],
+    [120, 60],
+    [650, 420],
+  ]);
 });

@@ -17,7 +17,8 @@ export interface BudgetOptions {
  */
 export class Budget {
   readonly what: string;
-  readonly bytesMax: number;
+  /** If it is lowered, that takes effect when somebody holds more. */
+  bytesMax: number;
   readonly #parent: Budget | undefined;
   readonly #parts: Budget[] = [];
   readonly #holdings = new Set<Holding>();
@@ -32,6 +33,11 @@ export class Budget {
 
   get bytes(): number {
     return this.#bytes;
+  }
+
+  /** The bytes that can be added before somebody is dropped. */
+  get freeBytes(): number {
+    return Math.min(this.bytesMax - this.#bytes, this.#parent?.freeBytes ?? Number.POSITIVE_INFINITY);
   }
 
   /** Counts what an account holds, from now on. */

@@ -44,18 +44,19 @@ export const limits = {
   backups: memory(64, 4, 'the newest changes, until they are backed up; older ones are read from the database'),
   garbage: memory(128, 4, 'garbage between two collections, or as much as the heap holds, if that is more'),
 
-  clients: memory(4096, 50, 'everything below that clients make a member hold'),
+  clients: memory(4096, 65, 'everything below that clients make a member hold, if its data leaves that much'),
+  clientsBesideData: memory(4096, 12, 'the same if it leaves less'),
   requests: memory(256, 8, 'requests that have not arrived completely'),
   requestsOfClient: memory(128, 4, 'the same for one connection: a thousand requests of the largest size take 100 MiB'),
   largeRequestsOfClient: memory(32, 2, 'requests above 64 KiB that one connection may send at the same time'),
-  answers: memory(2048, 25, 'answers that wait for their clients'),
+  answers: memory(3072, 50, 'answers that are being read or wait for their clients'),
   stalledAnswers: memory(1024, 12, 'the same for clients that read nothing'),
   answersOfClient: memory(
     1024,
     12,
     'the same for one connection, which may make no more requests until it has read some',
   ),
-  reads: memory(256, 8, 'what large reads under way have found; beyond it, one goes on at a time'),
+  reads: memory(256, 8, 'what large reads under way have found of their answers; beyond it, one goes on at a time'),
   writes: memory(128, 5, 'writes that have not been applied'),
 
   snapshots: places(16, 'copies of the database being sent to clients'),

@@ -1,5 +1,6 @@
 import { Account } from './account.ts';
 import { Gate, type Place } from './gate.ts';
+import { type AnswerMemory, GrowingAnswer } from './growing-answer.ts';
 import type { Slices } from './sliced-work.ts';
 import type { Turns } from './turns.ts';
 
@@ -14,29 +15,36 @@ export class HeldBytes implements Disposable {
   /** For whom it is read. */
   readonly account: Account;
   readonly #gate: Gate;
+  readonly #memory: AnswerMemory | undefined;
   #place: Place | undefined;
+  #answer: GrowingAnswer | undefined;
   #uncounted = 0;
 
-  constructor(gate: Gate, account: Account) {
+  constructor(gate: Gate, account: Account, memory?: AnswerMemory) {
     this.#gate = gate;
     this.account = account;
+    this.#memory = memory;
   }
 
-  add(bytes: number): void {
-    this.#uncounted += bytes;
-    if (this.#uncounted < smallBytesMax) return;
+  /** Returns false if that is more than the member has for one answer. The read should end then. */
+  add(bytes: number): boolean {
+    const added = this.#uncounted + bytes;
+    this.#uncounted = added < smallBytesMax ? added : 0;
+    if (added < smallBytesMax) return true;
     this.#place ??= this.#gate.admit(this.account);
-    this.#place.grow(this.#uncounted);
-    this.#uncounted = 0;
+    this.#place.grow(added);
+    this.#answer ??= this.#memory && new GrowingAnswer(this.#memory, this.account);
+    return this.#answer?.add(added) ?? true;
   }
 
   /** Undefined if the read may go on. Otherwise resolves when to ask again. Ask before each slice. */
   room(): Promise<void> | undefined {
-    return this.#place === undefined ? this.#gate.room() : this.#place.grow(0);
+    return this.#place === undefined ? this.#gate.room() : (this.#place.grow(0) ?? this.#answer?.room());
   }
 
   [Symbol.dispose](): void {
-    this.#place?.leave();
+    if (this.#answer === undefined) this.#place?.leave();
+    else this.#answer.handOver(() => this.#place?.leave());
   }
 }
 
@@ -44,11 +52,13 @@ export class HeldBytes implements Disposable {
 export class Reads {
   readonly #turns: Turns;
   readonly #gate: Gate;
+  readonly #memory: AnswerMemory | undefined;
   /** Stands for everybody who does not say for which client they read. */
   readonly #anyone = new Account();
 
-  constructor(turns: Turns, bytesMax: number) {
+  constructor(turns: Turns, bytesMax: number, memory?: AnswerMemory) {
     this.#turns = turns;
+    this.#memory = memory;
     this.#gate = new Gate({ sizeMax: bytesMax });
   }
 
@@ -63,7 +73,8 @@ export class Reads {
     account: Account = this.#anyone,
     requireWanted?: () => void,
   ): Result | Promise<Result> {
-    return this.#turns.run(account, holding(new HeldBytes(this.#gate, account), read), requireWanted);
+    const held = new HeldBytes(this.#gate, account, this.#memory);
+    return this.#turns.run(account, holding(held, read), requireWanted);
   }
 }
 

@@ -6,6 +6,11 @@ import { Reads } from './reads.ts';
 import { Turns } from './turns.ts';
 import { UnreadAnswers } from './unread-answers.ts';
 
+/** The share of a process's memory for data and clients. The rest is for garbage. */
+const usableShare = 0.85;
+/** Room for small requests beside what clients hold, as a share of the same. */
+const spareShare = 0.005;
+
 export interface SharingOptions {
   /** Without `setTimer`, the system's timers are used. */
   readonly clock: Pick<Clock, 'monotonicMs' | 'nextTurn'> & Partial<Pick<Clock, 'setTimer'>>;
@@ -25,7 +30,7 @@ export class Sharing {
   readonly requests: Budget;
   readonly answers: Budget;
   readonly stalledAnswers: Budget;
-  /** Fills the two budgets of answers. */
+  /** Fills the two budgets of answers with those that are complete. */
   readonly unread: UnreadAnswers;
   readonly reads: Reads;
   /** The memory that the process may use, in bytes. */
@@ -42,7 +47,23 @@ export class Sharing {
     this.answers = this.#budget('unread_answers', limits.answers, this.clients);
     this.stalledAnswers = this.#budget('unread_answers', limits.stalledAnswers, this.answers);
     this.unread = new UnreadAnswers(this, clock.setTimer?.bind(clock));
-    this.reads = new Reads(this.turns, this.bytesMax(limits.reads));
+    this.reads = new Reads(this.turns, this.bytesMax(limits.reads), this);
+  }
+
+  /** The most that one answer may take, in bytes. It leaves room for the reads that wait meanwhile. */
+  get answerBytesMax(): number {
+    const bytes = Math.min(this.answers.bytesMax, this.clients.bytesMax);
+    return Math.max(bytes / 2, bytes - this.bytesMax(limits.reads));
+  }
+
+  /** Takes note of how much memory the member needs without its clients, in bytes. They get what is left. */
+  leaveRoomFor(dataBytes: number): void {
+    const leftBytes = usableShare * this.processBytes - dataBytes;
+    const leastBytes = this.bytesMax(limits.clientsBesideData);
+    const { clients } = this;
+    // What they have been allowed to take stays theirs, or else the next small request would drop one of them.
+    const takenBytes = Math.min(clients.bytesMax, clients.bytes + spareShare * this.processBytes);
+    clients.bytesMax = Math.max(leastBytes, takenBytes, Math.min(leftBytes, this.bytesMax(limits.clients)));
   }
 
   /** The bytes that a limit allows in this process. */

@@ -57,8 +57,8 @@ it('clients that read nothing are closed if too much is unread, those with the m
 });
 
 it('clients that read are closed only if far too much is unread', () => {
-  expect(dropped({ a: [900, true], b: [1100, true], c: [1, true] })).toBe('');
-  expect(dropped({ a: [900, true], b: [1200, true], c: [1, true] })).toBe('b');
+  expect(dropped({ a: [1400, true], b: [1600, true], c: [1, true] })).toBe('');
+  expect(dropped({ a: [1400, true], b: [1700, true], c: [1, true] })).toBe('b');
 });
 
 it('connections that say when bytes wait are looked at only then', () => {

@@ -23,7 +23,8 @@ interface Budgets {
 interface Waiting {
   readonly budget: Budget;
   readonly holding: Holding;
-  bytesSent: number;
+  /** At the last check. */
+  bytesSent: number | undefined;
 }
 
 /**
@@ -60,15 +61,25 @@ export class UnreadAnswers {
     this.#timer = undefined;
   }
 
+  /** Brings the budgets up to date between two checks. */
+  recount(): void {
+    this.#look(false);
+  }
+
+  /** Gives clients time to read. */
+  pause(ms: number): Promise<void> {
+    return new Promise((resolve) => this.#setTimer(ms, resolve));
+  }
+
   #schedule(): void {
     this.#timer ??= this.#setTimer(periodMs, () => {
       this.#timer = undefined;
-      this.#look();
+      this.#look(true);
       if (this.#readers.size > 0) this.#schedule();
     });
   }
 
-  #look(): void {
+  #look(isCheck: boolean): void {
     const grown: { readonly holding: Holding; readonly bytesQueued: number }[] = [];
     for (const reader of this.#readers) {
       const { bytesQueued } = reader;
@@ -77,7 +88,7 @@ export class UnreadAnswers {
         if (reader.saysWhenWaiting === true) this.#readers.delete(reader);
         continue;
       }
-      const { holding } = this.#count(reader, reader.stats.bytesSent);
+      const { holding } = isCheck ? this.#check(reader) : (this.#waiting.get(reader) ?? this.#begin(reader));
       if (bytesQueued > holding.bytes) grown.push({ holding, bytesQueued });
       else holding.add(bytesQueued - holding.bytes);
     }
@@ -86,17 +97,20 @@ export class UnreadAnswers {
     for (const { holding, bytesQueued } of grown) holding.add(bytesQueued - holding.bytes);
   }
 
-  /** Clients that have read nothing since the last look have a smaller budget. */
-  #count(reader: Reader, bytesSent: number): Waiting {
+  /** Clients that have read nothing since the last check have a smaller budget. */
+  #check(reader: Reader): Waiting {
+    const { bytesSent } = reader.stats;
     const before = this.#waiting.get(reader);
     const { answers, stalledAnswers } = this.#budgets;
     const budget = before?.bytesSent === bytesSent ? stalledAnswers : answers;
-    if (before?.budget === budget) {
-      before.bytesSent = bytesSent;
-      return before;
-    }
+    const waiting = before?.budget === budget ? before : this.#begin(reader, budget);
+    waiting.bytesSent = bytesSent;
+    return waiting;
+  }
+
+  #begin(reader: Reader, budget: Budget = this.#budgets.answers): Waiting {
     this.#forget(reader);
-    const waiting = { budget, holding: budget.holdingOf(reader.account), bytesSent };
+    const waiting: Waiting = { budget, holding: budget.holdingOf(reader.account), bytesSent: undefined };
     this.#waiting.set(reader, waiting);
     return waiting;
   }

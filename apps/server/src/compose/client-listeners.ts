@@ -49,7 +49,8 @@ export class ClientListeners {
     const disconnected = new RepeatedWarning((count, last) =>
       logger.warn('disconnected a client that broke a limit or the protocol', { ...last, count }),
     );
-    this.onDisconnect = ({ address }, reason) => disconnected.add({ 'remote-addr': address, reason });
+    this.onDisconnect = ({ address, account }, reason) =>
+      disconnected.add({ 'remote-addr': address, ...(account?.user ? { user: account.user } : {}), reason });
   }
 
   /**

@@ -24,7 +24,6 @@ import type { ServerConfig } from '../config/server-config.ts';
 import type { CountedServices } from '../metrics/client-metrics.ts';
 import type { ServerTls } from '../tls/server-tls.ts';
 import type { MemberTracing } from '../tracing/member-tracing.ts';
-import type { MemberBackend } from './backend/etcd-backend.ts';
 import { ClientListeners, type Served } from './client-listeners.ts';
 import { consoleAtRoot } from './console-at-root.ts';
 import { requestStats } from './request-stats.ts';
@@ -59,7 +58,7 @@ export class ClientSide {
   }
 
   /** Creates a member's services and `more` methods, and returns them for their metrics. */
-  createServices(backend: MemberBackend, tracing?: MemberTracing, more: readonly AnyMethod[] = []): CountedServices {
+  createServices(backend: EtcdBackend, tracing?: MemberTracing, more: readonly AnyMethod[] = []): CountedServices {
     const config = this.#config;
     const failpoints = this.#failpoints;
     const services = etcdServices(backend, {
@@ -86,7 +85,7 @@ export class ClientSide {
         clientIntervalMsMin: config.grpcKeepaliveMinTimeMs,
       },
       timesCalls: config.metrics === 'extensive',
-      slowCalls: this.#slowCalls(backend),
+      slowCalls: this.#slowCalls(),
       onDisconnect: this.#listeners.onDisconnect,
     });
     this.#grpc = grpc;
@@ -95,13 +94,13 @@ export class ClientSide {
   }
 
   /** As in etcd, every unary call is logged at level debug, and slow ones as warnings. */
-  #slowCalls({ identity }: MemberBackend): NonNullable<GrpcServerOptions['slowCalls']> {
+  #slowCalls(): NonNullable<GrpcServerOptions['slowCalls']> {
     const { warningUnaryRequestDurationMs: warnMs, log } = this.#config;
     return {
       limitMs: log.level === 'debug' ? -1 : warnMs,
       report: (slow) => {
         const level = slow.durationMs > warnMs ? 'warn' : 'debug';
-        const user = slow.call && identity.nameOf(slow.call);
+        const user = slow.call?.user;
         this.#logger[level]('request stats', { ...requestStats(slow), ...(user ? { user } : {}) });
       },
     };

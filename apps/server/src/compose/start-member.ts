@@ -78,7 +78,7 @@ export async function serveMember(
     config.tracing && (await MemberTracing.open(config.tracing, clock, log.named('tracing/member-tracing.ts')));
   const clients = new ClientSide(config, tls.clientListener, sharing, log.named('compose/client-side.ts'), failpoints);
   const ended = Promise.withResolvers<MemberEnd>();
-  const memory = new MemoryWatch({ sharing, logger: log.named('process/memory-watch.ts') });
+  const memory = new MemoryWatch({ sharing, clock, logger: log.named('process/memory-watch.ts') });
   const surroundings = { clock, sharing, log, tls, tracing, disk, failpoints, onEnd: ended.resolve };
 
   const { listenClientUrls, listenClientHttpUrls, listenMetricsUrls } = config;

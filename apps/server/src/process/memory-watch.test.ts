@@ -1,37 +1,40 @@
 import { silentLogger } from '@quorate/ports';
-import { Sharing } from '@quorate/sharing';
+import { Account, Sharing } from '@quorate/sharing';
 import { VirtualClock } from '@quorate/simulated-ports';
 import { expect, it } from 'vitest';
 import { MemoryWatch } from './memory-watch.ts';
 
 const mebibyte = 1024 ** 2;
 
-function watchOf(megabytes: { resident: number; heap: number; buffers: number }) {
+function watchOf(megabytes: { resident: number; heap: number; buffers: number; garbage?: number }) {
   const lines: string[] = [];
   const log = (message: string) => lines.push(message);
-  const sharing = new Sharing({ clock: new VirtualClock(), processBytes: 1000 * mebibyte });
+  const clock = new VirtualClock();
+  const sharing = new Sharing({ clock, processBytes: 1000 * mebibyte });
   const measure = () => ({
     residentBytes: megabytes.resident * mebibyte,
     heapBytes: megabytes.heap * mebibyte,
     heapBytesMax: 500 * mebibyte,
-    bufferBytes: megabytes.buffers * mebibyte,
+    bufferBytes: (megabytes.buffers + (megabytes.garbage ?? 0)) * mebibyte,
   });
+  const collect = () => {
+    lines.push('collected');
+    megabytes.garbage = 0;
+  };
   const logger = { ...silentLogger, warn: log, error: log };
-  const watch = new MemoryWatch({ sharing, logger, measure, collect: () => lines.push('collected') });
-  return { sharing, lines, watch };
-}
-
-it('a member refuses to store more when its data takes almost all memory, until some of it is free again', () => {
-  const use = { resident: 840, heap: 100, buffers: 700 };
-  const { sharing, lines, watch } = watchOf(use);
+  const watch = new MemoryWatch({ sharing, logger, clock, measure, collect });
   const isShort = () => {
     watch.look();
     return sharing.isShortOfMemory;
   };
+  return { sharing, lines, watch, isShort };
+}
+
+it('a member refuses to store more when its data takes almost all memory, until some of it is free again', () => {
+  const use = { resident: 790, heap: 100, buffers: 700 };
+  const { lines, isShort } = watchOf(use);
   expect(isShort()).toBe(false);
   use.resident = 860;
-  // It may be garbage.
-  expect(isShort()).toBe(false);
   expect(isShort()).toBe(true);
   use.buffers = 620;
   expect(isShort()).toBe(true);
@@ -41,11 +44,25 @@ it('a member refuses to store more when its data takes almost all memory, until 
   expect(lines).toEqual(['collected', expect.stringContaining('almost all memory')]);
 });
 
+it('garbage is collected however often it fills the memory, and never counts as data', () => {
+  const use = { resident: 990, heap: 100, buffers: 400, garbage: 0 };
+  const { lines, sharing, isShort } = watchOf(use);
+  for (let list = 0; list < 3; list++) {
+    use.garbage = 300;
+    expect(isShort()).toBe(false);
+  }
+  expect(lines).toEqual(['collected', 'collected', 'collected']);
+  expect(sharing.clients.bytesMax).toBe(250 * mebibyte);
+});
+
+it('nor does an answer that has just been handed to its connection', () => {
+  const { sharing, isShort } = watchOf({ resident: 990, heap: 100, buffers: 700 });
+  sharing.unread.add({ account: new Account(), bytesQueued: 300 * mebibyte, stats: { bytesSent: 0 } });
+  expect(isShort()).toBe(false);
+});
+
 it('a full heap counts as well', () => {
-  const { sharing, watch } = watchOf({ resident: 500, heap: 450, buffers: 0 });
-  watch.look();
-  watch.look();
-  expect(sharing.isShortOfMemory).toBe(true);
+  expect(watchOf({ resident: 500, heap: 450, buffers: 0 }).isShort()).toBe(true);
 });
 
 it('at the start, a member warns if its keys need more memory than there is', () => {
@@ -61,6 +78,6 @@ it('a member that can open no more files, and so cannot measure its memory, goes
   const measure = () => {
     throw new Error('EMFILE: too many open files, uv_resident_set_memory');
   };
-  new MemoryWatch({ sharing, logger: silentLogger, measure }).look();
+  new MemoryWatch({ sharing, logger: silentLogger, clock: new VirtualClock(), measure }).look();
   expect(sharing.isShortOfMemory).toBe(false);
 });

@@ -1,12 +1,12 @@
 import { getHeapStatistics } from 'node:v8';
-import { type Logger, RepeatedWarning } from '@quorate/ports';
+import { type Clock, type Logger, RepeatedWarning } from '@quorate/ports';
 import type { Sharing } from '@quorate/sharing';
 import { collectGarbage } from './collect-garbage.ts';
 
 const mebibyte = 1024 ** 2;
 
-/** Interval between measurements, in milliseconds. Keys that are written in this time take a few megabytes. */
-const periodMs = 500;
+/** Interval between measurements, in milliseconds. A long list leaves a few dozen megabytes of garbage in this time. */
+const periodMs = 100;
 
 /**
  * A member refuses to store more when its data takes this share of its memory, until it takes less than the second one.
@@ -15,8 +15,12 @@ const periodMs = 500;
 const fullShare = 0.85;
 const relaxedShare = 0.8;
 
-/** While memory is short, garbage is collected this often, in milliseconds. */
+/** While memory is full, garbage is collected this often, in milliseconds, and whenever it may take this share. */
 const collectEveryMs = 10_000;
+const garbageShare = 0.05;
+
+/** After a collection, the member works this many times as long before the next one. */
+const restPerCollection = 4;
 
 /** What Node takes besides the heap and buffers, in bytes. */
 const runtimeBytes = 100 * mebibyte;
@@ -44,23 +48,31 @@ export interface MemoryWatchOptions {
   /** Learns when memory is short, so that the member refuses to store more. */
   readonly sharing: Sharing;
   readonly logger: Logger;
+  readonly clock: Pick<Clock, 'monotonicMs'>;
   readonly measure?: () => MemoryUse;
   readonly collect?: () => void;
 }
 
-/** Notices in time when a member's data outgrows its memory. Otherwise the system would kill it without a word. */
+/**
+ * Keeps a member within its memory, or else the system would kill it without a word. When memory is almost full, it
+ * collects garbage, leaves clients what the data does not need, and refuses writes if the data takes it all.
+ */
 export class MemoryWatch {
   readonly #sharing: Sharing;
   readonly #logger: Logger;
+  readonly #clock: Pick<Clock, 'monotonicMs'>;
   readonly #measure: () => MemoryUse;
   readonly #collect: () => void;
   readonly #refusals: RepeatedWarning;
-  #collectedMs = Number.NEGATIVE_INFINITY;
+  #collected = { atMs: Number.NEGATIVE_INFINITY, tookMs: 0 };
+  /** What the data took after the last collection. */
+  #dataShare = 0;
   #timer: NodeJS.Timeout | undefined;
 
-  constructor({ sharing, logger, measure = ofThisProcess, collect = collectGarbage }: MemoryWatchOptions) {
+  constructor({ sharing, logger, clock, measure = ofThisProcess, collect = collectGarbage }: MemoryWatchOptions) {
     this.#sharing = sharing;
     this.#logger = logger;
+    this.#clock = clock;
     this.#measure = measure;
     this.#collect = collect;
     this.#refusals = new RepeatedWarning((_count, fields) =>
@@ -80,16 +92,48 @@ export class MemoryWatch {
     const sharing = this.#sharing;
     const use = this.#measured();
     if (use === undefined) return;
-    const dataBytes = this.#dataBytes(use);
-    const share = Math.max(dataBytes / sharing.processBytes, use.heapBytes / use.heapBytesMax);
+    const share = this.#shareOf(use, sharing.clients.bytes);
+    const isFull = this.#shareOf(use, 0) > relaxedShare;
+    if (isFull && this.#collects(share)) this.#judge();
+    // With garbage, it is not known how much the data takes, but it is at most this much.
+    else if (!isFull && share < this.#dataShare) this.#note(use, share);
+  }
+
+  /** Collects garbage if there may be much of it. */
+  #collects(share: number): boolean {
+    const startedMs = this.#clock.monotonicMs();
+    const sinceMs = startedMs - this.#collected.atMs;
+    if (sinceMs < collectEveryMs && share < this.#dataShare + garbageShare) return false;
+    if (sinceMs < this.#collected.tookMs * restPerCollection) return false;
+    this.#collect();
+    const atMs = this.#clock.monotonicMs();
+    this.#collected = { atMs, tookMs: atMs - startedMs };
+    return true;
+  }
+
+  /** Right after a collection, everything that clients do not hold is data. */
+  #judge(): void {
+    const sharing = this.#sharing;
+    sharing.unread.recount();
+    const use = this.#measured();
+    if (use !== undefined) this.#note(use, this.#shareOf(use, sharing.clients.bytes));
+  }
+
+  #note(use: MemoryUse, share: number): void {
+    const sharing = this.#sharing;
+    const dataBytes = usedBytes(use) - sharing.clients.bytes;
     const wasShort = sharing.isShortOfMemory;
-    const isShort = share > (wasShort ? relaxedShare : fullShare);
-    // Part of it may be garbage. The next look tells.
-    if (isShort && this.#collectsNow()) return;
-    sharing.isShortOfMemory = isShort;
-    if (!isShort || wasShort) return;
+    this.#dataShare = share;
+    sharing.leaveRoomFor(dataBytes);
+    sharing.isShortOfMemory = share > (wasShort ? relaxedShare : fullShare);
+    if (!sharing.isShortOfMemory || wasShort) return;
     const { heapBytes, heapBytesMax } = use;
     this.#refusals.add({ ...this.#fields(dataBytes), 'heap-bytes': heapBytes, 'heap-limit-bytes': heapBytesMax });
+  }
+
+  /** The share of the process's memory or of its heap that is in use, whichever is more. */
+  #shareOf(use: MemoryUse, exceptBytes: number): number {
+    return Math.max((usedBytes(use) - exceptBytes) / this.#sharing.processBytes, use.heapBytes / use.heapBytesMax);
   }
 
   #measured(): MemoryUse | undefined {
@@ -100,24 +144,11 @@ export class MemoryWatch {
     }
   }
 
-  #collectsNow(): boolean {
-    const nowMs = performance.now();
-    if (nowMs - this.#collectedMs < collectEveryMs) return false;
-    this.#collectedMs = nowMs;
-    this.#collect();
-    return true;
-  }
-
   /** Warns if the member has too little memory for its keys, even if they have fitted in so far. */
   checkKeys(keys: number): void {
     const neededBytes = emptyBytes + keys * keyBytes;
     if (neededBytes <= this.#sharing.processBytes * fullShare) return;
     this.#logger.warn('this member has too little memory for its keys', { keys, ...this.#fields(neededBytes) });
-  }
-
-  #dataBytes({ residentBytes, heapBytes, bufferBytes }: MemoryUse): number {
-    // Memory that was freed may stay with the process, and is used again.
-    return Math.min(residentBytes, heapBytes + bufferBytes + runtimeBytes) - this.#sharing.clients.bytes;
   }
 
   #fields(neededBytes: number) {
@@ -128,4 +159,9 @@ export class MemoryWatch {
         'give every member more memory, or delete keys and compact (see "Memory" in docs/operating.md for what keys need)',
     };
   }
+}
+
+function usedBytes({ residentBytes, heapBytes, bufferBytes }: MemoryUse): number {
+  // Memory that was freed may stay with the process, and is used again.
+  return Math.min(residentBytes, heapBytes + bufferBytes + runtimeBytes);
 }

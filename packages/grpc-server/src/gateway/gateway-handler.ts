@@ -32,7 +32,7 @@ export interface GatewayOptions {
  * objects, one after the other.
  */
 export function gatewayHandler(server: GrpcServer, options: GatewayOptions = {}): HttpHandler {
-  const conversion = new JsonConversion(server.sharing.turns);
+  const conversion = new JsonConversion(server.sharing);
   const jsonBytesMax = (options.receiveBytesMax ?? 2_097_152) * jsonBytesPerMessageByte;
   return async (request) => {
     const method = gatewayMethod(request.path);
@@ -118,7 +118,7 @@ async function unaryResponse(
   call: LocalCall,
   conversion: JsonConversion,
 ): Promise<HttpResponse> {
-  return { status: 200, headers: okHeaders, body: await conversion.toJson(response, await call.answer(), call) };
+  return { status: 200, headers: okHeaders, body: await conversion.toJson(response, await call.encodedAnswer(), call) };
 }
 
 /** Waits for the first message, because until then an error can still set the HTTP status. */
@@ -128,10 +128,13 @@ async function streamResponse(
   conversion: JsonConversion,
 ): Promise<HttpResponse> {
   const messages = call.messages()[Symbol.asyncIterator]();
-  const toLine = async (message: Uint8Array) => {
+  async function* lineOf(message: Uint8Array): AsyncIterable<Uint8Array> {
     const json = await conversion.toJson(response, message, call);
-    return Buffer.concat([Buffer.from('{"result":'), Buffer.from(json), Buffer.from('}\n')]);
-  };
+    if (typeof json === 'string') return yield Buffer.from(`{"result":${json}}\n`);
+    yield Buffer.from('{"result":');
+    yield* json;
+    yield Buffer.from('}\n');
+  }
   let first: IteratorResult<Uint8Array>;
   try {
     first = await messages.next();
@@ -141,7 +144,7 @@ async function streamResponse(
   }
   async function* lines(): AsyncIterable<Uint8Array> {
     try {
-      for (let next = first; next.done !== true; next = await messages.next()) yield await toLine(next.value);
+      for (let next = first; next.done !== true; next = await messages.next()) yield* lineOf(next.value);
     } catch (error) {
       yield line({ error: describe(toGatewayError(error)) });
     } finally {

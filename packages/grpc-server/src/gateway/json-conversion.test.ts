@@ -1,5 +1,5 @@
 import { systemClock } from '@quorate/http2';
-import { PutRequest } from '@quorate/protocol';
+import { KeyValue, PutRequest, RangeResponse } from '@quorate/protocol';
 import { Sharing } from '@quorate/sharing';
 import { expect, it } from 'vitest';
 import type { Call } from '../rpc/call.ts';
@@ -14,7 +14,7 @@ it('requests that are complete at the same moment are converted in several turns
     next = setImmediate(count);
   };
   let next = setImmediate(count);
-  const conversion = new JsonConversion(new Sharing({ clock: systemClock }).turns);
+  const conversion = new JsonConversion(new Sharing({ clock: systemClock }));
   const slowly = {
     ...PutRequest,
     encode: () => {
@@ -30,6 +30,24 @@ it('requests that are complete at the same moment are converted in several turns
 });
 
 it('an error reaches the caller', () => {
-  const conversion = new JsonConversion(new Sharing({ clock: systemClock }).turns);
+  const conversion = new JsonConversion(new Sharing({ clock: systemClock }));
   expect(() => conversion.toMessage(PutRequest, '{', call)).toThrow('not valid JSON');
+});
+
+it('a large answer is converted in parts, and refused if the member lacks the memory', async () => {
+  const sharing = new Sharing({ clock: systemClock, processBytes: 20e6 });
+  const conversion = new JsonConversion(sharing);
+  const answerOf = (keys: number) =>
+    RangeResponse.encode(
+      RangeResponse.create({ kvs: Array(keys).fill(KeyValue.create({ value: new Uint8Array(1e5) })) }),
+    );
+  const parts = [];
+  for await (const part of await conversion.toJson(RangeResponse, answerOf(10), call)) {
+    parts.push(Buffer.from(part));
+    expect(sharing.clients.bytes).toBeGreaterThan(2e6);
+  }
+  expect(parts.length).toBeGreaterThan(3);
+  expect(JSON.parse(Buffer.concat(parts).toString()).kvs).toHaveLength(10);
+  await expect(conversion.toJson(RangeResponse, answerOf(50), call)).rejects.toThrow('needs more memory');
+  expect(sharing.clients.bytes).toBe(0);
 });

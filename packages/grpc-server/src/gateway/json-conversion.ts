@@ -1,5 +1,7 @@
 import type { AnyMessageCodec } from '@quorate/protocol';
-import { Gate, type Slices, type Turns } from '@quorate/sharing';
+import type { Sharing, Slices } from '@quorate/sharing';
+import { etcdError } from '../etcd/etcd-errors.ts';
+import { type EncodedMessage, joinMessage, messageBytes } from '../message/framing.ts';
 import { accountOf } from '../rpc/account-of.ts';
 import type { Call } from '../rpc/call.ts';
 import { RpcError } from '../status/rpc-error.ts';
@@ -14,36 +16,60 @@ const requestCharactersPerMs = 2048;
 const smallAnswerBytesMax = 256 * 1024;
 
 /** Characters of a larger answer that are written in one slice. */
-const sliceCharactersMax = 1024 * 1024;
+const partCharactersMax = 256 * 1024;
+
+/** A large answer is in memory this many times: first its parts and their sum, then that and the decoded message. */
+const copies = 2;
 
 /**
  * Converts between JSON and messages when it is the client's turn. Any number of requests can be complete at the same
  * moment, and large ones take a tenth of a second each.
  */
 export class JsonConversion {
-  readonly #turns: Turns;
-  /** One at a time, because each takes several times its size. */
-  readonly #largeAnswers = new Gate({ sizeMax: 1 });
+  readonly #sharing: Sharing;
 
-  constructor(turns: Turns) {
-    this.#turns = turns;
+  constructor(sharing: Sharing) {
+    this.#sharing = sharing;
   }
 
   /** Encodes the message that a client has sent as JSON. */
   toMessage(codec: AnyMessageCodec, text: string, call: Call): Uint8Array | Promise<Uint8Array> {
-    return this.#run(call, encoded(codec, text));
+    return this.#run(call, () => codec.encode(fromJson(codec, parseJson(text))), text.length / requestCharactersPerMs);
   }
 
-  /** Converts an encoded message to JSON text. Rejects with Canceled once the call is cancelled. */
-  async toJson(codec: AnyMessageCodec, message: Uint8Array, call: Call): Promise<string | Uint8Array> {
-    if (message.length <= smallAnswerBytesMax) return this.#run(call, written(codec, message));
-    using _place = await this.#largeAnswers.enter(accountOf(call));
-    requireWanted(call);
-    return await this.#run(call, written(codec, message));
+  /**
+   * Converts an encoded message to JSON text. A large one comes in parts, as fast as they are taken. Rejects with
+   * Canceled once the call is cancelled, and with ResourceExhausted if the member lacks the memory.
+   */
+  async toJson(
+    codec: AnyMessageCodec,
+    message: EncodedMessage,
+    call: Call,
+  ): Promise<string | AsyncIterable<Uint8Array>> {
+    const bytes = messageBytes(message);
+    if (bytes <= smallAnswerBytesMax)
+      return this.#run(call, () => JSON.stringify(toJson(codec, codec.decode(joinMessage(message)))));
+    if (copies * bytes > this.#sharing.answerBytesMax) throw etcdError('answer-beyond-memory');
+    return this.#inParts(codec, joinMessage(message), call);
   }
 
-  #run<Result>(call: Call, slices: Slices<Result>): Result | Promise<Result> {
-    return this.#turns.run(accountOf(call), slices, () => requireWanted(call));
+  async *#inParts(codec: AnyMessageCodec, message: Uint8Array, call: Call): AsyncGenerator<Uint8Array> {
+    const holding = this.#sharing.answers.holdingOf(accountOf(call));
+    try {
+      holding.add(copies * message.length);
+      const pieces = await this.#run(call, () => jsonPieces(codec, codec.decode(message)));
+      for (;;) {
+        const part = await this.#run(call, () => nextPart(pieces));
+        if (part.length === 0) return;
+        yield part;
+      }
+    } finally {
+      holding.release();
+    }
+  }
+
+  #run<Result>(call: Call, work: () => Result, expectedMs = 0): Result | Promise<Result> {
+    return this.#sharing.turns.run(accountOf(call), inOneSlice(work, expectedMs), () => requireWanted(call));
   }
 }
 
@@ -51,22 +77,18 @@ function requireWanted(call: Call): void {
   if (call.cancelled) throw new RpcError(StatusCode.Canceled, 'context canceled');
 }
 
-function* encoded(codec: AnyMessageCodec, text: string): Slices<Uint8Array> {
-  const expectedMs = text.length / requestCharactersPerMs;
+function* inOneSlice<Result>(work: () => Result, expectedMs: number): Slices<Result> {
   if (expectedMs > 1) yield expectedMs;
-  return codec.encode(fromJson(codec, parseJson(text)));
+  return work();
 }
 
-function* written(codec: AnyMessageCodec, message: Uint8Array): Slices<string | Uint8Array> {
-  if (message.length <= smallAnswerBytesMax) return JSON.stringify(toJson(codec, codec.decode(message)));
-  const parts: Uint8Array[] = [];
+/** Empty at the end. */
+function nextPart(pieces: Iterator<string>): Uint8Array {
   let text = '';
-  for (const piece of jsonPieces(codec, codec.decode(message))) {
-    text += piece;
-    if (text.length < sliceCharactersMax) continue;
-    parts.push(Buffer.from(text));
-    text = '';
-    yield;
+  while (text.length < partCharactersMax) {
+    const { done, value } = pieces.next();
+    if (done) break;
+    text += value;
   }
-  return Buffer.concat([...parts, Buffer.from(text)]);
+  return Buffer.from(text);
 }

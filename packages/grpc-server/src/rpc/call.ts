@@ -29,6 +29,8 @@ export interface Peer {
 export interface Call {
   readonly method: MethodName;
   readonly peer: Peer;
+  /** The name of its user, for the log. Set by whoever identifies the caller. */
+  user?: string | undefined;
   /** Request metadata, built on first access. */
   readonly metadata: Metadata;
   /** The first value of one request header, without building `metadata`. */

@@ -1,4 +1,4 @@
-import { type EncodedMessage, joinMessage } from '../message/framing.ts';
+import { type EncodedMessage, joinMessage, messageBytes } from '../message/framing.ts';
 import { checkMessageBytes } from '../message/message-reader.ts';
 import { type HeaderField, parseTimeoutMs } from '../metadata/metadata.ts';
 import { RpcError } from '../status/rpc-error.ts';
@@ -19,7 +19,7 @@ const queuedBytesMax = 256 * 1024;
  */
 export class LocalCall extends ServerCall {
   readonly #headers: ReadonlyMap<string, string>;
-  readonly #sent: Uint8Array[] = [];
+  readonly #sent: EncodedMessage[] = [];
   readonly #received: Uint8Array[] = [];
   #sentBytes = 0;
   #finishedSending = false;
@@ -97,9 +97,13 @@ export class LocalCall extends ServerCall {
 
   /** The response messages. Throws the status if it is not OK. Can be read only once. */
   async *messages(): AsyncIterable<Uint8Array> {
+    for await (const message of this.#encodedMessages()) yield joinMessage(message);
+  }
+
+  async *#encodedMessages(): AsyncIterable<EncodedMessage> {
     for (;;) {
       for (let message = this.#sent.shift(); message !== undefined; message = this.#sent.shift()) {
-        this.#sentBytes -= message.length;
+        this.#sentBytes -= messageBytes(message);
         if (this.#sentBytes < queuedBytesMax) this.#release();
         yield message;
       }
@@ -113,7 +117,12 @@ export class LocalCall extends ServerCall {
 
   /** The single message of a unary answer. Throws the status if it is not OK. */
   async answer(): Promise<Uint8Array> {
-    for await (const message of this.messages()) return message;
+    return joinMessage(await this.encodedAnswer());
+  }
+
+  /** The same without copying its parts together. */
+  async encodedAnswer(): Promise<EncodedMessage> {
+    for await (const message of this.#encodedMessages()) return message;
     throw new RpcError(StatusCode.Internal, 'the call ended without a response');
   }
 
@@ -126,9 +135,8 @@ export class LocalCall extends ServerCall {
   }
 
   protected override deliver(message: EncodedMessage): boolean {
-    const joined = joinMessage(message);
-    this.#sent.push(joined);
-    this.#sentBytes += joined.length;
+    this.#sent.push(message);
+    this.#sentBytes += messageBytes(message);
     this.#wake?.();
     return this.#sentBytes < queuedBytesMax;
   }

@@ -15,6 +15,7 @@ export abstract class ServerCall implements StreamCall, Expiring {
   readonly core: ServerCore;
   readonly registered: RegisteredMethod;
   readonly peer: Peer;
+  user: string | undefined = undefined;
   #ended = false;
   #cancelReason: RpcError | undefined = undefined;
   #deadlineMs = 0;

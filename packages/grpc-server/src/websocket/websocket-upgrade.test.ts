@@ -36,7 +36,7 @@ it('requests and responses are messages', async () => {
   });
   socket.send(JSON.stringify({ create_request: { key: 'YQ==' } }));
   await expect.poll(() => messages).toMatchObject([{ result: { created: true } }]);
-  server.backend.store.put(PutRequest.create({ key: Buffer.from('a'), value: Buffer.alloc(70_000, 'x') }));
+  server.backend.store.put(PutRequest.create({ key: Buffer.from('a'), value: Buffer.alloc(700_000, 'x') }));
   await expect.poll(() => messages).toMatchObject([{}, { result: { events: [{ kv: { version: '1' } }] } }]);
   const closed = new Promise<number>((resolve) => {
     socket.onclose = ({ code }) => resolve(code);

@@ -4,6 +4,7 @@ import type { Duplex } from 'node:stream';
 import { bytesOfStream } from '../http/bytes-of-stream.ts';
 import type { HttpHandler, HttpRequest } from '../http/http-message.ts';
 import type { UpgradeHandler } from '../http/http1-server.ts';
+import { joinMessage } from '../message/framing.ts';
 import { ReceiveBuffer } from '../message/receive-buffer.ts';
 import { encodeFrame, Opcode, WebSocketError, WebSocketFrameReader } from './websocket-frame.ts';
 
@@ -61,7 +62,7 @@ async function serve(
     if (response.body === undefined || typeof response.body === 'string' || response.body instanceof Uint8Array) {
       if (!socket.writableEnded) socket.write(encodeFrame(Opcode.Text, Buffer.from(response.body ?? '')));
     } else {
-      for await (const line of response.body) {
+      for await (const line of linesOf(response.body)) {
         if (socket.destroyed || socket.writableEnded) break;
         await write(socket, encodeFrame(Opcode.Text, withoutNewline(line)));
       }
@@ -70,6 +71,16 @@ async function serve(
   } catch {
     close(socket, 1011);
   }
+}
+
+/** Joins the parts of a long line, because each line is one message. */
+async function* linesOf(body: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Array> {
+  const parts: Uint8Array[] = [];
+  for await (const part of body) {
+    parts.push(part);
+    if (part.at(-1) === 0x0a) yield joinMessage(parts.splice(0));
+  }
+  if (parts.length > 0) yield joinMessage(parts);
 }
 
 /**

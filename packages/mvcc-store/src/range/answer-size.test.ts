@@ -46,4 +46,5 @@ it('a deletion that would answer with more than a client can receive is refused'
   requireSendableDeletion(state, { ...everything, rangeEnd: new Uint8Array(0) });
   sizes[1] = 0;
   requireSendableDeletion(state, everything);
+  expect(() => requireSendableDeletion(state, everything, gibibyte)).toThrow('needs more memory');
 });

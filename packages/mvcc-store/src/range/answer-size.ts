@@ -1,4 +1,5 @@
 import type { DeleteRangeRequest } from '@quorate/protocol';
+import type { HeldBytes } from '@quorate/sharing';
 import type { StoreState } from '../state/store-state.ts';
 import { StoreError } from '../store-error.ts';
 import { rangeEndOf } from '../tree-index/key-text.ts';
@@ -16,13 +17,23 @@ export function requireSendable(bytes: number): void {
 }
 
 /**
- * The same for the deleted keys that a deletion asks for.
+ * Counts bytes that a read holds.
  *
- * @throws StoreError `answer-too-large`
+ * @throws StoreError `answer-beyond-memory`
+ */
+export function hold(held: HeldBytes, bytes: number): void {
+  if (!held.add(bytes)) throw new StoreError('answer-beyond-memory');
+}
+
+/**
+ * Checks the deleted keys that a deletion asks for. `memoryBytes` is what the member has for one answer.
+ *
+ * @throws StoreError `answer-too-large`, `answer-beyond-memory`
  */
 export function requireSendableDeletion(
   { index }: Pick<StoreState, 'index'>,
   { key, rangeEnd, prevKv }: DeleteRangeRequest,
+  memoryBytes: number = Number.POSITIVE_INFINITY,
 ): void {
   if (!prevKv || rangeEnd.length === 0) return;
   let bytes = 0;
@@ -31,4 +42,6 @@ export function requireSendableDeletion(
     return true;
   });
   requireSendable(bytes);
+  // The answer is a copy of what was read.
+  if (2 * bytes > memoryBytes) throw new StoreError('answer-beyond-memory');
 }

@@ -1,7 +1,7 @@
 import { type RangeRequest, SortOrder, SortTarget } from '@quorate/protocol';
 import { VirtualClock } from '@quorate/simulated-ports';
 import { beforeAll, expect, it } from 'vitest';
-import { encodeRangeResponse, rangeResponseParts } from '../result/encode-response.ts';
+import { encodeRangeResponse, encodeTxnResponse, rangeResponseParts } from '../result/encode-response.ts';
 import { compare, put, range, remove, txn } from '../testdata/requests.ts';
 import { openTestStore, settle, type TestStore } from '../testdata/test-store.ts';
 
@@ -47,14 +47,25 @@ it('a large range is sorted over many turns', async () => {
 it('a large range is encoded while it is read, and gives the same answer', async () => {
   const { store, clock } = opened;
   const header = { clusterId: 1n, memberId: 2n, raftTerm: 3 };
-  const requests = [everything, { ...everything, keysOnly: true }, { ...everything, limit: 9_000 }, byValue];
+  const limited = [124, 125, 126, 9_000, keys].map((limit) => ({ ...everything, limit }));
+  const requests = [everything, { ...everything, keysOnly: true }, ...limited, byValue];
   for (const request of requests) {
     const plain = await settle(clock, Promise.resolve(store.rangeSliced(request)));
     const encoded = await settle(clock, Promise.resolve(store.rangeSliced(request, undefined, undefined, true)));
-    expect(encoded.packed === undefined).toBe(request.limit > 0);
+    expect(encoded.kvs.length).toBeLessThanOrEqual(250);
     const answer = Buffer.concat(rangeResponseParts(header, encoded));
     expect(answer.equals(encodeRangeResponse(header, plain))).toBe(true);
   }
+});
+
+it('so are those of a txn', async () => {
+  const { store, clock } = opened;
+  const header = { clusterId: 1n, memberId: 2n, raftTerm: 3 };
+  const request = txn([], [everything, range('key1'), { ...everything, limit: 9_000 }]);
+  const plain = await settle(clock, Promise.resolve(store.readTxnSliced(request)));
+  const encoded = await settle(clock, Promise.resolve(store.readTxnSliced(request, undefined, undefined, true)));
+  expect(encoded.responses[0]?.value).toHaveProperty('packed');
+  expect(Buffer.compare(encodeTxnResponse(header, encoded), encodeTxnResponse(header, plain))).toBe(0);
 });
 
 it('many reads at once make a turn no longer, and a small one does not wait for them', async () => {

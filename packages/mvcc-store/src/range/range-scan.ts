@@ -77,9 +77,9 @@ export class RangeScan {
     return this.#uncounted === undefined;
   }
 
-  /** Encodes what has been read for the answer, unless its order or the limit may still change. */
+  /** Encodes what has been read for the answer, unless some of it is beyond the limit. */
   pack(): void {
-    if (this.#kvs.length > 0 && !Number.isFinite(this.#fetchMax)) this.#packAll();
+    if (this.#kvs.length > 0 && !this.#reachedLimit) this.#packAll();
   }
 
   #packAll(): void {
@@ -158,9 +158,14 @@ export class RangeScan {
     return this.#kvs.length + (this.#packed?.length ?? 0) + (this.#sortable?.seen ?? 0);
   }
 
-  /** Bytes read so far. The result holds them. */
+  /** Bytes read so far. */
   get bytesRead(): number {
     return this.#bytesRead;
+  }
+
+  /** Whether everything is kept until the end, to be sorted. */
+  get isSorted(): boolean {
+    return this.#sortable !== undefined;
   }
 
   /** The result. Call it only after `step` has returned true. */
@@ -181,7 +186,7 @@ export class RangeScan {
     const found = sortable?.length ?? this.#versions;
     const more = limit > 0 && found > limit;
     if (sortable === undefined) {
-      if (more) this.#kvs.length = limit;
+      if (more) this.#kvs.length -= found - limit;
     } else {
       const shown = more ? limit : found;
       const positions = yield* sortable.sorted(shown);

@@ -2,7 +2,7 @@ import type { RangeRequest } from '@quorate/protocol';
 import type { Account, HeldBytes, Reads, Slices } from '@quorate/sharing';
 import type { RangeResult } from '../result/results.ts';
 import type { StoreState } from '../state/store-state.ts';
-import { requireSendable } from './answer-size.ts';
+import { hold, requireSendable } from './answer-size.ts';
 import { hasFilters, isReordered } from './range-order.ts';
 import { RangeScan, requireKnownOrder } from './range-scan.ts';
 
@@ -51,23 +51,28 @@ export function rangeInSlices(
 }
 
 /**
- * Reads a range in slices; the generator returns the result. With `packs`, encodes long ones for the answer as it goes.
+ * Reads a range in slices; the generator returns the result. With `packs`, encodes long ones for the answer as it goes,
+ * so that they do not keep the database's pages in memory. `isCopied` says that the answer will be another copy.
  *
- * @throws StoreError `answer-too-large`
+ * @throws StoreError `answer-too-large`, `answer-beyond-memory`
  */
-export function* scanInSlices(scan: RangeScan, held: HeldBytes, packs = false): Slices<RangeResult> {
+export function* scanInSlices(scan: RangeScan, held: HeldBytes, packs = false, isCopied = !packs): Slices<RangeResult> {
   let countedBytes = 0;
+  const copies = scan.isAnswer && (scan.isSorted || isCopied) ? 2 : 1;
+  const count = () => {
+    hold(held, copies * (scan.bytesRead - countedBytes));
+    countedBytes = scan.bytesRead;
+  };
+  count();
   for (;;) {
-    const { bytesRead } = scan;
-    held.add(bytesRead - countedBytes);
-    countedBytes = bytesRead;
     for (let wait = held.room(); wait; wait = held.room()) yield wait;
     const fetched = scan.fetch(sliceKeysMax, held.account);
     if (fetched) yield fetched;
     const isRead = scan.step(sliceKeysMax, sliceBytesMax);
     if (scan.isAnswer) requireSendable(scan.bytesRead);
-    if (packs) scan.pack();
+    count();
     if (isRead) break;
+    if (packs) scan.pack();
     yield;
   }
   const result = yield* scan.resultInSlices(packs);

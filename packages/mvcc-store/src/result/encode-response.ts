@@ -100,7 +100,7 @@ function writeHeader(out: Uint8Array, offset: number, header: ResponseHeader): n
 }
 
 function rangeSize(header: ResponseHeader, result: RangeResult): number {
-  let size = headerSize(header);
+  let size = headerSize(header) + (result.packed?.byteLength ?? 0);
   for (const kv of result.kvs) size += delimitedSize(kv.length);
   return size + rangeEndSize(result);
 }
@@ -111,6 +111,12 @@ function rangeEndSize({ more, count }: RangeResult): number {
 
 function writeRange(out: Uint8Array, offset: number, header: ResponseHeader, result: RangeResult): number {
   let at = writeHeader(out, offset, header);
+  if (result.packed) {
+    for (const part of result.packed.parts) {
+      out.set(part, at);
+      at += part.length;
+    }
+  }
   for (const kv of result.kvs) at = writeDelimited(out, at, rangeKvsTag, kv);
   return writeRangeEnd(out, at, result);
 }

@@ -20,6 +20,10 @@ export class PackedVersions {
     return this.#length;
   }
 
+  get byteLength(): number {
+    return this.parts.reduce((bytes, { length }) => bytes + length, 0);
+  }
+
   /**
    * Appends encoded KeyValues from a position on, and returns where it stopped: at the end, or once it has copied about
    * `bytesMax`. Large ones are not copied.

@@ -185,18 +185,20 @@ export class Store {
 
   /**
    * Runs a txn that only reads, without blocking the event loop. Throws or rejects with the same errors as its
-   * operations, or `too-many-operations` if its comparisons need too many keys. The time is charged to `account`.
+   * operations, or `too-many-operations` if its comparisons need too many keys. The time is charged to `account`. For
+   * `packs` see {@link RangeResult.packed}.
    */
   readTxnSliced(
     request: TxnRequest,
     isAbandoned: () => boolean = neverAbandoned,
     account?: Account,
+    packs = false,
   ): TxnResult | Promise<TxnResult> {
     const requireWanted = () => this.#requireWanted(isAbandoned);
-    return this.sharing.reads.run((held) => this.#readTxn(request, held), account, requireWanted);
+    return this.sharing.reads.run((held) => this.#readTxn(request, held, packs), account, requireWanted);
   }
 
-  *#readTxn(request: TxnRequest, held: HeldBytes): Slices<TxnResult> {
+  *#readTxn(request: TxnRequest, held: HeldBytes, packs: boolean): Slices<TxnResult> {
     const fetched = fetchCompared(this.#state, request);
     if (fetched) yield fetched;
     // The comparisons look at the latest version of each key, which a large write may be changing.
@@ -206,7 +208,7 @@ export class Store {
     const decided = decideTxn(state, request);
     checkTxn(state, this.#leases, decided);
     this.#counters.countTxn(decided.operations, []);
-    return yield* readTxn(state, decided, held);
+    return yield* readTxn(state, decided, held, packs);
   }
 
   /**
@@ -222,10 +224,10 @@ export class Store {
   /**
    * Checks a deletion before it enters the log.
    *
-   * @throws StoreError `answer-too-large` if a client could not receive the deleted keys that it asks for
+   * @throws StoreError `answer-too-large` or `answer-beyond-memory` if it asks for too many of the deleted keys
    */
   requireSendableDeletion(request: DeleteRangeRequest): void {
-    requireSendableDeletion(this.#state, request);
+    requireSendableDeletion(this.#state, request, this.sharing.answerBytesMax);
   }
 
   /** Deletes a revoked lease's keys in one revision, and returns it. Keys have one character for each byte. */

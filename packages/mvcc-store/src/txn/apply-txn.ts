@@ -66,7 +66,12 @@ function checkRangeRevision(state: StoreState, { revision }: RangeRequest): void
  * Runs a txn that only reads, in slices; the generator returns the result. Everything comes from the revision at which
  * the comparisons were evaluated, whatever is written or compacted in the meantime.
  */
-export function* readTxn(state: StoreState, { succeeded, operations }: DecidedTxn, held: HeldBytes): Slices<TxnResult> {
+export function* readTxn(
+  state: StoreState,
+  { succeeded, operations }: DecidedTxn,
+  held: HeldBytes,
+  packs: boolean,
+): Slices<TxnResult> {
   const { revision } = state;
   const release = state.pins.pin(revision);
   try {
@@ -83,10 +88,11 @@ export function* readTxn(state: StoreState, { succeeded, operations }: DecidedTx
         slice.keys = 0;
         slice.bytes = 0;
       }
-      const value = yield* scanInSlices(scan, held);
+      const value = yield* scanInSlices(scan, held, packs, true);
       slice.keys += scan.keysRead;
       slice.bytes += scan.bytesRead;
       for (const kv of value.kvs) bytes += kv.length;
+      bytes += value.packed?.byteLength ?? 0;
       // All of it is in memory until the answer is complete.
       requireSendable(bytes);
       responses.push({ case: 'range', value });

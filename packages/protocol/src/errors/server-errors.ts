@@ -100,6 +100,11 @@ export const serverErrors = {
   ...knownErrors,
   // gRPC's own error, which etcd's server gives once the answer is complete.
   'answer-too-large': [ResourceExhausted, 'grpc: trying to send message larger than max (2147483647 bytes)'],
+  // etcd has no such error: the system ends it instead.
+  'answer-beyond-memory': [
+    ResourceExhausted,
+    'etcdserver: the answer needs more memory than the member has for it; ask for fewer keys at a time',
+  ],
   // Go's error for an expired deadline.
   'context-deadline-exceeded': [DeadlineExceeded, 'context deadline exceeded'],
   'no-password-user': [Unknown, 'auth: authentication failed, password was given for no password user'],

@@ -28,6 +28,8 @@ export function openChannel(endpoint: string, certificates?: ClientCertificates)
     'grpc.initial_reconnect_backoff_ms': 20,
     'grpc.max_reconnect_backoff_ms': 200,
     'grpc.max_receive_message_length': -1,
+    // Each client has a connection of its own, as if it were another program.
+    'grpc.use_local_subchannel_pool': 1,
     // grpc-js sends this as the TLS server name, which Node does not allow to be an IP address.
     ...(certificates === undefined ? {} : { 'grpc.ssl_target_name_override': 'localhost' }),
   });

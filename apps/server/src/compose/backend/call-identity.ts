@@ -23,22 +23,14 @@ export class CallIdentity {
     const { token } = credentials;
     try {
       const caller = this.#member.admission.callers.identify(credentials);
-      return caller instanceof Promise ? caller.catch((error) => this.#refuse(token, error)) : caller;
+      if (!(caller instanceof Promise)) return noted(call, caller);
+      return caller.then(
+        (known) => noted(call, known),
+        (error) => this.#refuse(token, error),
+      );
     } catch (error) {
       return this.#refuse(token, error);
     }
-  }
-
-  /** The caller's name for the log; undefined if it has none, or if that is not known at once. */
-  nameOf(call: Call): string | undefined {
-    try {
-      const caller = this.#member.admission.callers.identify(this.#credentialsOf(call));
-      if (!(caller instanceof Promise)) return caller.name || undefined;
-      caller.catch(() => {});
-    } catch {
-      // The call itself has reported its invalid token.
-    }
-    return undefined;
   }
 
   #credentialsOf(call: Call) {
@@ -62,6 +54,14 @@ export class CallIdentity {
     const caller = this.of(call);
     return caller instanceof Promise ? caller.then(action) : action(caller);
   }
+}
+
+/** Lets the log name the user of a slow call, and of a connection that is dropped. */
+function noted(call: Call, caller: Caller): Caller {
+  if (caller.name === '') return caller;
+  call.user = caller.name;
+  if (call.peer.account) call.peer.account.user = caller.name;
+  return caller;
 }
 
 /** Returns the token as received. etcd's clients send it as `token`, HTTP clients as `authorization`. */

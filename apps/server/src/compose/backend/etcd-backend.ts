@@ -20,12 +20,8 @@ export interface EtcdBackendOptions extends MaintenanceOptions {
   readonly tracing?: MemberTracing | undefined;
 }
 
-export interface MemberBackend extends EtcdBackend {
-  readonly identity: CallIdentity;
-}
-
 /** Makes a member available to etcd's services. */
-export function createEtcdBackend(member: Member, options: EtcdBackendOptions): MemberBackend {
+export function createEtcdBackend(member: Member, options: EtcdBackendOptions): EtcdBackend {
   const identity = new CallIdentity(member, options.clientCertAuth, options.logger);
   const untraced: EtcdBackend = {
     member: memberState(member),
@@ -41,8 +37,7 @@ export function createEtcdBackend(member: Member, options: EtcdBackendOptions): 
     auth: createAuthBackend(member, identity),
   };
   const backend = options.tracing?.backend(member, untraced) ?? untraced;
-  const { auditLog } = options;
-  return { ...(auditLog ? auditedBackend(backend, (call) => identity.of(call), auditLog) : backend), identity };
+  return options.auditLog ? auditedBackend(backend, (call) => identity.of(call), options.auditLog) : backend;
 }
 
 function memberState(member: Member): MemberView {

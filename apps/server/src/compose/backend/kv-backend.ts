@@ -16,6 +16,7 @@ import {
   encodeTxnResponse,
   type RangeResult,
   rangeResponseInSlices,
+  rangeResponseParts,
   type TxnResult,
 } from '@quorate/mvcc-store';
 import type { Clock } from '@quorate/ports';
@@ -119,13 +120,12 @@ export class MemberKvBackend implements KvBackend {
 
   #rangeAnswered(
     request: RangeRequest,
-    { kvs, packed }: RangeResult,
+    result: RangeResult,
     answer: EncodedMessage,
     startedMs: number,
   ): EncodedMessage {
     if (this.#times.ended('range', startedMs, true)) {
-      const count = kvs.length + (packed?.length ?? 0);
-      this.#times.reportAnswered('range', startedMs, request, answer, `range_response_count:${count}`);
+      this.#times.reportAnswered('range', startedMs, request, answer, countOf(result));
     }
     return answer;
   }
@@ -141,10 +141,12 @@ export class MemberKvBackend implements KvBackend {
   }
 
   #encodeRange(result: RangeResult, call: Call): Answer {
+    const header = headerOf(this.#member);
+    // Little is left to do, and its memory is counted again only when the connection has it.
+    if (result.packed) return rangeResponseParts(header, result);
     let bytes = 0;
     for (const kv of result.kvs) bytes += kv.length;
-    const header = headerOf(this.#member);
-    if (bytes <= joinedBytesMax && !result.packed) return encodeRangeResponse(header, result);
+    if (bytes <= joinedBytesMax) return encodeRangeResponse(header, result);
     return this.#member.state.store.sharing.turns.run(accountOf(call), rangeResponseInSlices(header, result));
   }
 
@@ -155,7 +157,7 @@ export class MemberKvBackend implements KvBackend {
     } = this.#member;
     try {
       permissions.requireTxn(caller, request);
-      const result = await state.store.readTxnSliced(request, () => call.cancelled, call.peer.account);
+      const result = await state.store.readTxnSliced(request, () => call.cancelled, call.peer.account, true);
       permissions.requireCurrent(caller);
       const answer = encodeTxnResponse(headerOf(this.#member), result);
       if (this.#times.ended('readonlyTxn', startedMs, true)) {
@@ -233,8 +235,10 @@ function isSerializable(request: TxnRequest): boolean {
   return request.success.every(serializable) && request.failure.every(serializable);
 }
 
+function countOf({ kvs, packed }: RangeResult): string {
+  return `range_response_count:${kvs.length + (packed?.length ?? 0)}`;
+}
+
 function countsOf({ responses }: TxnResult): string {
-  return responses
-    .map((response) => (response.case === 'range' ? `range_response_count:${response.value.kvs.length}` : ''))
-    .join(' ');
+  return responses.map((response) => (response.case === 'range' ? countOf(response.value) : '')).join(' ');
 }

@@ -1,0 +1,37 @@
+import { expect, it } from 'vitest';
+import { KvClient } from './client/kv-client.ts';
+import { MemberProcess } from './process/member-process.ts';
+
+const value = 'v'.repeat(10_000);
+const refusal = 'the answer needs more memory than the member has for it';
+
+it('long lists wait for each other or are refused, and a small member goes on taking writes', async () => {
+  await using member = await MemberProcess.single({ flags: ['--memory-limit=400MiB'] });
+  const clients = Array.from({ length: 3 }, () => new KvClient(member.endpoint));
+  const [writer, ...listers] = clients as [KvClient, ...KvClient[]];
+  // 100 MB in each half.
+  for (let batch = 0; batch < 200; batch++) {
+    await Promise.all(Array.from({ length: 100 }, (_, key) => writer.put(`k${batch % 2}/${batch}/${key}`, value)));
+  }
+  const viaGateway = async (key: string, end: string) => {
+    const body = JSON.stringify({ key: btoa(key), range_end: btoa(end) });
+    return (await fetch(`${member.endpoint}/v3/kv/range`, { method: 'POST', body })).json();
+  };
+  let isOver = false;
+  const lists = Promise.all(
+    listers.map(async (lister) => {
+      for (let round = 0; round < 2; round++) expect((await lister.range('k0')).size).toBe(10_000);
+      await expect(lister.range('k')).rejects.toThrow(refusal);
+      expect(await viaGateway('k1/1', 'k1/12')).toHaveProperty('kvs.length', 1200);
+      expect(await viaGateway('k', 'l')).toMatchObject({ code: 8, message: expect.stringContaining(refusal) });
+    }),
+  ).finally(() => {
+    isOver = true;
+  });
+  const writes = async () => {
+    while (!isOver) await writer.put('small', 'value');
+  };
+  await Promise.all([lists, writes()]).finally(() => {
+    for (const client of clients) client.close();
+  });
+}, 180_000);
