@@ -81,14 +81,16 @@ async function putsPerSecond(programs: readonly string[], seed: number): Promise
   const clusters = await Promise.all(programs.map(start));
   for (const { program, endpoints } of clusters) if (program.program !== plain) await firstCopy(endpoints[0]);
   const { length } = clusters;
-  const shape = { connections: 100, streams: 10, warmUpSeconds: 2 * length, seconds: seconds * length };
+  const shape = { connections: 100, streams: 10, warmUpSeconds: 4 * length, seconds: seconds * length };
   const runOnly = (running: readonly (Cluster | undefined)[]) => {
     for (const cluster of clusters) {
       for (const pid of cluster.pids) process.kill(pid, running.includes(cluster) ? 'SIGCONT' : 'SIGSTOP');
     }
   };
   let turn = 0;
-  const turns = setInterval(() => runOnly([clusters[turn++ % length]]), turnMs);
+  // A server that is stopped before it has warmed up finds itself overloaded.
+  const fromMs = performance.now() + 3000;
+  const turns = setInterval(() => performance.now() > fromMs && runOnly([clusters[turn++ % length]]), turnMs);
   const loads = await Promise.all(
     clusters.map(({ endpoints }) =>
       runGenerator({ kind: 'calls', work: 'put-many', keys: 100_000, seed, endpoints, ...shape }, undefined),

@@ -27,6 +27,8 @@ export function tuneCollector(processBytes: number = processMemoryBytes()): void
   };
   look();
   setInterval(look, periodMs).unref();
+  // After one burst, V8 may conclude for good that the objects of requests live long, and then collects far more often.
+  setFlagsFromString('--no-allocation-site-pretenuring');
   // By default, every few dozen megabytes of new buffers start a collection, which takes a tenth of the time of a bulk
   // load. Older versions of V8 do not know these flags.
   if (Number.parseInt(process.versions.node, 10) < 26) return;
