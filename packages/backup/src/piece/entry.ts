@@ -1,5 +1,4 @@
 import { BackupError } from '../backup-error.ts';
-import { blockBytes, SpareBlocks } from './spare-blocks.ts';
 
 /**
  * What the blocks of changes consist of. An entry has a kind (1 byte), the lengths of its key and value (4 bytes each),
@@ -31,20 +30,18 @@ export interface Entry {
 
 const headerBytes = 9;
 
+/** A block is full from this length on, in bytes: compressing one takes a few milliseconds. */
+const blockBytes = 1024 * 1024;
+
 /** A piece gets no further revision from this length on, in bytes. */
 export const pieceBytesMax: number = 8 * 1024 * 1024;
 
 /** Collects entries in blocks. */
 export class EntryBlocks {
   readonly #full: Uint8Array[] = [];
-  readonly #spare: SpareBlocks;
-  #block: Uint8Array = new Uint8Array(0);
+  #block = Buffer.alloc(0);
   #length = 0;
   #fullBytes = 0;
-
-  constructor(spare: SpareBlocks = new SpareBlocks(blockBytes)) {
-    this.#spare = spare;
-  }
 
   /** Length of everything added, in bytes. */
   get byteLength(): number {
@@ -93,18 +90,16 @@ export class EntryBlocks {
 
   #next(lengthMin: number): void {
     this.#close();
-    this.#block = this.#spare.take(lengthMin);
+    this.#block = Buffer.allocUnsafe(Math.max(blockBytes, lengthMin));
   }
 
   #close(): void {
     const filled = this.#block.subarray(0, this.#length);
     // A copy does not keep the memory of the whole block.
-    const isCopied = this.#length < blockBytes / 2;
-    if (this.#length > 0) this.#full.push(isCopied ? filled.slice() : filled);
-    if (isCopied) this.#spare.add(this.#block);
+    if (this.#length > 0) this.#full.push(this.#length < blockBytes / 2 ? Uint8Array.from(filled) : filled);
     this.#fullBytes += this.#length;
     this.#length = 0;
-    this.#block = new Uint8Array(0);
+    this.#block = Buffer.alloc(0);
   }
 }
 

@@ -36,7 +36,7 @@ export interface SourceView {
   /** Adds leases, users and alarms: either all of them, or what has changed since the last call. */
   addState(entries: EntryBlocks, isWhole: boolean): Promise<void>;
   close(): void;
-  /** Lets the source overwrite the blocks that `addRecords` has added. They outlive `close`. */
+  /** @deprecated Never called. */
   readonly giveBack?: (() => void) | undefined;
 }
 

@@ -8,7 +8,7 @@ import { BackupError } from '../backup-error.ts';
 import { type EntryBlocks, entryKind } from '../piece/entry.ts';
 import type { BackupSource, SourceCopy, SourceView } from './backup-source.ts';
 import { type RecentGroup, RecentRecords } from './recent-records.ts';
-import { fitsOneSlice, StateChanges, sliceEntries } from './state-changes.ts';
+import { StateChanges, sliceEntries } from './state-changes.ts';
 
 /**
  * How much the database may grow while it is copied, in bytes. Until the copy is complete, the database cannot use the
@@ -103,7 +103,6 @@ interface DatabaseViewOptions {
 
 class DatabaseView implements SourceView {
   readonly revision: number;
-  readonly giveBack: (() => void) | undefined;
   readonly #options: DatabaseViewOptions;
   readonly #pace: Pace;
   /** Opened when it is needed, because that takes a commit. */
@@ -111,7 +110,6 @@ class DatabaseView implements SourceView {
 
   constructor(options: DatabaseViewOptions) {
     this.revision = options.revision;
-    this.giveBack = options.recent?.giveBack;
     this.#options = options;
     this.#pace = options.store.sharing.turns.pace();
   }
@@ -158,11 +156,9 @@ class DatabaseView implements SourceView {
   }
 
   async addState(entries: EntryBlocks, isWhole: boolean): Promise<void> {
-    const { state, store } = this.#options;
-    if (!isWhole && !state.needsWhole) return this.#pace.run(state.addTo(entries, undefined));
-    // A busy member stores several pieces a second, and a transaction would take a commit for each.
-    const isReadAtOnce = store.backend.unfinishedChange === undefined && fitsOneSlice(store.backend);
-    await this.#pace.run(state.addTo(entries, isReadAtOnce ? store.backend : await this.#begin()));
+    const { state } = this.#options;
+    const transaction = isWhole || state.needsWhole ? await this.#begin() : undefined;
+    await this.#pace.run(state.addTo(entries, transaction));
   }
 
   close(): void {

@@ -54,22 +54,3 @@ it('a revision that is too large is not kept, and those after a gap are not take
     ['6.0'],
   ]);
 });
-
-it('the memory of a group is used again, but not while somebody may read it', () => {
-  const records = new RecentRecords(16 * 1024 ** 2);
-  const write = (revision: number) => {
-    records.add(revisionKey(revision, 0), Buffer.alloc(900_000, revision));
-    return records.following(revision - 1);
-  };
-  const [read, stored] = [write(2), write(3)];
-  stored?.giveBack();
-  // One of two readers is done, and says so twice.
-  const again = records.following(1);
-  again?.giveBack();
-  again?.giveBack();
-  records.forget(3);
-  write(4);
-  write(5);
-  expect(read?.blocks[0]?.at(-1)).toBe(2);
-  expect(stored?.blocks[0]?.at(-1)).toBe(4);
-});

@@ -1,6 +1,5 @@
 import { mainOf } from '@quorate/protocol';
 import { EntryBlocks, entryKind, pieceBytesMax, readEntries } from '../piece/entry.ts';
-import { SpareBlocks } from '../piece/spare-blocks.ts';
 
 /** Records of consecutive revisions, ready for a piece. */
 export interface RecentGroup {
@@ -8,13 +7,6 @@ export interface RecentGroup {
   readonly after: number;
   readonly to: number;
   readonly blocks: readonly Uint8Array[];
-  /** Call this when the blocks are no longer read, so that their memory can be used again. */
-  giveBack(): void;
-}
-
-interface FullGroup extends Omit<RecentGroup, 'giveBack'> {
-  /** Those that have not been given back. */
-  readonly lent: Set<RecentGroup>;
 }
 
 interface OpenGroup {
@@ -30,9 +22,8 @@ interface OpenGroup {
 export class RecentRecords {
   readonly #bytesMax: number;
   readonly #groupBytes: number;
-  readonly #spare: SpareBlocks;
   /** Oldest first. */
-  readonly #full: FullGroup[] = [];
+  #full: RecentGroup[] = [];
   #open: OpenGroup | undefined;
   /** A revision that is too large to be kept. */
   #skipped = 0;
@@ -40,7 +31,6 @@ export class RecentRecords {
   constructor(bytesMax: number) {
     this.#bytesMax = bytesMax;
     this.#groupBytes = Math.min(pieceBytesMax, bytesMax / 4);
-    this.#spare = new SpareBlocks(bytesMax / 2);
   }
 
   add(key: Uint8Array, value: Uint8Array): void {
@@ -51,7 +41,7 @@ export class RecentRecords {
     }
     if (open === undefined) {
       if (revision === this.#skipped) return;
-      open = { after: revision - 1, to: revision, entries: new EntryBlocks(this.#spare) };
+      open = { after: revision - 1, to: revision, entries: new EntryBlocks() };
       this.#open = open;
     }
     open.to = revision;
@@ -69,12 +59,7 @@ export class RecentRecords {
    */
   following(after: number): RecentGroup | undefined {
     if (this.#open !== undefined && this.#open.after <= after && this.#open.to > after) this.#close(this.#open);
-    const full = this.#full.find((group) => group.after <= after && group.to > after);
-    if (full === undefined) return undefined;
-    const { lent, ...records } = full;
-    const group: RecentGroup = { ...records, giveBack: () => lent.delete(group) };
-    lent.add(group);
-    return group;
+    return this.#full.find((group) => group.after <= after && group.to > after);
   }
 
   contains(key: Uint8Array, value: Uint8Array): boolean {
@@ -89,7 +74,7 @@ export class RecentRecords {
 
   /** Drops what nobody needs any more: the groups up to a revision. */
   forget(to: number): void {
-    this.#dropOldest(this.#full.findLastIndex((group) => group.to <= to) + 1);
+    this.#full = this.#full.filter((group) => group.to > to);
     if (this.#open !== undefined && this.#open.to <= to) this.#open = undefined;
   }
 
@@ -106,19 +91,13 @@ export class RecentRecords {
   }
 
   #close({ after, to, entries }: OpenGroup): void {
-    this.#full.push({ after, to, blocks: entries.finish(), lent: new Set() });
+    this.#full.push({ after, to, blocks: entries.finish() });
     this.#open = undefined;
     let bytes = 0;
     const first = this.#full.findLastIndex(({ blocks }) => {
       bytes += blocks.reduce((sum, { length }) => sum + length, 0);
       return bytes > this.#bytesMax;
     });
-    this.#dropOldest(first + 1);
-  }
-
-  #dropOldest(count: number): void {
-    for (const { blocks, lent } of this.#full.splice(0, count)) {
-      if (lent.size === 0) for (const block of blocks) this.#spare.add(block);
-    }
+    this.#full.splice(0, first + 1);
   }
 }

@@ -17,11 +17,6 @@ export const sliceEntries = 250;
 /** Above this number of changes, it is cheaper to store everything again. */
 const changesMax = 50_000;
 
-/** A transaction, or the backend with its open one. */
-interface Buckets {
-  bucket(name: BackendBucket): ReturnType<ReadTransaction['bucket']>;
-}
-
 /** Collects changes of leases, users and alarms until the next piece. */
 export class StateChanges {
   /** Undefined while nobody needs them. */
@@ -54,7 +49,7 @@ export class StateChanges {
    * Adds the changes since the last call. With a transaction, adds everything in it first: the changes include all that
    * came later.
    */
-  *addTo(entries: EntryBlocks, transaction: Buckets | undefined): Slices<void> {
+  *addTo(entries: EntryBlocks, transaction: ReadTransaction | undefined): Slices<void> {
     const changes = this.#changes ?? [];
     this.#changes = [];
     if (transaction !== undefined) {
@@ -72,12 +67,7 @@ export class StateChanges {
   }
 }
 
-/** Whether {@link StateChanges.addTo} reads all of these buckets in its first slice. */
-export function fitsOneSlice(buckets: Buckets): boolean {
-  return addWhole({ add() {} }, buckets).next().done === true;
-}
-
-function* addWhole(entries: Pick<EntryBlocks, 'add'>, transaction: Buckets): Slices<void> {
+function* addWhole(entries: EntryBlocks, transaction: ReadTransaction): Slices<void> {
   let added = 0;
   for (const [bucket, name] of names) {
     entries.add(entryKind.bucket, name, wholeBucket);

@@ -28,7 +28,6 @@ interface Piece {
   readonly blocks: readonly Uint8Array[];
   /** Whether it contained everything that there was. */
   readonly isLast: boolean;
-  readonly giveBack: SourceView['giveBack'];
 }
 
 /** What a call of `save` has achieved. */
@@ -125,8 +124,7 @@ export class Session {
       const toMs = marks.firstAfterMs(to) ?? nowMs;
       marks.forget(to);
       const range = { after: this.after, to, fromMs: Math.min(fromMs, toMs), toMs };
-      const name = changesName(this.history, writer, range);
-      return { range, blocks: entries.finish(), isLast, name, giveBack: view.giveBack };
+      return { range, blocks: entries.finish(), isLast, name: changesName(this.history, writer, range) };
     } finally {
       view.close();
     }
@@ -141,13 +139,9 @@ export class Session {
     const byteLength = blocks.reduce((sum, block) => sum + block.length, 0);
     if (last.range.toMs - first.range.fromMs < joinMsMax && byteLength < joinBytesMax) return;
     this.#pieces = [];
-    if (pieces.length > 1)
-      await this.#join(pieces, blocks, { ...first.range, to: last.range.to, toMs: last.range.toMs });
-    for (const { giveBack } of pieces) giveBack?.();
-  }
-
-  async #join(pieces: readonly Piece[], blocks: readonly Uint8Array[], range: ChangesRange): Promise<void> {
+    if (pieces.length === 1) return;
     const { target, format, writer } = this.#options;
+    const range = { ...first.range, to: last.range.to, toMs: last.range.toMs };
     const name = changesName(this.history, writer, range);
     await target.put(name, await encodePiece(blocks, format));
     this.#lastName = name;
