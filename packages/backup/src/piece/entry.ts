@@ -36,16 +36,24 @@ const blockBytes = 1024 * 1024;
 /** A piece gets no further revision from this length on, in bytes. */
 export const pieceBytesMax: number = 8 * 1024 * 1024;
 
+/**
+ * Entries are gathered in this many bytes, which stay in the processor's cache, and then copied together. Writing each
+ * one to its block would make a put wait for memory.
+ */
+const gatheredBytes = 16 * 1024;
+
 /** Collects entries in blocks. */
 export class EntryBlocks {
   readonly #full: Uint8Array[] = [];
+  readonly #gathered = new Uint8Array(gatheredBytes);
+  #gatheredLength = 0;
   #block = Buffer.alloc(0);
   #length = 0;
   #fullBytes = 0;
 
   /** Length of everything added, in bytes. */
   get byteLength(): number {
-    return this.#fullBytes + this.#length;
+    return this.#fullBytes + this.#length + this.#gatheredLength;
   }
 
   /** Whether the next revision belongs into another piece. */
@@ -55,52 +63,73 @@ export class EntryBlocks {
 
   add(kind: EntryKind, key: Uint8Array, value: Uint8Array): void {
     const length = headerBytes + key.length + value.length;
-    if (this.#length + length > this.#block.length) this.#next(length);
-    const block = this.#block;
-    let at = this.#length;
-    block[at++] = kind;
-    at = writeLength(block, at, key.length);
-    at = writeLength(block, at, value.length);
-    // Keys are short, and a call of `set` would take longer.
-    for (let index = 0; index < key.length; index++) block[at++] = key[index] as number;
-    block.set(value, at);
-    this.#length += length;
+    if (this.#gatheredLength + length > gatheredBytes) this.#flush();
+    if (length > gatheredBytes) {
+      const at = this.#reserve(length);
+      writeEntry(this.#block, at, kind, key, value);
+      return;
+    }
+    writeEntry(this.#gathered, this.#gatheredLength, kind, key, value);
+    this.#gatheredLength += length;
   }
 
   /** Adds finished blocks. Large ones are not copied, so do not change them afterwards. */
   append(blocks: readonly Uint8Array[]): void {
+    this.#flush();
     for (const block of blocks) {
-      if (block.length >= blockBytes / 2) {
-        this.#close();
-        this.#full.push(block);
-        this.#fullBytes += block.length;
+      if (block.length < blockBytes / 2) {
+        this.#copy(block);
         continue;
       }
-      if (this.#length + block.length > this.#block.length) this.#next(block.length);
-      this.#block.set(block, this.#length);
-      this.#length += block.length;
+      this.#close();
+      this.#full.push(block);
+      this.#fullBytes += block.length;
     }
   }
 
   /** All blocks so far. Add nothing afterwards. */
   finish(): readonly Uint8Array[] {
+    this.#flush();
     this.#close();
     return this.#full;
   }
 
-  #next(lengthMin: number): void {
-    this.#close();
-    this.#block = Buffer.allocUnsafe(Math.max(blockBytes, lengthMin));
+  #flush(): void {
+    this.#copy(this.#gathered.subarray(0, this.#gatheredLength));
+    this.#gatheredLength = 0;
+  }
+
+  #copy(entries: Uint8Array): void {
+    const at = this.#reserve(entries.length);
+    this.#block.set(entries, at);
+  }
+
+  /** Returns the position of that many bytes in the current block, which may be a new one. */
+  #reserve(length: number): number {
+    if (this.#length + length > this.#block.length) {
+      this.#close();
+      this.#block = Buffer.allocUnsafe(Math.max(blockBytes, length));
+    }
+    this.#length += length;
+    return this.#length - length;
   }
 
   #close(): void {
     const filled = this.#block.subarray(0, this.#length);
     // A copy does not keep the memory of the whole block.
-    if (this.#length > 0) this.#full.push(this.#length < blockBytes / 2 ? Uint8Array.from(filled) : filled);
+    if (this.#length > 0) this.#full.push(this.#length < blockBytes / 2 ? new Uint8Array(filled) : filled);
     this.#fullBytes += this.#length;
     this.#length = 0;
     this.#block = Buffer.alloc(0);
   }
+}
+
+function writeEntry(out: Uint8Array, start: number, kind: EntryKind, key: Uint8Array, value: Uint8Array): void {
+  out[start] = kind;
+  let at = writeLength(out, writeLength(out, start + 1, key.length), value.length);
+  // Keys are short, and a call of `set` would take longer.
+  for (let index = 0; index < key.length; index++) out[at++] = key[index] as number;
+  out.set(value, at);
 }
 
 function writeLength(block: Uint8Array, at: number, length: number): number {
