@@ -50,7 +50,7 @@ export const limits = {
   requestsOfClient: memory(128, 4, 'the same for one connection: a thousand requests of the largest size take 100 MiB'),
   largeRequestsOfClient: memory(32, 2, 'requests above 64 KiB that one connection may send at the same time'),
   answers: memory(3072, 50, 'answers that are being read or wait for their clients'),
-  stalledAnswers: memory(1024, 12, 'the same for clients that read nothing'),
+  stalledAnswers: memory(1024, 12, 'the same for clients that have read nothing for three seconds'),
   answersOfClient: memory(
     1024,
     12,

@@ -30,7 +30,7 @@ it('no timer keeps the process alive after the last connection', () => {
  * Simulates connections with a number of unread MiB, which read between checks or not. Returns the names of those
  * dropped.
  */
-function dropped(waiting: Readonly<Record<string, readonly [mib: number, reads: boolean]>>): string {
+function dropped(waiting: Readonly<Record<string, readonly [mib: number, reads: boolean]>>, checks = 7): string {
   const names: string[] = [];
   let looks = 0;
   const { unread, wait } = setUp();
@@ -46,7 +46,7 @@ function dropped(waiting: Readonly<Record<string, readonly [mib: number, reads: 
     };
     unread.add(reader);
   }
-  for (; looks < 3; looks++) wait();
+  for (; looks < checks; looks++) wait();
   return names.join(' ');
 }
 
@@ -54,6 +54,11 @@ it('clients that read nothing are closed if too much is unread, those with the m
   expect(dropped({ a: [500, false], b: [500, false] })).toBe('');
   expect(dropped({ a: [500, false], b: [600, false], c: [300, true] })).toBe('b');
   expect(dropped({ a: [900, true], b: [300, false], c: [800, true] })).toBe('');
+});
+
+it('a client may pause for a moment', () => {
+  expect(dropped({ a: [1500, false] }, 6)).toBe('');
+  expect(dropped({ a: [1500, false] }, 7)).toBe('a');
 });
 
 it('clients that read are closed only if far too much is unread', () => {
@@ -80,6 +85,6 @@ it('connections that say when bytes wait are looked at only then', () => {
   expect(looks).toBe(1);
   bytesQueued = 1_200 * mebibyte;
   unread.add(reader);
-  for (let look = 0; look < 3; look++) wait();
+  for (let look = 0; look < 7; look++) wait();
   expect(dropped).toHaveLength(1);
 });

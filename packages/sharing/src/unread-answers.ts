@@ -5,6 +5,9 @@ import type { Budget, Holding } from './budget.ts';
 /** Interval between checks, in milliseconds: too short for a client to request much more than it is allowed. */
 const periodMs = 500;
 
+/** A client counts as stalled after this many checks without progress. One that collects its garbage is not. */
+const idleChecksMax = 6;
+
 /** A connection, as far as these checks need it. */
 export interface Reader {
   readonly account: Account;
@@ -25,6 +28,8 @@ interface Waiting {
   readonly holding: Holding;
   /** At the last check. */
   bytesSent: number | undefined;
+  /** Checks in a row at which it had read nothing. */
+  idleChecks: number;
 }
 
 /**
@@ -97,20 +102,22 @@ export class UnreadAnswers {
     for (const { holding, bytesQueued } of grown) holding.add(bytesQueued - holding.bytes);
   }
 
-  /** Clients that have read nothing since the last check have a smaller budget. */
+  /** Clients that have read nothing for a while have a smaller budget. */
   #check(reader: Reader): Waiting {
     const { bytesSent } = reader.stats;
     const before = this.#waiting.get(reader);
     const { answers, stalledAnswers } = this.#budgets;
-    const budget = before?.bytesSent === bytesSent ? stalledAnswers : answers;
+    const idleChecks = before?.bytesSent === bytesSent ? before.idleChecks + 1 : 0;
+    const budget = idleChecks >= idleChecksMax ? stalledAnswers : answers;
     const waiting = before?.budget === budget ? before : this.#begin(reader, budget);
     waiting.bytesSent = bytesSent;
+    waiting.idleChecks = idleChecks;
     return waiting;
   }
 
   #begin(reader: Reader, budget: Budget = this.#budgets.answers): Waiting {
     this.#forget(reader);
-    const waiting: Waiting = { budget, holding: budget.holdingOf(reader.account), bytesSent: undefined };
+    const waiting: Waiting = { budget, holding: budget.holdingOf(reader.account), bytesSent: undefined, idleChecks: 0 };
     this.#waiting.set(reader, waiting);
     return waiting;
   }

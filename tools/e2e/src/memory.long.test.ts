@@ -35,3 +35,25 @@ it('long lists wait for each other or are refused, and a small member goes on ta
     for (const client of clients) client.close();
   });
 }, 180_000);
+
+it('the log names the user of a client that is disconnected because it reads nothing', async () => {
+  await using member = await MemberProcess.single({ flags: ['--memory-limit=400MiB'] });
+  const call = async (path: string, request: object) => {
+    const response = await fetch(`${member.endpoint}/v3/${path}`, { method: 'POST', body: JSON.stringify(request) });
+    return (await response.json()) as { token: string };
+  };
+  for (let key = 0; key < 55; key++) await call('kv/put', { key: btoa(`k${key}`), value: btoa(value.repeat(100)) });
+  await call('auth/user/add', { name: 'root', password: 'secret' });
+  await call('auth/user/grant', { user: 'root', role: 'root' });
+  await call('auth/enable', {});
+  const { token } = await call('auth/authenticate', { name: 'root', password: 'secret' });
+  const body = JSON.stringify({ key: btoa('k'), range_end: btoa('l') });
+  const list = () =>
+    fetch(`${member.endpoint}/v3/kv/range`, { method: 'POST', body, headers: { authorization: token } });
+  const unread = await list();
+  expect(await (await list()).json()).toHaveProperty('kvs.length', 55);
+  await expect
+    .poll(() => member.log.parsed().find(({ msg }) => String(msg).startsWith('disconnected a client')))
+    .toMatchObject({ user: 'root' });
+  await expect(unread.json()).rejects.toThrow();
+});

@@ -68,6 +68,7 @@ export class ClientListeners {
           ...served,
           sharing,
           admit: this.#connections.admit,
+          onDisconnect: this.onDisconnect,
           ...(tls && {
             tls: tls.options(),
             plainToo: !sameAddress.every(isSecure),

@@ -57,6 +57,8 @@ export interface ClientListenerOptions {
    * the connection could not even be accepted, for example because the process has run out of file descriptors.
    */
   readonly onRejected?: (remoteAddress: string, error: Error) => void;
+  /** Called when an HTTP/1.1 client is disconnected because it makes the process hold too much. */
+  readonly onDisconnect?: (peer: Peer, reason: string) => void;
   /** How clients share time and memory. Default: that of `grpc`, or else one of its own. */
   readonly sharing?: Sharing;
 }
@@ -259,6 +261,10 @@ export class ClientListener {
       return;
     }
     const { peer, account } = this.#clientOf(socket);
+    account.drop = (what) => {
+      this.#options.onDisconnect?.(peer, what);
+      socket.destroy();
+    };
     const connection = new PacedSocket(socket, this.#sharing.turns, account);
     this.#http1Clients.set(connection, {
       peer,

@@ -24,7 +24,7 @@ it('a range ends as soon as it has read more than a client can receive', () => {
     },
   };
   const held = new HeldBytes(new Gate({ sizeMax: gibibyte }), new Account());
-  const slices = scanInSlices(scan as unknown as RangeScan, held);
+  const slices = scanInSlices(scan as unknown as RangeScan, held, { packs: false, isCopied: false });
   expect(slices.next().done).toBe(false);
   expect(() => slices.next()).toThrow(tooLarge);
 });

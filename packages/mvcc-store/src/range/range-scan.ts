@@ -1,4 +1,5 @@
 import { KeyValue, type RangeRequest, SortOrder, SortTarget } from '@quorate/protocol';
+import { allAtOnce } from '../all-at-once.ts';
 import { PackedVersions } from '../result/packed-versions.ts';
 import type { RangeResult } from '../result/results.ts';
 import { encodeKeyOnly } from '../state/key-value.ts';
@@ -170,11 +171,7 @@ export class RangeScan {
 
   /** The result. Call it only after `step` has returned true. */
   result(): RangeResult {
-    const slices = this.resultInSlices();
-    for (;;) {
-      const { done, value } = slices.next();
-      if (done) return value;
-    }
+    return allAtOnce(this.resultInSlices());
   }
 
   /** Sorts in slices; the generator returns the result. With `packs`, encodes long ones for the answer. */

@@ -13,6 +13,14 @@ export const sliceBytesMax = 512 * 1024;
 /** Up to this many keys are sorted without a pause. */
 const sortedAtOnceMax = 100;
 
+/** What becomes of the result of a long range. */
+export interface ResultUse {
+  /** Whether to encode it for the answer as it is read, so that it does not keep the database's pages in memory. */
+  readonly packs: boolean;
+  /** Whether the answer will be a second copy of it. */
+  readonly isCopied: boolean;
+}
+
 /** Reads a whole range synchronously. */
 export function rangeNow(state: StoreState, request: RangeRequest, currentRevision: number): RangeResult {
   return isPlainGet(request) ? get(state, request, currentRevision) : scanAtOnce(state, request, currentRevision);
@@ -34,7 +42,7 @@ export function rangeInSlices(
   reads: Reads,
   account: Account | undefined,
   requireWanted: () => void,
-  packs = false,
+  use: ResultUse,
 ): RangeResult | Promise<RangeResult> {
   const { isSlow } = state.backend;
   if (isPlainGet(request) && !(isSlow && isStored(state, request))) return get(state, request, state.revision);
@@ -46,17 +54,16 @@ export function rangeInSlices(
   };
   if (!isSlow) reads.tryStep(readOnce, account);
   if (isRead && (scan.keysRead <= sortedAtOnceMax || !isReordered(request))) return scan.result();
-  const result = reads.run((held) => scanInSlices(scan, held, packs), account, requireWanted);
+  const result = reads.run((held) => scanInSlices(scan, held, use), account, requireWanted);
   return result instanceof Promise ? result.finally(state.pins.pin(scan.revision)) : result;
 }
 
 /**
- * Reads a range in slices; the generator returns the result. With `packs`, encodes long ones for the answer as it goes,
- * so that they do not keep the database's pages in memory. `isCopied` says that the answer will be another copy.
+ * Reads a range in slices; the generator returns the result.
  *
  * @throws StoreError `answer-too-large`, `answer-beyond-memory`
  */
-export function* scanInSlices(scan: RangeScan, held: HeldBytes, packs = false, isCopied = !packs): Slices<RangeResult> {
+export function* scanInSlices(scan: RangeScan, held: HeldBytes, { packs, isCopied }: ResultUse): Slices<RangeResult> {
   let countedBytes = 0;
   const copies = scan.isAnswer && (scan.isSorted || isCopied) ? 2 : 1;
   const count = () => {

@@ -1,5 +1,6 @@
 import { ResponseHeader, varintSize, writeVarint } from '@quorate/protocol';
 import type { Slices } from '@quorate/sharing';
+import { allAtOnce } from '../all-at-once.ts';
 import { allocateAnswer } from './allocate-answer.ts';
 import { delimitedSize, writeDelimited } from './delimited.ts';
 import { PackedVersions } from './packed-versions.ts';
@@ -34,11 +35,7 @@ export function encodeRangeResponse(header: AnswerHeader, result: RangeResult): 
 
 /** An encoded RangeResponse as consecutive parts, which avoids copying large values. */
 export function rangeResponseParts(header: AnswerHeader, result: RangeResult): Uint8Array[] {
-  const slices = rangeResponseInSlices(header, result);
-  for (;;) {
-    const { done, value } = slices.next();
-    if (done) return value;
-  }
+  return allAtOnce(rangeResponseInSlices(header, result));
 }
 
 /** The same in slices, for results that take many milliseconds. */

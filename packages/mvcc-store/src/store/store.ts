@@ -8,6 +8,7 @@ import {
   type TxnRequest,
 } from '@quorate/protocol';
 import { type Account, type HeldBytes, Sharing, type Slices } from '@quorate/sharing';
+import { allAtOnce } from '../all-at-once.ts';
 import type { Backend } from '../backend/backend.ts';
 import { Compactor } from '../compaction/compactor.ts';
 import { type CompactionHash, readCompactMarks } from '../compaction/past-compactions.ts';
@@ -120,17 +121,19 @@ export class Store {
   /**
    * Reads a range without blocking the event loop, in slices over many turns if it is large. All of it comes from one
    * revision. Rejects with `closed` once `isAbandoned` returns true. The time is charged to `account`. For `packs` see
-   * {@link RangeResult.packed}.
+   * {@link RangeResult.packed}. With `isCopied`, memory is set aside for a second copy of the result.
    */
   rangeSliced(
     request: RangeRequest,
     isAbandoned: () => boolean = neverAbandoned,
     account?: Account,
     packs = false,
+    isCopied: boolean = !packs,
   ): RangeResult | Promise<RangeResult> {
     this.#counters.ranges++;
     const { reads } = this.sharing;
-    return rangeInSlices(this.#state, request, reads, account, () => this.#requireWanted(isAbandoned), packs);
+    const requireWanted = () => this.#requireWanted(isAbandoned);
+    return rangeInSlices(this.#state, request, reads, account, requireWanted, { packs, isCopied });
   }
 
   /** @throws StoreError `lease-not-found`, `key-not-found` (ignore_value or ignore_lease for a missing key) */
@@ -433,13 +436,6 @@ export class Store {
 }
 
 const neverAbandoned = () => false;
-
-function allAtOnce<Result>(slices: Generator<void, Result>): Result {
-  for (;;) {
-    const slice = slices.next();
-    if (slice.done) return slice.value;
-  }
-}
 
 function addTo<T>(listeners: T[], listener: T): () => void {
   listeners.push(listener);

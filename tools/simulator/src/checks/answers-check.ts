@@ -10,8 +10,8 @@ const sliceBytes = 2 * mebibyte;
 const bytesPerMsMin = 50_000;
 
 /**
- * Lets clients ask a small member for long lists at the same time. Throws a `Violation` if it holds more than its budget
- * for answers, or drops one of them although all read.
+ * Lets clients ask a small member for long lists at the same time. Throws a `Violation` if it holds more than its
+ * budget for answers, or drops one of them although all read.
  */
 export async function checkAnswers(random: SeededRandom): Promise<void> {
   const clock = new VirtualClock();

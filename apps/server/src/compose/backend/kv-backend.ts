@@ -93,7 +93,8 @@ export class MemberKvBackend implements KvBackend {
     const readMs = this.#times.start();
     try {
       this.#member.admission.permissions.requireRead(caller, request.key, request.rangeEnd);
-      const result = this.#member.state.store.rangeSliced(request, () => call.cancelled, call.peer.account, true);
+      const { account, viaGateway } = call.peer;
+      const result = this.#member.state.store.rangeSliced(request, () => call.cancelled, account, true, viaGateway);
       if (!(result instanceof Promise)) return this.#answerRange(request, caller, result, startedMs, readMs, call);
       return result
         .then((later) => this.#answerRange(request, caller, later, startedMs, readMs, call))
