@@ -10,6 +10,7 @@ const answers = {
   'too-many-operations': 'too-many-ops',
   'answer-too-large': 'answer-too-large',
   'answer-beyond-memory': 'answer-beyond-memory',
+  'deletion-beyond-memory': 'deletion-beyond-memory',
   closed: 'store-closed',
   corrupt: 'store-damaged',
 } as const satisfies Record<string, ServerErrorCode>;

@@ -57,3 +57,24 @@ it('the log names the user of a client that is disconnected because it reads not
     .toMatchObject({ user: 'root' });
   await expect(unread.json()).rejects.toThrow();
 });
+
+it('a member that is full of keys takes writes again once they are deleted and compacted', async () => {
+  await using member = await MemberProcess.single({ flags: ['--memory-limit=220MiB'] });
+  const call = async (path: string, request: object) => {
+    const response = await fetch(`${member.endpoint}/v3/kv/${path}`, { method: 'POST', body: JSON.stringify(request) });
+    return (await response.json()) as { message?: string; header: { revision: string } };
+  };
+  const putMany = (batch: number) => {
+    const keys = Array.from({ length: 100 }, (_, key) => btoa(`${batch % 10}/${batch}/${key}`.padEnd(1000)));
+    return call('txn', { success: keys.map((key) => ({ request_put: { key } })) });
+  };
+  let refused: string | undefined;
+  for (let batch = 0; refused === undefined && batch < 3000; batch++) refused = (await putMany(batch)).message;
+  expect(refused).toContain('database space exceeded');
+  const remove = (key: string, end: string) => call('deleterange', { key: btoa(key), range_end: btoa(end) });
+  expect((await remove('0', ':')).message).toContain('delete fewer keys at a time');
+  let revision = '';
+  for (let part = 0; part < 10; part++) revision = (await remove(`${part}/`, `${part}0`)).header.revision;
+  await call('compaction', { revision, physical: true });
+  await expect.poll(async () => (await putMany(0)).message).toBeUndefined();
+}, 240_000);

@@ -62,7 +62,11 @@ export function unreachable(what: string, catalogs: readonly Catalog[]): BackupE
     ({ fromMs, toMs, fromRevision, toRevision }) =>
       `${timeText(fromMs)} to ${timeText(toMs)} (revisions ${fromRevision} to ${toRevision})`,
   );
-  const reach = texts.length === 0 ? 'there is no complete copy of the database yet' : `they reach ${texts.join(', ')}`;
+  const lack =
+    catalogs.length === 0
+      ? 'there are none; if there were some, check that their disk is mounted'
+      : 'there is no complete copy of the database yet';
+  const reach = texts.length === 0 ? lack : `they reach ${texts.join(', ')}`;
   return new BackupError('unreachable', `no backup has ${what}: ${reach}`);
 }
 

@@ -27,6 +27,7 @@ import { checkTxn, decideTxn, readTxn, runTxn } from '../txn/apply-txn.ts';
 import { fetchCompared, fetchFor } from '../txn/stored-records.ts';
 import { requireFewReads } from '../txn/txn-reads.ts';
 import { applyDeleteRange, applyPut, requireKeyToKeep, requireLease } from '../write/apply-write.ts';
+import { requireMemoryToDelete } from '../write/deletion-memory.ts';
 import { interruption } from '../write/interruption.ts';
 import { type ChangeListener, Writing } from '../write/writing.ts';
 import { CountingStoreCounters, type StoreCounters } from './store-counters.ts';
@@ -218,19 +219,22 @@ export class Store {
    * Checks a txn that writes before it enters the log, since all members apply it in one piece. Returns the time that
    * its reads take, as a number of keys.
    *
-   * @throws StoreError `too-many-operations` if it reads too many keys
+   * @throws StoreError `too-many-operations` if it reads too many keys, `deletion-beyond-memory`
    */
   requireFewReads(request: TxnRequest): number {
-    return requireFewReads(this.#state, request, true);
+    const reads = requireFewReads(this.#state, request, true);
+    requireMemoryToDelete(this.#state, { case: 'requestTxn', value: request }, this.sharing);
+    return reads;
   }
 
   /**
    * Checks a deletion before it enters the log.
    *
-   * @throws StoreError `answer-too-large` or `answer-beyond-memory` if it asks for too many of the deleted keys
+   * @throws StoreError `answer-too-large`, `answer-beyond-memory`, `deletion-beyond-memory`
    */
   requireSendableDeletion(request: DeleteRangeRequest): void {
     requireSendableDeletion(this.#state, request, this.sharing.answerBytesMax);
+    requireMemoryToDelete(this.#state, { case: 'requestDeleteRange', value: request }, this.sharing);
   }
 
   /** Deletes a revoked lease's keys in one revision, and returns it. Keys have one character for each byte. */

@@ -116,11 +116,14 @@ export class TreeIndex {
     let keptAny = false;
     for (const slice of this.#slices()) {
       for (const entry of slice) {
-        if (!entries.compact(entry, revision)) this.#remove(entry);
-        else if (entries.mainAt(entry, 0) <= revision) {
+        const hasVersions = entries.compact(entry, revision);
+        if (hasVersions && entries.mainAt(entry, 0) <= revision) {
           keptAny = true;
           kept?.add(entries.mainAt(entry, 0), entries.subAt(entry, 0));
         }
+        // A deletion at this very revision stays in the database for watchers, but no read needs it. A member that is
+        // short of memory takes no writes, so there might never be a later revision to compact to.
+        if (!hasVersions || (entries.isDeleted(entry) && entries.main(entry) <= revision)) this.#remove(entry);
       }
       yield;
     }

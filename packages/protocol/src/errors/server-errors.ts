@@ -100,10 +100,14 @@ export const serverErrors = {
   ...knownErrors,
   // gRPC's own error, which etcd's server gives once the answer is complete.
   'answer-too-large': [ResourceExhausted, 'grpc: trying to send message larger than max (2147483647 bytes)'],
-  // etcd has no such error: the system ends it instead.
+  // etcd has neither of these two: the system ends it instead.
   'answer-beyond-memory': [
     ResourceExhausted,
     'etcdserver: the answer needs more memory than the member has for it; ask for fewer keys at a time',
+  ],
+  'deletion-beyond-memory': [
+    ResourceExhausted,
+    'etcdserver: the deletion needs more memory than the member has for it; delete fewer keys at a time',
   ],
   // Go's error for an expired deadline.
   'context-deadline-exceeded': [DeadlineExceeded, 'context deadline exceeded'],
