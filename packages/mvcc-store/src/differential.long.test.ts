@@ -37,6 +37,7 @@ describe.runIf('path' in etcdProgram)('beside the real etcd', () => {
     const requests = new RandomRequests(random);
     for (let count = 0; count < requestsPerSeed; count++) {
       const request = requests.next(ours.store.revision);
+      if (mayCrashEtcd(request)) continue;
       const theirs = await askEtcd(etcd, request);
       if (typeof theirs.error === 'string' && apiErrors.includes(theirs.error)) continue;
       const answer = await applyRequest(ours, request);
@@ -65,6 +66,12 @@ async function compareHistory({ store, clock }: TestStore, etcd: RealEtcd): Prom
   listener.watch(0, '\0', '\0', { startRevision: start, prevKv: true });
   await clock.runTurns();
   expect(listener.batches.flat().map((event) => Event.decode(event))).toEqual(theirs);
+}
+
+/** etcd 3.5 panics if a txn deletes all keys from one on, and then keeps the value or lease of one of them. */
+function mayCrashEtcd(request: StoreRequest): boolean {
+  const text = inspectRequest(request);
+  return text.includes('"rangeEnd":"\\u0000","prevKv"') && /"ignore(Value|Lease)":true/.test(text);
 }
 
 function isCheckError(answer: unknown): boolean {
