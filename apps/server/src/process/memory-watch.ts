@@ -96,7 +96,7 @@ export class MemoryWatch {
     const isFull = this.#shareOf(use, 0) > relaxedShare;
     if (isFull && this.#collects(share)) this.#judge();
     // With garbage, it is not known how much the data takes, but it is at most this much.
-    else if (!isFull && share < this.#dataShare) this.#note(use, share);
+    else if (!isFull && share < this.#dataShare) this.#note(use);
   }
 
   /** Collects garbage if there may be much of it. */
@@ -113,14 +113,14 @@ export class MemoryWatch {
 
   /** Right after a collection, everything that clients do not hold is data. */
   #judge(): void {
-    const sharing = this.#sharing;
-    sharing.unread.recount();
+    this.#sharing.unread.recount();
     const use = this.#measured();
-    if (use !== undefined) this.#note(use, this.#shareOf(use, sharing.clients.bytes));
+    if (use !== undefined) this.#note(use);
   }
 
-  #note(use: MemoryUse, share: number): void {
+  #note(use: MemoryUse): void {
     const sharing = this.#sharing;
+    const share = this.#shareOf(use, sharing.clients.bytes);
     const dataBytes = usedBytes(use) - sharing.clients.bytes;
     const wasShort = sharing.isShortOfMemory;
     this.#dataShare = share;

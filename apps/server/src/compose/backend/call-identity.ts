@@ -19,8 +19,10 @@ export class CallIdentity {
 
   /** @throws AuthError `invalid-token`, at once or as a rejection */
   of(call: Call): Caller | Promise<Caller> {
-    const credentials = this.#credentialsOf(call);
-    const { token } = credentials;
+    const token = tokenOf(call)?.replace(/^Bearer /, '');
+    // Connections from the HTTP gateway do not identify the caller, because they may come from a proxy.
+    const byCertificate = this.#certificatesCount && !call.peer.viaGateway;
+    const credentials = { token, commonName: byCertificate ? call.peer.commonName : undefined };
     try {
       const caller = this.#member.admission.callers.identify(credentials);
       if (!(caller instanceof Promise)) return noted(call, caller);
@@ -31,13 +33,6 @@ export class CallIdentity {
     } catch (error) {
       return this.#refuse(token, error);
     }
-  }
-
-  #credentialsOf(call: Call) {
-    const token = tokenOf(call)?.replace(/^Bearer /, '');
-    // Connections from the HTTP gateway do not identify the caller, because they may come from a proxy.
-    const byCertificate = this.#certificatesCount && !call.peer.viaGateway;
-    return { token, commonName: byCertificate ? call.peer.commonName : undefined };
   }
 
   #refuse(token = '', error: unknown): never {
