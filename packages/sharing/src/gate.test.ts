@@ -96,3 +96,19 @@ it('a place can be held for a block', async () => {
   expect(order).toEqual(['a in', 'a out', 'b in', 'b out']);
   expect(gate.tryEnter()).toBeDefined();
 });
+
+it('work that fails makes room for the next, which does not begin earlier', async () => {
+  const gate = new Gate({ sizeMax: 1 });
+  const first = Promise.withResolvers<never>();
+  let hasBegun = false;
+  const failed = gate.run(() => first.promise);
+  const next = gate.run(async () => {
+    hasBegun = true;
+    return 'done';
+  });
+  await new Promise(setImmediate);
+  expect(hasBegun).toBe(false);
+  first.reject(new Error('broken'));
+  await expect(failed).rejects.toThrow('broken');
+  expect(await next).toBe('done');
+});

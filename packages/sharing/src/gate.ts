@@ -82,6 +82,12 @@ export class Gate {
     return place;
   }
 
+  /** Does some work when there is room, and makes room again when it has succeeded or failed. */
+  async run<Result>(work: () => Promise<Result>): Promise<Result> {
+    using _place = await this.enter();
+    return await work();
+  }
+
   /**
    * Returns a place at once, or undefined if there is no room. `displace` is called if this place goes to another
    * account later: when there is no room, the account with the most places loses its oldest to one with fewer.

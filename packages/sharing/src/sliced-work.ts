@@ -9,6 +9,14 @@ import type { Task } from './task.ts';
  */
 export type Slices<Result> = Generator<unknown, Result, void>;
 
+/** Runs all slices without a pause. The work must not wait for anything. */
+export function allAtOnce<Result>(slices: Slices<Result>): Result {
+  for (;;) {
+    const slice = slices.next();
+    if (slice.done) return slice.value;
+  }
+}
+
 /** Charged for each slice, so that a turn ends even in a simulation, where time stands still meanwhile. */
 export const sliceMsMin = 0.3;
 

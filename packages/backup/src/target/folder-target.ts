@@ -1,4 +1,5 @@
 import { type Disk, DiskError, makeDurableDirectory, parentOf } from '@quorate/ports';
+import { Gate } from '@quorate/sharing';
 import { readFile, writeDurably } from '@quorate/snapshot';
 import { BackupError } from '../backup-error.ts';
 import type { BackupTarget, StoredObject } from './backup-target.ts';
@@ -15,7 +16,7 @@ export class FolderTarget implements BackupTarget {
   readonly mayBeUnmounted = true;
   readonly #disk: Disk;
   readonly #folder: string;
-  #last: Promise<unknown> = Promise.resolve();
+  readonly #gate = new Gate({ sizeMax: 1 });
 
   constructor(disk: Disk, folder: string) {
     this.url = `file://${folder}`;
@@ -24,7 +25,7 @@ export class FolderTarget implements BackupTarget {
   }
 
   put(name: string, content: Uint8Array): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#gate.run(async () => {
       const path = this.#pathOf(name);
       const folder = parentOf(path);
       await makeDurableDirectory(this.#disk, folder);
@@ -33,7 +34,7 @@ export class FolderTarget implements BackupTarget {
   }
 
   get(name: string): Promise<Uint8Array> {
-    return this.#inTurn(() =>
+    return this.#gate.run(() =>
       readFile(this.#disk, this.#pathOf(name)).catch((error) => {
         throw isMissing(error) ? new BackupError('missing', `${this.url} has no ${name}`, { cause: error }) : error;
       }),
@@ -41,11 +42,11 @@ export class FolderTarget implements BackupTarget {
   }
 
   has(name: string): Promise<boolean> {
-    return this.#inTurn(async () => (await this.#disk.kind(this.#pathOf(name))) === 'file');
+    return this.#gate.run(async () => (await this.#disk.kind(this.#pathOf(name))) === 'file');
   }
 
   list(prefix: string): Promise<readonly StoredObject[]> {
-    return this.#inTurn(async () => {
+    return this.#gate.run(async () => {
       const found: StoredObject[] = [];
       const folder = prefix.slice(0, prefix.lastIndexOf('/') + 1);
       await this.#listInto(found, folder);
@@ -54,7 +55,7 @@ export class FolderTarget implements BackupTarget {
   }
 
   remove(names: readonly string[]): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#gate.run(async () => {
       const folders = new Set<string>();
       for (const name of names) {
         const path = this.#pathOf(name);
@@ -83,12 +84,6 @@ export class FolderTarget implements BackupTarget {
       const file = await this.#disk.open(path, 'read');
       found.push({ name: `${folder}${name}`, sizeBytes: await file.size().finally(() => file.close()) });
     }
-  }
-
-  #inTurn<T>(work: () => Promise<T>): Promise<T> {
-    const done = this.#last.then(work);
-    this.#last = done.catch(() => {});
-    return done;
   }
 }
 

@@ -1,5 +1,6 @@
 import { promisify } from 'node:util';
 import { gunzip, gunzipSync, gzip, gzipSync } from 'node:zlib';
+import { Gate } from '@quorate/sharing';
 import { RpcError } from '../status/rpc-error.ts';
 import { StatusCode } from '../status/status-code.ts';
 
@@ -50,7 +51,7 @@ export function decompress(bytes: Uint8Array, encoding: Encoding, bytesMax: numb
       if (!isTooLarge(error)) throw unpackError(error, bytesMax);
     }
   }
-  return inOtherThread(async () => {
+  return otherThread.run(async () => {
     try {
       return await gunzipLater(bytes, { maxOutputLength: Math.max(1, bytesMax), chunkSize: outputBytes });
     } catch (error) {
@@ -62,20 +63,14 @@ export function decompress(bytes: Uint8Array, encoding: Encoding, bytesMax: numb
 /** Compresses one message as gzip: a small one synchronously, others in another thread. */
 export function compress(bytes: Uint8Array): Uint8Array | Promise<Uint8Array> {
   if (bytes.length <= inlineBytesMax) return gzipSync(bytes, { level: 1 });
-  return inOtherThread(() => gzipLater(bytes, { level: 1, chunkSize: outputBytes }));
+  return otherThread.run(() => gzipLater(bytes, { level: 1, chunkSize: outputBytes }));
 }
 
 const gunzipLater: (bytes: Uint8Array, options: object) => Promise<Uint8Array> = promisify(gunzip);
 const gzipLater: (bytes: Uint8Array, options: object) => Promise<Uint8Array> = promisify(gzip);
 
-let lastWork: Promise<unknown> = Promise.resolve();
-
-/** Runs one job at a time, because the log and the database need the other threads for disk access. */
-function inOtherThread(work: () => Promise<Uint8Array>): Promise<Uint8Array> {
-  const done = lastWork.then(work, work);
-  lastWork = done;
-  return done;
-}
+/** One job at a time in the whole process, because logs and databases need its other threads for disk access. */
+const otherThread = new Gate({ sizeMax: 1 });
 
 function statedSize(bytes: Uint8Array): number {
   if (bytes.length < sizeBytes) return 0;

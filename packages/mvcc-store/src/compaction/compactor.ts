@@ -1,5 +1,5 @@
 import { type Clock, type Failpoints, type Logger, pause } from '@quorate/ports';
-import type { Turns } from '@quorate/sharing';
+import { Gate, type Turns } from '@quorate/sharing';
 import type { StoreState } from '../state/store-state.ts';
 import type { CountingStoreCounters } from '../store/store-counters.ts';
 import { StoreError } from '../store-error.ts';
@@ -30,7 +30,7 @@ export class Compactor {
   readonly hashes = new CompactionHashes();
   readonly #state: StoreState;
   readonly #options: CompactorOptions;
-  #last: Promise<void> = Promise.resolve();
+  readonly #gate = new Gate({ sizeMax: 1 });
   #isStopped = false;
 
   constructor(state: StoreState, options: CompactorOptions) {
@@ -48,8 +48,8 @@ export class Compactor {
     const before = state.compactRevision;
     state.compactRevision = revision;
     markScheduled(state.backend, revision);
-    const done = this.#last.then(() => this.#run(revision, before, scheduled === finished));
-    this.#last = done.catch((error: unknown) => {
+    const done = this.#gate.run(() => this.#run(revision, before, scheduled === finished));
+    done.catch((error: unknown) => {
       if (!this.#isStopped) this.#options.logger.warn('compaction failed', { revision, error });
     });
     return done;
@@ -60,7 +60,7 @@ export class Compactor {
    */
   async stop(): Promise<void> {
     this.#isStopped = true;
-    await this.#last;
+    (await this.#gate.enter()).leave();
   }
 
   async #run(revision: number, before: number, previousWasFinished: boolean): Promise<void> {

@@ -1,5 +1,5 @@
 import { KeyValue, type RangeRequest, SortOrder, SortTarget } from '@quorate/protocol';
-import { allAtOnce } from '../all-at-once.ts';
+import { allAtOnce } from '@quorate/sharing';
 import { PackedVersions } from '../result/packed-versions.ts';
 import type { RangeResult } from '../result/results.ts';
 import { encodeKeyOnly } from '../state/key-value.ts';

@@ -1,6 +1,5 @@
 import { ResponseHeader, varintSize, writeVarint } from '@quorate/protocol';
-import type { Slices } from '@quorate/sharing';
-import { allAtOnce } from '../all-at-once.ts';
+import { allAtOnce, type Slices } from '@quorate/sharing';
 import { allocateAnswer } from './allocate-answer.ts';
 import { delimitedSize, writeDelimited } from './delimited.ts';
 import { PackedVersions } from './packed-versions.ts';

@@ -7,8 +7,7 @@ import {
   revisionKey,
   type TxnRequest,
 } from '@quorate/protocol';
-import { type Account, type HeldBytes, Sharing, type Slices } from '@quorate/sharing';
-import { allAtOnce } from '../all-at-once.ts';
+import { type Account, allAtOnce, type HeldBytes, Sharing, type Slices } from '@quorate/sharing';
 import type { Backend } from '../backend/backend.ts';
 import { Compactor } from '../compaction/compactor.ts';
 import { type CompactionHash, readCompactMarks } from '../compaction/past-compactions.ts';
