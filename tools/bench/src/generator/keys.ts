@@ -4,6 +4,7 @@ import { defaultValueBytes } from './generator-task.ts';
 const defaultKeyBytes = 20;
 
 const prefix = 'bench/';
+const zero = 0x30;
 
 /** The key with the given number. */
 export function keyOf(index: number, keyBytes = defaultKeyBytes): Uint8Array {
@@ -12,11 +13,11 @@ export function keyOf(index: number, keyBytes = defaultKeyBytes): Uint8Array {
 
 /** Overwrites the key at `offset` with another one of the same length. */
 export function overwriteKey(bytes: Uint8Array, offset: number, index: number, keyBytes = defaultKeyBytes): void {
-  let rest = index;
-  for (let at = offset + keyBytes - 1; at >= offset + prefix.length; at--) {
-    bytes[at] = 48 + (rest % 10);
-    rest = Math.floor(rest / 10);
-  }
+  const start = offset + prefix.length;
+  let at = offset + keyBytes;
+  for (let rest = index; rest > 0 && at > start; rest = Math.floor(rest / 10)) bytes[--at] = zero + (rest % 10);
+  // Without dividing, which for long keys would take a tenth of a processor from the server.
+  while (at > start) bytes[--at] = zero;
 }
 
 /** A recognisable byte pattern. */
