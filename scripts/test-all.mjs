@@ -16,10 +16,10 @@ const programs = [
 /** Packages whose long tests are driven by etcd's own tools throughout. */
 const drivenByEtcd = ['quoratectl', 'differential', 'documents', 'e2e'];
 
-/** Checks that search for failures within a budget. The simulator begins with the same seeds every time. */
+/** Checks that search for failures within a budget. The simulator gets the same seeds every time. */
 const searches = [
   ['packages/http2/src/fuzz/main.ts', '--budget', '60s'],
-  ['tools/simulator/src/main.ts', '--seed', '700000', '--seeds', '50', '--budget', '90s', '--jobs', '2'],
+  ['tools/simulator/src/main.ts', '--seed', '700000', '--seeds', '50', '--jobs', '2'],
 ];
 
 const runSource = (args) => tryRun('node', ['--conditions=@quorate/source', ...args]);
