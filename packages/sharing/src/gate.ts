@@ -83,8 +83,8 @@ export class Gate {
   }
 
   /** Does some work when there is room, and makes room again when it has succeeded or failed. */
-  async run<Result>(work: () => Promise<Result>): Promise<Result> {
-    using _place = await this.enter();
+  async run<Result>(work: () => Promise<Result>, size = 1): Promise<Result> {
+    using _place = await this.enter(undefined, size);
     return await work();
   }
 

@@ -21,19 +21,20 @@ const promoteTimeoutMs = 7000;
 /** Sends requests to other members over etcd's peer protocol. `followers` returns how many members share a leader. */
 export function remoteMembers(http: PeerHttp, followers: () => number): RemoteMembers {
   const client = new PeerClient(http);
+  // A renewal or question takes up a place for each follower, so that the others can use theirs.
   const renewals = new Gate({ sizeMax: limits.renewals.max });
   const questions = new Gate({ sizeMax: limits.leaseQuestions.max });
   const keyLists = new Gate({ sizeMax: limits.leaseKeys.max });
   return {
     serverVersion: (urls) => client.serverVersion(urls, versionTimeoutMs),
     renewLease: (leaderUrls, id) =>
-      inTurn(renewals, followers(), () => client.renewLease(leaderUrls(), id, leaseTimeoutMs)),
+      renewals.run(() => client.renewLease(leaderUrls(), id, leaseTimeoutMs), followers()),
     leaseTimeToLive: async (leaderUrls, id, withKeys) => {
       const asked = LeaseTimeToLiveRequest.create({ id, keys: withKeys });
       const request = LeaseInternalRequest.create({ leaseTimeToLiveRequest: asked });
       const response = withKeys
-        ? await inTurn(keyLists, 1, () => client.leaseTimeToLive(leaderUrls(), request, keyListTimeoutMs))
-        : await inTurn(questions, followers(), () => client.leaseTimeToLive(leaderUrls(), request, leaseTimeoutMs));
+        ? await keyLists.run(() => client.leaseTimeToLive(leaderUrls(), request, keyListTimeoutMs))
+        : await questions.run(() => client.leaseTimeToLive(leaderUrls(), request, leaseTimeoutMs), followers());
       const answer = response?.leaseTimeToLiveResponse;
       return answer && { grantedTtl: answer.grantedTtl, remainingTtl: answer.ttl, keys: answer.keys };
     },
@@ -56,10 +57,4 @@ function promotionError(error: unknown): unknown {
   if (error.status === 404) return new MemberError('member-not-found');
   if (error.status !== 412) return error;
   return new MemberError(error.message.includes('in sync with leader') ? 'learner-not-ready' : 'member-not-learner');
-}
-
-/** Runs a call once there is a place. The call takes up `size` places, so that other members can use theirs. */
-async function inTurn<T>(gate: Gate, size: number, work: () => Promise<T>): Promise<T> {
-  using _place = await gate.enter(undefined, size);
-  return await work();
 }
