@@ -13,12 +13,15 @@ export { sortAsGoDoes } from './range/go-sort.ts';
 export { RestoredKeys } from './restore/restored-keys.ts';
 export {
   type AnswerHeader,
+  deleteRangeAnswer,
   encodeDeleteRangeResponse,
   encodePutResponse,
   encodeRangeResponse,
   encodeTxnResponse,
   rangeResponseInSlices,
   rangeResponseParts,
+  responseSize,
+  txnAnswer,
 } from './result/encode-response.ts';
 export type {
   DeleteRangeResult,

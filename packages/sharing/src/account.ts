@@ -13,6 +13,8 @@ export class Account {
   drop: (what: string) => void;
   /** The user of the client's latest call, for the log. */
   user: string | undefined = undefined;
+  /** What the client held when it was dropped, and what all may hold, in bytes; for the log. */
+  dropped: { readonly bytes: number; readonly bytesMax: number } | undefined = undefined;
   #usedMs = 0;
   #sinceMs = 0;
 

@@ -66,6 +66,7 @@ export class Budget {
     const largest = this.#allHoldings().sort((a, b) => b.bytes - a.bytes);
     for (const holding of largest) {
       if (this.#bytes <= this.bytesMax * shareKept) return;
+      holding.account.dropped = { bytes: holding.bytes, bytesMax: this.bytesMax };
       holding.release();
       holding.account.drop(this.what);
     }

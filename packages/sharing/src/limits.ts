@@ -56,7 +56,7 @@ export const limits = {
     12,
     'the same for one connection, which may make no more requests until it has read some',
   ),
-  reads: memory(256, 8, 'what large reads under way have found of their answers; beyond it, one goes on at a time'),
+  reads: memory(256, 5, 'what large reads under way have found of their answers; beyond it, one goes on at a time'),
   writes: memory(128, 5, 'writes that have not been applied'),
 
   snapshots: places(16, 'copies of the database being sent to clients'),

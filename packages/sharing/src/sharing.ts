@@ -8,8 +8,13 @@ import { UnreadAnswers } from './unread-answers.ts';
 
 /** The share of a process's memory for data and clients. The rest is for garbage. */
 const usableShare = 0.85;
+/** Beyond these bytes, this share of the memory for clients is lost in gaps between the parts of their answers. */
+const gaplessBytes = 100 * 1024 ** 2;
+const gapShare = 0.15;
 /** Room for small requests beside what clients hold, as a share of the same. */
 const spareShare = 0.005;
+/** What the answer to a write may take, whatever other clients hold. Enough for a few of the largest values. */
+const smallAnswerBytes = 16 * 1024 ** 2;
 
 export interface SharingOptions {
   /** Without `setTimer`, the system's timers are used. */
@@ -56,9 +61,20 @@ export class Sharing {
     return Math.max(bytes / 2, bytes - this.bytesMax(limits.reads));
   }
 
+  /**
+   * The share of the free memory that the answer to a write would take. It cannot wait for room, as that to a read
+   * does, so above 1 the write is to be refused.
+   */
+  shareOfAnswer(bytes: number): number {
+    if (bytes <= smallAnswerBytes) return bytes / this.answerBytesMax;
+    this.unread.recount();
+    return bytes / Math.max(smallAnswerBytes, Math.min(this.answerBytesMax, this.answers.freeBytes));
+  }
+
   /** Takes note of how much memory the member needs without its clients, in bytes. They get what is left. */
   leaveRoomFor(dataBytes: number): void {
-    const leftBytes = usableShare * this.processBytes - dataBytes;
+    const freeBytes = usableShare * this.processBytes - dataBytes;
+    const leftBytes = freeBytes - gapShare * Math.max(0, freeBytes - gaplessBytes);
     const leastBytes = this.bytesMax(limits.clientsBesideData);
     const { clients } = this;
     // What they have been allowed to take stays theirs, or else the next small request would drop one of them.

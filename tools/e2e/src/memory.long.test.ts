@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { KvClient } from './client/kv-client.ts';
 import { MemberProcess } from './process/member-process.ts';
@@ -36,6 +37,39 @@ it('long lists wait for each other or are refused, and a small member goes on ta
   });
 }, 180_000);
 
+it.runIf(process.platform === 'linux')(
+  'large answers of every kind keep a member within its limit',
+  async () => {
+    await using member = await MemberProcess.single({ flags: ['--memory-limit=512MiB'] });
+    const call = async (path: string, request: object) => {
+      const response = await fetch(`${member.endpoint}/v3/kv/${path}`, {
+        method: 'POST',
+        body: JSON.stringify(request),
+      });
+      let bytes = 0;
+      for await (const chunk of response.body) bytes += chunk.length;
+      return bytes > 100e6;
+    };
+    for (let batch = 0; batch < 900; batch++) {
+      const keys = Array.from({ length: 100 }, (_, key) => btoa(`k${batch}/${key}`));
+      await call('txn', { success: keys.map((key) => ({ request_put: { key, value: btoa(value.slice(0, 1000)) } })) });
+    }
+    const all = { key: btoa('k'), range_end: btoa('l') };
+    const reads = [
+      call('range', all),
+      call('range', { ...all, sort_target: 'MOD', sort_order: 'DESCEND' }),
+      call('txn', { success: [{ request_range: all }] }),
+    ];
+    expect(await Promise.all(reads)).toEqual([true, true, true]);
+    const write = () => call('txn', { success: [{ request_put: { key: btoa('a') } }, { request_range: all }] });
+    expect(await Promise.all([write(), write(), write()])).toContain(true);
+    expect(await call('deleterange', { ...all, prev_kv: true })).toBe(true);
+    const peakKibibytes = /VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${member.pid}/status`, 'utf8'))?.[1];
+    expect(Number(peakKibibytes) / 1024).toBeLessThan(512);
+  },
+  180_000,
+);
+
 it('the log names the user of a client that is disconnected because it reads nothing', async () => {
   await using member = await MemberProcess.single({ flags: ['--memory-limit=400MiB'] });
   const call = async (path: string, request: object) => {
@@ -54,7 +88,7 @@ it('the log names the user of a client that is disconnected because it reads not
   expect(await (await list()).json()).toHaveProperty('kvs.length', 55);
   await expect
     .poll(() => member.log.parsed().find(({ msg }) => String(msg).startsWith('disconnected a client')))
-    .toMatchObject({ user: 'root' });
+    .toMatchObject({ user: 'root', 'held-bytes': expect.any(Number) });
   await expect(unread.json()).rejects.toThrow();
 });
 

@@ -50,7 +50,16 @@ export class ClientListeners {
       logger.warn('disconnected a client that broke a limit or the protocol', { ...last, count }),
     );
     this.onDisconnect = ({ address, account }, reason) =>
-      disconnected.add({ 'remote-addr': address, ...(account?.user ? { user: account.user } : {}), reason });
+      disconnected.add({
+        'remote-addr': address,
+        ...(account?.user ? { user: account.user } : {}),
+        reason,
+        ...(account?.dropped && {
+          'held-bytes': account.dropped.bytes,
+          'limit-bytes': Math.floor(account.dropped.bytesMax),
+          'what-to-do': 'let the client read long lists in pages and without pauses, or give the member more memory',
+        }),
+      });
   }
 
   /**

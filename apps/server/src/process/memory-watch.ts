@@ -19,6 +19,9 @@ const relaxedShare = 0.8;
 const collectEveryMs = 10_000;
 const garbageShare = 0.05;
 
+/** From this share on, twice as much garbage is collected. One long list fills the rest faster than it is noticed. */
+const tightShare = 0.65;
+
 /** After a collection, the member works this many times as long before the next one. */
 const restPerCollection = 4;
 
@@ -93,8 +96,10 @@ export class MemoryWatch {
     const use = this.#measured();
     if (use === undefined) return;
     const share = this.#shareOf(use, sharing.clients.bytes);
-    const isFull = this.#shareOf(use, 0) > relaxedShare;
-    if (isFull && this.#collects(share)) this.#judge();
+    const usedShare = this.#shareOf(use, 0);
+    const isFull = usedShare > relaxedShare;
+    const hasMuchGarbage = usedShare > tightShare && share > this.#dataShare + 2 * garbageShare;
+    if ((isFull || hasMuchGarbage) && this.#collects(share)) this.#judge();
     // With garbage, it is not known how much the data takes, but it is at most this much.
     else if (!isFull && share < this.#dataShare) this.#note(use);
   }

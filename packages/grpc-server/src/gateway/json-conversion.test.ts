@@ -34,7 +34,7 @@ it('an error reaches the caller', () => {
   expect(() => conversion.toMessage(PutRequest, '{', call)).toThrow('not valid JSON');
 });
 
-it('a large answer is converted in parts, and refused if the member lacks the memory', async () => {
+it('a large answer is converted in parts, and counts as unread until then', async () => {
   const sharing = new Sharing({ clock: systemClock, processBytes: 20e6 });
   const conversion = new JsonConversion(sharing);
   const answerOf = (keys: number) =>
@@ -42,12 +42,15 @@ it('a large answer is converted in parts, and refused if the member lacks the me
       RangeResponse.create({ kvs: Array(keys).fill(KeyValue.create({ value: new Uint8Array(1e5) })) }),
     );
   const parts = [];
+  const held = [];
   for await (const part of await conversion.toJson(RangeResponse, answerOf(10), call)) {
     parts.push(Buffer.from(part));
-    expect(sharing.clients.bytes).toBeGreaterThan(2e6);
+    sharing.unread.recount();
+    held.push(sharing.clients.bytes);
   }
   expect(parts.length).toBeGreaterThan(3);
   expect(JSON.parse(Buffer.concat(parts).toString()).kvs).toHaveLength(10);
-  await expect(conversion.toJson(RangeResponse, answerOf(50), call)).rejects.toThrow('needs more memory');
+  expect(held[0]).toBeGreaterThan(7e5);
+  expect(held.at(-2)).toBeLessThan(3e5);
   expect(sharing.clients.bytes).toBe(0);
 });

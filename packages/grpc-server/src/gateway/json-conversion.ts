@@ -1,13 +1,13 @@
 import type { AnyMessageCodec } from '@quorate/protocol';
 import type { Sharing, Slices } from '@quorate/sharing';
-import { etcdError } from '../etcd/etcd-errors.ts';
 import { type EncodedMessage, joinMessage, messageBytes } from '../message/framing.ts';
 import { accountOf } from '../rpc/account-of.ts';
 import type { Call } from '../rpc/call.ts';
 import { RpcError } from '../status/rpc-error.ts';
 import { StatusCode } from '../status/status-code.ts';
+import { jsonPieces, UnreadMessage } from './json-pieces.ts';
 import { fromJson, parseJson } from './json-reader.ts';
-import { jsonPieces, toJson } from './json-writer.ts';
+import { toJson } from './json-writer.ts';
 
 /** Characters of a request that are converted in a millisecond, if they are as expensive as possible. */
 const requestCharactersPerMs = 2048;
@@ -17,9 +17,6 @@ const smallAnswerBytesMax = 256 * 1024;
 
 /** Characters of a larger answer that are written in one slice. */
 const partCharactersMax = 256 * 1024;
-
-/** A large answer is in memory this many times: first its parts and their sum, then that and the decoded message. */
-const copies = 2;
 
 /**
  * Converts between JSON and messages when it is the client's turn. Any number of requests can be complete at the same
@@ -39,7 +36,7 @@ export class JsonConversion {
 
   /**
    * Converts an encoded message to JSON text. A large one comes in parts, as fast as they are taken. Rejects with
-   * Canceled once the call is cancelled, and with ResourceExhausted if the member lacks the memory.
+   * Canceled once the call is cancelled.
    */
   async toJson(
     codec: AnyMessageCodec,
@@ -49,22 +46,25 @@ export class JsonConversion {
     const bytes = messageBytes(message);
     if (bytes <= smallAnswerBytesMax)
       return this.#run(call, () => JSON.stringify(toJson(codec, codec.decode(joinMessage(message)))));
-    if (copies * bytes > this.#sharing.answerBytesMax) throw etcdError('answer-beyond-memory');
-    return this.#inParts(codec, joinMessage(message), call);
+    return this.#inParts(codec, new UnreadMessage(message), call);
   }
 
-  async *#inParts(codec: AnyMessageCodec, message: Uint8Array, call: Call): AsyncGenerator<Uint8Array> {
-    const holding = this.#sharing.answers.holdingOf(accountOf(call));
+  /** What is not converted yet counts as an answer that waits for its client. */
+  async *#inParts(codec: AnyMessageCodec, message: UnreadMessage, call: Call): AsyncGenerator<Uint8Array> {
+    const { unread } = this.#sharing;
+    const reader = { account: accountOf(call), bytesQueued: message.length, stats: { bytesSent: 0 } };
+    const pieces = jsonPieces(codec, message, message.length);
+    unread.add(reader);
     try {
-      holding.add(copies * message.length);
-      const pieces = await this.#run(call, () => jsonPieces(codec, codec.decode(message)));
       for (;;) {
         const part = await this.#run(call, () => nextPart(pieces));
         if (part.length === 0) return;
+        reader.bytesQueued = message.length;
+        reader.stats.bytesSent += part.length;
         yield part;
       }
     } finally {
-      holding.release();
+      unread.delete(reader);
     }
   }
 

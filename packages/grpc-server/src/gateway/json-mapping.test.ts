@@ -6,13 +6,15 @@ import {
   RangeResponse,
   services,
   TxnRequest,
+  TxnResponse,
   WatchRequest,
 } from '@quorate/protocol';
 import { expect, it } from 'vitest';
 import { ReceiveBuffer } from '../message/receive-buffer.ts';
+import { jsonPieces, UnreadMessage } from './json-pieces.ts';
 import { fromJson, JsonMappingError, parseJson } from './json-reader.ts';
 import { JsonSplitter } from './json-splitter.ts';
-import { jsonPieces, toJson } from './json-writer.ts';
+import { toJson } from './json-writer.ts';
 
 const read = <T>(codec: { create(init?: Partial<T>): T }, text: string) =>
   fromJson(codec as never, parseJson(text)) as T;
@@ -39,22 +41,26 @@ it('a message is written with the names of the proto file, 64 bits as text, byte
   });
 });
 
-it('JSON in pieces is the same text', () => {
-  const messages: [unknown, unknown][] = [
+it('JSON in pieces is the same text, wherever the parts of the message end', () => {
+  const keys = Array.from({ length: 300 }, (_, index) => Buffer.alloc(index === 7 ? 70_000 : index, 'k'));
+  const kvs = keys.map((key) => KeyValue.create({ key, lease: -7n }));
+  const header = { clusterId: 1n, memberId: 0n, revision: 7, raftTerm: 2 };
+  const range = RangeResponse.create({ header, kvs, more: true, count: 2 ** 40 });
+  const responses = [RangeResponse.create(), range].map((value) => ({ response: { case: 'responseRange', value } }));
+  const messages = [
     [RangeResponse, RangeResponse.create()],
-    [
-      RangeResponse,
-      RangeResponse.create({ header: { clusterId: 1n, memberId: 0n, revision: 7, raftTerm: 2 }, kvs: [] }),
-    ],
-    [
-      RangeResponse,
-      RangeResponse.create({ kvs: ['a', 'b'].map((key) => KeyValue.create({ key: Buffer.from(key) })), count: 2 }),
-    ],
-    [WatchRequest, WatchRequest.create({ requestUnion: { case: 'cancelRequest', value: { watchId: 0n } } })],
-    [LeaseTimeToLiveResponse, LeaseTimeToLiveResponse.create({ keys: [Buffer.from('a'), Buffer.from('b')], ttl: 5 })],
+    [RangeResponse, range],
+    [TxnResponse, TxnResponse.create({ succeeded: true, responses })],
+    [LeaseTimeToLiveResponse, LeaseTimeToLiveResponse.create({ keys, ttl: -1 })],
   ];
   for (const [codec, message] of messages) {
-    expect([...jsonPieces(codec as never, message)].join('')).toBe(JSON.stringify(toJson(codec as never, message)));
+    const bytes = codec.encode(message);
+    for (const size of [3, 1000, 1e6]) {
+      const count = Math.ceil(bytes.length / size);
+      const parts = Array.from({ length: count }, (_, index) => bytes.subarray(index * size, (index + 1) * size));
+      const pieces = [...jsonPieces(codec, new UnreadMessage(parts), bytes.length)];
+      expect(pieces.join('')).toBe(JSON.stringify(toJson(codec, message)));
+    }
   }
 });
 

@@ -25,35 +25,6 @@ export function toJson(codec: AnyMessageCodec, message: unknown): Record<string,
   return json;
 }
 
-/** Yields the text of the same JSON object in small pieces, so that the caller can pause between them. */
-export function* jsonPieces(codec: AnyMessageCodec, message: unknown): Generator<string, void> {
-  let before = '{';
-  for (const field of codec.fields) {
-    const value = presentValue(field, message as Fields);
-    if (value === undefined) continue;
-    yield `${before}"${field.protoName}":`;
-    before = ',';
-    if (field.repeated) yield* arrayPieces(field, value as readonly unknown[]);
-    else yield* valuePieces(field, value);
-  }
-  yield before === '{' ? '{}' : '}';
-}
-
-function* arrayPieces(field: FieldDescriptor, values: readonly unknown[]): Generator<string, void> {
-  let before = '[';
-  for (const value of values) {
-    yield before;
-    before = ',';
-    yield* valuePieces(field, value);
-  }
-  yield ']';
-}
-
-function* valuePieces(field: FieldDescriptor, value: unknown): Generator<string, void> {
-  if (field.kind === 'message') yield* jsonPieces(field.message as AnyMessageCodec, value);
-  else yield JSON.stringify(valueToJson(field, value));
-}
-
 /** The value of a field, or undefined if the field is omitted. */
 function presentValue(field: FieldDescriptor, message: Fields): unknown {
   if (field.oneof !== undefined) {

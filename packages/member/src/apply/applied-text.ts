@@ -1,9 +1,7 @@
-import { encodeDeleteRangeResponse, encodePutResponse, encodeTxnResponse } from '@quorate/mvcc-store';
+import { responseSize } from '@quorate/mvcc-store';
 import { hex16, InternalRaftRequest, requestText } from '@quorate/protocol';
 import type { AppliedResults } from '../entry/applied-results.ts';
 import type { LoggedRequest } from '../entry/request-envelope.ts';
-
-const emptyHeader = { clusterId: 0n, memberId: 0n, raftTerm: 0 };
 
 /** Formats a request the way etcd's log lines do. */
 export function appliedRequestText(id: bigint, logged: LoggedRequest): string {
@@ -28,8 +26,8 @@ export function appliedRequestText(id: bigint, logged: LoggedRequest): string {
 export function appliedResponseText<K extends LoggedRequest['kind']>(kind: K, result: AppliedResults[K]): string {
   // TypeScript cannot narrow the type of the result by the kind, so this goes through a table.
   const results = { [kind]: result } as Partial<AppliedResults>;
-  if (results.put) return `size:${encodePutResponse(emptyHeader, results.put).length}`;
-  if (results.deleteRange) return `size:${encodeDeleteRangeResponse(emptyHeader, results.deleteRange).length}`;
-  if (results.txn) return `size:${encodeTxnResponse(emptyHeader, results.txn).length}`;
+  if (results.put) return `size:${responseSize({ case: 'put', value: results.put })}`;
+  if (results.deleteRange) return `size:${responseSize({ case: 'deleteRange', value: results.deleteRange })}`;
+  if (results.txn) return `size:${responseSize({ case: 'txn', value: results.txn })}`;
   return '';
 }

@@ -16,7 +16,8 @@ const unappliedBeforeRevokeMax = 2 * unappliedEntriesMax;
 
 /**
  * Keys that pending writes may read, which takes about half a second on every member. Otherwise a few kilobytes of
- * transactions that compare many keys could delay all other writes until they fail.
+ * transactions that compare many keys could delay all other writes until they fail. Large answers
+ * count with their share of the free memory.
  */
 const pendingReadsMax = 500_000;
 
@@ -89,8 +90,7 @@ export class Acceptance {
   #readsOf(kind: RequestKind, request: unknown): number {
     const { store } = this.#options.state;
     if (kind === 'txn') return store.requireFewReads(request as TxnRequest);
-    if (kind === 'deleteRange') store.requireSendableDeletion(request as DeleteRangeRequest);
-    return 0;
+    return kind === 'deleteRange' ? store.requireSendableDeletion(request as DeleteRangeRequest) : 0;
   }
 
   #keepsUpWith(kind: RequestKind, bytes: number): boolean {

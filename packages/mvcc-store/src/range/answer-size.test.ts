@@ -46,5 +46,7 @@ it('a deletion that would answer with more than a client can receive is refused'
   requireSendableDeletion(state, { ...everything, rangeEnd: new Uint8Array(0) });
   sizes[1] = 0;
   requireSendableDeletion(state, everything);
-  expect(() => requireSendableDeletion(state, everything, gibibyte)).toThrow('needs more memory');
+  const memory = (free: number) => ({ shareOfAnswer: (bytes: number) => bytes / free });
+  expect(() => requireSendableDeletion(state, everything, memory(gibibyte))).toThrow('needs more memory');
+  expect(requireSendableDeletion(state, everything, memory(4 * gibibyte))).toBe(250_000);
 });

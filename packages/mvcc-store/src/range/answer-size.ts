@@ -1,11 +1,19 @@
 import type { DeleteRangeRequest } from '@quorate/protocol';
-import type { HeldBytes } from '@quorate/sharing';
+import type { HeldBytes, Sharing } from '@quorate/sharing';
 import type { StoreState } from '../state/store-state.ts';
 import { StoreError } from '../store-error.ts';
 import { rangeEndOf } from '../tree-index/key-text.ts';
 
 /** The largest answer that gRPC clients can receive, in bytes. */
 const answerBytesMax = 2 ** 31 - 1;
+
+/**
+ * Keys that a txn may read while nothing else can happen, which takes about half a second. All members apply a txn that
+ * writes in one piece, and the leader must not miss its heartbeats meanwhile. Kubernetes reads one key.
+ */
+export const keysReadMax = 500_000;
+
+export type AnswerRoom = Pick<Sharing, 'shareOfAnswer'>;
 
 /**
  * Refuses an answer that no client could receive, before it fills the memory.
@@ -26,22 +34,34 @@ export function hold(held: HeldBytes, bytes: number): void {
 }
 
 /**
- * Checks the deleted keys that a deletion asks for. `memoryBytes` is what the member has for one answer.
+ * Checks the deleted keys that a deletion asks for, and returns its cost as {@link costOfAnswer} does.
  *
  * @throws StoreError `answer-too-large`, `answer-beyond-memory`
  */
 export function requireSendableDeletion(
   { index }: Pick<StoreState, 'index'>,
   { key, rangeEnd, prevKv }: DeleteRangeRequest,
-  memoryBytes: number = Number.POSITIVE_INFINITY,
-): void {
-  if (!prevKv || rangeEnd.length === 0) return;
+  memory?: AnswerRoom,
+): number {
+  if (!prevKv || rangeEnd.length === 0) return 0;
   let bytes = 0;
   index.visit(key, rangeEndOf(key, rangeEnd), (entry) => {
     if (!index.entries.isDeleted(entry)) bytes += index.entries.valueBytes(entry);
     return true;
   });
   requireSendable(bytes);
+  return costOfAnswer(bytes, memory);
+}
+
+/**
+ * The memory for the bytes that a write reads and answers with, as a number of keys: all free memory costs as much as
+ * pending writes may read together.
+ *
+ * @throws StoreError `answer-beyond-memory`
+ */
+export function costOfAnswer(bytes: number, memory: AnswerRoom | undefined): number {
   // The answer is a copy of what was read.
-  if (2 * bytes > memoryBytes) throw new StoreError('answer-beyond-memory');
+  const share = bytes > 0 && memory ? memory.shareOfAnswer(2 * bytes) : 0;
+  if (share > 1) throw new StoreError('answer-beyond-memory');
+  return Math.floor(share * keysReadMax);
 }

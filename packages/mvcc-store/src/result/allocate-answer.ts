@@ -17,3 +17,11 @@ export function allocateAnswer(length: number): Uint8Array {
   used += length;
   return bytes;
 }
+
+/** A copy of a small version, which does not keep its page of the database in memory. */
+export function withoutPage(kv: Uint8Array): Uint8Array {
+  if (kv.length > chunkBytes / 8) return kv;
+  const copy = allocateAnswer(kv.length);
+  copy.set(kv);
+  return copy;
+}

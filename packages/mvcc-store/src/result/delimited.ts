@@ -10,3 +10,12 @@ export function writeDelimited(out: Uint8Array, offset: number, tag: number, byt
   out[offset] = tag;
   return copyBytes(out, writeVarint(out, offset + 1, bytes.length), bytes);
 }
+
+/** A field whose content is in consecutive parts. */
+export function delimitedParts(tag: number, parts: readonly Uint8Array[]): Uint8Array[] {
+  const length = parts.reduce((bytes, part) => bytes + part.length, 0);
+  const start = new Uint8Array(1 + varintSize(length));
+  start[0] = tag;
+  writeVarint(start, 1, length);
+  return [start, ...parts];
+}

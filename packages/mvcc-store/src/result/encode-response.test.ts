@@ -9,11 +9,14 @@ import {
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import {
+  deleteRangeAnswer,
   encodeDeleteRangeResponse,
   encodePutResponse,
   encodeRangeResponse,
   encodeTxnResponse,
   rangeResponseParts,
+  responseSize,
+  txnAnswer,
 } from './encode-response.ts';
 import type { OperationResult, TxnResult } from './results.ts';
 
@@ -99,6 +102,24 @@ it('txns in txns too', () => {
     fc.property(txn, (result) => {
       const expected = TxnResponse.encode(message(result, { ...header, revision: result.revision }));
       expect(encodeTxnResponse(header, result)).toEqual(expected);
+      const nobody = { clusterId: 0n, memberId: 0n, raftTerm: 0 };
+      expect(responseSize({ case: 'txn', value: result })).toBe(encodeTxnResponse(nobody, result).length);
+    }),
+  );
+});
+
+it('large answers of txns and deletions are the same bytes in small parts', () => {
+  const kvs = [100, 20_000].map((bytes) => KeyValue.encode(KeyValue.create({ value: new Uint8Array(bytes) })));
+  const remove = { revision: 5, deleted: 60, prevKvs: Array(30).fill(kvs).flat() };
+  const expectParts = (parts, whole) => {
+    expect(Math.max(...parts.map(({ length }) => length))).toBeLessThan(whole.length / 2);
+    expect(Buffer.compare(Buffer.concat(parts), whole)).toBe(0);
+  };
+  expectParts(deleteRangeAnswer(header, remove), encodeDeleteRangeResponse(header, remove));
+  fc.assert(
+    fc.property(txn, (small) => {
+      const result = { ...small, responses: [...small.responses, { case: 'deleteRange', value: remove }] };
+      expectParts(txnAnswer(header, result), encodeTxnResponse(header, result));
     }),
   );
 });

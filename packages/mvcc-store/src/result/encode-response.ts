@@ -1,7 +1,7 @@
 import { ResponseHeader, varintSize, writeVarint } from '@quorate/protocol';
 import { allAtOnce, type Slices } from '@quorate/sharing';
 import { allocateAnswer } from './allocate-answer.ts';
-import { delimitedSize, writeDelimited } from './delimited.ts';
+import { delimitedParts, delimitedSize, writeDelimited } from './delimited.ts';
 import { PackedVersions } from './packed-versions.ts';
 import type { DeleteRangeResult, OperationResult, PutResult, RangeResult, TxnResult } from './results.ts';
 
@@ -21,8 +21,8 @@ const responsesTag = 0x1a;
 /** Tags of ResponseOp, which wraps the response to one operation of a txn. */
 const operationTags = { range: 0x0a, put: 0x12, deleteRange: 0x1a, txn: 0x22 } as const;
 
-/** Bytes copied per slice, which takes about a millisecond. */
-const sliceBytesMax = 1024 * 1024;
+/** Bytes copied per slice, and the size of an answer's parts. */
+const sliceBytesMax = 256 * 1024;
 
 /** An encoded RangeResponse, in one array. For results of many megabytes see {@link rangeResponseParts}. */
 export function encodeRangeResponse(header: AnswerHeader, result: RangeResult): Uint8Array {
@@ -68,9 +68,63 @@ export function encodeDeleteRangeResponse(header: AnswerHeader, result: DeleteRa
 export function encodeTxnResponse(header: AnswerHeader, result: TxnResult): Uint8Array {
   const full = headerOf(header, result.revision);
   const sizes: number[] = [];
-  const out = allocateAnswer(txnSize(full, result, sizes));
-  writeTxn(out, 0, full, result, { sizes, next: 0 });
+  return wholeTxn(full, result, txnSize(full, result, sizes), sizes);
+}
+
+/** The same as {@link encodeDeleteRangeResponse}, but in consecutive parts if it is large. */
+export function deleteRangeAnswer(header: AnswerHeader, result: DeleteRangeResult): Uint8Array | Uint8Array[] {
+  const full = headerOf(header, result.revision);
+  const isLarge = deleteRangeSize(full, result) > sliceBytesMax;
+  return isLarge ? deleteRangeParts(full, result) : encodeDeleteRangeResponse(header, result);
+}
+
+/** The same as {@link encodeTxnResponse}, but in consecutive parts if it is large. */
+export function txnAnswer(header: AnswerHeader, result: TxnResult): Uint8Array | Uint8Array[] {
+  const full = headerOf(header, result.revision);
+  const sizes: number[] = [];
+  const size = txnSize(full, result, sizes);
+  return size > sliceBytesMax ? txnParts(full, result) : wholeTxn(full, result, size, sizes);
+}
+
+/** The bytes of an encoded response with nothing but the revision in its header. */
+export function responseSize(response: OperationResult): number {
+  if (response.case !== 'txn') return operationSize(response, []);
+  return txnSize(innerHeader(response.value.revision), response.value, []);
+}
+
+function wholeTxn(header: ResponseHeader, result: TxnResult, size: number, sizes: readonly number[]): Uint8Array {
+  const out = allocateAnswer(size);
+  writeTxn(out, 0, header, result, { sizes, next: 0 });
   return out;
+}
+
+// Parts fit into memory that earlier answers have used. One large array needs new memory from the system.
+function txnParts(header: ResponseHeader, result: TxnResult): Uint8Array[] {
+  const start = encodeTxnResponse(header, { ...result, revision: header.revision, responses: [] });
+  const fields = result.responses.flatMap((response) =>
+    delimitedParts(responsesTag, delimitedParts(operationTags[response.case], operationParts(response))),
+  );
+  return [start, ...fields];
+}
+
+function operationParts(response: OperationResult): Uint8Array[] {
+  const header = innerHeader(response.case === 'txn' ? 0 : response.value.revision);
+  switch (response.case) {
+    case 'range':
+      return rangeResponseParts(header, response.value);
+    case 'put':
+      return [encodePutResponse(header, response.value)];
+    case 'deleteRange':
+      return deleteRangeParts(header, response.value);
+    case 'txn':
+      return txnParts(header, response.value);
+  }
+}
+
+function deleteRangeParts(header: ResponseHeader, result: DeleteRangeResult): Uint8Array[] {
+  const packed = new PackedVersions(deletedPrevKvsTag);
+  for (let at = 0; at < result.prevKvs.length; ) at = packed.push(result.prevKvs, at, sliceBytesMax);
+  return [encodeDeleteRangeResponse(header, { ...result, prevKvs: [] }), ...packed.parts];
 }
 
 function headerOf({ clusterId, memberId, raftTerm }: AnswerHeader, revision: number): ResponseHeader {

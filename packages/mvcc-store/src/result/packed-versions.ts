@@ -13,7 +13,13 @@ const ownPartBytesMin = 16 * 1024;
  */
 export class PackedVersions {
   readonly parts: Uint8Array[] = [];
+  readonly #tag: number;
   #length = 0;
+
+  /** `tag` is that of the field, if the message is another one. */
+  constructor(tag: number = rangeKvsTag) {
+    this.#tag = tag;
+  }
 
   /** Number of versions. */
   get length(): number {
@@ -38,10 +44,10 @@ export class PackedVersions {
     for (let index = from; index < to; index++) {
       const kv = kvs[index] as Uint8Array;
       if (kv.length < ownPartBytesMin) {
-        at = writeDelimited(out, at, rangeKvsTag, kv);
+        at = writeDelimited(out, at, this.#tag, kv);
         continue;
       }
-      out[at++] = rangeKvsTag;
+      out[at++] = this.#tag;
       at = writeVarint(out, at, kv.length);
       this.parts.push(out.subarray(start, at), kv);
       start = at;

@@ -216,24 +216,24 @@ export class Store {
 
   /**
    * Checks a txn that writes before it enters the log, since all members apply it in one piece. Returns the time that
-   * its reads take, as a number of keys.
+   * its reads take, or their share of memory, as a number of keys.
    *
-   * @throws StoreError `too-many-operations` if it reads too many keys, `deletion-beyond-memory`
+   * @throws StoreError `too-many-operations` if it reads too many keys, `answer-beyond-memory`, `deletion-beyond-memory`
    */
   requireFewReads(request: TxnRequest): number {
-    const reads = requireFewReads(this.#state, request, true);
+    const reads = requireFewReads(this.#state, request, true, this.sharing);
     requireMemoryToDelete(this.#state, { case: 'requestTxn', value: request }, this.sharing);
     return reads;
   }
 
   /**
-   * Checks a deletion before it enters the log.
+   * Checks a deletion before it enters the log. Returns what its answer costs, in the same unit.
    *
    * @throws StoreError `answer-too-large`, `answer-beyond-memory`, `deletion-beyond-memory`
    */
-  requireSendableDeletion(request: DeleteRangeRequest): void {
-    requireSendableDeletion(this.#state, request, this.sharing.answerBytesMax);
+  requireSendableDeletion(request: DeleteRangeRequest): number {
     requireMemoryToDelete(this.#state, { case: 'requestDeleteRange', value: request }, this.sharing);
+    return requireSendableDeletion(this.#state, request, this.sharing);
   }
 
   /** Deletes a revoked lease's keys in one revision, and returns it. Keys have one character for each byte. */

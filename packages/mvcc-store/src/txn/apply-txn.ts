@@ -88,7 +88,7 @@ export function* readTxn(
         slice.keys = 0;
         slice.bytes = 0;
       }
-      const value = yield* scanInSlices(scan, held, { packs, isCopied: true });
+      const value = yield* scanInSlices(scan, held, { packs, isCopied: !packs });
       slice.keys += scan.keysRead;
       slice.bytes += scan.bytesRead;
       for (const kv of value.kvs) bytes += kv.length;

@@ -1,14 +1,16 @@
-import { type Compare, CompareTarget, type RangeRequest, type RequestOp, type TxnRequest } from '@quorate/protocol';
+import {
+  type Compare,
+  CompareTarget,
+  emptyBytes,
+  type RangeRequest,
+  type RequestOp,
+  type TxnRequest,
+} from '@quorate/protocol';
+import { type AnswerRoom, costOfAnswer, keysReadMax } from '../range/answer-size.ts';
 import { isReordered, needsAll } from '../range/range-order.ts';
 import type { StoreState } from '../state/store-state.ts';
 import { StoreError } from '../store-error.ts';
 import { rangeEndOf } from '../tree-index/key-text.ts';
-
-/**
- * Keys that a txn may read while nothing else can happen, which takes about half a second. All members apply a txn that
- * writes in one piece, and the leader must not miss its heartbeats meanwhile. Kubernetes reads one key.
- */
-const keysReadMax = 500_000;
 
 /** Bytes that a txn may read. It holds all of them in memory. */
 const bytesReadMax = 200 * 1024 * 1024;
@@ -25,18 +27,20 @@ const bytesPerRead = 2 * 1024;
 /**
  * Limits what a txn reads in one piece: its comparisons, and its operations if it writes. Without a limit, a single txn
  * with a hundred reads of all keys would occupy all members for minutes, or fill their memory.
- * Returns the time that the reads take, as a number of keys.
+ * Returns the time that the reads take, as a number of keys. With `memory`, the cost of the answer if that is more.
  *
- * @throws StoreError `too-many-operations`
+ * @throws StoreError `too-many-operations`, `answer-beyond-memory`
  */
-export function requireFewReads(state: StoreState, request: TxnRequest, writes: boolean): number {
+export function requireFewReads(state: StoreState, request: TxnRequest, writes: boolean, memory?: AnswerRoom): number {
   const budget = new ReadBudget(state);
   budget.charge(request, writes);
-  return budget.keysSpent;
+  return Math.max(budget.keysSpent, costOfAnswer(budget.answerBytes, memory));
 }
 
 /** Counts what a txn reads, and stops as soon as it is too much. */
 class ReadBudget {
+  /** What the operations of both branches would answer with. */
+  answerBytes = 0;
   readonly #state: StoreState;
   #keysLeft = keysReadMax;
   #bytesLeft = bytesReadMax;
@@ -62,12 +66,19 @@ class ReadBudget {
   }
 
   #chargeOperation({ request }: RequestOp): void {
-    if (request?.case === 'requestTxn') this.charge(request.value, true);
-    else if (request?.case === 'requestRange') this.#chargeRead(request.value);
+    if (request?.case === 'requestTxn') {
+      this.charge(request.value, true);
+      return;
+    }
+    const bytesLeft = this.#bytesLeft;
+    if (request?.case === 'requestRange') this.#chargeRead(request.value);
+    else if (request?.case === 'requestPut' && request.value.prevKv)
+      this.#chargeRange(request.value.key, emptyBytes, 1);
     else if (request?.case === 'requestDeleteRange') {
       const { key, rangeEnd, prevKv } = request.value;
       this.#chargeRange(key, rangeEnd, prevKv ? Number.POSITIVE_INFINITY : 0);
     }
+    this.answerBytes += bytesLeft - this.#bytesLeft;
   }
 
   #chargeRead(request: RangeRequest): void {

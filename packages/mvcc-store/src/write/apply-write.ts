@@ -1,4 +1,5 @@
 import type { DeleteRangeRequest, PutRequest } from '@quorate/protocol';
+import { withoutPage } from '../result/allocate-answer.ts';
 import type { DeleteRangeResult, PutResult } from '../result/results.ts';
 import type { StoreState } from '../state/store-state.ts';
 import type { LeaseKeeper } from '../store/store-options.ts';
@@ -48,7 +49,7 @@ export function* applyDeleteRange(
   const entries = writing.living(key, rangeEnd);
   const prevKvs: Uint8Array[] = [];
   for (const entry of entries) {
-    if (prevKv) prevKvs.push(state.readLatest(entry));
+    if (prevKv) prevKvs.push(withoutPage(state.readLatest(entry)));
     writing.delete(entry);
     if (writing.isSliceFull) yield;
   }

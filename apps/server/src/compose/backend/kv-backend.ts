@@ -10,14 +10,14 @@ import {
 import type { AppliedResults, LoggedRequests, Member, WriteListener } from '@quorate/member';
 import {
   type AnswerHeader,
-  encodeDeleteRangeResponse,
+  deleteRangeAnswer,
   encodePutResponse,
   encodeRangeResponse,
-  encodeTxnResponse,
   type RangeResult,
   rangeResponseInSlices,
   rangeResponseParts,
   type TxnResult,
+  txnAnswer,
 } from '@quorate/mvcc-store';
 import type { Clock } from '@quorate/ports';
 import {
@@ -60,12 +60,12 @@ export class MemberKvBackend implements KvBackend {
   }
 
   deleteRange(request: DeleteRangeRequest, raw: Uint8Array, call: Call, responder: Responder): void {
-    this.#write('deleteRange', request, raw, call, new WriteAnswer(this.#member, responder, encodeDeleteRangeResponse));
+    this.#write('deleteRange', request, raw, call, new WriteAnswer(this.#member, responder, deleteRangeAnswer));
   }
 
   txn(request: TxnRequest, raw: Uint8Array, call: Call, responder: Responder): void {
     if (!isReadOnly(request)) {
-      this.#write('txn', request, raw, call, new WriteAnswer(this.#member, responder, encodeTxnResponse));
+      this.#write('txn', request, raw, call, new WriteAnswer(this.#member, responder, txnAnswer));
       return;
     }
     const startedMs = this.#times.start();
@@ -93,8 +93,7 @@ export class MemberKvBackend implements KvBackend {
     const readMs = this.#times.start();
     try {
       this.#member.admission.permissions.requireRead(caller, request.key, request.rangeEnd);
-      const { account, viaGateway } = call.peer;
-      const result = this.#member.state.store.rangeSliced(request, () => call.cancelled, account, true, viaGateway);
+      const result = this.#member.state.store.rangeSliced(request, () => call.cancelled, call.peer.account, true);
       if (!(result instanceof Promise)) return this.#answerRange(request, caller, result, startedMs, readMs, call);
       return result
         .then((later) => this.#answerRange(request, caller, later, startedMs, readMs, call))
@@ -151,7 +150,7 @@ export class MemberKvBackend implements KvBackend {
     return this.#member.state.store.sharing.turns.run(accountOf(call), rangeResponseInSlices(header, result));
   }
 
-  async #readTxn(request: TxnRequest, caller: Caller, startedMs: number, call: Call): Promise<Uint8Array> {
+  async #readTxn(request: TxnRequest, caller: Caller, startedMs: number, call: Call): Promise<EncodedMessage> {
     const {
       admission: { permissions },
       state,
@@ -160,7 +159,7 @@ export class MemberKvBackend implements KvBackend {
       permissions.requireTxn(caller, request);
       const result = await state.store.readTxnSliced(request, () => call.cancelled, call.peer.account, true);
       permissions.requireCurrent(caller);
-      const answer = encodeTxnResponse(headerOf(this.#member), result);
+      const answer = txnAnswer(headerOf(this.#member), result);
       if (this.#times.ended('readonlyTxn', startedMs, true)) {
         this.#times.reportAnswered('readonlyTxn', startedMs, request, answer, `responses:<${countsOf(result)}>`);
       }
@@ -192,9 +191,9 @@ export class MemberKvBackend implements KvBackend {
 class WriteAnswer<Result> implements WriteListener<Result> {
   readonly #member: Member;
   readonly #responder: Responder;
-  readonly #encode: (header: AnswerHeader, result: Result) => Uint8Array;
+  readonly #encode: (header: AnswerHeader, result: Result) => EncodedMessage;
 
-  constructor(member: Member, responder: Responder, encode: (header: AnswerHeader, result: Result) => Uint8Array) {
+  constructor(member: Member, responder: Responder, encode: (header: AnswerHeader, result: Result) => EncodedMessage) {
     this.#member = member;
     this.#responder = responder;
     this.#encode = encode;
