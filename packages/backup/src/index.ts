@@ -4,7 +4,7 @@ export { BackupError, type BackupErrorCode } from './backup-error.ts';
 export { type Compression, zstd } from './piece/compression.ts';
 export { EncryptionKey } from './piece/encryption-key.ts';
 export type { RestoreProgress } from './restore/fill-database.ts';
-export { type FoundMoment, findMoment, type Moment } from './restore/moment.ts';
+export { type FoundMoment, findMoment, type Moment, type UntimedChanges } from './restore/moment.ts';
 export { type OpenMoment, openMoment } from './restore/open-moment.ts';
 export { type Opening, PastMoments, type PastMomentsOptions, type ReadableMoment } from './restore/past-moments.ts';
 export { type RestoreBackupOptions, type RestoredBackup, restoreBackup } from './restore/restore-backup.ts';

@@ -47,7 +47,7 @@ it.runIf(process.platform === 'linux')(
         body: JSON.stringify(request),
       });
       let bytes = 0;
-      for await (const chunk of response.body) bytes += chunk.length;
+      for await (const chunk of response.body ?? []) bytes += chunk.length;
       return bytes > 100e6;
     };
     for (let batch = 0; batch < 900; batch++) {

@@ -11,6 +11,8 @@ import {
   type OpenMoment,
   openMoment,
   openTarget,
+  timeText,
+  type UntimedChanges,
 } from '@quorate/backup';
 import { badArguments, type CommandContext, CtlError, exitCode, ProgressBar } from '@quorate/ctl/extend';
 import { NodeClock, NodeDisk } from '@quorate/node-ports';
@@ -74,8 +76,9 @@ export async function withMoment<Result>(
         dataDirectory: join(folder, 'data'),
         onProgress: (done, total) => bar.show(done, total),
       });
-    const opened = await onceStored(moment, io.interrupted, open);
+    const opened = await onceStored(moment, io, open);
     bar[Symbol.dispose]();
+    warnOfUntimed(io, opened.untimed);
     // The open file stays readable.
     remove();
     return await work(opened).finally(() => opened.close());
@@ -85,17 +88,28 @@ export async function withMoment<Result>(
   }
 }
 
+/** Says so if a moment may lack more than the last second's changes. */
+export function warnOfUntimed({ stderr }: CommandContext['io'], untimed: UntimedChanges | undefined): void {
+  if (untimed === undefined) return;
+  const { fromMs, toMs, fromRevision, toRevision } = untimed;
+  stderr.write(
+    `warning: this is the state of ${timeText(fromMs)}. The backups do not tell when, between then and ${timeText(toMs)}, ` +
+      `revisions ${fromRevision} to ${toRevision} were made. Choose one of them with --revision.\n`,
+  );
+}
+
 /** How long members take to store the newest changes, or that there were none, in milliseconds. */
 export const storedWithinMs = 45_000;
 
 /** Repeats `open` while a moment that has just passed is not stored yet. */
-async function onceStored<T>({ atMs }: Moment, interrupted: AbortSignal, open: () => Promise<T>): Promise<T> {
-  for (;;) {
+export async function onceStored<T>({ atMs }: Moment, io: CommandContext['io'], open: () => Promise<T>): Promise<T> {
+  for (let attempt = 1; ; attempt++) {
     try {
       return await open();
     } catch (error) {
       const isRecent = atMs !== undefined && atMs <= Date.now() && Date.now() < atMs + storedWithinMs;
-      if (!isRecent || !isBackupError(error) || error.code !== 'unreachable' || interrupted.aborted) throw error;
+      if (!isRecent || !isBackupError(error) || error.code !== 'unreachable' || io.interrupted.aborted) throw error;
+      if (attempt === 1) io.stderr.write('Waiting until this moment is stored, which may take half a minute\n');
       await setTimeout(1000);
     }
   }

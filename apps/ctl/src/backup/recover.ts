@@ -5,6 +5,9 @@ import { backupPlace, chosenMoment, explained, withMoment } from './backup-place
 import { chosenKeys } from './chosen-keys.ts';
 import { clusterOf, keysBelow, withClient } from './cluster-keys.ts';
 
+/** Of the keys whose lease has ended, this many are named. Kubernetes has thousands, for its events. */
+const namedMax = 10;
+
 /** `backup recover`: puts keys back as they were at a moment, after showing what will happen. */
 export function recoverKeys(context: CommandContext): Promise<void> {
   const { flags, io } = context;
@@ -65,14 +68,18 @@ function linesOf({ plan }: Recovery): readonly string[] {
     return action === RecoveryAction.Overwrite ? [`overwrite ${visibleKey(key)}`] : [];
   });
   const created = chosen(RecoveryAction.KeepCreated).length;
-  const leased = chosen(RecoveryAction.LeaseEnded).length;
+  const leased = chosen(RecoveryAction.LeaseEnded);
   return [
     ...written,
     ...chosen(RecoveryAction.Keep).map(
       ({ key }) => `keep ${visibleKey(key)}, which was changed since (--overwrite replaces it)`,
     ),
     ...(created > 0 ? [`keep ${created} keys that were created since`] : []),
-    ...(leased > 0 ? [`leave out ${leased} keys whose lease has ended (--without-leases recovers them)`] : []),
+    ...(leased.length > 0
+      ? [`leave out ${leased.length} keys whose lease has ended (--without-leases recovers them)`]
+      : []),
+    ...leased.slice(0, namedMax).map(({ key }) => `  ${visibleKey(key)}`),
+    ...(leased.length > namedMax ? ['  …'] : []),
   ];
 }
 

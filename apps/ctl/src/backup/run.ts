@@ -8,7 +8,7 @@ import { placeMemory } from './place-memory.ts';
 import { WatchSource } from './watch-source.ts';
 
 /** How often the cluster is asked for its revision, in milliseconds. */
-const refreshEveryMs = 1000;
+const refreshEveryMs = 250;
 
 /** `backup run`: backs up a cluster that does not do so by itself, until interrupted. */
 export function runBackups(context: CommandContext): Promise<void> {
@@ -43,8 +43,12 @@ export function runBackups(context: CommandContext): Promise<void> {
       });
       writer.start();
       io.stdout.write(`Backing up cluster ${source.clusterId} to ${target.url} until you press Ctrl-C\n`);
+      let responds = true;
       while (!io.interrupted.aborted) {
-        await source.refresh().catch((error) => say('the cluster does not respond', { error }));
+        const error = await source.refresh().catch((failure: unknown) => failure);
+        if (error !== undefined && responds) say('the cluster does not respond', { error });
+        if (error === undefined && !responds) say('the cluster responds again');
+        responds = error === undefined;
         const pause = AbortSignal.any([io.interrupted, AbortSignal.timeout(refreshEveryMs)]);
         if (!pause.aborted) await once(pause, 'abort');
       }

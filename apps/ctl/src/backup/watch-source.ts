@@ -10,6 +10,7 @@ export class WatchSource implements BackupSource {
   readonly clusterId: string;
   /** The cluster does not tell until somebody reads what was compacted. */
   readonly compactRevision = 0;
+  seenMs: number = Date.now();
   readonly #client: EtcdClient;
   readonly #leases = new Map<bigint, Uint8Array>();
   #revision: number;
@@ -32,7 +33,8 @@ export class WatchSource implements BackupSource {
 
   /** Asks for the newest revision. */
   async refresh(): Promise<void> {
-    const { revision } = await this.#client.kv.range(allKeys(), { countOnly: true });
+    const { revision } = await this.#client.kv.range('\0', { countOnly: true });
+    this.seenMs = Date.now();
     this.#revision = Math.max(this.#revision, revision);
   }
 

@@ -67,7 +67,7 @@ export class MemberBackups {
     const target = await openTarget(url, { disk, loadS3: () => import('@quorate/backup-s3') });
     // Not awaited: a mount that does not respond must not keep the member from starting.
     void reportNewFolder(url, dataDir, log.named('backup/report-new-folder.ts')).catch(() => undefined);
-    const key = keyFile === '' ? undefined : EncryptionKey.parse(await readFile(keyFile));
+    const key = keyFile === '' ? undefined : await keyIn(keyFile);
     const clusterId = hex16(member.clusterId);
     const writer = new BackupWriter({
       target,
@@ -174,4 +174,12 @@ function verifies(member: Member, isReachable: (memberId: bigint) => boolean): b
     .map(({ id }) => id)
     .sort((a, b) => (a < b ? -1 : 1));
   return leaderId !== 0n && first === member.id;
+}
+
+async function keyIn(path: string): Promise<EncryptionKey> {
+  try {
+    return EncryptionKey.parse(await readFile(path));
+  } catch (cause) {
+    throw new Error(`--backup-key-file cannot be used: ${cause instanceof Error ? cause.message : cause}`, { cause });
+  }
 }

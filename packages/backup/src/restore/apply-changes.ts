@@ -4,8 +4,9 @@ import type { Changes } from '../catalog/catalog.ts';
 import { type Entry, entryKind, readEntries } from '../piece/entry.ts';
 import { decodePiece } from '../piece/piece.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
-import { type ReadFormat, readNumber } from './moment.ts';
+import type { ReadFormat } from './moment.ts';
 import { StateReplay } from './state-replay.ts';
+import { readNumber } from './stored-marks.ts';
 
 const scheduledCompaction = new TextEncoder().encode('scheduledCompactRev');
 /** Records are added in order, so that their pages can be filled. The number is etcd's. */

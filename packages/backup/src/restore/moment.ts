@@ -1,9 +1,12 @@
 import { BackupError } from '../backup-error.ts';
 import { type Catalog, readCatalogs } from '../catalog/catalog.ts';
-import { planRevision, type RestorePlan, reachableSpans, timeText, unreachable } from '../catalog/plan.ts';
-import { entryKind, readEntries } from '../piece/entry.ts';
-import { decodePiece, type PieceFormat } from '../piece/piece.ts';
+import { planRevision, type RestorePlan, reachableSpans, type Span, timeText, unreachable } from '../catalog/plan.ts';
+import type { PieceFormat } from '../piece/piece.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
+import { StoredMarks } from './stored-marks.ts';
+
+/** Changes of this many milliseconds before a moment may always be left out. */
+const exactMs = 1000;
 
 /** Which state to restore. Without a time or a revision, the newest. */
 export interface Moment {
@@ -14,6 +17,9 @@ export interface Moment {
   readonly clusterId?: string;
 }
 
+/** Revisions that were made at unknown times within a span, because nobody watched. */
+export type UntimedChanges = Span;
+
 /** A state that can be restored. */
 export interface FoundMoment {
   readonly revision: number;
@@ -21,6 +27,8 @@ export interface FoundMoment {
   readonly plan: RestorePlan;
   /** The backups of the history that has it. */
   readonly catalog: Catalog;
+  /** Changes that are left out, although some may be from before the time that was asked for. */
+  readonly untimed?: UntimedChanges | undefined;
 }
 
 export type ReadFormat = Omit<PieceFormat, 'random'>;
@@ -57,21 +65,20 @@ async function search(
   format: ReadFormat,
   { atMs, revision }: Moment,
 ): Promise<Omit<FoundMoment, 'clusterId'> | undefined> {
+  const marks = new StoredMarks(target, format);
   for (const catalog of catalogs) {
-    const wanted = revision ?? (await revisionAt(catalog, target, format, atMs));
+    const wanted = revision ?? (await revisionAt(catalog, marks, atMs));
     const plan = wanted === undefined ? undefined : planRevision(catalog, wanted, atMs);
-    if (plan !== undefined && wanted !== undefined) return { revision: wanted, plan, catalog };
+    if (plan === undefined || wanted === undefined) continue;
+    const isByTime = revision === undefined && atMs !== undefined;
+    const untimed = isByTime ? await untimedAfter(catalog, marks, wanted, atMs) : undefined;
+    return { revision: wanted, plan, catalog, untimed };
   }
   return undefined;
 }
 
 /** The newest revision at a time; undefined if the history does not reach it. */
-async function revisionAt(
-  catalog: Catalog,
-  target: BackupTarget,
-  format: ReadFormat,
-  atMs: number | undefined,
-): Promise<number | undefined> {
+async function revisionAt(catalog: Catalog, marks: StoredMarks, atMs: number | undefined): Promise<number | undefined> {
   const spans = reachableSpans(catalog);
   if (atMs === undefined) return newestRevision(catalog, spans.at(-1)?.toRevision);
   const span = spans.find(({ fromMs, toMs }) => fromMs <= atMs && atMs <= toMs);
@@ -81,7 +88,7 @@ async function revisionAt(
   // Pieces that end before this time need not be read.
   for (const { name, to, toMs } of pieces) {
     if (toMs <= atMs) newest = Math.max(newest, to);
-    else newest = Math.max(newest, await newestMark(await target.get(name), format, name, atMs));
+    else for (const { ms, revision } of await marks.of(name)) if (ms <= atMs) newest = Math.max(newest, revision);
   }
   return Math.min(newest, span.toRevision);
 }
@@ -96,17 +103,17 @@ function newestRevision({ changes }: Catalog, reached: number | undefined): numb
   );
 }
 
-async function newestMark(piece: Uint8Array, format: ReadFormat, name: string, atMs: number): Promise<number> {
-  let newest = 0;
-  for await (const block of decodePiece(piece, format, name)) {
-    for (const { kind, key, value } of readEntries(block)) {
-      if (kind === entryKind.mark && readNumber(key, 0) <= atMs) newest = Math.max(newest, readNumber(value, 0));
-    }
-  }
-  return newest;
-}
-
-/** Reads a number of eight bytes. */
-export function readNumber(bytes: Uint8Array, at: number): number {
-  return Number(new DataView(bytes.buffer, bytes.byteOffset, bytes.length).getBigUint64(at));
+/** The changes that follow a revision, if they may be from before a time although no mark says so. */
+async function untimedAfter(
+  { changes }: Catalog,
+  marks: StoredMarks,
+  revision: number,
+  atMs: number,
+): Promise<UntimedChanges | undefined> {
+  const piece = changes.find(({ after, to }) => after <= revision && revision < to);
+  // The moment does not need this piece, so it must not fail because of it.
+  const stored = piece === undefined ? [] : await marks.of(piece.name).catch(() => []);
+  const next = stored.find((mark) => mark.revision > revision);
+  if (next?.untimedSinceMs === undefined || atMs <= next.untimedSinceMs + exactMs) return undefined;
+  return { fromMs: next.untimedSinceMs, toMs: next.ms, fromRevision: revision + 1, toRevision: next.revision };
 }

@@ -1,6 +1,7 @@
 import { Database } from '@quorate/bbolt';
 import { Backend, Store } from '@quorate/mvcc-store';
 import type { Clock } from '@quorate/ports';
+import type { UntimedChanges } from './moment.ts';
 import { type RestoreBackupOptions, restoreBackup } from './restore-backup.ts';
 
 /** A restored state, to read from. */
@@ -10,6 +11,8 @@ export interface OpenMoment {
   readonly revision: number;
   /** The history that it comes from. */
   readonly historyId: string;
+  /** Changes that are left out, although some may be from before the time that was asked for. */
+  readonly untimed?: UntimedChanges | undefined;
   close(): Promise<void>;
 }
 
@@ -20,7 +23,7 @@ export interface OpenMoment {
 export async function openMoment(
   options: Omit<RestoreBackupOptions, 'bumpRevision' | 'markCompacted'> & { readonly clock: Clock },
 ): Promise<OpenMoment> {
-  const { snapDirectory, revision, history } = await restoreBackup(options);
+  const { snapDirectory, revision, history, untimed } = await restoreBackup(options);
   const { disk, clock } = options;
   const database = await Database.open({ disk, path: `${snapDirectory}/db`, noSync: true });
   // Failed writes surface when the backend is closed, and nothing depends on them.
@@ -30,6 +33,7 @@ export async function openMoment(
     store,
     revision,
     historyId: history.id,
+    untimed,
     async close() {
       await store.close();
       await backend.close();

@@ -6,7 +6,7 @@ import type { EncryptionKey } from '../piece/encryption-key.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
 import { applyChanges } from './apply-changes.ts';
 import { fillDatabase, type RestoreProgress } from './fill-database.ts';
-import { type FoundMoment, findMoment, type Moment } from './moment.ts';
+import { type FoundMoment, findMoment, type Moment, type UntimedChanges } from './moment.ts';
 
 export interface RestoreBackupOptions extends NewMemberOptions, Moment {
   readonly target: BackupTarget;
@@ -27,6 +27,8 @@ export interface RestoredBackup extends RestoredMember {
   /** The cluster whose backup it was, in hexadecimal. */
   readonly originalClusterId: string;
   readonly history: History;
+  /** Changes that are left out, although some may be from before the time that was asked for. */
+  readonly untimed?: UntimedChanges | undefined;
 }
 
 /** How often a restore begins again because pieces were joined while it read them. */
@@ -63,7 +65,8 @@ async function restoreOnce(options: RestoreBackupOptions): Promise<RestoredBacku
         report(copy.sizeBytes + bytes),
       ),
   });
-  return { ...restored, revision: found.revision, originalClusterId: found.clusterId, history: found.catalog.history };
+  const { clusterId, catalog, untimed } = found;
+  return { ...restored, revision: found.revision, originalClusterId: clusterId, history: catalog.history, untimed };
 }
 
 /** Adds what was changed in the time after a moment. */

@@ -1,4 +1,5 @@
 import type { Clock, Logger, Random, Timer } from '@quorate/ports';
+import { BackupError } from '../backup-error.ts';
 import { readCatalogs } from '../catalog/catalog.ts';
 import { expired } from '../catalog/expired.ts';
 import { type Compression, zstd } from '../piece/compression.ts';
@@ -36,6 +37,9 @@ const restartReasons = {
   unrelated: 'the last backup does not lead to the present data, so the backups begin anew',
   emptied: 'the place had backups of this cluster and has none any more, so the backups begin anew',
 } as const;
+
+const keyAdvice =
+  'name the key file that these backups were made with (--backup-key-file, or --key-file of backup run); a new key needs a new folder or prefix';
 
 export interface BackupWriterOptions {
   readonly source: BackupSource;
@@ -138,7 +142,7 @@ export class BackupWriter {
   #look(): void {
     const { clock, logger, source, isResponsible } = this.#options;
     const nowMs = clock.wallMs();
-    this.#marks.note(nowMs, source.revision, source.compactRevision);
+    this.#marks.note(source.seenMs ?? nowMs, source.revision, source.compactRevision);
     if (!isResponsible()) {
       this.#session = undefined;
       const old = this.#marks.newestBefore(nowMs - takeoverMsMax);
@@ -150,7 +154,7 @@ export class BackupWriter {
     // The last one shows the next writer that its data continues what is stored, even if it was compacted.
     if (this.#session !== undefined) source.release?.(this.#session.after - 1);
     if (this.#saving === undefined && clock.monotonicMs() >= this.#retry.atMs && this.#isDue(nowMs)) {
-      this.#saving = this.#attempt(() => this.#save(nowMs)).finally(() => {
+      this.#saving = this.#attempt(() => this.#save()).finally(() => {
         this.#saving = undefined;
       });
     }
@@ -164,14 +168,14 @@ export class BackupWriter {
     return (waitingSinceMs ?? Number.POSITIVE_INFINITY) <= nowMs - saveAfterMs || session.savedMs <= nowMs - idleMsMax;
   }
 
-  async #save(nowMs: number): Promise<void> {
-    const { source, target, copyEveryMs = dayMs } = this.#options;
+  async #save(): Promise<void> {
+    const { clock, source, target, copyEveryMs = dayMs } = this.#options;
     if (this.#session === undefined) {
       const found = await readCatalogs(target, source.clusterId);
       if (await this.#place?.check(found)) this.#reportRestart('emptied');
       const catalogs = this.#beginsAnew ? [] : found;
       const options = { ...this.#options, format: this.#format, marks: this.#marks, writer: this.#writer };
-      this.#session = await Session.begin(options, catalogs, nowMs);
+      this.#session = await Session.begin(options, catalogs);
       this.#beginsAnew = false;
       const { id } = this.#session.history;
       const [newest] = catalogs;
@@ -179,13 +183,14 @@ export class BackupWriter {
       this.#copiedMs = catalogs.find(({ history }) => history.id === id)?.copies.at(-1)?.atMs;
     }
     const session = this.#session;
-    for (let result = await session.save(nowMs); result !== 'current'; result = await session.save(nowMs)) {
+    for (let result = await session.save(); result !== 'current'; result = await session.save()) {
       if (result === 'behind') continue;
       this.#reportRestart(result, session.after);
       this.#session = undefined;
       this.#beginsAnew = result === 'lost';
       return;
     }
+    const nowMs = clock.wallMs();
     if (this.#copying === undefined && (this.#copiedMs ?? 0) <= nowMs - copyEveryMs) this.#beginCopy(session, nowMs);
   }
 
@@ -254,8 +259,10 @@ export class BackupWriter {
       if (this.#timer === undefined) return;
       this.#failures++;
       const problem = error instanceof Error ? error.message : String(error);
-      if (problem !== this.#problem)
-        logger.warn('a backup failed and will be retried', { 'backup-to': target.url, error });
+      const advice = error instanceof BackupError && error.code === 'key' ? { 'what-to-do': keyAdvice } : {};
+      if (problem !== this.#problem) {
+        logger.warn('a backup failed and will be retried', { 'backup-to': target.url, error, ...advice });
+      }
       this.#problem = problem;
       const { pauseMs } = this.#retry;
       this.#retry = { atMs: clock.monotonicMs() + pauseMs, pauseMs: Math.min(2 * pauseMs, retryMsMax) };

@@ -1,3 +1,4 @@
+import type { Clock } from '@quorate/ports';
 import { mainOf } from '@quorate/protocol';
 import type { Catalog } from '../catalog/catalog.ts';
 import { type ChangesRange, changesName, type History, newHistory } from '../catalog/names.ts';
@@ -18,6 +19,7 @@ export interface SessionOptions {
   readonly target: BackupTarget;
   readonly format: PieceFormat;
   readonly marks: Marks;
+  readonly clock: Pick<Clock, 'wallMs'>;
   /** 8 random digits. */
   readonly writer: string;
 }
@@ -67,9 +69,10 @@ export class Session {
    * Continues the newest history if the database provably continues it, or else begins another one. A restored cluster
    * may have other data at the same revisions.
    */
-  static async begin(options: SessionOptions, catalogs: readonly Catalog[], nowMs: number): Promise<Session> {
-    const { source, writer } = options;
+  static async begin(options: SessionOptions, catalogs: readonly Catalog[]): Promise<Session> {
+    const { source, writer, clock } = options;
     const view = await source.open();
+    const nowMs = clock.wallMs();
     try {
       const [newest] = catalogs;
       const last = newest?.changes.toSorted((a, b) => a.to - b.to || a.toMs - b.toMs).at(-1);
@@ -91,8 +94,8 @@ export class Session {
   }
 
   /** Stores the changes since the last call, at most one piece of them. */
-  async save(nowMs: number): Promise<SaveResult> {
-    this.#pending ??= await this.#read(nowMs);
+  async save(): Promise<SaveResult> {
+    this.#pending ??= await this.#read();
     if (this.#pending === undefined) return 'lost';
     const { range, blocks, name, isLast } = this.#pending;
     const { target, format } = this.#options;
@@ -107,13 +110,15 @@ export class Session {
     return isLast ? 'current' : 'behind';
   }
 
-  async #read(nowMs: number): Promise<Piece | undefined> {
-    const { source, marks, writer } = this.#options;
+  async #read(): Promise<Piece | undefined> {
+    const { source, marks, writer, clock } = this.#options;
     const view = await source.open(this.after);
+    // No change in the view is later than this.
+    const nowMs = clock.wallMs();
     try {
       const entries = new EntryBlocks();
       await view.addState(entries, this.#pieces.length === 0);
-      marks.addTo(entries, view.revision);
+      marks.addTo(entries, view.revision, { ms: this.savedMs, revision: this.after });
       const fromMs = marks.firstAfterMs(this.after) ?? nowMs;
       const to = await view.addRecords(entries, this.after);
       if (to === undefined) return undefined;

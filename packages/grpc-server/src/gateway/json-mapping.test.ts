@@ -1,4 +1,5 @@
 import {
+  type AnyMessageCodec,
   KeyValue,
   LeaseGrantRequest,
   LeaseTimeToLiveResponse,
@@ -46,8 +47,10 @@ it('JSON in pieces is the same text, wherever the parts of the message end', () 
   const kvs = keys.map((key) => KeyValue.create({ key, lease: -7n }));
   const header = { clusterId: 1n, memberId: 0n, revision: 7, raftTerm: 2 };
   const range = RangeResponse.create({ header, kvs, more: true, count: 2 ** 40 });
-  const responses = [RangeResponse.create(), range].map((value) => ({ response: { case: 'responseRange', value } }));
-  const messages = [
+  const responses = [RangeResponse.create(), range].map((value) => ({
+    response: { case: 'responseRange' as const, value },
+  }));
+  const messages: [AnyMessageCodec, object][] = [
     [RangeResponse, RangeResponse.create()],
     [RangeResponse, range],
     [TxnResponse, TxnResponse.create({ succeeded: true, responses })],

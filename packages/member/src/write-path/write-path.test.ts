@@ -76,7 +76,7 @@ it('transactions and deletions are rejected because of what they read', () => {
 it('transactions that read much are rejected while others like them are pending', () => {
   const outcomes: string[] = [];
   let reads = 90_000;
-  const store = { requireFewReads: () => reads, requireSendableDeletion: () => {} };
+  const store = { requireFewReads: () => reads, requireSendableDeletion: () => 0 };
   const path = pathWith({ state: stateWith(store) });
   const write = () =>
     path.write('txn', TxnRequest.create(), new Uint8Array(8), nobody, {

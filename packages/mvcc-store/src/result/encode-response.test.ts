@@ -111,14 +111,15 @@ it('txns in txns too', () => {
 it('large answers of txns and deletions are the same bytes in small parts', () => {
   const kvs = [100, 20_000].map((bytes) => KeyValue.encode(KeyValue.create({ value: new Uint8Array(bytes) })));
   const remove = { revision: 5, deleted: 60, prevKvs: Array(30).fill(kvs).flat() };
-  const expectParts = (parts, whole) => {
+  const expectParts = (answer: Uint8Array | Uint8Array[], whole: Uint8Array) => {
+    const parts = [answer].flat();
     expect(Math.max(...parts.map(({ length }) => length))).toBeLessThan(whole.length / 2);
     expect(Buffer.compare(Buffer.concat(parts), whole)).toBe(0);
   };
   expectParts(deleteRangeAnswer(header, remove), encodeDeleteRangeResponse(header, remove));
   fc.assert(
     fc.property(txn, (small) => {
-      const result = { ...small, responses: [...small.responses, { case: 'deleteRange', value: remove }] };
+      const result = { ...small, responses: [...small.responses, { case: 'deleteRange' as const, value: remove }] };
       expectParts(txnAnswer(header, result), encodeTxnResponse(header, result));
     }),
   );

@@ -1,0 +1,80 @@
+import { expect, it } from 'vitest';
+import { findMoment } from './restore/moment.ts';
+import type { BackupTarget } from './target/backup-target.ts';
+import { compressionNow, SmallCluster } from './testdata/small-cluster.ts';
+
+/** Writes once a second, and returns the time and revision half a second after each write. */
+async function write(cluster: SmallCluster, seconds: number) {
+  const moments = [];
+  for (let second = 0; second < seconds; second++) {
+    cluster.put('key', String(second));
+    await cluster.clock.advance(500);
+    moments.push({ atMs: cluster.clock.wallMs(), revision: cluster.store.revision });
+    await cluster.clock.advance(500);
+  }
+  return moments;
+}
+
+/** Each moment is exact to a second, or says that it is not. Returns how many do. */
+async function countInDoubt(cluster: SmallCluster, moments: { atMs: number; revision: number }[]) {
+  await cluster.clock.advance(120_000);
+  let inDoubt = 0;
+  for (const { atMs, revision } of moments) {
+    const found = await findMoment(cluster.target, { compression: compressionNow }, { atMs });
+    expect(found.revision).toBeLessThanOrEqual(revision);
+    if (found.untimed === undefined) expect(found.revision).toBeGreaterThanOrEqual(revision - 2);
+    else {
+      expect(found.untimed.toRevision).toBeGreaterThanOrEqual(revision);
+      inDoubt++;
+    }
+  }
+  return inDoubt;
+}
+
+it('a moment at which no writer ran says which revisions are in doubt', async () => {
+  const cluster = await SmallCluster.create();
+  const [first, second] = [cluster.writer(), cluster.writer()];
+  first.start();
+  await cluster.clock.advance(5000);
+  const before = await write(cluster, 20);
+  await cluster.clock.advance(8000);
+  first.stop();
+  const between = await write(cluster, 20);
+  second.start();
+  await cluster.clock.advance(2000);
+  const after = await write(cluster, 20);
+  expect(await countInDoubt(cluster, [...before, ...after])).toBe(0);
+  expect(await countInDoubt(cluster, between)).toBe(20);
+});
+
+it('so does one that a new leader has forgotten while the place was absent', async () => {
+  const cluster = await SmallCluster.create();
+  let leader = 0;
+  const writers = [0, 1].map((id) => cluster.writer({ isResponsible: () => leader === id }));
+  for (const writer of writers) writer.start();
+  await cluster.clock.advance(5000);
+  leader = -1;
+  const moments = await write(cluster, 400);
+  leader = 1;
+  expect(await countInDoubt(cluster, moments.slice(5, 90))).toBe(85);
+  expect(await countInDoubt(cluster, moments.slice(110))).toBe(0);
+});
+
+it('a slow place does not put later changes into a moment', async () => {
+  const cluster = await SmallCluster.create();
+  const { clock, target } = cluster;
+  let leader = 0;
+  const slow: BackupTarget = {
+    url: target.url,
+    put: (name, content) => target.put(name, content),
+    get: (name) => target.get(name),
+    has: (name) => target.has(name),
+    remove: (names) => target.remove(names),
+    list: (prefix) => new Promise((resolve) => clock.setTimer(20_000, () => resolve(target.list(prefix)))),
+  };
+  cluster.writer({ isResponsible: () => leader === 0 }).start();
+  cluster.writer({ target: slow, isResponsible: () => leader === 1 }).start();
+  await clock.advance(5000);
+  leader = 1;
+  expect(await countInDoubt(cluster, await write(cluster, 40))).toBe(0);
+});
