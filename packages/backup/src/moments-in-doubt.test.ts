@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { findMoment } from './restore/moment.ts';
+import { DatabaseSource } from './source/database-source.ts';
 import type { BackupTarget } from './target/backup-target.ts';
-import { compressionNow, SmallCluster } from './testdata/small-cluster.ts';
+import { clusterId, compressionNow, SmallCluster } from './testdata/small-cluster.ts';
 
 /** Writes once a second, and returns the time and revision half a second after each write. */
 async function write(cluster: SmallCluster, seconds: number) {
@@ -58,6 +59,41 @@ it('so does one that a new leader has forgotten while the place was absent', asy
   leader = 1;
   expect(await countInDoubt(cluster, moments.slice(5, 90))).toBe(85);
   expect(await countInDoubt(cluster, moments.slice(110))).toBe(0);
+});
+
+it('so does one at which a watched cluster did not respond', async () => {
+  const cluster = await SmallCluster.create();
+  const { clock, store } = cluster;
+  const database = new DatabaseSource({ clusterId, store, clock });
+  let answered = Promise.resolve();
+  const source = {
+    clusterId,
+    compactRevision: 0,
+    revision: 1,
+    seen: { fromMs: clock.wallMs(), toMs: clock.wallMs() },
+    copy: () => database.copy(),
+    async refresh() {
+      const [fromMs, { revision }] = [clock.wallMs(), store];
+      await answered;
+      Object.assign(source, { revision, seen: { fromMs, toMs: clock.wallMs() } });
+    },
+    async open() {
+      await answered;
+      await source.refresh();
+      return database.open();
+    },
+  };
+  const poll = () => clock.setTimer(250, () => void source.refresh().then(poll));
+  poll();
+  cluster.writer({ source }).start();
+  await clock.advance(5000);
+  const before = await write(cluster, 10);
+  const stall = Promise.withResolvers<void>();
+  answered = stall.promise;
+  const between = await write(cluster, 20);
+  stall.resolve();
+  expect(await countInDoubt(cluster, [...before, ...(await write(cluster, 10)).slice(1)])).toBe(0);
+  expect(await countInDoubt(cluster, between)).toBeGreaterThanOrEqual(18);
 });
 
 it('a slow place does not put later changes into a moment', async () => {

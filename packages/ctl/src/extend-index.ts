@@ -7,6 +7,7 @@ export { changeLines } from './commands/diff/change-lines.ts';
 export { fileFailure } from './commands/snapshot/file-failure.ts';
 export { newMemberOptions } from './commands/snapshot/new-member-options.ts';
 export { connectionSettings } from './connection/connection-settings.ts';
+export { explainError } from './connection/explain-error.ts';
 export { longCall } from './connection/long-call.ts';
 export { ownName } from './connection/own-name.ts';
 export { badArguments, CtlError, exitCode } from './ctl-error.ts';

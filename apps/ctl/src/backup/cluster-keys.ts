@@ -1,7 +1,14 @@
 import type { KeyRange, RunningCluster } from '@quorate/backup';
-import { EtcdClient, isEtcdError, prefix } from '@quorate/client';
+import { EtcdClient, prefix } from '@quorate/client';
 import { type Connection, createConnection } from '@quorate/client/raw';
-import { type CommandContext, CtlError, connectionSettings, exitCode, longCall } from '@quorate/ctl/extend';
+import {
+  type CommandContext,
+  CtlError,
+  connectionSettings,
+  exitCode,
+  explainError,
+  longCall,
+} from '@quorate/ctl/extend';
 import { services } from '@quorate/protocol';
 
 /**
@@ -19,8 +26,10 @@ export async function withClient<Result>(
   try {
     return await work(client, connection);
   } catch (error) {
-    if (isEtcdError(error)) throw new CtlError(exitCode.error, error.message);
-    throw error;
+    const failure = explainError(error, context);
+    throw failure !== error && failure instanceof CtlError
+      ? new CtlError(exitCode.error, failure.message, failure.hint)
+      : error;
   }
 }
 

@@ -12,7 +12,7 @@ import {
 import { CompactedError, type EtcdClient } from '@quorate/client';
 import { type CommandContext, CtlError, exitCode, longCall, visibleKey } from '@quorate/ctl/extend';
 import { hex16, KeyValue } from '@quorate/protocol';
-import { type BackupPlace, backupPlace, explained, storedWithinMs, withMoment } from './backup-place.ts';
+import { type BackupPlace, backupPlace, chosenMoment, explained, storedWithinMs, withMoment } from './backup-place.ts';
 import { keysBelow, withClient } from './cluster-keys.ts';
 
 /** `backup verify`: restores the newest state and compares its hash with the running cluster's. */
@@ -22,6 +22,11 @@ export function verifyBackup(context: CommandContext): Promise<void> {
     await withClient(context, async (client) => {
       const { header } = await client.maintenance.status();
       const clusterId = hex16(header?.clusterId ?? 0n);
+      const { clusterId: chosen = clusterId } = chosenMoment(context);
+      if (chosen !== clusterId) {
+        const other = `the endpoints are those of cluster ${clusterId}, not of ${chosen}`;
+        throw new CtlError(exitCode.badArguments, other, 'A backup is compared with its own cluster: use --endpoints.');
+      }
       const stored = await onceStored(context, place, clusterId, header?.revision ?? 0);
       await withMoment(context, place, { clusterId }, async (opened) => {
         const { revision } = opened;
@@ -81,7 +86,11 @@ async function onceStored(
     if (Date.now() > endMs) {
       if (last === undefined) return newest;
       const behind = `the cluster is at revision ${revision}, and nothing has been stored since ${timeText(last.toMs)}`;
-      throw new CtlError(exitCode.error, `the backup is behind: ${behind}`, "The leader's log says why.");
+      throw new CtlError(
+        exitCode.error,
+        `the backup is behind: ${behind}`,
+        "The leader's log says why, for instance that its place or key is another one.",
+      );
     }
     if (io.interrupted.aborted) throw new CtlError(exitCode.error, 'interrupted');
     await setTimeout(1000);

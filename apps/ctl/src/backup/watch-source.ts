@@ -10,21 +10,23 @@ export class WatchSource implements BackupSource {
   readonly clusterId: string;
   /** The cluster does not tell until somebody reads what was compacted. */
   readonly compactRevision = 0;
-  seenMs: number = Date.now();
+  seen: { readonly fromMs: number; readonly toMs: number };
   readonly #client: EtcdClient;
   readonly #leases = new Map<bigint, Uint8Array>();
   #revision: number;
 
-  private constructor(client: EtcdClient, clusterId: string, revision: number) {
+  private constructor(client: EtcdClient, clusterId: string, revision: number, askedMs: number) {
+    this.seen = { fromMs: askedMs, toMs: Date.now() };
     this.#client = client;
     this.clusterId = clusterId;
     this.#revision = revision;
   }
 
   static async connect(client: EtcdClient): Promise<WatchSource> {
+    const askedMs = Date.now();
     const { header } = await client.maintenance.status();
     const clusterId = hex16(header?.clusterId ?? 0n);
-    return new WatchSource(client, clusterId, header?.revision ?? 1);
+    return new WatchSource(client, clusterId, header?.revision ?? 1, askedMs);
   }
 
   get revision(): number {
@@ -33,8 +35,9 @@ export class WatchSource implements BackupSource {
 
   /** Asks for the newest revision. */
   async refresh(): Promise<void> {
+    const askedMs = Date.now();
     const { revision } = await this.#client.kv.range('\0', { countOnly: true });
-    this.seenMs = Date.now();
+    this.seen = { fromMs: Math.max(this.seen.fromMs, askedMs), toMs: Date.now() };
     this.#revision = Math.max(this.#revision, revision);
   }
 
@@ -76,8 +79,12 @@ class WatchedView implements SourceView {
     try {
       for await (const { events } of watcher.batches()) {
         const last = events.at(-1)?.revision ?? 0;
-        addEvents(entries, events);
-        if (last >= this.revision || (last > 0 && entries.isFull)) return last;
+        // Newer ones would count as made before the view was opened.
+        addEvents(
+          entries,
+          events.filter(({ revision }) => revision <= this.revision),
+        );
+        if (last >= this.revision || (last > 0 && entries.isFull)) return Math.min(last, this.revision);
       }
     } catch (error) {
       if (error instanceof CompactedError) return undefined;

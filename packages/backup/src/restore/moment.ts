@@ -49,6 +49,9 @@ export async function findMoment(target: BackupTarget, format: ReadFormat, momen
   const [first, second] = found;
   if (first !== undefined && second === undefined) return first;
   const what = nameOf(moment);
+  if (catalogs.length === 0 && moment.clusterId !== undefined && (await readCatalogs(target)).length > 0) {
+    throw new BackupError('unreachable', `${target.url} has backups, but none of cluster ${moment.clusterId}`);
+  }
   if (first === undefined) throw unreachable(what, catalogs);
   const ids = found.map(({ clusterId }) => clusterId).join(', ');
   throw new BackupError('ambiguous', `${target.url} has ${what} of several clusters: choose one of ${ids}`);
@@ -113,7 +116,10 @@ async function untimedAfter(
   const piece = changes.find(({ after, to }) => after <= revision && revision < to);
   // The moment does not need this piece, so it must not fail because of it.
   const stored = piece === undefined ? [] : await marks.of(piece.name).catch(() => []);
-  const next = stored.find((mark) => mark.revision > revision);
-  if (next?.untimedSinceMs === undefined || atMs <= next.untimedSinceMs + exactMs) return undefined;
-  return { fromMs: next.untimedSinceMs, toMs: next.ms, fromRevision: revision + 1, toRevision: next.revision };
+  const inDoubt = stored.filter(
+    ({ revision: its, untimedSinceMs = atMs }) => its > revision && untimedSinceMs + exactMs < atMs,
+  );
+  const [fromMs, last] = [inDoubt[0]?.untimedSinceMs, inDoubt.at(-1)];
+  if (fromMs === undefined || last === undefined) return undefined;
+  return { fromMs, toMs: last.ms, fromRevision: revision + 1, toRevision: last.revision };
 }

@@ -6,8 +6,8 @@ export interface BackupSource {
   readonly clusterId: string;
   /** The newest revision. */
   readonly revision: number;
-  /** When `revision` was last known to be the newest, in milliseconds since the Unix epoch. Default: now. */
-  readonly seenMs?: number;
+  /** `revision` was the newest at some time between these two, in milliseconds since the Unix epoch. Default: now. */
+  readonly seen?: { readonly fromMs: number; readonly toMs: number };
   /** The revision up to which history was removed; 0 if it never was. */
   readonly compactRevision: number;
   /**

@@ -17,7 +17,10 @@ export async function openTarget(place: string, { disk, loadS3 }: TargetOpeners)
   const { protocol, host } = URL.parse(url) ?? {};
   if (protocol === 'file:' && host === '') return new FolderTarget(disk, fileURLToPath(url).replace(/(?<=.)\/+$/, ''));
   if (protocol !== 's3:') {
-    throw new BackupError('invalid-option', `backups go to /folder or s3://bucket/prefix, not to ${place}`);
+    throw new BackupError(
+      'invalid-option',
+      `backups go to /folder or s3://bucket/prefix, not to ${place}; name a folder by its absolute path`,
+    );
   }
   const { openS3Target } = await loadS3().catch((cause) => {
     const { code = '' } = cause as NodeJS.ErrnoException;

@@ -142,7 +142,7 @@ export class BackupWriter {
   #look(): void {
     const { clock, logger, source, isResponsible } = this.#options;
     const nowMs = clock.wallMs();
-    this.#marks.note(source.seenMs ?? nowMs, source.revision, source.compactRevision);
+    this.#marks.note(source, nowMs);
     if (!isResponsible()) {
       this.#session = undefined;
       const old = this.#marks.newestBefore(nowMs - takeoverMsMax);

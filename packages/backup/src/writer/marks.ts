@@ -1,4 +1,5 @@
 import { type EntryBlocks, entryKind } from '../piece/entry.ts';
+import type { BackupSource } from '../source/backup-source.ts';
 
 /** From this number of marks on, every other one is dropped. */
 const marksMax = 4096;
@@ -35,9 +36,11 @@ export class Marks {
     return this.#marks.findLast((mark) => mark.ms < ms)?.revision ?? 0;
   }
 
-  note(ms: number, revision: number, compactRevision: number): void {
+  /** Notes where the source is. */
+  note({ revision, compactRevision, seen }: BackupSource, nowMs: number): void {
+    const ms = seen?.toMs ?? nowMs;
     const [last, before] = [this.#marks.at(-1), this.#seen];
-    this.#seen = { ms, revision };
+    this.#seen = { ms: seen?.fromMs ?? nowMs, revision };
     if (last?.revision === revision && last.compactRevision === compactRevision) return;
     this.#marks.push({ ms, revision, compactRevision, before });
     if (this.#marks.length <= marksMax) return;

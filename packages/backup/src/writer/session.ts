@@ -116,6 +116,8 @@ export class Session {
     // No change in the view is later than this.
     const nowMs = clock.wallMs();
     try {
+      // Opening it may have shown that the source has gone on unseen.
+      if (source.seen !== undefined) marks.note(source, nowMs);
       const entries = new EntryBlocks();
       await view.addState(entries, this.#pieces.length === 0);
       marks.addTo(entries, view.revision, { ms: this.savedMs, revision: this.after });
