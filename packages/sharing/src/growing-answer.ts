@@ -17,6 +17,10 @@ export interface AnswerMemory {
   readonly unread: UnreadAnswers;
   /** The most that one answer may take, in bytes. */
   readonly answerBytesMax: number;
+  /** The part of `answers` that is being put together. */
+  readonly growingAnswers?: Budget;
+  /** Called whenever an answer has grown by a few megabytes. */
+  readonly onGrowth?: (() => void) | undefined;
 }
 
 /** Charges an answer to its budget while it is put together. From then on, `UnreadAnswers` does. */
@@ -28,7 +32,7 @@ export class GrowingAnswer {
 
   constructor(memory: AnswerMemory, account: Account) {
     this.#memory = memory;
-    this.#holding = memory.answers.holdingOf(account);
+    this.#holding = (memory.growingAnswers ?? memory.answers).holdingOf(account);
   }
 
   /** Returns false if the answer would be too large. */
@@ -39,6 +43,8 @@ export class GrowingAnswer {
     if (total > this.#countedAtBytes + stepBytes || bytes > answers.freeBytes) {
       this.#countedAtBytes = total;
       unread.recount();
+      if (bytes > answers.freeBytes && !this.#waitsForClients()) return false;
+      this.#memory.onGrowth?.();
     }
     this.#holding.add(bytes);
     return true;
@@ -50,9 +56,15 @@ export class GrowingAnswer {
     const neededBytes = Math.min(stepBytes, answerBytesMax / 8);
     if (answers.freeBytes >= neededBytes || this.#waitedMs >= patienceMs) return undefined;
     unread.recount();
-    if (answers.freeBytes >= neededBytes) return undefined;
+    if (answers.freeBytes >= neededBytes || !this.#waitsForClients()) return undefined;
     this.#waitedMs += waitMs;
     return unread.pause(waitMs);
+  }
+
+  /** Whether clients can make room by reading. Other reads cannot, because they wait for this one. */
+  #waitsForClients(): boolean {
+    const { answers, growingAnswers } = this.#memory;
+    return answers.bytes > (growingAnswers?.bytes ?? 0);
   }
 
   /** The read has ended. Calls back when its answer has reached its connection, and counts there. */

@@ -49,6 +49,7 @@ export const limits = {
   requests: memory(256, 8, 'requests that have not arrived completely'),
   requestsOfClient: memory(128, 4, 'the same for one connection: a thousand requests of the largest size take 100 MiB'),
   largeRequestsOfClient: memory(32, 2, 'requests above 64 KiB that one connection may send at the same time'),
+  jsonRequests: memory(256, 8, 'JSON requests above 64 KiB that wait to be converted; further ones are refused'),
   answers: memory(3072, 50, 'answers that are being read or wait for their clients'),
   stalledAnswers: memory(1024, 12, 'the same for clients that have read nothing for three seconds'),
   answersOfClient: memory(

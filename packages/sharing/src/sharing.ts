@@ -33,8 +33,10 @@ export class Sharing {
   /** Everything that clients make the member hold; includes the budgets below. */
   readonly clients: Budget;
   readonly requests: Budget;
+  readonly jsonRequests: Budget;
   readonly answers: Budget;
   readonly stalledAnswers: Budget;
+  readonly growingAnswers: Budget;
   /** Fills the two budgets of answers with those that are complete. */
   readonly unread: UnreadAnswers;
   readonly reads: Reads;
@@ -42,6 +44,8 @@ export class Sharing {
   readonly processBytes: number;
   /** Set while the data takes almost all of it. The member then refuses to store more. */
   isShortOfMemory = false;
+  /** Called whenever an answer has grown by a few megabytes, and left as much garbage. */
+  onGrowth: (() => void) | undefined = undefined;
 
   constructor({ clock, processBytes = Number.POSITIVE_INFINITY }: SharingOptions) {
     this.processBytes = processBytes;
@@ -49,8 +53,10 @@ export class Sharing {
     this.turnsOfPeers = new Turns(clock);
     this.clients = this.#budget('memory', limits.clients);
     this.requests = this.#budget('unfinished_messages', limits.requests, this.clients);
+    this.jsonRequests = this.#budget('unconverted_messages', limits.jsonRequests, this.clients);
     this.answers = this.#budget('unread_answers', limits.answers, this.clients);
     this.stalledAnswers = this.#budget('unread_answers', limits.stalledAnswers, this.answers);
+    this.growingAnswers = this.#budget('unread_answers', limits.answers, this.answers);
     this.unread = new UnreadAnswers(this, clock.setTimer?.bind(clock));
     this.reads = new Reads(this.turns, this.bytesMax(limits.reads), this);
   }

@@ -5,7 +5,7 @@ import { collectGarbage } from './collect-garbage.ts';
 
 const mebibyte = 1024 ** 2;
 
-/** Interval between measurements, in milliseconds. A long list leaves a few dozen megabytes of garbage in this time. */
+/** Interval between measurements, in milliseconds. Long lists ask for more, because they leave much garbage. */
 const periodMs = 100;
 
 /**
@@ -22,8 +22,9 @@ const garbageShare = 0.05;
 /** From this share on, twice as much garbage is collected. One long list fills the rest faster than it is noticed. */
 const tightShare = 0.65;
 
-/** After a collection, the member works this many times as long before the next one. */
+/** After a collection, the member works this many times as long before the next one, unless memory is fuller. */
 const restPerCollection = 4;
+const urgentShare = 0.85;
 
 /** What Node takes besides the heap and buffers, in bytes. */
 const runtimeBytes = 100 * mebibyte;
@@ -85,10 +86,12 @@ export class MemoryWatch {
 
   start(): void {
     this.#timer = setInterval(() => this.look(), periodMs).unref();
+    this.#sharing.onGrowth = () => this.look();
   }
 
   stop(): void {
     clearInterval(this.#timer);
+    this.#sharing.onGrowth = undefined;
   }
 
   look(): void {
@@ -99,17 +102,17 @@ export class MemoryWatch {
     const usedShare = this.#shareOf(use, 0);
     const isFull = usedShare > relaxedShare;
     const hasMuchGarbage = usedShare > tightShare && share > this.#dataShare + 2 * garbageShare;
-    if ((isFull || hasMuchGarbage) && this.#collects(share)) this.#judge();
+    if ((isFull || hasMuchGarbage) && this.#collects(share, usedShare)) this.#judge();
     // With garbage, it is not known how much the data takes, but it is at most this much.
     else if (!isFull && share < this.#dataShare) this.#note(use);
   }
 
   /** Collects garbage if there may be much of it. */
-  #collects(share: number): boolean {
+  #collects(share: number, usedShare: number): boolean {
     const startedMs = this.#clock.monotonicMs();
     const sinceMs = startedMs - this.#collected.atMs;
     if (sinceMs < collectEveryMs && share < this.#dataShare + garbageShare) return false;
-    if (sinceMs < this.#collected.tookMs * restPerCollection) return false;
+    if (sinceMs < this.#collected.tookMs * restPerCollection && usedShare < urgentShare) return false;
     this.#collect();
     const atMs = this.#clock.monotonicMs();
     this.#collected = { atMs, tookMs: atMs - startedMs };
@@ -131,6 +134,7 @@ export class MemoryWatch {
     this.#dataShare = share;
     sharing.leaveRoomFor(dataBytes);
     sharing.isShortOfMemory = share > (wasShort ? relaxedShare : fullShare);
+    if (wasShort && !sharing.isShortOfMemory) this.#logger.info('this member has memory again, and takes writes');
     if (!sharing.isShortOfMemory || wasShort) return;
     const { heapBytes, heapBytesMax } = use;
     this.#refusals.add({ ...this.#fields(dataBytes), 'heap-bytes': heapBytes, 'heap-limit-bytes': heapBytesMax });

@@ -29,6 +29,16 @@ it('requests that are complete at the same moment are converted in several turns
   expect(turns).toBeGreaterThanOrEqual(8);
 });
 
+it('large requests are refused while too many wait, and small ones are not', async () => {
+  const sharing = new Sharing({ clock: systemClock, processBytes: 100e6 });
+  const conversion = new JsonConversion(sharing);
+  const large = `{"value":"${'0'.repeat(3_000_000)}"}`;
+  const waiting = [0, 1].map(() => conversion.toMessage(PutRequest, large, call));
+  expect(() => conversion.toMessage(PutRequest, large, call)).toThrow('too many requests');
+  await Promise.all([conversion.toMessage(PutRequest, '{}', call), ...waiting]);
+  expect(sharing.clients.bytes).toBe(0);
+});
+
 it('an error reaches the caller', () => {
   const conversion = new JsonConversion(new Sharing({ clock: systemClock }));
   expect(() => conversion.toMessage(PutRequest, '{', call)).toThrow('not valid JSON');
@@ -45,12 +55,11 @@ it('a large answer is converted in parts, and counts as unread until then', asyn
   const held = [];
   for await (const part of await conversion.toJson(RangeResponse, answerOf(10), call)) {
     parts.push(Buffer.from(part));
-    sharing.unread.recount();
     held.push(sharing.clients.bytes);
   }
   expect(parts.length).toBeGreaterThan(3);
   expect(JSON.parse(Buffer.concat(parts).toString()).kvs).toHaveLength(10);
   expect(held[0]).toBeGreaterThan(7e5);
-  expect(held.at(-2)).toBeLessThan(3e5);
+  expect(held.at(-1)).toBeLessThan(4e5);
   expect(sharing.clients.bytes).toBe(0);
 });

@@ -1,5 +1,6 @@
 import type { AnyMessageCodec } from '@quorate/protocol';
 import type { Sharing, Slices } from '@quorate/sharing';
+import { etcdError } from '../etcd/etcd-errors.ts';
 import { type EncodedMessage, joinMessage, messageBytes } from '../message/framing.ts';
 import { accountOf } from '../rpc/account-of.ts';
 import type { Call } from '../rpc/call.ts';
@@ -11,6 +12,9 @@ import { toJson } from './json-writer.ts';
 
 /** Characters of a request that are converted in a millisecond, if they are as expensive as possible. */
 const requestCharactersPerMs = 2048;
+
+/** Requests up to this length are never refused because of others. */
+const smallRequestCharactersMax = 64 * 1024;
 
 /** Answers up to this size are converted at once, which takes a few milliseconds. */
 const smallAnswerBytesMax = 256 * 1024;
@@ -29,9 +33,16 @@ export class JsonConversion {
     this.#sharing = sharing;
   }
 
-  /** Encodes the message that a client has sent as JSON. */
+  /** Encodes the message that a client has sent as JSON. Refuses a large one if too many wait for their turn. */
   toMessage(codec: AnyMessageCodec, text: string, call: Call): Uint8Array | Promise<Uint8Array> {
-    return this.#run(call, () => codec.encode(fromJson(codec, parseJson(text))), text.length / requestCharactersPerMs);
+    const convert = () =>
+      this.#run(call, () => codec.encode(fromJson(codec, parseJson(text))), text.length / requestCharactersPerMs);
+    if (text.length <= smallRequestCharactersMax) return convert();
+    const { jsonRequests } = this.#sharing;
+    if (text.length > jsonRequests.freeBytes) throw etcdError('too-many-requests');
+    const holding = jsonRequests.holdingOf(accountOf(call));
+    holding.add(text.length);
+    return (async () => convert())().finally(() => holding.release());
   }
 
   /**
@@ -51,20 +62,17 @@ export class JsonConversion {
 
   /** What is not converted yet counts as an answer that waits for its client. */
   async *#inParts(codec: AnyMessageCodec, message: UnreadMessage, call: Call): AsyncGenerator<Uint8Array> {
-    const { unread } = this.#sharing;
-    const reader = { account: accountOf(call), bytesQueued: message.length, stats: { bytesSent: 0 } };
+    const holding = this.#sharing.answers.holdingOf(accountOf(call));
     const pieces = jsonPieces(codec, message, message.length);
-    unread.add(reader);
     try {
       for (;;) {
+        holding.add(message.length - holding.bytes);
         const part = await this.#run(call, () => nextPart(pieces));
         if (part.length === 0) return;
-        reader.bytesQueued = message.length;
-        reader.stats.bytesSent += part.length;
         yield part;
       }
     } finally {
-      unread.delete(reader);
+      holding.release();
     }
   }
 

@@ -67,6 +67,25 @@ it('JSON in pieces is the same text, wherever the parts of the message end', () 
   }
 });
 
+it('base64 is taken exactly if it is complete and in one alphabet', () => {
+  const isValid = (text: string) =>
+    /^(?:[A-Za-z0-9+/]*|[\w-]*)={0,2}$/.test(text) &&
+    (text.endsWith('=') ? text.length % 4 === 0 : text.length % 4 !== 1);
+  const isTaken = (key: string) => {
+    try {
+      return fromJson(PutRequest as never, { key }) !== undefined;
+    } catch {
+      return false;
+    }
+  };
+  let texts = [''];
+  for (let length = 1; length <= 5; length++) {
+    texts = texts.flatMap((text) => [...'A+_= Ł!'].map((character) => text + character));
+    const all = texts.flatMap((text) => (length === 4 ? [text, `QUJD${text}`, `${text}QQ==`] : [text]));
+    expect(all.filter((text) => isTaken(text) !== isValid(text))).toEqual([]);
+  }
+});
+
 it('zeros are left out, but not in a oneof', () => {
   const { Alarm } = services['etcdserverpb.Maintenance'];
   const write = (codec: unknown, message: unknown) => toJson(codec as never, message);

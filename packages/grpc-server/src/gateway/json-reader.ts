@@ -80,10 +80,10 @@ function hasMoreValues(text: string, valuesMax: number): boolean {
 
 /** The position of the quote that ends the string which begins at `start`, or the end of the text. */
 function endOfString(text: string, start: number): number {
-  for (let at = start + 1; at < text.length; at++) {
-    const character = text.charCodeAt(at);
-    if (character === quote) return at;
-    if (character === backslash) at++;
+  for (let at = text.indexOf('"', start + 1); at >= 0; at = text.indexOf('"', at + 1)) {
+    let backslashes = 0;
+    while (text.charCodeAt(at - backslashes - 1) === backslash) backslashes++;
+    if (backslashes % 2 === 0) return at;
   }
   return text.length;
 }
@@ -140,17 +140,23 @@ function valueFromJson(field: FieldDescriptor, value: unknown, depth: number): u
   }
 }
 
-/** Text in one of the two alphabets. */
-const base64 = /^(?:[A-Za-z0-9+/]*|[A-Za-z0-9_-]*)={0,2}$/;
-
-/** Node decodes as much as it can instead of rejecting what is incomplete. Padding may be left out altogether. */
-function isBase64(text: string): boolean {
-  return base64.test(text) && (text.endsWith('=') ? text.length % 4 === 0 : text.length % 4 !== 1);
+function bytesFromJson(field: FieldDescriptor, value: unknown): Uint8Array {
+  const bytes = typeof value === 'string' ? fromBase64(value) : undefined;
+  if (bytes === undefined) throw invalid(field, value, 'base64 text');
+  return new Uint8Array(bytes);
 }
 
-function bytesFromJson(field: FieldDescriptor, value: unknown): Uint8Array {
-  if (typeof value !== 'string' || !isBase64(value)) throw invalid(field, value, 'base64 text');
-  return new Uint8Array(Buffer.from(value, 'base64'));
+/**
+ * Decodes text in one of the two alphabets, with all its padding or none. Node passes over what it cannot decode, which
+ * shows in the length. A pattern would take ten times as long.
+ */
+function fromBase64(text: string): Uint8Array | undefined {
+  const padding = text.endsWith('==') ? 2 : text.endsWith('=') ? 1 : 0;
+  const isComplete = padding > 0 ? text.length % 4 === 0 : text.length % 4 !== 1;
+  const isMixed = (text.includes('-') || text.includes('_')) && (text.includes('+') || text.includes('/'));
+  if (!isComplete || isMixed || Buffer.byteLength(text) !== text.length) return undefined;
+  const bytes = Buffer.from(text, 'base64');
+  return bytes.length === Math.floor(((text.length - padding) * 3) / 4) ? bytes : undefined;
 }
 
 function enumFromJson(field: FieldDescriptor, value: unknown): number | undefined {
