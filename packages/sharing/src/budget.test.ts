@@ -64,9 +64,15 @@ it('clients get what the data leaves, and a little in any case', () => {
     return [sharing.clients.bytesMax, sharing.answerBytesMax];
   };
   expect([left(100), left(550), left(880), left(100)]).toEqual([
-    [650, 420],
-    [300, 220],
-    [120, 60],
-    [650, 420],
+    [650, 450],
+    [300, 250],
+    [120, 70],
+    [650, 450],
   ]);
+});
+
+it('of a large memory, some is left for the gaps between answers', () => {
+  const sharing = new Sharing({ clock: new VirtualClock(), processBytes: 1000 * 1024 ** 2 });
+  sharing.leaveRoomFor(550 * 1024 ** 2);
+  expect(sharing.clients.bytesMax / 1024 ** 2).toBe(270);
 });

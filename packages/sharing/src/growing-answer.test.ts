@@ -6,7 +6,7 @@ import { Sharing } from './sharing.ts';
 
 const mebibyte = 1024 ** 2;
 
-/** A member with 500 MiB for answers, of which one may take 420. */
+/** A member with 500 MiB for answers, of which one may take 450. */
 function member() {
   const clock = new VirtualClock();
   const sharing = new Sharing({ clock, processBytes: 1000 * mebibyte });
@@ -45,10 +45,17 @@ function member() {
 
 it('what a read has found counts for the clients, and a read that would take too much is refused', async () => {
   const { clock, sharing, dropped, read } = member();
-  const results = Promise.all([read(420), read(421)]);
+  const results = Promise.all([read(450), read(451)]);
   await clock.advance(0);
-  expect(await results).toEqual([expect.stringMatching(/^the member held 4[2-9]\d$/), 'refused']);
+  expect(await results).toEqual([expect.stringMatching(/^the member held 4[5-9]\d$/), 'refused']);
   expect([sharing.clients.bytes, dropped]).toEqual([0, []]);
+});
+
+it('reads that are all too large are refused without waiting for each other', async () => {
+  const { clock, dropped, read } = member();
+  const results = Promise.all(Array.from({ length: 60 }, () => read(451)));
+  await clock.advance(0);
+  expect([new Set(await results), dropped]).toEqual([new Set(['refused']), []]);
 });
 
 it('a read waits while the answers of others are sent', async () => {

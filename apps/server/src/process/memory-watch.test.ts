@@ -41,7 +41,7 @@ it('a member refuses to store more when its data takes almost all memory, until 
   // Freed memory stays with the process.
   use.buffers = 500;
   expect(isShort()).toBe(false);
-  expect(lines).toEqual(['collected', expect.stringContaining('almost all memory')]);
+  expect(lines).toEqual(['collected', 'collected', expect.stringContaining('almost all memory')]);
 });
 
 it('garbage is collected however often it fills the memory, and never counts as data', () => {
@@ -52,10 +52,21 @@ it('garbage is collected however often it fills the memory, and never counts as 
     expect(isShort()).toBe(false);
   }
   expect(lines).toEqual(['collected', 'collected', 'collected']);
-  expect(sharing.clients.bytesMax).toBe(250 * mebibyte);
+  expect(sharing.clients.bytesMax).toBe(227.5 * mebibyte);
 });
 
-it('nor does an answer that has just been handed to its connection', () => {
+it('a growing answer does not wait for the next look', () => {
+  const { lines, sharing, watch } = watchOf({ resident: 990, heap: 100, buffers: 400, garbage: 300 });
+  watch.start();
+  sharing.reads.run(function* (held) {
+    held.add(5 * mebibyte);
+    yield;
+  });
+  watch.stop();
+  expect(lines).toEqual(['collected']);
+});
+
+it('an answer that has just been handed to its connection is no data either', () => {
   const { sharing, isShort } = watchOf({ resident: 990, heap: 100, buffers: 700 });
   sharing.unread.add({ account: new Account(), bytesQueued: 300 * mebibyte, stats: { bytesSent: 0 } });
   expect(isShort()).toBe(false);
