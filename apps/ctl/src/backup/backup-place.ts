@@ -41,13 +41,19 @@ async function keyIn(path: string): Promise<EncryptionKey | undefined> {
   return EncryptionKey.parse(content);
 }
 
+/** The cluster that `--cluster` names, if it is given. */
+export function chosenCluster({ flags }: CommandContext): Pick<Moment, 'clusterId'> {
+  const clusterId = flags.string('cluster').toLowerCase();
+  return clusterId === '' ? {} : { clusterId: clusterId.padStart(16, '0') };
+}
+
 /** The moment that `--at` or `--revision` names; the newest if neither is given. */
-export function chosenMoment({ flags }: CommandContext, flag = 'at'): Moment {
+export function chosenMoment(context: CommandContext, flag = 'at'): Moment {
+  const { flags } = context;
   const at = flags.string(flag);
   // A variable without a value must not mean the newest state.
   if (at === '' && flags.isGiven(flag)) throw badArguments(`--${flag} is empty`);
-  const clusterId = flags.string('cluster').toLowerCase();
-  const cluster = clusterId === '' ? {} : { clusterId: clusterId.padStart(16, '0') };
+  const cluster = chosenCluster(context);
   const revision = flag === 'at' ? flags.number('revision') : 0;
   if (at !== '' && revision > 0) throw badArguments('give either --at or --revision');
   if (revision > 0) return { ...cluster, revision };

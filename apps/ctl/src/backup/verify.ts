@@ -12,7 +12,7 @@ import {
 import { CompactedError, type EtcdClient } from '@quorate/client';
 import { type CommandContext, CtlError, exitCode, longCall, visibleKey } from '@quorate/ctl/extend';
 import { hex16, KeyValue } from '@quorate/protocol';
-import { type BackupPlace, backupPlace, chosenMoment, explained, storedWithinMs, withMoment } from './backup-place.ts';
+import { type BackupPlace, backupPlace, chosenCluster, explained, storedWithinMs, withMoment } from './backup-place.ts';
 import { keysBelow, withClient } from './cluster-keys.ts';
 
 /** `backup verify`: restores the newest state and compares its hash with the running cluster's. */
@@ -22,7 +22,7 @@ export function verifyBackup(context: CommandContext): Promise<void> {
     await withClient(context, async (client) => {
       const { header } = await client.maintenance.status();
       const clusterId = hex16(header?.clusterId ?? 0n);
-      const { clusterId: chosen = clusterId } = chosenMoment(context);
+      const { clusterId: chosen = clusterId } = chosenCluster(context);
       if (chosen !== clusterId) {
         const other = `the endpoints are those of cluster ${clusterId}, not of ${chosen}`;
         throw new CtlError(exitCode.badArguments, other, 'A backup is compared with its own cluster: use --endpoints.');
