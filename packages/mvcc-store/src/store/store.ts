@@ -218,7 +218,7 @@ export class Store {
    * Checks a txn that writes before it enters the log, since all members apply it in one piece. Returns the time that
    * its reads take, or their share of memory, as a number of keys.
    *
-   * @throws StoreError `too-many-operations` if it reads too many keys, `answer-beyond-memory`, `deletion-beyond-memory`
+   * @throws StoreError `too-many-operations`, `answer-beyond-memory`, `deletion-beyond-memory`
    */
   requireFewReads(request: TxnRequest): number {
     const reads = requireFewReads(this.#state, request, true, this.sharing);
