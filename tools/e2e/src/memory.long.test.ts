@@ -76,7 +76,7 @@ it('the log names the user of a client that is disconnected because it reads not
     const response = await fetch(`${member.endpoint}/v3/${path}`, { method: 'POST', body: JSON.stringify(request) });
     return (await response.json()) as { token: string };
   };
-  for (let key = 0; key < 55; key++) await call('kv/put', { key: btoa(`k${key}`), value: btoa(value.repeat(100)) });
+  for (let key = 0; key < 110; key++) await call('kv/put', { key: btoa(`k${key}`), value: btoa(value.repeat(100)) });
   await call('auth/user/add', { name: 'root', password: 'secret' });
   await call('auth/user/grant', { user: 'root', role: 'root' });
   await call('auth/enable', {});
@@ -85,7 +85,7 @@ it('the log names the user of a client that is disconnected because it reads not
   const list = () =>
     fetch(`${member.endpoint}/v3/kv/range`, { method: 'POST', body, headers: { authorization: token } });
   const unread = await list();
-  expect(await (await list()).json()).toHaveProperty('kvs.length', 55);
+  expect(await (await list()).json()).toHaveProperty('kvs.length', 110);
   await expect
     .poll(() => member.log.parsed().find(({ msg }) => String(msg).startsWith('disconnected a client')))
     .toMatchObject({ user: 'root', 'held-bytes': expect.any(Number) });
