@@ -19,7 +19,7 @@ const relaxedShare = 0.8;
 const collectEveryMs = 10_000;
 const garbageShare = 0.05;
 
-/** From this share on, twice as much garbage is collected. One long list fills the rest faster than it is noticed. */
+/** From this share on, garbage is collected once it may take twice its share: a long list soon fills the rest. */
 const tightShare = 0.65;
 
 /** After a collection, the member works this many times as long before the next one, unless memory is fuller. */

@@ -148,7 +148,7 @@ function bytesFromJson(field: FieldDescriptor, value: unknown): Uint8Array {
 
 /**
  * Decodes text in one of the two alphabets, with all its padding or none. Node passes over what it cannot decode, which
- * shows in the length. A pattern would take ten times as long.
+ * shows in the length. A pattern would be slow for large values.
  */
 function fromBase64(text: string): Uint8Array | undefined {
   const padding = text.endsWith('==') ? 2 : text.endsWith('=') ? 1 : 0;

@@ -59,9 +59,7 @@ export function encodePutResponse(header: AnswerHeader, result: PutResult): Uint
 
 export function encodeDeleteRangeResponse(header: AnswerHeader, result: DeleteRangeResult): Uint8Array {
   const full = headerOf(header, result.revision);
-  const out = allocateAnswer(deleteRangeSize(full, result));
-  writeDeleteRange(out, 0, full, result);
-  return out;
+  return wholeDeleteRange(full, result, deleteRangeSize(full, result));
 }
 
 /** An encoded TxnResponse. Headers of inner responses carry only the revision; that of a nested txn is empty. */
@@ -74,8 +72,8 @@ export function encodeTxnResponse(header: AnswerHeader, result: TxnResult): Uint
 /** The same as {@link encodeDeleteRangeResponse}, but in consecutive parts if it is large. */
 export function deleteRangeAnswer(header: AnswerHeader, result: DeleteRangeResult): Uint8Array | Uint8Array[] {
   const full = headerOf(header, result.revision);
-  const isLarge = deleteRangeSize(full, result) > sliceBytesMax;
-  return isLarge ? deleteRangeParts(full, result) : encodeDeleteRangeResponse(header, result);
+  const size = deleteRangeSize(full, result);
+  return size > sliceBytesMax ? deleteRangeParts(full, result) : wholeDeleteRange(full, result, size);
 }
 
 /** The same as {@link encodeTxnResponse}, but in consecutive parts if it is large. */
@@ -90,6 +88,12 @@ export function txnAnswer(header: AnswerHeader, result: TxnResult): Uint8Array |
 export function responseSize(response: OperationResult): number {
   if (response.case !== 'txn') return operationSize(response, []);
   return txnSize(innerHeader(response.value.revision), response.value, []);
+}
+
+function wholeDeleteRange(header: ResponseHeader, result: DeleteRangeResult, size: number): Uint8Array {
+  const out = allocateAnswer(size);
+  writeDeleteRange(out, 0, header, result);
+  return out;
 }
 
 function wholeTxn(header: ResponseHeader, result: TxnResult, size: number, sizes: readonly number[]): Uint8Array {
