@@ -1,6 +1,6 @@
 // Makes the repository itself an npm package, for `npm install` with its git URL: dist/node_modules gets the published
-// packages as they are built, with their dependencies, and dist/ a module for each of their entry points. npm and pnpm
-// run this as `prepare`.
+// packages as they are built, with their dependencies, and dist/ a module for each of their public entry points. npm and
+// pnpm run this as `prepare`.
 
 import { cpSync, existsSync, lstatSync, mkdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, posix } from 'node:path';
@@ -76,7 +76,7 @@ if (!isInstalling()) {
   for (const published of all.filter(({ manifest }) => !(manifest.name in optional))) {
     copyPublished(published);
     const { name, publishConfig } = published.manifest;
-    for (const entry of Object.keys(publishConfig.exports)) {
+    for (const entry of Object.keys(publishConfig.exports).filter((path) => path !== './internal')) {
       writeEntry(posix.join(basename(name), entry), [posix.join(name, entry)]);
     }
   }

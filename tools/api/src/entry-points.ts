@@ -17,7 +17,7 @@ interface Manifest {
   readonly exports?: Readonly<Record<string, { readonly types?: string }>>;
 }
 
-/** Lists the modules of all published packages in a checkout. */
+/** Lists the modules of all published packages in a checkout, except `internal`, which promises nothing. */
 export function entryPoints(root: string): readonly EntryPoint[] {
   return ['packages', 'apps'].flatMap((parent) =>
     readdirSync(join(root, parent))
@@ -31,7 +31,7 @@ function entryPointsOf(folder: string): readonly EntryPoint[] {
   if (manifest.private === true) return [];
   const packageName = manifest.name.replace('@quorate/', '');
   return Object.entries(manifest.exports ?? {}).flatMap(([path, { types }]) =>
-    types === undefined
+    types === undefined || path === './internal'
       ? []
       : [{ name: path.replace('.', packageName).replaceAll('/', '-'), folder, declarations: join(folder, types) }],
   );

@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { openRepository } from './repository/repository.ts';
 import { forbiddenInCore } from './rules/forbidden-in-core.ts';
 import { generatedCode } from './rules/generated-code.ts';
+import { internalEntryPoints } from './rules/internal-entry-points.ts';
 import { type Layers, layersAgree } from './rules/layers-agree.ts';
 import { longTimerCalls } from './rules/long-timers.ts';
 import { packageHygiene } from './rules/package-hygiene.ts';
@@ -31,6 +32,10 @@ describe('in this repository', () => {
   it('the layer table and the manifests agree', async () => {
     const { layers }: { layers: Layers } = await import(pathToFileURL(`${root}.dependency-cruiser.mjs`).href);
     expect(layersAgree(repository, layers)).toEqual([]);
+  });
+
+  it('internal entry points stay internal', () => {
+    expect(internalEntryPoints(repository)).toEqual([]);
   });
 
   it('every package has what a package has', () => {

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { type Finding, inventRepository } from '../repository/repository.ts';
 import { forbiddenInCore } from './forbidden-in-core.ts';
 import { generatedCode } from './generated-code.ts';
+import { internalEntryPoints } from './internal-entry-points.ts';
 import { layersAgree } from './layers-agree.ts';
 import { longTimerCalls } from './long-timers.ts';
 import { packageHygiene } from './package-hygiene.ts';
@@ -147,6 +148,32 @@ describe('a package', () => {
     const repository = inventRepository({ ...good, 'packages/a/README.md': '# a', 'packages/a/LICENSE': 'mine' });
     expect(packageHygiene(repository)).toHaveLength(2);
   });
+});
+
+it('an internal entry point is published, imported at an exact version, and not shown to users', () => {
+  const exports = { './internal': {} };
+  const code = "import { a } from '@quorate/a/internal';";
+  const dependent = (range: string) => JSON.stringify({ dependencies: { '@quorate/a': range } });
+  const good = {
+    'packages/a/package.json': JSON.stringify({ exports, publishConfig: { exports } }),
+    'packages/a/src/internal.ts': '',
+    'packages/b/package.json': dependent('workspace:*'),
+    'packages/b/src/b.ts': code,
+    'packages/c/package.json': dependent('workspace:^'),
+    'packages/c/src/c.test.ts': code,
+  };
+  expect(internalEntryPoints(inventRepository(good))).toEqual([]);
+  const bad = inventRepository({
+    ...good,
+    'packages/a/package.json': JSON.stringify({ exports }),
+    'packages/c/src/c.ts': code,
+    'examples/d.ts': code,
+  });
+  expect(places(internalEntryPoints(bad)).sort()).toEqual([
+    'examples/d.ts:0',
+    'packages/a/package.json:0',
+    'packages/c/package.json:0',
+  ]);
 });
 
 it('paths of a machine and registries are found', () => {
