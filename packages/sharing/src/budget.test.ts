@@ -76,3 +76,16 @@ it('of a large memory, some is left for the gaps between answers', () => {
   sharing.leaveRoomFor(550 * 1024 ** 2);
   expect(sharing.clients.bytesMax / 1024 ** 2).toBe(270);
 });
+
+it('all holdings of an account count together, also those in different parts of the budget', () => {
+  const { dropped, account } = accounts();
+  const all = new Budget({ what: 'all', bytesMax: 100 });
+  const answers = new Budget({ what: 'answers', bytesMax: 100, parent: all });
+  const requests = new Budget({ what: 'requests', bytesMax: 100, parent: all });
+  const greedy = account('greedy');
+  for (let count = 0; count < 4; count++) for (const part of [answers, requests]) part.holdingOf(greedy).add(9);
+  answers.holdingOf(account('modest')).add(40);
+  expect(dropped).toEqual(['greedy: all']);
+  expect(greedy.dropped).toEqual({ bytes: 72, bytesMax: 100 });
+  expect([all.bytes, answers.bytes, requests.bytes]).toEqual([40, 40, 0]);
+});

@@ -63,12 +63,15 @@ export class Budget {
   }
 
   #dropLargest(): void {
-    const largest = this.#allHoldings().sort((a, b) => b.bytes - a.bytes);
-    for (const holding of largest) {
+    const byAccount = Map.groupBy(this.#allHoldings(), (holding) => holding.account);
+    const largest = [...byAccount]
+      .map(([account, holdings]) => ({ account, holdings, bytes: holdings.reduce((sum, each) => sum + each.bytes, 0) }))
+      .sort((a, b) => b.bytes - a.bytes);
+    for (const { account, holdings, bytes } of largest) {
       if (this.#bytes <= this.bytesMax * shareKept) return;
-      holding.account.dropped = { bytes: holding.bytes, bytesMax: this.bytesMax };
-      holding.release();
-      holding.account.drop(this.what);
+      account.dropped = { bytes, bytesMax: this.bytesMax };
+      for (const holding of holdings) holding.release();
+      account.drop(this.what);
     }
   }
 }

@@ -112,3 +112,13 @@ it('work that fails makes room for the next, which does not begin earlier', asyn
   await expect(failed).rejects.toThrow('broken');
   expect(await next).toBe('done');
 });
+
+it.each(['b', 'c'])('when the first waiter gives up, the next one begins if it fits (account %s)', (account) => {
+  const { begun, request } = setUp({ sizeMax: 10 });
+  request('a', 6);
+  const large = request('b', 8);
+  request('c', 4, account);
+  expect(begun).toEqual(['a']);
+  large.leave();
+  expect(begun).toEqual(['a', 'c']);
+});

@@ -143,7 +143,12 @@ export class Gate {
 
   #leave(entry: Entry): void {
     this.#forget(entry);
-    if (!this.#inside.delete(entry)) return;
+    if (this.#inside.delete(entry)) this.#free(entry);
+    // A waiter that gives up may have held back smaller ones.
+    this.#letIn();
+  }
+
+  #free(entry: Entry): void {
     this.#size -= entry.size;
     const [oldest] = this.#inside;
     const hasRoom = this.#size <= this.#options.sizeMax;
@@ -155,7 +160,6 @@ export class Gate {
       this.#room?.resolve();
       this.#room = undefined;
     }
-    this.#letIn();
   }
 
   #grow(entry: Entry, size: number): Promise<void> | undefined {

@@ -60,6 +60,7 @@ export const limits = {
   reads: memory(256, 5, 'what large reads under way have found of their answers; beyond it, one goes on at a time'),
   writes: memory(128, 5, 'writes that have not been applied'),
 
+  keysRead: places(500_000, 'keys that one transaction, or all pending writes together, may read: half a second'),
   snapshots: places(16, 'copies of the database being sent to clients'),
   logins: places(16_384, 'logins that wait for their password to be checked; further ones are refused'),
   loginsOfAddress: places(256, 'the same from one address'),

@@ -1,6 +1,7 @@
 import type { Caller } from '@quorate/auth';
 import type { Store } from '@quorate/mvcc-store';
 import type { DeleteRangeRequest, TxnRequest } from '@quorate/protocol';
+import { limits } from '@quorate/sharing';
 import type { Permissions } from '../admission/permissions.ts';
 import type { LoggedRequests, RequestKind } from '../entry/request-envelope.ts';
 import { MemberError } from '../member-error.ts';
@@ -13,13 +14,6 @@ const unappliedEntriesMax = 5000;
 
 /** The same limit for lease revocations when they have priority, as in etcd. */
 const unappliedBeforeRevokeMax = 2 * unappliedEntriesMax;
-
-/**
- * Keys that pending writes may read, which takes about half a second on every member. Otherwise a few kilobytes of
- * transactions that compare many keys could delay all other writes until they fail. Large answers
- * count with their share of the free memory.
- */
-const pendingReadsMax = 500_000;
 
 /** Writes that read less are never refused because of others. */
 const manyReads = 50;
@@ -79,7 +73,8 @@ export class Acceptance {
   requireRoom<K extends RequestKind>(kind: K, request: LoggedRequests[K], bytes: number): number {
     const { pending, quota, proposeAlarm } = this.#options;
     const reads = this.#readsOf(kind, request);
-    const readsTooMuch = reads > manyReads && pending.heldReads > 0 && pending.heldReads + reads > pendingReadsMax;
+    // Otherwise a few kilobytes of transactions that compare many keys could delay all other writes until they fail.
+    const readsTooMuch = reads > manyReads && pending.heldReads > 0 && pending.heldReads + reads > limits.keysRead.max;
     if (readsTooMuch) throw new MemberError('too-many-requests');
     const cost = costOf(kind, request);
     if (cost > 0 && !quota.admits(cost, proposeAlarm)) throw new MemberError('no-space');

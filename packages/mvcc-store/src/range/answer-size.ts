@@ -1,5 +1,5 @@
 import type { DeleteRangeRequest } from '@quorate/protocol';
-import type { HeldBytes, Sharing } from '@quorate/sharing';
+import { type HeldBytes, limits, type Sharing } from '@quorate/sharing';
 import type { StoreState } from '../state/store-state.ts';
 import { StoreError } from '../store-error.ts';
 import { rangeEndOf } from '../tree-index/key-text.ts';
@@ -11,7 +11,7 @@ const answerBytesMax = 2 ** 31 - 1;
  * Keys that a txn may read while nothing else can happen, which takes about half a second. All members apply a txn that
  * writes in one piece, and the leader must not miss its heartbeats meanwhile. Kubernetes reads one key.
  */
-export const keysReadMax = 500_000;
+export const keysReadMax: number = limits.keysRead.max;
 
 export type AnswerRoom = Pick<Sharing, 'shareOfAnswer'>;
 
