@@ -1,14 +1,15 @@
 import { parseArguments } from '@quorate/node-ports';
 import { refuseUsage } from './config-error.ts';
-import { FlagValueError } from './flag-kind.ts';
+import { type FlagKind, FlagValueError } from './flag-kind.ts';
 import { type FlagName, flagDefinition, ignoredFlags, isFlagName } from './flags.ts';
+import { type FormerSetting, formerFlags } from './former-flags.ts';
 import { similarFlag } from './similar-name.ts';
-import { successorOf } from './successor-of.ts';
 
 /** The parsed command line. */
 export interface CommandLine {
-  /** The values of the given flags as text; if a flag is repeated, the last one counts. */
+  /** The values of the given flags as text; if a flag is repeated, the last one counts, but feature gates add up. */
   readonly given: ReadonlyMap<FlagName, string>;
+  readonly former: readonly FormerSetting[];
   readonly configFile: string;
   readonly version: boolean;
   readonly help: boolean;
@@ -21,21 +22,28 @@ const booleanSwitches = new Set(['version', 'help', 'h']);
 /** Parses a member's flags. Throws a `ConfigError` with code `usage`. */
 export function parseCommandLine(words: readonly string[]): CommandLine {
   const given = new Map<FlagName, string>();
+  const former = new Map<string, FormerSetting>();
   const switches = new Map<string, string>();
   const { args } = parseArguments<string>(words, {
-    find(name, value) {
-      const isKnown = isFlagName(name) || booleanSwitches.has(name) || name === 'config-file' || ignoredFlags.has(name);
-      return isKnown ? name : refuseUsage(`flag provided but not defined: -${name}${adviceFor(name, value)}`);
+    find(name) {
+      const isKnown = kindOf(name) || booleanSwitches.has(name) || name === 'config-file' || ignoredFlags.has(name);
+      return isKnown ? name : refuseUsage(`flag provided but not defined: -${name}${adviceFor(name)}`);
     },
-    isSwitch: (name) => (isFlagName(name) ? flagDefinition(name).kind.isBoolean : booleanSwitches.has(name)),
+    isSwitch: (name) => kindOf(name)?.isBoolean ?? booleanSwitches.has(name),
     set(name, value) {
-      if (isFlagName(name)) given.set(name, checkedValue(name, value));
+      const kind = kindOf(name);
+      if (kind) checkValue(name, kind, value);
+      const old = formerFlags.get(name);
+      if (old) former.set(name, { name, former: old, value, written: `--${name}`, advice });
+      else if (name === 'feature-gates' && given.has(name)) given.set(name, `${given.get(name)},${value}`);
+      else if (isFlagName(name)) given.set(name, value);
       else switches.set(name, value);
     },
     refuse: refuseUsage,
   });
   return {
     given,
+    former: [...former.values()],
     configFile: switches.get('config-file') ?? '',
     version: switches.get('version') === 'true',
     help: switches.get('help') === 'true' || switches.get('h') === 'true',
@@ -43,22 +51,26 @@ export function parseCommandLine(words: readonly string[]): CommandLine {
   };
 }
 
+function kindOf(name: string): FlagKind<unknown> | undefined {
+  return isFlagName(name) ? flagDefinition(name).kind : formerFlags.get(name)?.kind;
+}
+
+function advice(flag: FlagName, value?: string): string {
+  return `use --${flag}${value ? `=${value}` : ''}`;
+}
+
 /** Names the flag that the user probably means. Empty if there is none. */
-function adviceFor(name: string, value: string | undefined): string {
-  const renamed = successorOf(name, value);
-  if (renamed) return `; since etcd 3.6 it is --${renamed.flag}${renamed.gate ? ` ${renamed.gate}` : ''}`;
+function adviceFor(name: string): string {
   const similar = similarFlag(name);
   return similar ? `; did you mean --${similar}?` : '';
 }
 
-function checkedValue(name: FlagName, value: string): string {
-  const { kind } = flagDefinition(name);
+function checkValue(name: string, kind: FlagKind<unknown>, value: string): void {
   try {
     kind.parse(value);
-    return value;
   } catch (error) {
     if (!(error instanceof FlagValueError)) throw error;
     const what = kind.isBoolean ? `invalid boolean value "${value}" for` : `invalid value "${value}" for flag`;
-    return refuseUsage(`${what} -${name}: ${error.message}`);
+    refuseUsage(`${what} -${name}: ${error.message}`);
   }
 }

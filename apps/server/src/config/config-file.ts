@@ -1,16 +1,16 @@
 import { parseGoDuration } from '@quorate/go-duration';
-import type { LogFields } from '@quorate/ports';
 import { isScalar, type Scalar } from 'yaml';
 import { ConfigError, type ConfigNotice } from './config-error.ts';
-import { fileKey } from './file-keys.ts';
-import { FlagValueError } from './flag-kind.ts';
+import { fileKey, pathOfFlag } from './file-keys.ts';
+import { type FlagKind, FlagValueError } from './flag-kind.ts';
 import { type FlagInput, type FlagName, flagDefinition } from './flags.ts';
-import { successorOf } from './successor-of.ts';
+import type { FormerSetting } from './former-flags.ts';
 import { parseYamlAsEtcd, type YamlMap, type YamlValue } from './yaml-as-etcd.ts';
 
 /** The contents of a configuration file, in the same form as the flags on the command line. */
 export interface ConfigFile {
   readonly given: ReadonlyMap<FlagName, FlagInput>;
+  readonly former: readonly FormerSetting[];
   readonly notices: readonly ConfigNotice[];
 }
 
@@ -23,7 +23,7 @@ export function parseConfigFile(text: string): ConfigFile {
   const { value, anchored } = parseYamlAsEtcd(text);
   const reader = new FileReader(anchored);
   reader.readSection('', toMap(value, 'the file'));
-  return { given: reader.given, notices: reader.notices };
+  return { given: reader.given, former: reader.former, notices: reader.notices };
 }
 
 function toMap(value: YamlValue | undefined, where: string): YamlMap {
@@ -43,6 +43,7 @@ function describe(value: YamlValue): string {
 
 class FileReader {
   readonly given = new Map<FlagName, FlagInput>();
+  readonly former: FormerSetting[] = [];
   readonly notices: ConfigNotice[] = [];
   readonly #anchored: ReadonlySet<YamlValue>;
 
@@ -57,8 +58,13 @@ class FileReader {
       if (meaning.is === 'section') {
         this.readSection(path.toLowerCase(), toMap(value, path));
       } else if (meaning.is === 'flag') {
-        const input = toFlagInput(meaning.flag, path, value);
+        const input = toFlagInput(flagDefinition(meaning.flag).kind, path, value);
         if (input !== undefined) this.given.set(meaning.flag, input);
+      } else if (meaning.is === 'former') {
+        const { former } = meaning;
+        // The type of a setting without effect does not matter. YAML reads `proxy: off` as a boolean.
+        const input = former.is === 'removed' ? looseText(value) : toFlagInput(former.kind, path, value);
+        if (input) this.former.push({ name: key.toLowerCase(), former, value: String(input), written: key, advice });
       } else if (meaning.is === 'misspelt-access-rule' && isSet(value)) {
         throw new ConfigError(
           'invalid',
@@ -68,7 +74,7 @@ class FileReader {
         this.notices.push({
           level: 'warn',
           message: 'unrecognized key in the configuration file; it has no effect',
-          fields: { key: path, ...adviceFor(path, value, meaning.meant) },
+          fields: { key: path, ...(meaning.meant && { 'what-to-do': `write ${meaning.meant} instead` }) },
         });
       }
     }
@@ -88,21 +94,21 @@ function isSet(value: YamlValue): boolean {
   return [...value.values()].some(isSet);
 }
 
-function adviceFor(path: string, value: YamlValue, meant: string | undefined): LogFields {
-  const renamed = successorOf(path, isScalar(value) ? String(value.value) : '');
-  if (renamed !== undefined && fileKey('', renamed.flag).is === 'flag') {
-    return { 'what-to-do': `write ${renamed.flag}${renamed.gate ? `: ${renamed.gate}` : ''} instead` };
-  }
-  return meant === undefined ? {} : { 'what-to-do': `write ${meant} instead` };
+/** The text of a value of any type; empty if it asks for nothing. */
+function looseText(value: YamlValue): string {
+  return isScalar(value) && isSet(value) ? String(value.value) : '';
+}
+
+function advice(flag: FlagName, value?: string): string {
+  return `write ${pathOfFlag(flag)}${value ? `: ${value}` : ''}`;
 }
 
 /**
  * Converts a value in the file to the flag's input. The types must match: `"5"` is not a number and `5` is not a
  * string, as in etcd. Returns undefined if the flag keeps its default.
  */
-function toFlagInput(name: FlagName, path: string, value: YamlValue): FlagInput | undefined {
+function toFlagInput(kind: FlagKind<unknown>, path: string, value: YamlValue): FlagInput | undefined {
   if (isScalar(value) && value.value === null) return undefined;
-  const { kind } = flagDefinition(name);
   const input = inputOf(kind.fileType, value);
   if (input === undefined) throw wrongType(path, kind.fileType, value);
   if (typeof input !== 'string') return input;

@@ -1,11 +1,10 @@
 import { existsSync } from 'node:fs';
-import type { LogFields } from '@quorate/ports';
 import { accessFlags } from './access-flags.ts';
 import { ConfigError, type ConfigNotice } from './config-error.ts';
-import { FlagValueError } from './flag-kind.ts';
+import { type FlagKind, FlagValueError } from './flag-kind.ts';
 import { type FlagName, flagDefinition, flagNames, isFlagName } from './flags.ts';
+import { type FormerSetting, formerFlags } from './former-flags.ts';
 import { similarFlag } from './similar-name.ts';
-import { successorOf } from './successor-of.ts';
 import { isSecret } from './visible-arguments.ts';
 
 /** The environment variables of a program. */
@@ -31,6 +30,7 @@ export function environmentName(flagName: string): string {
 /** The flags set through the environment, and notices about them. */
 export interface EnvironmentFlags {
   readonly given: ReadonlyMap<FlagName, string>;
+  readonly former: readonly FormerSetting[];
   readonly notices: readonly ConfigNotice[];
 }
 
@@ -55,7 +55,7 @@ export function readEnvironment(
         `conflicting environment variable "${variable}" is shadowed by corresponding command-line flag (either unset environment variable or disable flag)`,
       );
     }
-    checkVariable(name, variable, value);
+    checkVariable(flagDefinition(name).kind, variable, value);
     given.set(name, value);
     notices.push({
       level: 'info',
@@ -63,7 +63,21 @@ export function readEnvironment(
       fields: { 'variable-name': variable, 'variable-value': isSecret(name) ? '…' : value },
     });
   }
-  return { given, notices: [...notices, ...unrecognized(environment)] };
+  return { given, former: formerSettings(environment), notices: [...notices, ...unrecognized(environment)] };
+}
+
+function formerSettings(environment: Environment): FormerSetting[] {
+  return [...formerFlags].flatMap(([name, former]) => {
+    const written = environmentName(name);
+    const value = unquoted(environment[written] ?? '');
+    if (value === '') return [];
+    checkVariable(former.kind, written, value);
+    return { name, former, value, written, advice };
+  });
+}
+
+function advice(flag: FlagName, value?: string): string {
+  return `set ${environmentName(flag)}${value ? `=${value}` : ''}`;
 }
 
 /**
@@ -75,9 +89,9 @@ export function unquoted(text: string): string {
   return /^(["'])(.*)\1$/s.exec(trimmed)?.[2] ?? trimmed;
 }
 
-function checkVariable(name: FlagName, variable: string, value: string): void {
+function checkVariable(kind: FlagKind<unknown>, variable: string, value: string): void {
   try {
-    flagDefinition(name).kind.parse(value);
+    kind.parse(value);
   } catch (error) {
     if (!(error instanceof FlagValueError)) throw error;
     throw new ConfigError('invalid', `invalid value "${value}" for ${variable}: ${error.message}`);
@@ -88,7 +102,7 @@ function unrecognized(environment: Environment): ConfigNotice[] {
   return Object.entries(environment)
     .filter(([variable]) => variable.startsWith('ETCD_') && !otherVariables.has(variable))
     .map(([variable, value = '']) => ({ variable, value, name: flagNameOf(variable) }))
-    .filter(({ name }) => !isFlagName(name))
+    .filter(({ name }) => !isFlagName(name) && !formerFlags.has(name))
     .map(({ variable, value, name }) => {
       const similar = similarFlag(name);
       if (similar && accessFlags.has(similar) && !['', 'false'].includes(unquoted(value))) {
@@ -99,17 +113,14 @@ function unrecognized(environment: Environment): ConfigNotice[] {
       return {
         level: 'warn',
         message: 'unrecognized environment variable',
-        fields: { 'environment-variable': `${variable}=${visible}`, ...adviceFor(name, value, similar) },
+        fields: {
+          'environment-variable': `${variable}=${visible}`,
+          ...(similar && { 'what-to-do': `${advice(similar)} instead` }),
+        },
       };
     });
 }
 
 function flagNameOf(variable: string): string {
   return variable.slice('ETCD_'.length).toLowerCase().replaceAll('_', '-');
-}
-
-function adviceFor(name: string, value: string, similar: FlagName | undefined): LogFields {
-  const renamed = successorOf(name, value) ?? (similar && { flag: similar, gate: undefined });
-  if (renamed === undefined) return {};
-  return { 'what-to-do': `set ${environmentName(renamed.flag)}${renamed.gate ? `=${renamed.gate}` : ''} instead` };
 }

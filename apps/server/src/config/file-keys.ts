@@ -1,5 +1,6 @@
 import { accessFlags } from './access-flags.ts';
 import { type FlagName, isFlagName } from './flags.ts';
+import { type FormerFlag, formerFlags } from './former-flags.ts';
 import { closestName } from './similar-name.ts';
 
 type Section = Readonly<Record<string, FlagName>>;
@@ -67,6 +68,7 @@ const keyWithoutEffect = 'client-transport-security.skip-client-san-verification
 export type FileKey =
   | { readonly is: 'section' }
   | { readonly is: 'flag'; readonly flag: FlagName }
+  | { readonly is: 'former'; readonly former: FormerFlag }
   | { readonly is: 'ignored' }
   /** `meant` is the key that the user probably means; without it, the port could be open to everybody. */
   | { readonly is: 'misspelt-access-rule'; readonly meant: string }
@@ -86,10 +88,17 @@ export function fileKey(section: string, typed: string): FileKey {
   const meant = pathsOfFlags.get(key);
   if (meant !== undefined) return { is: accessFlags.has(key) ? 'misspelt-access-rule' : 'unknown', meant };
   if (isFlagName(key) && !notInFile.has(key)) return { is: 'flag', flag: key };
+  const former = formerFlags.get(key);
+  if (former !== undefined) return { is: 'former', former };
   const similar = closestName(key, transportSections);
   return similar.likeness > 0.8
     ? { is: 'misspelt-access-rule', meant: similar.name }
     : { is: 'unknown', meant: undefined };
+}
+
+/** Where a flag stands in the file, such as `peer-transport-security.cert-file`. */
+export function pathOfFlag(flag: FlagName): string {
+  return pathsOfFlags.get(flag) ?? flag;
 }
 
 const transportSections = ['client-transport-security', 'peer-transport-security'] as const;

@@ -11,7 +11,8 @@ const introduction = `# Flags
 <!-- Written by apps/server/src/config/flags-page.test.ts, from the same source as --help. To renew it, run in apps/server:
      ../../node_modules/.bin/vitest run -u flags-page -->
 
-The flags are those of etcd 3.7.1. They can also be set by [environment variables or in a
+The flags are those of etcd 3.7.1; their [names in 3.5 and 3.6](coming-from-etcd.md#on-the-same-data-directories) work too.
+They can also be set by [environment variables or in a
 file](reference.md#environment-variables-and-configuration-file). There are also \`--config-file\`, \`--version\` and \`--help\`.`;
 
 /** The pages that explain the flags of a section. */

@@ -4,7 +4,6 @@ import { flagNames } from './flags.ts';
 import { formatInitialCluster } from './initial-cluster.ts';
 import { type ProgramPlan, readConfig } from './read-config.ts';
 import type { ServerConfig } from './server-config.ts';
-import { successorOf } from './successor-of.ts';
 
 interface Given {
   readonly environment?: Record<string, string>;
@@ -113,15 +112,11 @@ describe('the command line', () => {
       ['--quota-backend-bytes=8G'],
       'invalid value "8G" for flag -quota-backend-bytes: parse error; it must be a whole number, without a unit',
     ],
+    [['--experimental-name=a'], 'flag provided but not defined: -experimental-name'],
     [
-      ['--experimental-corrupt-check-time=1s'],
-      'flag provided but not defined: -experimental-corrupt-check-time; since etcd 3.6 it is --corrupt-check-time',
+      ['--experimental-initial-corrupt-check=yes'],
+      'invalid boolean value "yes" for -experimental-initial-corrupt-check: parse error; it must be true or false',
     ],
-    [
-      ['--experimental-initial-corrupt-check'],
-      'flag provided but not defined: -experimental-initial-corrupt-check; since etcd 3.6 it is --feature-gates InitialCorruptCheck=true',
-    ],
-    [['--discovery=x'], 'flag provided but not defined: -discovery'],
     [
       ['--snapshot-count=x'],
       'invalid value "x" for flag -snapshot-count: parse error; it must be a whole number of 0 or more, without a unit',
@@ -377,41 +372,117 @@ describe('the environment', () => {
   });
 });
 
-describe('names of etcd 3.5', () => {
-  const adviceIn = async (words: readonly string[], given: Given) => {
+describe('repeated flags', () => {
+  it('add up if they are feature gates, and the last value of a gate counts', async () => {
+    const gates = ['InitialCorruptCheck=true,LeaseCheckpoint=true', 'CompactHashCheck=true', '', 'LeaseCheckpoint=0'];
+    const { featureGates } = await served(gates.map((text) => `--feature-gates=${text}`));
+    expect(featureGates).toMatchObject({ InitialCorruptCheck: true, CompactHashCheck: true, LeaseCheckpoint: false });
+  });
+
+  it('replace each other if they are lists, as in etcd', async () => {
+    const config = await served(['--peer-cert-allowed-cn=a', '--peer-cert-allowed-cn=b']);
+    expect(config.peerTls.allowedCommonNames).toEqual(['b']);
+  });
+});
+
+describe('names of etcd 3.5 and 3.6', () => {
+  const inFile = (text: string): [string[], Given] => [['--config-file=c.yml'], { files: { 'c.yml': text } }];
+  const warnings = async (words: readonly string[], given: Given = {}) => {
     const result = await plan(words, given);
-    if (result.action !== 'serve') throw new Error('not served');
-    return result.notices.flatMap(({ fields }) => fields?.['what-to-do'] ?? []);
+    if (result.action !== 'serve') throw new Error(`not served: ${JSON.stringify(result)}`);
+    return result.notices
+      .filter(({ level, message }) => level === 'warn' && !/single port|data-dir/.test(message))
+      .map(({ message, fields }) => fields?.['what-to-do'] ?? message);
   };
 
-  it('in the environment and in a file have no effect, and the warning names the successor', async () => {
-    const environment = {
-      ETCD_EXPERIMENTAL_INITIAL_CORRUPT_CHECK: 'true',
-      ETCD_EXPERIMENTAL_MAX_LEARNERS: '2',
-      ETCD_EXPERIMENTAL_ENABLE_V2V3: '/',
-    };
-    expect(await adviceIn([], { environment })).toEqual([
-      'set ETCD_FEATURE_GATES=InitialCorruptCheck=true instead',
-      'set ETCD_MAX_LEARNERS instead',
-    ]);
-    const text =
-      'experimental-txn-mode-write-with-shared-buffer: false\nexperimental-snapshot-catch-up-entries: 9\nexperimental-foo: 1';
-    expect(await adviceIn(['--config-file=c.yml'], { files: { 'c.yml': text } })).toEqual([
-      'write feature-gates: TxnModeWriteWithSharedBuffer=false instead',
-      'write snapshot-catchup-entries instead',
+  it.each<[string, [string[], Given], string[]]>([
+    [
+      'flags',
+      [['--experimental-initial-corrupt-check', '--experimental-watch-progress-notify-interval', '5s'], {}],
+      ['use --feature-gates=InitialCorruptCheck=true instead', 'use --watch-progress-notify-interval instead'],
+    ],
+    [
+      'variables',
+      [
+        [],
+        {
+          environment: {
+            ETCD_EXPERIMENTAL_INITIAL_CORRUPT_CHECK: 'True',
+            ETCD_EXPERIMENTAL_WATCH_PROGRESS_NOTIFY_INTERVAL: '"5s"',
+          },
+        },
+      ],
+      ['set ETCD_WATCH_PROGRESS_NOTIFY_INTERVAL instead', 'set ETCD_FEATURE_GATES=InitialCorruptCheck=true instead'],
+    ],
+    [
+      'keys',
+      inFile('experimental-initial-corrupt-check: true\nexperimental-watch-progress-notify-interval: 5000000000'),
+      ['write feature-gates: InitialCorruptCheck=true instead', 'write watch-progress-notify-interval instead'],
+    ],
+  ])('work as %s, with one warning that gives the new name', async (_, input, advice) => {
+    expect(await served(...input)).toMatchObject({
+      featureGates: { InitialCorruptCheck: true },
+      watchProgressNotifyIntervalMs: 5000,
+    });
+    expect(await warnings(...input)).toEqual(advice);
+  });
+
+  it('name the section that the new key belongs in', async () => {
+    expect(await warnings(...inFile('experimental-peer-skip-client-san-verification: true'))).toEqual([
+      'write peer-transport-security.skip-client-san-verification instead',
     ]);
   });
 
-  it('all have a successor but one', () => {
-    const names =
-      'bootstrap-defrag-threshold-megabytes compact-hash-check-enabled compact-hash-check-time compaction-batch-limit compaction-sleep-interval ' +
-      'corrupt-check-time distributed-tracing-address distributed-tracing-instance-id distributed-tracing-sampling-rate ' +
-      'distributed-tracing-service-name downgrade-check-time enable-distributed-tracing enable-lease-checkpoint enable-lease-checkpoint-persist ' +
-      'enable-v2v3 initial-corrupt-check memory-mlock peer-skip-client-san-verification snapshot-catchup-entries stop-grpc-service-on-defrag ' +
-      'txn-mode-write-with-shared-buffer warning-apply-duration watch-progress-notify-interval';
-    const without = names.split(' ').filter((name) => successorOf(`experimental-${name}`) === undefined);
-    expect(without).toEqual(['enable-v2v3']);
+  it('add to the other feature gates', async () => {
+    const { featureGates } = await served(
+      ['--feature-gates=AllBeta=true,PriorityRequest=true', '--experimental-txn-mode-write-with-shared-buffer=false'],
+      { environment: { ETCD_EXPERIMENTAL_COMPACT_HASH_CHECK_ENABLED: 'true' } },
+    );
+    expect(featureGates).toMatchObject({
+      PriorityRequest: true,
+      TxnModeWriteWithSharedBuffer: false,
+      CompactHashCheck: true,
+    });
   });
+
+  it('give way to the new name, wherever it stands', async () => {
+    const words = ['--max-learners=3', '--experimental-max-learners=2', '--experimental-initial-corrupt-check'];
+    const given = { environment: { ETCD_FEATURE_GATES: 'InitialCorruptCheck=false' } };
+    expect(await served(words, given)).toMatchObject({ learnersMax: 3, featureGates: { InitialCorruptCheck: false } });
+    expect(await warnings(words, given)).toEqual([
+      'remove --experimental-max-learners',
+      'remove --experimental-initial-corrupt-check',
+    ]);
+  });
+
+  it('are checked like the new ones', async () => {
+    expect(await plan([], { environment: { ETCD_EXPERIMENTAL_CORRUPT_CHECK_TIME: '5' } })).toMatchObject({
+      reason: expect.stringContaining('invalid value "5" for ETCD_EXPERIMENTAL_CORRUPT_CHECK_TIME'),
+    });
+  });
+
+  it('are reported as ignored beside a configuration file', async () => {
+    const [words, given] = inFile('name: a');
+    expect(await warnings([...words, '--experimental-initial-corrupt-check'], given)).toEqual(['set them in c.yml']);
+  });
+
+  it('of the v2 API cause a warning', async () => {
+    expect(await warnings(['--enable-v2=false', '--proxy', 'off'])).toEqual([
+      '--enable-v2 has no effect, because the v2 API has been removed',
+      '--proxy has no effect, because the v2 proxy has been removed',
+    ]);
+    expect(await warnings(...inFile('proxy: off\ndiscovery:\nenable-v2: true'))).toEqual([
+      'enable-v2 has no effect, because the v2 API has been removed',
+    ]);
+  });
+
+  it.each(['--discovery=https://discovery.example/1', '--proxy=on'])(
+    '%s does not start a cluster of one, but restarts a member',
+    async (word) => {
+      expect(await plan([word])).toMatchObject({ reason: expect.stringContaining('needs the v2 API') });
+      expect(await warnings([word, `--wal-dir=${import.meta.dirname}`])).toHaveLength(1);
+    },
+  );
 });
 
 describe('a configuration file', () => {

@@ -1,8 +1,9 @@
 import { buildConfig } from './build-config.ts';
-import { parseCommandLine } from './command-line.ts';
+import { type CommandLine, parseCommandLine } from './command-line.ts';
 import { ConfigError, type ConfigNotice } from './config-error.ts';
 import { type Environment, environmentName, readEnvironment, unquoted } from './environment.ts';
 import { type FlagInput, type FlagName, type FlagValues, flagDefinition, flagNames } from './flags.ts';
+import { type FormerSetting, formerFlags, refuseRemovedBootstrap, withFormerSettings } from './former-flags.ts';
 import type { ServerConfig, TransportSecurity } from './server-config.ts';
 import { flagsText, usageText } from './usage.ts';
 import { validateFlags } from './validate.ts';
@@ -58,35 +59,38 @@ async function planFor(
   if (commandLine.stray !== undefined) throw new ConfigError('invalid', `"${commandLine.stray}" is not a valid flag`);
   if (commandLine.version) return { action: 'print', stdout: input.versionText(), stderr: '', exitCode: 0 };
   const configFile = commandLine.configFile || unquoted(input.environment.ETCD_CONFIG_FILE ?? '');
-  const given =
+  const read =
     configFile === ''
-      ? fromCommandLine(input.environment, commandLine.given, notices)
+      ? fromCommandLine(input.environment, commandLine, notices)
       : await fromFile(input, configFile, notices);
-  if (configFile !== '') notices.push(...ignoredBeside(configFile, commandLine.given, input.environment));
+  if (configFile !== '') notices.push(...ignoredBeside(configFile, commandLine, input.environment));
+  const { given, notices: aboutFormer } = withFormerSettings(read.given, read.former);
+  notices.push(...aboutFormer);
   log.isLogChosen = given.has('log-format') || given.has('log-level');
   const values = flagValues(given);
   const names = new Set(given.keys());
   validateFlags(values, names);
   const config = buildConfig(values, names);
+  refuseRemovedBootstrap(read.former, config.walDir);
   notices.push(...adviceFor(config, values, names));
   return { action: 'serve', config, ...log };
 }
 
-function fromCommandLine(
-  environment: Environment,
-  onCommandLine: ReadonlyMap<FlagName, string>,
-  notices: ConfigNotice[],
-): ReadonlyMap<FlagName, FlagInput> {
-  const fromEnvironment = readEnvironment(environment, onCommandLine);
-  notices.push(...fromEnvironment.notices);
-  return new Map([...fromEnvironment.given, ...onCommandLine]);
+interface Settings {
+  readonly given: ReadonlyMap<FlagName, FlagInput>;
+  readonly former: readonly FormerSetting[];
 }
 
-async function fromFile(
-  input: ProgramInput,
-  path: string,
-  notices: ConfigNotice[],
-): Promise<ReadonlyMap<FlagName, FlagInput>> {
+function fromCommandLine(environment: Environment, commandLine: CommandLine, notices: ConfigNotice[]): Settings {
+  const fromEnvironment = readEnvironment(environment, commandLine.given);
+  notices.push(...fromEnvironment.notices);
+  return {
+    given: new Map([...fromEnvironment.given, ...commandLine.given]),
+    former: [...fromEnvironment.former, ...commandLine.former],
+  };
+}
+
+async function fromFile(input: ProgramInput, path: string, notices: ConfigNotice[]): Promise<Settings> {
   let text: string;
   try {
     text = input.readFile(path);
@@ -107,17 +111,13 @@ async function fromFile(
     },
     ...file.notices,
   );
-  return file.given;
+  return file;
 }
 
 /** Warns about flags that somebody set and that have no effect, such as --force-new-cluster in an emergency. */
-function ignoredBeside(
-  path: string,
-  onCommandLine: ReadonlyMap<FlagName, string>,
-  environment: Environment,
-): ConfigNotice[] {
-  const variables = flagNames.map(environmentName).filter((variable) => environment[variable]);
-  const ignored = [...onCommandLine.keys()].map((name) => `--${name}`).concat(variables);
+function ignoredBeside(path: string, { given, former }: CommandLine, environment: Environment): ConfigNotice[] {
+  const variables = [...flagNames, ...formerFlags.keys()].map(environmentName).filter((name) => environment[name]);
+  const ignored = [...given.keys(), ...former.map(({ name }) => name)].map((name) => `--${name}`).concat(variables);
   if (ignored.length === 0) return [];
   return [
     {
