@@ -18,6 +18,8 @@ export interface CommandSpec {
   /** Flags that the subcommands accept too. */
   readonly persistentFlags?: readonly FlagSpec[];
   readonly subcommands?: readonly CommandSpec[];
+  /** Fail if no subcommand is given. As in etcd's tools, other commands with subcommands then show their help. */
+  readonly needsSubcommand?: boolean;
   /** The heading over the command in the help text of its parent. */
   readonly group?: string;
   /** Leave out `[flags]` at the end of the usage line. */

@@ -40,25 +40,21 @@ async function run(tool: Tool, typed: readonly string[], io: CtlIo): Promise<num
     io.stderr.write(`unsupported API version: ${version}\n`);
     return exitCode.error;
   }
-  const { path, typed: rest, unknown } = findCommand(tool.root, typed);
+  const { path, typed: rest, unknown, isAmbiguous } = findCommand(tool.root, typed, !tool.showsHints);
   const command = path.at(-1) ?? tool.root;
-  if (unknown !== undefined && path.length === 1) {
-    const { misspeltFlag, suggestions } = await import('./help/suggestions.ts');
-    // The word after an unknown flag was taken for its value.
-    const flag = tool.showsHints ? misspeltFlag(tool.root, typed) : undefined;
-    if (flag !== undefined) {
-      throw new CtlError(
-        exitCode.error,
-        `unknown flag: ${flag.typed}\nRun '${tool.name} --help' for usage.`,
-        flag.hint,
-      );
-    }
-    const message = `unknown command "${unknown}" for "${tool.name}"${suggestions(tool.root, unknown)}`;
-    throw new CtlError(exitCode.error, `${message}\nRun '${tool.name} --help' for usage.`);
+  if (isAmbiguous) throw new CtlError(exitCode.error, 'two of the words could be the command: write the command first');
+  // Below the first word, etcd's tools show the help for a misspelt command, and succeed.
+  if (unknown !== undefined && (path.length === 1 || tool.showsHints)) {
+    throw await unknownCommand(tool, path, typed, unknown);
   }
   try {
     const parsed = parseFlags(flagsOfPath(path), rest);
-    if (parsed.wantsHelp || command.load === undefined) return await showHelp(tool, path, io);
+    if (parsed.wantsHelp) return await showHelp(tool, path, io);
+    if (command.load === undefined) {
+      await showHelp(tool, path, io);
+      if (command.needsSubcommand !== true && (parsed.args.length === 0 || !tool.showsHints)) return exitCode.ok;
+      throw new CtlError(exitCode.error, `"${wordsOf(path)}" needs a subcommand`);
+    }
     requireFlags(path, parsed.flags.isGiven.bind(parsed.flags));
     const { flags, args, argsBeforeDash } = parsed;
     const work = await command.load();
@@ -68,11 +64,29 @@ async function run(tool: Tool, typed: readonly string[], io: CtlIo): Promise<num
     const { usageText } = await import('./help/help-text.ts');
     const { flagHint } = await import('./help/suggestions.ts');
     const names = flagsOfPath(path).map(({ name }) => name);
-    const words = path.map(({ name }) => name).join(' ');
     // Scripts know etcd's tools, which print the whole usage. People would have to scroll back to the error.
-    const usage = tool.showsHints ? `Run '${words} --help' for usage.` : usageText(tool, path);
+    const usage = tool.showsHints ? `Run '${wordsOf(path)} --help' for usage.` : usageText(tool, path);
     throw new CtlError(exitCode.error, `${error.message}\n${usage}`, flagHint(names, error.message));
   }
+}
+
+async function unknownCommand(
+  tool: Tool,
+  path: readonly CommandSpec[],
+  typed: readonly string[],
+  word: string,
+): Promise<CtlError> {
+  const { misspeltFlag, suggestions } = await import('./help/suggestions.ts');
+  const usage = `Run '${wordsOf(path)} --help' for usage.`;
+  // The word after an unknown flag was taken for its value.
+  const flag = tool.showsHints ? misspeltFlag(tool.root, typed) : undefined;
+  if (flag !== undefined) return new CtlError(exitCode.error, `unknown flag: ${flag.typed}\n${usage}`, flag.hint);
+  const near = suggestions(path.at(-1) ?? tool.root, word);
+  return new CtlError(exitCode.error, `unknown command "${word}" for "${wordsOf(path)}"${near}\n${usage}`);
+}
+
+function wordsOf(path: readonly CommandSpec[]): string {
+  return path.map(({ name }) => name).join(' ');
 }
 
 async function showHelp(tool: Tool, path: readonly CommandSpec[], io: CtlIo): Promise<number> {

@@ -1,5 +1,5 @@
 import { type ParsedWords, parseArguments } from '@quorate/node-ports';
-import type { FlagSpec, FlagValue } from './flag-spec.ts';
+import { boolFlag, type FlagSpec, type FlagValue } from './flag-spec.ts';
 import { parseFlagValue } from './flag-value.ts';
 import { Flags } from './flags.ts';
 
@@ -11,8 +11,12 @@ export interface ParsedArguments extends ParsedWords {
 /** An unknown flag or an invalid value. The message is the one that Go's pflag prints. */
 export class FlagError extends Error {}
 
+/** Every command has it. It is a switch like any other, so `--help=false` runs the command. */
+export const helpFlag = boolFlag('help', '', { shorthand: 'h' });
+
 /** @throws {FlagError} */
-export function parseFlags(specs: readonly FlagSpec[], typed: readonly string[]): ParsedArguments {
+export function parseFlags(ownSpecs: readonly FlagSpec[], typed: readonly string[]): ParsedArguments {
+  const specs = [...ownSpecs, helpFlag];
   const flags = new Flags(specs);
   const parsed = parseArguments<FlagSpec>(typed, {
     find: (name) => specs.find((spec) => spec.name === name),
@@ -23,7 +27,7 @@ export function parseFlags(specs: readonly FlagSpec[], typed: readonly string[])
       throw new FlagError(message);
     },
   });
-  return { ...parsed, flags };
+  return { ...parsed, flags, wantsHelp: flags.bool(helpFlag.name) };
 }
 
 function parsedValue({ name, shorthand, kind }: FlagSpec, text: string): FlagValue {

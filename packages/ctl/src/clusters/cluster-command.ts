@@ -5,6 +5,7 @@ import type { CommandSpec } from '../command-spec.ts';
 export const clusterCommand: CommandSpec = {
   name: 'cluster',
   short: 'Saves how clusters are reached, and chooses one of them',
+  needsSubcommand: true,
   subcommands: [
     {
       name: 'list',

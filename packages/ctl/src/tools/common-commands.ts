@@ -2,6 +2,7 @@ import { etcdApiVersion, etcdVersion } from '@quorate/protocol';
 import { boolFlag, type FlagSpec } from '../arguments/flag-spec.ts';
 import type { CommandSpec } from '../command-spec.ts';
 import type { Shell } from '../completion/completion-script.ts';
+import { CtlError, exitCode } from '../ctl-error.ts';
 
 const shells: readonly Shell[] = ['bash', 'fish', 'powershell', 'zsh'];
 
@@ -42,6 +43,7 @@ export function completionCommands(toolName: string): CommandSpec[] {
         `Generate the autocompletion script for ${toolName} for the specified shell.`,
         "See each sub-command's help for details on how to use the generated script.",
       ].join('\n'),
+      needsSubcommand: true,
       subcommands: shells.map((shell) => completionCommand(shell, toolName)),
     },
     {
@@ -77,8 +79,10 @@ function completionCommand(shell: Shell, toolName: string): CommandSpec {
     hidesFlags: shell === 'bash',
     load: async () => {
       const { completionScript } = await import('../completion/completion-script.ts');
-      return async ({ flags, io, tool }) =>
+      return async ({ args, flags, io, tool }) => {
+        if (args.length > 0) throw new CtlError(exitCode.error, `accepts 1 arg(s), received ${args.length + 1}`);
         io.stdout.write(completionScript(shell, tool.name, !flags.bool('no-descriptions')));
+      };
     },
   };
 }

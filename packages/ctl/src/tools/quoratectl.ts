@@ -53,7 +53,7 @@ export function quoratectl(works: ProgramWorks): Tool {
           snapshotCommand([snapshotSaveCommand, snapshotStatusCommand, snapshotRestoreCommand]),
           hashKv,
           migrate,
-          ...(works.backup === undefined ? [] : [backupCommand(works.backup)]),
+          ...(works.backup === undefined ? [] : [{ ...backupCommand(works.backup), needsSubcommand: true }]),
         ),
         clusterCommand,
         ...(works.console ? [consoleCommand(works.console)] : []),

@@ -27,6 +27,7 @@ export const threeMemberSteps: readonly Step[] = [
   step('-w table member list', unordered),
   step('endpoint health', unordered),
   step('endpoint health --cluster', unordered),
+  step('endpoint --cluster health', unordered),
   step('endpoint hashkv'),
   step('endpoint hashkv --cluster', unordered),
   step('-w json endpoint hashkv'),
