@@ -1,5 +1,6 @@
 import { request as requestPlain } from 'node:http';
 import { request as requestEncrypted } from 'node:https';
+import { authoritiesIn, TlsAgent } from '@quorate/certificates';
 import type { ClientOptions } from '@quorate/client/raw';
 import { type CommandContext, CtlError, connectionSettings, exitCode } from '@quorate/ctl/extend';
 
@@ -35,7 +36,8 @@ function variablesOf(endpoint: string, { tls }: ClientOptions): Promise<string> 
     ...(tls?.key !== undefined && { key: Buffer.from(tls.key) }),
     rejectUnauthorized: tls?.insecureSkipVerify !== true,
     timeout: answerMsMax,
-    agent: false,
+    authorities: () => authoritiesIn(tls?.ca),
+    agent: url.protocol === 'https:' && new TlsAgent(),
   };
   return new Promise((resolve, reject) => {
     const request = (url.protocol === 'https:' ? requestEncrypted : requestPlain)(url, options, async (response) => {

@@ -6,6 +6,7 @@ import { DerError } from '../der/read-der.ts';
 export class Authorities {
   readonly #byName = new Map<string, CertificateFacts[]>();
   readonly #fingerprints = new Set<string>();
+  readonly #leftOut = new Map<string, string>();
 
   constructor(certificates: Iterable<X509Certificate>) {
     for (const certificate of certificates) this.#add(certificate);
@@ -31,6 +32,11 @@ export class Authorities {
     return this.#byName.get(subject) ?? [];
   }
 
+  /** What is malformed in the certificate with this subject, as `X509Certificate` writes it. Undefined if none is. */
+  whyLeftOut(subject: string): string | undefined {
+    return this.#leftOut.get(subject);
+  }
+
   /** Leaves out what is malformed: it vouches for nobody. */
   #add(certificate: X509Certificate): void {
     const { fingerprint256 } = certificate;
@@ -41,6 +47,7 @@ export class Authorities {
       this.#fingerprints.add(fingerprint256);
     } catch (error) {
       if (!(error instanceof DerError)) throw error;
+      this.#leftOut.set(certificate.subject, error.message);
     }
   }
 }

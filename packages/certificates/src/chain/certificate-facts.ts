@@ -1,8 +1,20 @@
 import type { X509Certificate } from 'node:crypto';
 import { tag } from '../der/der.ts';
-import { contentOf, DerError, readCount, readDer, readObjectId, readSequence } from '../der/read-der.ts';
-import { type GeneralNames, generalNames } from './general-names.ts';
+import {
+  contentOf,
+  DerError,
+  readBits,
+  readBoolean,
+  readCount,
+  readDer,
+  readInteger,
+  readObjectId,
+  readSequence,
+} from '../der/read-der.ts';
+import { checkHint, checkName, checkPublicKey, checkRevocationLists, checkValidity } from './check-encoding.ts';
+import { type GeneralNames, generalNames, hostOfUri } from './general-names.ts';
 import { type NameConstraints, nameConstraints } from './name-constraints.ts';
+import { type Policies, readPolicies } from './policies.ts';
 import { isTrustedAlgorithm } from './signature-algorithm.ts';
 
 /** What decides whether a certificate may be part of a chain (RFC 5280, sections 4.1 and 4.2). */
@@ -27,18 +39,17 @@ export interface CertificateFacts {
   /** The subject's alternative names; undefined without the extension. */
   readonly names: GeneralNames | undefined;
   readonly constraints: NameConstraints | undefined;
-  /** The values of all extensions, by identifier. */
-  readonly extensions: ReadonlyMap<string, Extension>;
+  readonly policies: Policies;
   /** Whether a critical extension is unknown, in which case the certificate must be refused. */
   readonly hasUnknownExtension: boolean;
 }
 
-export interface Extension {
+interface Extension {
   readonly critical: boolean;
   readonly value: Uint8Array;
 }
 
-export const extensionId = {
+const extensionId = {
   keyUsage: '2.5.29.15',
   alternativeNames: '2.5.29.17',
   basicConstraints: '2.5.29.19',
@@ -57,41 +68,63 @@ const knownExtensions: ReadonlySet<string> = new Set(Object.values(extensionId))
 const versionTag = 0xa0;
 const extensionsTag = 0xa3;
 
-/** Reads a certificate. Throws a `DerError` if a part that matters is malformed. */
+/** Reads a certificate. Throws a `DerError` if Go would refuse it as malformed. */
 export function certificateFacts(certificate: X509Certificate): CertificateFacts {
-  const [signed, algorithm] = readSequence(readDer(certificate.raw)[0]);
+  const [signed, algorithm, signature] = readSequence(readDer(certificate.raw)[0]);
   const parts = readSequence(signed);
-  const [version] = parts[0]?.tag === versionTag ? readDer(parts.shift()?.content ?? new Uint8Array(0)) : [];
-  const [serial, , issuer, , subject, publicKey] = parts;
+  const [counted] = parts[0]?.tag === versionTag ? readDer(parts.shift()?.content ?? new Uint8Array(0)) : [];
+  const version = counted === undefined ? 1 : readCount(counted) + 1;
+  if (version > 3) throw new DerError(`there is no version ${version}`);
+  const [serial, signedAlgorithm, issuer, validity, subject, publicKey] = parts;
   if (((contentOf(serial, tag.integer)[0] ?? 0x80) & 0x80) !== 0) throw new DerError('the serial number is negative');
+  readInteger(serial);
+  readBits(signature);
+  if (textOf(contentOf(signedAlgorithm, tag.sequence)) !== textOf(contentOf(algorithm, tag.sequence))) {
+    throw new DerError('it names two different signature algorithms');
+  }
+  checkName(issuer);
+  checkName(subject);
+  checkValidity(validity);
+  checkPublicKey(publicKey);
   const extensions = readExtensions(parts.find((part) => part.tag === extensionsTag)?.content);
   const elementOf = (id: string) => {
     const extension = extensions.get(id);
-    return extension && readDer(extension.value)[0];
+    if (extension === undefined) return undefined;
+    const [element, ...more] = readDer(extension.value);
+    if (element === undefined || more.length > 0) throw new DerError(`the extension ${id} must have one value`);
+    return element;
   };
   const listed = elementOf(extensionId.alternativeNames);
   const names = listed && generalNames(readSequence(listed));
-  if (names?.uris.some((uri) => !URL.canParse(uri, 'relative://to/'))) throw new DerError('a URI is malformed');
+  for (const uri of names?.uris ?? []) hostOfUri(uri);
+  const lists = elementOf(extensionId.revocationLists);
+  if (lists !== undefined) checkRevocationLists(readSequence(lists));
   const constrained = elementOf(extensionId.nameConstraints);
   const constraints = constrained && nameConstraints(readSequence(constrained));
   const basic = elementOf(extensionId.basicConstraints);
   const limits = basic && readSequence(basic);
   const length = limits?.find((part) => part.tag === tag.integer);
   const usages = elementOf(extensionId.usages);
+  const keyUsage = elementOf(extensionId.keyUsage);
   return {
     certificate,
-    version: version === undefined ? 1 : readCount(version) + 1,
+    version,
     subject: textOf(contentOf(subject, tag.sequence)),
     issuer: textOf(contentOf(issuer, tag.sequence)),
     publicKey: textOf(contentOf(publicKey, tag.sequence)),
     hasTrustedAlgorithm: isTrustedAlgorithm(readSequence(algorithm)),
-    isAuthority: limits && limits[0]?.tag === tag.boolean && limits[0].content[0] !== 0,
+    isAuthority: limits && limits[0]?.tag === tag.boolean && readBoolean(limits[0]),
     pathLengthMax: length === undefined ? Number.POSITIVE_INFINITY : readCount(length),
-    maySign: allowsSigning(elementOf(extensionId.keyUsage)?.content),
-    usages: usages === undefined ? [] : readSequence(usages).map(readObjectId),
+    maySign: keyUsage === undefined || allowsSigning(readBits(keyUsage)),
+    usages: usages === undefined ? [] : readSequence(usages).map((usage) => readObjectId(usage)),
     names,
     constraints,
-    extensions,
+    policies: readPolicies({
+      policies: elementOf(extensionId.policies),
+      mappings: elementOf(extensionId.policyMappings),
+      constraints: elementOf(extensionId.policyConstraints),
+      inhibitAny: elementOf(extensionId.inhibitAnyPolicy),
+    }),
     hasUnknownExtension: [...extensions].some(([id, { critical }]) => {
       if (!critical) return false;
       if (id === extensionId.alternativeNames) return names === undefined || isEmpty(names);
@@ -108,15 +141,16 @@ function readExtensions(bytes: Uint8Array | undefined): ReadonlyMap<string, Exte
     const parts = readSequence(extension);
     const id = readObjectId(parts[0]);
     if (extensions.has(id)) throw new DerError(`there are two extensions with the identifier ${id}`);
-    const critical = parts[1]?.tag === tag.boolean && parts[1].content[0] !== 0;
-    extensions.set(id, { critical, value: contentOf(parts.at(-1), tag.octetString) });
+    const critical = parts[1]?.tag === tag.boolean && readBoolean(parts[1]);
+    const value = contentOf(parts.at(-1), tag.octetString);
+    checkHint(id, critical, value);
+    extensions.set(id, { critical, value });
   }
   return extensions;
 }
 
-/** A missing extension, and one without any bit, allow everything. Bits are numbered from the left; this one is 5. */
-function allowsSigning(keyUsage: Uint8Array | undefined): boolean {
-  const bits = keyUsage?.subarray(1) ?? [];
+/** An extension without any bit allows everything. Bits are numbered from the left; this one is 5. */
+function allowsSigning(bits: Uint8Array): boolean {
   return bits.every((byte) => byte === 0) || ((bits[0] ?? 0) & 0x04) !== 0;
 }
 

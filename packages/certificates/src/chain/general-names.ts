@@ -1,3 +1,4 @@
+import { isIP } from 'node:net';
 import { type DerElement, DerError } from '../der/read-der.ts';
 
 /** Names of the kinds that Go verifies (RFC 5280, section 4.2.1.6). */
@@ -28,6 +29,29 @@ export function generalNames(elements: readonly DerElement[], addressBytes: read
     addresses,
     hasOtherKinds: elements.some((element) => !kinds.includes(element.tag)),
   };
+}
+
+/** Whether a name is empty, or consists of labels of visible characters. */
+export function isDomain(name: string): boolean {
+  return name === '' || name.split('.').every((label) => /^[!-~]+$/.test(label));
+}
+
+/** Returns the host of a URI (RFC 3986), which is empty if it has none. Throws a `DerError` if the URI is malformed. */
+export function hostOfUri(uri: string): string {
+  const [, scheme, authority = '', path = '', fragment = ''] =
+    /^([a-z][a-z\d+.-]*:)?(?:\/\/([^/?#]*))?([^?#]*)[^#]*(.*)$/is.exec(uri) ?? [];
+  const [, user = '', host] =
+    /^([\w.~!$&'()*+,;=:%@-]*@)?([\w.~!$&'()*+,;=-]*|\[[\da-f:.]+\])(?::\d*)?$/i.exec(authority) ?? [];
+  const isOpaque = scheme !== undefined && !path.startsWith('/');
+  const isMalformed =
+    host === undefined ||
+    !isDomain(host) ||
+    (host.startsWith('[') && isIP(host.slice(1, -1)) !== 6) ||
+    /[^ -~]/.test(uri) ||
+    (scheme === undefined && /^[^/]*:/.test(path)) ||
+    [user, isOpaque ? '' : path, fragment].some((part) => /%(?![\da-f]{2})/i.test(part));
+  if (isMalformed) throw new DerError(`the URI ${JSON.stringify(uri)} is malformed`);
+  return host;
 }
 
 function asciiOf(bytes: Uint8Array): string {

@@ -1,6 +1,6 @@
 import { isIP } from 'node:net';
 import { type DerElement, DerError, readDer, readSequence } from '../der/read-der.ts';
-import { type GeneralNames, generalNames } from './general-names.ts';
+import { type GeneralNames, generalNames, hostOfUri, isDomain } from './general-names.ts';
 
 /** Which names an authority may certify (RFC 5280, section 4.2.1.10). */
 export interface NameConstraints {
@@ -19,15 +19,22 @@ const rangeBytes = [8, 32];
 
 /** Reads the content of the extension. Throws a `DerError` if it is malformed. */
 export function nameConstraints(parts: readonly DerElement[]): NameConstraints {
+  const rest = [...parts];
   const subtrees = (wanted: number) => {
-    const part = parts.find((each) => each.tag === wanted);
-    const names = (part ? readDer(part.content) : []).flatMap((subtree) => readSequence(subtree).slice(0, 1));
+    const part = rest[0]?.tag === wanted ? rest.shift() : undefined;
+    const names = (part ? readDer(part.content) : []).map((subtree) => readSequence(subtree)[0]);
+    if (!names.every((name) => name !== undefined)) throw new DerError('a name constraint is empty');
     return generalNames(names, rangeBytes);
   };
   const permitted = subtrees(permittedTag);
   const excluded = subtrees(excludedTag);
-  const domains = [permitted, excluded].flatMap(({ hosts, uris, emails }) => [...hosts, ...uris, ...emails]);
-  const malformed = domains.find((domain) => !isDomain(domain.replace(/^.*@|^\./, '')));
+  if (rest.length > 0) throw new DerError('the name constraints have an unknown part');
+  if (parts.every(({ content }) => content.length === 0)) throw new DerError('the name constraints are empty');
+  const [malformed] = [permitted, excluded].flatMap(({ hosts, uris, emails }) => [
+    ...hosts.filter((host) => !isDomainConstraint(host)),
+    ...uris.filter((host) => !isDomainConstraint(host) || isIP(host) !== 0),
+    ...emails.filter((email) => !(email.includes('@') ? isMailbox(email) : isDomainConstraint(email))),
+  ]);
   if (malformed !== undefined) throw new DerError(`the name constraint "${malformed}" is malformed`);
   if (![...permitted.addresses, ...excluded.addresses].every(hasPrefixMask)) throw new DerError('a mask has gaps');
   return { permitted, excluded, hasOtherKinds: permitted.hasOtherKinds || excluded.hasOtherKinds };
@@ -58,23 +65,28 @@ export function violation(names: GeneralNames, { permitted, excluded }: NameCons
   }
   for (const uri of names.uris) {
     const host = hostOfUri(uri);
-    if (host === undefined) return `URI "${uri}" cannot be matched against constraints`;
+    if (host === '' || host.startsWith('[') || isIP(host) !== 0) {
+      return `URI "${uri}" cannot be matched against constraints`;
+    }
     const problem = check('URI', host, [permitted.uris, excluded.uris], isInDomain, uri);
     if (problem !== undefined) return problem;
   }
   for (const email of names.emails) {
-    if (!mailbox.test(email)) return `cannot parse rfc822Name "${email}"`;
+    if (!isMailbox(email)) return `cannot parse rfc822Name "${email}"`;
     const problem = check('email address', email, [permitted.emails, excluded.emails], isMailboxIn);
     if (problem !== undefined) return problem;
   }
   return undefined;
 }
 
-/** An unquoted address. Quoted ones do not occur in certificates, and are refused. */
-const mailbox = /^[a-z0-9!#$%&'*+/=?^_`{|}~-]+(\.[a-z0-9!#$%&'*+/=?^_`{|}~-]+)*@[^@]+$/i;
+/** Whether it is an unquoted address. Quoted ones do not occur in certificates, and are refused. */
+function isMailbox(email: string): boolean {
+  const [, domain] = /^[\w!#$%&'*+/=?^`{|}~-]+(?:\.[\w!#$%&'*+/=?^`{|}~-]+)*@([^@]+)$/.exec(email) ?? [];
+  return domain !== undefined && isDomain(domain);
+}
 
-function isDomain(name: string): boolean {
-  return name === '' || name.split('.').every((label) => /^[!-~]+$/.test(label));
+function isDomainConstraint(domain: string): boolean {
+  return domain !== '.' && isDomain(domain.replace(/^\./, ''));
 }
 
 /**
@@ -85,8 +97,10 @@ function isInDomain(constraint: string, name: string, isExcluded: boolean): bool
   const [domain, host] = [constraint.toLowerCase(), name.toLowerCase()];
   if (domain === '') return true;
   if (host === domain || host.endsWith(domain.startsWith('.') ? domain : `.${domain}`)) return true;
-  return isExcluded && host.startsWith('*.') && domain.replace(/^[^.]*/, '') === host.slice(1);
+  return isExcluded && host.startsWith('*') && parentOf(host) !== '' && parentOf(domain) === parentOf(host);
 }
+
+const parentOf = (name: string) => name.replace(/^[^.]*/, '');
 
 function isMailboxIn(constraint: string, email: string, isExcluded: boolean): boolean {
   const [local, domain = ''] = email.split('@');
@@ -100,16 +114,15 @@ function hasPrefixMask(range: Uint8Array): boolean {
   return /^1*0*$/.test(bits);
 }
 
-function isInRange(range: Uint8Array, address: Uint8Array): boolean {
+/** The first 12 bytes of an IPv4 address that is written as an IPv6 address. */
+const mappedPrefix = Buffer.from('00000000000000000000ffff', 'hex');
+
+function isInRange(range: Uint8Array, address: Uint8Array, isExcluded: boolean): boolean {
+  // Such an address would be on both sides of the constraints for the two families, so it never passes.
+  if (mappedPrefix.equals(address.subarray(0, 12))) return isExcluded;
   if (range.length !== address.length * 2) return false;
   return address.every((byte, index) => {
     const mask = range[address.length + index] ?? 0;
     return (byte & mask) === ((range[index] ?? 0) & mask);
   });
-}
-
-/** URIs without a host, or with an address in its place, cannot be constrained. */
-function hostOfUri(uri: string): string | undefined {
-  const [, host = ''] = /^[a-z][a-z0-9+.-]*:\/\/(?:[^/?#@]*@)?([^/?#:[\]]+)(?::\d*)?(?:[/?#]|$)/i.exec(uri) ?? [];
-  return host === '' || isIP(host) !== 0 || !isDomain(host) ? undefined : host;
 }

@@ -1,16 +1,31 @@
-import { DerError, readCount, readDer, readObjectId, readSequence } from '../der/read-der.ts';
-import { type CertificateFacts, extensionId } from './certificate-facts.ts';
+import { tag } from '../der/der.ts';
+import { contentOf, type DerElement, DerError, readCount, readObjectId, readSequence } from '../der/read-der.ts';
 
 const anyPolicy = '2.5.29.32.0';
 
+/** What a certificate says about policies. */
+export interface Policies {
+  readonly own: readonly string[];
+  readonly mappings: readonly (readonly [string, string])[];
+  /** Each of these takes effect once this many more certificates have followed. */
+  readonly explicitIn: number;
+  readonly noMappingIn: number;
+  readonly noAnyIn: number;
+}
+
+interface Link {
+  readonly subject: string;
+  readonly issuer: string;
+  readonly policies: Policies;
+}
+
 /**
  * Whether a chain, from the leaf to its anchor, has a policy in common if one of its authorities demands that (RFC
- * 5280, section 6.1). Which policy it is does not matter. Throws a `DerError` if an extension is malformed.
+ * 5280, section 6.1). Which policy it is does not matter.
  */
-export function policiesAreValid(chain: readonly CertificateFacts[]): boolean {
+export function policiesAreValid(chain: readonly Link[]): boolean {
   const below = chain.slice(0, -1).reverse();
   const [leaf] = chain;
-  // Each of these takes effect once this many more certificates have followed.
   let explicitIn = chain.length;
   let noMappingIn = chain.length;
   let noAnyIn = chain.length;
@@ -18,18 +33,17 @@ export function policiesAreValid(chain: readonly CertificateFacts[]): boolean {
   for (const facts of below) {
     const isLeaf = facts === leaf;
     const isSelfIssued = facts.subject === facts.issuer;
-    valid = commonPolicies(valid, policiesOf(facts), noAnyIn > 0 || (isSelfIssued && !isLeaf));
+    const { own, mappings, ...limits } = facts.policies;
+    valid = commonPolicies(valid, own, noAnyIn > 0 || (isSelfIssued && !isLeaf));
     if (isLeaf) break;
-    const mappings = mappingsOf(facts);
     if (noMappingIn > 0 && mappings.some((pair) => pair.includes(anyPolicy))) return false;
     valid = mapped(valid, mappings, noMappingIn > 0);
     const step = isSelfIssued ? 0 : 1;
-    const limits = limitsOf(facts);
     explicitIn = Math.min(Math.max(explicitIn - step, 0), limits.explicitIn);
     noMappingIn = Math.min(Math.max(noMappingIn - step, 0), limits.noMappingIn);
     noAnyIn = Math.min(Math.max(noAnyIn - step, 0), limits.noAnyIn);
   }
-  const isDemanded = explicitIn <= 1 || (leaf !== undefined && limitsOf(leaf).explicitIn === 0);
+  const isDemanded = explicitIn <= 1 || leaf?.policies.explicitIn === 0;
   return below.length === 0 || !isDemanded || valid.size > 0;
 }
 
@@ -50,34 +64,24 @@ function mapped(
   return new Set(isAllowed ? [...kept, ...added] : kept);
 }
 
-function partsOf({ extensions }: CertificateFacts, id: string) {
-  const extension = extensions.get(id);
-  return extension === undefined ? [] : readSequence(readDer(extension.value)[0]);
-}
+/** A UUID, the largest number in the identifier of a policy, has this many bits. */
+const policyBitsMax = 128;
 
-function policiesOf(facts: CertificateFacts): string[] {
-  const policies = partsOf(facts, extensionId.policies).map((policy) => readObjectId(readSequence(policy)[0]));
-  if (new Set(policies).size < policies.length) throw new DerError('a policy is listed twice');
-  return policies;
-}
-
-function mappingsOf(facts: CertificateFacts): (readonly [string, string])[] {
-  return partsOf(facts, extensionId.policyMappings).map((pair) => {
-    const [from, to] = readSequence(pair);
-    return [readObjectId(from), readObjectId(to)];
-  });
-}
-
-function limitsOf(facts: CertificateFacts): { explicitIn: number; noMappingIn: number; noAnyIn: number } {
-  const parts = partsOf(facts, extensionId.policyConstraints);
+/** Reads the values of the four extensions. Throws a `DerError` if one is malformed. */
+export function readPolicies(
+  values: Readonly<Record<'policies' | 'mappings' | 'constraints' | 'inhibitAny', DerElement | undefined>>,
+): Policies {
+  const partsOf = (value: DerElement | undefined) => (value === undefined ? [] : readSequence(value));
+  const idOf = (element: DerElement | undefined) => readObjectId(element, policyBitsMax);
+  const own = partsOf(values.policies).map((policy) => idOf(readSequence(policy)[0]));
+  if (new Set(own).size < own.length) throw new DerError('a policy is listed twice');
+  const mappings = partsOf(values.mappings)
+    .map(readSequence)
+    .map(([from, to]) => [idOf(from), idOf(to)] as const);
   // Tags of implicit `[0]` and `[1]`.
-  const [explicit, mapping] = [0x80, 0x81].map((wanted) => parts.find(({ tag }) => tag === wanted));
-  const inhibited = facts.extensions.get(extensionId.inhibitAnyPolicy);
-  const [any] = inhibited === undefined ? [] : readDer(inhibited.value);
-  const never = Number.POSITIVE_INFINITY;
-  return {
-    explicitIn: explicit ? readCount(explicit) : never,
-    noMappingIn: mapping ? readCount(mapping) : never,
-    noAnyIn: any ? readCount(any) : never,
-  };
+  const [explicit, mapping] = [0x80, 0x81].map((id) => partsOf(values.constraints).find((part) => part.tag === id));
+  const { inhibitAny } = values;
+  if (inhibitAny !== undefined) contentOf(inhibitAny, tag.integer);
+  const countOf = (element: DerElement | undefined) => (element ? readCount(element) : Number.POSITIVE_INFINITY);
+  return { own, mappings, explicitIn: countOf(explicit), noMappingIn: countOf(mapping), noAnyIn: countOf(inhibitAny) };
 }

@@ -2,6 +2,7 @@ import type { X509Certificate } from 'node:crypto';
 import type { Authorities } from '../authorities/authorities.ts';
 import { CertificateError } from './certificate-error.ts';
 import { type CertificateFacts, certificateFacts } from './certificate-facts.ts';
+import { commonNamesOf } from './check-server-name.ts';
 import type { GeneralNames } from './general-names.ts';
 import { violation } from './name-constraints.ts';
 import { policiesAreValid } from './policies.ts';
@@ -87,6 +88,8 @@ class ChainSearch {
   /** Continues a chain with each possible issuer, authorities first. */
   #extend(chain: readonly CertificateFacts[]): readonly CertificateFacts[] | undefined {
     const last = chain.at(-1) as CertificateFacts;
+    const malformed = this.#authorities.whyLeftOut(last.certificate.issuer);
+    if (malformed !== undefined) this.#hint ||= ` (the authority's certificate is malformed: ${malformed})`;
     const issuers = [
       ...this.#authorities.named(last.issuer).map((issuer) => ({ issuer, isAnchor: true })),
       ...this.#others.filter(({ subject }) => subject === last.issuer).map((issuer) => ({ issuer, isAnchor: false })),
@@ -122,7 +125,7 @@ class ChainSearch {
       const detail = `current time ${secondsOf(this.#now)} is ${which}`;
       return new CertificateError('expired', `x509: certificate has expired or is not yet valid: ${detail}`);
     }
-    if (isIntermediate && facts.isAuthority !== true) {
+    if (isIntermediate && (facts.isAuthority !== true || facts.version < 3)) {
       return new CertificateError('invalid', 'x509: certificate is not authorized to sign other certificates');
     }
     if (below > facts.pathLengthMax) {
@@ -162,7 +165,7 @@ class ChainSearch {
    * Without alternative names, the common name of a server counts as a host, so authorities must be allowed to sign it.
    */
   #commonNames({ certificate }: CertificateFacts): GeneralNames | undefined {
-    const hosts = [certificate.toLegacyObject().subject?.CN ?? []].flat();
+    const hosts = commonNamesOf(certificate);
     return this.#use === 'server' ? { hosts, emails: [], uris: [], addresses: [], hasOtherKinds: false } : undefined;
   }
 }

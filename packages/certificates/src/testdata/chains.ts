@@ -222,6 +222,26 @@ const builds: Readonly<Record<string, Build>> = {
     const root = make('root', { ...authority, more: [constraints('permitted', directory)] });
     return { trusted: [root], presented: [make('leaf', { issuer: root })], ...refused('invalid') };
   },
+  'name constraints without any name': (make) => {
+    const root = make('root', authority);
+    const middle = make('middle', { ...authority, issuer: root, more: [constraints('permitted')] });
+    return { trusted: [root], presented: [make('leaf', { issuer: middle }), middle], ...refused('invalid') };
+  },
+  'a partial wildcard that covers an excluded name': (make) => {
+    const root = make('root', { ...authority, more: [constraints('excluded', general.host('db1.example.com'))] });
+    const leaf = make('leaf', { issuer: root, hosts: ['127.0.0.1', '*1.example.com'] });
+    return { trusted: [root], presented: [leaf], ...refused('invalid') };
+  },
+  'a key with explicit curve parameters': (make) => {
+    const root = make('root', authority);
+    const middle = make('middle', { ...authority, issuer: root, key: keys.explicitCurve() });
+    return { trusted: [root], presented: [make('leaf', { issuer: middle }), middle], ...refused('invalid') };
+  },
+  'alternative names that are not even a list': (make) => {
+    const root = make('root', authority);
+    const leaf = make('leaf', { issuer: root, hosts: [], more: [extension('2.5.29.17', Buffer.alloc(0))] });
+    return { trusted: [root], presented: [leaf], ...refused('invalid') };
+  },
   'an unknown critical extension': (make) => {
     const root = make('root', authority);
     const leaf = make('leaf', { issuer: root, more: [extension('1.2.3.4', Buffer.from([5, 0]), true)] });

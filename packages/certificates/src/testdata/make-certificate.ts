@@ -26,6 +26,8 @@ export interface Recipe {
   /** Further extensions, from `extension`. */
   readonly more?: readonly Buffer[];
   readonly hash?: 'sha1' | 'sha256';
+  /** Changes the encoded certificate before it is signed. */
+  readonly alter?: (unsigned: Buffer) => Buffer;
 }
 
 export interface KeyPair {
@@ -41,6 +43,7 @@ export interface Made extends KeyPair {
 
 export const keys = {
   ec: (namedCurve = 'prime256v1') => generateKeyPairSync('ec', { namedCurve }),
+  explicitCurve: () => generateKeyPairSync('ec', { namedCurve: 'prime256v1', paramEncoding: 'explicit' }),
   rsa: (modulusLength: number) => generateKeyPairSync('rsa', { modulusLength }),
   ed25519: () => generateKeyPairSync('ed25519'),
 } as const;
@@ -62,7 +65,14 @@ export function constraints(kind: 'permitted' | 'excluded', ...names: readonly B
 export const general = {
   host: (name: string) => der(0x82, Buffer.from(name)),
   address: (...bytes: readonly number[]) => der(0x87, Buffer.from(bytes)),
+  email: (address: string) => der(0x81, Buffer.from(address)),
+  uri: (uri: string) => der(0x86, Buffer.from(uri)),
 } as const;
+
+/** The extension with alternative names of any kind. Use it with `hosts: []`. */
+export function alternativeNames(...names: readonly Buffer[]): Buffer {
+  return extension('2.5.29.17', der(tag.sequence, ...names));
+}
 
 /** Creates a certificate in which anything may be wrong. */
 export function makeCertificate(recipe: Recipe): Made {
@@ -71,7 +81,7 @@ export function makeCertificate(recipe: Recipe): Made {
   const serial = Buffer.concat([Buffer.from([1]), randomBytes(8)]);
   const at = (days: number) => derTime(new Date(Date.now() + days * dayMs));
   const algorithm = algorithmOf(signer, hash);
-  const signed = der(
+  const unsigned = der(
     tag.sequence,
     version === 1 ? Buffer.alloc(0) : derExplicit(0, der(tag.integer, Buffer.from([2]))),
     derUnsigned(serial),
@@ -82,6 +92,7 @@ export function makeCertificate(recipe: Recipe): Made {
     key.publicKey.export({ type: 'spki', format: 'der' }),
     version === 1 ? Buffer.alloc(0) : derExplicit(3, der(tag.sequence, ...extensionsOf(recipe))),
   );
+  const signed = recipe.alter?.(unsigned) ?? unsigned;
   const signature = sign(signer.asymmetricKeyType === 'ed25519' ? null : hash, signed, signer);
   const pem = toPem('CERTIFICATE', der(tag.sequence, signed, algorithm, derBits(signature)));
   return { publicKey: key.publicKey, privateKey: key.privateKey, name, serial, pem };
@@ -108,7 +119,7 @@ function extensionsOf({ authority = false, pathLength, keyUsage, uses, hosts, mo
   const names = hosts ?? (authority === false ? ['127.0.0.1'] : []);
   if (names.length > 0) {
     const encoded = names.map((host) => (host === '127.0.0.1' ? general.address(127, 0, 0, 1) : general.host(host)));
-    extensions.push(extension('2.5.29.17', der(tag.sequence, ...encoded)));
+    extensions.push(alternativeNames(...encoded));
   }
   return extensions;
 }
