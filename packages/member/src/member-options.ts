@@ -94,6 +94,8 @@ export interface MemberOptions {
    * 5000 by default.
    */
   readonly downgradeCheckMs?: number;
+  /** `--hold-cluster-version`: keeps the cluster version, and with it the storage version, from rising. */
+  readonly holdsClusterVersion?: boolean;
   /** The gate `PriorityRequest`: an overloaded member keeps revoking leases, because that reduces the load. */
   readonly prioritisesLeaseRevoke?: boolean;
   readonly compactionBatchMax?: number;

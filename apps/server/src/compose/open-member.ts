@@ -125,6 +125,7 @@ function memberSettings(config: ServerConfig) {
     batchOperationsMax: config.backendBatchLimit,
     unsafeNoFsync: config.unsafeNoFsync,
     downgradeCheckMs: config.downgradeCheckTimeMs,
+    holdsClusterVersion: config.holdClusterVersion === true,
     prioritisesLeaseRevoke: config.featureGates.PriorityRequest,
   };
 }

@@ -122,7 +122,11 @@ export async function serveMember(
   for (const work of upkeep) work.start();
   peerSide.serve(
     transport,
-    peerRequests(member, () => JSON.stringify(versionsOf(member)), failpoints),
+    peerRequests(
+      member,
+      () => JSON.stringify({ ...versionsOf(member), etcdserver: member.version.offeredVersion }),
+      failpoints,
+    ),
     config.requestBytesMax,
   );
   void announce(member, clients, log)

@@ -89,6 +89,7 @@ function clustering(values: FlagValues, given: ReadonlySet<FlagName>) {
     initialClusterToken: values['initial-cluster-token'],
     discovery: discoverySettings(values),
     forceNewCluster: values['force-new-cluster'],
+    holdClusterVersion: values['hold-cluster-version'],
     strictReconfigCheck: values['strict-reconfig-check'],
     learnersMax: values['max-learners'],
   };

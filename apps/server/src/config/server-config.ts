@@ -106,6 +106,7 @@ export interface ServerConfig {
   readonly initialClusterToken: string;
   readonly discovery: DiscoverySettings | undefined;
   readonly forceNewCluster: boolean;
+  readonly holdClusterVersion?: boolean;
   readonly strictReconfigCheck: boolean;
   readonly learnersMax: number;
 

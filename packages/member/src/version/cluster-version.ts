@@ -4,6 +4,7 @@ import {
   compareVersions,
   DowngradeInfoSetRequest,
   etcdVersion,
+  formatMinorVersion,
   parseVersion,
 } from '@quorate/protocol';
 import type { ClusterStore } from '../cluster/cluster-store.ts';
@@ -16,6 +17,9 @@ import { ClusterVersionMonitor } from './cluster-version-monitor.ts';
 /** From this cluster version on, the database records its own version and the remaining times of leases. */
 const versionedStorage = { major: 3, minor: 6, patch: 0 };
 
+/** The oldest etcd that can take over our files. A cluster that starts under the hold gets this version. */
+const heldVersionMin = '3.5.0';
+
 export interface ClusterVersionOptions {
   readonly memberId: bigint;
   readonly clock: Clock;
@@ -24,6 +28,7 @@ export interface ClusterVersionOptions {
   readonly clusterStore: ClusterStore;
   readonly remote: RemoteMembers;
   readonly downgradeCheckMs?: number;
+  readonly holdsClusterVersion?: boolean;
   readonly isLeader: () => boolean;
   readonly propose: Propose;
   /** Makes the log start after everything applied so far; resolves with false if that failed. */
@@ -63,7 +68,9 @@ export class ClusterVersion {
           membership
             .list()
             .map((member) =>
-              member.id === memberId ? etcdVersion : remote.serverVersion(member.peerUrls).catch(() => undefined),
+              member.id === memberId
+                ? this.offeredVersion
+                : remote.serverVersion(member.peerUrls).catch(() => undefined),
             ),
         ),
       propose: (version) => {
@@ -75,11 +82,23 @@ export class ClusterVersion {
 
   start(): void {
     this.#monitor.start();
+    this.#reportHold();
   }
 
   stop(): void {
     this.#isStopped = true;
     this.#monitor.stop();
+  }
+
+  /**
+   * The version that this member tells the leader it runs. Every leader, etcd too, keeps the cluster at the version of
+   * its oldest member, so one member holds the cluster version by offering no more than that.
+   */
+  get offeredVersion(): string {
+    const { holdsClusterVersion, clusterStore } = this.#options;
+    if (!holdsClusterVersion) return etcdVersion;
+    const stored = clusterStore.clusterVersion ?? clusterStore.storageVersion;
+    return stored === undefined || isOlder(stored, heldVersionMin) ? heldVersionMin : stored;
   }
 
   /** If this member leads, checks at once whether the cluster version must be set or raised. */
@@ -103,11 +122,22 @@ export class ClusterVersion {
     this.#options.logger.info('updated cluster version', { 'cluster-version': version });
     this.#decided.resolve();
     this.#keepStorageVersion();
+    this.#reportHold();
   }
 
   /** Called when a leader's snapshot was installed, which may have brought the cluster version. */
   restored(): void {
     if (this.#options.clusterStore.clusterVersion !== undefined) this.#decided.resolve();
+    this.#reportHold();
+  }
+
+  #reportHold(): void {
+    const { holdsClusterVersion, clusterStore, logger } = this.#options;
+    const [held, own] = [parseVersion(clusterStore.clusterVersion ?? ''), parseVersion(etcdVersion)];
+    if (!holdsClusterVersion || !held || !own) return;
+    const fields = { 'cluster-version': formatMinorVersion(held) };
+    if (formatMinorVersion(held) !== formatMinorVersion(own)) logger.info('holding the cluster version', fields);
+    else logger.warn('the held cluster version is the newest one, so an older etcd cannot start on this data', fields);
   }
 
   /** Makes the version recorded in the database follow the cluster version. */

@@ -1,0 +1,180 @@
+import { execFileSync } from 'node:child_process';
+import { join } from 'node:path';
+import { findRealEtcd } from '@quorate/real-etcd';
+import { describe, expect, it } from 'vitest';
+import { ClusterView } from './cluster/cluster-view.ts';
+import { addMember, removeMember } from './cluster/membership.ts';
+import { Etcdctl } from './etcdctl/etcdctl.ts';
+import { Cluster } from './process/cluster.ts';
+import { type MemberOptions, MemberProcess } from './process/member-process.ts';
+import { inRepository } from './programs/repository.ts';
+import type { ServerKind } from './programs/server-program.ts';
+
+/** kubeadm's flags, and raft snapshots so frequent that a joining member gets one. */
+const flags = [
+  '--experimental-initial-corrupt-check=true',
+  '--experimental-watch-progress-notify-interval=5s',
+  '--snapshot-count=10',
+  '--experimental-snapshot-catchup-entries=5',
+  '--bcrypt-cost=4',
+];
+const environment = { ETCD_HOLD_CLUSTER_VERSION: 'true' };
+const patience = { timeout: 60_000 };
+const root = '--user=root:secret';
+
+function etcdctl(members: readonly MemberProcess[], ...words: string[]): Promise<string> {
+  return new Etcdctl('3.5', [members[0]?.endpoint ?? '']).output(words);
+}
+
+async function write(members: readonly MemberProcess[], prefix: string, count: number): Promise<void> {
+  for (let at = 0; at < count; at++) {
+    const body = JSON.stringify({ key: btoa(`${prefix}${at}`), value: btoa(`value ${at}`) });
+    const url = `${members[at % members.length]?.endpoint}/v3/kv/put`;
+    expect((await fetch(url, { method: 'POST', body, headers: { connection: 'close' } })).status).toBe(200);
+  }
+}
+
+/** Replaces the program of one member after the other, and changes nothing else. */
+async function switchTo(kind: ServerKind, members: readonly MemberProcess[], signal: NodeJS.Signals = 'SIGTERM') {
+  for (const member of members) {
+    await member.stop(signal);
+    member.restart(kind);
+    await member.ready();
+  }
+}
+
+async function versionsOf({ endpoint }: MemberProcess): Promise<unknown> {
+  return (await fetch(`${endpoint}/version`, { headers: { connection: 'close' } })).json();
+}
+
+/** Everything that clients have stored, as one member serves it. */
+async function contentOf(member: MemberProcess): Promise<unknown> {
+  const ask = (...words: string[]) => etcdctl([member], root, ...words);
+  const { header, kvs } = JSON.parse(await ask('get', '--prefix', '', '-w', 'json'));
+  const leases = (await ask('lease', 'list')).split('\n').sort();
+  return [header.revision, kvs, leases, await ask('user', 'get', 'app', '--detail'), await ask('auth', 'status')];
+}
+
+async function useEverything(members: readonly MemberProcess[]): Promise<void> {
+  const run = (...words: string[]) => etcdctl(members, ...words);
+  const [kept = '', revoked = ''] = [await run('lease', 'grant', '3600'), await run('lease', 'grant', '3600')].map(
+    (line) => line.split(' ')[1],
+  );
+  await run('put', 'kept', 'leased', `--lease=${kept}`);
+  await run('put', 'revoked', 'leased', `--lease=${revoked}`);
+  await run('lease', 'revoke', revoked);
+  await write(members, 'ours', 25);
+  const { header } = JSON.parse(await run('del', '--prefix', 'ours1', '-w', 'json'));
+  await run('compact', '--physical', `${header.revision}`);
+  for (const member of members) await etcdctl([member], 'defrag');
+  await write(members, 'later', 3);
+}
+
+async function enableAuth(members: readonly MemberProcess[]): Promise<void> {
+  for (const command of [
+    'user add root:secret',
+    'user grant-role root root',
+    'user add app:password',
+    'role add reader',
+    'role grant-permission reader --prefix read ours',
+    'user grant-role app reader',
+    'auth enable',
+    `${root} put guarded value`,
+  ]) {
+    await etcdctl(members, ...command.split(' '));
+  }
+}
+
+for (const release of ['3.5', '3.6'] as const) {
+  const etcd = findRealEtcd('etcd', release);
+  const program = ['path' in etcd ? etcd.path : ''];
+  const options: MemberOptions = { kind: 'etcd', program, flags, environment };
+  const held = { etcdserver: '3.7.1', etcdcluster: `${release}.0`, storage: release === '3.5' ? 'unknown' : '3.6.0' };
+
+  /** The leader checks the versions when its term begins, so a write later the hold has been put to the test. */
+  async function expectHeld(members: readonly MemberProcess[]): Promise<void> {
+    await write(members, 'check', 3);
+    // etcd 3.6 may have left before it recorded its storage version.
+    for (const member of members) await expect.poll(() => versionsOf(member), patience).toEqual(held);
+  }
+
+  async function startEtcd(size: number): Promise<Cluster> {
+    const cluster = await Cluster.start(Array.from({ length: size }, () => options));
+    for (const member of cluster.members) {
+      await expect.poll(() => versionsOf(member), patience).toMatchObject({ etcdcluster: held.etcdcluster });
+    }
+    return cluster;
+  }
+
+  describe.runIf('path' in etcd).concurrent(`under the hold, etcd ${release} takes over again`, () => {
+    it.each([1, 3])('from %i members that did everything, and from their restored snapshot', async (size) => {
+      await using cluster = await startEtcd(size);
+      await using joiner = await MemberProcess.prepare({ name: 'joiner', flags, environment });
+      await using restored = await MemberProcess.prepare({ name: 'restored', flags, environment });
+      for (const member of [joiner, restored]) member.runAs('etcd', program);
+      let { members } = cluster;
+      await write(members, 'etcd', 15);
+      await switchTo('quorate', members);
+      await useEverything(members);
+      await expectHeld(members);
+      if (size > 1) {
+        using view = new ClusterView();
+        await addMember(members, joiner);
+        await view.moveLeader([...members, joiner], joiner);
+        const [leaving = joiner, ...staying] = members;
+        members = [...staying, joiner];
+        await removeMember(members, leaving);
+      }
+      await switchTo('quorate', members.slice(-1), 'SIGKILL');
+      await expectHeld(members);
+      await enableAuth(members);
+      const snapshot = join(restored.folder, 'snapshot.db');
+      await etcdctl(members, root, 'snapshot', 'save', snapshot);
+      const content = await contentOf(members[0] ?? joiner);
+      for (const member of members) member.assertCleanLog();
+
+      // After a kill, etcd has to apply the end of our log too.
+      await switchTo('etcd', members, 'SIGKILL');
+      for (const member of members) expect(await contentOf(member)).toEqual(content);
+      await etcdctl(members, root, 'put', 'etcd', 'again');
+      expect(await etcdctl(members, '--user=app:password', 'get', 'ours0')).toBe('ours0\nvalue 0\n');
+      expect(await etcdctl(members, root, 'alarm', 'list')).toBe('');
+
+      execFileSync(
+        inRepository('bin/quoratectl'),
+        [
+          ...['snapshot', 'restore', snapshot, `--data-dir=${restored.dataDir}`, '--name=restored'],
+          ...[`--initial-cluster=restored=${restored.peerUrl}`, `--initial-advertise-peer-urls=${restored.peerUrl}`],
+        ],
+        { stdio: 'pipe' },
+      );
+      restored.start([restored]);
+      await restored.ready();
+      expect(await contentOf(restored)).toEqual(content);
+      await expect.poll(() => versionsOf(restored), patience).toEqual(held);
+      await switchTo('etcd', [restored]);
+      expect(await contentOf(restored)).toEqual(content);
+    });
+  });
+
+  it.runIf('path' in etcd)(
+    `one member holds ${release} against the leader, until it is restarted without`,
+    async () => {
+      await using cluster = await startEtcd(3);
+      using view = new ClusterView();
+      const { members } = cluster;
+      const [holder, leader, other] = members as [MemberProcess, MemberProcess, MemberProcess];
+      for (const member of [leader, other]) member.setEnvironment('ETCD_HOLD_CLUSTER_VERSION', 'false');
+      await switchTo('quorate', members);
+      await view.moveLeader(members, other);
+      await view.moveLeader(members, leader);
+      await expectHeld(members);
+      holder.setEnvironment('ETCD_HOLD_CLUSTER_VERSION', 'false');
+      await switchTo('quorate', [holder]);
+      await holder.log.waitFor('"new-storage-version":"3.7.0"', 60_000);
+      holder.setEnvironment('ETCD_HOLD_CLUSTER_VERSION', 'true');
+      await switchTo('quorate', [holder]);
+      await holder.log.waitFor('an older etcd cannot start on this data', 60_000);
+    },
+  );
+}
