@@ -1,5 +1,6 @@
 // `npm run test:all`: what `npm test` leaves out. Comparisons with the real etcd, faults, long simulations, fuzzers,
-// documents and releases. Says first what it cannot test on this machine.
+// documents and releases. Says first what it cannot test on this machine. QUORATE_CASES=many repeats the checks with
+// more seeds, rounds and releases.
 import { spawnSync } from 'node:child_process';
 import { ensureBuilt, ensureInstalled, runVitest, tryRun } from './workspace.mjs';
 
@@ -16,17 +17,20 @@ const programs = [
 /** Packages whose long tests are driven by etcd's own tools throughout. */
 const drivenByEtcd = ['quoratectl', 'differential', 'documents', 'e2e'];
 
+const hasManyCases = process.env.QUORATE_CASES === 'many';
+process.env.QUORATE_CASES ??= 'some';
+
+/** `npm test` has run the tests with random cases, except for the simulator's seeds that cover every kind of fault. */
+const propertyTests = hasManyCases ? 'property.test' : 'simulate.property.test';
+
 /** Checks that search for failures within a budget. The simulator gets the same seeds every time. */
 const searches = [
-  ['packages/http2/src/fuzz/main.ts', '--budget', '60s'],
-  ['tools/simulator/src/main.ts', '--seed', '700000', '--seeds', '50', '--jobs', '2'],
+  ['packages/http2/src/fuzz/main.ts', '--budget', hasManyCases ? '60s' : '15s'],
+  ['tools/simulator/src/main.ts', '--seed', '700000', '--seeds', hasManyCases ? '50' : '10', '--jobs', '2'],
 ];
 
 const runSource = (args) => tryRun('node', ['--conditions=@quorate/source', ...args]);
 const leaveOut = (what, reason) => console.log(`LEFT OUT: ${what}: ${reason}`);
-
-// Tests with random cases, which `npm test` runs as well, take more of them here.
-process.env.QUORATE_CASES ??= 'many';
 
 ensureInstalled();
 ensureBuilt();
@@ -43,7 +47,7 @@ for (const { names, purpose } of programs) {
 
 const projects = excluded.map((name) => `--project=!@quorate/${name}`);
 const runs = [
-  ['long.test', 'property.test', '--exclude=**/git-install.long.test.ts'],
+  ['long.test', propertyTests, '--exclude=**/git-install.long.test.ts'],
   // On its own, because it builds on all processors for minutes, and others watch the time.
   ['git-install.long.test'],
 ].map((files) => runVitest('vitest.long.config.ts', [...files, ...projects]));

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The control plane of Kubernetes keeps its promises while the members of its cluster are killed and frozen. Then an
-# object of each kind is read from the store and edited there, and a deleted namespace is recovered from a backup. About
-# six minutes. Takes its programs from PATH, or from conda-forge if there is micromamba. Says so when it cannot run.
+# object of each kind is read from the store and edited there, and a deleted namespace is recovered from a backup.
+# Takes its programs from PATH, or from conda-forge if there is micromamba. Says so when it cannot run.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 

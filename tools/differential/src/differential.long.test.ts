@@ -4,7 +4,7 @@ import { runSeeds } from './run/run-seeds.ts';
 import { comparedRelease } from './servers/tested-server.ts';
 
 /** The seeds are fixed. `npm run differential` uses new ones. */
-const seeds = Array.from({ length: 8 }, (_, index) => index + 1);
+const seeds = Array.from({ length: process.env.QUORATE_CASES === 'many' ? 8 : 3 }, (_, index) => index + 1);
 const requests = 2_000;
 
 it(`etcd ${comparedRelease} and ours answer ${requests} random requests alike, from each of ${seeds.length} seeds`, async () => {

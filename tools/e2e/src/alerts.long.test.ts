@@ -120,7 +120,7 @@ describe(`alerts${remark}`, () => {
     );
   });
 
-  it('a database that is full', async () => {
+  it.concurrent('a database that is full', async () => {
     if (!canTest) return;
     await using member = await MemberProcess.single({ flags: [`--quota-backend-bytes=${4 * 1024 * 1024}`] });
     const value = Buffer.alloc(64 * 1024).toString('base64');
@@ -133,7 +133,7 @@ describe(`alerts${remark}`, () => {
     await expectAlerts(['QuorateSpaceLow', 'QuorateAlarm'], [member], fill, async () => {});
   });
 
-  it('a place for backups that is gone', async () => {
+  it.concurrent('a place for backups that is gone', async () => {
     if (!canTest) return;
     const place = await mkdtemp(join(tmpdir(), 'quorate-backups-'));
     const folder = join(place, 'folder');
@@ -153,7 +153,7 @@ describe(`alerts${remark}`, () => {
     await expectAlerts(expected, [member], lose, () => rm(place, { recursive: true }));
   });
 
-  it('changes that were compacted before they were backed up', async () => {
+  it.concurrent('changes that were compacted before they were backed up', async () => {
     if (!canTest) return;
     const place = await mkdtemp(join(tmpdir(), 'quorate-backups-'));
     const folder = join(place, 'folder');

@@ -2,6 +2,7 @@ import { EtcdClient, text } from '@quorate/client';
 import { describe, expect, it } from 'vitest';
 import { Etcdctl } from './etcdctl/etcdctl.ts';
 import { MemberProcess } from './process/member-process.ts';
+import { etcdctlReleases } from './programs/cases.ts';
 
 /**
  * A longer TTL than etcdctl's default of 10 s, so that the lease survives if the process gets no processor time for a
@@ -9,7 +10,7 @@ import { MemberProcess } from './process/member-process.ts';
  */
 const lock = ['lock', '--ttl=60'];
 
-for (const release of ['3.5', '3.4'] as const) {
+for (const release of etcdctlReleases) {
   describe(`coordination, through etcdctl ${release}`, () => {
     it('gives a lock to one after the other', async () => {
       await using member = await MemberProcess.single();

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { type AcknowledgedPut, KvClient } from './client/kv-client.ts';
 import { forgetfulDisk } from './disk/forgetful-disk.ts';
 import { MemberProcess } from './process/member-process.ts';
+import { hasManyCases } from './programs/cases.ts';
 
 /** The number of puts in progress at any time. */
 const writers = 16;
@@ -10,8 +11,8 @@ const killAfterMsMax = 150;
 
 describe('a member in the middle of a stream of puts', () => {
   it.each([
-    { what: 'killed', kills: 20, environment: {} },
-    { what: 'that loses its power', kills: 15, environment: forgetfulDisk },
+    { what: 'killed', kills: hasManyCases ? 20 : 8, environment: {} },
+    { what: 'that loses its power', kills: hasManyCases ? 15 : 8, environment: forgetfulDisk },
   ])(
     '$what has every acknowledged put after each of $kills restarts',
     async ({ kills, environment }) => {

@@ -6,6 +6,7 @@ import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { freePort } from '@quorate/real-etcd';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { hasManyCases } from './programs/cases.ts';
 import { inRepository } from './programs/repository.ts';
 import { EmptyProject, type NodeRelease } from './release/empty-project.ts';
 
@@ -73,7 +74,8 @@ describe('installed from git with npm', () => {
   });
 });
 
-it(
+// npx builds the clone with the same code of npm as the installation above.
+it.runIf(hasManyCases)(
   'npx starts a member from git',
   async () => {
     const [clients, peers] = [await freePort(), await freePort()].map((port) => `http://127.0.0.1:${port}`);

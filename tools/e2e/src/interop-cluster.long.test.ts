@@ -6,6 +6,7 @@ import { Etcdctl } from './etcdctl/etcdctl.ts';
 import { WriteLoad } from './load/write-load.ts';
 import { Cluster } from './process/cluster.ts';
 import { type MemberOptions, MemberProcess } from './process/member-process.ts';
+import { hasManyCases } from './programs/cases.ts';
 import type { ServerKind } from './programs/server-program.ts';
 
 /** An etcd release that can form a cluster with our members. */
@@ -66,17 +67,20 @@ async function expectLeases(members: readonly MemberProcess[]): Promise<void> {
 
 const [old, current] = releases as [Release, Release];
 
-describe.each([
+const mixes = [
   { title: `two of etcd ${old.name} and one of ours`, release: old, kinds: ['etcd', 'etcd', 'quorate'] },
-  { title: `one of etcd ${old.name} and two of ours`, release: old, kinds: ['etcd', 'quorate', 'quorate'] },
   { title: `one of etcd ${current.name} and two of ours`, release: current, kinds: ['etcd', 'quorate', 'quorate'] },
-] as const)('$title', ({ release, kinds }) => {
-  it('write, lead, renew leases, are killed and come back, each of them', async () => {
+  { title: `one of etcd ${old.name} and two of ours`, release: old, kinds: ['etcd', 'quorate', 'quorate'] },
+] as const;
+
+describe.each(hasManyCases ? mixes : mixes.slice(0, 2))('$title', ({ release, kinds }) => {
+  it('write, lead, renew leases, are killed and come back, each kind of them', async () => {
     await using cluster = await Cluster.start(kinds.map((kind) => memberOf(kind, release)));
     using view = new ClusterView();
     await using load = new WriteLoad({ endpoints: cluster.endpoints, perSecond: 300 });
     await load.more(100);
-    for (const leader of cluster.members) {
+    // The first member is etcd's, and the last one is ours.
+    for (const leader of hasManyCases ? cluster.members : cluster.members.toSpliced(1, 1)) {
       await view.moveLeader(cluster.members, leader);
       await load.more(100);
       await expectLeases(cluster.members);

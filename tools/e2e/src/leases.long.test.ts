@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { Etcdctl } from './etcdctl/etcdctl.ts';
 import { MemberProcess } from './process/member-process.ts';
+import { etcdctlReleases } from './programs/cases.ts';
 
 async function grant(etcdctl: Etcdctl, seconds: number): Promise<string> {
   const output = await etcdctl.output(['lease', 'grant', String(seconds)]);
@@ -10,7 +11,7 @@ async function grant(etcdctl: Etcdctl, seconds: number): Promise<string> {
   return match[1];
 }
 
-for (const release of ['3.5', '3.4'] as const) {
+for (const release of etcdctlReleases) {
   describe(`leases, through etcdctl ${release}`, () => {
     it('are granted, listed, looked at, kept alive and revoked with their keys', async () => {
       await using member = await MemberProcess.single();

@@ -5,6 +5,7 @@ import { realEtcdProgram } from '@quorate/real-etcd';
 import { describe, expect, it } from 'vitest';
 import { Etcdctl } from './etcdctl/etcdctl.ts';
 import { MemberProcess } from './process/member-process.ts';
+import { etcdctlReleases } from './programs/cases.ts';
 
 /** Runs etcd's offline tool. Throws if it fails. */
 function etcdutl(words: readonly string[]): string {
@@ -13,7 +14,7 @@ function etcdutl(words: readonly string[]): string {
   return result.stdout;
 }
 
-for (const release of ['3.5', '3.4'] as const) {
+for (const release of etcdctlReleases) {
   describe(`a member, seen through etcdctl ${release}`, () => {
     it('is listed, with its id by etcd’s rule and its URLs', async () => {
       await using member = await MemberProcess.single({ name: 'alone' });

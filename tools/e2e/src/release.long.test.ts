@@ -4,6 +4,7 @@ import { dirname } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { MemberProcess } from './process/member-process.ts';
+import { hasManyCases } from './programs/cases.ts';
 import { inRepository } from './programs/repository.ts';
 import { EmptyProject, type NodeRelease } from './release/empty-project.ts';
 import { asCommonJs, asModule, docstringExamples, type Example, readmeExamples } from './release/examples.ts';
@@ -108,7 +109,8 @@ it(
     const work = async () => {
       for (let name = waiting.shift(); name !== undefined; name = waiting.shift()) {
         using alone = new EmptyProject({ dependencies: { [name]: tarballs[name] }, overrides: tarballs });
-        await alone.npmInstall(['--prefer-offline']);
+        if (hasManyCases || name === '@quorate/server') await alone.npmInstall();
+        else alone.takeFrom(project, name);
         alone.write('import.mjs', `await import('${name}');`);
         const { exitCode, output } = await alone.run('import.mjs');
         if (exitCode !== 0) failed.push(`${name}: ${output}`);

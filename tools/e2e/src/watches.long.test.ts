@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { Etcdctl } from './etcdctl/etcdctl.ts';
 import { MemberProcess } from './process/member-process.ts';
+import { etcdctlReleases } from './programs/cases.ts';
 
-for (const release of ['3.5', '3.4'] as const) {
+for (const release of etcdctlReleases) {
   describe(`watches, through etcdctl ${release}`, () => {
     it('report changes of one key or a prefix as they happen, with the previous value', async () => {
       await using member = await MemberProcess.single();

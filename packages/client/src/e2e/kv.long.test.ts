@@ -8,7 +8,7 @@ import { op } from '../kv/op.ts';
 import { ServerProcess } from './server-process.ts';
 import { isQuorate, serversUnderTest } from './server-program.ts';
 
-describe.each(serversUnderTest())('keys on %s', (kind) => {
+describe.each(serversUnderTest(true))('keys on %s', (kind) => {
   let server: ServerProcess;
   let client: EtcdClient;
 

@@ -13,11 +13,15 @@ const repository = new URL('../../../../', import.meta.url);
 /**
  * The servers to test: a comma-separated list in `QUORATE_CLIENT_SERVERS` of `etcd` (3.5), `etcd-3.4`, `quorate` and
  * `quorate-proxy`. Defaults to all that are available.
+ *
+ * @param withOldest whether that includes etcd 3.4
  */
-export function serversUnderTest(): readonly ServerKind[] {
+export function serversUnderTest(withOldest = process.env.QUORATE_CASES === 'many'): readonly ServerKind[] {
   const wanted = process.env.QUORATE_CLIENT_SERVERS;
   if (wanted !== undefined) return wanted.split(',').map(toServerKind);
-  return serverKinds.filter((kind) => isQuorate(kind) || 'path' in findRealEtcd('etcd', releases[kind]));
+  return serverKinds
+    .filter((kind) => withOldest || kind !== 'etcd-3.4')
+    .filter((kind) => isQuorate(kind) || 'path' in findRealEtcd('etcd', releases[kind]));
 }
 
 /** The path of the program that starts a server. */

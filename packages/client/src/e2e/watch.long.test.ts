@@ -12,7 +12,7 @@ import type { WatchEvent } from '../watch/watch-options.ts';
 import { ServerProcess } from './server-process.ts';
 import { isQuorate, serversUnderTest } from './server-program.ts';
 
-describe.each(serversUnderTest())('watches on %s', (kind) => {
+describe.each(serversUnderTest(true))('watches on %s', (kind) => {
   let server: ServerProcess;
   let client: EtcdClient;
   let number = 0;

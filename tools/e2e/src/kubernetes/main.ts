@@ -1,6 +1,6 @@
 // Runs the control plane of Kubernetes on a cluster of three members, with nodes that only claim to run their pods.
-// Each member in turn is made the leader and killed, then frozen, and at last the API server is killed. Every time, a
-// deployment must replace all of its pods. Nothing that was acknowledged may be missing afterwards.
+// The leader is killed, then frozen (each member in turn with QUORATE_CASES=many), and at last the API server is killed.
+// Every time, a deployment must replace all of its pods. Nothing that was acknowledged may be missing afterwards.
 //
 //   node --conditions=@quorate/source tools/e2e/src/kubernetes/main.ts PROGRAMS WORK  called by tools/e2e/kubernetes.sh
 
@@ -11,6 +11,7 @@ import { ClusterView } from '../cluster/cluster-view.ts';
 import { Cluster } from '../process/cluster.ts';
 import type { MemberOptions } from '../process/member-process.ts';
 import { say } from '../process/say.ts';
+import { hasManyCases } from '../programs/cases.ts';
 import { ControlPlane } from './control-plane.ts';
 import { ObjectWriter } from './object-writer.ts';
 import { StandInNodes } from './stand-in-nodes.ts';
@@ -86,7 +87,7 @@ try {
   await plane.kubectl('rollout', 'status', 'deployment/web', '--timeout=180s');
   say(`${podCount} pods run on ${nodeCount} nodes`);
 
-  for (const member of cluster.members) {
+  for (const member of hasManyCases ? cluster.members : cluster.members.slice(0, 1)) {
     await view.leader(cluster.members);
     await view.moveLeader(cluster.members, member);
     await member.stop('SIGKILL');

@@ -1,8 +1,8 @@
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { inRepository } from '../programs/repository.ts';
 
@@ -39,6 +39,20 @@ export class EmptyProject implements Disposable {
   async npmInstall(args: readonly string[] = []): Promise<void> {
     const quick = ['--prefer-offline', '--no-audit', '--no-fund', '--loglevel=error'];
     await execute('npm', ['install', ...quick, ...args], { cwd: this.#folder, timeout: 15 * minuteMs });
+  }
+
+  /**
+   * Copies a package from another project and links the dependencies that it declares, so that it finds no others. This
+   * takes milliseconds, where npm takes seconds.
+   */
+  takeFrom(other: EmptyProject, name: string): void {
+    cpSync(other.packageFolder(name), this.packageFolder(name), { recursive: true });
+    const manifest = JSON.parse(readFileSync(join(this.packageFolder(name), 'package.json'), 'utf8'));
+    for (const dependency of Object.keys({ ...manifest.dependencies, ...manifest.optionalDependencies })) {
+      if (!existsSync(other.packageFolder(dependency))) continue;
+      mkdirSync(dirname(this.packageFolder(dependency)), { recursive: true });
+      symlinkSync(other.packageFolder(dependency), this.packageFolder(dependency));
+    }
   }
 
   /** Installs other Node releases in a separate folder, so that their `.bin/node` does not end up in the project's. */

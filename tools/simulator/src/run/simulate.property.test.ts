@@ -3,7 +3,7 @@ import { lineDigest } from '../trace/trace.ts';
 import { simulate } from './simulate.ts';
 
 /** Each takes seconds. Ten cover every kind of fault. */
-const seeds = Array.from({ length: process.env.QUORATE_CASES === 'many' ? 10 : 0 }, (_, at) => at + 1);
+const seeds = Array.from({ length: process.env.QUORATE_CASES === undefined ? 0 : 10 }, (_, at) => at + 1);
 
 /** Runs a seed, which must keep every promise, and returns a digest of all that happened. */
 async function digestOf(seed: number): Promise<string> {

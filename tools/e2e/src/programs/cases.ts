@@ -1,0 +1,5 @@
+/** Whether to repeat checks with more rounds and more releases, as the nightly workflow does. */
+export const hasManyCases = process.env.QUORATE_CASES === 'many';
+
+/** The releases of etcdctl that run each story. `keys.long.test.ts` always runs both. */
+export const etcdctlReleases = hasManyCases ? (['3.5', '3.4'] as const) : (['3.5'] as const);
