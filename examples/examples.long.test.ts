@@ -26,6 +26,14 @@ it('a configuration is followed, and mistakes in it are ignored', async () => {
   expect(output).toMatch(/^starting with 50 .*\nnow 80 .*\nignored .*"many".*\n$/);
 });
 
+it('a service is registered again after an outage', async () => {
+  expect(await run('service-discovery.ts')).toBe(`instances: 10.0.0.7:25
+during the outage: 10.0.0.7:25
+registered again
+after the service has stopped: 0 instances
+`);
+});
+
 it('a test restarts members', async () => {
   expect(await run('--test', '--test-reporter=tap', 'restarting-members.test.ts')).toContain('# pass 1\n');
 });

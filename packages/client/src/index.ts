@@ -59,6 +59,12 @@ export type { Watcher } from './watch/watcher.ts';
 
 export type { CampaignOptions, ElectedLeader, Election, Leadership } from './election/election.ts';
 export type { HeldLock, LockOptions, Mutex } from './lock/lock.ts';
+export {
+  type RegisterOptions,
+  type Registration,
+  type RegistrationEvents,
+  register,
+} from './registration/registration.ts';
 export type { Session, SessionOptions } from './session/session.ts';
 export type { Isolation, StmOptions, StmResult, StmTransaction, StmWork } from './stm/stm.ts';
 

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { backoffMs, isTransient } from '@quorate/client-core';
+import { backoffMs, isTransient, leaseTimes } from '@quorate/client-core';
 import { ResponseHeader, services } from '@quorate/protocol';
 import type { CallOptions } from '../connection/call-options.ts';
 import { readMessages } from '../connection/read-messages.ts';
@@ -37,7 +37,11 @@ export class LeaseClient implements Leases {
     const idempotent = options.idempotent ?? options.id === undefined;
     const sentMs = performance.now();
     const granted = await this.#grant(id, ttlSeconds, { ...options, idempotent });
-    return this.#handle(id, granted, sentMs, options.keepAlive ?? true);
+    const keepAlive = options.keepAlive ?? true;
+    // After a long wait for a connection, only a renewal tells how much time the lease has left.
+    const isLate = keepAlive && performance.now() >= leaseTimes(sentMs, granted).lostMs;
+    const renewed = isLate ? await this.adopt(id, options).catch(() => undefined) : undefined;
+    return renewed ?? this.#handle(id, granted, sentMs, keepAlive);
   }
 
   async adopt(id: bigint, options: CallOptions = {}): Promise<Lease> {

@@ -137,7 +137,11 @@ async function deleted(store: Store, key: Uint8Array, startRevision: number, { s
  * Watches a place. Resolves with `true` when its key has been deleted, or with `false` when the watch is no longer
  * needed or cannot continue.
  */
-export async function guardPlace(store: Store, { key, revision }: Place, signal: AbortSignal): Promise<boolean> {
+export async function guardPlace(
+  store: Store,
+  { key, revision }: Pick<Place, 'key' | 'revision'>,
+  signal: AbortSignal,
+): Promise<boolean> {
   let startRevision = revision + 1;
   for (;;) {
     try {

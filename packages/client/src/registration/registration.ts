@@ -1,0 +1,166 @@
+import { EventEmitter, once } from 'node:events';
+import { backoffMs } from '@quorate/client-core';
+import type { CallOptions } from '../connection/call-options.ts';
+import { releaseAtEndOfScope } from '../connection/end-of-scope.ts';
+import { sleep } from '../connection/sleep.ts';
+import { isEtcdError } from '../errors/etcd-error.ts';
+import { type BytesLike, text, toBytes } from '../kv/bytes.ts';
+import type { Lease } from '../lease/lease.ts';
+import { guardPlace } from '../session/place-in-queue.ts';
+import type { Store } from '../store.ts';
+
+/** Long enough for the election of a leader, short enough that callers soon stop using a service that has died. */
+const ttlSecondsDefault = 10;
+
+/** The options of a call apply to the first attempt only. */
+export interface RegisterOptions extends CallOptions {
+  /** How long the key outlives a process that dies, in seconds. Defaults to 10. */
+  readonly ttlSeconds?: number | undefined;
+}
+
+/** Events of a {@link Registration}. */
+export interface RegistrationEvents {
+  /** The key was deleted, or its lease was lost. */
+  lost: [Error];
+  /** An attempt to write the key again has failed, and another follows. */
+  retry: [Error];
+  /** Follows `lost`: the key has been written again. */
+  restored: [];
+}
+
+/** A key that exists for as long as this process runs and reaches the cluster. See {@link register}. */
+export interface Registration extends EventEmitter<RegistrationEvents>, AsyncDisposable {
+  /** False from `lost` until `restored`, and after the registration or its client was closed. */
+  readonly isRegistered: boolean;
+  /** Deletes the key, unless somebody else has written it since, and stops restoring it. */
+  close(options?: CallOptions): Promise<void>;
+}
+
+/**
+ * Registers a service: writes a key with a lease, and writes it again whenever the lease is lost or the key is deleted,
+ * however long an outage lasts. Rejects with `EtcdError` if the first attempt fails. Give each instance its own key.
+ *
+ * @param store a client or a namespace
+ * @example
+ * ```ts
+ * import { EtcdClient, register } from '@quorate/client';
+ *
+ * await using client = new EtcdClient({ endpoints: 'http://127.0.0.1:2379' });
+ * await using registration = await register(client, 'services/mail/1', '10.0.0.7:25', { ttlSeconds: 5 });
+ * registration.on('retry', (error) => console.error(error.message));
+ * console.log(registration.isRegistered);
+ * ```
+ */
+export async function register(
+  store: Store,
+  key: BytesLike,
+  value: BytesLike,
+  options: RegisterOptions = {},
+): Promise<Registration> {
+  const { ttlSeconds = ttlSecondsDefault, ...callOptions } = options;
+  const registration = new KeptRegistration(store, toBytes(key, 'a key'), toBytes(value, 'a value'), ttlSeconds);
+  await registration.start(callOptions);
+  return registration;
+}
+
+/** A successful write of the key. */
+interface Written {
+  readonly lease: Lease;
+  readonly revision: number;
+}
+
+class KeptRegistration extends EventEmitter<RegistrationEvents> implements Registration {
+  readonly #store: Store;
+  readonly #key: Uint8Array;
+  readonly #value: Uint8Array;
+  readonly #ttlSeconds: number;
+  readonly #closing = new AbortController();
+  #lease: Lease | undefined;
+  #keeping: Promise<void> | undefined;
+  #isRegistered = false;
+
+  constructor(store: Store, key: Uint8Array, value: Uint8Array, ttlSeconds: number) {
+    super();
+    this.#store = store;
+    this.#key = Uint8Array.from(key);
+    this.#value = Uint8Array.from(value);
+    this.#ttlSeconds = ttlSeconds;
+  }
+
+  get isRegistered(): boolean {
+    return this.#isRegistered && this.#lease?.signal.aborted === false;
+  }
+
+  async start(options: CallOptions): Promise<void> {
+    try {
+      this.#keeping = this.#keep(await this.#write(options));
+    } catch (error) {
+      // The caller does not wait for this, because its time limit may have passed.
+      void this[Symbol.asyncDispose]();
+      throw error;
+    }
+  }
+
+  async close(options?: CallOptions): Promise<void> {
+    this.#closing.abort();
+    await this.#keeping;
+    await this.#lease?.revoke(options);
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await releaseAtEndOfScope(`the registration of ${text(this.#key)}`, (options) => this.close(options));
+  }
+
+  async #write(options: CallOptions): Promise<Written> {
+    if (this.#lease?.signal.aborted !== false) this.#lease = await this.#store.leases.grant(this.#ttlSeconds, options);
+    const lease = this.#lease;
+    try {
+      const { revision } = await this.#store.kv.put(this.#key, this.#value, { ...options, lease, idempotent: true });
+      return { lease, revision };
+    } catch (error) {
+      if (isEtcdError(error) && error.code === 'lease-not-found') lease.release();
+      throw error;
+    }
+  }
+
+  /** Listeners run in a microtask, so that one that throws does not end the loop. */
+  async #keep(first: Written): Promise<void> {
+    for (let written: Written | undefined = first; written !== undefined; ) {
+      this.#isRegistered = true;
+      const reason = await this.#loss(written);
+      this.#isRegistered = false;
+      if (this.#isEndedBy(reason)) return;
+      queueMicrotask(() => this.emit('lost', reason));
+      written = await this.#restore();
+      if (written !== undefined) queueMicrotask(() => this.emit('restored'));
+    }
+  }
+
+  /** Waits until the key is deleted, its lease ends or the registration is closed, and resolves with the reason. */
+  async #loss({ lease, revision }: Written): Promise<Error> {
+    const signal = AbortSignal.any([lease.signal, this.#closing.signal]);
+    const isDeleted = await guardPlace(this.#store, { key: this.#key, revision }, signal);
+    if (isDeleted) return new Error(`${text(this.#key)} was deleted`);
+    // The watch can fail on its own, for example without the permission to read. The lease still shows an outage.
+    if (!signal.aborted) await once(signal, 'abort');
+    return signal.reason;
+  }
+
+  /** Retries every error, because a full database or a missing permission can be fixed too. */
+  async #restore(): Promise<Written | undefined> {
+    const { signal } = this.#closing;
+    for (let attempts = 1; ; attempts++) {
+      try {
+        await sleep(backoffMs(attempts), signal);
+        return await this.#write({ signal });
+      } catch (error) {
+        if (this.#isEndedBy(error)) return undefined;
+        queueMicrotask(() => this.emit('retry', error as Error));
+      }
+    }
+  }
+
+  #isEndedBy(error: unknown): boolean {
+    return this.#closing.signal.aborted || (isEtcdError(error) && error.code === 'closed');
+  }
+}
