@@ -8,6 +8,7 @@ import { afterEach, expect, it } from 'vitest';
 import { inRepository } from './programs/repository.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-local-cluster-'));
+const long = 'x'.repeat(2000);
 const running = new Set<ChildProcess>();
 
 afterEach(async () => {
@@ -37,9 +38,9 @@ async function stop(child: ChildProcess): Promise<unknown> {
   return signal;
 }
 
-it('three members run until Ctrl-C and keep their data; one that is killed can be started again', async () => {
+it('three members run until Ctrl-C and keep their data, but not their flags; one that is killed can be started again', async () => {
   const data = join(folder, 'data');
-  const { child, text } = await quorate(['dev', '--data-dir', data], /stop +Ctrl-C/);
+  const { child, text } = await quorate(['dev', '--data-dir', data, '--max-request-bytes', '1000'], /stop +Ctrl-C/);
   expect(text()).toMatch(/console +http:\S+\/console\n/);
   const members = [...text().matchAll(/member\d +(http:\S+) \(process (\d+)\)/g)];
   expect(members).toHaveLength(3);
@@ -51,6 +52,9 @@ it('three members run until Ctrl-C and keep their data; one that is killed can b
   const [, file = ''] = /--config-file (\S+)/.exec(text()) ?? [];
   expect(await client.kv.getText('greeting')).toBe('hello');
   const again = await quorate(['--config-file', file], /ready to serve client requests/);
+  for (const [, endpoint] of members) {
+    await expect(client.kv.put('k', long, { endpoint })).rejects.toMatchObject({ code: 'request-too-large' });
+  }
   await client.close();
   expect(await stop(again.child)).toBe('SIGINT');
   expect(await stop(child)).toBe('SIGINT');
@@ -58,6 +62,7 @@ it('three members run until Ctrl-C and keep their data; one that is killed can b
   const next = await quorate(['dev', `--data-dir=${data}`], /stop +Ctrl-C/);
   const reader = new EtcdClient({ endpoints: members[0]?.[1] ?? '' });
   expect(await reader.kv.getText('greeting')).toBe('hello');
+  await reader.kv.put('k', long);
   await reader.close();
   expect(await stop(next.child)).toBe('SIGINT');
 });

@@ -61,6 +61,11 @@ const pathsOfFlags: ReadonlyMap<string, string> = new Map(
 /** As in etcd, these flags only work on the command line. */
 const notInFile: ReadonlySet<string> = new Set(['raft-read-timeout', 'raft-write-timeout', 'discovery-fallback']);
 
+/** The keys that lead to a flag in a configuration file; undefined if it only works on the command line. */
+export function pathInFile(name: FlagName): readonly string[] | undefined {
+  return notInFile.has(name) ? undefined : (pathsOfFlags.get(name) ?? name).split('.');
+}
+
 /** etcd accepts this key. It loosens a check that client certificates are not subject to. */
 const keyWithoutEffect = 'client-transport-security.skip-client-san-verification';
 

@@ -1,9 +1,11 @@
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { ConfigError } from '../config/config-error.ts';
+import { decodeText } from '../config/decode-text.ts';
 import { readConfig } from '../config/read-config.ts';
 import { freePorts } from '../embed/free-ports.ts';
+import { type MemberFlags, withFlags } from './member-flags.ts';
 
 /** A member's configuration file, and what it says. */
 export interface MemberFile {
@@ -38,9 +40,14 @@ function wantedPorts(at: number, firstPort: number): number[] {
 /**
  * Opens the configuration in a folder, or writes one for `count` members if there is none. An empty `folder` means a
  * temporary one, and `firstPort` 0 the default ports. Throws a `ConfigError` if the folder has a cluster of another
- * size.
+ * size, or if a member would refuse `flags`.
  */
-export async function openMemberFiles(folder: string, count: number, firstPort = 0): Promise<MemberFiles> {
+export async function openMemberFiles(
+  folder: string,
+  count: number,
+  firstPort = 0,
+  flags: MemberFlags = new Map(),
+): Promise<MemberFiles> {
   const isTemporary = folder === '';
   const path = isTemporary ? mkdtempSync(join(tmpdir(), 'quorate-dev-')) : resolve(folder);
   const fileOf = (at: number) => join(path, `member${at + 1}.yml`);
@@ -57,7 +64,12 @@ export async function openMemberFiles(folder: string, count: number, firstPort =
       'invalid',
       `${path} has a cluster of ${existing}: add --members=${existing}, or choose another --data-dir`,
     );
-  const members = await Promise.all(Array.from({ length: count }, (_, at) => readMemberFile(fileOf(at))));
+  const members = await Promise.all(Array.from({ length: count }, (_, at) => readMemberFile(fileOf(at), flags))).catch(
+    (error) => {
+      if (isTemporary) rmSync(path, { recursive: true });
+      throw error;
+    },
+  );
   const isAsWanted = firstPort === 0 || members[0]?.clientUrl.endsWith(`:${firstPort}`);
   const reason = existing === 0 ? 'it is taken' : `the cluster in ${path} keeps its ports`;
   return { folder: path, isTemporary, members, portProblem: isAsWanted ? undefined : reason };
@@ -88,15 +100,26 @@ async function writeFiles(folder: string, paths: readonly string[], firstPort: n
   }
 }
 
-/** Reads a file as the member will, because its owner may have changed it. */
-async function readMemberFile(path: string): Promise<MemberFile> {
-  const plan = await readConfig({
-    words: ['--config-file', path],
-    environment: {},
-    readFile: (name) => readFileSync(name, 'utf8'),
-    versionText: () => '',
-  });
-  if (plan.action !== 'serve') throw new ConfigError('invalid', `${path} is not a valid configuration of a member`);
+/**
+ * Reads a file as the member will, because its owner may have changed it. With flags, the member gets a copy that
+ * contains them, so that they hold for this run only, and also when it is started again by hand.
+ */
+async function readMemberFile(path: string, flags: MemberFlags): Promise<MemberFile> {
+  const logPath = path.replace(/yml$/, 'log');
+  const text = decodeText(readFileSync(path));
+  const own = await readMember(text, `${path} is not a valid configuration of a member`);
+  if (flags.size === 0) return { ...own, path, logPath };
+  const copy = { path: path.replace(/yml$/, 'with-flags.yml'), text: withFlags(text, flags) };
+  const member = await readMember(copy.text, 'the members cannot start with these flags');
+  writeFileSync(copy.path, copy.text, { mode: 0o600 });
+  return { ...member, path: copy.path, logPath };
+}
+
+async function readMember(text: string, refusal: string): Promise<Pick<MemberFile, 'name' | 'clientUrl'>> {
+  const words = ['--config-file', 'member.yml'];
+  const plan = await readConfig({ words, environment: {}, readFile: () => text, versionText: () => '' });
+  if (plan.action !== 'serve')
+    throw new ConfigError('invalid', `${refusal}${'reason' in plan ? `: ${plan.reason}` : ''}`);
   const { name, advertiseClientUrls } = plan.config;
-  return { path, name, clientUrl: advertiseClientUrls[0]?.text ?? '', logPath: path.replace(/yml$/, 'log') };
+  return { name, clientUrl: advertiseClientUrls[0]?.text ?? '' };
 }

@@ -21,9 +21,14 @@ export function flagsOfStart(words: readonly string[]): readonly string[] | unde
 /**
  * Parses flags like etcd's sub-commands, which differ from the server: flags have two dashes, and a list can be given
  * in several parts. Words that are not flags are ignored. Throws a `ConfigError` with code `usage`.
+ *
+ * @param given receives the text of each flag that was given
  */
-export function parseFlags<Flags extends FlagTable>(flags: Flags, words: readonly string[]): ParsedFlags<Flags> {
-  const given = new Map<string, string>();
+export function parseFlags<Flags extends FlagTable>(
+  flags: Flags,
+  words: readonly string[],
+  given = new Map<string, string>(),
+): ParsedFlags<Flags> {
   const { wantsHelp } = parseArguments<string>(words, {
     find: (name) => (Object.hasOwn(flags, name) ? name : undefined),
     findShort: () => undefined,
