@@ -50,6 +50,7 @@ export const layers = {
     'browsing',
     'certificates',
     'discovery',
+    'grpc-server',
     'http2',
     'kubernetes-objects',
     'snapshot',

@@ -150,7 +150,7 @@ importers:
         specifier: workspace:^
         version: link:../../packages/go-duration
       '@quorate/grpc-server':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/grpc-server
       '@quorate/http2':
         specifier: workspace:^
@@ -400,6 +400,9 @@ importers:
       '@quorate/go-duration':
         specifier: workspace:^
         version: link:../go-duration
+      '@quorate/grpc-server':
+        specifier: workspace:*
+        version: link:../grpc-server
       '@quorate/http2':
         specifier: workspace:^
         version: link:../http2

@@ -1,9 +1,9 @@
-import { once } from 'node:events';
-import { connect as connectPlain, type Socket } from 'node:net';
+import { connect as connectPlain } from 'node:net';
 import { connectTls, type TlsConnectOptions } from '@quorate/certificates';
 import { type EndpointAddress, placeOf } from '@quorate/client-core';
 import { keepAlive } from '@quorate/grpc-server';
-import { type ClientHandler, Http2ClientConnection, SocketTransport } from '@quorate/http2';
+import { handshake } from '@quorate/grpc-server/internal';
+import type { ClientHandler, Http2ClientConnection } from '@quorate/http2';
 
 /** Time limit for connecting to an endpoint, including the TLS handshake, in milliseconds. */
 const dialMsMax = 5_000;
@@ -29,30 +29,11 @@ export async function dial(
     ? connectTls({ servername, ...place, ...tls, ALPNProtocols: ['h2'] })
     : connectPlain(place);
   keepAlive(socket);
-  // The caller is told by a rejection. Without a listener, the error would end the process.
-  socket.on('error', () => {});
   const timeout = setTimeout(() => socket.destroy(new Error(`no connection within ${dialMsMax / 1_000} s`)), dialMsMax);
   try {
-    await once(socket, address.secure ? 'secureConnect' : 'connect');
-    return await speakHttp2(socket, handler);
+    const limits = { concurrentStreamsMax: streamsMax, streamWindowBytes };
+    return await handshake(socket, address.secure, handler, { limits });
   } finally {
     clearTimeout(timeout);
   }
-}
-
-function speakHttp2(socket: Socket, handler: Omit<ClientHandler, 'onReady'>): Promise<Http2ClientConnection> {
-  return new Promise((resolve, reject) => {
-    new Http2ClientConnection(
-      new SocketTransport(socket),
-      {
-        ...handler,
-        onReady: resolve,
-        onClose(connection, reason) {
-          reject(new Error(reason.message || 'the connection was closed before the HTTP/2 handshake'));
-          handler.onClose?.(connection, reason);
-        },
-      },
-      { limits: { concurrentStreamsMax: streamsMax, streamWindowBytes } },
-    );
-  });
 }

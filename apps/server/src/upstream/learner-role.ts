@@ -1,7 +1,7 @@
 import type { EndpointAddress } from '@quorate/client-core';
+import { callHeaders, UpstreamCall } from '@quorate/grpc-server/internal';
 import type { Http2ClientConnection } from '@quorate/http2';
 import { services } from '@quorate/protocol';
-import { callHeaders, UpstreamCall } from './upstream-call.ts';
 
 const { Status } = services['etcdserverpb.Maintenance'];
 

@@ -7,10 +7,16 @@ import {
   Rotation,
 } from '@quorate/client-core';
 import { type Call, type EncodedMessage, isRpcError, RpcError, StatusCode } from '@quorate/grpc-server';
+import {
+  type AnswerHandler,
+  callHeaders,
+  type MessageLimits,
+  NoAnswerError,
+  UpstreamCall,
+} from '@quorate/grpc-server/internal';
 import type { HeaderField, Http2ClientConnection } from '@quorate/http2';
 import { hostTimerMsMax } from '@quorate/ports';
 import { type MethodDescriptor, services } from '@quorate/protocol';
-import { type AnswerHandler, callHeaders, type MessageLimits, NoAnswerError, UpstreamCall } from './upstream-call.ts';
 import { type ConnectionSettings, UpstreamMember } from './upstream-member.ts';
 
 /** How long a call waits for a connection by default, in milliseconds: long enough for a member to restart. */

@@ -107,6 +107,11 @@ it('does not repeat a write that may have been executed', async () => {
   expect(calls).toEqual(['Put']);
 });
 
+it('does not take a status without a message for an empty response', async () => {
+  answers = [{ code: 0, text: '' }];
+  expect(await run('put', 'greeting', 'hello')).toMatchObject({ code: 1 });
+});
+
 it.each(['compaction --physical 5', 'defrag', 'endpoint hashkv'])(
   '%s takes as long as it needs, unless etcdctl or a flag sets a limit',
   async (command) => {

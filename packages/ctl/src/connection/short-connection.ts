@@ -1,14 +1,34 @@
-import { type ClientOptions, type EndpointAddress, parseEndpoint, proxyFor } from '@quorate/client/raw';
+import { connect, type Socket } from 'node:net';
+import {
+  type ClientOptions,
+  type EndpointAddress,
+  errorFromStatus,
+  parseEndpoint,
+  proxyFor,
+  type TlsOptions,
+} from '@quorate/client/raw';
+import { type CallStatus, placeOf, setTimer } from '@quorate/client-core';
+import { callHeaders, handshake, NoAnswerError, UpstreamCall } from '@quorate/grpc-server/internal';
 import type { Http2ClientConnection } from '@quorate/http2';
 import type { MethodDescriptor } from '@quorate/protocol';
-import { openHttp2 } from './open-http2.ts';
-import { type ShortCallOptions, shortCall } from './short-call.ts';
 
 /** How long connecting may take, in milliseconds. After that, the client takes over, which tries again and again. */
 const connectMsMax = 500;
 
 /** After this many silent milliseconds, a server or something on the way may have dropped the connection. */
 const silentMsMax = 5_000;
+
+/** The member limits the size of requests, and a command prints a response of any size. */
+const messageLimits = { sendBytesMax: Number.POSITIVE_INFINITY, receiveBytesMax: Number.POSITIVE_INFINITY };
+
+const unavailable = (details: string): CallStatus => ({ code: 14, details });
+const deadlineExceeded: CallStatus = { code: 4, details: 'Deadline exceeded' };
+
+interface ShortCallOptions {
+  readonly readOnly: boolean;
+  readonly timeoutMs: number;
+  readonly signal: AbortSignal;
+}
 
 /**
  * A connection for the few calls of a short command. The client does the same and much more, but loading it, with
@@ -53,13 +73,44 @@ export class ShortConnection implements Disposable {
    *
    * @throws {EtcdError} like the client's
    */
-  unary<Request, Response>(
+  async unary<Request, Response>(
     method: MethodDescriptor<Request, Response>,
     request: Request,
-    options: ShortCallOptions,
+    { readOnly, timeoutMs, signal }: ShortCallOptions,
   ): Promise<Response> {
     this.#usedMs = performance.now();
-    return shortCall(this.#connection, this.#address, method, request, options);
+    const message = method.request.encode(request);
+    const { promise, resolve, reject } = Promise.withResolvers<Response>();
+    const fail = (status: CallStatus) =>
+      reject(errorFromStatus(status, { method: method.path, endpoint: this.#address.name, readOnly }));
+    let response: Uint8Array | undefined;
+    const headers = callHeaders(this.#address, method.path, { headers: [], timeoutMs });
+    const call = new UpstreamCall(this.#connection, headers, messageLimits, {
+      message(bytes) {
+        response = bytes;
+      },
+      end(error) {
+        if (error instanceof NoAnswerError) return fail(unavailable('Connection dropped'));
+        if (error !== undefined) return fail({ code: error.code, details: error.message });
+        if (response === undefined) return fail(unavailable('No message received'));
+        try {
+          resolve(method.response.decode(response));
+        } catch (cause) {
+          fail(unavailable(String(cause)));
+        }
+      },
+    });
+    const abort = () => fail(unavailable('aborted'));
+    const timer = setTimer(timeoutMs, () => fail(deadlineExceeded));
+    signal.addEventListener('abort', abort);
+    try {
+      call.write(message, true);
+      return await promise;
+    } finally {
+      timer.cancel();
+      signal.removeEventListener('abort', abort);
+      call.cancel();
+    }
   }
 
   [Symbol.dispose](): void {
@@ -80,4 +131,40 @@ function addressesOf({ endpoints, tls, credentials }: ClientOptions): readonly E
 
 function isBehindProxy({ host, target }: EndpointAddress): boolean {
   return host !== '' && proxyFor(host, target.slice(target.lastIndexOf(':') + 1)) !== undefined;
+}
+
+/** @param giveUp ends the attempt, but not the connection once there is one */
+async function openHttp2(
+  address: EndpointAddress,
+  tls: TlsOptions | undefined,
+  giveUp: AbortSignal,
+): Promise<Http2ClientConnection> {
+  const socket = address.secure ? await tlsSocket(address, tls ?? {}) : connect(placeOf(address));
+  const stop = () => socket.destroy(new Error('no longer needed'));
+  const opening = handshake(socket, address.secure);
+  if (giveUp.aborted) stop();
+  giveUp.addEventListener('abort', stop);
+  try {
+    return await opening;
+  } finally {
+    giveUp.removeEventListener('abort', stop);
+  }
+}
+
+async function tlsSocket(
+  address: EndpointAddress,
+  { ca, cert, key, serverName, insecureSkipVerify }: TlsOptions,
+): Promise<Socket> {
+  // Loaded only here, because Node's TLS takes as long as everything else together.
+  const { authoritiesIn, connectTls } = await import('@quorate/certificates');
+  return connectTls({
+    ...placeOf(address),
+    servername: serverName ?? (address.ip === undefined ? address.host : ''),
+    ALPNProtocols: ['h2'],
+    // An empty list keeps OpenSSL from reading the authorities of Node.js.
+    ca: [],
+    cert: cert && Buffer.from(cert),
+    key: key && Buffer.from(key),
+    ...(insecureSkipVerify ? { rejectUnauthorized: false } : { authorities: () => authoritiesIn(ca) }),
+  });
 }

@@ -1,8 +1,8 @@
 import { isRpcError, type RpcError, StatusCode } from '@quorate/grpc-server';
+import type { UpstreamCall } from '@quorate/grpc-server/internal';
 import type { HeaderField } from '@quorate/http2';
 import { LeaseKeepAliveRequest, LeaseKeepAliveResponse, services } from '@quorate/protocol';
 import type { Upstream } from '../../upstream/upstream.ts';
-import type { UpstreamCall } from '../../upstream/upstream-call.ts';
 
 const { path } = services['etcdserverpb.Lease'].LeaseKeepAlive;
 

@@ -1,7 +1,7 @@
 import { RpcError, StatusCode } from '@quorate/grpc-server';
 import { Event, KeyValue, ResponseHeader, WatchRequest, WatchResponse } from '@quorate/protocol';
 import type { Upstream } from '../../upstream/upstream.ts';
-import type { AnswerHandler, UpstreamCall } from '../../upstream/upstream-call.ts';
+import type { AnswerHandler, UpstreamCall } from '@quorate/grpc-server/internal';
 
 /** A watch on the fake member. */
 export interface FakeStream {

@@ -1,10 +1,10 @@
 import { backoffMs, type EtcdErrorCode, type KeySpace, setTimer, type Timer } from '@quorate/client-core';
 import { isRpcError, type RpcError } from '@quorate/grpc-server';
+import type { UpstreamCall } from '@quorate/grpc-server/internal';
 import type { HeaderField } from '@quorate/http2';
 import { Event, FilterType, services, WatchCreateRequest, WatchRequest, type WatchResponse } from '@quorate/protocol';
 import { limits } from '@quorate/sharing';
 import { meaningOf, type Upstream } from '../../upstream/upstream.ts';
-import type { UpstreamCall } from '../../upstream/upstream-call.ts';
 import type { ClusterView } from '../cluster-view.ts';
 import type { FollowedWatch, Follower, WatchedRange } from './follower.ts';
 import { type EventMemory, RecentEvents } from './recent-events.ts';

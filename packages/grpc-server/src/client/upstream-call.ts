@@ -1,15 +1,3 @@
-import type { EndpointAddress } from '@quorate/client-core';
-import {
-  decodeStatusMessage,
-  type EncodedMessage,
-  etcdError,
-  frameMessage,
-  MessageReader,
-  messageBytes,
-  ReceiveBuffer,
-  RpcError,
-  StatusCode,
-} from '@quorate/grpc-server';
 import {
   type ClientStream,
   ErrorCode,
@@ -19,6 +7,13 @@ import {
   type ResponseHandler,
   type ResponseHeaders,
 } from '@quorate/http2';
+import { etcdError } from '../etcd/etcd-errors.ts';
+import { type EncodedMessage, frameMessage, messageBytes } from '../message/framing.ts';
+import { MessageReader } from '../message/message-reader.ts';
+import { ReceiveBuffer } from '../message/receive-buffer.ts';
+import { RpcError } from '../status/rpc-error.ts';
+import { StatusCode } from '../status/status-code.ts';
+import { decodeStatusMessage } from '../status/status-message.ts';
 
 /** Receives a member's answer to a call. */
 export interface AnswerHandler {
@@ -45,7 +40,7 @@ export interface MessageLimits {
 
 /** Returns the headers of a call. */
 export function callHeaders(
-  { host, target, secure }: EndpointAddress,
+  { host, target, secure }: { readonly host: string; readonly target: string; readonly secure: boolean },
   path: string,
   { headers, timeoutMs }: { readonly headers: readonly HeaderField[]; readonly timeoutMs?: number | undefined },
 ): readonly HeaderField[] {
@@ -128,7 +123,8 @@ export class UpstreamCall implements ResponseHandler {
 
   onHeaders(_stream: ClientStream, headers: ResponseHeaders, endStream: boolean): void {
     if (headers.status < 200) return;
-    if (headers.status !== 200) this.#end(new RpcError(StatusCode.Unavailable, `answered with HTTP ${headers.status}`));
+    if (headers.status !== 200)
+      this.#end(new RpcError(StatusCode.Unavailable, `Received HTTP status code ${headers.status}`));
     else if (endStream) this.#end(statusOf(headers.fields));
   }
 
