@@ -1,5 +1,5 @@
-// A service announces its address, and a caller keeps a list of all instances. The address comes back by itself after an
-// outage that was longer than its lease.
+// A service announces its address, and a caller keeps a list of all instances. The address comes back by itself
+// after an outage that was longer than its lease.
 
 import { once } from 'node:events';
 import { prefix, register, text } from '@quorate/client';

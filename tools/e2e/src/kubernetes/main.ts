@@ -1,6 +1,6 @@
 // Runs the control plane of Kubernetes on a cluster of three members, with nodes that only claim to run their pods.
-// The leader is killed, then frozen (each member in turn with QUORATE_CASES=many), and at last the API server is killed.
-// Every time, a deployment must replace all of its pods. Nothing that was acknowledged may be missing afterwards.
+// The leader is killed, then frozen (each member in turn with QUORATE_CASES=many), and at last the API server is
+// killed. Every time, a deployment must replace all of its pods. No acknowledged write may be missing afterwards.
 //
 //   node --conditions=@quorate/source tools/e2e/src/kubernetes/main.ts PROGRAMS WORK  called by tools/e2e/kubernetes.sh
 
