@@ -25,7 +25,7 @@ importers:
   apps/console:
     dependencies:
       '@quorate/browsing':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/browsing
       '@quorate/grpc-server':
         specifier: workspace:^
@@ -52,24 +52,15 @@ importers:
       '@quorate/kubernetes-objects':
         specifier: workspace:*
         version: link:../../packages/kubernetes-objects
-      '@types/papaparse':
-        specifier: 5.5.3
-        version: 5.5.3
       diff:
         specifier: 9.0.0
         version: 9.0.0
-      papaparse:
-        specifier: 5.7.2
-        version: 5.7.2
       preact:
         specifier: 11.3.0
         version: 11.3.0
       vite:
         specifier: 8.3.8
         version: 8.3.8(@types/node@26.6.6)(yaml@2.9.1)
-      yaml:
-        specifier: 2.9.1
-        version: 2.9.1
 
   apps/ctl:
     dependencies:
@@ -174,7 +165,7 @@ importers:
         specifier: workspace:^
         version: link:../../packages/ports
       '@quorate/protocol':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/protocol
       '@quorate/raft':
         specifier: workspace:^
@@ -272,7 +263,7 @@ importers:
         specifier: workspace:^
         version: link:../ports
       '@quorate/protocol':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../protocol
       '@quorate/sharing':
         specifier: workspace:^
@@ -325,11 +316,24 @@ importers:
   packages/browsing:
     dependencies:
       '@quorate/protocol':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../protocol
       jsonc-parser:
         specifier: 3.3.1
         version: 3.3.1
+      papaparse:
+        specifier: 5.7.2
+        version: 5.7.2
+      yaml:
+        specifier: 2.9.1
+        version: 2.9.1
+    devDependencies:
+      '@types/papaparse':
+        specifier: 5.5.3
+        version: 5.5.3
+      fast-check:
+        specifier: 4.10.2
+        version: 4.10.2
 
   packages/certificates:
     devDependencies:
@@ -383,7 +387,7 @@ importers:
   packages/ctl:
     dependencies:
       '@quorate/browsing':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../browsing
       '@quorate/certificates':
         specifier: workspace:^
@@ -416,7 +420,7 @@ importers:
         specifier: workspace:^
         version: link:../ports
       '@quorate/protocol':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../protocol
       '@quorate/snapshot':
         specifier: workspace:^

@@ -1,4 +1,5 @@
 export { compareBytes, isOpenEnd, prefixEnd } from '@quorate/protocol/key-order';
+export { fromBase64 } from './base64.ts';
 export { claimsToBeJson, jsonProblem } from './json-problem.ts';
 export { joinedRanges, type KeyRange, overlapOf } from './key-ranges.ts';
-export { fromBase64, type PrintedPair, readPrintedPairs } from './printed-pairs.ts';
+export { type PrintedPair, readPrintedPairs } from './printed-pairs.ts';

@@ -1,4 +1,4 @@
-import { printParseErrorCode, visit } from 'jsonc-parser';
+import { type ParseErrorCode, printParseErrorCode, visit } from 'jsonc-parser';
 
 /**
  * Whether a text starts as JSON objects and arrays do. Templates (`{{`) and sections of INI files (`[name]`) do not.
@@ -26,6 +26,11 @@ const reasons: Readonly<Record<string, string>> = {
   InvalidCharacter: 'this character must be escaped',
 };
 
+/** An error of the parser in words. */
+export function jsonReason(code: ParseErrorCode | undefined): string {
+  return (code && reasons[printParseErrorCode(code)]) ?? 'unexpected text';
+}
+
 /** Says where a text stops being JSON, and why; `undefined` if it is JSON. Takes milliseconds for a megabyte. */
 export function jsonProblem(text: string): string | undefined {
   try {
@@ -44,7 +49,7 @@ function firstProblem(text: string): string | undefined {
       text,
       {
         onError: (code, _offset, _length, line, character) => {
-          first = `Line ${line + 1}, column ${character + 1}: ${reasons[printParseErrorCode(code)] ?? 'unexpected text'}.`;
+          first = `Line ${line + 1}, column ${character + 1}: ${jsonReason(code)}.`;
           throw new Error(first);
         },
       },

@@ -1,3 +1,5 @@
+import { fromBase64 } from './base64.ts';
+
 type Bytes = Uint8Array<ArrayBuffer>;
 
 /** Bytes as `get` prints them: base64 in JSON, otherwise text or, if they are not text, `{ base64: … }`. */
@@ -12,7 +14,11 @@ export interface PrintedPair {
 const base64 = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/;
 const encoder = new TextEncoder();
 
-/** Reads the keys and values that `get` has printed with `-w json` or `-w yaml`. */
+/**
+ * Reads the keys and values that `get` has printed with `-w json` or `-w yaml`.
+ *
+ * @deprecated It guesses whether JSON contains text or base64. Use `quoratectl import`, which does not.
+ */
 export function readPrintedPairs(
   pairs: readonly PrintedPair[],
   format: 'json' | 'yaml',
@@ -28,11 +34,4 @@ export function readPrintedPairs(
     return isEncoded ? fromBase64(part) : encoder.encode(part);
   };
   return pairs.map(({ key, value }) => ({ key: bytesOf(key), value: bytesOf(value) }));
-}
-
-export function fromBase64(text: string): Bytes {
-  const binary = atob(text);
-  const bytes = new Uint8Array(binary.length);
-  for (let i = 0; i < binary.length; i++) bytes[i] = binary.charCodeAt(i);
-  return bytes;
 }

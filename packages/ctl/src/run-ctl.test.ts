@@ -122,7 +122,7 @@ it('the help of every command of quoratectl has the formats and the saved cluste
 it('the help of a command has only the formats that it supports', async () => {
   const formatsOf = async (...command: readonly string[]) =>
     /set the output format \(([^)]*)\)/.exec((await run('quoratectl', [...command, '--help'])).stdout)?.[1];
-  expect(await formatsOf('get')).toBe('fields, json, protobuf, raw, simple, yaml');
+  expect(await formatsOf('get')).toBe('csv, fields, json, jsonl, protobuf, raw, simple, yaml');
   expect(await formatsOf('lease', 'timetolive')).toBe('fields, json, protobuf, simple, yaml');
   expect(await formatsOf('endpoint', 'status')).toBe('fields, json, simple, table, yaml');
 });

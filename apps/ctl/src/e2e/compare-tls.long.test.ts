@@ -1,7 +1,9 @@
+import { readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { bothDo } from './compare-step.ts';
 import { alone, Ground } from './ground.ts';
 import { Authority } from './harness.ts';
+import { runTool } from './run-tool.ts';
 import { badTls } from './steps/bad-tls.ts';
 import { everyCommand } from './steps/every-command.ts';
 
@@ -41,4 +43,13 @@ describe('as etcdctl, with wrong TLS settings', () => {
     const { etcd, ours } = await bothDo(ground, step);
     expect(ours).toEqual(etcd);
   });
+});
+
+it('certificates and keys may have a byte order mark', async () => {
+  const flags = ground.place('ours').flags.map((word) => {
+    if (!word.startsWith('/')) return word;
+    writeFileSync(`${word}.marked`, `\ufeff${readFileSync(word, 'utf8')}`);
+    return `${word}.marked`;
+  });
+  expect(await runTool('ours', 'quoratectl', [...flags, 'member', 'list'])).toMatchObject({ code: 0, stderr: '' });
 });

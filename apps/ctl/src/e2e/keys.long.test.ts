@@ -81,6 +81,38 @@ it('writes the keys in a file that differ', async () => {
   expect((await run(['get', '--prefix', 'i/', '--print-value-only'])).stdout).toBe('old\nold\nold\n');
 });
 
+it.each(['yaml', 'json', 'json --decode', 'jsonl', 'csv'])('imports what get prints with -w %s', async (format) => {
+  await using client = new EtcdClient({ endpoints: member.endpoint });
+  const words = ['--prefix', '/app/', '-w', ...format.split(' ')];
+  const imported = (stdin: string) =>
+    runTool('ours', 'quoratectl', ['--endpoints', member.endpoint, 'import', '-'], { stdin });
+  const stored = async () => (await run(['get', '--prefix', '/app/', '-w', 'jsonl'])).stdout;
+  await client.kv.delete(prefix('/app/'));
+  // Both are valid base64 too.
+  await client.kv.put('/app/env', 'prod');
+  for (const values of [[], ['', ' \n', '0400', '\ufeff a,"b"\r\n', Uint8Array.of(0xff)]]) {
+    for (const [index, value] of values.entries()) await client.kv.put(`/app/${index}`, value);
+    const [before, printed] = [await stored(), (await run(['get', ...words])).stdout];
+    expect((await imported((await run(['get', '--keys-only', ...words])).stdout)).code).toBe(128);
+    expect(await stored()).toBe(before);
+    await client.kv.delete(prefix('/app/'));
+    expect((await imported(printed)).code).toBe(0);
+    expect(await stored()).toBe(before);
+  }
+  await client.kv.delete(prefix('/app/'));
+});
+
+it('does not store the byte order mark or the encoding of an editor', async () => {
+  const saving = (bytes: string) => ({ EDITOR: `printf '${bytes}' >` });
+  await run(['put', 'marked', 'old']);
+  await run(['edit', 'marked'], saving('\\357\\273\\277new'));
+  expect((await run(['edit', 'marked'], saving('caf\\351'))).stderr).toContain('line 1: this is not valid UTF-8');
+  expect((await run(['get', 'marked', '-w', 'raw'])).stdout).toBe('new');
+  const stdin = '\ufeffvalue("marked") = "new"\r\n\r\n\r\n\r\n';
+  const { stdout } = await runTool('ours', 'quoratectl', ['--endpoints', member.endpoint, 'txn'], { stdin });
+  expect(stdout.toString()).toBe('SUCCESS\n');
+});
+
 it('writes exactly the value with -w raw', async () => {
   await run(['put', 'raw', 'no line break']);
   expect((await run(['get', 'raw', '-w', 'raw'])).stdout).toBe('no line break');

@@ -1,8 +1,8 @@
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { decodeText } from '@quorate/protocol/internal';
 import { ConfigError } from '../config/config-error.ts';
-import { decodeText } from '../config/decode-text.ts';
 import { readConfig } from '../config/read-config.ts';
 import { freePorts } from '../embed/free-ports.ts';
 import { type MemberFlags, withFlags } from './member-flags.ts';

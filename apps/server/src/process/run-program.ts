@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { isatty } from 'node:tty';
 import { endProgram } from '@quorate/node-ports';
-import { decodeText } from '../config/decode-text.ts';
+import { decodeText } from '@quorate/protocol/internal';
 import { type ProgramPlan, readConfig } from '../config/read-config.ts';
 import type { LogSettings, ServerConfig } from '../config/server-config.ts';
 import { visibleArguments } from '../config/visible-arguments.ts';

@@ -1,4 +1,5 @@
 import { createCipheriv, createDecipheriv, hkdfSync } from 'node:crypto';
+import { decodeText } from '@quorate/protocol/internal';
 import { BackupError } from '../backup-error.ts';
 
 const keyBytes = 32;
@@ -15,7 +16,7 @@ export class EncryptionKey {
   /** Reads a key file: 32 bytes, raw, in hexadecimal or in base64. `openssl rand -base64 32` makes one. */
   static parse(content: Uint8Array): EncryptionKey {
     if (content.length === keyBytes) return new EncryptionKey(Uint8Array.from(content));
-    const text = Buffer.from(content).toString('latin1').trim();
+    const text = decodeText(content).trim();
     const secret = /^[\da-f]{64}$/i.test(text) ? Buffer.from(text, 'hex') : Buffer.from(text, 'base64');
     if (secret.length === keyBytes && /^[\w+/=-]+$/.test(text)) return new EncryptionKey(secret);
     throw new BackupError(

@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
@@ -88,4 +88,11 @@ it('says which names it knows', async () => {
   expect(await run('cluster use nowhere')).toBe(
     'Error: there is no saved cluster "nowhere"\nHint: The saved ones are production.\n',
   );
+});
+
+it.each(['utf8', 'utf16le'] as const)('the file may have a byte order mark, in %s', async (encoding) => {
+  await run('cluster save one --endpoints one:2379');
+  const path = join(folder, 'quorate', 'clusters.json');
+  writeFileSync(path, `\ufeff${readFileSync(path, 'utf8')}`, encoding);
+  expect(await run('where --cluster-name one')).toContain('"endpoints":["one:2379"]');
 });

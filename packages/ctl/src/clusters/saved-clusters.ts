@@ -1,5 +1,6 @@
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { decodeText } from '@quorate/protocol/internal';
 import { CtlError, exitCode } from '../ctl-error.ts';
 import { systemReason } from '../text/system-reason.ts';
 
@@ -41,7 +42,7 @@ export function readSavedClusters(environment: Environment): SavedClusters {
 
 function textOf(path: string): string | undefined {
   try {
-    return readFileSync(path, 'utf8');
+    return decodeText(readFileSync(path));
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'ENOENT' || code === 'ENOTDIR') return undefined;

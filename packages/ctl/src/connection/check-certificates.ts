@@ -92,6 +92,7 @@ function isPrivateKey(type: string | undefined): boolean {
 function blocksOf(bytes: Uint8Array): PemBlock[] {
   const found = Buffer.from(bytes)
     .toString('latin1')
-    .matchAll(/^-----BEGIN ([A-Z0-9 ]+)-----\r?\n[\s\S]*?^-----END \1-----/gm);
+    // A byte order mark may precede each of the files that were joined into this one.
+    .matchAll(/(?<=^|^\xef\xbb\xbf)-----BEGIN ([A-Z0-9 ]+)-----\r?\n[\s\S]*?^-----END \1-----/gm);
   return Array.from(found, ([text, type = '']) => ({ type, text }));
 }

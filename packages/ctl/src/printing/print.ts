@@ -5,7 +5,7 @@ import { drawTable, type Table } from '../format/table.ts';
 import { TextWriter } from './text-writer.ts';
 
 /** The formats of `--write-out`. */
-export const outputFormats = ['fields', 'json', 'protobuf', 'raw', 'simple', 'table', 'yaml'] as const;
+export const outputFormats = ['csv', 'fields', 'json', 'jsonl', 'protobuf', 'raw', 'simple', 'table', 'yaml'] as const;
 export type OutputFormat = (typeof outputFormats)[number];
 
 /**
@@ -29,6 +29,8 @@ export interface Answer {
   /** One `"Name" : value` per line. */
   readonly fields?: ((out: TextWriter) => void) | undefined;
   readonly json?: (() => GoJson) | undefined;
+  /** What is printed instead of `json` where keys and values are text. */
+  readonly decoded?: (() => GoJson) | undefined;
   /** The encoded bytes of the server's response. */
   readonly protobuf?: (() => Uint8Array) | undefined;
   /** Stored bytes and nothing else, not even a line break. */
@@ -51,11 +53,11 @@ export async function print(context: CommandContext, answer: Answer): Promise<vo
   } else if (format === 'fields' && answer.fields) {
     answer.fields(out);
   } else if (format === 'json' && answer.json) {
-    const value = answer.json();
+    const value = (decode && answer.decoded?.()) || answer.json();
     out.line(() => goJsonParts(value, decode ? readable : undefined));
   } else if (format === 'yaml' && answer.json) {
     const { yamlText } = await import('../format/yaml-text.ts');
-    out.put(yamlText(readable(answer.json())));
+    out.put(yamlText(readable(answer.decoded?.() ?? answer.json())));
   } else if (format === 'protobuf' && answer.protobuf) {
     out.put(answer.protobuf());
   } else if (format === 'raw' && answer.raw) {

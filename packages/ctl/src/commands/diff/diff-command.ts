@@ -18,7 +18,7 @@ export const diffCommand: CommandSpec = {
     intFlag('rev', 0, 'Revision of the keys (default: the latest)'),
     intFlag('to-rev', 0, 'Revision of the keys to compare with (default: the latest)'),
     stringFlag('to-cluster', '', 'Saved cluster to compare with', { completes: 'clusters' }),
-    stringFlag('to-file', '', 'File to compare with, as printed by `get` with -w json or -w yaml'),
+    stringFlag('to-file', '', 'File to compare with, as `import` reads it'),
     boolFlag('keys-only', 'Show only which keys differ'),
     boolFlag('exit-code', 'End with status 1 if anything differs'),
   ],

@@ -3,6 +3,7 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { RangeRequest, services } from '@quorate/protocol';
+import { decodeText } from '@quorate/protocol/internal';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { badArguments, CtlError, exitCode } from '../../ctl-error.ts';
@@ -52,7 +53,7 @@ async function editText(
   for (let last = text; ; ) {
     await writeFile(file, note === '' ? text : withNote(last, note), { mode: 0o600 });
     await runEditor(io, file);
-    const lines = (await readFile(file, 'utf8')).split('\n').filter((line) => note === '' || line !== commentOf(note));
+    const lines = (await savedText(file, text)).split('\n').filter((line) => note === '' || line !== commentOf(note));
     const edited = withSameEnd(lines.join('\n'), text);
     if (edited === text) return undefined;
     try {
@@ -62,6 +63,19 @@ async function editText(
       if (edited === last) throw new CtlError(exitCode.error, `${message}. Nothing was written`);
       [last, note] = [edited, message];
     }
+  }
+}
+
+/** What the editor has saved. It has a byte order mark only if the value had one. */
+async function savedText(file: string, before: string): Promise<string> {
+  const saved = await readFile(file);
+  try {
+    return (
+      (before.startsWith('\ufeff') && saved.toString('utf8', 0, 3) === '\ufeff' ? '\ufeff' : '') +
+      decodeText(saved, true)
+    );
+  } catch (error) {
+    throw new CtlError(exitCode.error, `${(error as Error).message}. Nothing was written`);
   }
 }
 

@@ -28,7 +28,8 @@ export const keysCommands: readonly CommandSpec[] = [
   {
     name: 'import',
     parameters: '<file>',
-    short: 'Writes the keys in a file, as printed by `get` with -w json or -w yaml',
+    short:
+      'Writes the keys in a file, as printed by `get` with -w yaml, json, jsonl or csv, or exported by the console',
     long: [
       'Writes the keys in a file that differ from those in the cluster. Other keys stay as they are. For example:',
       '',

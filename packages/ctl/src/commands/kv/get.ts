@@ -1,12 +1,21 @@
-import { type RangeRequest, RangeResponse, services } from '@quorate/protocol';
+import { KeyValue, type RangeRequest, RangeResponse, services } from '@quorate/protocol';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { badArguments, CtlError, exitCode } from '../../ctl-error.ts';
+import type { GoJson } from '../../format/go-json.ts';
+import { messageJson } from '../../format/message-json.ts';
+import { untyped } from '../../printing/message-answer.ts';
 import { print } from '../../printing/print.ts';
 import { TextWriter } from '../../printing/text-writer.ts';
 import { explainNothing } from './explain-nothing.ts';
 import { rangeAnswer } from './kv-answers.ts';
 import { rangeRequest } from './range-request.ts';
+
+/** The formats in which the console exports keys, by their names for `--write-out`. */
+const exportFormats = new Map<string, 'csv' | 'json'>([
+  ['csv', 'csv'],
+  ['jsonl', 'json'],
+]);
 
 /** `get <key> [range_end]` */
 export async function get(context: CommandContext): Promise<void> {
@@ -21,6 +30,8 @@ export async function get(context: CommandContext): Promise<void> {
   if (valueOnly && !['simple', 'yaml', 'raw'].includes(format)) {
     throw badArguments('print-value-only is only for `--write-out=simple`');
   }
+  if (request.keysOnly && exportFormats.has(format))
+    throw badArguments(`--keys-only is not for \`--write-out=${format}\``);
   if (flags.bool('stream')) return await stream(context, cluster, request, valueOnly);
   const response = await cluster.read(services['etcdserverpb.KV'].Range, request);
   await requireRaw(context, cluster, response);
@@ -29,12 +40,33 @@ export async function get(context: CommandContext): Promise<void> {
 }
 
 async function printRange(context: CommandContext, response: RangeResponse, valueOnly: boolean): Promise<void> {
-  if (!valueOnly || context.flags.string('write-out') !== 'yaml')
-    return print(context, { ...rangeAnswer(response, valueOnly), raw: () => response.kvs.map(({ value }) => value) });
-  const { valueDocuments } = await import('../../format/value-documents.ts');
+  const { flags, io } = context;
+  const format = flags.string('write-out');
+  const exported = exportFormats.get(format);
+  const values = () => response.kvs.map(({ value }) => value);
   const out = new TextWriter();
-  out.put(() => valueDocuments(response.kvs.map(({ value }) => value)));
-  await out.printTo(context.io.stdout);
+  if (exported !== undefined) {
+    const { fileStart, linesOf } = await import('@quorate/browsing/internal');
+    out.put(fileStart[exported]);
+    for (const pair of response.kvs) out.put(() => linesOf([pair], exported));
+  } else if (valueOnly && format === 'yaml') {
+    const { valueDocuments } = await import('../../format/value-documents.ts');
+    out.put(() => valueDocuments(values()));
+  } else {
+    const decoded = () => decodedJson(response, flags.bool('keys-only'));
+    return print(context, { ...rangeAnswer(response, valueOnly), raw: values, decoded });
+  }
+  await out.printTo(io.stdout);
+}
+
+/** For `import`, it names its encoding, and has empty values too. Then only --keys-only leaves values out. */
+function decodedJson(response: RangeResponse, keysOnly: boolean): GoJson {
+  const { header, ...rest } = messageJson(untyped(RangeResponse), { ...response, kvs: [] });
+  const kvs = response.kvs.map((pair) => ({
+    ...messageJson(untyped(KeyValue), pair),
+    ...(!keysOnly && { value: pair.value }),
+  }));
+  return { ...(header && { header }), encoding: 'text', ...(kvs.length > 0 && { kvs }), ...rest };
 }
 
 /** The simple format prints pairs as they arrive. The other formats need the complete response. */

@@ -10,7 +10,7 @@ export const kvCommands: readonly CommandSpec[] = [
     short: 'Gets the key or a range of keys',
     flags: getFlags,
     completes: ['keys'],
-    formats: ['fields', 'json', 'protobuf', 'raw', 'simple', 'yaml'],
+    formats: ['csv', 'fields', 'json', 'jsonl', 'protobuf', 'raw', 'simple', 'yaml'],
     load: async () => (await import('./get.ts')).get,
   },
   {

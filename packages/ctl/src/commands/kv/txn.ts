@@ -39,7 +39,8 @@ async function readTxn(context: CommandContext): Promise<TxnRequest> {
 async function readSection<T>(lines: LineReader, read: (line: string) => T | Promise<T>): Promise<T[]> {
   const items: T[] = [];
   for (;;) {
-    const line = await lines.next();
+    // A script that was saved on Windows may begin with a byte order mark.
+    const line = (await lines.next())?.replace(/^\ufeff/, '');
     if (line === undefined) {
       throw new CtlError(exitCode.invalidInput, 'EOF', 'End each of the three parts with an empty line.');
     }

@@ -1,10 +1,10 @@
+import type { ExchangeFormat } from '@quorate/browsing/internal';
 import { useState } from 'preact/hooks';
 import { DialogActions } from '../../parts/dialog-actions.tsx';
 import { plural } from '../../parts/format.ts';
 import { Dialog, Loading, Problem } from '../../parts/parts.tsx';
 import { saveFile } from '../../parts/save-file.ts';
 import { readPages } from '../read-pages.ts';
-import type { ExchangeFormat } from './exchange-format.ts';
 import { JobProgress } from './job-progress.tsx';
 import { KeyPreview } from './key-preview.tsx';
 import { useJob } from './use-job.ts';
@@ -31,7 +31,7 @@ export function ExportDialog({ ranges, revision, onClose }: ExportDialogProps) {
     event.preventDefault();
     if (overview === undefined) return;
     await job.start(async (signal, report) => {
-      const { fileStart, linesOf } = await import('./exchange-format.ts');
+      const { fileStart, linesOf } = await import('@quorate/browsing/internal');
       const parts = [new Blob([fileStart[format]])];
       let done = 0;
       for await (const { keyValues } of readPages(ranges, overview.revision, signal)) {

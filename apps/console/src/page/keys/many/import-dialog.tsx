@@ -17,12 +17,12 @@ export function ImportDialog({ onClose, onChange }: ImportDialogProps) {
     if (file === undefined) return;
     setError(undefined);
     try {
-      const { readEntries } = await import('./exchange-format.ts');
-      const found = readEntries(await file.text());
+      const { readEntries } = await import('@quorate/browsing/internal');
+      const found = readEntries(new Uint8Array(await file.arrayBuffer()));
       if (found.length === 0) throw new Error('The file has no keys.');
       setEntries(found);
     } catch (reason) {
-      setError(reason as Error);
+      setError(new Error(`${file.name}, ${(reason as Error).message}`));
     }
   };
   return (

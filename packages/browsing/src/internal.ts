@@ -1,0 +1,2 @@
+export { type ExchangeFormat, fileStart, linesOf } from './keys-file/export-lines.ts';
+export { readEntries } from './keys-file/read-entries.ts';

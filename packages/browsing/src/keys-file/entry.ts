@@ -1,0 +1,54 @@
+import { fromBase64 } from '../base64.ts';
+
+type Bytes = Uint8Array<ArrayBuffer>;
+
+/** A key and the value that it should get. */
+export interface Entry {
+  readonly key: Bytes;
+  readonly value: Bytes;
+}
+
+/** An entry, and where it is in the text of its file. */
+export interface FoundEntry extends Entry {
+  readonly offset: number;
+}
+
+/** How a file writes keys and values. The file says which: `prod` is valid as both. */
+export type Encoding = 'text' | 'base64';
+
+/** Something in a file that cannot be imported. */
+export class Mistake extends Error {
+  /** In the text of the file. */
+  readonly offset: number;
+
+  constructor(offset: number, problem: string) {
+    super(problem);
+    this.offset = offset;
+  }
+}
+
+const encoder = new TextEncoder();
+
+/** The encoding with this name. No name means text. */
+export function encodingOf(name: string, offset: number): Encoding {
+  if (name === '' || name === 'text') return 'text';
+  if (name === 'base64') return name;
+  throw new Mistake(offset, `the encoding must be text or base64, not ${JSON.stringify(name)}`);
+}
+
+/** @param advice how to correct what is not base64 */
+export function bytesOf(text: string, encoding: Encoding, offset: number, advice = ''): Bytes {
+  if (encoding === 'text') {
+    if (!text.isWellFormed()) throw new Mistake(offset, 'the text has half of a surrogate pair');
+    return encoder.encode(text);
+  }
+  // `atob` would skip spaces and accept missing padding, and so take most words for base64.
+  if (text.length % 4 === 0 && /^[A-Za-z0-9+/]*={0,2}$/.test(text)) return fromBase64(text);
+  throw new Mistake(offset, `${quoted(text)} is not base64${advice}`);
+}
+
+/** Enough of a text to find it in its file. */
+export function quoted(text: string): string {
+  const charactersMax = 200;
+  return JSON.stringify(text.length > charactersMax ? `${text.slice(0, charactersMax)}…` : text);
+}

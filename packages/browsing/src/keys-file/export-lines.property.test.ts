@@ -1,0 +1,25 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { fileStart, linesOf } from './export-lines.ts';
+import { readEntries } from './read-entries.ts';
+
+const special = [...'"\',;|= \t\r\n\0#{-\ufeff\u2028é\u{1f600}', 'key', 'value'];
+const text = fc.string({ unit: fc.constantFrom(...special), maxLength: 6 });
+const bytes = fc.oneof(
+  text.map((each) => new TextEncoder().encode(each)),
+  fc.uint8Array({ maxLength: 4 }),
+);
+const entries = fc.uniqueArray(fc.record({ key: bytes.filter(({ length }) => length > 0), value: bytes }), {
+  minLength: 1,
+  selector: ({ key }) => key.join(),
+});
+
+it.each(['json', 'csv'] as const)('what is exported as %s is imported as it was', (format) => {
+  fc.assert(
+    fc.property(entries, (all) => {
+      const file = fileStart[format] + linesOf(all.slice(0, 2), format) + linesOf(all.slice(2), format);
+      expect(readEntries(Buffer.from(file))).toEqual(all);
+    }),
+    { numRuns: process.env.QUORATE_CASES === 'many' ? 5000 : 100 },
+  );
+});

@@ -1,0 +1,43 @@
+import { toBase64 } from '../base64.ts';
+import { csvLines } from './csv.ts';
+
+/** How exported keys are written. `json` has one object a line. */
+export type ExchangeFormat = 'json' | 'csv';
+
+interface Pair {
+  readonly key: Uint8Array;
+  readonly value: Uint8Array;
+}
+
+/** A key as it is written. Bytes that are not text are in base64, and then so are both the key and the value. */
+interface Row {
+  readonly key: string;
+  readonly value: string;
+  readonly encoding?: 'base64';
+}
+
+const columns = ['key', 'value', 'encoding'] as const;
+
+/** What a file begins with. Spreadsheets recognise UTF-8 by the first character. */
+export const fileStart: Readonly<Record<ExchangeFormat, string>> = {
+  json: '',
+  csv: `\ufeff${columns.join(',')}\r\n`,
+};
+
+/** Writes keys and their values as lines of a file. */
+export function linesOf(pairs: readonly Pair[], format: ExchangeFormat): string {
+  if (pairs.length === 0) return '';
+  const rows = pairs.map(rowOf);
+  if (format === 'json') return `${rows.map((row) => JSON.stringify(row)).join('\n')}\n`;
+  return csvLines(rows.map((row) => columns.map((column) => row[column] ?? '')));
+}
+
+const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
+
+function rowOf({ key, value }: Pair): Row {
+  try {
+    return { key: decoder.decode(key), value: decoder.decode(value) };
+  } catch {
+    return { key: toBase64(key), value: toBase64(value), encoding: 'base64' };
+  }
+}

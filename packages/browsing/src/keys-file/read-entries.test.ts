@@ -1,0 +1,132 @@
+import { describe, expect, it } from 'vitest';
+import { fileStart, linesOf } from './export-lines.ts';
+import { readEntries } from './read-entries.ts';
+
+/** The entries as `key=value`, with a character for each byte. */
+function read(file: string | Uint8Array): string[] {
+  const shown = (bytes: Uint8Array) => Buffer.from(bytes).toString('latin1');
+  return readEntries(Buffer.from(file)).map(({ key, value }) => `${shown(key)}=${shown(value)}`);
+}
+
+const yaml = (...lines: readonly string[]) =>
+  `---\nheader:\n  revision: 7\nkvs:\n  - key: /a\n    ${lines.join('\n    ')}\n`;
+const json = (...kvs: readonly object[]) => JSON.stringify({ header: {}, kvs, count: kvs.length }, null, 1);
+
+describe('what get prints', () => {
+  it.each([
+    ['value: 8081', '8081'],
+    ['value: 0400', '0400'],
+    ['value: 1.10', '1.10'],
+    ['value: true', 'true'],
+    ['value: null', 'null'],
+    ['value:', ''],
+    ['value: # none yet', ''],
+    ['value: |\n      key,value\n      x: 1', 'key,value\nx: 1\n'],
+    ['value: { base64: /w== }', '\xff'],
+  ])('`%s` is read as it was typed', (line, value) => {
+    expect(read(yaml(line))).toEqual([`/a=${value}`]);
+  });
+
+  it('has the encoding that it names, whatever the content looks like', () => {
+    const kvs = '"kvs":[{"key":"/app/env","value":"prod"}]';
+    expect(read(`{"header":{},"encoding":"text",${kvs}}`)).toEqual(['/app/env=prod']);
+    expect(read(`{"header":{},${kvs}}`)).toEqual(['\xfd\xaa\x69\xfd\xe9\xef=\xa6\xba\x1d']);
+    expect(read('# a comment\n{"kvs":[{"key":"YQ==","value":"Yg=="}]}')).toEqual(['a=b']);
+    expect(read(json({ key: 'abcd', value: { base64: '/w==' } }))).toEqual(['abcd=\xff']);
+    expect(read('{"encoding":"text","kvs":[{"key":"a","value":1.10}]}')).toEqual(['a=1.10']);
+  });
+
+  it('may leave out an empty value beside others', () => {
+    expect(read(json({ key: 'YQ==', version: 1 }, { key: 'Yg==', version: 1, value: 'Yw==' }))).toEqual(['a=', 'b=c']);
+  });
+
+  it('may be several responses, or one without keys', () => {
+    expect(read(`${yaml('value: 1')}---\nheader: {}\n---\nkvs: [{ key: /b, value: 2 }]\n---\n`)).toEqual([
+      '/a=1',
+      '/b=2',
+    ]);
+    expect(read(`${json({ key: 'YQ==', value: '' })}\n{"header":{}}${json({ key: 'Yg==', value: '' })}`)).toEqual([
+      'a=',
+      'b=',
+    ]);
+  });
+});
+
+it.each([
+  'value;key\n1;/a\n',
+  'Key, Value\n/a, 1',
+  '"note", "key", "value"\n"x,\n y", "/a","1"',
+  'sep=;\r\nSettings;;\r\n\r\n"key";"value";note\r\n;;\r\n/a;1;"5"" disk"\n',
+  'key\tvalue\r/a\t1\r',
+  'key,value,encoding\r\n/a,1\n',
+  '[{"key":"/a","value":"1"}]',
+  'kvs:\r- key: /a\r  value: 1\r',
+])('%j is read', (file) => {
+  expect(read(file)).toEqual(['/a=1']);
+});
+
+it.each([yaml('value: é'), '{"key":"/a","value":"é"}\n', 'key,value\n/a,é\n'])(
+  '%j is read as Windows saves it',
+  (text) => {
+    const marked = `\ufeff${text.replaceAll('\n', '\r\n')}`;
+    for (const file of [marked, Buffer.from(marked, 'utf16le'), Buffer.from(marked, 'utf16le').swap16()]) {
+      expect(read(file)).toEqual(['/a=\xc3\xa9']);
+    }
+    expect(() => read(Buffer.from(text, 'latin1'))).toThrow(/^line \d: this is not valid UTF-8/);
+    expect(() => read(Buffer.from(text.replace('é', 'e'), 'utf16le'))).toThrow('line 1: this is not UTF-8');
+  },
+);
+
+it.each([
+  [json({ key: 'YQ==', version: 1 }), 'line 4: the value is missing, as in the output of get --keys-only'],
+  [yaml('version: 1'), 'line 5: the value is missing'],
+  ['encoding: text\nkvs:\n- { key: a, value: b }\n- { key: c, version: 1 }', 'line 4: the value is missing'],
+  [json({ key: 'L2FwcC9lbnY=', value: 'new text' }), 'line 6: "new text" is not base64'],
+  [json({ key: 'YQ==', value: 'hello' }), 'line 6: "hello" is not base64'],
+  [json({ key: 'YQ==', value: 8081 }), 'line 6: 8081 is not base64'],
+  [yaml('value: { base64: no way }'), 'line 6: "no way" is not base64'],
+  [yaml('Value: x'), 'line 6: "Value" is an unknown field'],
+  [yaml('value: x', 'value: y'), 'line 7: the field value is there twice'],
+  [`${yaml('value: x')}value: y`, 'line 7: "value" is an unknown field'],
+  [yaml('value: { a: 1 }'), 'line 6: the value must be text'],
+  [yaml('value: [1, 2]'), 'line 6: the value must be text'],
+  [yaml('value: #fff'), 'line 6: text that begins with #, & or * needs quotes'],
+  [yaml('value: *.example'), 'line 6: text that begins with #, & or * needs quotes'],
+  [yaml('value: &x [*x]'), 'line 6: this is nested too deeply'],
+  [yaml('value: !important'), 'line 6: this is not valid YAML: Unresolved tag'],
+  [yaml('value: a: b'), 'line 6: this is not valid YAML'],
+  [`${yaml('value: 1')}  - key: /a\n    value: 2`, 'line 7: the key "/a" is in line 5 too'],
+  ['kvs:\n- value: 1', 'line 2: the key is missing'],
+  ['kvs: 1', 'line 1: kvs must be a list'],
+  ['apiVersion: v1\nkind: Pod', 'line 1: "apiVersion" is an unknown field'],
+  ['{"header":{},"deleted":1,"prev_kvs":[]}', 'line 1: "deleted" is an unknown field'],
+  ['{"header":{},\n"kvs":[{"key":"YQ==" "value":""}]}', 'line 2: this is not valid JSON: a comma is missing'],
+  ['{"header":{},\n"kvs":[{"key":"YQ==","value":""}\n', 'line 2: this is not valid JSON: a closing bracket'],
+  ['{"key":"/a","value":"1"}\n{"key":"/b"}', 'line 2: the value is missing'],
+  ['{"key":"/a","value":null}', 'line 1: the value must be text'],
+  ['{"key":"","value":""}', 'line 1: the key is empty'],
+  ['{"key":"/a","value":"\\ud800"}', 'line 1: the text has half of a surrogate pair'],
+  ['{"key":"YQ==","version":1,"value":"Yg=="}', 'line 1: "version" is an unknown field'],
+  ['{"key":"/a","value":"61","encoding":"hex"}', 'line 1: the encoding must be text or base64, not "hex"'],
+  ['["/a"]', 'line 1: this has no fields'],
+  ['// keys\n{}', 'line 1: this is not valid JSON: JSON has no comments'],
+  ['['.repeat(100_000), 'line 1: this is nested too deeply'],
+  ['key,value\n/a,"1\n2"\n/b', 'line 4: the value is missing'],
+  ['key,value\n/a,1,2', 'line 2: there are more cells than columns'],
+  ['key,value\n/a,"1\n/b,2', 'line 2: a cell that begins with a quote must end with one'],
+  ['key,value,value\n/a,1,2', 'line 1: the column value is there twice'],
+  ['/a,1\nkey,value\n/b,2', 'line 1: the file has no keys'],
+  ['hello', 'line 1: the file has no keys'],
+  ['', 'line 1: the file has no keys'],
+])('mistake %# is refused with its line and cause', (file, message) => {
+  expect(() => read(file)).toThrow(message);
+});
+
+it('no exported cell is a formula', () => {
+  const pairs = ['=SUM(A1)', '+1', '-x', '@import', '\t=1'].map((text) => ({
+    key: Buffer.from(text),
+    value: Buffer.from(text),
+  }));
+  const cells = (fileStart.csv + linesOf(pairs, 'csv')).split(/\r\n|,/);
+  expect(cells.filter((cell) => /^"?[=+\-@\t]/.test(cell))).toEqual([]);
+});
