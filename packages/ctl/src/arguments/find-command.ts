@@ -22,8 +22,8 @@ export interface FoundCommand {
  * the command itself. A word may be abbreviated as long as it is unambiguous.
  *
  * Whether a flag takes the next word depends on the command, so there are several readings. In that of etcd's tools, a
- * flag takes it unless the words so far have declared it a switch: `--prefix /app get` works. In the others, one for each
- * command, that command's flags decide: `--prefix get /app` works too.
+ * flag takes it unless the words so far have declared it a switch: `--prefix /app get` works. In the others, one for
+ * each command, that command's flags decide: `--prefix get /app` works too.
  *
  * @param isStrict as in etcd's tools, a switch cannot precede its command if another command gives its name a value
  */
