@@ -24,7 +24,9 @@ export type DatabaseErrorCode =
   /** a nested bucket was found where a value was expected, or the other way round */
   | 'incompatible-value'
   | 'invalid-option'
-  | 'defragment-in-progress';
+  | 'defragment-in-progress'
+  /** the copy could not be written; the database is unchanged and remains usable */
+  | 'defragment-failed';
 
 /** All errors of this package, except failed assertions and the disk's own errors when opening a file. */
 export class DatabaseError extends Error {

@@ -190,9 +190,9 @@ export class Database {
    * made after the switch become durable once the new file has replaced the old one. Read transactions that began
    * earlier remain valid.
    *
-   * Rejects with DatabaseError `defragment-in-progress` or `read-only`, or with the error that stopped it. In that case
-   * the temporary file is removed and the database is unchanged. The exception is an error while replacing the old
-   * file, after which the database has failed (`write-failed`).
+   * Rejects with DatabaseError `defragment-in-progress`, `read-only` or `defragment-failed`, or with the error that
+   * stopped it. In that case the temporary file is removed and the database is unchanged. The exception is an error
+   * while replacing the old file, after which the database has failed (`write-failed`).
    */
   async defragment(options: DefragmentOptions): Promise<DefragmentResult> {
     this.#requireUsable();

@@ -249,3 +249,32 @@ it(`writes during a defragmentation are in its result (seed ${seed})`, async () 
     }
   }
 });
+
+it('whichever write of the copy finds the disk full, the error says so and the database stays usable', async () => {
+  for (let spared = 0; ; spared++) {
+    const disk = newDisk();
+    const db = await Database.open({ disk, path });
+    await fillAndThin(db);
+    let writes = 0;
+    disk.faults = (operation) => {
+      // Only the last meta page is written after the switch, and its space has been taken before.
+      const takesSpace =
+        operation.path.endsWith(tempPath) && operation.kind === 'write' && operation.bytes > db.pageSize;
+      return takesSpace && writes++ >= spared ? { kind: 'fail', code: 'no-space' } : undefined;
+    };
+    const error = await db.defragment({ clock: new HastyClock(), tempPath }).then(
+      () => undefined,
+      (cause) => cause,
+    );
+    if (error === undefined) {
+      expect(spared).toBeGreaterThan(1);
+      return db.close();
+    }
+    expect(error.message).toMatch(/^cannot defragment d\/db: .*; the database is unchanged and still in use\. Free/);
+    expect(disk.paths()).toEqual(['/d/db', '/d/other']);
+    const tx = db.beginWrite();
+    tx.bucket('key')?.put(toKey('new'), toKey('value'));
+    await tx.commit();
+    await db.close();
+  }
+});

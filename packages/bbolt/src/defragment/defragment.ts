@@ -1,6 +1,7 @@
-import type { Disk, Failpoints } from '@quorate/ports';
+import { type Disk, DiskError, type Failpoints } from '@quorate/ports';
 import { type Pace, Turns } from '@quorate/sharing';
 import type { DefragmentOptions, DefragmentResult } from '../api/options.ts';
+import { DatabaseError } from '../database-error.ts';
 import { directoryOf } from '../storage/create-file.ts';
 import type { PageStore } from '../storage/page-store.ts';
 import type { Reader } from '../transaction/reader.ts';
@@ -49,7 +50,9 @@ export async function defragment(host: DefragmentHost, options: DefragmentOption
   const target =
     disk === undefined || path === undefined
       ? Target.inMemory(store.pageSize)
-      : await Target.inFile(disk, options.tempPath, store.pageSize);
+      : await Target.inFile(disk, options.tempPath, store.pageSize).catch((error) => {
+          throw error instanceof DiskError ? copyFailed(host, error) : error;
+        });
   let copiedPages = 0;
   const usedPages = store.latest.highWater - store.free.freeCount;
   const catchUp = new CatchUp(target, () => {
@@ -66,11 +69,25 @@ export async function defragment(host: DefragmentHost, options: DefragmentOption
   } catch (error) {
     catchUp.close();
     await target.discard(disk, options.tempPath).catch(() => undefined);
-    throw error;
+    const { failure } = target.store.commits;
+    throw failure !== undefined && error === failure ? copyFailed(host, failure.cause) : error;
   }
   const { latest } = target.store;
   await replaceFile(host, target, options.tempPath);
   return { sizeBytesBefore, sizeBytesAfter: latest.highWater * latest.pageSize };
+}
+
+/** The copy's own error would say that commits cannot be trusted, which is not true of the database. */
+function copyFailed({ path, store }: DefragmentHost, cause: unknown): DatabaseError {
+  const reason = cause instanceof Error ? cause.message : String(cause);
+  const neededMebibytes = Math.ceil(((store.latest.highWater - store.free.freeCount) * store.pageSize) / 1024 ** 2);
+  const isFull = cause instanceof DiskError && cause.code === 'no-space';
+  const advice = isFull ? `Free about ${neededMebibytes} MiB on its disk for the copy` : 'Check the disk';
+  return new DatabaseError(
+    'defragment-failed',
+    `cannot defragment ${path}: ${reason}; the database is unchanged and still in use. ${advice}, and try again`,
+    { cause },
+  );
 }
 
 /** Catches up with the database until the switch is made. Returns in the same turn as the switch. */
@@ -80,6 +97,10 @@ async function follow(host: DefragmentHost, catchUp: CatchUp, pace: Pace): Promi
     const isLast = round >= roundsMax;
     if (catchUp.transactionId !== host.store.latest.transactionId && !isLast) {
       await catchUp.follow(host.beginReader(), pace);
+      // After the switch, a full disk would fail the database instead of the copy.
+      await catchUp.target.store.commits.flushed();
+      // Some file systems report a lack of space only now. Later rounds add little.
+      if (round === 0) await catchUp.target.sync();
     } else if (!host.isWriting) {
       catchUpAndSwitch(host, catchUp);
       return;

@@ -47,6 +47,7 @@ export class Target implements DifferenceTarget {
       return new Target(store);
     } catch (error) {
       await file.close();
+      await disk.remove(path).catch(() => undefined);
       throw error;
     }
   }
@@ -77,6 +78,15 @@ export class Target implements DifferenceTarget {
     if (this.store.commits.failure !== undefined) {
       throw this.store.commits.failure;
     }
+  }
+
+  /** Syncs what has been written. Rejects with `store.commits.failure`. */
+  async sync(): Promise<void> {
+    const { file, commits } = this.store;
+    await file?.sync().catch((cause) => {
+      commits.fail(cause);
+      throw commits.failure;
+    });
   }
 
   /** Commits the changes so far without waiting. Errors are recorded in `store.commits.failure`. */
