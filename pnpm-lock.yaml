@@ -561,7 +561,7 @@ importers:
         specifier: workspace:^
         version: link:../sharing
       '@quorate/snapshot':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../snapshot
       '@quorate/wal':
         specifier: workspace:^

@@ -14,6 +14,8 @@ export interface MemberBootstrap {
   readonly clusterId: bigint;
   /** The founders, or the members of the running cluster, including this one. */
   readonly members: readonly ClusterMember[];
+  /** The fingerprint of the data that the running cluster was restored from, if its members report one. */
+  readonly fingerprint?: string | undefined;
 }
 
 /** How users authenticate. */
@@ -33,7 +35,12 @@ export interface MemberOptions {
   readonly sharing?: Sharing;
   readonly logger: Logger;
   /** Creates the transport to the other members, once the member knows its ids. */
-  readonly createTransport: (identity: { readonly memberId: bigint; readonly clusterId: bigint }) => PeerTransport;
+  readonly createTransport: (identity: {
+    readonly memberId: bigint;
+    readonly clusterId: bigint;
+    /** Of the data that the member's log begins with. The transport must refuse members that have another one. */
+    readonly fingerprint?: string | undefined;
+  }) => PeerTransport;
   readonly remote: RemoteMembers;
   readonly auth: AuthOptions;
   /** Filled in by the member, for the caller to read. */

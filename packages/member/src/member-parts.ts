@@ -8,6 +8,7 @@ import { Permissions } from './admission/permissions.ts';
 import { Applier } from './apply/applier.ts';
 import { EntryApplier } from './apply/entry-applier.ts';
 import { SlowApplies } from './apply/slow-applies.ts';
+import { startingFingerprint } from './boot/boot-log.ts';
 import type { BootedMember } from './boot/boot-member.ts';
 import { createNode } from './boot/create-node.ts';
 import { MembershipRequests } from './cluster/membership-requests.ts';
@@ -75,7 +76,7 @@ export function memberParts(
   const onFailure = (error: unknown) => onEnd({ kind: 'failed', error });
   const common = { ...options, memberId, state, membership, requestTimeoutMs, onFailure };
 
-  const transport = options.createTransport({ memberId, clusterId });
+  const transport = options.createTransport({ memberId, clusterId, fingerprint: startingFingerprint(log) });
   const peers = new PeerDirectory(memberId, transport);
   const node = createNode(memberId, { log, layout, state, storage, ...booted }, options);
   const { sharing } = store;

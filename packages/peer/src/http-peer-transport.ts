@@ -4,7 +4,7 @@ import { type Clock, type Failpoints, type Logger, silentLogger } from '@quorate
 import { hexId, MessageType, type PeerHandler, type RaftMessage, type SnapshotBody } from '@quorate/protocol';
 import { limits } from '@quorate/sharing';
 import type { PeerHttp } from './http/peer-request.ts';
-import { isSameCluster, type PeerIdentity, senderOf } from './identity/peer-identity.ts';
+import { announcedFingerprint, isSameCluster, type PeerIdentity, senderOf } from './identity/peer-identity.ts';
 import type { PeerCounters } from './peer-counters.ts';
 import { isBetweenMembers } from './peer-messages.ts';
 import { observePeer, type PeerObserver } from './peer-observer.ts';
@@ -29,6 +29,9 @@ export interface HttpPeerTransportOptions {
 
 /** etcd's timeout, in milliseconds. The writer of an idle stream sends three signs of life in this time. */
 const streamTimeoutMsDefault = 5000;
+
+/** A member that is refused asks again ten times a second. After this many milliseconds without that, it is gone. */
+const refusedPeerMs = 2000;
 
 /** Unknown senders that accept answers without reacting must use up neither file descriptors nor the log. */
 const ofStranger: Partial<RemotePeerOptions> = { connectionsMax: 1, logger: silentLogger };
@@ -148,6 +151,23 @@ export class HttpPeerTransport {
    */
   entryKindsOf(id: bigint): ReadonlySet<string> | 'etcd' | undefined {
     return this.#peers.get(id)?.entryKinds;
+  }
+
+  /** Remembers the fingerprint in a request, if it comes from a member. */
+  noteFingerprint({ headers }: IncomingMessage): void {
+    const peer = this.#peers.get(senderOf(headers) ?? 0n);
+    if (!peer || !isSameCluster(headers, this.identity.clusterId)) return;
+    peer.announced = { fingerprint: announcedFingerprint(headers), atMs: this.clock.monotonicMs() };
+  }
+
+  /**
+   * The fingerprint of the data that a member began with. Undefined if it has announced none, or another one than this
+   * member's and has stopped since.
+   */
+  fingerprintOf(id: bigint): string | undefined {
+    const { fingerprint, atMs = 0 } = this.#peers.get(id)?.announced ?? {};
+    const isCurrent = fingerprint === this.identity.fingerprint || this.clock.monotonicMs() - atMs < refusedPeerMs;
+    return isCurrent ? fingerprint : undefined;
   }
 
   /** Number of members that the transport stays connected to. */

@@ -90,7 +90,7 @@ function founding(config: ServerConfig): MemberBootstrap {
 async function joining(config: ServerConfig, http: PeerHttp, logger: Logger): Promise<MemberBootstrap> {
   const own = [...(config.initialCluster.get(config.name) ?? [])].map((url) => url.text);
   const others = [...config.initialCluster].filter(([name]) => name !== config.name);
-  const { clusterId, members } = await existingCluster(
+  const { clusterId, members, fingerprint } = await existingCluster(
     others.map(([, urls]) => urls.map((url) => url.text)),
     http,
     logger,
@@ -103,20 +103,20 @@ async function joining(config: ServerConfig, http: PeerHttp, logger: Logger): Pr
     );
   }
   requireNeverStarted(self);
-  return { state: 'existing', memberId: self.id, clusterId, members };
+  return { state: 'existing', memberId: self.id, clusterId, members, fingerprint };
 }
 
 async function existingCluster(
   urlLists: readonly (readonly string[])[],
   http: PeerHttp,
   logger: Logger,
-): Promise<{ clusterId: bigint; members: ClusterMember[] }> {
+): Promise<{ clusterId: bigint; members: ClusterMember[]; fingerprint: string | undefined }> {
   const client = new PeerClient(http);
   for (const urls of urlLists) {
     try {
-      const { clusterId, members } = await client.members(urls, membersTimeoutMs);
+      const { clusterId, members, fingerprint } = await client.members(urls, membersTimeoutMs);
       const known = decodeMembers(members);
-      if (known.length > 0) return { clusterId, members: known };
+      if (known.length > 0) return { clusterId, members: known, fingerprint };
       logger.warn('a member does not know the running cluster yet', { urls });
     } catch (error) {
       logger.warn('failed to get the members of the running cluster', { urls, error: String(error) });

@@ -1,5 +1,5 @@
 import { CorruptionChecks, type Member } from '@quorate/member';
-import { PeerClient, type PeerHttp } from '@quorate/peer';
+import { type HttpPeerTransport, PeerClient } from '@quorate/peer';
 import type { Clock, Logger } from '@quorate/ports';
 import type { ServerConfig } from '../config/server-config.ts';
 
@@ -11,10 +11,10 @@ export function corruptionChecks(
   config: ServerConfig,
   member: Member,
   clock: Clock,
-  http: PeerHttp,
+  transport: HttpPeerTransport,
   logger: Logger,
 ): CorruptionChecks {
-  const client = new PeerClient(http);
+  const client = new PeerClient(transport.http, transport.identity.fingerprint);
   const { corruptCheckTimeMs, compactHashCheckTimeMs, featureGates } = config;
   return new CorruptionChecks(member, {
     clock,

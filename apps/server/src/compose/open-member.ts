@@ -1,6 +1,6 @@
 import { announcedEntryKinds, Member, type MemberEnd, MemberMeasures, type MemberOptions } from '@quorate/member';
 import { NodeDisk, NodeRandom } from '@quorate/node-ports';
-import { HttpPeerTransport, PeerHttp } from '@quorate/peer';
+import { HttpPeerTransport, PeerHttp, type PeerIdentity } from '@quorate/peer';
 import type { Clock, Disk, Failpoints } from '@quorate/ports';
 import { clusterVersionMin, etcdVersion } from '@quorate/protocol';
 import { limits, type Sharing } from '@quorate/sharing';
@@ -82,8 +82,8 @@ async function openBehind(
     databaseCacheBytes: sharing.bytesMax(limits.pageCache),
     random: new NodeRandom(),
     logger: log.named('member/member.ts'),
-    createTransport: ({ memberId, clusterId }) => {
-      transport = createPeerTransport({ memberId, clusterId }, config, { clock, http, log, failpoints });
+    createTransport: (identity) => {
+      transport = createPeerTransport(identity, config, { clock, http, log, failpoints });
       return tracing?.transport(transport) ?? transport;
     },
     remote: remoteMembers(http, () => transport?.peerCount ?? 1),
@@ -131,7 +131,7 @@ function memberSettings(config: ServerConfig) {
 }
 
 function createPeerTransport(
-  ids: { readonly memberId: bigint; readonly clusterId: bigint },
+  ids: Pick<PeerIdentity, 'memberId' | 'clusterId' | 'fingerprint'>,
   config: ServerConfig,
   {
     clock,

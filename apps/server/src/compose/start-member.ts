@@ -40,6 +40,7 @@ import { peerRequests } from './peer-requests.ts';
 import { reportExposure } from './report-exposure.ts';
 import { reportQuorum } from './report-quorum.ts';
 import { reportRenaming } from './report-renaming.ts';
+import { SameOrigin } from './same-origin.ts';
 
 /**
  * Exit status after the disk failed or an invariant was violated. Service managers should not simply restart the
@@ -91,7 +92,8 @@ export async function serveMember(
   const corruption = await compareAtStart(config, opened, surroundings);
   const backups = await openBackups(config, opened, surroundings);
   const services = await offerServices(config, opened, clients, surroundings, backups);
-  const upkeep = [memory, corruption, ...upkeepOf(config, opened, services.defragmenter, surroundings)];
+  const origin = sameOrigin(opened, surroundings);
+  const upkeep = [memory, corruption, origin, ...upkeepOf(config, opened, services.defragmenter, surroundings)];
   if (backups) upkeep.push(backups);
 
   const { member, peerSide, transport } = opened;
@@ -129,7 +131,7 @@ export async function serveMember(
     ),
     config.requestBytesMax,
   );
-  void announce(member, clients, log)
+  void announce(member, origin, clients, log)
     .then(() => reportExposure(config, member.state.auth.isEnabled, log.named('compose/report-exposure.ts')))
     .then(ready.resolve);
   return server;
@@ -141,10 +143,10 @@ export async function serveMember(
  */
 async function compareAtStart(
   config: ServerConfig,
-  { member, isRestart, peerSide, http }: OpenedMember,
+  { member, isRestart, peerSide, transport }: OpenedMember,
   { clock, log }: MemberEnvironment,
 ): Promise<CorruptionChecks> {
-  const corruption = corruptionChecks(config, member, clock, http, log.named('member/corruption.ts'));
+  const corruption = corruptionChecks(config, member, clock, transport, log.named('member/corruption.ts'));
   if (!isRestart || !config.featureGates.InitialCorruptCheck) return corruption;
   try {
     await corruption.compareWithPeers();
@@ -154,6 +156,17 @@ async function compareAtStart(
     await peerSide.close();
     throw error;
   }
+}
+
+function sameOrigin({ member, transport }: OpenedMember, { clock, onEnd }: MemberEnvironment): SameOrigin {
+  return new SameOrigin({
+    clock,
+    memberId: member.id,
+    fingerprint: transport.identity.fingerprint,
+    fingerprintOf: (id) => transport.fingerprintOf(id),
+    voterIds: () => member.state.membership.voters().map(({ id }) => id),
+    onRefused: (error) => onEnd({ kind: 'failed', error }),
+  });
 }
 
 function openBackups(
@@ -251,10 +264,11 @@ function upkeepOf(
 }
 
 /** Serves clients once the member has published itself, which requires a quorum, and the cluster has a version. */
-async function announce(member: Member, clients: ClientSide, log: RootLogger): Promise<void> {
+async function announce(member: Member, origin: SameOrigin, clients: ClientSide, log: RootLogger): Promise<void> {
   // A member that was removed or stopped while waiting never serves clients.
   if (!(await member.publish())) return new Promise(() => {});
   await member.version.decided();
+  if (!origin.confirm()) return new Promise(() => {});
   log.named(caller).info('ready to serve client requests');
   clients.serve();
 }

@@ -1,18 +1,10 @@
 import { StoreError } from '@quorate/mvcc-store';
 import type { Clock, Logger } from '@quorate/ports';
-import {
-  ConfChange,
-  ConfChangeType,
-  ConfChangeV2,
-  type Entry,
-  EntryType,
-  hexId,
-  RequestError,
-} from '@quorate/protocol';
+import { ConfChange, ConfChangeV2, type Entry, EntryType, hexId, RequestError } from '@quorate/protocol';
 import { none, type RawNode } from '@quorate/raft';
 import { limits } from '@quorate/sharing';
-import { type ClusterMember, decodeConfigChangeContext, decodeMember } from '@quorate/snapshot';
-import type { MembershipChange } from '../cluster/membership.ts';
+import type { ClusterMember } from '@quorate/snapshot';
+import { type MembershipChange, membershipChangeOf } from '../cluster/membership.ts';
 import type { AppliedResults } from '../entry/applied-results.ts';
 import { type LoggedRequest, type RequestKind, requestIdOf, unwrapRequest } from '../entry/request-envelope.ts';
 import { FatalMemberError, MemberError } from '../member-error.ts';
@@ -208,23 +200,3 @@ const messages: Readonly<Record<MembershipChange['kind'], string>> = {
   remove: 'removed member',
   update: 'updated member',
 };
-
-function membershipChangeOf(change: ConfChange): MembershipChange {
-  const context = new TextDecoder().decode(change.context);
-  switch (change.type) {
-    case ConfChangeType.ConfChangeAddNode:
-    case ConfChangeType.ConfChangeAddLearnerNode: {
-      const { member, isPromote } = decodeConfigChangeContext(context);
-      const isLearner = change.type === ConfChangeType.ConfChangeAddLearnerNode;
-      return isPromote
-        ? { kind: 'promote', id: change.nodeId }
-        : { kind: 'add', member: { ...member, id: change.nodeId, isLearner } };
-    }
-    case ConfChangeType.ConfChangeRemoveNode:
-      return { kind: 'remove', id: change.nodeId };
-    case ConfChangeType.ConfChangeUpdateNode:
-      return { kind: 'update', id: change.nodeId, peerUrls: decodeMember(context).peerUrls };
-    default:
-      throw new MemberError('unknown-method');
-  }
-}

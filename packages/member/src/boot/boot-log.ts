@@ -1,6 +1,7 @@
 import type { Clock, Disk, Failpoints } from '@quorate/ports';
-import { type ConfState, type Entry, type HardState, WalMetadata, type WalSnapshot } from '@quorate/protocol';
+import type { ConfState, Entry, HardState, WalSnapshot } from '@quorate/protocol';
 import type { FoundingLog } from '@quorate/snapshot';
+import { decodeLogIdentity, emptyFingerprint, encodeLogIdentity, type LogIdentity } from '@quorate/snapshot/internal';
 import { type FlushReport, validSnapshotRecords, Wal, type WalRepair } from '@quorate/wal';
 import { FatalMemberError } from '../member-error.ts';
 
@@ -9,6 +10,8 @@ export interface BootedLog {
   readonly wal: Wal;
   readonly memberId: bigint;
   readonly clusterId: bigint;
+  /** Of the data that the cluster was restored from, if the log records it. */
+  readonly fingerprint?: string | undefined;
   /** The newest recorded snapshot; index 0 if there is none. */
   readonly snapshot: { readonly index: number; readonly term: number; readonly confState: ConfState | undefined };
   readonly hardState: HardState;
@@ -29,17 +32,17 @@ export interface LogPlace {
 /** Creates the log of a new member. `first` holds the cluster's first entries if the member is one of its founders. */
 export async function createBootLog(
   place: LogPlace,
-  memberId: bigint,
-  clusterId: bigint,
+  identity: LogIdentity,
   first: FoundingLog | undefined,
 ): Promise<BootedLog> {
-  const metadata = WalMetadata.encode(WalMetadata.create({ nodeId: memberId, clusterId }));
-  const wal = await Wal.create({ ...place, metadata });
+  const { nodeId: memberId, clusterId, fingerprint } = identity;
+  const wal = await Wal.create({ ...place, metadata: encodeLogIdentity(identity) });
   if (first) await wal.append(first.hardState, first.entries);
   return {
     wal,
     memberId,
     clusterId,
+    fingerprint,
     snapshot: { index: 0, term: 0, confState: undefined },
     hardState: first?.hardState ?? { term: 0, vote: 0n, commit: 0 },
     entries: first?.entries ?? [],
@@ -59,7 +62,7 @@ export async function openBootLog(
   const snapshot = newestOf(records);
   const position = { index: snapshot?.index ?? 0, term: snapshot?.term ?? 0 };
   const opened = await Wal.open({ ...place, from: position });
-  const { nodeId, clusterId } = WalMetadata.decode(opened.metadata);
+  const { nodeId, clusterId, fingerprint } = decodeLogIdentity(opened.metadata);
   if (nodeId === 0n || clusterId === 0n) {
     await opened.wal.close();
     throw new FatalMemberError(
@@ -78,11 +81,20 @@ export async function openBootLog(
     wal: opened.wal,
     memberId: nodeId,
     clusterId,
+    fingerprint,
     snapshot: { ...position, confState: snapshot?.confState },
     hardState,
     entries,
     repaired: opened.repaired,
   };
+}
+
+/**
+ * The fingerprint of the data that the log begins with. A log that reaches back to the first entry begins with no data.
+ * Undefined if it is not known, as after a restore by etcdutl.
+ */
+export function startingFingerprint({ fingerprint, snapshot, entries }: BootedLog): string | undefined {
+  return fingerprint ?? (snapshot.index === 0 && entries.length > 0 ? emptyFingerprint : undefined);
 }
 
 /**

@@ -4,6 +4,7 @@ import { type Disk, makeDurableDirectory, parentOf } from '@quorate/ports';
 import type { ConfState, Entry, HardState } from '@quorate/protocol';
 import { MemoryStorage } from '@quorate/raft';
 import { findReceivedDatabase, foundingLog, purgeReceivedDatabases } from '@quorate/snapshot';
+import { emptyFingerprint, isFingerprint } from '@quorate/snapshot/internal';
 import { hasWal } from '@quorate/wal';
 import { addPublishedFromFiles } from '../apply/published-attributes.ts';
 import { FatalMemberError, mismatchAdvice } from '../member-error.ts';
@@ -13,6 +14,7 @@ import { MemberState, type StateDelegate } from '../state/member-state.ts';
 import { type BootedLog, createBootLog, type LogPlace, openBootLog } from './boot-log.ts';
 import { type DataLayout, dataLayout } from './data-layout.ts';
 import { forceNewCluster } from './force-new-cluster.ts';
+import { requireLogOfRestore, requireSameHistory } from './matching-files.ts';
 
 /** etcd's message for a log that refers to a missing database. Runbooks and alerts search for this text. */
 const noSnapshotDatabase = "failed to find database snapshot file (snap: snapshot file doesn't exist)";
@@ -38,6 +40,7 @@ export async function bootMember(options: MemberOptions, delegate: StateDelegate
   const isRestart = await hasWal(disk, layout.walDirectory);
   const log = isRestart ? await openLog(options, layout) : await createLog(options, layout);
   try {
+    await requireLogOfRestore(disk, layout, log);
     await placeReceivedDatabase(options, layout, log.snapshot.index);
     if (log.snapshot.index > 0) await requireDatabase(options.disk, layout);
     const state = await MemberState.open(layout.databasePath, options, delegate);
@@ -82,8 +85,10 @@ function firstEntries(options: MemberOptions, memberId: bigint) {
 
 async function createLog(options: MemberOptions, layout: DataLayout): Promise<BootedLog> {
   await refuseUsedDatabase(options.disk, layout);
-  const { memberId, clusterId } = options.bootstrap;
-  return createBootLog(logPlace(options, layout), memberId, clusterId, firstEntries(options, memberId));
+  const { memberId, clusterId, fingerprint: told = '' } = options.bootstrap;
+  const fingerprint = isFingerprint(told) && told !== emptyFingerprint ? told : undefined;
+  const identity = { nodeId: memberId, clusterId, fingerprint };
+  return createBootLog(logPlace(options, layout), identity, firstEntries(options, memberId));
 }
 
 async function openLog(options: MemberOptions, layout: DataLayout): Promise<BootedLog> {
@@ -176,6 +181,7 @@ async function agree(
         `${lastIndex}: they do not belong together, or the log lost its end; ${mismatchAdvice}`,
     );
   }
+  requireSameHistory(layout, log, state);
   consistentIndex.confState = knownConfiguration(log, state);
   let { hardState, entries } = log;
   if (options.forceNewCluster && isRestart) ({ hardState, entries } = await forceNewCluster(log, state, options));

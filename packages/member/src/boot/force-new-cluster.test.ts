@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { TestCluster } from '../testdata/test-cluster.ts';
+import { memberOf, TestCluster } from '../testdata/test-cluster.ts';
 
 it('the last member of a lost cluster keeps writes that the others acknowledged before it knew that they were committed', async () => {
   const options = { forceNewCluster: false };
@@ -21,4 +21,68 @@ it('the last member of a lost cluster keeps writes that the others acknowledged 
   left.crash();
   await left.start();
   expect(await left.get('after')).toBe('v');
+});
+
+/** A cluster with a key and a learner, whose id is 9. */
+async function withLearner(voters: number) {
+  const options = { forceNewCluster: false, strictReconfigCheck: false };
+  const cluster = new TestCluster(voters, options);
+  await cluster.start();
+  await cluster.leader.put('k', 'v');
+  await cluster.finish(cluster.leader.member.membershipRequests.add({ ...memberOf(9n), isLearner: true }));
+  const learner = cluster.addJoining(9n);
+  await learner.start();
+  await cluster.clock.runUntil(() => learner.member.state.membership.get(9n) !== undefined, 10_000);
+  return { options, cluster, learner };
+}
+
+it.each([
+  { voters: 1, waitMs: 0 },
+  { voters: 3, waitMs: 1000 },
+])('a learner becomes the only voter ($voters voters)', async ({ voters, waitMs }) => {
+  const { options, cluster, learner } = await withLearner(voters);
+  await cluster.clock.advance(waitMs);
+  for (const member of cluster.members) member.crash();
+  for (const forceNewCluster of [true, true, false]) {
+    options.forceNewCluster = forceNewCluster;
+    await learner.start();
+    await cluster.clock.runUntil(() => learner.member.leadership.isLeader, 5_000);
+    expect(await learner.get('k')).toBe('v');
+    expect(learner.member.state.membership.list()).toMatchObject([{ id: 9n, isLearner: false }]);
+    await learner.put('after', 'v');
+    learner.crash();
+  }
+});
+
+it('a member that was removed is refused, and its log stays as it is', async () => {
+  const options = { forceNewCluster: false, strictReconfigCheck: false };
+  const cluster = new TestCluster(2, options);
+  await cluster.start();
+  const [removed] = cluster.followers;
+  if (!removed) throw new Error('no follower');
+  await cluster.finish(cluster.leader.member.membershipRequests.remove(removed.id));
+  await cluster.clock.advance(500);
+  await removed.stop();
+  const segments = () => removed.disk.paths().filter((path) => path.endsWith('.wal'));
+  const log = () => segments().map((path) => Buffer.from(removed.disk.contents(path) ?? []).toString('latin1'));
+  const before = log();
+  options.forceNewCluster = true;
+  await expect(removed.start()).rejects.toThrow(`member ${removed.id} was removed from its cluster`);
+  expect(log()).toEqual(before);
+});
+
+it('so is one that never heard from its cluster', async () => {
+  const added = new TestCluster(0, { forceNewCluster: true }).addJoining(9n);
+  await added.start();
+  await added.stop();
+  await expect(added.start()).rejects.toThrow('member 9 has not caught up with its cluster');
+});
+
+it('the last voter cannot be removed, even without the strict check', async () => {
+  const { cluster } = await withLearner(1);
+  const { leader } = cluster;
+  const removal = cluster.finish(leader.member.membershipRequests.remove(leader.id));
+  await expect(removal).rejects.toMatchObject({ code: 'not-enough-started-members' });
+  await leader.put('after', 'v');
+  expect(leader.end).toBeUndefined();
 });

@@ -1,14 +1,15 @@
-import { ConfChange, ConfChangeType, Entry, EntryType, type HardState } from '@quorate/protocol';
-import { clusterMember, encodeMember } from '@quorate/snapshot';
+import { ConfChange, ConfChangeType, Entry, EntryType, type HardState, hexId } from '@quorate/protocol';
+import { encodeConfigChangeContext } from '@quorate/snapshot';
+import { Membership, membershipChangeOf } from '../cluster/membership.ts';
+import { FatalMemberError, MemberError } from '../member-error.ts';
 import type { MemberOptions } from '../member-options.ts';
 import type { MemberState } from '../state/member-state.ts';
 import type { BootedLog } from './boot-log.ts';
 
-const defaultPeerUrl = 'http://localhost:2380';
-
 /**
- * Makes this member the only one of its cluster (`--force-new-cluster`): commits its whole log, and entries that remove
- * all other members. Use it for disaster recovery only, because entries that this member does not have are lost.
+ * Makes this member the only one of its cluster (`--force-new-cluster`): commits its whole log, and entries that make it
+ * a voter and remove all other members. Use it for disaster recovery only, because entries that this member does not
+ * have are lost. Rejects with a FatalMemberError, before it writes anything, if the log does not list it as a member.
  *
  * etcd drops the entries that the member does not know to be committed. The lost members may have acknowledged them,
  * though, because a follower learns of a commit only with the next message.
@@ -19,7 +20,8 @@ export async function forceNewCluster(
   options: MemberOptions,
 ): Promise<{ hardState: HardState; entries: Entry[] }> {
   const lastIndex = log.snapshot.index + log.entries.length;
-  const changes = removalsOf(log, state, options);
+  const membership = membershipAtEnd(log, state, options);
+  const changes = changesToBeAlone(log.memberId, membership, options);
   const { term } = log.hardState;
   const added = changes.map((change, position) =>
     Entry.create({
@@ -31,26 +33,44 @@ export async function forceNewCluster(
   );
   const hardState = { ...log.hardState, commit: lastIndex + added.length };
   await log.wal.append(hardState, added);
-  options.logger.warn('forced a new cluster of this member alone', { removed: changes.length, commit: lastIndex });
+  const removed = membership.list().length - 1;
+  options.logger.warn('forced a new cluster of this member alone', { removed, commit: lastIndex });
   return { hardState, entries: [...log.entries, ...added] };
 }
 
-/** Changes that leave this node as the only one that raft knows, once all entries of the log are applied. */
-function removalsOf(log: BootedLog, state: MemberState, options: MemberOptions): ConfChange[] {
-  const { confState, index } = state.consistentIndex;
-  const nodes = new Set([...(confState?.voters ?? []), ...(confState?.learners ?? [])]);
+/** The members once all entries of the log are applied. */
+function membershipAtEnd(log: BootedLog, state: MemberState, { learnersMax }: MemberOptions): Membership {
+  const membership = new Membership(learnersMax);
+  membership.restore(state.membership.list(), state.membership.removedIds());
   for (const entry of log.entries) {
-    if (entry.index <= index || entry.type !== EntryType.EntryConfChange) continue;
-    const change = ConfChange.decode(entry.data);
-    if (change.type === ConfChangeType.ConfChangeRemoveNode) nodes.delete(change.nodeId);
-    else nodes.add(change.nodeId);
+    if (entry.index <= state.consistentIndex.index || entry.type !== EntryType.EntryConfChange) continue;
+    try {
+      const change = membershipChangeOf(ConfChange.decode(entry.data));
+      membership.validate(change);
+      membership.apply(change);
+    } catch (error) {
+      // The change is going to be refused in the same way when its entry is applied.
+      if (!(error instanceof MemberError)) throw error;
+    }
   }
-  const removals = [...nodes]
-    .filter((id) => id !== log.memberId)
-    .map((nodeId) => ConfChange.create({ type: ConfChangeType.ConfChangeRemoveNode, nodeId }));
-  if (nodes.has(log.memberId)) return removals;
-  const self = options.bootstrap.members.find(({ id }) => id === log.memberId);
-  const member = self ?? clusterMember({ id: log.memberId, peerUrls: [defaultPeerUrl] });
-  const context = new TextEncoder().encode(encodeMember(member));
-  return [...removals, ConfChange.create({ type: ConfChangeType.ConfChangeAddNode, nodeId: log.memberId, context })];
+  return membership;
+}
+
+/** A learner is promoted first, because a cluster must have a voter after every change. */
+function changesToBeAlone(nodeId: bigint, membership: Membership, { dataDirectory }: MemberOptions): ConfChange[] {
+  const self = membership.get(nodeId);
+  if (!self) {
+    const why = membership.isRemoved(nodeId) ? 'was removed from its cluster' : 'has not caught up with its cluster';
+    throw new FatalMemberError(
+      `cannot force a new cluster: member ${hexId(nodeId)} ${why}. Its data is unchanged. Use another member, or make ` +
+        `a new cluster of this one's data with \`quoratectl snapshot restore --skip-hash-check ${dataDirectory}/member/snap/db\``,
+    );
+  }
+  const removals = membership
+    .list()
+    .filter(({ id }) => id !== nodeId)
+    .map(({ id }) => ConfChange.create({ type: ConfChangeType.ConfChangeRemoveNode, nodeId: id }));
+  if (!self.isLearner) return removals;
+  const context = new TextEncoder().encode(encodeConfigChangeContext({ member: self, isPromote: true }));
+  return [ConfChange.create({ type: ConfChangeType.ConfChangeAddNode, nodeId, context }), ...removals];
 }

@@ -1,4 +1,5 @@
-import { type ClusterMember, clusterMember } from '@quorate/snapshot';
+import { type ConfChange, ConfChangeType } from '@quorate/protocol';
+import { type ClusterMember, clusterMember, decodeConfigChangeContext, decodeMember } from '@quorate/snapshot';
 import { MemberError } from '../member-error.ts';
 
 /** A change of the cluster's membership, used both to propose and to apply it. */
@@ -59,6 +60,10 @@ export class Membership {
     const member = this.#members.get(id);
     if (!member) throw new MemberError('member-not-found');
     if (change.kind === 'promote' && !member.isLearner) throw new MemberError('member-not-learner');
+    // Raft cannot apply this, and the entry would stop the member at every start.
+    if (change.kind === 'remove' && !member.isLearner && this.voters().length === 1) {
+      throw new MemberError('not-enough-started-members');
+    }
     if (change.kind === 'update') this.#refuseUsedUrls(change.peerUrls, id);
   }
 
@@ -124,5 +129,26 @@ export class Membership {
   #refuseLearnerTooMany(): void {
     const learners = [...this.#members.values()].filter((member) => member.isLearner).length;
     if (learners >= this.#learnersMax) throw new MemberError('too-many-learners');
+  }
+}
+
+/** Reads the change in a log entry. Throws a `MemberError` if it is of an unknown type. */
+export function membershipChangeOf(change: ConfChange): MembershipChange {
+  const context = new TextDecoder().decode(change.context);
+  switch (change.type) {
+    case ConfChangeType.ConfChangeAddNode:
+    case ConfChangeType.ConfChangeAddLearnerNode: {
+      const { member, isPromote } = decodeConfigChangeContext(context);
+      const isLearner = change.type === ConfChangeType.ConfChangeAddLearnerNode;
+      return isPromote
+        ? { kind: 'promote', id: change.nodeId }
+        : { kind: 'add', member: { ...member, id: change.nodeId, isLearner } };
+    }
+    case ConfChangeType.ConfChangeRemoveNode:
+      return { kind: 'remove', id: change.nodeId };
+    case ConfChangeType.ConfChangeUpdateNode:
+      return { kind: 'update', id: change.nodeId, peerUrls: decodeMember(context).peerUrls };
+    default:
+      throw new MemberError('unknown-method');
   }
 }

@@ -8,6 +8,7 @@ import {
 } from '@quorate/protocol';
 import { ask, type PeerAnswer, textOf } from '../http/peer-answer.ts';
 import type { PeerHttp, PeerRequest } from '../http/peer-request.ts';
+import { announcedFingerprint, fingerprintHeader } from '../identity/peer-identity.ts';
 import { PeerError } from '../peer-error.ts';
 
 /** Maximum size of an answer in bytes, far above what a member says about itself or its cluster. */
@@ -21,6 +22,8 @@ export interface RemoteCluster {
   readonly clusterId: bigint;
   /** The members as a JSON list. */
   readonly members: string;
+  /** Of the data that the member's log begins with, if it knows that. */
+  readonly fingerprint?: string;
 }
 
 export interface HashAnswer {
@@ -36,9 +39,12 @@ export interface HashAnswer {
  */
 export class PeerClient {
   readonly #http: PeerHttp;
+  readonly #fingerprint: string | undefined;
 
-  constructor(http: PeerHttp) {
+  /** With this member's `fingerprint`, members that were restored from other data refuse to compare hashes. */
+  constructor(http: PeerHttp, fingerprint?: string) {
     this.#http = http;
+    this.#fingerprint = fingerprint;
   }
 
   /** Gets the cluster as that member sees it. */
@@ -48,7 +54,8 @@ export class PeerClient {
     if (clusterId === undefined) {
       throw new PeerError('bad-answer', 'the member did not report its cluster id');
     }
-    return { clusterId, members: textOf(answer) };
+    const fingerprint = announcedFingerprint(answer.headers);
+    return { clusterId, members: textOf(answer), ...(fingerprint ? { fingerprint } : {}) };
   }
 
   /** Gets the member's own server version, `3.7.1`. */
@@ -110,7 +117,11 @@ export class PeerClient {
   /** Gets the member's hash of its keys at a revision. */
   async hashKv(urls: readonly string[], clusterId: bigint, revision: number, timeoutMs: number): Promise<HashAnswer> {
     const body = new TextEncoder().encode(JSON.stringify({ revision }));
-    const headers = { 'Content-Type': 'application/json', 'X-Etcd-Cluster-ID': hexId(clusterId) };
+    const headers = {
+      'Content-Type': 'application/json',
+      'X-Etcd-Cluster-ID': hexId(clusterId),
+      ...fingerprintHeader(this.#fingerprint),
+    };
     const asked = await this.#ask(urls, { path: '/members/hashkv', method: 'GET', headers, body }, timeoutMs);
     const answer = documentIn(asked) as Record<string, number | undefined> & {
       header?: { revision?: number };

@@ -2,6 +2,9 @@ import type { IncomingHttpHeaders } from 'node:http';
 import { clusterVersionOf, compareVersions, hexId, parseHexId, parseVersion } from '@quorate/protocol';
 import { PeerError } from '../peer-error.ts';
 
+/** No fingerprint has more characters. A sender must not be able to fill the log. */
+const fingerprintLengthMax = 127;
+
 /** How a member identifies itself to its peers. */
 export interface PeerIdentity {
   readonly memberId: bigint;
@@ -14,6 +17,21 @@ export interface PeerIdentity {
   readonly peerUrls: readonly string[];
   /** The kinds of log entries that it can apply, besides those that every member can. */
   readonly entryKinds?: readonly string[];
+  /**
+   * The fingerprint of the data that its log begins with, if that is known. Members that were restored from different
+   * data have the same cluster id, but must not work together.
+   */
+  readonly fingerprint?: string | undefined;
+}
+
+/** The header with a fingerprint, for requests and responses. etcd ignores it. */
+export function fingerprintHeader(fingerprint: string | undefined): Record<string, string> {
+  return fingerprint === undefined ? {} : { 'X-Quorate-Fingerprint': fingerprint };
+}
+
+/** The fingerprint that a member announces; undefined if it knows none, runs etcd or is old. */
+export function announcedFingerprint(headers: IncomingHttpHeaders): string | undefined {
+  return headerOf(headers, 'x-quorate-fingerprint')?.slice(0, fingerprintLengthMax) || undefined;
 }
 
 /** The headers of every request to a peer. */
@@ -24,6 +42,7 @@ export function requestHeaders(identity: PeerIdentity): Record<string, string> {
     'X-Server-Version': identity.serverVersion,
     'X-Min-Cluster-Version': identity.minClusterVersion,
     'X-PeerURLs': identity.peerUrls.join(','),
+    ...fingerprintHeader(identity.fingerprint),
   };
 }
 
@@ -91,4 +110,15 @@ export function isCompatible(headers: IncomingHttpHeaders, identity: PeerIdentit
 export function requireCompatible(headers: IncomingHttpHeaders, identity: PeerIdentity): void {
   if (!isCompatible(headers, identity)) throw new PeerError('incompatible', 'incompatible version');
   if (!isSameCluster(headers, identity.clusterId)) throw new PeerError('incompatible', 'cluster ID mismatch');
+}
+
+/** Throws a PeerError if a member of this cluster is known to have begun with other data than this one. */
+export function requireSameData(headers: IncomingHttpHeaders, { clusterId, fingerprint }: PeerIdentity): void {
+  const announced = announcedFingerprint(headers);
+  if (!fingerprint || !announced || announced === fingerprint || !isSameCluster(headers, clusterId)) return;
+  throw new PeerError(
+    'incompatible',
+    `the members were restored from different data (${announced} and ${fingerprint}); restore all of them from the ` +
+      'same snapshot or recovery point, with the same --bump-revision',
+  );
 }

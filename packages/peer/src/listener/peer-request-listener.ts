@@ -1,6 +1,7 @@
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
 import { type Clock, type Logger, RepeatedWarning } from '@quorate/ports';
 import type { HttpPeerTransport } from '../http-peer-transport.ts';
+import { fingerprintHeader, requireSameData } from '../identity/peer-identity.ts';
 import { MemberRoutes } from './member-routes.ts';
 import { PeerRequestError, type PeerRequests } from './peer-requests.ts';
 import { clusterHeader, RaftRoutes, type RaftRoutesOptions } from './raft-routes.ts';
@@ -32,10 +33,11 @@ export function peerRequestListener(options: PeerListenerOptions): RequestListen
   const raft = new RaftRoutes(options.transport, options);
   const member = new MemberRoutes(options.requests, options.transport.identity.clusterId);
   const refusals = new RefusalLog(options);
+  const fingerprint = new Map(Object.entries(fingerprintHeader(options.transport.identity.fingerprint)));
   return (request, response) => {
     const [name, value] = clusterHeader(options.transport);
-    response.setHeader(name, value);
-    void answer(findRoute(raft, member, request), request, response, options.transport.clock, refusals);
+    response.setHeader(name, value).setHeaders(fingerprint);
+    void answer(findRoute(raft, member, request), request, response, options.transport, refusals);
   };
 }
 
@@ -77,7 +79,7 @@ async function answer(
   entry: RouteEntry | undefined,
   request: IncomingMessage,
   response: ServerResponse,
-  clock: Clock,
+  transport: HttpPeerTransport,
   refusals: RefusalLog,
 ): Promise<void> {
   // The address is read early, because a lost connection no longer has one.
@@ -95,12 +97,23 @@ async function answer(
     return;
   }
   try {
+    compareData(request, transport);
     await entry.route(request, response);
   } catch (error) {
     const refusal = refusalOf(error);
     refusals.add(refusal, request, remoteAddress);
-    if (!request.complete) hangUpSoon(request, response, clock);
+    if (!request.complete) hangUpSoon(request, response, transport.clock);
     sendError(response, refusal);
+  }
+}
+
+/** Members only get messages through requests that the other side accepts, so refusing here keeps them apart. */
+function compareData(request: IncomingMessage, transport: HttpPeerTransport): void {
+  transport.noteFingerprint(request);
+  try {
+    requireSameData(request.headers, transport.identity);
+  } catch (cause) {
+    throw new PeerRequestError(412, (cause as Error).message, { cause });
   }
 }
 

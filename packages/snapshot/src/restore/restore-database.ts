@@ -5,16 +5,29 @@ import { encodeConfState } from '../cluster/conf-state-json.ts';
 import { encodeMember } from '../cluster/member-json.ts';
 import { writeAside } from '../database/files.ts';
 import { SnapshotError } from '../snapshot-error.ts';
+import { dataFingerprint } from './data-fingerprint.ts';
 import type { DatabaseOrigin, RestorePlan } from './restore-options.ts';
 
 const text = (words: string): Uint8Array => new TextEncoder().encode(words);
 
+export interface RestoredDatabase {
+  /** Of its last commit. */
+  readonly transactionId: number;
+  /** Undefined for a temporary database. */
+  readonly fingerprint: string | undefined;
+}
+
 /** Writes the database and sets the new cluster's members, log position and, if requested, revision. */
-export async function restoreDatabase(plan: RestorePlan, origin: DatabaseOrigin, path: string): Promise<void> {
+export async function restoreDatabase(
+  plan: RestorePlan,
+  origin: DatabaseOrigin,
+  path: string,
+): Promise<RestoredDatabase> {
   const { disk } = plan;
   await writeAside(disk, path, `${path}.part`, parentOf(path), (file) => origin.fill(file));
   // Nobody uses the file before all of it is durable, so its many commits need not wait for the disk.
   const database = await Database.open({ disk, path, noSync: true });
+  let restored: RestoredDatabase;
   try {
     // A file of a few pages without a valid meta looks like an interrupted creation, so the database would create it
     // again.
@@ -27,11 +40,16 @@ export async function restoreDatabase(plan: RestorePlan, origin: DatabaseOrigin,
     setLogPosition(transaction, plan);
     if (plan.bumpRevision > 0) bumpRevision(transaction, plan.bumpRevision);
     await transaction.commit();
+    using result = database.beginRead();
+    // Asking the disk lets the event loop turn, and a restore has no clock to do that with.
+    const fingerprint = plan.isTemporary ? undefined : await dataFingerprint(result, () => disk.kind(path));
+    restored = { transactionId: result.transactionId, fingerprint };
   } finally {
     await database.close();
   }
   const file = await disk.open(path, 'read-write');
   await file.sync().finally(() => file.close());
+  return restored;
 }
 
 function replaceMembership(transaction: WriteTransaction, { members }: RestorePlan): void {

@@ -1,7 +1,8 @@
-import { ConfState, RaftSnapshot, WalMetadata } from '@quorate/protocol';
+import { ConfState, RaftSnapshot } from '@quorate/protocol';
 import { Wal } from '@quorate/wal';
 import { clusterIdFromMemberIds } from '../cluster/cluster-member.ts';
 import { foundingLog } from '../cluster/founding-log.ts';
+import { encodeLogIdentity } from '../cluster/log-identity.ts';
 import { encodeMembershipStore } from '../snap-file/membership-store.ts';
 import { saveSnapFile } from '../snap-file/snap-files.ts';
 import type { RestorePlan } from './restore-options.ts';
@@ -10,11 +11,11 @@ import type { RestorePlan } from './restore-options.ts';
  * Writes the log of a new cluster: its first entries, all committed, followed by a snapshot, both as a `.snap` file and
  * as a record in the log.
  */
-export async function restoreLog(plan: RestorePlan): Promise<void> {
+export async function restoreLog(plan: RestorePlan, fingerprint: string | undefined): Promise<void> {
   const { disk, members, local } = plan;
   const ids = members.map(({ id }) => id);
   const clusterId = clusterIdFromMemberIds(ids);
-  const metadata = WalMetadata.encode({ nodeId: local.id, clusterId });
+  const metadata = encodeLogIdentity({ nodeId: local.id, clusterId, fingerprint });
   const { hardState, entries } = foundingLog(members);
   const { term, commit } = hardState;
   const confState = ConfState.create({ voters: ids });

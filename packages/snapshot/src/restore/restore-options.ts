@@ -37,6 +37,11 @@ export interface NewMemberOptions {
    * versa.
    */
   readonly markCompacted?: boolean;
+  /**
+   * Set it if the database is only going to be read, and no member starts from it. That saves reading all of it for
+   * the fingerprint by which members notice that they were restored from different data.
+   */
+  readonly isTemporary?: boolean;
 }
 
 /** The flags of `etcdutl snapshot restore`, with the same defaults. */
@@ -59,6 +64,7 @@ export interface RestorePlan {
   readonly members: readonly ClusterMember[];
   readonly local: ClusterMember;
   readonly bumpRevision: number;
+  readonly isTemporary: boolean;
 }
 
 const defaultPeerUrl = 'http://localhost:2380';
@@ -87,5 +93,6 @@ export function planRestore(options: NewMemberOptions): RestorePlan {
     members,
     local: findLocalMember(members, name, advertised),
     bumpRevision,
+    isTemporary: options.isTemporary ?? false,
   };
 }

@@ -4,6 +4,7 @@ import { copyDatabaseSnapshot } from '../database/copy-database.ts';
 import { SnapshotError } from '../snapshot-error.ts';
 import { restoreDatabase } from './restore-database.ts';
 import { restoreLog } from './restore-log.ts';
+import { writeRestoreMarker } from './restore-marker.ts';
 import {
   type DatabaseOrigin,
   type NewMemberOptions,
@@ -51,8 +52,11 @@ export async function restoreMember(options: NewMemberOptions, origin: DatabaseO
   try {
     await makeDurableDirectory(disk, snapDirectory);
     await makeDurableDirectory(disk, parentOf(walDirectory));
-    await restoreDatabase(plan, origin, `${snapDirectory}/db`);
-    await restoreLog(plan);
+    const { transactionId, fingerprint } = await restoreDatabase(plan, origin, `${snapDirectory}/db`);
+    if (fingerprint !== undefined) {
+      await writeRestoreMarker(disk, parentOf(snapDirectory), { transactionId, fingerprint, walDirectory });
+    }
+    await restoreLog(plan, fingerprint);
   } catch (error) {
     await disk.removeTree(walDirectory).catch(() => {});
     await disk.removeTree(hadDirectory ? `${dataDirectory}/member` : dataDirectory).catch(() => {});

@@ -5,6 +5,7 @@ import { checkHistories } from '../checks/check-histories.ts';
 import { checkNotExpiredEarly } from '../checks/lease-check.ts';
 import { checkExclusive } from '../checks/lock-check.ts';
 import { RaftSafety } from '../checks/raft-safety.ts';
+import { checkRecoveries } from '../checks/recovery-check.ts';
 import { checkRefusedWrites } from '../checks/refused-check.ts';
 import { checkRestored } from '../checks/restored-check.ts';
 import { checkSharing } from '../checks/sharing-check.ts';
@@ -98,6 +99,7 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
       checkRefusedWrites(history, observed);
       const [restored] = cluster.running;
       if (restored) await checkRestored(restored);
+      await checkRecoveries(cluster);
       checkExclusive(clients.lockers.flatMap(({ holdings }) => holdings));
       undecidedHistories = checkHistories(history, observed.operations);
     }

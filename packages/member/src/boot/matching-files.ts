@@ -1,0 +1,83 @@
+import { Database } from '@quorate/bbolt';
+import type { Disk } from '@quorate/ports';
+import { ConfChange, EntryType, foundingTerm } from '@quorate/protocol';
+import { consumeRestoreMarker, revisionOfFingerprint } from '@quorate/snapshot/internal';
+import { FatalMemberError, mismatchAdvice } from '../member-error.ts';
+import type { MemberState } from '../state/member-state.ts';
+import type { BootedLog } from './boot-log.ts';
+import type { DataLayout } from './data-layout.ts';
+
+/**
+ * At the first start after a restore, requires the log that the restore wrote. Nothing else tells it from the log of
+ * an earlier restore of the same snapshot, whose entries would bring back what was written since. Call it before the
+ * database is opened for writing.
+ */
+export function requireLogOfRestore(disk: Disk, layout: DataLayout, log: BootedLog): Promise<void> {
+  return consumeRestoreMarker(disk, layout.memberDirectory, async ({ transactionId, fingerprint, walDirectory }) => {
+    const isUnused = log.snapshot.term === foundingTerm && log.entries.length === 0;
+    // A server that ignores the marker may have used the right log, and crashed before its first commit.
+    const isInPlace = [walDirectory, `${layout.memberDirectory}/wal`].includes(layout.walDirectory);
+    if (log.fingerprint === fingerprint && (isUnused || isInPlace)) return;
+    if (transactionId !== (await lastCommitOf(disk, layout.databasePath))) return;
+    throw new FatalMemberError(
+      `${layout.databasePath} and the log in ${layout.walDirectory} do not belong together: the database was just ` +
+        `restored, and its log was written to ${walDirectory}. Start with that log, or move the old one away and ` +
+        'restore again with the same --wal-dir as the member has',
+    );
+  });
+}
+
+async function lastCommitOf(disk: Disk, path: string): Promise<number | undefined> {
+  if ((await disk.kind(path)) !== 'file') return undefined;
+  const database = await Database.open({ disk, path, readOnly: true });
+  const { transactionId } = database;
+  await database.close();
+  return transactionId;
+}
+
+/**
+ * Throws a FatalMemberError if the log's entries cannot have led to the database. The log must include the entry at
+ * which the database stands. Only facts count that are committed together with that entry, so no crash causes this.
+ */
+export function requireSameHistory(layout: DataLayout, log: BootedLog, state: MemberState): void {
+  const contradiction = otherTerm(log, state) ?? otherData(log, state) ?? otherMembers(log, state);
+  if (contradiction === undefined) return;
+  throw new FatalMemberError(
+    `${layout.databasePath} and the log in ${layout.walDirectory} do not belong together: ${contradiction}. After a ` +
+      `restore, start with the log that the restore wrote (see its --wal-dir). Otherwise, ${mismatchAdvice}`,
+  );
+}
+
+function otherTerm({ snapshot, entries }: BootedLog, { consistentIndex }: MemberState): string | undefined {
+  const { index, term } = consistentIndex;
+  const logged = entries[index - snapshot.index - 1]?.term ?? snapshot.term;
+  // etcd 3.4 stores no term.
+  if (term === 0 || index === 0 || term === logged) return undefined;
+  return `entry ${index} is of term ${term} in the database and of term ${logged} in the log`;
+}
+
+function otherData(log: BootedLog, { consistentIndex, store, lessor, auth }: MemberState): string | undefined {
+  const { index } = consistentIndex;
+  if (log.snapshot.term === foundingTerm && log.snapshot.index === index && log.fingerprint !== undefined) {
+    const revision = revisionOfFingerprint(log.fingerprint);
+    if (revision === store.revision) return undefined;
+    return `the database is at revision ${store.revision}, but the log begins with a restore of revision ${revision}`;
+  }
+  const hasData = store.revision > 1 || lessor.count > 0 || auth.revision > 1;
+  if (!hasData || log.snapshot.index > 0 || index === 0) return undefined;
+  const hasWrites = log.entries.some(
+    (entry) => entry.index <= index && entry.type === EntryType.EntryNormal && entry.data.length > 0,
+  );
+  return hasWrites ? undefined : `the database has data at entry ${index}, but the log has no write up to there`;
+}
+
+/** One member in common is enough, because old releases of etcd did not keep all members in the database. */
+function otherMembers(log: BootedLog, { consistentIndex, membership }: MemberState): string | undefined {
+  const added = log.entries
+    .filter(({ index, type }) => index <= consistentIndex.index && type === EntryType.EntryConfChange)
+    .map(({ data }) => ConfChange.decode(data).nodeId);
+  const ids = [...(log.snapshot.confState?.voters ?? []), ...added];
+  if (ids.length === 0 || membership.list().length === 0) return undefined;
+  const isKnown = (id: bigint) => membership.get(id) !== undefined || membership.isRemoved(id);
+  return [log.memberId, ...ids].some(isKnown) ? undefined : 'they have no member in common';
+}
