@@ -52,6 +52,9 @@ importers:
       '@quorate/kubernetes-objects':
         specifier: workspace:*
         version: link:../../packages/kubernetes-objects
+      '@quorate/ports':
+        specifier: workspace:*
+        version: link:../../packages/ports
       diff:
         specifier: 9.0.0
         version: 9.0.0
@@ -162,7 +165,7 @@ importers:
         specifier: workspace:^
         version: link:../../packages/peer
       '@quorate/ports':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/ports
       '@quorate/protocol':
         specifier: workspace:*
@@ -417,7 +420,7 @@ importers:
         specifier: workspace:^
         version: link:../node-ports
       '@quorate/ports':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../ports
       '@quorate/protocol':
         specifier: workspace:*

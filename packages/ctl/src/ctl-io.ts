@@ -1,4 +1,5 @@
 import type { Readable } from 'node:stream';
+import { visibleText } from '@quorate/ports/internal';
 
 /** An output stream of a tool. */
 export interface CtlOutput {
@@ -9,6 +10,11 @@ export interface CtlOutput {
   write(data: string | Uint8Array): void;
   /** Resolves once everything written has been taken. Leave it out if `write` takes everything at once. */
   flushed?(): Promise<void>;
+}
+
+/** Writes text that contains keys, values or names. A terminal gets it escaped; pipes and files get it as it is. */
+export function writeText(output: CtlOutput, text: string): void {
+  output.write(output.isTerminal ? visibleText(text) : text);
 }
 
 /** Drops everything. */

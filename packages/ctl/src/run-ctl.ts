@@ -2,8 +2,7 @@ import { findCommand } from './arguments/find-command.ts';
 import { FlagError, parseFlags } from './arguments/parse-flags.ts';
 import { type CommandSpec, flagsOfPath, type Tool } from './command-spec.ts';
 import { CtlError, exitCode } from './ctl-error.ts';
-import type { CtlIo } from './ctl-io.ts';
-import { visibleText } from './text/visible-text.ts';
+import { type CtlIo, writeText } from './ctl-io.ts';
 
 /** The only API version left. Scripts still select it with `ETCDCTL_API`. */
 const apiVersion = '3';
@@ -27,9 +26,8 @@ async function runAndReport(tool: Tool, typed: readonly string[], io: CtlIo): Pr
     return await run(tool, typed, io);
   } catch (error) {
     if (!(error instanceof CtlError)) throw error;
-    const message = io.stderr.isTerminal ? visibleText(error.message) : error.message;
-    if (message !== '') io.stderr.write(`Error: ${message}\n`);
-    if (tool.showsHints && error.hint !== undefined) io.stderr.write(`Hint: ${error.hint}\n`);
+    if (error.message !== '') writeText(io.stderr, `Error: ${error.message}\n`);
+    if (tool.showsHints && error.hint !== undefined) writeText(io.stderr, `Hint: ${error.hint}\n`);
     return error.exitCode;
   }
 }

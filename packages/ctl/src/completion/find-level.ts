@@ -1,6 +1,6 @@
-import { isUtf8 } from 'node:buffer';
 import { compareBytes, isOpenEnd } from '@quorate/browsing';
 import { type KeyRange, prefix } from '@quorate/client/raw';
+import { visibleText } from '@quorate/ports/internal';
 import { RangeRequest, services } from '@quorate/protocol';
 import type { CommandContext } from '../command-spec.ts';
 import type { Cluster } from '../connection/cluster.ts';
@@ -54,7 +54,8 @@ export function upToSlash(key: string, start: string): string {
   return slash < 0 ? key : key.slice(0, slash + 1);
 }
 
-/** Whether a key is text on one line. */
+/** Whether a key is visible text on one line. */
 function isTypeable(key: Uint8Array): boolean {
-  return isUtf8(key) && !/\p{Cc}/u.test(Buffer.from(key).toString());
+  const text = Buffer.from(key).toString();
+  return !/[\n\t]/.test(text) && visibleText(key) === text;
 }

@@ -1,3 +1,4 @@
+import { visibleText } from '@quorate/ports/internal';
 import type { CommandContext } from '../command-spec.ts';
 import { CtlError, exitCode } from '../ctl-error.ts';
 import { type GoJson, goJsonParts, readable } from '../format/go-json.ts';
@@ -63,7 +64,11 @@ export async function print(context: CommandContext, answer: Answer): Promise<vo
   } else if (format === 'raw' && answer.raw) {
     out.put(...answer.raw());
   } else if (format === 'table' && answer.table) {
-    for (const line of drawTable(answer.table(), io.stdout.isTerminal ? io.stdout.columns : undefined)) out.line(line);
+    const { headings, rows } = answer.table();
+    const { isTerminal, columns } = io.stdout;
+    // Escaping makes cells wider, so it comes first.
+    const shown = isTerminal ? rows.map((row) => row.map(visibleText)) : rows;
+    for (const line of drawTable({ headings, rows: shown }, isTerminal ? columns : undefined)) out.line(line);
   } else {
     throw new CtlError(exitCode.badFeature, `${format} not supported as output format`);
   }

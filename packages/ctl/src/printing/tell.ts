@@ -1,4 +1,5 @@
 import type { CommandContext } from '../command-spec.ts';
+import { writeText } from '../ctl-io.ts';
 
 /** A line of a log, as etcd's tools write it. */
 export interface LogLine {
@@ -13,7 +14,7 @@ export interface LogLine {
  */
 export function tell({ io, tool, path }: CommandContext, sentence: string, lines: readonly LogLine[]): void {
   if (tool.name !== 'etcdutl') {
-    io.stderr.write(`${sentence}\n`);
+    writeText(io.stderr, `${sentence}\n`);
     return;
   }
   const time = new Date().toISOString().replace(/\.\d+/, '');

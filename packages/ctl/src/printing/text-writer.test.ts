@@ -19,6 +19,10 @@ it('shows Kubernetes objects as YAML on a terminal', async () => {
   expect(await printed(true, Buffer.from('k8s:enc:aescbc:v1:key1:\xff'))).toMatch(/^# Encrypted .* use kubectl\.\n$/);
 });
 
+it('does not let a key reverse the direction of the text', async () => {
+  expect(await printed(true, Buffer.from('user\u202egnp.exe'))).toBe('user\\u{202e}gnp.exe\n');
+});
+
 it('gives a pipe the bytes', async () => {
   expect(await printed(false, object)).toBe(`${object.toString('latin1')}\n`);
 });

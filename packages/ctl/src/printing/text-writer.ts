@@ -1,7 +1,7 @@
+import { visibleText } from '@quorate/ports/internal';
 import type { CtlOutput } from '../ctl-io.ts';
 import { objectReader, type ReadObject } from '../format/object-reader.ts';
 import { hexBytes } from '../text/hex-bytes.ts';
-import { visibleText } from '../text/visible-text.ts';
 
 /**
  * A piece of output: text, raw bytes, or a function that makes it when it is printed. Use the latter for everything

@@ -1,10 +1,10 @@
 import { CtlError, exitCode } from '../ctl-error.ts';
-import type { CtlIo } from '../ctl-io.ts';
+import { type CtlIo, writeText } from '../ctl-io.ts';
 import { LineReader } from './line-reader.ts';
 
 /** Asks a question on standard error. Everything but a yes means no, and so does the end of the input. */
 export async function isConfirmed(io: CtlIo, question: string): Promise<boolean> {
-  io.stderr.write(`${question} [y/N] `);
+  writeText(io.stderr, `${question} [y/N] `);
   using lines = new LineReader(io);
   return /^y(es)?$/i.test((await lines.next())?.trim() ?? '');
 }
@@ -15,6 +15,6 @@ export async function isConfirmed(io: CtlIo, question: string): Promise<boolean>
  * @throws {CtlError} if they do not want to
  */
 export async function requireConsent(io: CtlIo, warning: string, question: string): Promise<void> {
-  if (io.stdin.isTTY !== true || !io.stderr.isTerminal) io.stderr.write(`${warning}\n`);
+  if (io.stdin.isTTY !== true || !io.stderr.isTerminal) writeText(io.stderr, `${warning}\n`);
   else if (!(await isConfirmed(io, question))) throw new CtlError(exitCode.error, 'nothing was written');
 }

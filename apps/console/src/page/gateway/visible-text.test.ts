@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { utf8 } from './bytes.ts';
-import { keyText, parseKeyText, visibleText } from './visible-text.ts';
+import { keyText, parseKeyText } from './visible-text.ts';
 
 it('every key is displayed uniquely and can be typed as displayed', () => {
   const keys = [
@@ -20,8 +20,4 @@ it('every key is displayed uniquely and can be typed as displayed', () => {
   expect(texts.slice(2, 6)).toEqual(['a\\\\x00', 'a\\x00', 'a\\x0a\\x09', 'user\\u{202e}gnp.exe']);
   expect(texts.slice(7)).toEqual(['\\xff\\xfea', '\\xc3', '\\xe2\\x82a']);
   expect(texts.map(parseKeyText)).toEqual(keys);
-});
-
-it('values keep their line breaks, and invisible characters are shown', () => {
-  expect(visibleText('a\n\tb\r\0\u202e')).toBe('a\n\tb\\x0d\\x00\\u{202e}');
 });

@@ -15,6 +15,7 @@ import {
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { badArguments } from '../../ctl-error.ts';
+import { writeText } from '../../ctl-io.ts';
 import { doneAnswer, messageAnswer } from '../../printing/message-answer.ts';
 import { print } from '../../printing/print.ts';
 import { roleAnswer } from './role-answer.ts';
@@ -39,7 +40,7 @@ export async function userGet(context: CommandContext): Promise<void> {
     await print(context, messageAnswer(AuthUserGetResponse, response, { simple: (out) => out.line(simple) }));
     return;
   }
-  context.io.stdout.write(`User: ${name}\n`);
+  writeText(context.io.stdout, `User: ${name}\n`);
   for (const role of response.roles) {
     context.io.stdout.write('\n');
     await print(context, roleAnswer(role, await cluster.read(auth.RoleGet, AuthRoleGetRequest.create({ role }))));

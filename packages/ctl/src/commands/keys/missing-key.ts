@@ -1,10 +1,10 @@
+import { visibleText } from '@quorate/ports/internal';
 import { RangeRequest, services } from '@quorate/protocol';
 import type { CommandContext } from '../../command-spec.ts';
 import { findLevel, upToSlash } from '../../completion/find-level.ts';
 import type { Cluster } from '../../connection/cluster.ts';
 import { noOutput } from '../../ctl-io.ts';
 import { closestNames } from '../../help/suggestions.ts';
-import { visibleText } from '../../text/visible-text.ts';
 
 /** Among so many names, a typo is likely to be found, and nobody waits long. */
 const namesMax = 1_000;

@@ -1,9 +1,9 @@
 import { prefix } from '@quorate/client/raw';
+import { visibleText } from '@quorate/ports/internal';
 import { RangeRequest, services } from '@quorate/protocol';
 import type { Cluster } from '../../connection/cluster.ts';
 import { CtlError } from '../../ctl-error.ts';
 import { keyCount } from '../../text/key-count.ts';
-import { visibleText } from '../../text/visible-text.ts';
 
 const separator = '/';
 

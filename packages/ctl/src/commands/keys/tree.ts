@@ -5,7 +5,7 @@ import { Cluster } from '../../connection/cluster.ts';
 import { readAllowed } from '../../connection/read-allowed.ts';
 import { badArguments } from '../../ctl-error.ts';
 import { TextWriter } from '../../printing/text-writer.ts';
-import { visibleKey } from '../../text/visible-text.ts';
+import { visibleKey } from '../../text/visible-key.ts';
 import { keyTree, treeLines } from './key-tree.ts';
 import { missingKey } from './missing-key.ts';
 

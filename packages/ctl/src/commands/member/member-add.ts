@@ -2,6 +2,7 @@ import { hexId, type Member, MemberAddRequest, MemberAddResponse, services } fro
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { badArguments, CtlError, exitCode } from '../../ctl-error.ts';
+import { writeText } from '../../ctl-io.ts';
 import { messageAnswer } from '../../printing/message-answer.ts';
 import { print } from '../../printing/print.ts';
 import { withHexIds } from './hex-ids.ts';
@@ -31,7 +32,7 @@ export async function memberAdd(context: CommandContext): Promise<void> {
   });
   await print(context, withHexIds(context, answer));
   if (flags.string('write-out') === 'simple') {
-    io.stdout.write(`\n${startSettings(name, response.member, response.members).join('\n')}\n`);
+    writeText(io.stdout, `\n${startSettings(name, response.member, response.members).join('\n')}\n`);
   }
 }
 

@@ -5,6 +5,7 @@ import type { CommandContext } from '../../command-spec.ts';
 import { serverText } from '../../connection/explain-error.ts';
 import { CtlError, exitCode } from '../../ctl-error.ts';
 import type { CtlIo } from '../../ctl-io.ts';
+import { writeText } from '../../ctl-io.ts';
 import { print } from '../../printing/print.ts';
 import { goQuote } from '../../text/go-quote.ts';
 import { eventName, watchAnswer } from './watch-answer.ts';
@@ -34,7 +35,7 @@ export async function showResponse(
 export async function showRefusal(context: CommandContext, response: WatchResponse, error: EtcdError): Promise<void> {
   const reason =
     error.code === 'compacted' ? 'etcdserver: mvcc: required revision has been compacted' : serverText(error);
-  context.io.stderr.write(`watch was canceled (${reason})\n`);
+  writeText(context.io.stderr, `watch was canceled (${reason})\n`);
   await print(context, watchAnswer(response));
 }
 

@@ -1,0 +1,1 @@
+export { keyText, visibleText } from './visible-text.ts';
