@@ -116,6 +116,13 @@ groups:
           summary: No backup of {{ $labels.job }} has been restored and compared for {{ $value | humanizeDuration }}
           description: Look for "the backup could not be verified" in the logs of the members.
 
+      - alert: QuorateLogLinesLost
+        expr: increase(quorate_log_lines_lost_total[1h]) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} has lost lines of its {{ $labels.log }} log"
+          description: The disk of the log is full, or its reader is stuck. Requests are still served. The log records the gap once it can be written again.
+
       - alert: QuorateBusy
         expr: quorate_event_loop_utilization > 0.9
         for: 5m

@@ -18,4 +18,4 @@ export { ProgressBar } from './progress/progress-bar.ts';
 export { isConfirmed } from './prompt/is-confirmed.ts';
 export { humanBytes } from './text/humanize.ts';
 export { systemReason } from './text/system-reason.ts';
-export { visibleKey } from './text/visible-text.ts';
+export { visibleKey } from './text/visible-key.ts';

@@ -1,9 +1,12 @@
 import { Readable } from 'node:stream';
 import { setTimeout as wait } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
-import type { CtlIo, CtlOutput } from './ctl-io.ts';
+import { setFlagsFromEnvironment } from './arguments/flags-from-environment.ts';
+import { parseFlags } from './arguments/parse-flags.ts';
+import { type CtlIo, type CtlOutput, noOutput } from './ctl-io.ts';
 import { runCtl } from './run-ctl.ts';
 import type { DatabaseWorks } from './tools/database-commands.ts';
+import { clusterFlags } from './tools/global-flags.ts';
 import { loadTool, type ToolName } from './tools/load-tool.ts';
 import type { ProgramWorks } from './tools/quoratectl.ts';
 
@@ -155,8 +158,26 @@ describe('the environment', () => {
     };
     const { stderr } = await run('quoratectl', ['get', 'a', '--debug'], env);
     expect(stderr).toContain('ETCDCTL_USER=root\n');
-    expect(stderr).toContain('ETCDCTL_PASSWORD="secret"\n');
     expect(stderr).toMatch(/No response from http:\/\/127.0.0.1:1: .*\n.*No response from http:\/\/127.0.0.1:2: /);
+  });
+
+  it('leaves the quotes in a password', () => {
+    const { flags } = parseFlags(clusterFlags, []);
+    const io = { stdin: Readable.from([]), stdout: noOutput, stderr: noOutput, interrupted: AbortSignal.abort() };
+    setFlagsFromEnvironment(flags, clusterFlags, 'ETCDCTL', { ...io, env: { ETCDCTL_PASSWORD: '"secret"\n' } });
+    expect(flags.string('password')).toBe('"secret"');
+  });
+
+  it.each([
+    { ETCDCTL_PASSWD: 'hunter2' },
+    { ETCDCTL_USER: 'root:hunter2' },
+    { ETCDCTL_USER: 'root', ETCDCTL_PASSWORD: 'hunter2' },
+    { ETCDCTL_AUTH_JWT_TOKEN: 'hunter2' },
+    { ETCDCTL_ENDPOINTS: 'http://root:hunter2@127.0.0.1:1' },
+  ])('shows no secret of %j', async (env) => {
+    const { stderr } = await run('quoratectl', ['get', 'a', '--debug'], { ETCDCTL_ENDPOINTS: ',', ...env });
+    expect(stderr).toContain(Object.keys(env)[0]);
+    expect(stderr).not.toContain('hunter2');
   });
 
   it('must not contradict a flag, even with an empty variable', async () => {
@@ -201,7 +222,7 @@ describe('the environment', () => {
       ETCDCTL_USER: 'a:b',
     });
     const lines = stderr.split('\n');
-    expect(lines).toEqual(expect.arrayContaining(['ETCDCTL_KEEPALIVE_TIME=1m30s', 'ETCDCTL_USER=a:b']));
+    expect(lines).toEqual(expect.arrayContaining(['ETCDCTL_KEEPALIVE_TIME=1m30s', 'ETCDCTL_USER=a:…']));
     expect(lines).toEqual(expect.arrayContaining(['ETCDCTL_ENDPOINTS=[,]', 'ETCDCTL_INSECURE_TRANSPORT=true']));
     const shown = lines.filter((line) => line.startsWith('ETCDCTL_'));
     expect(shown).toEqual([...shown].sort());

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { mkdtemp, rename, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, open, rename, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { freePort } from '@quorate/real-etcd';
@@ -179,6 +179,20 @@ describe(`alerts${remark}`, () => {
       await rename(elsewhere, folder);
     };
     await expectAlerts(['QuorateBackupBeganAnew'], [member], lose, () => rm(place, { recursive: true }));
+  });
+
+  it('an audit log that cannot be written', async () => {
+    if (!canTest) return;
+    const folder = await mkdtemp(join(tmpdir(), 'quorate-audit-'));
+    const pipe = join(folder, 'audit');
+    execFileSync('mkfifo', [pipe]);
+    const reader = await open(pipe, 'r+');
+    await using member = await MemberProcess.single({ flags: [`--audit-log=${pipe}`] });
+    const lose = async () => {
+      await reader.close();
+      await fetch(`${member.endpoint}/v3/kv/put`, { method: 'POST', body: '{"key":"YQ=="}' });
+    };
+    await expectAlerts(['QuorateLogLinesLost'], [member], lose, () => rm(folder, { recursive: true }));
   });
 
   it('a member with more work than it can do', async () => {

@@ -1,3 +1,5 @@
+import { type Logger, RepeatedWarning } from '@quorate/ports';
+import { GapRecorder } from '../logging/gap-recorder.ts';
 import type { LogOutput } from '../logging/line-writer.ts';
 
 /** When this many bytes of lines have gathered, they are written without waiting for the end of the turn. */
@@ -21,14 +23,23 @@ export interface AuditEntry {
 
 /** A file with one JSON line per request. Lines from the same turn of the event loop are written together. */
 export class AuditLog {
-  readonly #output: LogOutput;
+  readonly #output: GapRecorder;
   readonly #nowMs: () => number;
   #lines = '';
   #isScheduled = false;
 
-  constructor(output: LogOutput, nowMs: () => number = Date.now) {
-    this.#output = output;
+  constructor(output: LogOutput, logger: Logger, nowMs: () => number = Date.now) {
+    const losing = new RepeatedWarning((_, last) => logger.warn('the audit log is losing lines', last));
+    this.#output = new GapRecorder(output, {
+      lineFor: (gap) => `${JSON.stringify({ ts: new Date(nowMs()).toISOString(), gap })}\n`,
+      warn: (error) => losing.add({ error }),
+    });
     this.#nowMs = nowMs;
+  }
+
+  /** The number of requests that are missing, for example because the disk was full. */
+  get lostLines(): number {
+    return this.#output.lostLines;
   }
 
   write({ user, from, forwardedFor, request, outcome, about }: AuditEntry): void {

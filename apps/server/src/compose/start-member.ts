@@ -14,6 +14,7 @@ import { absentMetrics } from '../metrics/absent-metrics.ts';
 import { backupMetrics } from '../metrics/backup-metrics.ts';
 import { clientMetrics } from '../metrics/client-metrics.ts';
 import { HealthCounts, healthMetrics } from '../metrics/health-metrics.ts';
+import { logMetrics } from '../metrics/log-metrics.ts';
 import { memberMetrics } from '../metrics/member-metrics.ts';
 import { MetricsHistory } from '../metrics/metrics-history.ts';
 import { peerMetrics } from '../metrics/peer-metrics.ts';
@@ -192,7 +193,9 @@ async function offerServices(
   backups: MemberBackups | undefined,
 ): Promise<OfferedServices> {
   const quotaBytes = config.quotaBackendBytes ?? Number.POSITIVE_INFINITY;
-  const auditLog = config.auditLog && new AuditLog(new RotatingFile(config.auditLog.path, config.auditLog.rotation));
+  const auditLog =
+    config.auditLog &&
+    new AuditLog(new RotatingFile(config.auditLog.path, config.auditLog.rotation), log.named('audit/audit-log.ts'));
   const defragmenter = new Defragmenter(member, {
     clock,
     logger: log.named('defragmentation/defragmenter.ts'),
@@ -221,6 +224,7 @@ async function offerServices(
     clientMetrics(services, config.metrics === 'extensive'),
     healthMetrics(health),
     sharingMetrics(sharing),
+    logMetrics(log, auditLog),
     ...(backups ? [backupMetrics(backups)] : []),
     ...runtime.groups,
     absentMetrics(),

@@ -109,12 +109,12 @@ function unrecognized(environment: Environment): ConfigNotice[] {
         const reason = `unknown variable ${variable}; without it, anybody might be able to connect`;
         throw new ConfigError('invalid', `${reason}. Write ${environmentName(similar)}`);
       }
-      const visible = similar && isSecret(similar) ? '…' : value;
       return {
         level: 'warn',
         message: 'unrecognized environment variable',
         fields: {
-          'environment-variable': `${variable}=${visible}`,
+          // The value may be a password that is meant for another program.
+          'environment-variable': variable,
           ...(similar && { 'what-to-do': `${advice(similar)} instead` }),
         },
       };

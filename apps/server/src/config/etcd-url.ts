@@ -23,6 +23,7 @@ export const portMax = 65_535;
 const schemes = ['http', 'https', 'unix', 'unixs'] as const;
 
 function splitAuthority(text: string, authority: string): { host: string; port: string | undefined } {
+  if (/:.*@/.test(authority)) throw new EtcdUrlError(`URL must not contain a password: ${text}`);
   const bracketed = /^\[([^\]]*)\](?::(.*))?$/.exec(authority);
   const plain = /^([^:]*)(?::(.*))?$/.exec(authority);
   const parts = bracketed ?? plain;

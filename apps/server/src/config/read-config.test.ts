@@ -366,7 +366,7 @@ describe('the environment', () => {
       {
         level: 'warn',
         message: 'unrecognized environment variable',
-        fields: { 'environment-variable': 'ETCD_FOO=1' },
+        fields: { 'environment-variable': 'ETCD_FOO' },
       },
     ]);
   });

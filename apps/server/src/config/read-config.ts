@@ -1,3 +1,4 @@
+import { withoutSecrets } from '../logging/without-secrets.ts';
 import { buildConfig } from './build-config.ts';
 import { type CommandLine, parseCommandLine } from './command-line.ts';
 import { ConfigError, type ConfigNotice } from './config-error.ts';
@@ -43,9 +44,9 @@ export async function readConfig(input: ProgramInput): Promise<ProgramPlan> {
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
     if (error.code === 'usage') {
-      return { action: 'print', stdout: '', stderr: `${error.message}\n${usageText}\n`, exitCode: 2 };
+      return { action: 'print', stdout: '', stderr: `${withoutSecrets(error.message)}\n${usageText}\n`, exitCode: 2 };
     }
-    return { action: 'refuse', reason: error.message, ...log };
+    return { action: 'refuse', reason: withoutSecrets(error.message), ...log };
   }
 }
 

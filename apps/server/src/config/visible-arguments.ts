@@ -1,9 +1,8 @@
-/** Flags whose values contain a password. */
-const secretFlags: ReadonlySet<string> = new Set(['discovery-password', 'discovery-user']);
+import { withoutSecrets } from '../logging/without-secrets.ts';
 
-/** Whether a flag's value must not appear in the log. */
+/** Whether a flag's value must not appear in the log. Flags that we do not have count too. */
 export function isSecret(flagName: string): boolean {
-  return secretFlags.has(flagName);
+  return /password|secret|^discovery-user$/i.test(flagName);
 }
 
 /** This process's command line without passwords, for the log and for `/debug`, which anyone may read. */
@@ -12,6 +11,6 @@ export function visibleArguments(words: readonly string[] = process.argv): strin
   return words.map((word, position) => {
     const [, start = '', name = ''] = /^(--?([^=]+)=)/.exec(word) ?? [];
     if (isSecret(name)) return `${start}…`;
-    return isSecret(flagIn(words[position - 1])) ? '…' : word;
+    return isSecret(flagIn(words[position - 1])) ? '…' : withoutSecrets(word);
   });
 }

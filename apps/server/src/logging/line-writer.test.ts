@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { closeSync, constants, mkdtempSync, openSync, readSync, rmSync } from 'node:fs';
+import { closeSync, constants, mkdtempSync, openSync, readFileSync, readSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -34,8 +34,8 @@ describe('lines to a pipe', () => {
   it('that nobody reads are dropped, and the next one starts on a new line', () => {
     const writer = new LineWriter(pipe);
     const long = `${'x'.repeat(50_000)}\n`;
-    writer.write(long);
-    writer.write(long);
+    expect(writer.write(long)).toBeUndefined();
+    expect(writer.write(`fits\n${long}lost\n`)).toEqual({ lines: 2, error: expect.stringContaining('EAGAIN') });
     for (let n = 0; n < 1_000; n++) writer.write(`dropped ${n}\n`);
     const before = readAll();
     expect(before.startsWith(long)).toBe(true);
@@ -50,4 +50,25 @@ describe('lines to a pipe', () => {
     closeSync(closed);
     expect(() => new LineWriter(closed).write('line\n')).not.toThrow();
   });
+});
+
+it('a file that runs out of room keeps whole lines only', () => {
+  const path = join(folder, 'file');
+  const program = `
+    import { openSync } from 'node:fs';
+    import { LineWriter } from '${new URL('line-writer.ts', import.meta.url)}';
+    const writer = new LineWriter(openSync(process.argv[1], 'a'), true);
+    console.log(writer.write('one\\n' + 'x'.repeat(2_000) + '\\n').lines, writer.write('two\\n'));`;
+  const limited = [
+    '-c',
+    'ulimit -f 1 && exec "$@"',
+    'sh',
+    process.execPath,
+    '--input-type=module',
+    '-e',
+    program,
+    path,
+  ];
+  expect(spawnSync('sh', limited, { encoding: 'utf8', env: {} }).stdout).toBe('1 undefined\n');
+  expect(readFileSync(path, 'utf8')).toBe('one\ntwo\n');
 });

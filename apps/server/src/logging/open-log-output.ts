@@ -10,7 +10,7 @@ function standardOutput(descriptor: number): LogOutput {
 
 function appendingFile(path: string): LogOutput {
   const descriptor = openSync(path, 'a', 0o600);
-  const writer = new LineWriter(descriptor);
+  const writer = new LineWriter(descriptor, true);
   return { write: (line) => writer.write(line), close: () => closeSync(descriptor) };
 }
 

@@ -1,8 +1,10 @@
 import type { LogFields, Logger } from '@quorate/ports';
 import type { LogSettings } from '../config/server-config.ts';
+import { GapRecorder } from './gap-recorder.ts';
 import type { LogOutput } from './line-writer.ts';
 import { formatConsole, formatJson, type Level, type LogEntry, levelOrder } from './log-line.ts';
 import { openLogOutput } from './open-log-output.ts';
+import { withoutSecrets } from './without-secrets.ts';
 
 /** The log of the process. Every part of the server gets its own `Logger` from it. */
 export interface RootLogger {
@@ -15,6 +17,8 @@ export interface RootLogger {
   fatal(caller: string, message: string, fields?: LogFields): void;
   /** Whether lines of this level are logged. Check this before computing expensive fields. */
   enabled(level: Level): boolean;
+  /** The number of lines that the outputs have not taken, for example because a disk is full. */
+  lostLines?(): number;
   /** Closes the log files. Later lines are lost. */
   close(): void;
 }
@@ -38,29 +42,47 @@ function nowMicroseconds(): number {
 
 /** Opens the configured log. Throws the system's error if a file cannot be opened. */
 export function openLog(settings: LogSettings): RootLogger {
-  return createLog(
-    settings,
-    settings.outputs.map((name) => openLogOutput(name, settings.rotation)),
-  );
+  const outputs = settings.outputs.map((name) => openLogOutput(name, settings.rotation));
+  const spare = settings.outputs.includes('stderr') ? undefined : openLogOutput('stderr', undefined);
+  return createLog(settings, outputs, nowMicroseconds, spare);
 }
 
-/** Like `openLog`, with the given outputs and clock. */
+/**
+ * Like `openLog`, with the given outputs and clock.
+ *
+ * @param spare gets only the warnings that an output is losing lines, since there may be no other to take them
+ */
 export function createLog(
-  settings: Pick<LogSettings, 'level' | 'format'>,
+  settings: Pick<LogSettings, 'level' | 'format'> & Partial<Pick<LogSettings, 'outputs'>>,
   outputs: readonly LogOutput[],
   clockMicroseconds: () => number = nowMicroseconds,
+  spare?: LogOutput,
 ): RootLogger {
-  const format = settings.format === 'console' ? formatConsole : formatJson;
-  return createEntryLog(settings.level, {
+  const formatted = settings.format === 'console' ? formatConsole : formatJson;
+  const format = (entry: LogEntry) => withoutSecrets(formatted(entry));
+  const warning = (message: string, fields: LogFields) =>
+    format({ level: 'warn', timeMicroseconds: clockMicroseconds(), caller: 'logging/root-logger.ts', message, fields });
+  const recorders: readonly GapRecorder[] = outputs.map(
+    (output, index) =>
+      new GapRecorder(output, {
+        lineFor: (gap) => warning('log lines were lost', { ...gap }),
+        warn(error) {
+          const line = warning('a log output is losing lines', { output: settings.outputs?.[index], error });
+          for (const other of [...recorders.toSpliced(index, 1), spare]) other?.write(line);
+        },
+      }),
+  );
+  const log = createEntryLog(settings.level, {
     now: clockMicroseconds,
     write(entry) {
       const line = format(entry);
-      for (const output of outputs) output.write(line);
+      for (const recorder of recorders) recorder.write(line);
     },
     close() {
-      for (const output of outputs) output.close();
+      for (const recorder of recorders) recorder.close();
     },
   });
+  return { ...log, lostLines: () => recorders.reduce((sum, { lostLines }) => sum + lostLines, 0) };
 }
 
 /** Formats and writes log entries. */

@@ -13,7 +13,7 @@ import {
 import { basename, dirname, extname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { LogRotation } from '../config/server-config.ts';
-import { LineWriter, type LogOutput } from './line-writer.ts';
+import { LineWriter, type LogOutput, type Loss } from './line-writer.ts';
 
 const dayMs = 86_400_000;
 
@@ -34,15 +34,17 @@ export class RotatingFile implements LogOutput {
     this.#rotation = rotation;
     this.#nowMs = nowMs;
     this.#descriptor = openSync(path, 'a', 0o600);
-    this.#writer = new LineWriter(this.#descriptor);
+    this.#writer = new LineWriter(this.#descriptor, true);
     this.#size = fstatSync(this.#descriptor).size;
   }
 
-  write(line: string): void {
-    const length = Buffer.byteLength(line);
+  write(lines: string): Loss | undefined {
+    const length = Buffer.byteLength(lines);
     if (this.#size > 0 && this.#size + length > this.#rotation.sizeBytesMax) this.#putAside();
-    this.#writer.write(line);
-    this.#size += length;
+    const loss = this.#writer.write(lines);
+    // Lost lines must not count, or empty files would take the place of the old ones.
+    if (loss === undefined) this.#size += length;
+    return loss;
   }
 
   close(): void {
@@ -65,7 +67,7 @@ export class RotatingFile implements LogOutput {
       const descriptor = openSync(this.#path, 'a', 0o600);
       closeSync(this.#descriptor);
       this.#descriptor = descriptor;
-      this.#writer = new LineWriter(descriptor);
+      this.#writer = new LineWriter(descriptor, true);
       if (isThere && this.#rotation.compress) compress(backup);
       this.#removeOld();
     } catch {

@@ -2,6 +2,7 @@ import { endProgram } from '@quorate/node-ports';
 import { ConfigError } from '../config/config-error.ts';
 import { visibleArguments } from '../config/visible-arguments.ts';
 import { openLog, type RootLogger } from '../logging/root-logger.ts';
+import { withoutSecrets } from '../logging/without-secrets.ts';
 import { crashStatus, guardProcess } from '../process/guard-process.ts';
 import { type RunningServer, serveUntilSignal } from '../process/serve-until-signal.ts';
 import { type AddressFlags, isListenError, listenFailure } from '../terminal/listen-failure.ts';
@@ -32,7 +33,7 @@ export async function runSubCommand<Flags extends FlagTable>(
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
     const usage = error.code === 'usage' ? `Error: ${error.message}\n${startHelp(command)}` : `${error.message}\n`;
-    await endProgram(1, { stderr: usage });
+    await endProgram(1, { stderr: withoutSecrets(usage) });
   }
 }
 

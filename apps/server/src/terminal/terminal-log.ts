@@ -1,11 +1,13 @@
 import { resolve } from 'node:path';
 import { styleText } from 'node:util';
 import type { LogFields } from '@quorate/ports';
+import { visibleText } from '@quorate/ports/internal';
 import { hexId } from '@quorate/protocol';
 import type { ServerConfig } from '../config/server-config.ts';
 import { foundingCluster } from '../identity/member-id.ts';
 import type { LogEntry } from '../logging/log-line.ts';
 import { createEntryLog, type RootLogger } from '../logging/root-logger.ts';
+import { withoutSecrets } from '../logging/without-secrets.ts';
 import { quorateVersion } from '../version.ts';
 import { nextCommand } from './next-command.ts';
 import { type PlainMessage, slowRequest, toPlainMessage } from './plain-message.ts';
@@ -60,7 +62,8 @@ export function createTerminalLog(terminal: Terminal): RootLogger {
   }
 
   function say(label: string, { text, advice }: PlainMessage): void {
-    tell(`${label} ${text}${advice === undefined ? '' : `\n  ${advice.replaceAll('\n', '\n    ')}`}`);
+    const below = advice === undefined ? '' : `\n  ${advice.replaceAll('\n', '\n    ')}`;
+    tell(`${label} ${visibleText(withoutSecrets(text + below))}`);
   }
 
   function warn(entry: LogEntry): void {

@@ -42,6 +42,7 @@ export function readEndpoint(given: string, tlsConfigured: boolean): EndpointAdd
   if (kind === undefined || !place || (!kind.unix && (place.includes('/') || !/:\d+$/.test(place)))) {
     return 'write http://host:port, https://host:port or unix:///path';
   }
+  if (!kind.unix && place.includes('@')) return 'it must not contain a user or a password';
   if (!kind.unix && Number(/\d+$/.exec(place)?.[0]) > portMax) return `its port must not be above ${portMax}`;
   const host = kind.unix ? '' : place.replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1');
   return {

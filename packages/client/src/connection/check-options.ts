@@ -33,7 +33,9 @@ export function checkOptions(options: ClientOptions): readonly string[] {
   for (const name of ['tls', 'credentials'] as const) {
     const value: unknown = options[name];
     if (value !== undefined && !isObject(value)) {
-      throw invalidArgument(`the option ${name} must be an object, got ${describeValue(value)}`);
+      // A text in their place is probably a password or a key.
+      const shown = typeof value === 'string' ? '…' : value;
+      throw invalidArgument(`the option ${name} must be an object, got ${describeValue(shown)}`);
     }
   }
   return endpointsOf(options);

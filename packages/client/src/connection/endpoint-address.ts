@@ -21,5 +21,6 @@ export function splitEndpoints(list: string): readonly string[] {
 export function parseEndpoint(given: string, tlsConfigured: boolean): EndpointAddress {
   const address = readEndpoint(given, tlsConfigured);
   if (typeof address !== 'string') return address;
-  throw invalidArgument(`"${tidyEndpoint(given)}" is not a valid endpoint: ${address}`);
+  const withoutPassword = tidyEndpoint(given).replace(/^(\w+:\/\/)?.*@/s, '$1…@');
+  throw invalidArgument(`"${withoutPassword}" is not a valid endpoint: ${address}`);
 }

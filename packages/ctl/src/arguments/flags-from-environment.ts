@@ -14,7 +14,7 @@ export function variableOf(prefix: string, flag: string): string {
 
 /**
  * Sets flags that were not given from the variables `<PREFIX>_<FLAG>`. Warns about variables with the prefix that match
- * no flag.
+ * no flag, by name only: the value may be a password.
  *
  * @throws {CtlError} if a flag was given and its variable is set too, or if a value is invalid for its flag
  */
@@ -35,9 +35,9 @@ export function setFlagsFromEnvironment(flags: Flags, specs: readonly FlagSpec[]
       throw new CtlError(exitCode.badArguments, `invalid value ${JSON.stringify(text)} for ${variable}: ${reason}`);
     }
   }
-  for (const [name, value] of Object.entries(io.env)) {
+  for (const name of Object.keys(io.env)) {
     if (name.startsWith(`${prefix}_`) && !known.has(name)) {
-      io.stderr.write(`${warning('unrecognized environment variable', `${name}=${value}`)}\n`);
+      io.stderr.write(`${warning('unrecognized environment variable', name)}\n`);
     }
   }
 }
@@ -56,15 +56,20 @@ function asWritten(flag: string, text: string): string {
 
 /**
  * Prints the current values of the flags as the environment variables that would set them, one per line, sorted by
- * name. Hidden flags are left out.
+ * name. Hidden flags and passwords are left out.
  */
 export function flagsAsVariables(flags: Flags, specs: readonly FlagSpec[], prefix: string): string {
   return specs
     .filter(({ hidden }) => hidden !== true)
-    .map(({ name, kind }) => ({ name, text: formatFlagValue(kind, flags.value(name)) }))
+    .map(({ name, kind }) => ({ name, text: withoutSecret(name, formatFlagValue(kind, flags.value(name))) }))
     .sort((one, other) => (one.name < other.name ? -1 : 1))
     .map(({ name, text }) => `${variableOf(prefix, name)}=${text}\n`)
     .join('');
+}
+
+function withoutSecret(flag: string, text: string): string {
+  if (flag === 'password' || flag === 'auth-jwt-token') return text && '…';
+  return flag === 'user' ? text.replace(/:.*/s, ':…') : text.replace(/:\/\/[^/]*@/g, '://…@');
 }
 
 /** etcdctl logs the same text. */

@@ -36,7 +36,9 @@ export function readSavedClusters(environment: Environment): SavedClusters {
     const { current, clusters = {} } = JSON.parse(text) as Partial<SavedClusters>;
     return { current, clusters };
   } catch (error) {
-    throw new CtlError(exitCode.error, `${path} is not valid JSON: ${(error as Error).message}`);
+    // Node quotes the text around the mistake, which may be a password.
+    const reason = (error as Error).message.replace(/, (\.\.\.)?".*/s, '');
+    throw new CtlError(exitCode.error, `${path} is not valid JSON: ${reason}`);
   }
 }
 

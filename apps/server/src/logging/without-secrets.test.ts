@@ -1,0 +1,33 @@
+import { expect, it } from 'vitest';
+import { readConfig } from '../config/read-config.ts';
+import { visibleArguments } from '../config/visible-arguments.ts';
+import { createLog } from './root-logger.ts';
+
+const key = '-----BEGIN EC PRIVATE KEY-----\nhunter2+/\nhunter2=\n-----END EC PRIVATE KEY-----\n';
+
+/** What a member prints about its settings. */
+async function printed(words: readonly string[], environment: Readonly<Record<string, string>>): Promise<string> {
+  const plan = await readConfig({ words, environment, readFile: () => '', versionText: () => '' });
+  if (plan.action === 'print') return plan.stderr;
+  let text = '';
+  const write = (line: string) => {
+    text += JSON.stringify(JSON.parse(line));
+  };
+  const logger = createLog({ level: 'info', format: 'json' }, [{ write, close() {} }]).named('test');
+  for (const { message, fields } of plan.notices) logger.info(message, fields);
+  return `${text} ${visibleArguments(words)} ${plan.action === 'refuse' ? plan.reason : ''}`;
+}
+
+it.each([
+  [[], { ETCD_ROOT_PASSWORD: 'hunter2' }, 'ETCD_ROOT_PASSWORD'],
+  [[], { ETCD_ANYTHING: 'hunter2' }, 'ETCD_ANYTHING'],
+  [[], { ETCD_KEY_FILE: key }, 'BEGIN EC PRIVATE KEY-----…'],
+  [[], { ETCD_DISCOVERY_ENDPOINTS: 'https://root:hunter2@a:1', ETCD_DISCOVERY_TOKEN: 't' }, 'https://root:…@a:1'],
+  [['--discovery-proxy', 'http://me:a@hunter2@proxy:3128'], {}, 'http://me:…@proxy:3128'],
+  [['--advertise-client-urls=http://root:hunter2@a:1'], {}, 'http://root:…@a:1'],
+  [['start', '--root-password=hunter2'], {}, '--root-password=…'],
+])('%j and %j show no secret', async (words, environment, shown) => {
+  const text = await printed(words, environment);
+  expect(text).toContain(shown);
+  expect(text).not.toContain('hunter2');
+});
