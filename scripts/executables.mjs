@@ -1,7 +1,7 @@
 // Builds Quorate as a single file that does not need Node.js: `npm run executables`, or
-// `npm run executables -- --arch arm64` for the other architecture. The file runs the server. When it is called
-// quoratectl, etcdctl or etcdutl, for example through a link, it runs the command line tool. The build runs on the
-// pinned Node, which is also the one that goes into the file.
+// `npm run executables -- --arch arm64` for the other architecture. The file runs the server, also as etcd. When it
+// is called quoratectl, etcdctl or etcdutl, it runs the command line tool. These names are links beside it. The build
+// runs on the pinned Node, which is also the one that goes into the file.
 
 import { execFileSync, spawnSync } from 'node:child_process';
 import {
@@ -25,6 +25,7 @@ import { root } from './workspace.mjs';
 
 const parts = join(root, 'scripts/executable');
 const architectures = ['x64', 'arm64'];
+const links = ['quoratectl', 'etcd', 'etcdctl', 'etcdutl'];
 /** Hashes passwords. It is native code, which a bundler cannot include. */
 const nativePackage = '@node-rs/bcrypt';
 
@@ -118,7 +119,7 @@ try {
   }
 
   const output = values.output ?? join(root, `build/quorate-linux-${values.arch}`);
-  rmSync(output, { recursive: true, force: true });
+  for (const name of ['quorate', ...links]) rmSync(join(output, name), { force: true });
   mkdirSync(output, { recursive: true });
   const config = {
     main: join(parts, 'main.mjs'),
@@ -137,9 +138,9 @@ try {
   };
   writeFileSync(join(folder, 'sea.json'), JSON.stringify(config));
   execFileSync(process.execPath, ['--build-sea', join(folder, 'sea.json')], { stdio: ['ignore', 'ignore', 'inherit'] });
-  symlinkSync('quorate', join(output, 'quoratectl'));
+  for (const name of links) symlinkSync('quorate', join(output, name));
   const megabytes = Math.round(statSync(join(output, 'quorate')).size / 1e6);
-  console.log(`${relative(process.cwd(), output)}/quorate (${megabytes} MB), and quoratectl as a link to it`);
+  console.log(`${relative(process.cwd(), output)}/quorate (${megabytes} MB), and as links to it ${links.join(', ')}`);
 } finally {
   rmSync(folder, { recursive: true, force: true });
 }

@@ -78,7 +78,7 @@ jobs:
       - id: deployment
         uses: actions/deploy-pages@v4
 
-  # The chart's image, on a machine of each kind, because the build runs what it has built.
+  # The chart's image and the one that stands in for etcd's, on a machine of each kind, because the build runs what it has built.
   image:
     needs: publish
     if: needs.publish.outputs.site == 'true'
@@ -95,10 +95,16 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - run: |
-          image=$(deploy/container/image-name.sh)-${{ matrix.arch }}
-          docker build --file deploy/container/Containerfile --tag "$image" .
-          echo "$TOKEN" | docker login "${image%%/*}" --username "$GITHUB_ACTOR" --password-stdin
-          docker push "$image"
+          own=$(deploy/container/image-name.sh)
+          echo "$TOKEN" | docker login "${own%%/*}" --username "$GITHUB_ACTOR" --password-stdin
+          for target in quorate etcd; do
+            image=$(deploy/container/image-name.sh $target | sed -n 1p)-${{ matrix.arch }}
+            docker build --file deploy/container/Containerfile --target $target --tag "$image" \
+              --label "org.opencontainers.image.version=${own##*:}" \
+              --label "org.opencontainers.image.revision=$GITHUB_SHA" \
+              --label "org.opencontainers.image.created=$(date --utc +%FT%TZ)" .
+            docker push "$image"
+          done
         env:
           TOKEN: ${{ github.token }}
 
@@ -112,8 +118,11 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - run: |
-          image=$(deploy/container/image-name.sh)
-          echo "$TOKEN" | docker login "${image%%/*}" --username "$GITHUB_ACTOR" --password-stdin
-          docker buildx imagetools create --tag "$image" "$image-amd64" "$image-arm64"
+          own=$(deploy/container/image-name.sh)
+          echo "$TOKEN" | docker login "${own%%/*}" --username "$GITHUB_ACTOR" --password-stdin
+          for target in quorate etcd; do
+            mapfile -t names < <(deploy/container/image-name.sh $target)
+            docker buildx imagetools create "${names[@]/#/--tag=}" "${names[0]}-amd64" "${names[0]}-arm64"
+          done
         env:
           TOKEN: ${{ github.token }}
