@@ -290,6 +290,9 @@ importers:
       '@quorate/backup':
         specifier: workspace:^
         version: link:../backup
+      '@smithy/core':
+        specifier: 3.43.3
+        version: 3.43.3
 
   packages/bbolt:
     dependencies:

@@ -1,70 +1,53 @@
+import dns from 'node:dns';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { createServer, type IncomingMessage, type Server } from 'node:http';
-import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { openS3Target, parseS3Url } from './s3-target.ts';
+import { openS3Target } from './s3-target.ts';
+import { MockService, refuse } from './testdata/mock-service.ts';
 
-let server: Server;
+let service: MockService;
 let url: string;
-let expiredId: string | undefined;
-const objects = new Map<string, Buffer>();
+let folder: string;
 
-async function bodyOf(request: IncomingMessage): Promise<Buffer> {
-  const chunks: Buffer[] = [];
-  for await (const chunk of request) chunks.push(chunk);
-  return Buffer.concat(chunks);
-}
-
-/** Answers as a service with S3's protocol does, as far as backups use it. Two objects fit into a page of a list. */
+/** Nothing leaves this machine: no settings of its user, no metadata service, and no name but the mock's resolves. */
 beforeEach(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'quorate-s3-'));
+  for (const name of Object.keys(process.env)) if (name.startsWith('AWS_')) vi.stubEnv(name, undefined);
+  vi.stubEnv('AWS_EC2_METADATA_DISABLED', 'true');
+  vi.stubEnv('AWS_CONFIG_FILE', join(folder, 'config'));
+  vi.stubEnv('AWS_SHARED_CREDENTIALS_FILE', join(folder, 'credentials'));
   vi.stubEnv('AWS_ACCESS_KEY_ID', 'id');
   vi.stubEnv('AWS_SECRET_ACCESS_KEY', 'secret');
-  objects.clear();
-  server = createServer(async (request, response) => {
-    const { pathname, searchParams } = new URL(request.url ?? '', 'http://x');
-    const name = decodeURIComponent(pathname);
-    const body = await bodyOf(request);
-    if (expiredId !== undefined && request.headers.authorization?.includes(`Credential=${expiredId}/`)) {
-      response.writeHead(400).end('<Error><Code>ExpiredToken</Code><Message>ExpiredToken</Message></Error>');
-      return;
-    }
-    if (request.method === 'PUT') objects.set(name, body);
-    else if (searchParams.has('delete')) {
-      for (const [, key] of body.toString().matchAll(/<Key>(.*?)<\/Key>/g)) objects.delete(`/bucket/${key}`);
-      response.end('<DeleteResult/>');
-      return;
-    } else if (searchParams.has('list-type')) {
-      const prefix = `/bucket/${searchParams.get('prefix')}`;
-      const found = [...objects].filter(([key]) => key.startsWith(prefix));
-      const from = Number(searchParams.get('continuation-token') ?? 0);
-      const page = found.slice(from, from + 2).map(([key, { length }]) => {
-        return `<Contents><Key>${key.slice('/bucket/'.length)}</Key><Size>${length}</Size></Contents>`;
-      });
-      const next = from + 2 < found.length ? `<NextContinuationToken>${from + 2}</NextContinuationToken>` : '';
-      response.end(`<ListBucketResult>${page.join('')}${next}</ListBucketResult>`);
-      return;
-    }
-    const object = objects.get(name);
-    if (object === undefined)
-      response.writeHead(404).end('<Error><Code>NoSuchKey</Code><Message>none</Message></Error>');
-    else response.end(request.method === 'GET' ? object : '');
-  });
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-  url = `s3://bucket/some/folder?endpoint=http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const { lookup } = dns;
+  vi.spyOn(dns, 'lookup').mockImplementation(((host: string, options: dns.LookupOptions, done: () => void) => {
+    if (!/^(127\.0\.0\.1|(bucket\.)?store\.test)$/.test(host)) throw new Error(`the test must not reach ${host}`);
+    lookup('127.0.0.1', options, done);
+  }) as never);
+  service = await MockService.start();
+  url = `s3://bucket/some/folder?endpoint=http://127.0.0.1:${service.port}`;
 });
 
-afterEach(() => {
+afterEach(async () => {
+  vi.useRealTimers();
+  vi.restoreAllMocks();
   vi.unstubAllEnvs();
-  server.closeAllConnections();
-  server.close();
+  service.close();
+  await rm(folder, { recursive: true });
 });
+
+const configure = (...lines: string[]) => writeFile(join(folder, 'config'), lines.join('\n'));
+
+async function filled() {
+  const target = openS3Target(url);
+  for (const name of ['1', '2', '3', '4', '5']) await target.put(name, Buffer.from(`content of ${name}`));
+  return target;
+}
 
 it('objects are stored below the prefix, listed over several pages, read and removed', async () => {
   const target = openS3Target(url);
   for (const name of ['a/1', 'a/2', 'a/3', 'b/1']) await target.put(name, Buffer.from(`content of ${name}`));
-  expect([...objects.keys()]).toContain('/bucket/some/folder/a/1');
+  expect([...service.objects.keys()]).toContain('/bucket/some/folder/a/1');
   expect(await target.list('a/')).toEqual(['a/1', 'a/2', 'a/3'].map((name) => ({ name, sizeBytes: 14 })));
   expect(Buffer.from(await target.get('b/1')).toString()).toBe('content of b/1');
   expect(await Promise.all(['a/1', 'a/4'].map((name) => target.has(name)))).toEqual([true, false]);
@@ -76,26 +59,136 @@ it('objects are stored below the prefix, listed over several pages, read and rem
 it('credentials that were replaced in their file are used', async () => {
   vi.stubEnv('AWS_ACCESS_KEY_ID', undefined);
   vi.stubEnv('AWS_SECRET_ACCESS_KEY', undefined);
-  const folder = await mkdtemp(join(tmpdir(), 'quorate-s3-'));
   const file = join(folder, 'credentials');
   const write = (id: string) => writeFile(file, `[default]\naws_access_key_id=${id}\naws_secret_access_key=secret\n`);
   vi.stubEnv('AWS_SHARED_CREDENTIALS_FILE', file);
-  expiredId = 'old';
-  try {
-    await write('old');
-    const target = openS3Target(url);
-    await expect(target.put('a', Buffer.from('x'))).rejects.toThrow('ExpiredToken');
-    await write('new');
-    await target.put('a', Buffer.from('x'));
-    expect(await target.has('a')).toBe(true);
-  } finally {
-    expiredId = undefined;
-    await rm(folder, { recursive: true });
+  service.quirk = ({ headers }, response) =>
+    headers.authorization?.includes('Credential=old/') ? refuse(response, 400, 'ExpiredToken') : undefined;
+  await write('old');
+  const target = openS3Target(url);
+  await expect(target.put('a', Buffer.from('x'))).rejects.toThrow('ExpiredToken');
+  await write('new');
+  await target.put('a', Buffer.from('x'));
+  expect(await target.has('a')).toBe(true);
+});
+
+it('uploads and deletions have a signed Content-MD5, which the mock requires, and no other checksum', async () => {
+  const target = openS3Target(url);
+  await target.put('empty', new Uint8Array(0));
+  await target.put('large', new Uint8Array(3_000_000));
+  await target.remove(['empty', 'large']);
+  expect(service.objects.size).toBe(0);
+  for (const { headers } of service.requests) {
+    expect(headers.authorization).toContain('content-md5');
+    expect(Object.keys(headers).join()).not.toContain('checksum');
   }
 });
 
-it('an address is a bucket and perhaps a prefix', () => {
-  expect(parseS3Url('s3://backups')).toMatchObject({ bucket: 'backups', prefix: '' });
-  expect(parseS3Url('s3://backups/a/b/?region=eu-west-1')).toMatchObject({ prefix: 'a/b/', region: 'eu-west-1' });
-  expect(() => parseS3Url('https://backups')).toThrow('s3://bucket/prefix');
+it('objects are removed one by one if the service cannot remove several', async () => {
+  const target = await filled();
+  service.quirk = ({ method }, response) => (method === 'POST' ? refuse(response, 400, 'NotImplemented') : undefined);
+  await target.remove(['1', 'none', '2']);
+  expect(service.objects.size).toBe(3);
+});
+
+it('a deletion fails for an object that stays, but not for one that is missing', async () => {
+  const errors = [['a', 'NoSuchKey']];
+  const xml = () => errors.map(([key, code]) => `<Error><Key>${key}</Key><Code>${code}</Code></Error>`).join('');
+  service.quirk = (_request, response) => response.end(`<DeleteResult>${xml()}</DeleteResult>`);
+  await openS3Target(url).remove(['a']);
+  errors.push(['b', 'AccessDenied']);
+  await expect(openS3Target(url).remove(['a', 'b'])).rejects.toThrow(/cannot remove b .*AccessDenied/);
+});
+
+const token = (text: string) => `<NextContinuationToken>${text}</NextContinuationToken>`;
+const truncated = (isMore: boolean) => `<IsTruncated>${isMore}</IsTruncated>`;
+
+it.each<[string, MockService['pageEnd']]>([
+  ['an empty token at the end', (next, isMore) => token(isMore ? next : '')],
+  ['a token at the end', (next, isMore) => truncated(isMore) + token(next)],
+  ['only empty tokens', (_next, isMore) => truncated(isMore) + token('')],
+])('a list with %s is read whole', async (_what, pageEnd) => {
+  service.pageEnd = pageEnd;
+  expect((await (await filled()).list('')).map(({ name }) => name).join('')).toBe('12345');
+});
+
+it.each([token('same'), truncated(true)])('a list that does not advance is an error: %s', async (end) => {
+  service.quirk = (_request, response) => response.end(`<ListBucketResult>${end}</ListBucketResult>`);
+  await expect(openS3Target(url).list('')).rejects.toThrow('does not return the next page');
+});
+
+it('a download that is cut off is repeated, but not for ever', async () => {
+  const target = await filled();
+  let cuts = 2;
+  service.quirk = (_request, response) =>
+    cuts-- > 0 ? response.writeHead(200, { 'content-length': 12 }).write('cont', () => response.destroy()) : undefined;
+  expect(Buffer.from(await target.get('1')).toString()).toBe('content of 1');
+  cuts = Number.POSITIVE_INFINITY;
+  await expect(target.get('1')).rejects.toMatchObject({ code: 'target', message: expect.stringContaining('3 times') });
+});
+
+it('so is one that stalls', async () => {
+  const target = await filled();
+  service.quirk = (_request, response) => {
+    service.quirk = undefined;
+    return response.writeHead(200, { 'content-length': 12 }).write('cont');
+  };
+  const timers = vi.spyOn(globalThis, 'setTimeout');
+  const content = target.get('1');
+  const [giveUp] = await vi.waitUntil(() => timers.mock.calls.find(([, ms]) => ms === 10_000), { timeout: 60_000 });
+  giveUp();
+  expect(Buffer.from(await content).toString()).toBe('content of 1');
+});
+
+it.each([
+  { query: '', style: '', host: 'store.test' },
+  { query: '&path-style=false', style: '', host: 'bucket.store.test' },
+  { query: '', style: 'virtual', host: 'bucket.store.test' },
+  { query: '&path-style=true', style: 'virtual', host: 'store.test' },
+])('the URL and the profile decide where the bucket is named: %j', async ({ query, style, host }) => {
+  if (style) await configure('[default]', 's3 =', `  addressing_style = ${style}`);
+  await openS3Target(`s3://bucket?endpoint=http://store.test:${service.port}${query}`).put('a', Buffer.from('x'));
+  expect(service.requests[0]?.headers.host).toBe(`${host}:${service.port}`);
+  expect([...service.objects.keys()]).toEqual(['/bucket/a']);
+});
+
+it('the region comes from the URL, the environment or the profile, in this order', async () => {
+  const regionOf = async (query = '') => {
+    await openS3Target(url + query).has('a');
+    return service.requests.at(-1)?.headers.authorization?.split('/')[2];
+  };
+  expect(await regionOf()).toBe('us-east-1');
+  await configure('[default]', 'region = of-default', '[profile other]', 'region = of-other');
+  vi.stubEnv('AWS_REGION', '');
+  expect(await regionOf()).toBe('of-default');
+  await writeFile(join(folder, 'credentials'), '[other]\naws_access_key_id=id\naws_secret_access_key=secret\n');
+  vi.stubEnv('AWS_ACCESS_KEY_ID', undefined);
+  vi.stubEnv('AWS_PROFILE', 'other');
+  expect(await regionOf()).toBe('of-other');
+  vi.stubEnv('AWS_DEFAULT_REGION', 'of-variable');
+  expect([await regionOf(), await regionOf('&region=of-url')]).toEqual(['of-variable', 'of-url']);
+});
+
+it.each(['', 'services = own\n[services own]\ns3 ='])('an endpoint in the profile counts too: %j', async (section) => {
+  await configure('[default]', section, `  endpoint_url = http://store.test:${service.port}`);
+  await openS3Target('s3://bucket').put('a', Buffer.from('x'));
+  expect(service.requests[0]?.url).toMatch(/^\/bucket\/a/);
+});
+
+it('a private authority is trusted if the environment or the profile names it', async () => {
+  service.close();
+  service = await MockService.start({ tls: true });
+  const open = () => openS3Target(`s3://bucket?endpoint=https://127.0.0.1:${service.port}`);
+  await expect(open().has('a')).rejects.toThrow('certificate');
+  await configure('[default]', `ca_bundle = ${MockService.authority}`);
+  await open().put('large', new Uint8Array(3_000_000));
+  const bundle = join(folder, 'bundle.pem');
+  vi.stubEnv('AWS_CA_BUNDLE', bundle);
+  const target = open();
+  await expect(target.has('a')).rejects.toThrow(`the CA bundle ${bundle} (AWS_CA_BUNDLE or ca_bundle) cannot be read`);
+  await writeFile(bundle, 'nothing');
+  await expect(target.has('a')).rejects.toThrow('contains no certificate');
+  await configure('');
+  vi.stubEnv('AWS_CA_BUNDLE', MockService.authority);
+  expect(await target.has('large')).toBe(true);
 });

@@ -1,4 +1,6 @@
+import type { Readable } from 'node:stream';
 import {
+  DeleteObjectCommand,
   DeleteObjectsCommand,
   GetObjectCommand,
   HeadObjectCommand,
@@ -6,64 +8,27 @@ import {
   NoSuchKey,
   NotFound,
   PutObjectCommand,
-  S3Client,
-  type S3ClientConfig,
+  type S3Client,
   type S3ServiceException,
 } from '@aws-sdk/client-s3';
 import { BackupError, type BackupTarget, type StoredObject } from '@quorate/backup';
+import { createS3Client, silenceMsMax } from './s3-client.ts';
+import { parseS3Url, type S3Location } from './s3-url.ts';
 
-/** Time limits for a connection and for silence on it, in milliseconds. */
-const connectMsMax = 5_000;
-const silenceMsMax = 10_000;
 /** Objects that one request can remove. */
 const removalsMax = 1000;
 
-export interface S3Location {
-  readonly bucket: string;
-  /** Empty, or ends with `/`. */
-  readonly prefix: string;
-  /** The service, if it is not AWS itself. */
-  readonly endpoint: string | undefined;
-  readonly region: string | undefined;
-}
-
-/** Reads `s3://BUCKET/PREFIX?endpoint=URL&region=NAME`. @throws BackupError `invalid-option` */
-export function parseS3Url(text: string): S3Location {
-  const url = URL.parse(text);
-  if (url?.protocol !== 's3:' || url.hostname === '') {
-    throw new BackupError('invalid-option', `${text} is not of the form s3://bucket/prefix`);
-  }
-  const path = decodeURIComponent(url.pathname).replace(/^\/+|\/+$/g, '');
-  return {
-    bucket: url.hostname,
-    prefix: path === '' ? '' : `${path}/`,
-    endpoint: url.searchParams.get('endpoint') ?? undefined,
-    region: url.searchParams.get('region') ?? undefined,
-  };
-}
+/** Attempts at a download that breaks off. The client makes as many for a request, but only until the headers arrive. */
+const downloadsMax = 3;
 
 /**
- * A prefix of a bucket. Credentials, region and endpoint come from where AWS's own tools look: the environment, the
- * shared files, the machine's or the pod's role.
+ * A prefix of a bucket. Credentials, region, endpoint and authorities come from where AWS's own tools look: the
+ * environment, the shared files, the machine's or the pod's role.
+ *
+ * @throws BackupError `invalid-option`
  */
 export function openS3Target(url: string): BackupTarget {
-  const { bucket, prefix, endpoint, region } = parseS3Url(url);
-  const { AWS_ENDPOINT_URL_S3, AWS_ENDPOINT_URL, AWS_REGION, AWS_DEFAULT_REGION } = process.env;
-  const isElsewhere = (endpoint ?? AWS_ENDPOINT_URL_S3 ?? AWS_ENDPOINT_URL) !== undefined;
-  // Other services ignore the region, but the client needs one.
-  const chosenRegion = region ?? AWS_REGION ?? AWS_DEFAULT_REGION ?? (isElsewhere ? 'us-east-1' : undefined);
-  const settings: S3ClientConfig & { readonly ignoreCache: boolean } = {
-    ...(endpoint === undefined ? {} : { endpoint }),
-    ...(chosenRegion === undefined ? {} : { region: chosenRegion }),
-    forcePathStyle: isElsewhere,
-    // Pieces have checksums of their own, and not every service knows those of AWS.
-    requestChecksumCalculation: 'WHEN_REQUIRED',
-    responseChecksumValidation: 'WHEN_REQUIRED',
-    requestHandler: { connectionTimeout: connectMsMax, socketTimeout: silenceMsMax },
-    // Files with credentials are read again by each client.
-    ignoreCache: true,
-  };
-  return new S3Target(() => new S3Client(settings), bucket, prefix);
+  return new S3Target(parseS3Url(url));
 }
 
 /**
@@ -74,35 +39,37 @@ const credentialErrors = /^(ExpiredToken|InvalidAccessKeyId|InvalidToken|Signatu
 
 class S3Target implements BackupTarget {
   readonly url: string;
-  readonly #connect: () => S3Client;
-  #client: S3Client;
-  readonly #bucket: string;
-  readonly #prefix: string;
+  readonly #location: S3Location;
+  #client: Promise<S3Client> | undefined;
 
-  constructor(connect: () => S3Client, bucket: string, prefix: string) {
-    this.url = `s3://${bucket}/${prefix}`;
-    this.#connect = connect;
-    this.#client = connect();
-    this.#bucket = bucket;
-    this.#prefix = prefix;
+  constructor(location: S3Location) {
+    this.url = `s3://${location.bucket}/${location.prefix}`;
+    this.#location = location;
   }
 
   async put(name: string, content: Uint8Array): Promise<void> {
-    const command = new PutObjectCommand({ ...this.#place(name), Body: content });
-    await this.#explained(`store ${name}`, () => this.#client.send(command));
+    const command = new PutObjectCommand({ ...this.#object(name), Body: content });
+    await this.#explained(`store ${name}`, (client) => client.send(command));
   }
 
   get(name: string): Promise<Uint8Array> {
-    return this.#explained(`read ${name}`, async () => {
-      const { Body } = await this.#client.send(new GetObjectCommand(this.#place(name)));
-      return (await Body?.transformToByteArray()) ?? new Uint8Array(0);
+    return this.#explained(`read ${name}`, async (client) => {
+      for (let attempt = 1; ; attempt++) {
+        const { Body } = await client.send(new GetObjectCommand(this.#object(name)));
+        try {
+          return await contentOf(Body as Readable);
+        } catch (cause) {
+          if (attempt < downloadsMax) continue;
+          throw new Error(`the download broke off ${attempt} times: ${describe(cause).message}`, { cause });
+        }
+      }
     });
   }
 
   has(name: string): Promise<boolean> {
-    return this.#explained(`look for ${name}`, async () => {
+    return this.#explained(`look for ${name}`, async (client) => {
       try {
-        await this.#client.send(new HeadObjectCommand(this.#place(name)));
+        await client.send(new HeadObjectCommand(this.#object(name)));
         return true;
       } catch (error) {
         if (error instanceof NotFound) return false;
@@ -112,49 +79,81 @@ class S3Target implements BackupTarget {
   }
 
   list(prefix: string): Promise<readonly StoredObject[]> {
-    return this.#explained('list', async () => {
+    const { Bucket, Key: Prefix } = this.#object(prefix);
+    return this.#explained('list', async (client) => {
       const found: StoredObject[] = [];
-      let token: string | undefined;
-      do {
-        const page = await this.#client.send(
-          new ListObjectsV2Command({
-            Bucket: this.#bucket,
-            Prefix: `${this.#prefix}${prefix}`,
-            ...(token === undefined ? {} : { ContinuationToken: token }),
-          }),
-        );
-        for (const { Key = '', Size = 0 } of page.Contents ?? []) {
-          found.push({ name: Key.slice(this.#prefix.length), sizeBytes: Size });
+      const visited = new Set<string>();
+      for (let from = {}; ; ) {
+        const page = await client.send(new ListObjectsV2Command({ Bucket, Prefix, ...from }));
+        const { Contents = [], NextContinuationToken: token, IsTruncated = Boolean(token) } = page;
+        for (const { Key = '', Size = 0 } of Contents) {
+          found.push({ name: Key.slice(this.#location.prefix.length), sizeBytes: Size });
         }
-        token = page.NextContinuationToken;
-      } while (token !== undefined);
-      return found;
+        if (!IsTruncated) return found;
+        // A partial list must never pass for a whole one: a restore would miss the newest segments.
+        const next = token || Contents.at(-1)?.Key;
+        if (!next || visited.has(next)) throw new Error('the service does not return the next page of the list');
+        visited.add(next);
+        from = token ? { ContinuationToken: next } : { StartAfter: next };
+      }
     });
   }
 
   async remove(names: readonly string[]): Promise<void> {
     for (let at = 0; at < names.length; at += removalsMax) {
-      const Objects = names.slice(at, at + removalsMax).map((name) => ({ Key: `${this.#prefix}${name}` }));
-      const command = new DeleteObjectsCommand({ Bucket: this.#bucket, Delete: { Objects, Quiet: true } });
-      const { Errors: [first] = [] } = await this.#explained('remove', () => this.#client.send(command));
-      if (first) throw new BackupError('target', `cannot remove ${first.Key} from ${this.url}: ${first.Message}`);
+      const objects = names.slice(at, at + removalsMax).map((name) => this.#object(name));
+      const Delete = { Objects: objects.map(({ Key }) => ({ Key })), Quiet: true };
+      const { Errors = [] } = await this.#explained('remove', (client) =>
+        client.send(new DeleteObjectsCommand({ Bucket: this.#location.bucket, Delete })).catch(async (error) => {
+          // Some services remove only one object per request.
+          if (error.name !== 'NotImplemented') throw error;
+          for (const object of objects) await client.send(new DeleteObjectCommand(object)).catch(ignoreMissing);
+          return { Errors: [] };
+        }),
+      );
+      const failed = Errors.find(({ Code }) => Code !== 'NoSuchKey');
+      if (!failed) continue;
+      throw new BackupError('target', `cannot remove ${failed.Key} from ${this.url}: ${failed.Message ?? failed.Code}`);
     }
   }
 
-  #place(name: string): { readonly Bucket: string; readonly Key: string } {
-    return { Bucket: this.#bucket, Key: `${this.#prefix}${name}` };
+  #object(name: string): { readonly Bucket: string; readonly Key: string } {
+    return { Bucket: this.#location.bucket, Key: `${this.#location.prefix}${name}` };
   }
 
-  async #explained<T>(what: string, work: () => Promise<T>): Promise<T> {
+  async #explained<T>(what: string, work: (client: S3Client) => Promise<T>): Promise<T> {
+    let client: S3Client | undefined;
     try {
-      return await work();
+      this.#client ??= createS3Client(this.#location);
+      client = await this.#client;
+      return await work(client);
     } catch (cause) {
       if (cause instanceof NoSuchKey) throw new BackupError('missing', `${this.url}: cannot ${what}`, { cause });
       const { name, message } = describe(cause);
-      if (credentialErrors.test(name)) this.#client = this.#connect();
+      if (!client || credentialErrors.test(name)) this.#client = undefined;
       throw new BackupError('target', `${this.url}: cannot ${what}: ${message || name}`, { cause });
     }
   }
+}
+
+/** Reads a download to its end. The client's own time limit ends with the headers. */
+async function contentOf(body: Readable): Promise<Uint8Array> {
+  const silence = setTimeout(() => body.destroy(new Error(`nothing arrived for ${silenceMsMax} ms`)), silenceMsMax);
+  try {
+    const chunks: Uint8Array[] = [];
+    for await (const chunk of body) {
+      chunks.push(chunk);
+      silence.refresh();
+    }
+    const { buffer, byteOffset, length } = Buffer.concat(chunks);
+    return new Uint8Array(buffer, byteOffset, length);
+  } finally {
+    clearTimeout(silence);
+  }
+}
+
+function ignoreMissing(error: Error): void {
+  if (error.name !== 'NoSuchKey') throw error;
 }
 
 /** Answers without a body, such as those to HEAD, have no error that the client knows. */

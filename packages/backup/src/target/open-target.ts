@@ -16,10 +16,12 @@ export async function openTarget(place: string, { disk, loadS3 }: TargetOpeners)
   const url = place.startsWith('/') ? pathToFileURL(place).href : place;
   const { protocol, host } = URL.parse(url) ?? {};
   if (protocol === 'file:' && host === '') return new FolderTarget(disk, fileURLToPath(url).replace(/(?<=.)\/+$/, ''));
-  if (protocol !== 's3:') {
+  if (!/^\s*s3:/i.test(url)) {
+    // What comes before an `@` or after a `?` may be a secret.
+    const shown = place.replace(/^(\w+:\/\/)?.*@/s, '$1…@').replace(/\?.*/s, '?…');
     throw new BackupError(
       'invalid-option',
-      `backups go to /folder or s3://bucket/prefix, not to ${place}; name a folder by its absolute path`,
+      `backups go to /folder or s3://bucket/prefix, not to ${shown}; name a folder by its absolute path`,
     );
   }
   const { openS3Target } = await loadS3().catch((cause) => {

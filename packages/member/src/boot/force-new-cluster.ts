@@ -7,8 +7,8 @@ import type { MemberState } from '../state/member-state.ts';
 import type { BootedLog } from './boot-log.ts';
 
 /**
- * Makes this member the only one of its cluster (`--force-new-cluster`): commits its whole log, and entries that make it
- * a voter and remove all other members. Use it for disaster recovery only, because entries that this member does not
+ * Makes this member the only one of its cluster (`--force-new-cluster`): commits its whole log, and entries that make
+ * it a voter and remove all other members. Use it for disaster recovery only, because entries that this member does not
  * have are lost. Rejects with a FatalMemberError, before it writes anything, if the log does not list it as a member.
  *
  * etcd drops the entries that the member does not know to be committed. The lost members may have acknowledged them,
