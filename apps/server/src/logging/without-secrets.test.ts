@@ -25,6 +25,11 @@ it.each([
   [[], { ETCD_DISCOVERY_ENDPOINTS: 'https://root:hunter2@a:1', ETCD_DISCOVERY_TOKEN: 't' }, 'https://root:…@a:1'],
   [['--discovery-proxy', 'http://me:a@hunter2@proxy:3128'], {}, 'http://me:…@proxy:3128'],
   [['--advertise-client-urls=http://root:hunter2@a:1'], {}, 'http://root:…@a:1'],
+  [['--backup-to=s3://KEY:12/hunter2+hunter2@bucket/a'], {}, 's3://KEY:…@bucket/a'],
+  [[], { ETCD_BACKUP_TO: 's3://b?endpoint=https://KEY:hunter2/hunter2@a:1' }, 'https://KEY:…@a:1'],
+  [['--backup-to', 's3://b?endpoint=https%3A%2F%2FKEY%3Ahunter2%40a'], {}, 'KEY%3A…%40a'],
+  [['--backup-to=s3://b?secretAccessKey=hunter2&region=r'], {}, 'secretAccessKey=…&region=r'],
+  [['--backup-to=s3://b/team@site?endpoint=http://a:1/x@y'], {}, 's3://b/team@site?endpoint=http://a:1/x@y'],
   [['start', '--root-password=hunter2'], {}, '--root-password=…'],
 ])('%j and %j show no secret', async (words, environment, shown) => {
   const text = await printed(words, environment);
