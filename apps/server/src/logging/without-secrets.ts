@@ -2,7 +2,7 @@
 const urlPassword = /(:\/\/[^\s"/:@]*:)[^\s"/]*@/g;
 
 /** The same with a `/` in it, as many of AWS's secret keys have. Except in `s3:`, digits before a `/` are a port. */
-const urlPasswordWithSlash = /(\bs3:\/*[^\s"/:@]*:|:\/\/[^\s"/:@]*:(?!\d+[/,?]))[^\s"@]{0,256}@/gi;
+const urlPasswordWithSlash = /(\bs3:\/*[^\s"/?:@]*:|:\/\/[^\s"/?:@]*:(?!\d+[/,?]))[^\s"@]{0,256}@/gi;
 
 /** The same in a URL that is the parameter of another. */
 const escapedUrlPassword = /(%3A%2F%2F[^\s"%]*%3A)[^\s"&]{0,256}%40/gi;
