@@ -502,6 +502,9 @@ importers:
 
   packages/kubernetes-objects:
     dependencies:
+      cborg:
+        specifier: 6.2.1
+        version: 6.2.1
       yaml:
         specifier: 2.9.1
         version: 2.9.1
@@ -2010,6 +2013,10 @@ packages:
   cac@7.1.0:
     resolution: {integrity: sha512-LMDU/U2yA4IPIY8KT0NsNPWEYZvAMkbgyspxJ6btJaYV+WMDOHAZCmB0lsTObiHaRS1V/ztKAl7+TSkTqXyeoA==}
     engines: {node: '>=20.19.0'}
+
+  cborg@6.2.1:
+    resolution: {integrity: sha512-DwiF3Jd5RW6kJuTQMzQb/sdZD03utp15EcQNOMTvE/ZYCdDPzETsGOY5lj8imKxbsEuYvOzcMSiKLiT4C2/2Lw==}
+    hasBin: true
 
   chai@6.3.0:
     resolution: {integrity: sha512-XWAtwJ6OHO+tj0EKCs0Y2UamnyOxseZWltU4x2U2wh8g4AigdjwvtUjvLP2tqkA/avxHEtzxNaqGq/YGNwckKg==}
@@ -3925,6 +3932,8 @@ snapshots:
       balanced-match: 4.0.4
 
   cac@7.1.0: {}
+
+  cborg@6.2.1: {}
 
   chai@6.3.0: {}
 

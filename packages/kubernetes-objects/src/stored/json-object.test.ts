@@ -24,7 +24,7 @@ it('a custom resource is shown as YAML, and stays JSON', () => {
   expect(objectToYaml(value)).toBe(yaml);
   expect(Buffer.from(yamlToObject(yaml, value)).toString()).toBe(stored);
   const edited = yamlToObject(yaml.replace('b: 1.5', 'b: 2\n    new: yes'), value);
-  expect(Buffer.from(edited).toString()).toBe(stored.replace('"b":1.5', '"b":2,"new":"yes"'));
+  expect(Buffer.from(edited).toString()).toBe(stored.replace('"b":1.5', '"b":2,"new":true'));
   expect(() => yamlToObject(yaml.replace('name: big', 'name: small'), value)).toThrow(
     'line 4: metadata.name must stay',
   );
@@ -45,4 +45,35 @@ it('other JSON is no object of Kubernetes', () => {
   for (const other of ['{"kind":"Thing"}', '{"apiVersion":"v1","kind":"List"}', '{"kind":"x"', '[]']) {
     expect([isKubernetesObject(Buffer.from(other)), objectToYaml(Buffer.from(other))]).toEqual([false, undefined]);
   }
+});
+
+it('any field of a custom resource can be its first', () => {
+  expect(objectToYaml(Buffer.from(`{"active":true,${stored.slice(1)}`))).toBe(`active: true\n${yaml}`);
+});
+
+it('text that kubectl would read as something else is quoted', () => {
+  for (const text of ['0X1F', '1_e3', ' \n', '<<', 'a\u0085b']) {
+    const value = Buffer.from(
+      stored.replace('"z":"\\u003cb\\u003e"', `${JSON.stringify(text)}:${JSON.stringify(text)}`),
+    );
+    expect(objectToYaml(value)).toMatch(/\n {2}("[ -~]+"): \1\n/);
+    expect(Buffer.from(yamlToObject(objectToYaml(value) ?? '', value))).toEqual(value);
+  }
+});
+
+it.each([
+  ['labels: { ready: yes }', 'line 4: metadata.labels.ready must be text: write "yes"'],
+  ['finalizers: one', 'line 4: metadata.finalizers must be a list'],
+  ['deletionTimestamp: 2027-02-30T00:00:00Z', 'line 4: metadata.deletionTimestamp must be a time'],
+])('the metadata of a custom resource cannot have `%s`', (line, message) => {
+  expect(() => yamlToObject(yaml.replace('  name:', `  ${line}\n  name:`), Buffer.from(stored))).toThrow(message);
+});
+
+it('what is changed in a built-in kind is checked, and fields that are unknown stay', () => {
+  const value = Buffer.from(
+    `{"kind":"Lease","apiVersion":"coordination.k8s.io/v1","metadata":{${metadata}},"spec":{"future":1}}`,
+  );
+  const added = (line: string) => Buffer.from(yamlToObject(`${objectToYaml(value)}  ${line}\n`, value)).toString();
+  expect(added('renewTime: 2027-01-05T14:02:00Z')).toContain('{"future":1,"renewTime":"2027-01-05T14:02:00.000000Z"}');
+  expect(() => added('leaseDurationSeconds: long')).toThrow('spec.leaseDurationSeconds must be a whole number');
 });

@@ -1,9 +1,11 @@
 import { isEqual, isList, isMap, type Json, type JsonMap, jsonText, parseJson } from '../text/json.ts';
 import { textOf } from '../wire/read-fields.ts';
 import { utf8 } from '../wire/write-field.ts';
-import { checkIdentity } from './check-identity.ts';
+import { decodeCbor, encodeCbor, isCbor } from './cbor.ts';
+import { checkChanges } from './check-changes.ts';
+import { checkMetadata } from './check-metadata.ts';
 
-/** Decodes an object that is stored as JSON. Throws if it is not one. */
+/** Decodes an object that is stored as JSON or CBOR. Throws if it is not one. */
 export function decodeJsonObject(value: Uint8Array): JsonMap {
   const object = new Map(parsed(value));
   const metadata = object.get('metadata');
@@ -17,7 +19,7 @@ export function decodeJsonObject(value: Uint8Array): JsonMap {
 export function replaceJsonObject(value: Uint8Array, after: JsonMap): Uint8Array<ArrayBuffer> {
   const shown = decodeJsonObject(value);
   if (isEqual(shown, after)) return new Uint8Array(value);
-  checkIdentity(shown, after);
+  checkMetadata(shown, after);
   const before = parsed(value);
   const [old, edited] = [before.get('metadata'), after.get('metadata')];
   const managers = isMap(old) ? old.get('managedFields') : undefined;
@@ -25,12 +27,14 @@ export function replaceJsonObject(value: Uint8Array, after: JsonMap): Uint8Array
     isMap(edited) && managers !== undefined
       ? new Map([...after, ['metadata', new Map([['managedFields', managers], ...edited])]])
       : after;
+  const checked = checkChanges(before, whole);
+  if (isCbor(value)) return encodeCbor(checked);
   const end = /\s*$/.exec(textOf(value))?.[0] ?? '';
-  return utf8(jsonText(inOrderOf(before, whole)) + end);
+  return utf8(jsonText(inOrderOf(before, checked)) + end);
 }
 
 function parsed(value: Uint8Array): JsonMap {
-  const object = parseJson(textOf(value));
+  const object = isCbor(value) ? decodeCbor(value) : parseJson(textOf(value));
   if (!isMap(object)) throw new RangeError('the value is not an object');
   return object;
 }

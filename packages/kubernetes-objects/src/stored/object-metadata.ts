@@ -1,4 +1,6 @@
+import { jsonText } from '../text/json.ts';
 import { bytesOf, readFields, textOf, type WireField } from '../wire/read-fields.ts';
+import { decodeCbor, isCbor } from './cbor.ts';
 import { isProtobufObject, withoutMark } from './stored-form.ts';
 
 /** What owns a Kubernetes object. */
@@ -20,18 +22,17 @@ export interface ObjectMetadata {
   readonly owners: readonly Owner[];
 }
 
-/** Reads a stored value, protobuf or JSON; `undefined` if it is not a Kubernetes object that can be read. */
+/** Reads a stored value, protobuf, JSON or CBOR; `undefined` if it is not a Kubernetes object that can be read. */
 export function metadataOf(value: Uint8Array): ObjectMetadata | undefined {
   return isProtobufObject(value) ? fromProtobuf(withoutMark(value)) : fromJson(value);
 }
 
-/** How the API server begins an object that it stores as JSON. */
-const jsonStart = /^\{"(apiVersion|kind)":"/;
-
-/** Whether a stored value is a Kubernetes object: protobuf, or JSON with a type and an identity. */
+/** Whether a stored value is a Kubernetes object: protobuf, or JSON or CBOR with a type and an identity. */
 export function isKubernetesObject(value: Uint8Array): boolean {
   if (isProtobufObject(value)) return true;
-  if (!jsonStart.test(textOf(value.subarray(0, 16)))) return false;
+  // The API server writes JSON without spaces. It sorts the fields of custom resources, so any of them can be first.
+  const isCompactJson = textOf(value.subarray(0, 2)) === '{"' && textOf(value).includes('"apiVersion":"');
+  if (!isCompactJson && !isCbor(value)) return false;
   const { apiVersion = '', kind = '' } = fromJson(value) ?? {};
   return apiVersion !== '' && kind !== '';
 }
@@ -57,12 +58,16 @@ function fromProtobuf(message: Uint8Array): ObjectMetadata | undefined {
   };
 }
 
-/** Custom resources, their definitions and API services are JSON. */
+/** Custom resources, their definitions and API services are JSON or CBOR. */
 function fromJson(value: Uint8Array): ObjectMetadata | undefined {
   // An object begins with a brace. Other values, which can be long, need not be parsed.
-  if (value[0] !== 0x7b) return undefined;
+  if (value[0] !== 0x7b && !isCbor(value)) return undefined;
   try {
-    const { apiVersion = '', kind = '', metadata } = JSON.parse(textOf(value));
+    const {
+      apiVersion = '',
+      kind = '',
+      metadata,
+    } = JSON.parse(isCbor(value) ? jsonText(decodeCbor(value)) : textOf(value));
     if (typeof metadata?.uid !== 'string') return undefined;
     const { name = '', namespace = '', uid, ownerReferences } = metadata;
     return { apiVersion, kind, name, namespace, uid, owners: Array.isArray(ownerReferences) ? ownerReferences : [] };

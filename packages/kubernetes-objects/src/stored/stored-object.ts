@@ -5,7 +5,7 @@ import { fieldsOfKind } from '../fields/messages.ts';
 import type { Json, JsonMap } from '../text/json.ts';
 import { bytesOf, textOf, type WireField } from '../wire/read-fields.ts';
 import { bytesField, joinBytes } from '../wire/write-field.ts';
-import { checkIdentity } from './check-identity.ts';
+import { checkMetadata } from './check-metadata.ts';
 import { withMark, withoutMark } from './stored-form.ts';
 
 /** An object in protobuf: its type, and the message with everything else. */
@@ -36,7 +36,7 @@ export function decodeObject({ apiVersion, kind, fields, message }: StoredObject
 
 /** Puts an edited object into the value that it was read from. */
 export function replaceObject(stored: StoredObject, after: JsonMap): Uint8Array<ArrayBuffer> {
-  checkIdentity(decodeObject(stored), after);
+  checkMetadata(decodeObject(stored), after);
   const message = bytesField(2, encodeMessage(stored.message, after, stored.fields, []));
   return withMark(joinBytes(stored.envelope.map(({ number, encoded }) => (number === 2 ? message : encoded))));
 }

@@ -96,3 +96,32 @@ it('of an unknown kind, only the metadata is shown', () => {
   expect(objectToYaml(value)).toMatch(/^# Fields .*: 2\napiVersion: v1\nkind: KonfigMap\nmetadata:\n/);
   expect(edited('note: "yes"', 'note: "no"', value)).toBe('note: "no"');
 });
+
+it('scalars mean what they mean to kubectl', () => {
+  const volumes = 'volumes: [{ name: a, secret: { defaultMode: 0400, optional: yes } }]\n      dnsPolicy:';
+  expect(edited('dnsPolicy:', volumes)).toContain('defaultMode: 256; optional: true');
+  expect(edited('image: shop/sidecar:7', 'image: 0400')).toMatch(/must be text: write "0400"$/);
+  expect(edited('image: shop/sidecar:7', 'image: !!str 0400')).toBe('- image: "0400"');
+  expect(edited('resources: {}', 'resources: { <<: { limits: { cpu: 1e3 } } }')).toContain('cpu: "1000"');
+});
+
+it.each([
+  ['ResourceQuota', /pods: .*/, 'pods: "1e99999999999999999999"', 'must be a quantity with an exponent'],
+  ['ResourceQuota', /pods: .*/, 'pods: "1e-2000000000"', 'must be a quantity with an exponent'],
+  ['ResourceQuota', /pods: .*/, 'pods: .inf', 'write ".inf", with quotes'],
+  ['ResourceQuota', 'pods:', '1.10:', 'write "1.10", with quotes'],
+  ['Lease', '01-05T14', '02-30T14', 'must be a time'],
+  ['Lease', /T14:02:03.\d+/, 'T24:00:00', 'must be a time'],
+  ['Lease', /renewTime: .*/, 'renewTime: 9999-12-31T23:00:00-02:00', 'must be a time'],
+  ['Secret', 'user: YWRtaW4=', 'user: secret', 'must be base64'],
+  ['Secret', 'user: YWRtaW4=', 'user: !!binary YWRtaW4=', 'Unresolved tag'],
+  ['ConfigMap', 'mode: fast', 'mode: "\\ud800"', 'half of a surrogate pair'],
+  ['ConfigMap', 'mode: fast', 'mode: {{ .mode }}', 'a name must be text'],
+  ['Deployment', 'replicas: 3', 'replicas: 2147483648', 'must be a whole number from -2147483648 to 2147483647'],
+  ['Deployment', 'maxSurge: 25%', 'maxSurge: 2147483648', 'to 2147483647 or text'],
+  ['Deployment', /generation: \d+/, 'generation: 9223372036854775808', 'to 9223372036854775807'],
+  ['DaemonSet', /(?<=template.generation: ).*/, 'first', 'must be a whole number, in quotes'],
+  ['APIService', 'port: 443', 'port: https', 'spec.service.port must be a whole number'],
+])('a %s is not stored if %s becomes `%s`', (kind, from, to, problem) => {
+  expect(edited(from, to, recordedObject(kind))).toContain(problem);
+});

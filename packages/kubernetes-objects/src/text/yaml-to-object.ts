@@ -1,10 +1,21 @@
-import { type Document, isMap as isMapNode, isNode, isScalar, isSeq, LineCounter, parseDocument, visit } from 'yaml';
+import {
+  type Document,
+  isCollection,
+  isMap as isMapNode,
+  isNode,
+  isScalar,
+  isSeq,
+  LineCounter,
+  parseDocument,
+  type Scalar,
+  visit,
+} from 'yaml';
 import { type Path, ValueError } from '../fields/value-error.ts';
 import { replaceJsonObject } from '../stored/json-object.ts';
 import { isProtobufObject } from '../stored/stored-form.ts';
 import { openObject, replaceObject } from '../stored/stored-object.ts';
-import { safeInteger } from '../wire/read-fields.ts';
 import { isMap, type Json } from './json.ts';
+import { plainValue } from './plain-value.ts';
 
 /** Edited YAML that cannot be stored. The message names the line and the field. */
 export class ObjectYamlError extends Error {
@@ -30,7 +41,9 @@ export function yamlToObject(yaml: string, before: Uint8Array): Uint8Array<Array
   const lines = new LineCounter();
   const document = parseDocument(yaml, {
     lineCounter: lines,
-    intAsBigInt: true,
+    // All scalars are text at first; see `scalarValue`.
+    schema: 'failsafe',
+    resolveKnownTags: false,
     merge: true,
     prettyErrors: false,
     // The parser compares each name with each other, which takes a minute for a map of 20,000.
@@ -39,12 +52,19 @@ export function yamlToObject(yaml: string, before: Uint8Array): Uint8Array<Array
   const fail = (offset: number | undefined, problem: string): never => {
     throw new ObjectYamlError(lines.linePos(offset ?? 0).line, problem);
   };
-  const [error] = document.errors;
+  // A warning means that something was ignored, such as a tag.
+  const [error] = [...document.errors, ...document.warnings];
   if (error !== undefined) fail(error.pos[0], error.message);
+  visit(document, {
+    Scalar: (role, node) => {
+      node.value = scalarValue(node, role === 'key', (problem) => fail(node.range?.[0], problem));
+    },
+  });
   visit(document, {
     Map: (_, { items }) => {
       const names = new Set<string>();
       for (const { key } of items) {
+        if (isCollection(key)) fail(key.range?.[0], 'a name must be text: write text with braces in quotes');
         if (!isScalar(key)) continue;
         const name = String(key.value);
         if (names.has(name)) fail(key.range?.[0], `${name} is there twice`);
@@ -56,26 +76,50 @@ export function yamlToObject(yaml: string, before: Uint8Array): Uint8Array<Array
       if (alias.resolve(document) === undefined) fail(alias.range?.[0], `write "*${alias.source}", with quotes`);
     },
   });
-  const object = toJson(document.toJS({ mapAsMap: true }));
+  let object: Json;
+  try {
+    object = toJson(document.toJS({ mapAsMap: true }));
+  } catch (reason) {
+    // References that contain themselves, or that cannot be merged.
+    return fail(0, (reason as Error).message);
+  }
   if (!isMap(object)) throw new ObjectYamlError(1, 'this must be a Kubernetes object');
   try {
     return isProtobufObject(before) ? replaceObject(openObject(before), object) : replaceJsonObject(before, object);
   } catch (reason) {
     if (!(reason instanceof ValueError)) throw reason;
-    throw new ObjectYamlError(lines.linePos(offsetOf(document, reason.path)).line, reason.message);
+    const { offset, node } = placeOf(document, reason.path);
+    // Quotes go around what was typed: `0400`, not the 256 that it means.
+    const typed = isScalar(node) ? node.source : undefined;
+    return fail(
+      offset,
+      reason.message.replace(/(?<=must be text: write ")[^"]*(?="$)/, (value) => typed ?? value),
+    );
   }
 }
 
-/** Names become text, and integers numbers if they keep all digits. */
+/** Reads a name or a value as kubectl does. */
+function scalarValue({ value: text, type, tag }: Scalar, isName: boolean, fail: (problem: string) => never): unknown {
+  // The name `<<` is a symbol.
+  if (typeof text !== 'string') return text;
+  if (!text.isWellFormed()) fail('the text has half of a surrogate pair');
+  const value = type === 'PLAIN' && tag === undefined ? plainValue(text) : text;
+  // A name such as 1.10 would become another one, and JSON has no infinity.
+  const isLost = isName
+    ? value === null || (typeof value !== 'boolean' && String(value) !== text)
+    : typeof value === 'number' && !Number.isFinite(value);
+  if (isLost) fail(`write "${text}", with quotes`);
+  return isName ? String(value) : value;
+}
+
 function toJson(value: unknown): Json {
-  if (typeof value === 'bigint') return safeInteger(value);
   if (Array.isArray(value)) return value.map(toJson);
   if (value instanceof Map) return new Map(Array.from(value, ([name, member]) => [String(name), toJson(member)]));
   return (value ?? null) as Json;
 }
 
-/** Where a value begins: at its name, or at the innermost value around it that exists. */
-function offsetOf(document: Document.Parsed, path: Path): number {
+/** A value, and where it begins: at its name, or at the innermost value around it that exists. */
+function placeOf(document: Document.Parsed, path: Path): { readonly offset: number; readonly node: unknown } {
   let node: unknown = document.contents;
   let offset = 0;
   for (const part of path) {
@@ -87,5 +131,5 @@ function offsetOf(document: Document.Parsed, path: Path): number {
     offset = start.range?.[0] ?? offset;
     node = pair === undefined ? start : pair.value;
   }
-  return offset;
+  return { offset, node };
 }

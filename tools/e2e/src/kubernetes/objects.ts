@@ -17,6 +17,7 @@ import { parse, parseAllDocuments } from 'yaml';
 import { Authority, clientCertificates, tlsFlags } from '../cluster/certificates.ts';
 import { Cluster } from '../process/cluster.ts';
 import { say } from '../process/say.ts';
+import { compareEdits } from './compare-edits.ts';
 import { ControlPlane } from './control-plane.ts';
 
 const [programs = '', work = '', recording] = process.argv.slice(2);
@@ -44,7 +45,8 @@ const { ca, cert, key } = clientCertificates(authority.issue('client'));
 await using client = new EtcdClient({ endpoints: cluster.endpoints, tls: { ca, cert, key } });
 const plane = await ControlPlane.start({ programs, work }, authority, cluster.endpoints, [
   '--runtime-config=api/all=true',
-  '--feature-gates=ClusterTrustBundle=true',
+  // Custom resources are CBOR, except in a recording, which must have one in JSON. API services are always JSON.
+  `--feature-gates=ClusterTrustBundle=true,CBORServingAndStorage=${recording === undefined}`,
 ]);
 
 async function ask<Reply>(path: string): Promise<Reply> {
@@ -117,6 +119,7 @@ try {
     apiVersion: 'example.com/v1',
     kind: 'Thing',
     metadata: { name: 'custom', namespace: 'shop' },
+    active: true,
     spec: { size: 1, replicas: 1, html: '<b> & "quotes"', ratio: 0.25 },
   });
   const oneOfEach = new Map<string, string>();
@@ -151,6 +154,9 @@ try {
   assert.deepEqual([data.mode, data.more, data.port], ['slow', 'a\nb\n', '8080']);
   await plane.kubectl('scale', '--namespace=shop', 'deployment/checkout', '--replicas=5');
   say('the API server reads a Deployment and a ConfigMap that were edited in the store');
+
+  await compareEdits(plane, client, work);
+  say('edits mean the same as with kubectl, and what it refuses is not stored');
 
   const lost = await client.kv.get('/registry/configmaps/shop/settings');
   await plane.kubectl('delete', '--namespace=shop', 'configmap/settings');

@@ -462,6 +462,7 @@ spec:
         openAPIV3Schema:
           type: object
           properties:
+            active: { type: boolean }
             spec:
               type: object
               x-kubernetes-preserve-unknown-fields: true
