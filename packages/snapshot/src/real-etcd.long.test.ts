@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { Database } from '@quorate/bbolt';
 import { NodeDisk } from '@quorate/node-ports';
-import { Entry, InternalRaftRequest, PutRequest, RequestHeader } from '@quorate/protocol';
+import { Entry, InternalRaftRequest, PutRequest, RequestHeader, WalMetadata } from '@quorate/protocol';
 import { findRealEtcd } from '@quorate/real-etcd';
 import { readWal, validSnapshotRecords, Wal } from '@quorate/wal';
 import { afterAll, beforeAll, expect, it } from 'vitest';
@@ -165,8 +165,13 @@ testBesideEtcd.each([
     markCompacted,
   });
   runTool(folder, 'etcdutl', ['snapshot', 'restore', savedPath, '--data-dir', theirs, ...clusterFlags, ...bumps]);
-  const segment = 'member/wal/0000000000000000-0000000000000000.wal';
-  expect(readFileSync(join(ours, segment)).equals(readFileSync(join(theirs, segment)))).toBe(true);
+  const logOf = async (dataDirectory: string) => {
+    const directory = join(dataDirectory, 'member/wal');
+    const { metadata, hardState, entries } = await readWal({ disk, directory, from: { index: 0, term: 0 } });
+    const snapshots = await validSnapshotRecords(disk, directory);
+    return { ids: WalMetadata.decode(metadata), hardState, entries, snapshots };
+  };
+  expect(await logOf(ours)).toEqual(await logOf(theirs));
   expect(await contentOf(join(ours, 'member/snap/db'))).toEqual(await contentOf(join(theirs, 'member/snap/db')));
   expect(restored.walDirectory).toBe(join(ours, 'member/wal'));
   const byOurs = await served(ours);
