@@ -119,6 +119,26 @@ describe('a member whose data differs', () => {
     expect(await answerOf(`${leader.endpoint}/health`)).toMatchObject({ status: 200 });
   });
 
+  it('is found by the initial check in the background if it starts before the others', async () => {
+    await using cluster = await Cluster.start([{}, {}, { kind: 'etcd' }]);
+    const [odd, ...others] = cluster.members as [MemberProcess, MemberProcess, MemberProcess];
+    await new Etcdctl('3.5', cluster.endpoints).output(['put', 'k', 'value']);
+    const oddId = await idOf(odd);
+    await stopAndChange(odd);
+    await Promise.all(others.map((member) => member.stop()));
+    odd.restart(odd.kind, initialCheck.quorate);
+    await odd.log.waitFor('initial corruption check compared nothing', 60_000);
+    for (const member of others) member.restart();
+    await odd.ready();
+    await odd.log.waitFor('initial corruption check found different hashes', 120_000);
+    // If only one of the others has answered, no quorum agrees, and the alarm names nobody.
+    await untilAlarms(
+      new Etcdctl('3.5', [odd.endpoint]),
+      new RegExp(`^(memberID:${BigInt(`0x${oddId}`)} )?alarm:CORRUPT`),
+    );
+    expect(odd.log.raw.join()).not.toContain('no corruption');
+  });
+
   it('is found in a mixed cluster, whichever member compares', async () => {
     for (const kinds of mixed) {
       await using cluster = await Cluster.start(kinds.map(comparing));

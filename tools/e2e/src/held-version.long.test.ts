@@ -120,6 +120,7 @@ for (const release of ['3.5', '3.6'] as const) {
       if (size > 1) {
         using view = new ClusterView();
         await addMember(members, joiner);
+        await joiner.log.waitFor('applied snapshot', patience.timeout);
         await view.moveLeader([...members, joiner], joiner);
         const [leaving = joiner, ...staying] = members;
         members = [...staying, joiner];

@@ -3,7 +3,7 @@ import { type HttpPeerTransport, PeerClient } from '@quorate/peer';
 import type { Clock, Logger } from '@quorate/ports';
 import type { ServerConfig } from '../config/server-config.ts';
 
-/** Members that take longer to hash their keys are not compared, in milliseconds; as in etcd. */
+/** Time for a member to hash its keys, in milliseconds, unless a check allows more; as in etcd. */
 const hashTimeoutMs = 7000;
 
 /** Creates the comparisons between members that the configuration asks for. */
@@ -19,7 +19,7 @@ export function corruptionChecks(
   return new CorruptionChecks(member, {
     clock,
     logger,
-    hashOf: (urls, revision) => client.hashKv(urls, member.clusterId, revision, hashTimeoutMs),
+    hashOf: (urls, revision, timeoutMs = hashTimeoutMs) => client.hashKv(urls, member.clusterId, revision, timeoutMs),
     ...(corruptCheckTimeMs > 0 ? { periodicMs: corruptCheckTimeMs } : {}),
     ...(featureGates.CompactHashCheck ? { compactionMs: compactHashCheckTimeMs } : {}),
   });

@@ -40,7 +40,7 @@ import { otherMembers } from './other-members.ts';
 import { peerRequests } from './peer-requests.ts';
 import { reportExposure } from './report-exposure.ts';
 import { reportQuorum } from './report-quorum.ts';
-import { reportRenaming } from './report-renaming.ts';
+import { reportRenaming, reportRestoredPeerUrl } from './report-renaming.ts';
 import { SameOrigin } from './same-origin.ts';
 
 /**
@@ -90,6 +90,7 @@ export async function serveMember(
   memory.checkKeys(opened.member.state.store.keyCount);
   const stored = opened.member.state.membership.list().find(({ id }) => id === opened.member.id);
   reportRenaming(stored, config, log.named('compose/report-renaming.ts'));
+  reportRestoredPeerUrl(stored, config.initialAdvertisePeerUrls, log.named('compose/report-renaming.ts'));
   const corruption = await compareAtStart(config, opened, surroundings);
   const backups = await openBackups(config, opened, surroundings);
   const services = await offerServices(config, opened, clients, surroundings, backups);

@@ -9,12 +9,11 @@ const readBytesMax = 256 * 1024;
 /** Maximum gap of unneeded pages that is read along to save a call. */
 export const gapPagesMax = 16;
 
-/** A read in progress, of the missing pages from index `from` up to `to`. */
-interface PendingRead {
-  readonly from: number;
-  readonly to: number;
-  readonly memory: Buffer<ArrayBuffer>;
-  readonly bytes: Promise<Uint8Array<ArrayBuffer>>;
+/** Neighbouring pages that one call reads: `count` pages from `first` on, for the sake of those in `ids`. */
+interface PageRun {
+  readonly first: number;
+  count: number;
+  readonly ids: number[];
 }
 
 /**
@@ -26,18 +25,30 @@ class ReadMemory {
   /** Buffers by fetch. The pages of the previous fetch are still in use during the next one. */
   readonly #held: Buffer<ArrayBuffer>[][] = [];
 
+  /** The buffers of this fetch. The last one is taken up to `#takenBytes`. */
+  #used: Buffer<ArrayBuffer>[] = [];
+  #takenBytes = 0;
+
   beginFetch(): void {
     while (this.#held.length > 1) this.#free.push(...(this.#held.shift() as Buffer<ArrayBuffer>[]));
   }
 
   take(bytes: number): Buffer<ArrayBuffer> {
-    return (this.#free.pop() ?? Buffer.allocUnsafeSlow(readBytesMax)).subarray(0, bytes);
+    if (bytes > readBytesMax) return Buffer.allocUnsafeSlow(bytes);
+    let buffer = this.#used.at(-1);
+    if (buffer === undefined || this.#takenBytes + bytes > readBytesMax) {
+      buffer = this.#free.pop() ?? Buffer.allocUnsafeSlow(readBytesMax);
+      this.#used.push(buffer);
+      this.#takenBytes = 0;
+    }
+    this.#takenBytes += bytes;
+    return buffer.subarray(this.#takenBytes - bytes, this.#takenBytes);
   }
 
-  endFetch(used: Buffer<ArrayBuffer>[], isLookedAt: boolean): void {
-    const whole = used.map(({ buffer }) => Buffer.from(buffer));
-    if (isLookedAt) this.#held.push(whole);
-    else this.#free.push(...whole);
+  endFetch(isLookedAt: boolean): void {
+    if (isLookedAt) this.#held.push(this.#used);
+    else this.#free.push(...this.#used);
+    this.#used = [];
   }
 }
 
@@ -50,12 +61,17 @@ export class PageReader {
   readonly #file: DiskFile | undefined;
   readonly #highWater: number;
   readonly #fromFile: boolean;
+  readonly #readsMax: number;
   readonly #memory = new ReadMemory();
 
-  /** `fromFile`: read cached pages from the file too. All of them must already be written. */
-  constructor(cache: PageCache, file: DiskFile | undefined, highWater: number, fromFile = false) {
+  /**
+   * `fromFile`: read cached pages from the file too. All of them must already be written. `readsMax`: reads in progress
+   * at once while the disk is fast.
+   */
+  constructor(cache: PageCache, file: DiskFile | undefined, highWater: number, fromFile = false, readsMax = 2) {
     this.#cache = cache;
     this.#fromFile = fromFile;
+    this.#readsMax = readsMax;
     this.#file = file;
     this.#highWater = highWater;
   }
@@ -76,48 +92,45 @@ export class PageReader {
     }
     missing.sort((left, right) => left - right);
     this.#memory.beginFetch();
-    const used: Buffer<ArrayBuffer>[] = [];
+    const runs = this.#runsOf(missing).values();
     let hasLeaves = false;
-    let next = this.#read(missing, 0);
-    while (next !== undefined) {
-      const { from, to, memory, bytes } = next;
-      const content = await bytes;
-      used.push(memory);
-      next = this.#read(missing, to);
-      for (let index = from; index < to; index++) {
-        const id = missing[index] as number;
-        const page = this.#pageIn(content, id, missing[from] as number);
-        if (typeof page === 'number') {
-          found.set(id, await this.#readLarge(id, page));
-          continue;
+    const readRuns = async () => {
+      for (const { first, count, ids: wanted } of runs) {
+        const content = await this.#read(first, count * this.#cache.pageSize);
+        for (const id of wanted) {
+          const begun = this.#pageIn(content, id, first);
+          const page = typeof begun === 'number' ? await this.#readLarge(id, begun) : begun;
+          hasLeaves ||= page instanceof Page && page.isLeaf;
+          found.set(id, page);
         }
-        hasLeaves ||= page instanceof Page && page.isLeaf;
-        found.set(id, page);
       }
-    }
-    this.#memory.endFetch(used, hasLeaves);
+    };
+    // On a slow disk, many reads would keep the log waiting for a thread.
+    const readers = Math.min(missing.length, this.#file?.isSlow ? 1 : this.#readsMax);
+    const results = await Promise.allSettled(Array.from({ length: readers }, readRuns));
+    this.#memory.endFetch(hasLeaves);
+    for (const result of results) if (result.status === 'rejected') throw result.reason;
     return ids.map((id) => found.get(id) as Page | DatabaseError);
   }
 
-  /** Starts reading a group of nearby pages from `missing[from]` on. Returns undefined if none are left. */
-  #read(missing: readonly number[], from: number): PendingRead | undefined {
-    const first = missing[from];
-    if (first === undefined) return undefined;
-    const { pageSize } = this.#cache;
-    let to = from + 1;
-    while (
-      to < missing.length &&
-      (missing[to] as number) - (missing[to - 1] as number) <= gapPagesMax &&
-      ((missing[to] as number) + 1 - first) * pageSize <= readBytesMax
-    ) {
-      to++;
+  /** Groups sorted ids. */
+  #runsOf(ids: readonly number[]): PageRun[] {
+    const runs: PageRun[] = [];
+    for (const id of ids) {
+      const run = runs.at(-1);
+      const count = id + 1 - (run?.first ?? 0);
+      if (run !== undefined && count - run.count <= gapPagesMax && count * this.#cache.pageSize <= readBytesMax) {
+        run.count = count;
+        run.ids.push(id);
+      } else runs.push({ first: id, count: 1, ids: [id] });
     }
-    const memory = this.#memory.take(((missing[to - 1] as number) + 1 - first) * pageSize);
-    const bytes = (this.#file as DiskFile).read(memory, first * pageSize).then((read) => memory.subarray(0, read));
-    // The previous read is awaited first. If that fails, this promise is never awaited, and its rejection would go
-    // unhandled.
-    bytes.catch(() => {});
-    return { from, to, memory, bytes };
+    return runs;
+  }
+
+  /** Returns fewer bytes if the file ends earlier. */
+  async #read(first: number, bytes: number): Promise<Uint8Array<ArrayBuffer>> {
+    const memory = this.#memory.take(bytes);
+    return memory.subarray(0, await (this.#file as DiskFile).read(memory, first * this.#cache.pageSize));
   }
 
   /** The page with this id; its length if `bytes`, which begin with page `firstId`, do not contain all of it. */
@@ -137,9 +150,8 @@ export class PageReader {
   }
 
   async #readLarge(id: number, length: number): Promise<Page | DatabaseError> {
-    const bytes = new Uint8Array(length);
-    const read = await (this.#file as DiskFile).read(bytes, id * this.#cache.pageSize);
-    return read < length ? endsWithin(id) : this.#validPage(bytes, id);
+    const bytes = await this.#read(id, length);
+    return bytes.length < length ? endsWithin(id) : this.#validPage(bytes, id);
   }
 
   #validPage(bytes: Uint8Array<ArrayBuffer>, id: number): Page | DatabaseError {

@@ -53,6 +53,43 @@ it.each(['memory', 'file'])('a scan gives all entries of a moment in order, from
   await database.close();
 });
 
+it('a scan of large, scattered leaves waits for the disk far less often than once a leaf', async () => {
+  const disk = new SimulatedDisk();
+  const database = await Database.open({ disk, path: '/db', cacheBytes: 100_000 });
+  const count = 200;
+  const value = (number: number) => Buffer.alloc(40_000, number);
+  for (let round = 0; round < 4; round++) {
+    using writer = database.beginWrite();
+    for (let at = round; at < count; at += 4) writer.createBucketIfMissing('all').put(key(at), value(at));
+    await writer.commit();
+  }
+  // Reads that begin in the same turn of the event loop end together.
+  let turns = 0;
+  let turn: Promise<void> | undefined;
+  disk.hangs = () => {
+    turn ??= new Promise<void>((resolve) => setImmediate(resolve)).then(() => {
+      turns++;
+      turn = undefined;
+    });
+    return turn;
+  };
+  let seen = 0;
+  let leafCount = 0;
+  {
+    using transaction = database.beginRead();
+    for await (const leaves of transaction.scan('all')) {
+      leafCount += leaves.length;
+      for (const leaf of leaves) {
+        for (let index = 0; index < leaf.count; index++) expect(value(seen++).equals(leaf.value(index))).toBe(true);
+      }
+    }
+  }
+  expect(seen).toBe(count);
+  expect(turns).toBeGreaterThan(0);
+  expect(turns).toBeLessThan(leafCount / 5);
+  await database.close();
+});
+
 it('opening passes on the same entries, each as it is in memory', async () => {
   const disk = new SimulatedDisk();
   const database = await Database.open({ disk, path: '/db' });

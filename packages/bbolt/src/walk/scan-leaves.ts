@@ -7,10 +7,17 @@ import { PageReader } from './page-reader.ts';
 /** Pages per read: 256 KiB, unless values are larger than a page. */
 const batchPages = 64;
 
+/**
+ * Reads in progress at once. Each takes a turn of the event loop, which lasts milliseconds on a busy member, and after
+ * many updates hardly any two leaves are neighbours in the file.
+ */
+const readsMax = 64;
+
 /** The leaves under a page in order, several at a time, bypassing the cache. Throws `corrupt` or the disk's error. */
 export async function* scanLeaves(store: PageStore, highWater: number, root: Page): AsyncGenerator<readonly Page[]> {
   if (root.isLeaf) yield [root];
-  else yield* readAhead(leavesUnder(store, new PageReader(store.cache, store.file, highWater), root, 0));
+  else
+    yield* readAhead(leavesUnder(store, new PageReader(store.cache, store.file, highWater, false, readsMax), root, 0));
 }
 
 /** Requests the next item from the source while the caller processes the current one. */

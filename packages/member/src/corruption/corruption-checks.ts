@@ -5,14 +5,20 @@ import { CorruptionChecker } from './corruption-checker.ts';
 import type { MemberHash } from './hash-comparison.ts';
 import { RepeatedCheck } from './repeated-check.ts';
 
+/** Pause before each attempt to finish the initial check, in milliseconds. */
+const initialPauseMs = 5_000;
+
+/** Attempts to finish the initial check. Each makes all members read their whole database. */
+const initialAttemptsMax = 10;
+
 export interface CorruptionChecksOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   /**
    * Gets another member's hash of its keys at a revision, through its peer URLs. Rejects if it refuses or does not
-   * answer in time.
+   * answer in time: within `timeoutMs` if that is given.
    */
-  readonly hashOf: (urls: readonly string[], revision: number) => Promise<MemberHash>;
+  readonly hashOf: (urls: readonly string[], revision: number, timeoutMs?: number) => Promise<MemberHash>;
   /**
    * `--corrupt-check-time`: time between two comparisons of all members by the leader, in milliseconds; never if
    * absent.
@@ -25,6 +31,7 @@ export interface CorruptionChecksOptions {
 /** Compares the members' data: on request before this member starts, and regularly while it leads. */
 export class CorruptionChecks {
   readonly #member: Member;
+  readonly #clock: Clock;
   readonly #logger: Logger;
   readonly #checker: CorruptionChecker;
   readonly #repeated: RepeatedCheck[] = [];
@@ -32,6 +39,7 @@ export class CorruptionChecks {
   constructor(member: Member, options: CorruptionChecksOptions) {
     const { clock, logger, hashOf, periodicMs, compactionMs } = options;
     this.#member = member;
+    this.#clock = clock;
     this.#logger = logger;
     this.#checker = new CorruptionChecker({
       memberId: member.id,
@@ -42,10 +50,9 @@ export class CorruptionChecks {
       confirm: () => member.linearizableBarrier(),
       raiseAlarm: (memberId) => this.#raiseAlarm(memberId),
     });
-    const isLeader = () => member.leadership.isLeader;
+    const isDue = () => member.leadership.isLeader;
     const repeat = (intervalMs: number | undefined, check: () => Promise<void>) => {
-      if (intervalMs !== undefined)
-        this.#repeated.push(new RepeatedCheck({ clock, logger, intervalMs, isLeader, check }));
+      if (intervalMs !== undefined) this.#repeated.push(new RepeatedCheck({ clock, logger, intervalMs, isDue, check }));
     };
     repeat(periodicMs, () => this.#checker.checkPeriodically());
     repeat(compactionMs, () => this.#checker.checkCompaction());
@@ -53,10 +60,11 @@ export class CorruptionChecks {
 
   /**
    * `InitialCorruptCheck`: compares this member's keys with those of the running members. Call it before the member
-   * starts. Rejects with a FatalMemberError if they differ; the member must not start then.
+   * starts. Rejects with a FatalMemberError if they differ; the member must not start then. If no member can be
+   * compared, the check continues after {@link start}.
    */
-  compareWithPeers(): Promise<void> {
-    return this.#checker.checkInitially();
+  async compareWithPeers(): Promise<void> {
+    if (!(await this.#checker.checkInitially())) this.#repeated.push(this.#restOfInitialCheck());
   }
 
   start(): void {
@@ -65,6 +73,30 @@ export class CorruptionChecks {
 
   stop(): void {
     for (const check of this.#repeated) check.stop();
+  }
+
+  #restOfInitialCheck(): RepeatedCheck {
+    let attempts = 0;
+    const rest: RepeatedCheck = new RepeatedCheck({
+      clock: this.#clock,
+      logger: this.#logger,
+      intervalMs: initialPauseMs,
+      // Every member runs its own, as soon as the cluster works.
+      isDue: () => this.#member.leadership.leaderId !== 0n,
+      check: async () => {
+        await this.#member.linearizableBarrier();
+        const isLast = ++attempts === initialAttemptsMax;
+        if (isLast) rest.stop();
+        const isFinished = await this.#checker.finishInitialCheck();
+        if (isFinished) rest.stop();
+        else if (isLast) {
+          this.#logger.warn('initial corruption check gave up; no other member could be compared', {
+            'what-to-do': 'compare the members with `etcdctl endpoint hashkv --cluster`',
+          });
+        }
+      },
+    });
+    return rest;
   }
 
   #raiseAlarm(memberId: bigint): void {

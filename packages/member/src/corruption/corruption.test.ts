@@ -1,4 +1,4 @@
-import { silentLogger } from '@quorate/ports';
+import { pause, silentLogger } from '@quorate/ports';
 import { AlarmAction, AlarmRequest, AlarmType, CompactionRequest } from '@quorate/protocol';
 import { describe, expect, it } from 'vitest';
 import { memberOf, TestCluster, type TestMember } from '../testdata/test-cluster.ts';
@@ -7,6 +7,10 @@ import { CorruptionChecks } from './corruption-checks.ts';
 interface Intervals {
   readonly periodicMs?: number;
   readonly compactionMs?: number;
+  /** How long other members need for a hash. */
+  readonly hashMs?: number;
+  /** Collects the messages that are logged. */
+  readonly log?: string[];
 }
 
 /** A cluster of three members with five keys. `odd` is a follower. */
@@ -20,10 +24,14 @@ async function startedCluster(intervals: Intervals): Promise<{ cluster: TestClus
 }
 
 function checksOf(cluster: TestCluster, { member, id }: TestMember, intervals: Intervals): CorruptionChecks {
+  const { hashMs = 0, log } = intervals;
+  const note = (message: string) => void log?.push(message);
   return new CorruptionChecks(member, {
     clock: cluster.clock,
-    logger: silentLogger,
-    hashOf: async ([url], revision) => {
+    logger: { ...silentLogger, info: note, warn: note, error: note },
+    hashOf: async ([url], revision, timeoutMs = 7000) => {
+      if (hashMs > 0) await pause(cluster.clock, Math.min(hashMs, timeoutMs));
+      if (hashMs > timeoutMs) throw new Error('timeout');
       const asked = cluster.running.find((other) => memberOf(other.id).peerUrls[0] === url);
       if (!asked || cluster.isCutOff(id) || cluster.isCutOff(asked.id)) throw new Error(`${url} does not answer`);
       return asked.member.state.store.hashKv(revision);
@@ -115,5 +123,73 @@ describe('the comparison at start', () => {
     );
     for (const other of cluster.members) if (other !== odd) await other.stop();
     await cluster.finish(checksOf(cluster, odd, {}).compareWithPeers());
+  });
+
+  const passed = 'initial corruption checking passed; no corruption';
+  const comparedNothing = 'initial corruption check compared nothing; it continues in the background';
+
+  /** Runs the check at start against members whose hashes come too late for it. */
+  async function startSlowly(cluster: TestCluster, member: TestMember): Promise<string[]> {
+    const log: string[] = [];
+    const checks = checksOf(cluster, member, { hashMs: 20_000, log });
+    await cluster.finish(checks.compareWithPeers());
+    expect(log).toContain(comparedNothing);
+    expect(log).not.toContain(passed);
+    checks.start();
+    return log;
+  }
+
+  it('says that it compared nothing, and passes later, once, although the members write and compact', async () => {
+    const { cluster, odd } = await startedCluster({});
+    const log = await startSlowly(cluster, odd);
+    await compact(cluster, await cluster.leader.put('k', 'later'));
+    await cluster.clock.advance(120_000);
+    expect(log.filter((message) => message === passed)).toHaveLength(1);
+    expect(alarmsOf(cluster.leader)).toEqual([]);
+  });
+
+  it.each(['itself', 'another'])('raises the alarm later for the member that differs: %s', async (who) => {
+    const { cluster, odd } = await startedCluster({});
+    changeRecord(odd);
+    const log = await startSlowly(cluster, who === 'itself' ? odd : cluster.leader);
+    await cluster.clock.advance(60_000);
+    expect(alarmsOf(cluster.leader)).toMatchObject([{ memberId: odd.id, alarm: AlarmType.Corrupt }]);
+    expect(log).not.toContain(passed);
+  });
+
+  it('does not count members that are compacted at another revision', async () => {
+    const { cluster, odd } = await startedCluster({});
+    cluster.network.isolate(odd.id);
+    await compact(cluster, 3);
+    const log: string[] = [];
+    const checks = new CorruptionChecks(odd.member, {
+      clock: cluster.clock,
+      logger: { ...silentLogger, warn: (message) => log.push(message) },
+      hashOf: (_urls, revision) => cluster.leader.member.state.store.hashKv(revision),
+    });
+    await cluster.finish(checks.compareWithPeers());
+    expect(log).toContain(comparedNothing);
+  });
+
+  it('finds a difference in a cluster that is compacted at its last revision', async () => {
+    const { cluster, odd } = await startedCluster({});
+    await compact(cluster, 6);
+    await cluster.clock.advance(500);
+    changeRecord(odd);
+    await expect(cluster.finish(checksOf(cluster, odd, {}).compareWithPeers())).rejects.toThrow('data inconsistency');
+  });
+
+  it('says so when it gives up', async () => {
+    const { cluster, odd } = await startedCluster({});
+    const log: string[] = [];
+    const checks = new CorruptionChecks(odd.member, {
+      clock: cluster.clock,
+      logger: { ...silentLogger, warn: (message) => log.push(message) },
+      hashOf: () => Promise.reject(new Error('refused')),
+    });
+    await cluster.finish(checks.compareWithPeers());
+    checks.start();
+    await cluster.clock.advance(90_000);
+    expect(log.at(-1)).toBe('initial corruption check gave up; no other member could be compared');
   });
 });

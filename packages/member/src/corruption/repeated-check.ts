@@ -5,11 +5,12 @@ export interface RepeatedCheckOptions {
   readonly logger: Logger;
   /** Time from the end of one check to the next, in milliseconds. */
   readonly intervalMs: number;
-  readonly isLeader: () => boolean;
+  /** Whether to check now, for example because this member leads. */
+  readonly isDue: () => boolean;
   readonly check: () => Promise<void>;
 }
 
-/** Repeats a check while this member leads. A failed check is logged and does not stop the next one. */
+/** Repeats a check whenever it is due. A failed check is logged and does not stop the next one. */
 export class RepeatedCheck {
   readonly #options: RepeatedCheckOptions;
   #timer: Timer | undefined;
@@ -20,10 +21,10 @@ export class RepeatedCheck {
   }
 
   start(): void {
-    const { clock, intervalMs, isLeader } = this.#options;
+    const { clock, intervalMs, isDue } = this.#options;
     if (this.#stopped) return;
     this.#timer = clock.setTimer(intervalMs, () => {
-      if (isLeader()) void this.#run();
+      if (isDue()) void this.#run();
       else this.start();
     });
   }
