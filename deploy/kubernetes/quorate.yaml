@@ -7,7 +7,7 @@ metadata:
   name: quorate
   labels:
     app.kubernetes.io/name: quorate
-    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/instance: "quorate"
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
 spec:
@@ -15,7 +15,7 @@ spec:
   selector:
     matchLabels:
       app.kubernetes.io/name: quorate
-      app.kubernetes.io/instance: quorate
+      app.kubernetes.io/instance: "quorate"
 
 ---
 # Source: quorate/templates/cluster.yaml
@@ -26,14 +26,13 @@ metadata:
   name: quorate-founding
   labels:
     app.kubernetes.io/name: quorate
-    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/instance: "quorate"
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
 data:
   ETCD_INITIAL_CLUSTER: "quorate-0=https://quorate-0.quorate-peers.default.svc:2380,quorate-1=https://quorate-1.quorate-peers.default.svc:2380,quorate-2=https://quorate-2.quorate-peers.default.svc:2380"
   ETCD_INITIAL_CLUSTER_STATE: new
   ETCD_INITIAL_CLUSTER_TOKEN: default/quorate
-
 ---
 # Source: quorate/templates/backup.yaml
 apiVersion: v1
@@ -42,7 +41,7 @@ metadata:
   name: quorate-backup
   labels:
     app.kubernetes.io/name: quorate
-    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/instance: "quorate"
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
   # Backups outlive what they are backups of.
@@ -50,7 +49,6 @@ metadata:
 spec:
   accessModes: [ReadWriteOnce]
   resources: { requests: { storage: 8Gi } }
-
 ---
 # Source: quorate/templates/services.yaml
 # For clients: any member that is ready.
@@ -60,16 +58,15 @@ metadata:
   name: quorate
   labels:
     app.kubernetes.io/name: quorate
-    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/instance: "quorate"
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
 spec:
   selector:
     app.kubernetes.io/name: quorate
-    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/instance: "quorate"
   ports:
     - { name: client, port: 2379, targetPort: client }
-
 ---
 # Source: quorate/templates/services.yaml
 # Gives each member its name. Members have to find each other before any of them is ready.
@@ -79,7 +76,7 @@ metadata:
   name: quorate-peers
   labels:
     app.kubernetes.io/name: quorate
-    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/instance: "quorate"
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
     quorate/scrape: "true"
@@ -88,7 +85,7 @@ spec:
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/name: quorate
-    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/instance: "quorate"
   ports:
     - { name: client, port: 2379, targetPort: client }
     - { name: peer, port: 2380, targetPort: peer }
@@ -102,7 +99,7 @@ metadata:
   name: quorate
   labels:
     app.kubernetes.io/name: quorate
-    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/instance: "quorate"
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
 spec:
@@ -115,12 +112,12 @@ spec:
   selector:
     matchLabels:
       app.kubernetes.io/name: quorate
-      app.kubernetes.io/instance: quorate
+      app.kubernetes.io/instance: "quorate"
   template:
     metadata:
       labels:
         app.kubernetes.io/name: quorate
-        app.kubernetes.io/instance: quorate
+        app.kubernetes.io/instance: "quorate"
         app.kubernetes.io/version: "0.1.0"
         app.kubernetes.io/managed-by: Helm
     spec:
@@ -143,14 +140,14 @@ spec:
           labelSelector:
             matchLabels:
               app.kubernetes.io/name: quorate
-              app.kubernetes.io/instance: quorate
+              app.kubernetes.io/instance: "quorate"
         - maxSkew: 1
           topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
             matchLabels:
               app.kubernetes.io/name: quorate
-              app.kubernetes.io/instance: quorate
+              app.kubernetes.io/instance: "quorate"
       containers:
         - name: quorate
           image: ghcr.io/quorate/quorate:0.1.0
@@ -221,9 +218,9 @@ spec:
             - { name: client-tls, mountPath: /etc/quorate/client, readOnly: true }
       volumes:
         - name: member-tls
-          secret: { secretName: quorate-member-tls, defaultMode: 0440 }
+          secret: { secretName: "quorate-member-tls", defaultMode: 0440 }
         - name: client-tls
-          secret: { secretName: quorate-client-tls, defaultMode: 0440 }
+          secret: { secretName: "quorate-client-tls", defaultMode: 0440 }
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim
@@ -231,7 +228,6 @@ spec:
       spec:
         accessModes: [ReadWriteOnce]
         resources: { requests: { storage: 8Gi } }
-
 ---
 # Source: quorate/templates/backup.yaml
 apiVersion: batch/v1
@@ -240,7 +236,7 @@ metadata:
   name: quorate-backup
   labels:
     app.kubernetes.io/name: quorate
-    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/instance: "quorate"
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
 spec:
@@ -249,6 +245,8 @@ spec:
   jobTemplate:
     spec:
       backoffLimit: 3
+      # No job starts while another exists, so one that is stuck has to end.
+      activeDeadlineSeconds: 3600
       template:
         spec:
           restartPolicy: Never
@@ -270,6 +268,7 @@ spec:
                 - save
                 - /backup/quorate-{time}.db
                 - --keep=28
+                - --make-room
               env:
                 - { name: ETCDCTL_ENDPOINTS, value: "https://quorate.default.svc:2379" }
                 - { name: ETCDCTL_CACERT, value: /etc/quorate/client/ca.crt }
@@ -284,9 +283,9 @@ spec:
                 - { name: client-tls, mountPath: /etc/quorate/client, readOnly: true }
           volumes:
             - name: backup
-              persistentVolumeClaim: { claimName: quorate-backup }
+              persistentVolumeClaim: { claimName: "quorate-backup" }
             - name: client-tls
-              secret: { secretName: quorate-client-tls, defaultMode: 0440 }
+              secret: { secretName: "quorate-client-tls", defaultMode: 0440 }
 
 ---
 # Source: quorate/templates/certificates.yaml
@@ -296,7 +295,7 @@ metadata:
   name: quorate-ca
   labels:
     app.kubernetes.io/name: quorate
-    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/instance: "quorate"
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
 spec:
@@ -306,7 +305,6 @@ spec:
   duration: 87600h
   privateKey: { algorithm: ECDSA, size: 256 }
   issuerRef: { name: quorate-self-signed, kind: Issuer }
-
 ---
 # Source: quorate/templates/certificates.yaml
 # Renewed certificates are taken up by the running members.
@@ -316,7 +314,7 @@ metadata:
   name: quorate-member
   labels:
     app.kubernetes.io/name: quorate
-    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/instance: "quorate"
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
 spec:
@@ -336,7 +334,6 @@ spec:
   issuerRef:
     kind: Issuer
     name: quorate-ca
-
 ---
 # Source: quorate/templates/certificates.yaml
 apiVersion: cert-manager.io/v1
@@ -345,7 +342,7 @@ metadata:
   name: quorate-client
   labels:
     app.kubernetes.io/name: quorate
-    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/instance: "quorate"
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
 spec:
@@ -366,11 +363,10 @@ metadata:
   name: quorate-self-signed
   labels:
     app.kubernetes.io/name: quorate
-    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/instance: "quorate"
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
 spec: { selfSigned: {} }
-
 ---
 # Source: quorate/templates/certificates.yaml
 apiVersion: cert-manager.io/v1
@@ -379,7 +375,7 @@ metadata:
   name: quorate-ca
   labels:
     app.kubernetes.io/name: quorate
-    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/instance: "quorate"
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
 spec:

@@ -45,7 +45,8 @@ tls:
     duration: 2160h
   secrets:
     # For the members: valid for server and client authentication, and for the names of the pods
-    # (*.RELEASE-peers.NAMESPACE.svc), the service and localhost.
+    # (*.RELEASE-peers.NAMESPACE.svc), the service and localhost. Any certificate of the authority that is valid for
+    # the name of the first pod passes as a member.
     member: ""
     # For health checks, backups and your own use.
     client: ""
@@ -69,12 +70,16 @@ continuousBackup:
 backup:
   enabled: true
   schedule: "17 */6 * * *"
-  # How many snapshots to keep.
+  # How many snapshots to keep. If the volume is too small for them, the oldest are deleted sooner. It must hold two.
   keep: 28
+  # A job that takes longer fails, so that the next one can start.
+  timeoutSeconds: 3600
   # The volume claim to store them in. By default the chart creates one.
   existingClaim: ""
   size: 8Gi
   storageClass: ""
+  # Mount the chart's claim once, so that `helm install --wait` ends if its storage class is WaitForFirstConsumer.
+  bindClaim: true
 
 # A new release can start from a snapshot: see "Restoring" in deploy/README.md.
 restore:

@@ -80,6 +80,33 @@ describe(`the chart${helm ? '' : ' (SKIPPED: no helm)'}`, () => {
     expect(() => render(helm, [value])).toThrow(reason);
   });
 
+  it.each(['a'.repeat(37), 'a'.repeat(38), 'a'.repeat(44), 'a'.repeat(53), '123', '1e3', 'true', 'my.db'])(
+    'makes valid objects for a release called %s',
+    async (release) => {
+      if (!helm) return;
+      const manifests = parseManifests(render(helm, [], [], release));
+      expect((await Promise.all(manifests.map(problemsOf))).flatMap((found) => found ?? [])).toEqual([]);
+      for (const { kind, metadata } of manifests) {
+        expect(metadata.name).toMatch(/^[a-z]([a-z\d-]*[a-z\d])?$/);
+        expect(metadata.name.length, kind).toBeLessThanOrEqual(['StatefulSet', 'CronJob'].includes(kind) ? 52 : 63);
+      }
+      const set = find(manifests, 'StatefulSet');
+      expect(set.spec.selector.matchLabels['app.kubernetes.io/instance']).toBe(release);
+      // Another name would leave the volumes of an installed release behind.
+      if (/^[a-z]{1,44}$/.test(release)) expect(set.metadata.name).toBe(`${release}-quorate`);
+    },
+  );
+
+  it('binds the claim of its snapshots at once, by a job that an upgrade replaces, and ends stuck jobs', () => {
+    if (!helm) return;
+    const manifests = parseManifests(render(helm, []));
+    const job = find(manifests, 'Job');
+    const claimName = find(manifests, 'PersistentVolumeClaim').metadata.name;
+    expect(job.spec.template.spec.volumes).toEqual([{ name: 'backup', persistentVolumeClaim: { claimName } }]);
+    expect(find(parseManifests(render(helm, ['image.tag=next'])), 'Job').metadata.name).not.toBe(job.metadata.name);
+    expect(find(manifests, 'CronJob').spec.jobTemplate.spec.activeDeadlineSeconds).toBe(3600);
+  });
+
   it('never replaces the authority that it has generated', () => {
     if (!helm) return;
     const text = render(helm, []);

@@ -1,5 +1,6 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { get } from 'node:https';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -108,6 +109,32 @@ describe('on Kubernetes', () => {
       expect((await fifth.exec(['quoratectl', 'member', 'list'])).match(/started/g)).toHaveLength(5);
     },
     clusterMsMax,
+  );
+
+  it.runIf(isRoot && helm)(
+    'with secrets of a shared authority, only a member’s certificate passes as one',
+    async () => {
+      using authority = new Authority();
+      const values = ['tls.mode=secrets', 'tls.secrets.member=m', 'tls.secrets.client=c', 'replicaCount=1'];
+      const manifests = parseManifests(render(helm ?? '', values));
+      const own = mkdtempSync(join(folder, 'shared-'));
+      const member = authority.issue('any', 'DNS:*.quorate-peers.default.svc,IP:127.77.1.1');
+      const client = authority.issue('root', 'DNS:app.default.svc');
+      mountSecret(join(own, 'secrets/member'), member);
+      mountSecret(join(own, 'secrets/client'), client);
+      await using pod = new Pod(0, manifests, new PodNetwork(own, join(own, 'secrets')));
+      pod.start('127.77.1.1');
+      await expect.poll(() => pod.passes('readinessProbe'), { timeout: clusterMsMax }).toBe(true);
+      const listMembers = (files: CertificateFiles) =>
+        new Promise((resolve) => {
+          const [ca, cert, key] = [files.ca, files.cert, files.key].map((file) => readFileSync(file));
+          get('https://127.77.1.1:2380/members', { ca, cert, key, agent: false }, (response) =>
+            resolve(response.resume().statusCode),
+          ).on('error', () => resolve('refused'));
+        });
+      expect(await listMembers(member)).toBe(200);
+      expect(await listMembers(client)).toBe('refused');
+    },
   );
 });
 

@@ -1,10 +1,16 @@
+{{/* A name of at most 52 characters, the limit for a StatefulSet and a CronJob, that is valid for a service too. A name that has to be changed gets a hash, so that it stays unique. */}}
+{{- define "quorate.validName" -}}
+{{- if regexMatch "^[a-z][a-z0-9-]{0,51}$" . }}{{ . }}
+{{- else }}{{ regexReplaceAll "^[0-9]" . "q${0}" | replace "." "-" | trunc 43 | trimAll "-" }}-{{ sha256sum . | trunc 8 }}{{ end }}
+{{- end }}
+
 {{- define "quorate.name" -}}
-{{- if contains .Chart.Name .Release.Name }}{{ .Release.Name }}{{ else }}{{ .Release.Name }}-{{ .Chart.Name }}{{ end }}
+{{ include "quorate.validName" (contains .Chart.Name .Release.Name | ternary .Release.Name (printf "%s-%s" .Release.Name .Chart.Name)) }}
 {{- end }}
 
 {{- define "quorate.selector" -}}
 app.kubernetes.io/name: {{ .Chart.Name }}
-app.kubernetes.io/instance: {{ .Release.Name }}
+app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- end }}
 
 {{- define "quorate.labels" -}}

@@ -38,7 +38,7 @@ spec:
     spec:
       automountServiceAccountToken: false
       {{- with .Values.serviceAccountName }}
-      serviceAccountName: {{ . }}
+      serviceAccountName: {{ quote . }}
       {{- end }}
       # Variables such as ETCD_PORT of a service called etcd would be taken for flags.
       enableServiceLinks: false
@@ -49,7 +49,7 @@ spec:
       imagePullSecrets: {{- toYaml . | nindent 8 }}
       {{- end }}
       {{- with .Values.priorityClassName }}
-      priorityClassName: {{ . }}
+      priorityClassName: {{ quote . }}
       {{- end }}
       {{- with .Values.nodeSelector }}
       nodeSelector: {{- toYaml . | nindent 8 }}
@@ -123,9 +123,11 @@ spec:
             - --client-cert-file=/etc/quorate/client/tls.crt
             - --client-key-file=/etc/quorate/client/tls.key
             - --peer-skip-client-san-verification=true
-            {{- if ne .Values.tls.mode "secrets" }}
             # Clients' certificates are of the same authority, and must not do here.
+            {{- if ne .Values.tls.mode "secrets" }}
             - --peer-cert-allowed-cn={{ $name }}
+            {{- else if not (get (.Values.flags | default dict) "peer-cert-allowed-cn") }}
+            - --peer-cert-allowed-hostname={{ $name }}-0.{{ include "quorate.podDomain" . }}
             {{- end }}
             {{- end }}
             {{- with .Values.continuousBackup }}
@@ -148,7 +150,7 @@ spec:
           envFrom:
             - configMapRef: { name: {{ $name }}-founding }
             {{- with .Values.continuousBackup.credentialsSecret }}
-            - secretRef: { name: {{ . }} }
+            - secretRef: { name: {{ quote . }} }
             {{- end }}
           ports:
             - { name: client, containerPort: 2379 }
@@ -186,23 +188,23 @@ spec:
       volumes:
         {{- if .Values.restore.file }}
         - name: backup
-          persistentVolumeClaim: { claimName: {{ required "restore.existingClaim names the claim with the snapshot" .Values.restore.existingClaim }}, readOnly: true }
+          persistentVolumeClaim: { claimName: {{ required "restore.existingClaim names the claim with the snapshot" .Values.restore.existingClaim | quote }}, readOnly: true }
         {{- end }}
         {{- with .Values.continuousBackup }}
         {{- if .keySecret }}
         - name: backup-key
-          secret: { secretName: {{ .keySecret }}, defaultMode: 0440 }
+          secret: { secretName: {{ quote .keySecret }}, defaultMode: 0440 }
         {{- end }}
         {{- if .existingClaim }}
         - name: continuous-backup
-          persistentVolumeClaim: { claimName: {{ .existingClaim }} }
+          persistentVolumeClaim: { claimName: {{ quote .existingClaim }} }
         {{- end }}
         {{- end }}
         {{- if ne .Values.tls.mode "none" }}
         - name: member-tls
-          secret: { secretName: {{ include "quorate.memberSecret" . }}, defaultMode: 0440 }
+          secret: { secretName: {{ include "quorate.memberSecret" . | quote }}, defaultMode: 0440 }
         - name: client-tls
-          secret: { secretName: {{ include "quorate.clientSecret" . }}, defaultMode: 0440 }
+          secret: { secretName: {{ include "quorate.clientSecret" . | quote }}, defaultMode: 0440 }
         {{- end }}
   volumeClaimTemplates:
     - apiVersion: v1
@@ -211,7 +213,7 @@ spec:
       spec:
         accessModes: [ReadWriteOnce]
         {{- with .Values.persistence.storageClass }}
-        storageClassName: {{ . }}
+        storageClassName: {{ quote . }}
         {{- end }}
         resources: { requests: { storage: {{ .Values.persistence.size }} } }
 ---

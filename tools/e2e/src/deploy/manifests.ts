@@ -24,7 +24,7 @@ export function parseManifests(text: string): Manifest[] {
 
 /** The ready-made manifests for users who have kubectl but not Helm. The chart renders them with these values. */
 const plainManifests = inRepository('deploy/kubernetes/quorate.yaml');
-export const plainValues = ['tls.mode=certManager'];
+export const plainValues = ['tls.mode=certManager', 'backup.bindClaim=false'];
 
 export function readPlainManifests(): Manifest[] {
   return parseManifests(readFileSync(plainManifests, 'utf8'));
@@ -38,12 +38,17 @@ export function findHelm(): string | undefined {
     .find((path) => existsSync(path));
 }
 
-/** Renders the chart for a release called quorate in the namespace default. `options` are more arguments for Helm. */
-export function render(helm: string, values: readonly string[], options: readonly string[] = []): string {
+/** Renders the chart for a release in the namespace default. `options` are more arguments for Helm. */
+export function render(
+  helm: string,
+  values: readonly string[],
+  options: readonly string[] = [],
+  release = 'quorate',
+): string {
   const settings = values.flatMap((value) => ['--set', value]);
   const args = [
     'template',
-    'quorate',
+    release,
     inRepository('deploy/helm/quorate'),
     '--namespace',
     'default',

@@ -19,6 +19,27 @@ it('names files by time, and removes the oldest of them and nothing else', async
   }
 });
 
+it.each([
+  [100, []],
+  [95, ['db-20260104T000000Z.db.part']],
+  [75, ['db-20260104T000000Z.db.part', 'db-20260101T000000Z.db', 'db-20260102T000000Z.db']],
+  // Only deleting the newest would be enough.
+  [65, []],
+])('with %i of 100 bytes free, makes room by deleting %j', async (freeBytes, deleted) => {
+  const folder = mkdtempSync(join(tmpdir(), 'quorate-dated-'));
+  try {
+    const ours = [1, 2, 3].map((day) => `db-2026010${day}T000000Z.db`);
+    const names = [...ours, 'db-20260104T000000Z.db.part', 'db-20260105T000000Z.db.part', 'db-notes.db'];
+    for (const name of names) writeFileSync(join(folder, name), Buffer.alloc(10));
+    const files = DatedFiles.of(join(folder, 'db-{time}.db'));
+    const removed = await files?.makeRoom(join(folder, 'db-20260105T000000Z.db'), 100, freeBytes);
+    expect(removed).toEqual(deleted.map((name) => join(folder, name)));
+    expect(readdirSync(folder).sort()).toEqual(names.filter((name) => !deleted.some((each) => each === name)));
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+});
+
 it('is undefined for a name without a time', () => {
   expect(DatedFiles.of('backup.db')).toBeUndefined();
   expect(DatedFiles.of('{time}/backup.db')).toBeUndefined();

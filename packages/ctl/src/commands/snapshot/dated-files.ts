@@ -1,4 +1,4 @@
-import { readdir, rm } from 'node:fs/promises';
+import { readdir, rm, stat, statfs } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 
 /** In a file name, this is replaced with the time at which the file is created. */
@@ -40,6 +40,28 @@ export class DatedFiles {
     const old = names.slice(0, Math.max(0, names.length - count)).map((name) => join(this.#folder, name));
     for (const path of old) await rm(path);
     return old;
+  }
+
+  /**
+   * Deletes files until `bytes` are free for the one at `path`: first what interrupted saves left behind, then the
+   * oldest. The newest stays, and so do all others if deleting them is not enough. Returns the paths of those deleted.
+   */
+  async makeRoom(path: string, bytes: number, freeBytes?: number): Promise<string[]> {
+    const names = (await readdir(this.#folder)).sort();
+    const isLeftover = (name: string) => name.endsWith('.part') && this.#isOurs(name.slice(0, -'.part'.length));
+    const leftovers = names.filter((name) => isLeftover(name) && name !== `${basename(path)}.part`);
+    const spare = [...leftovers, ...names.filter((name) => this.#isOurs(name)).slice(0, -1)];
+    let missingBytes = bytes - (freeBytes ?? (await statfs(this.#folder).then(({ bavail, bsize }) => bavail * bsize)));
+    const chosen: string[] = [];
+    for (const name of spare) {
+      if (missingBytes <= 0) break;
+      const file = join(this.#folder, name);
+      missingBytes -= (await stat(file)).size;
+      chosen.push(file);
+    }
+    if (missingBytes > 0) return [];
+    for (const file of chosen) await rm(file);
+    return chosen;
   }
 
   #isOurs(name: string): boolean {

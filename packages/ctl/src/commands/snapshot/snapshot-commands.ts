@@ -9,7 +9,13 @@ export const snapshotSaveCommand: CommandSpec = {
   parameters: '<filename>',
   short: 'Stores an etcd node backend snapshot to a given file',
   long: '{time} in the file name is replaced by the current time.\n',
-  flags: [uintFlag('keep', 0, 'Number of snapshots to keep; older ones are deleted. Requires {time} in the file name')],
+  flags: [
+    uintFlag('keep', 0, 'Number of snapshots to keep; older ones are deleted. Requires {time} in the file name'),
+    boolFlag(
+      'make-room',
+      'If the disk is too full, first delete the oldest snapshots, but never the newest. Requires {time} in the file name',
+    ),
+  ],
   load: async () => (await import('./snapshot-save.ts')).snapshotSave,
 };
 

@@ -9,6 +9,9 @@ import { ProgressBar } from '../../progress/progress-bar.ts';
 import { DatedFiles } from './dated-files.ts';
 import { diskReason, fileFailure } from './file-failure.ts';
 
+/** A file takes a little more of its disk than its length. */
+const roomFactor = 1.02;
+
 /** `snapshot save <filename>`: has no time limit unless `--command-timeout` was given. */
 export async function snapshotSave(context: CommandContext): Promise<void> {
   const { args, flags, io } = context;
@@ -18,6 +21,10 @@ export async function snapshotSave(context: CommandContext): Promise<void> {
   const keep = flags.number('keep');
   if (keep > 0 && dated === undefined) {
     throw badArguments('--keep requires {time} in the file name, such as backup-{time}.db');
+  }
+  const makesRoom = flags.bool('make-room');
+  if (makesRoom && dated === undefined) {
+    throw badArguments('--make-room requires {time} in the file name, such as backup-{time}.db');
   }
   const path = dated?.at(new Date()) ?? name;
   using cluster = await Cluster.connect(context);
@@ -38,7 +45,11 @@ export async function snapshotSave(context: CommandContext): Promise<void> {
     const method = services['etcdserverpb.Maintenance'].Snapshot;
     const options = { signal: io.interrupted, ...(timeoutMs === undefined ? {} : { timeoutMs }) };
     for await (const message of cluster.messages(method, SnapshotRequest.create(), options)) {
-      if (isFirst) totalBytes = message.remainingBytes + message.blob.length;
+      if (isFirst) {
+        totalBytes = message.remainingBytes + message.blob.length;
+        const removed = makesRoom && dated ? await dated.makeRoom(path, totalBytes * roomFactor) : [];
+        for (const old of removed) io.stderr.write(`Removed ${old} to make room\n`);
+      }
       isFirst = false;
       version ||= message.version;
       yield message.blob;
