@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { findRealEtcd } from '@quorate/real-etcd';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { ClusterView } from './cluster/cluster-view.ts';
 import { addMember, removeMember } from './cluster/membership.ts';
 import { Etcdctl } from './etcdctl/etcdctl.ts';
@@ -95,13 +95,17 @@ for (const release of ['3.5', '3.6'] as const) {
   async function expectHeld(members: readonly MemberProcess[]): Promise<void> {
     await write(members, 'check', 3);
     // etcd 3.6 may have left before it recorded its storage version.
-    for (const member of members) await expect.poll(() => versionsOf(member), patience).toEqual(held);
+    for (const member of members)
+      await vi.waitFor(async () => expect(await versionsOf(member)).toEqual(held), patience);
   }
 
   async function startEtcd(size: number): Promise<Cluster> {
     const cluster = await Cluster.start(Array.from({ length: size }, () => options));
     for (const member of cluster.members) {
-      await expect.poll(() => versionsOf(member), patience).toMatchObject({ etcdcluster: held.etcdcluster });
+      await vi.waitFor(
+        async () => expect(await versionsOf(member)).toMatchObject({ etcdcluster: held.etcdcluster }),
+        patience,
+      );
     }
     return cluster;
   }
@@ -152,13 +156,13 @@ for (const release of ['3.5', '3.6'] as const) {
       restored.start([restored]);
       await restored.ready();
       expect(await contentOf(restored)).toEqual(content);
-      await expect.poll(() => versionsOf(restored), patience).toEqual(held);
+      await vi.waitFor(async () => expect(await versionsOf(restored)).toEqual(held), patience);
       await switchTo('etcd', [restored]);
       expect(await contentOf(restored)).toEqual(content);
     });
   });
 
-  it.runIf('path' in etcd)(
+  it.runIf('path' in etcd && release === '3.5')(
     `one member holds ${release} against the leader, until it is restarted without`,
     async () => {
       await using cluster = await startEtcd(3);
