@@ -5,6 +5,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { commitOf, stampCommit } from './commit.mjs';
 
 export const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const stampFolder = join(root, 'node_modules', '.quorate');
@@ -152,8 +153,14 @@ export function ensureInstalled(folders = memberFolders) {
   setStamp('installed', `${fingerprint} ${folders}`);
 }
 
-/** Builds the packages whose sources have changed since the last build, and those that depend on them. */
+/** Builds what is out of date, and tells the server its commit. */
 export function ensureBuilt(folders = memberFolders) {
+  buildChanged(folders);
+  stampCommit(join(root, 'apps/server/dist'), commitOf(root));
+}
+
+/** Builds the packages whose sources have changed since the last build, and those that depend on them. */
+function buildChanged(folders) {
   const built = JSON.parse(readStamp('built-packages') ?? '{}');
   const changed = Object.entries(buildFingerprints(folders)).filter(([name, it]) => built[name] !== it);
   if (changed.length === 0) return;

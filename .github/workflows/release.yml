@@ -100,6 +100,7 @@ jobs:
           for target in quorate etcd; do
             image=$(deploy/container/image-name.sh $target | sed -n 1p)-${{ matrix.arch }}
             docker build --file deploy/container/Containerfile --target $target --tag "$image" \
+              --build-arg "QUORATE_COMMIT=$GITHUB_SHA" \
               --label "org.opencontainers.image.version=${own##*:}" \
               --label "org.opencontainers.image.revision=$GITHUB_SHA" \
               --label "org.opencontainers.image.created=$(date --utc +%FT%TZ)" .

@@ -8,6 +8,14 @@ export function quorateVersion(): string {
   return packageVersion;
 }
 
+/** `scripts/commit.mjs` finds this text in the built files, and replaces what follows the equals sign. */
+const commitMark = 'quorate-commit=none';
+
+/** The abbreviated commit that this was built from, with `-dirty` if files were changed; `none` if it is unknown. */
+export function quorateCommit(): string {
+  return commitMark.replace(/.*=/, '');
+}
+
 const goArchitectures: Readonly<Record<string, string>> = { x64: 'amd64', ia32: '386' };
 
 /** Operating system and processor, as named by etcd in `--version` and its log. */
@@ -20,7 +28,7 @@ export function versionText(): string {
   const { os, architecture } = platformNames();
   return [
     `etcd Version: ${etcdVersion}`,
-    'Git SHA: none',
+    `Git SHA: ${quorateCommit()}`,
     `Go Version: node-${process.version}`,
     `Go OS/Arch: ${os}/${architecture}`,
     `Quorate Version: ${quorateVersion()}`,

@@ -78,6 +78,9 @@ describe.runIf(hasBrowser)('the console of a cluster that changes or fails', () 
   it('deletes the history, and says when a member has been defragmented', async () => {
     await using window = await openConsole(browser, endpoint, 'cluster');
     const { page, complaints } = window;
+    await rowOf(page, 'm2')
+      .getByText(/^Quorate \d\S+ \([\da-f]{8}/)
+      .waitFor();
     await act(page, 'Compact history', 'Compact');
     await page.getByText(/^The history before revision \d+ has been deleted/).waitFor();
     await act(page, 'Defragment', 'Defragment', 'm2');

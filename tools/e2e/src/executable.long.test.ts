@@ -53,6 +53,7 @@ it.runIf(onLinux)('it has the names of etcd’s programs, and gives their versio
   const output = async (name: string, word: string) =>
     (await run(join(folder, 'build', name), [word], { env: {} })).stdout;
   expect(await output('etcd', '--version')).toContain(`etcd Version: ${etcdVersion}\n`);
+  expect(await output('quorate', '--version')).toMatch(/^Git SHA: [\da-f]{8}/m);
   expect(await output('etcdctl', 'version')).toBe(`etcdctl version: ${etcdVersion}\nAPI version: ${etcdApiVersion}\n`);
   expect(await output('etcdutl', 'version')).toBe(`etcdutl version: ${etcdVersion}\nAPI version: ${etcdApiVersion}\n`);
 });

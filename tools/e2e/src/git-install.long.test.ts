@@ -69,7 +69,9 @@ describe('installed from git with npm', () => {
   });
 
   it('has both programs', async () => {
-    expect((await project.run('node_modules/.bin/quorate', 22, ['--version'])).output).toContain('Quorate Version');
+    expect((await project.run('node_modules/.bin/quorate', 22, ['--version'])).output).toMatch(
+      /^Git SHA: [\da-f]{8}.*^Quorate Version/ms,
+    );
     expect((await project.run('node_modules/.bin/quoratectl', 24, ['version'])).output).toContain('API version');
   });
 });

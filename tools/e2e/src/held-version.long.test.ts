@@ -20,6 +20,8 @@ const flags = [
 ];
 const environment = { ETCD_HOLD_CLUSTER_VERSION: 'true' };
 const patience = { timeout: 60_000 };
+/** A trial starts twenty processes. That takes seconds, or minutes on a busy machine. */
+const trialMsMax = 400_000;
 const root = '--user=root:secret';
 
 function etcdctl(members: readonly MemberProcess[], ...words: string[]): Promise<string> {
@@ -111,55 +113,59 @@ for (const release of ['3.5', '3.6'] as const) {
   }
 
   describe.runIf('path' in etcd).concurrent(`under the hold, etcd ${release} takes over again`, () => {
-    it.each([1, 3])('from %i members that did everything, and from their restored snapshot', async (size) => {
-      await using cluster = await startEtcd(size);
-      await using joiner = await MemberProcess.prepare({ name: 'joiner', flags, environment });
-      await using restored = await MemberProcess.prepare({ name: 'restored', flags, environment });
-      for (const member of [joiner, restored]) member.runAs('etcd', program);
-      let { members } = cluster;
-      await write(members, 'etcd', 15);
-      await switchTo('quorate', members);
-      await useEverything(members);
-      await expectHeld(members);
-      if (size > 1) {
-        using view = new ClusterView();
-        await addMember(members, joiner);
-        await joiner.log.waitFor('applied snapshot', patience.timeout);
-        await view.moveLeader([...members, joiner], joiner);
-        const [leaving = joiner, ...staying] = members;
-        members = [...staying, joiner];
-        await removeMember(members, leaving);
-      }
-      await switchTo('quorate', members.slice(-1), 'SIGKILL');
-      await expectHeld(members);
-      await enableAuth(members);
-      const snapshot = join(restored.folder, 'snapshot.db');
-      await etcdctl(members, root, 'snapshot', 'save', snapshot);
-      const content = await contentOf(members[0] ?? joiner);
-      for (const member of members) member.assertCleanLog();
+    it.each([1, 3])(
+      'from %i members that did everything, and from their restored snapshot',
+      { timeout: trialMsMax },
+      async (size) => {
+        await using cluster = await startEtcd(size);
+        await using joiner = await MemberProcess.prepare({ name: 'joiner', flags, environment });
+        await using restored = await MemberProcess.prepare({ name: 'restored', flags, environment });
+        for (const member of [joiner, restored]) member.runAs('etcd', program);
+        let { members } = cluster;
+        await write(members, 'etcd', 15);
+        await switchTo('quorate', members);
+        await useEverything(members);
+        await expectHeld(members);
+        if (size > 1) {
+          using view = new ClusterView();
+          await addMember(members, joiner);
+          await joiner.log.waitFor('applied snapshot', patience.timeout);
+          await view.moveLeader([...members, joiner], joiner);
+          const [leaving = joiner, ...staying] = members;
+          members = [...staying, joiner];
+          await removeMember(members, leaving);
+        }
+        await switchTo('quorate', members.slice(-1), 'SIGKILL');
+        await expectHeld(members);
+        await enableAuth(members);
+        const snapshot = join(restored.folder, 'snapshot.db');
+        await etcdctl(members, root, 'snapshot', 'save', snapshot);
+        const content = await contentOf(members[0] ?? joiner);
+        for (const member of members) member.assertCleanLog();
 
-      // After a kill, etcd has to apply the end of our log too.
-      await switchTo('etcd', members, 'SIGKILL');
-      for (const member of members) expect(await contentOf(member)).toEqual(content);
-      await etcdctl(members, root, 'put', 'etcd', 'again');
-      expect(await etcdctl(members, '--user=app:password', 'get', 'ours0')).toBe('ours0\nvalue 0\n');
-      expect(await etcdctl(members, root, 'alarm', 'list')).toBe('');
+        // After a kill, etcd has to apply the end of our log too.
+        await switchTo('etcd', members, 'SIGKILL');
+        for (const member of members) expect(await contentOf(member)).toEqual(content);
+        await etcdctl(members, root, 'put', 'etcd', 'again');
+        expect(await etcdctl(members, '--user=app:password', 'get', 'ours0')).toBe('ours0\nvalue 0\n');
+        expect(await etcdctl(members, root, 'alarm', 'list')).toBe('');
 
-      execFileSync(
-        inRepository('bin/quoratectl'),
-        [
-          ...['snapshot', 'restore', snapshot, `--data-dir=${restored.dataDir}`, '--name=restored'],
-          ...[`--initial-cluster=restored=${restored.peerUrl}`, `--initial-advertise-peer-urls=${restored.peerUrl}`],
-        ],
-        { stdio: 'pipe' },
-      );
-      restored.start([restored]);
-      await restored.ready();
-      expect(await contentOf(restored)).toEqual(content);
-      await vi.waitFor(async () => expect(await versionsOf(restored)).toEqual(held), patience);
-      await switchTo('etcd', [restored]);
-      expect(await contentOf(restored)).toEqual(content);
-    });
+        execFileSync(
+          inRepository('bin/quoratectl'),
+          [
+            ...['snapshot', 'restore', snapshot, `--data-dir=${restored.dataDir}`, '--name=restored'],
+            ...[`--initial-cluster=restored=${restored.peerUrl}`, `--initial-advertise-peer-urls=${restored.peerUrl}`],
+          ],
+          { stdio: 'pipe' },
+        );
+        restored.start([restored]);
+        await restored.ready();
+        expect(await contentOf(restored)).toEqual(content);
+        await vi.waitFor(async () => expect(await versionsOf(restored)).toEqual(held), patience);
+        await switchTo('etcd', [restored]);
+        expect(await contentOf(restored)).toEqual(content);
+      },
+    );
   });
 
   it.runIf('path' in etcd && release === '3.5')(

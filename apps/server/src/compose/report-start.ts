@@ -6,7 +6,7 @@ import { etcdVersion } from '@quorate/protocol';
 import { urlTexts } from '../config/etcd-url.ts';
 import { formatInitialCluster } from '../config/initial-cluster.ts';
 import type { ServerConfig } from '../config/server-config.ts';
-import { platformNames, quorateVersion } from '../version.ts';
+import { platformNames, quorateCommit, quorateVersion } from '../version.ts';
 
 /** Logs the configuration in effect. */
 export function reportStart(config: ServerConfig, isRestart: boolean, logger: Logger): void {
@@ -20,6 +20,7 @@ export function startFields(config: ServerConfig, memberInitialized: boolean): L
   return {
     'etcd-version': etcdVersion,
     'quorate-version': quorateVersion(),
+    'git-sha': quorateCommit(),
     'go-version': `node-${process.version}`,
     'go-os': os,
     'go-arch': architecture,

@@ -30,6 +30,7 @@ import { MemberTracing } from '../tracing/member-tracing.ts';
 import { autoCompactor } from './auto-compaction.ts';
 import { autoDefragmenter } from './auto-defragmentation.ts';
 import { createEtcdBackend } from './backend/etcd-backend.ts';
+import { buildMethod } from './build-method.ts';
 import { ClientSide } from './client-side.ts';
 import { corruptionChecks } from './corruption-checks.ts';
 import { endpointsBackend, versionsOf } from './endpoints.ts';
@@ -215,7 +216,10 @@ async function offerServices(
     clientCertAuth: config.clientTls.clientCertAuth,
     logger: log.named('compose/call-identity.ts'),
   });
-  const services = clients.createServices(backend, tracing, backups ? backupMethods(backups, backend) : []);
+  const services = clients.createServices(backend, tracing, [
+    buildMethod(backend),
+    ...(backups ? backupMethods(backups, backend) : []),
+  ]);
   const health = new HealthCounts();
   const runtime = runtimeMetrics();
   const metrics = [

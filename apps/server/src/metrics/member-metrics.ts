@@ -2,6 +2,7 @@ import type { Member } from '@quorate/member';
 import type { Histogram, OutcomeHistograms } from '@quorate/ports';
 import { AlarmType, AlarmTypeTable, etcdVersion, hexId } from '@quorate/protocol';
 import { type FeatureGates, featureStages } from '../config/feature-gates.ts';
+import { quorateCommit, quorateVersion } from '../version.ts';
 import { counter, counters, gauge, gauges, histogram, histograms, type Series } from './metric-family.ts';
 import type { MetricGroup } from './metric-registry.ts';
 import { runtimeName } from './runtime-metrics.ts';
@@ -25,6 +26,9 @@ export function memberMetrics(member: Member, { quotaBytes, featureGates }: Memb
       gauges('etcd_server_id', 'This member’s id.', () => [[{ server_id: hexId(member.id) }, 1]]),
       gauges('etcd_server_version', 'The version of etcd that this server is compatible with.', () => [
         [{ server_version: etcdVersion }, 1],
+      ]),
+      gauges('quorate_build_info', 'The version of Quorate, and the commit that it was built from.', () => [
+        [{ version: quorateVersion(), commit: quorateCommit() }, 1],
       ]),
       gauges('etcd_server_go_version', 'What the server runs on.', () => [[{ server_go_version: runtimeName() }, 1]]),
       gauges('etcd_cluster_version', 'The version that the members agreed on.', clusterVersions(member)),

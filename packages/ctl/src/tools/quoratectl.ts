@@ -2,6 +2,7 @@ import { boolFlag, stringFlag } from '../arguments/flag-spec.ts';
 import { clusterCommand } from '../clusters/cluster-command.ts';
 import type { CommandRun, CommandSpec, Tool } from '../command-spec.ts';
 import { diffCommand } from '../commands/diff/diff-command.ts';
+import { endpointVersionCommand } from '../commands/endpoint/endpoint-commands.ts';
 import { delWithDryRun, keysCommands } from '../commands/keys/keys-commands.ts';
 import {
   snapshotCommand,
@@ -45,6 +46,8 @@ export function quoratectl(works: ProgramWorks): Tool {
       subcommands: [
         ...clusterCommands.map((command) => {
           if (command.name === 'defrag') return defragBoth(command, works);
+          if (command.name === 'endpoint')
+            return { ...command, subcommands: [...(command.subcommands ?? []), endpointVersionCommand] };
           return command.name === 'del' ? delWithDryRun(command) : command;
         }),
         ...grouped(keyValueGroup, ...keysCommands, diffCommand),

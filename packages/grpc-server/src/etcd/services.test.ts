@@ -15,8 +15,8 @@ it('every rpc of the contract is served', () => {
   const { server } = new LocalClient();
   const served = server.metrics().methods.map(({ service, method, kind }) => `${service}/${method} ${kind}`);
   for (const [service, methods] of Object.entries(services)) {
-    // Programs add these two: health, and backups if they are switched on.
-    if (service === 'grpc.health.v1.Health' || service === 'quoratepb.Backup') continue;
+    // Programs add health and Quorate's own services.
+    if (service === 'grpc.health.v1.Health' || service.startsWith('quoratepb.')) continue;
     for (const { name, clientStreaming, serverStreaming } of Object.values(methods)) {
       const kind = clientStreaming ? 'bidi_stream' : serverStreaming ? 'server_stream' : 'unary';
       expect(served).toContain(`${service}/${name} ${kind}`);

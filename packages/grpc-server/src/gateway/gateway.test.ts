@@ -75,8 +75,8 @@ it('every path calls its rpc', async () => {
   for (const path of gatewayPaths) {
     if (streams.has(path)) continue;
     const { status, json } = await post(path, path.startsWith('/v3/auth') ? {} : body);
-    // Only members with backups have their service.
-    const expected = path.startsWith('/v3/backup/') ? [501] : [200, 400, 404, 429, 500];
+    // The program adds Quorate's own services.
+    const expected = /^\/v3\/(backup|build)\//.test(path) ? [501] : [200, 400, 404, 429, 500];
     expect(expected, `${path} ${JSON.stringify(json)}`).toContain(status);
     expect(json.message, path).not.toBe('Not Found');
   }

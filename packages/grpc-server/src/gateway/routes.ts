@@ -11,7 +11,7 @@ const election = services['v3electionpb.Election'];
 const backup = services['quoratepb.Backup'];
 
 /**
- * The paths of the JSON gateway below `/v3/`: etcd's own, and those for backups. RangeStream and the health service are
+ * The paths of the JSON gateway below `/v3/`: etcd's own, and Quorate's. RangeStream and the health service are
  * not available there.
  */
 const routes = {
@@ -70,6 +70,7 @@ const routes = {
   'backup/range': backup.Range,
   'backup/diff': backup.Diff,
   'backup/recover': backup.Recover,
+  'build/status': services['quoratepb.Build'].Status,
 } as const;
 
 const byPath = new Map<string, MethodDescriptor>(Object.entries(routes) as [string, MethodDescriptor][]);

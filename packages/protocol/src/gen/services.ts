@@ -1,6 +1,7 @@
 // Written by tools/protogen from the services of proto/; change that and run it again.
 import type { MethodDescriptor } from '../codec.ts';
 import { BackupDiffRequest, BackupDiffResponse, BackupRangeRequest, BackupRangeResponse, BackupRecoverRequest, BackupRecoverResponse, BackupStatusRequest, BackupStatusResponse } from './backup.ts';
+import { BuildStatusRequest, BuildStatusResponse } from './build.ts';
 import { HealthCheckRequest, HealthCheckResponse, HealthListRequest, HealthListResponse } from './health.ts';
 import { AlarmRequest, AlarmResponse, AuthDisableRequest, AuthDisableResponse, AuthEnableRequest, AuthEnableResponse, AuthRoleAddRequest, AuthRoleAddResponse, AuthRoleDeleteRequest, AuthRoleDeleteResponse, AuthRoleGetRequest, AuthRoleGetResponse, AuthRoleGrantPermissionRequest, AuthRoleGrantPermissionResponse, AuthRoleListRequest, AuthRoleListResponse, AuthRoleRevokePermissionRequest, AuthRoleRevokePermissionResponse, AuthStatusRequest, AuthStatusResponse, AuthUserAddRequest, AuthUserAddResponse, AuthUserChangePasswordRequest, AuthUserChangePasswordResponse, AuthUserDeleteRequest, AuthUserDeleteResponse, AuthUserGetRequest, AuthUserGetResponse, AuthUserGrantRoleRequest, AuthUserGrantRoleResponse, AuthUserListRequest, AuthUserListResponse, AuthUserRevokeRoleRequest, AuthUserRevokeRoleResponse, AuthenticateRequest, AuthenticateResponse, CompactionRequest, CompactionResponse, DefragmentRequest, DefragmentResponse, DeleteRangeRequest, DeleteRangeResponse, DowngradeRequest, DowngradeResponse, HashKVRequest, HashKVResponse, HashRequest, HashResponse, LeaseGrantRequest, LeaseGrantResponse, LeaseKeepAliveRequest, LeaseKeepAliveResponse, LeaseLeasesRequest, LeaseLeasesResponse, LeaseRevokeRequest, LeaseRevokeResponse, LeaseTimeToLiveRequest, LeaseTimeToLiveResponse, MemberAddRequest, MemberAddResponse, MemberListRequest, MemberListResponse, MemberPromoteRequest, MemberPromoteResponse, MemberRemoveRequest, MemberRemoveResponse, MemberUpdateRequest, MemberUpdateResponse, MoveLeaderRequest, MoveLeaderResponse, PutRequest, PutResponse, RangeRequest, RangeResponse, RangeStreamResponse, SnapshotRequest, SnapshotResponse, StatusRequest, StatusResponse, TxnRequest, TxnResponse, WatchRequest, WatchResponse } from './rpc.ts';
 import { CampaignRequest, CampaignResponse, LeaderRequest, LeaderResponse, ProclaimRequest, ProclaimResponse, ResignRequest, ResignResponse } from './v3electionpb.ts';
@@ -46,6 +47,17 @@ export const services = {
       name: 'Recover',
       request: BackupRecoverRequest,
       response: BackupRecoverResponse,
+      clientStreaming: false,
+      serverStreaming: false,
+    }),
+  },
+  'quoratepb.Build': {
+    Status: method({
+      path: '/quoratepb.Build/Status',
+      service: 'quoratepb.Build',
+      name: 'Status',
+      request: BuildStatusRequest,
+      response: BuildStatusResponse,
       clientStreaming: false,
       serverStreaming: false,
     }),

@@ -168,7 +168,12 @@ function MemberStatusCells({ member, isLeader }: { readonly member: MemberView; 
           {isLeader ? 'Leader' : isLearner ? 'Learner' : 'Follower'}
         </span>
       </td>
-      <td data-label="Version">{status.version}</td>
+      <td data-label="Version">
+        <span>
+          {status.version}
+          {status.build !== undefined && <span class="muted build">Quorate {status.build}</span>}
+        </span>
+      </td>
       <td data-label="Term" class="number">
         {formatCount(status.term)}
       </td>

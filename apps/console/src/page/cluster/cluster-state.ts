@@ -21,6 +21,8 @@ export interface MemberView {
 
 export interface MemberStatus {
   readonly version: string;
+  /** Quorate's version and commit, such as `0.1.0 (1a2b3c4d)`; `undefined` for etcd. */
+  readonly build?: string | undefined;
   /** In hexadecimal; `0` if the member knows of no leader. */
   readonly leaderId: string;
   readonly term: number;
@@ -136,7 +138,17 @@ async function statusOf(id: string, options: CallOptions): Promise<MemberStatus>
     usedBytes: number(answer.dbSizeInUse),
     quotaBytes: answer.dbSizeQuota === undefined ? undefined : number(answer.dbSizeQuota),
     answeredMs: performance.now() - startMs,
+    build: await buildOf(answer.version ?? '', { ...options, member: id }),
   };
+}
+
+async function buildOf(etcdVersion: string, options: CallOptions): Promise<string | undefined> {
+  // Quorate has never worked as one of these.
+  if (/^3\.[0-6]\./.test(etcdVersion)) return undefined;
+  return call<{ version: string; commit: string }>('build/status', {}, options).then(
+    ({ version, commit }) => `${version} (${commit})`,
+    () => undefined,
+  );
 }
 
 /** The leader according to the member with the highest term. */

@@ -56,6 +56,14 @@ it('missing members are reported with the consequences', () => {
   ).toMatch(/^critical: There is no leader/);
 });
 
+it('different builds of one version are worth a note', () => {
+  const [one, other] = [{ build: '0.1.0 (aaaaaaaa)' }, { build: '0.1.0 (bbbbbbbb)' }];
+  expect(textsOf([member(1, one), member(2, one), member(3, one)])).toEqual([]);
+  expect(textsOf([member(1, one), member(2, one), member(3, other)])).toEqual([
+    'note: The members run different builds of Quorate: 0.1.0 (aaaaaaaa), 0.1.0 (bbbbbbbb).',
+  ]);
+});
+
 it('alarms come first, with the commands that resolve them', () => {
   const alarms = [{ memberId: '2', kind: 'NOSPACE' }];
   const members = [member(1, { version: '3.6.0' }), member(2), member(3)];

@@ -52,6 +52,13 @@ export function findingsOf(view: ClusterView, logSyncMs: (memberId: string) => n
       text: `The members run different versions (${[...versions].sort().join(', ')}). That is fine during an upgrade; finish it soon.`,
     });
   }
+  const builds = new Set(view.members.flatMap(({ status }) => status?.build ?? []));
+  if (builds.size > 1) {
+    findings.push({
+      level: 'note',
+      text: `The members run different builds of Quorate: ${[...builds].sort().join(', ')}.`,
+    });
+  }
   findings.push(...lagFindings(view), ...diskFindings(view, logSyncMs));
   const order = { critical: 0, warning: 1, note: 2 };
   return findings.sort((a, b) => order[a.level] - order[b.level]);

@@ -1,6 +1,15 @@
 import { boolFlag, intFlag } from '../../arguments/flag-spec.ts';
 import type { CommandSpec } from '../../command-spec.ts';
 
+/** `endpoint version`, which etcd's tool does not have. */
+export const endpointVersionCommand: CommandSpec = {
+  name: 'version',
+  short: 'Prints the version and commit of the program that each endpoint runs',
+  long: 'The columns are endpoint, ID, etcd version, Quorate version and commit. The last two are empty for etcd.\n',
+  formats: ['json', 'simple', 'table', 'yaml'],
+  load: async () => (await import('./endpoint-version.ts')).endpointVersion,
+};
+
 /** Commands that query each endpoint. */
 export const endpointCommand: CommandSpec = {
   name: 'endpoint',

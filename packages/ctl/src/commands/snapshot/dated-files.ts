@@ -51,7 +51,7 @@ export class DatedFiles {
     const isLeftover = (name: string) => name.endsWith('.part') && this.#isOurs(name.slice(0, -'.part'.length));
     const leftovers = names.filter((name) => isLeftover(name) && name !== `${basename(path)}.part`);
     const spare = [...leftovers, ...names.filter((name) => this.#isOurs(name)).slice(0, -1)];
-    let missingBytes = bytes - (freeBytes ?? (await statfs(this.#folder).then(({ bavail, bsize }) => bavail * bsize)));
+    let missingBytes = bytes - (freeBytes ?? (await freeBytesIn(this.#folder)));
     const chosen: string[] = [];
     for (const name of spare) {
       if (missingBytes <= 0) break;
@@ -68,4 +68,9 @@ export class DatedFiles {
     if (!name.startsWith(this.#before) || !name.endsWith(this.#after)) return false;
     return /^\d{8}T\d{6}Z$/.test(name.slice(this.#before.length, name.length - this.#after.length));
   }
+}
+
+async function freeBytesIn(folder: string): Promise<number> {
+  const { bavail, bsize } = await statfs(folder);
+  return bavail * bsize;
 }
