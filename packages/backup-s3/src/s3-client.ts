@@ -8,7 +8,7 @@ import type { S3Location } from './s3-url.ts';
 
 /** Time limits for a connection and for silence on it, in milliseconds. */
 const connectMsMax = 5_000;
-export const silenceMsMax = 10_000;
+const silenceMsMax = 10_000;
 
 /**
  * Creates a client with the settings that AWS's command line would use. The client itself ignores some of them:

@@ -12,14 +12,17 @@ import {
   type S3ServiceException,
 } from '@aws-sdk/client-s3';
 import { BackupError, type BackupTarget, type StoredObject } from '@quorate/backup';
-import { createS3Client, silenceMsMax } from './s3-client.ts';
+import { createS3Client } from './s3-client.ts';
 import { parseS3Url, type S3Location } from './s3-url.ts';
 
 /** Objects that one request can remove. */
 const removalsMax = 1000;
 
-/** Attempts at a download that breaks off. The client makes as many for a request, but only until the headers arrive. */
+/** Attempts at a download that breaks off. The client repeats a request only until the headers arrive. */
 const downloadsMax = 3;
+
+/** A download of which nothing arrives for this many milliseconds has broken off. */
+const downloadSilenceMsMax = 10_000;
 
 /**
  * A prefix of a bucket. Credentials, region, endpoint and authorities come from where AWS's own tools look: the
@@ -138,7 +141,8 @@ class S3Target implements BackupTarget {
 
 /** Reads a download to its end. The client's own time limit ends with the headers. */
 async function contentOf(body: Readable): Promise<Uint8Array> {
-  const silence = setTimeout(() => body.destroy(new Error(`nothing arrived for ${silenceMsMax} ms`)), silenceMsMax);
+  const giveUp = () => body.destroy(new Error('the service stopped sending'));
+  const silence = setTimeout(giveUp, downloadSilenceMsMax);
   try {
     const chunks: Uint8Array[] = [];
     for await (const chunk of body) {
