@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { mkdtemp, open, rename, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { EtcdClient } from '@quorate/client';
 import { freePort } from '@quorate/real-etcd';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Recording, rulesFile } from './alerts/recording.ts';
@@ -109,6 +110,10 @@ describe(`alerts${remark}`, () => {
     using view = new ClusterView();
     const { member: leader } = await view.leader(cluster.members);
     const others = cluster.members.filter((member) => member !== leader);
+    // A call that its client gives up first counts as cancelled, not as failed. These fail at once without a leader.
+    await using client = new EtcdClient({ endpoints: leader.endpoint });
+    const reads = setInterval(() => client.kv.get('k', { requireLeader: true, timeoutMs: 500 }).catch(() => {}), 100);
+    using _reading = { [Symbol.dispose]: () => clearInterval(reads) };
     await expectAlerts(
       ['QuorateMemberDown', 'QuorateNoLeader', 'QuorateProposalsFail', 'QuorateRequestsFail'],
       cluster.members,
@@ -118,6 +123,8 @@ describe(`alerts${remark}`, () => {
         await Promise.all(others.map((member) => member.ready()));
       },
     );
+    // The remaining tests have members of their own.
+    await load.stop();
   });
 
   it.concurrent('a database that is full', async () => {
@@ -181,7 +188,7 @@ describe(`alerts${remark}`, () => {
     await expectAlerts(['QuorateBackupBeganAnew'], [member], lose, () => rm(place, { recursive: true }));
   });
 
-  it('an audit log that cannot be written', async () => {
+  it.concurrent('an audit log that cannot be written', async () => {
     if (!canTest) return;
     const folder = await mkdtemp(join(tmpdir(), 'quorate-audit-'));
     const pipe = join(folder, 'audit');
