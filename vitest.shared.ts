@@ -12,9 +12,9 @@ export default defineConfig({
     testTimeout: 120_000,
     hookTimeout: 120_000,
     passWithNoTests: true,
-    // Three files at a time, although there may be only two processors: long tests wait for servers much of the time.
+    // Four files at a time, although there may be only two processors: long tests wait for servers much of the time.
     // Vitest takes this number from each project, and by default runs one file at a time on such a machine.
-    maxWorkers: 3,
+    maxWorkers: 4,
     // A program that has to start first takes longer than the second that is the default.
     expect: { poll: { timeout: 30_000 } },
     // Real processes share two cores in continuous integration, and one that is starved for a moment is no failure.
