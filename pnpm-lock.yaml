@@ -68,7 +68,7 @@ importers:
   apps/ctl:
     dependencies:
       '@quorate/backup':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/backup
       '@quorate/bbolt':
         specifier: workspace:^
@@ -94,6 +94,9 @@ importers:
       '@quorate/node-ports':
         specifier: workspace:^
         version: link:../../packages/node-ports
+      '@quorate/ports':
+        specifier: workspace:*
+        version: link:../../packages/ports
       '@quorate/protocol':
         specifier: workspace:^
         version: link:../../packages/protocol

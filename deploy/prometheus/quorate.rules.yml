@@ -91,21 +91,36 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: The backups of {{ $labels.instance }} lack the last {{ $value | humanizeDuration }}
-          description: The place for backups does not respond, is too slow, or is not mounted. The log of this member says why. Nothing is lost while the cluster runs.
+          description: The backup target does not respond, is too slow, full or not mounted, or no intact base backup leads to the newest changes. The log of this member says why. Nothing is lost while the cluster runs.
 
       - alert: QuorateBackupBeganAnew
         expr: increase(quorate_backup_restarts_total[3h]) > 0
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} could not continue the earlier backups"
-          description: They were deleted, the cluster was restored, or changes were compacted before they were stored. "quoratectl backup list" shows the gap.
+          description: They were deleted or damaged, the cluster was restored, or changes were compacted before they were stored. "quoratectl backup list" shows the gap.
+
+      - alert: QuorateBackupFailing
+        expr: increase(quorate_backup_failures_total[20m]) > 0
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: Some work on the backups of {{ $labels.instance }} has kept failing for an hour
+          description: The log of this member names the job. Without base backups, restores get slower. Without expiry, the target fills up.
+
+      - alert: QuorateBackupWindowShortened
+        expr: increase(quorate_backup_evictions_total[1d]) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: The backups of {{ $labels.instance }} reach less far back than --backup-keep
+          description: They have reached --backup-size-limit. "quoratectl backup list" shows how far they reach and how fast they grow.
 
       - alert: QuorateBackupNotRestorable
         expr: increase(quorate_backup_verification_failures_total[3h]) > 0
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.instance }} could not restore the newest backup, or it differs from the cluster"
-          description: The log of this member says why. Run "quoratectl backup verify" when it is mended.
+          description: The log of this member says why. Run "quoratectl backup verify" after the next base backup, which is taken by itself.
 
       - alert: QuorateBackupUnverified
         expr: >-

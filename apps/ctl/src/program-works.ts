@@ -14,6 +14,7 @@ export const programWorks: ProgramWorks = {
     diff: async () => (await import('./backup/diff.ts')).diffSince,
     recover: async () => (await import('./backup/recover.ts')).recoverKeys,
     verify: async () => (await import('./backup/verify.ts')).verifyBackup,
+    base: async () => (await import('./backup/base.ts')).takeBaseBackup,
     run: async () => (await import('./backup/run.ts')).runBackups,
   },
 };

@@ -5,9 +5,9 @@ export type BackupErrorCode =
   | 'damaged'
   /** the content is encrypted and the key is missing or another one */
   | 'key'
-  /** no backup reaches the moment asked for */
+  /** no backup reaches the recovery point */
   | 'unreachable'
-  /** several clusters have the moment asked for */
+  /** the time or revision fits several recovery points */
   | 'ambiguous'
   /** others change the same keys all the time */
   | 'busy'
@@ -28,5 +28,15 @@ export class BackupError extends Error {
   constructor(code: BackupErrorCode, message: string, options?: ErrorOptions) {
     super(message, options);
     this.code = code;
+  }
+}
+
+/** An object that cannot be read. A restore may succeed without it. */
+export class DamagedObjectError extends BackupError {
+  readonly objectName: string;
+
+  constructor(objectName: string, what: string) {
+    super('damaged', `${objectName} ${what}`);
+    this.objectName = objectName;
   }
 }

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { readCatalogs } from './catalog/catalog.ts';
-import { expired } from './catalog/expired.ts';
-import { reachableSpans } from './catalog/plan.ts';
+import { reachableSpans } from './catalog/spans.ts';
 import type { BackupTarget } from './target/backup-target.ts';
 import { clusterId, restored, SmallCluster } from './testdata/small-cluster.ts';
 
@@ -31,7 +30,8 @@ describe('whatever a target does', () => {
     const cluster = await SmallCluster.create(seed);
     const { clock, random, store } = cluster;
     let responsible = 0;
-    const target = unreliable(cluster.target, () => random.below(4) === 0);
+    let isAtPeace = false;
+    const target = unreliable(cluster.target, () => !isAtPeace && random.below(4) === 0);
     const writers = [0, 1].map((id) => cluster.writer({ target, isResponsible: () => responsible === id }));
     for (const writer of writers) writer.start();
     for (let step = 0; step < 400; step++) {
@@ -40,7 +40,7 @@ describe('whatever a target does', () => {
       if (random.below(5) === 0) cluster.delete(`key-${random.below(10)}`);
       await clock.advance(second);
     }
-    // A minute of peace, which is also the longest pause after a failure.
+    isAtPeace = true;
     const [first] = writers.splice(responsible, 1);
     for (const writer of writers) writer.stop();
     const { revision } = store;
@@ -120,6 +120,8 @@ it('a member that takes over after a compaction has what the one before had not 
   };
   await write(30);
   cluster.compact(store.revision);
+  await clock.advance(100);
+  hashes.set(store.revision, await cluster.hash());
   responsible = 1;
   await write(20);
   for (const writer of writers) writer.stop();
@@ -156,7 +158,7 @@ it('a restored cluster with the same id gets a history of its own', async () => 
 });
 
 it('what no promised moment needs is removed, and every promised moment remains', async () => {
-  const part = hour / 4;
+  const part = hour / 20;
   const cluster = await SmallCluster.create();
   const { clock, random } = cluster;
   const writer = cluster.writer({ keepMs: 6 * part, copyEveryMs: 2 * part });
@@ -167,10 +169,11 @@ it('what no promised moment needs is removed, and every promised moment remains'
     await clock.advance(part);
     moments.push({ atMs: clock.wallMs(), revision: cluster.store.revision });
   }
+  await clock.advance(40 * second);
   writer.stop();
   const catalogs = await readCatalogs(cluster.target, clusterId);
   expect(catalogs[0]?.copies.length).toBeLessThan(6);
-  expect(expired(catalogs, clock.wallMs(), 6 * part).length).toBeLessThan(20);
+  expect(catalogs[0]?.changes[0]?.fromMs).toBeGreaterThan(clock.wallMs() - 13 * part);
   const promised = moments.filter(({ atMs }) => atMs > clock.wallMs() - 6 * part);
   for (const { atMs, revision } of [promised[0], promised[random.below(promised.length)]] as typeof moments) {
     expect((await restored(cluster, { atMs })).revision).toBe(revision);

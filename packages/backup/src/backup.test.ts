@@ -94,7 +94,7 @@ describe('a backup', () => {
       await cluster.clock.advance(second);
     }
     for (const writer of writers) writer.stop();
-    const copies = (await cluster.target.list(`${clusterId}/`)).filter(({ name }) => name.includes('/copies/'));
+    const copies = (await cluster.target.list(`${clusterId}/`)).filter(({ name }) => name.includes('/bases/'));
     expect(copies).toHaveLength(1);
     for (const revision of [revisions[20], revisions[45], revisions[70]] as number[]) {
       expect((await restored(cluster, { revision })).revision).toBe(revision);

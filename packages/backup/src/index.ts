@@ -17,10 +17,10 @@ export { type BackupStatus, BackupWriter, type BackupWriterOptions } from './wri
 
 export { type Catalog, type Changes, type Check, type Copy, readCatalogs } from './catalog/catalog.ts';
 export type { ChangesRange, History } from './catalog/names.ts';
-export { reachableSpans, type Span, timeText } from './catalog/plan.ts';
+export { reachableSpans, type Span, timeText } from './catalog/spans.ts';
 export { EntryBlocks, type EntryKind, entryKind } from './piece/entry.ts';
 
-// Comparing a moment with a running cluster, and recovering keys.
+// Comparing a recovery point with a running cluster, and recovering keys.
 
 export {
   comparedKeys,

@@ -1,4 +1,5 @@
 import type { Caller } from '@quorate/auth';
+import { EntryType } from '@quorate/protocol';
 import type { RawNode } from '@quorate/raft';
 import type { Admission } from './admission/admission.ts';
 import type { SlowApplies } from './apply/slow-applies.ts';
@@ -150,6 +151,19 @@ export class Member {
   /** Resolves when this member may answer a linearizable read. All calls in a turn share one read index. */
   linearizableBarrier(): Promise<void> {
     return this.#parts.reads.barrier();
+  }
+
+  /** The index of the last entry that was applied to the store. */
+  get appliedIndex(): number {
+    return this.state.storeIndex;
+  }
+
+  /** The request in an entry of the log: empty if it has none, undefined if the log in memory lacks the entry. */
+  requestAt(index: number): Uint8Array | undefined {
+    const { storage } = this.#booted;
+    if (index < storage.firstIndex() || index > storage.lastIndex()) return undefined;
+    const [entry] = storage.entries(index, index + 1, 0);
+    return entry?.type === EntryType.EntryNormal ? entry.data : new Uint8Array(0);
   }
 
   /** Returns a request id that is unique in the cluster. */

@@ -9,11 +9,11 @@ import {
   EncryptionKey,
   type Moment,
   type OpenMoment,
-  openMoment,
   openTarget,
   timeText,
   type UntimedChanges,
 } from '@quorate/backup';
+import { openPoint } from '@quorate/backup/internal';
 import { badArguments, type CommandContext, CtlError, exitCode, ProgressBar } from '@quorate/ctl/extend';
 import { NodeClock, NodeDisk } from '@quorate/node-ports';
 import { askMember } from './ask-member.ts';
@@ -23,14 +23,15 @@ import { parseMoment } from './parse-moment.ts';
 export interface BackupPlace {
   readonly target: BackupTarget;
   readonly key: EncryptionKey | undefined;
+  readonly allowsUnencrypted: boolean;
 }
 
-/** The given place, the one that `--from` names, or the one that a member tells, with the key in `--key-file`. */
+/** The given target, the one that `--from` names, or the one that a member tells, with the key in `--key-file`. */
 export async function backupPlace(context: CommandContext, given = ''): Promise<BackupPlace> {
   const { flags } = context;
   const url = given || flags.string('from') || (await askMember(context));
   const target = await openTarget(url, { disk: new NodeDisk(), loadS3: () => import('@quorate/backup-s3') });
-  return { target, key: await keyIn(flags.string('key-file')) };
+  return { target, key: await keyIn(flags.string('key-file')), allowsUnencrypted: flags.bool('allow-unencrypted') };
 }
 
 async function keyIn(path: string): Promise<EncryptionKey | undefined> {
@@ -47,24 +48,28 @@ export function chosenCluster({ flags }: CommandContext): Pick<Moment, 'clusterI
   return clusterId === '' ? {} : { clusterId: clusterId.padStart(16, '0') };
 }
 
-/** The moment that `--at` or `--revision` names; the newest if neither is given. */
+/** The state that `--at`, `--revision` or `--point` names; the newest if none is given. */
 export function chosenMoment(context: CommandContext, flag = 'at'): Moment {
   const { flags } = context;
-  const at = flags.string(flag);
+  const given = (flag === 'at' ? ['at', 'revision', 'point'] : [flag]).filter((name) => flags.isGiven(name));
   // A variable without a value must not mean the newest state.
-  if (at === '' && flags.isGiven(flag)) throw badArguments(`--${flag} is empty`);
+  const empty = given.find((name) => name !== 'revision' && flags.string(name) === '');
+  if (empty !== undefined) throw badArguments(`--${empty} is empty`);
+  const [name, other] = given.filter((each) => each !== 'revision' || flags.number(each) > 0);
+  if (other !== undefined) throw badArguments(`give either --${name} or --${other}`);
   const cluster = chosenCluster(context);
-  const revision = flag === 'at' ? flags.number('revision') : 0;
-  if (at !== '' && revision > 0) throw badArguments('give either --at or --revision');
-  if (revision > 0) return { ...cluster, revision };
-  return at === '' ? cluster : { ...cluster, atMs: parseMoment(at, Date.now()) };
+  if (name === undefined) return cluster;
+  if (name === 'revision') return { ...cluster, revision: flags.number(name) };
+  const text = flags.string(name);
+  const isPoint = name === 'point' || (name === 'to' && /^[\da-f]{8}-\d+-\d+/.test(text));
+  return isPoint ? { ...cluster, point: text } : { ...cluster, atMs: parseMoment(text, Date.now()) };
 }
 
-/** Opens a moment in a temporary folder for `work`. Nothing of it remains, however the program ends. */
+/** Opens a recovery point in a temporary folder for `work`. Nothing of it remains, however the program ends. */
 export async function withMoment<Result>(
   { io }: CommandContext,
-  { target, key }: BackupPlace,
-  moment: Moment,
+  place: BackupPlace,
+  moment: Moment & Pick<Parameters<typeof openPoint>[0], 'dropsHistory' | 'onDamage'>,
   work: (opened: OpenMoment) => Promise<Result>,
 ): Promise<Result> {
   const folder = await mkdtemp(join(tmpdir(), 'quoratectl-backup-'));
@@ -73,10 +78,11 @@ export async function withMoment<Result>(
   using bar = new ProgressBar(io.stderr, 'reading the backup');
   try {
     const open = () =>
-      openMoment({
+      openPoint({
+        dropsHistory: true,
+        onDamage: (error) => warnOfDamage(io, error),
         ...moment,
-        target,
-        key,
+        ...place,
         disk: new NodeDisk(),
         clock: new NodeClock(),
         dataDirectory: join(folder, 'data'),
@@ -94,7 +100,11 @@ export async function withMoment<Result>(
   }
 }
 
-/** Says so if a moment may lack more than the last second's changes. */
+export function warnOfDamage({ stderr }: CommandContext['io'], { message }: Error): void {
+  stderr.write(`warning: ${message}; trying without it\n`);
+}
+
+/** Says so if a time may lack more than the last second's changes. */
 export function warnOfUntimed({ stderr }: CommandContext['io'], untimed: UntimedChanges | undefined): void {
   if (untimed === undefined) return;
   const { fromMs, toMs, fromRevision, toRevision } = untimed;
@@ -107,7 +117,7 @@ export function warnOfUntimed({ stderr }: CommandContext['io'], untimed: Untimed
 /** How long members take to store the newest changes, or that there were none, in milliseconds. */
 export const storedWithinMs = 45_000;
 
-/** Repeats `open` while a moment that has just passed is not stored yet. */
+/** Repeats `open` while a time that has just passed is not stored yet. */
 export async function onceStored<T>({ atMs }: Moment, io: CommandContext['io'], open: () => Promise<T>): Promise<T> {
   for (let attempt = 1; ; attempt++) {
     try {
@@ -115,7 +125,7 @@ export async function onceStored<T>({ atMs }: Moment, io: CommandContext['io'], 
     } catch (error) {
       const isRecent = atMs !== undefined && atMs <= Date.now() && Date.now() < atMs + storedWithinMs;
       if (!isRecent || !isBackupError(error) || error.code !== 'unreachable' || io.interrupted.aborted) throw error;
-      if (attempt === 1) io.stderr.write('Waiting until this moment is stored, which may take half a minute\n');
+      if (attempt === 1) io.stderr.write('Waiting until this time is stored, which may take half a minute\n');
       await setTimeout(1000);
     }
   }

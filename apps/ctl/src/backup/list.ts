@@ -1,35 +1,79 @@
-import { type Catalog, lastCheck, reachableSpans, readCatalogs, timeText } from '@quorate/backup';
+import { type Catalog, lastCheck, readCatalogs, timeText } from '@quorate/backup';
+import { isBefore, lastPointOf, newestKnown, shortIdOf, sizeOf, spansOf, windowsOf } from '@quorate/backup/internal';
 import { type CommandContext, print } from '@quorate/ctl/extend';
-import { backupPlace, explained } from './backup-place.ts';
+import { backupPlace, chosenCluster, explained } from './backup-place.ts';
 
-const whereToLook = 'If there have been some, check that the place is right and its disk mounted.';
+const whereToLook = 'If there have been some, check that the target is right and its disk mounted.';
+const dayMs = 86_400_000;
+/** A shorter time says too little about the growth, in milliseconds. */
+const growthMsMin = 10_000;
 
 /** `backup list`: a line for each span that can be restored, oldest first. Between two lines there is a gap. */
 export function listBackups(context: CommandContext): Promise<void> {
   return explained(async () => {
     const { target } = await backupPlace(context);
-    const spans = (await readCatalogs(target)).toReversed().flatMap((catalog) => {
-      const sizeBytes = sizeOf(catalog);
-      const verifiedMs = lastCheck([catalog])?.atMs ?? 0;
-      const { clusterId } = catalog.history;
-      return reachableSpans(catalog).map((span) => ({ ...span, clusterId, sizeBytes, verifiedMs }));
-    });
-    const rows = spans.map(({ clusterId, fromMs, toMs, fromRevision, toRevision, sizeBytes, verifiedMs }) => [
-      ...[clusterId, timeText(fromMs), timeText(toMs), String(fromRevision), String(toRevision)],
-      ...[`${(sizeBytes / 1e6).toFixed(1)} MB`, verifiedMs === 0 ? 'never' : timeText(verifiedMs)],
+    const catalogs = (await readCatalogs(target, chosenCluster(context).clusterId)).toReversed();
+    const spans = catalogs.flatMap(listedSpans);
+    const rows = spans.map((span) => [
+      ...[span.clusterId, span.from, span.to, String(span.fromRevision), String(span.toRevision)],
+      ...[megabytes(span.sizeBytes), span.verifiedMs === 0 ? 'never' : timeText(span.verifiedMs)],
+      ...[megabytes(span.growthBytesPerDay), span.lastPoint],
     ]);
+    for (const warning of catalogs.flatMap(warningsOf)) context.io.stderr.write(`warning: ${warning}\n`);
     if (rows.length === 0) context.io.stderr.write(`${whereToLook}\n`);
+    const headings = ['Cluster', 'From', 'To', 'From Revision', 'To Revision', 'Size', 'Verified'];
     await print(context, {
       simple: (out) => {
         if (rows.length === 0) out.line(`no backups in ${target.url}`);
         for (const row of rows) out.line(row.join(', '));
       },
-      json: () => spans.map((span) => ({ ...span, from: timeText(span.fromMs), to: timeText(span.toMs) })),
-      table: () => ({ headings: ['Cluster', 'From', 'To', 'From Revision', 'To Revision', 'Size', 'Verified'], rows }),
+      json: () => spans,
+      table: () => ({ headings: [...headings, 'Growth a Day', 'Last Point'], rows }),
     });
   });
 }
 
-function sizeOf({ copies, changes }: Catalog): number {
-  return [...copies, ...changes].reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
+function listedSpans(catalog: Catalog) {
+  const { history } = catalog;
+  const common = {
+    clusterId: history.clusterId,
+    sizeBytes: sizeOf(catalog),
+    verifiedMs: lastCheck([catalog])?.atMs ?? 0,
+  };
+  const more = { timeline: shortIdOf(history), growthBytesPerDay: growthOf(catalog) };
+  return windowsOf(catalog).flatMap((window) =>
+    spansOf(window).map((span, index, all) => ({
+      ...span,
+      ...common,
+      // Rounded towards the inside, so that `--at` takes both as they are printed.
+      from: timeText(Math.ceil(span.fromMs / 1000) * 1000),
+      to: timeText(Math.max(span.toMs, Math.ceil(span.fromMs / 1000) * 1000)),
+      ...more,
+      lastPoint: index === all.length - 1 ? lastPointOf(catalog, window) : '',
+    })),
+  );
+}
+
+/** What was added in the last day, or in a shorter time and scaled to a day. At least one base backup a day counts. */
+function growthOf(catalog: Catalog): number {
+  const { copies, changes } = catalog;
+  const endMs = newestKnown(catalog).runMs;
+  const startMs = Math.max(endMs - dayMs, copies[0]?.runMs ?? endMs);
+  const perDay = (objects: readonly { runMs: number; sizeBytes: number }[]) => {
+    const bytes = objects.reduce((sum, { runMs, sizeBytes }) => sum + (runMs > startMs ? sizeBytes : 0), 0);
+    return (bytes * dayMs) / Math.max(growthMsMin, endMs - startMs);
+  };
+  return Math.round(perDay(changes) + Math.max(perDay(copies), copies.at(-1)?.sizeBytes ?? 0));
+}
+
+function warningsOf(catalog: Catalog): readonly string[] {
+  const [timeline, { end }, last] = [shortIdOf(catalog.history), newestKnown(catalog), windowsOf(catalog).at(-1)];
+  const warnings =
+    catalog.damaged.length > 0 ? [`timeline ${timeline} has ${catalog.damaged.length} damaged objects`] : [];
+  if (last !== undefined && !isBefore(last.to, end)) return warnings;
+  return [...warnings, `timeline ${timeline} has changes up to revision ${end.revision} that no base backup leads to`];
+}
+
+function megabytes(bytes: number): string {
+  return `${(bytes / 1e6).toFixed(1)} MB`;
 }

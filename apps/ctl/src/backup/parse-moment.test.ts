@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { parseMoment } from './parse-moment.ts';
 
 const now = Date.UTC(2027, 0, 5, 14, 7);
@@ -30,4 +30,15 @@ it.each([
   '5 minuts ago',
 ])('not "%s"', (text) => {
   expect(() => parseMoment(text, now)).toThrow('is not a moment');
+});
+
+it.each([
+  ['2027-10-31T02:30', "occurs twice in this machine's time zone: write 2027-10-31T00:30:00Z or 2027-10-31T01:30:00Z"],
+  ['2027-03-28 02:30', 'does not occur'],
+])('%s is refused in Berlin, with the choices', (text, message) => {
+  vi.stubEnv('TZ', 'Europe/Berlin');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  expect(() => parseMoment(text, now)).toThrow(message);
+  expect(parseMoment('2027-10-31T03:00', now)).toBe(Date.UTC(2027, 9, 31, 2));
+  expect(parseMoment('2027-10-31T02:30+02:00', now)).toBe(Date.UTC(2027, 9, 31, 0, 30));
 });

@@ -1,6 +1,8 @@
+import { timeText } from '@quorate/backup';
 import { badArguments } from '@quorate/ctl/extend';
 
-const unitMs: Readonly<Record<string, number>> = { s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000, w: 604_800_000 };
+const dayMs = 86_400_000;
+const unitMs: Readonly<Record<string, number>> = { s: 1000, m: 60_000, h: 3_600_000, d: dayMs, w: 604_800_000 };
 
 /** Months and years have no fixed length. */
 const ago = /^(\d+) ?(s(?:ec(?:ond)?s?)?|m(?:in(?:ute)?s?)?|h(?:(?:ou)?rs?)?|d(?:ays?)?|w(?:eeks?)?) ago$/i;
@@ -12,6 +14,19 @@ export function parseMoment(text: string, nowMs: number): number {
   const [, year, month, day] = /^(\d{4})-(\d\d)-(\d\d)/.exec(text.trim()) ?? [];
   const isDay = new Date(Date.UTC(Number(year), Number(month) - 1, Number(day))).getUTCDate() === Number(day);
   const ms = isDay && /^\d{4}-\d\d-\d\d[T ]\d\d:\d\d/.test(text.trim()) ? Date.parse(text.trim()) : Number.NaN;
-  if (!Number.isNaN(ms)) return ms;
+  if (!Number.isNaN(ms)) return requireUnique(text.trim(), ms);
   throw badArguments(`"${text}" is not a moment: write 2027-01-05T14:02, 2027-01-05T14:02:30Z or "5 minutes ago"`);
+}
+
+/** When summer time ends, local clocks show an hour twice. When it begins, they skip one. */
+function requireUnique(text: string, ms: number): number {
+  if (!/^[\d-]{10}[T ][\d:.]+$/.test(text)) return ms;
+  const shownMs = Date.parse(`${text.replace(' ', 'T')}Z`);
+  const offsetAt = (atMs: number) => -new Date(atMs).getTimezoneOffset() * 60_000;
+  const offsets = [...new Set([ms - dayMs, ms, ms + dayMs].map(offsetAt))];
+  const fitting = offsets.filter((offsetMs) => offsetAt(shownMs - offsetMs) === offsetMs);
+  if (fitting.length === 1) return ms;
+  const choices = offsets.map((offsetMs) => timeText(shownMs - offsetMs)).sort();
+  const what = fitting.length === 0 ? 'does not occur' : 'occurs twice';
+  throw badArguments(`"${text}" ${what} in this machine's time zone: write ${choices.join(' or ')}`);
 }

@@ -1,15 +1,16 @@
-import { restoreBackup } from '@quorate/backup';
+import { type RestoredBackup, restoreBackup, timeText } from '@quorate/backup';
+import { shortIdOf } from '@quorate/backup/internal';
 import { type CommandContext, fileFailure, newMemberOptions, ProgressBar } from '@quorate/ctl/extend';
-import { backupPlace, chosenMoment, explained, onceStored, warnOfUntimed } from './backup-place.ts';
+import { backupPlace, chosenMoment, explained, onceStored, warnOfDamage, warnOfUntimed } from './backup-place.ts';
 
-/** `backup restore`: creates the data directory of a new member with the keys of a moment. */
+/** `backup restore`: creates the data directory of a new member from a recovery point. */
 export function restoreFromBackup(context: CommandContext): Promise<void> {
   const { flags, io } = context;
   return explained(async () => {
+    const moment = chosenMoment(context);
     const place = await backupPlace(context);
     const bumpRevision = flags.number('bump-revision');
     using bar = new ProgressBar(io.stderr, 'restoring');
-    const moment = chosenMoment(context);
     const restore = () =>
       restoreBackup({
         ...place,
@@ -18,14 +19,42 @@ export function restoreFromBackup(context: CommandContext): Promise<void> {
         bumpRevision,
         markCompacted: bumpRevision > 0,
         onProgress: (done, total) => bar.show(done, total),
+        onDamage: (error) => warnOfDamage(io, error),
       });
     const restored = await onceStored(moment, io, restore).catch((error) => {
       throw fileFailure(error);
     });
     bar[Symbol.dispose]();
     warnOfUntimed(io, restored.untimed);
-    const { revision, originalClusterId, dataDirectory: made } = restored;
-    io.stdout.write(`Restored revision ${revision} of cluster ${originalClusterId} to ${made}\n`);
-    if (restored.members.length > 1) io.stdout.write(`Use --revision ${revision} for the other members.\n`);
+    for (const warning of warningsOf(restored)) io.stderr.write(`warning: ${warning}\n`);
+    const { revision, originalClusterId, dataDirectory, point, atMs, raise } = restored;
+    io.stdout.write(`Restored revision ${revision} of cluster ${originalClusterId} to ${dataDirectory}\n`);
+    io.stdout.write(`Recovery point ${point} of ${timeText(atMs)}: ${distanceOf(restored)}\n`);
+    if (restored.members.length > 1) io.stdout.write(`Use --point ${point}+${raise} for the other members.\n`);
   });
+}
+
+function distanceOf({ revision, atMs, history, newest }: RestoredBackup): string {
+  const write = `the newest known write (revision ${newest.revision}, stored ${timeText(newest.atMs)})`;
+  if (newest.history.id !== history.id) return `${write} is in another timeline, ${shortIdOf(newest.history)}`;
+  if (newest.revision === revision) return 'it has the newest known write';
+  const seconds = Math.max(0, Math.round((newest.atMs - atMs) / 1000));
+  const time =
+    seconds < 120
+      ? `${seconds} s`
+      : seconds < 7200
+        ? `${Math.round(seconds / 60)} min`
+        : `${Math.round(seconds / 3600)} h`;
+  const count = newest.revision - revision;
+  return `${count} revision${count === 1 ? '' : 's'} and ${time} before ${write}`;
+}
+
+function* warningsOf({ hasExactState, revision, raise, highestRevision, point }: RestoredBackup): Generator<string> {
+  if (!hasExactState) {
+    yield 'the backups do not have the users, roles and leases of exactly this point, so they are from an earlier one';
+  }
+  if (raise > 0 && revision + raise <= highestRevision) {
+    yield `the target has revision ${highestRevision} already, and this member begins at ${revision + raise}. That is right ` +
+      `if it joins members that were restored to this point. For a new cluster, use --point ${point}`;
+  }
 }

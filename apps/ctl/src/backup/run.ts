@@ -1,7 +1,8 @@
 import { once } from 'node:events';
 import { BackupWriter, type BackupWriterOptions } from '@quorate/backup';
-import type { CommandContext } from '@quorate/ctl/extend';
+import { badArguments, type CommandContext, CtlError, exitCode } from '@quorate/ctl/extend';
 import { NodeClock, NodeRandom } from '@quorate/node-ports';
+import { parseSize } from '@quorate/ports/internal';
 import { backupPlace, explained } from './backup-place.ts';
 import { withClient } from './cluster-keys.ts';
 import { placeMemory } from './place-memory.ts';
@@ -9,11 +10,14 @@ import { WatchSource } from './watch-source.ts';
 
 /** How often the cluster is asked for its revision, in milliseconds. */
 const refreshEveryMs = 250;
+/** How long the last changes may take after an interrupt, in milliseconds. */
+const flushMsMax = 8000;
 
 /** `backup run`: backs up a cluster that does not do so by itself, until interrupted. */
 export function runBackups(context: CommandContext): Promise<void> {
   const { flags, io } = context;
   return explained(async () => {
+    const sizeBytesMax = sizeLimit(flags.string('size-limit'));
     const { target, key } = await backupPlace(context, flags.string('to'));
     await withClient(context, async (client) => {
       const clock = new NodeClock();
@@ -37,6 +41,7 @@ export function runBackups(context: CommandContext): Promise<void> {
         clock,
         random: new NodeRandom(),
         keepMs: flags.milliseconds('keep'),
+        sizeBytesMax,
         ...(memory === undefined ? {} : { memory }),
         logger: { debug() {}, info: say, warn: say, error: say },
         isResponsible: () => true,
@@ -52,7 +57,15 @@ export function runBackups(context: CommandContext): Promise<void> {
         const pause = AbortSignal.any([io.interrupted, AbortSignal.timeout(refreshEveryMs)]);
         if (!pause.aborted) await once(pause, 'abort');
       }
+      const isFlushed = await writer.flush(flushMsMax);
       writer.stop();
+      if (!isFlushed) throw new CtlError(exitCode.error, 'the last changes are not backed up');
     });
   });
+}
+
+function sizeLimit(text: string): number | undefined {
+  const bytes = parseSize(text);
+  if (text === '' || (bytes ?? 0) >= 1024 ** 2) return bytes;
+  throw badArguments(`--size-limit must be a size like 500GiB, and at least 1MiB, not "${text}"`);
 }

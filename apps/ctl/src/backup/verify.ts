@@ -4,18 +4,42 @@ import {
   comparedKeys,
   keysOf,
   type OpenMoment,
-  reachableSpans,
   readCatalogs,
   storeCheck,
   timeText,
 } from '@quorate/backup';
+import {
+  currentTimelines,
+  isBefore,
+  lastPointOf,
+  reportDamage,
+  requestBase,
+  unreachable,
+  type Window,
+  windowsOf,
+} from '@quorate/backup/internal';
 import { CompactedError, type EtcdClient } from '@quorate/client';
 import { type CommandContext, CtlError, exitCode, longCall, visibleKey } from '@quorate/ctl/extend';
 import { hex16, KeyValue } from '@quorate/protocol';
 import { type BackupPlace, backupPlace, chosenCluster, explained, storedWithinMs, withMoment } from './backup-place.ts';
 import { keysBelow, withClient } from './cluster-keys.ts';
+import { stateDifferences, stateOfBackup, stateOfCluster } from './state-differences.ts';
+import { authRevisionOf } from './watch-source.ts';
 
-/** `backup verify`: restores the newest state and compares its hash with the running cluster's. */
+interface Verification {
+  readonly context: CommandContext;
+  readonly place: BackupPlace;
+  readonly client: EtcdClient;
+  readonly clusterId: string;
+}
+
+/** The end of a timeline. */
+interface Stored {
+  readonly catalog: Catalog;
+  readonly window: Window;
+}
+
+/** `backup verify`: restores the newest state and compares its keys, users, roles and leases with the running cluster. */
 export function verifyBackup(context: CommandContext): Promise<void> {
   return explained(async () => {
     const place = await backupPlace(context);
@@ -27,23 +51,73 @@ export function verifyBackup(context: CommandContext): Promise<void> {
         const other = `the endpoints are those of cluster ${clusterId}, not of ${chosen}`;
         throw new CtlError(exitCode.badArguments, other, 'A backup is compared with its own cluster: use --endpoints.');
       }
-      const stored = await onceStored(context, place, clusterId, header?.revision ?? 0);
-      await withMoment(context, place, { clusterId }, async (opened) => {
-        const { revision } = opened;
-        const difference = await differenceOf(opened, client, context);
-        if (difference !== undefined) {
-          const differs = `the backup differs from the cluster at revision ${revision}`;
-          throw new CtlError(exitCode.error, `${differs}: ${difference}`);
-        }
-        // Whoever verifies may have no right to write there.
-        if (stored) await storeCheck(place.target, stored, revision, Date.now()).catch(() => {});
-        context.io.stdout.write(`The backup equals the cluster at revision ${revision}\n`);
-      });
+      const revision = await verify({ context, place, client, clusterId });
+      context.io.stdout.write(`The backup equals the cluster at revision ${revision}\n`);
     });
   });
 }
 
-/** Says how a restored moment differs from the cluster; undefined if it does not. */
+/**
+ * The cluster cannot show its users and leases of the past, and they may come and go while the backup is read. So one
+ * of them differs only if it does so in two recovery points in a row.
+ */
+async function verify(verification: Verification): Promise<number> {
+  const { context, place, client } = verification;
+  for (let earlier: { stored: Stored; differences: readonly string[] } | undefined; ; ) {
+    const before = await stateOfCluster(client);
+    const { stored, state, difference } = await firstEqual(
+      verification,
+      await onceStored(verification, earlier?.stored),
+    );
+    const { catalog, window } = stored;
+    const differences = stateDifferences(state, before, await stateOfCluster(client));
+    const lasting = difference ?? differences.find((each) => earlier?.differences.includes(each));
+    // Whoever verifies may have no right to write to the target.
+    if (lasting !== undefined) {
+      await requestBase(place.target, catalog.history, Date.now()).catch(() => {});
+      throw new CtlError(
+        exitCode.error,
+        `the backup differs from the cluster at revision ${window.to.revision}: ${lasting}`,
+      );
+    }
+    if (earlier !== undefined || differences.length === 0) {
+      await storeCheck(place.target, catalog, window.to.revision, Date.now()).catch(() => {});
+      return window.to.revision;
+    }
+    context.io.stderr.write(`Waiting for the next recovery point, because ${differences[0]}\n`);
+    earlier = { stored, differences };
+  }
+}
+
+/** Compares the keys. Another cluster with the same id may write a timeline too, so each that may be ours is tried. */
+async function firstEqual(verification: Verification, [first, ...others]: readonly [Stored, ...Stored[]]) {
+  let result = await compareKeys(verification, first);
+  for (const stored of others) if (result.difference !== undefined) result = await compareKeys(verification, stored);
+  return result;
+}
+
+async function compareKeys({ context, place, client }: Verification, stored: Stored) {
+  const { catalog, window } = stored;
+  const damaged = new Map<string, Error>();
+  const onDamage = (error: Error, name: string) => damaged.set(name, error);
+  try {
+    const point = { point: lastPointOf(catalog, window), dropsHistory: false, onDamage };
+    return await withMoment(context, place, point, async (opened) => {
+      for (const { message } of damaged.values()) {
+        throw new CtlError(
+          exitCode.error,
+          message,
+          'An older base backup still restores the newest state. The writer takes a new one.',
+        );
+      }
+      return { stored, state: stateOfBackup(opened), difference: await differenceOf(opened, client, context) };
+    });
+  } finally {
+    await reportDamage(place.target, catalog.history, [...damaged.keys()]).catch(() => {});
+  }
+}
+
+/** Says how a restored state differs from the cluster; undefined if it does not. */
 async function differenceOf(
   opened: OpenMoment,
   { kv, maintenance }: EtcdClient,
@@ -70,29 +144,42 @@ async function differenceOf(
   return undefined;
 }
 
-/** Waits until the backups have a revision that the cluster has just reached, and returns their history. */
+/** Waits until the position that the cluster has now can be restored, and returns the timelines that reach it. */
 async function onceStored(
-  { io, flags }: CommandContext,
-  { target }: BackupPlace,
-  clusterId: string,
-  revision: number,
-): Promise<Catalog | undefined> {
-  for (const endMs = Date.now() + storedWithinMs; ; ) {
-    const [newest] = await readCatalogs(target, clusterId);
-    const last = newest && reachableSpans(newest).at(-1);
-    if (last !== undefined && last.toRevision >= revision) return newest;
-    // The restore says that there are none. A member that has just started soon makes the first ones.
-    if (newest === undefined && flags.string('from') !== '') return undefined;
-    if (Date.now() > endMs) {
-      if (last === undefined) return newest;
-      const behind = `the cluster is at revision ${revision}, and nothing has been stored since ${timeText(last.toMs)}`;
-      throw new CtlError(
-        exitCode.error,
-        `the backup is behind: ${behind}`,
-        "The leader's log says why, for instance that its place or key is another one.",
-      );
-    }
-    if (io.interrupted.aborted) throw new CtlError(exitCode.error, 'interrupted');
-    await setTimeout(1000);
+  { context: { io, flags }, place: { target }, client, clusterId }: Verification,
+  earlier: Stored | undefined,
+): Promise<readonly [Stored, ...Stored[]]> {
+  const authRevision = await authRevisionOf(client);
+  const { header, raftAppliedIndex } = await client.maintenance.status();
+  const revision = header?.revision ?? 0;
+  const isStored = ({ catalog, window }: Stored): boolean => {
+    if (catalog.history.id === earlier?.catalog.history.id && window.runMs <= earlier.window.runMs) return false;
+    // The steps of a cluster that is watched from outside are not those of its log, and its users are in base backups.
+    const isPolled = window.changes.every(({ kind }) => kind === 'polled');
+    const hasUsers = [0, authRevision].includes(window.copies.at(-1)?.authRevision ?? 0);
+    return hasUsers && !isBefore(window.to, { revision, step: isPolled ? 0 : raftAppliedIndex });
+  };
+  for (const endMs = performance.now() + storedWithinMs; !io.interrupted.aborted; await setTimeout(1000)) {
+    const catalogs = await readCatalogs(target, clusterId);
+    const ends = currentTimelines(catalogs).flatMap((catalog) =>
+      windowsOf(catalog)
+        .slice(-1)
+        .map((window) => ({ catalog, window })),
+    );
+    const newest = (await client.kv.range('\0', { countOnly: true })).revision;
+    // A timeline that is ahead of the cluster is that of another one, or of this one before it was restored.
+    const [first, ...others] = ends.filter((end) => isStored(end) && end.window.to.revision <= newest);
+    if (first !== undefined) return [first, ...others];
+    // A member that has just started soon makes the first backups.
+    if (performance.now() < endMs && (catalogs.length > 0 || flags.string('from') === '')) continue;
+    const last = ends[0]?.window;
+    if (last === undefined) throw unreachable('the newest state', catalogs);
+    const stored = `the newest recovery point is revision ${last.to.revision} of ${timeText(last.atMs)}`;
+    throw new CtlError(
+      exitCode.error,
+      `the backup is behind: the cluster is at revision ${revision}, and ${stored}`,
+      "The leader's log says why, for instance that its target or key is another one.",
+    );
   }
+  throw new CtlError(exitCode.error, 'interrupted');
 }

@@ -1,49 +1,70 @@
 import { type BackupSource, type EntryBlocks, entryKind, type SourceCopy, type SourceView } from '@quorate/backup';
-import { allKeys, CompactedError, type EtcdClient, type WatchEvent } from '@quorate/client';
+import { allKeys, CompactedError, type EtcdClient, EtcdError, type WatchEvent } from '@quorate/client';
 import { hex16, KeyValue, LeaseRecord, mainOf, revisionKey, subOf, tombstoneKey } from '@quorate/protocol';
+
+/** After a response that took this long, in milliseconds, another cluster may be behind the endpoints. */
+const interruptedMsMin = 1000;
+/** How long a watch for stored events may stay silent, in milliseconds. */
+const silentMsMax = 30_000;
+/** The gRPC code of a method that a server lacks. */
+const unimplemented = 12;
 
 /**
  * A cluster of any etcd, read from outside: its changes by watching, its leases by listing them, and all the rest with
- * each copy of the whole database. Users and alarms are therefore as old as the last copy.
+ * each base backup. etcd does not give out passwords, so a change of users or roles calls for a base backup.
  */
 export class WatchSource implements BackupSource {
   readonly clusterId: string;
-  /** The cluster does not tell until somebody reads what was compacted. */
-  readonly compactRevision = 0;
+  compactRevision = 0;
+  authRevision = 0;
+  interruptions = 0;
+  revision: number;
   seen: { readonly fromMs: number; readonly toMs: number };
+  sizeBytes: number;
   readonly #client: EtcdClient;
   readonly #leases = new Map<bigint, Uint8Array>();
-  #revision: number;
+  /** Counts the requests for the revision, and names the latest that was answered. */
+  #asked = 0;
+  #answered = 0;
 
-  private constructor(client: EtcdClient, clusterId: string, revision: number, askedMs: number) {
+  private constructor(client: EtcdClient, clusterId: string, revision: number, askedMs: number, sizeBytes: number) {
     this.seen = { fromMs: askedMs, toMs: Date.now() };
     this.#client = client;
     this.clusterId = clusterId;
-    this.#revision = revision;
+    this.revision = revision;
+    this.sizeBytes = sizeBytes;
   }
 
   static async connect(client: EtcdClient): Promise<WatchSource> {
     const askedMs = Date.now();
-    const { header } = await client.maintenance.status();
-    const clusterId = hex16(header?.clusterId ?? 0n);
-    return new WatchSource(client, clusterId, header?.revision ?? 1, askedMs);
-  }
-
-  get revision(): number {
-    return this.#revision;
+    const { header, dbSize } = await client.maintenance.status();
+    return new WatchSource(client, hex16(header?.clusterId ?? 0n), header?.revision ?? 1, askedMs, dbSize);
   }
 
   /** Asks for the newest revision. */
   async refresh(): Promise<void> {
-    const askedMs = Date.now();
-    const { revision } = await this.#client.kv.range('\0', { countOnly: true });
-    this.seen = { fromMs: Math.max(this.seen.fromMs, askedMs), toMs: Date.now() };
-    this.#revision = Math.max(this.#revision, revision);
+    const [number, askedMs, startedMs, before] = [++this.#asked, Date.now(), performance.now(), this.revision];
+    const { revision } = await this.#client.kv.range('\0', { countOnly: true }).catch((error) => {
+      this.interruptions++;
+      throw error;
+    });
+    if (performance.now() - startedMs > interruptedMsMin || revision < before) this.interruptions++;
+    if (revision < before) [this.compactRevision, this.revision] = [0, revision];
+    this.revision = Math.max(this.revision, revision);
+    this.seen = { fromMs: number > this.#answered ? askedMs : this.seen.fromMs, toMs: Date.now() };
+    this.#answered = Math.max(this.#answered, number);
   }
 
   async open(): Promise<SourceView> {
+    const client = this.#client;
+    const { header, dbSize } = await client.maintenance.status();
+    const clusterId = hex16(header?.clusterId ?? 0n);
+    if (clusterId !== this.clusterId) throw new Error(`the endpoints belong to cluster ${clusterId} by now`);
+    this.sizeBytes = dbSize;
+    this.compactRevision = await compactRevisionOf(client, this.compactRevision);
+    this.authRevision = await authRevisionOf(client);
     await this.refresh();
-    return new WatchedView(this.#client, this.#revision, this.#leases);
+    return new WatchedView(client, this, this.#leases);
   }
 
   async copy(): Promise<SourceCopy> {
@@ -52,18 +73,52 @@ export class WatchSource implements BackupSource {
     async function* chunks(): AsyncGenerator<Uint8Array> {
       for await (const { bytes } of client.maintenance.snapshot()) yield bytes;
     }
-    return { revision: this.#revision, chunks: chunks() };
+    return { revision: this.revision, chunks: chunks() };
+  }
+}
+
+/** etcd only tells a watcher whose revision is gone. A read shows whether there is anything new to tell. */
+async function compactRevisionOf(client: EtcdClient, known: number): Promise<number> {
+  const revision = Math.max(1, known);
+  const read = client.kv.get('\0', { revision });
+  if (
+    await read.then(
+      () => true,
+      (error) => !(error instanceof CompactedError),
+    )
+  )
+    return known;
+  await using watcher = client.watch('\0', { startRevision: revision, signal: AbortSignal.timeout(silentMsMax) });
+  try {
+    for await (const _ of watcher.batches()) break;
+  } catch (error) {
+    if (!(error instanceof CompactedError)) throw error;
+    return error.compactRevision;
+  }
+  return known;
+}
+
+/** A number that changes with users and roles, and when authentication is switched; 0 for etcd 3.4, which has none. */
+export async function authRevisionOf({ auth }: EtcdClient): Promise<number> {
+  try {
+    const { authRevision, enabled } = await auth.status();
+    return 2 * authRevision + Number(enabled);
+  } catch (error) {
+    if (error instanceof EtcdError && error.grpcCode === unimplemented) return 0;
+    throw error;
   }
 }
 
 class WatchedView implements SourceView {
   readonly revision: number;
+  readonly compactRevision: number;
   readonly #client: EtcdClient;
   readonly #leases: Map<bigint, Uint8Array>;
 
-  constructor(client: EtcdClient, revision: number, leases: Map<bigint, Uint8Array>) {
+  constructor(client: EtcdClient, { revision, compactRevision }: WatchSource, leases: Map<bigint, Uint8Array>) {
     this.#client = client;
     this.revision = revision;
+    this.compactRevision = compactRevision;
     this.#leases = leases;
   }
 
@@ -99,7 +154,7 @@ class WatchedView implements SourceView {
 
   /** Adds all leases: their number tells nothing about which have changed. */
   async addState(entries: EntryBlocks): Promise<void> {
-    const ids = await this.#client.leases.list();
+    const ids = [...(await this.#client.leases.list())].sort((a, b) => (a < b ? -1 : 1));
     const known = new Set(ids);
     for (const id of this.#leases.keys()) if (!known.has(id)) this.#leases.delete(id);
     entries.add(entryKind.bucket, Buffer.from('lease'), Uint8Array.of(1));
@@ -123,13 +178,16 @@ class WatchedView implements SourceView {
 
   /** The events of one revision; undefined if it has been compacted. */
   async #eventsAt(revision: number): Promise<readonly WatchEvent[] | undefined> {
-    await using watcher = this.#client.watch(allKeys(), { startRevision: revision });
+    if (revision <= 1) return undefined;
+    // A revision that a restore has raised has no events, and etcd 3.5 compacts a deletion that is the last one.
+    const signal = AbortSignal.timeout(revision === this.compactRevision ? interruptedMsMin : silentMsMax);
+    await using watcher = this.#client.watch(allKeys(), { startRevision: revision, signal });
     try {
       for await (const { events } of watcher.batches()) {
         if (events.length > 0) return events.filter((event) => event.revision === revision);
       }
     } catch (error) {
-      if (!(error instanceof CompactedError)) throw error;
+      if (!(error instanceof CompactedError) && !(signal.aborted && revision === this.compactRevision)) throw error;
     }
     return undefined;
   }

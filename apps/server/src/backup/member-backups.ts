@@ -22,6 +22,9 @@ import type { RootLogger } from '../logging/root-logger.ts';
 import { reportNewFolder } from './report-new-folder.ts';
 import { spaceCheck } from './require-space.ts';
 
+/** How long a member that stops waits for the target, in milliseconds. Containers usually get ten seconds to stop. */
+const flushMsMax = 5000;
+
 export interface MemberBackupsOptions {
   readonly settings: BackupSettings;
   readonly dataDir: string;
@@ -55,41 +58,44 @@ export class MemberBackups {
 
   private constructor(parts: Parts) {
     this.#parts = parts;
-    this.#openedMs = parts.clock.wallMs();
+    this.#openedMs = parts.clock.monotonicMs();
     this.moments = parts.moments;
   }
 
-  /** Rejects if the place or the key is not usable as written. Whether the place responds is found out later. */
+  /** Rejects if the target or the key is not usable as written. Whether the target responds is found out later. */
   static async open(options: MemberBackupsOptions): Promise<MemberBackups> {
     const { settings, dataDir, member, isReachable, clock, log } = options;
-    const { to: url, keepMs, verifyEveryMs, keyFile } = settings;
+    const { to: url, keepMs, verifyEveryMs, keyFile, sizeBytesMax } = settings;
     const disk = new NodeDisk();
     const target = await openTarget(url, { disk, loadS3: () => import('@quorate/backup-s3') });
     // Not awaited: a mount that does not respond must not keep the member from starting.
     void reportNewFolder(url, dataDir, log.named('backup/report-new-folder.ts')).catch(() => undefined);
     const key = keyFile === '' ? undefined : await keyIn(keyFile);
     const clusterId = hex16(member.clusterId);
+    const { store } = member.state;
+    const source = new DatabaseSource({ clusterId, store, log: member });
     const writer = new BackupWriter({
       target,
       clock,
       keepMs,
+      sizeBytesMax,
       key,
       random: new NodeRandom(),
       logger: log.named('backup/backup-writer.ts'),
-      source: new DatabaseSource({ clusterId, store: member.state.store, clock }),
+      source,
       isResponsible: () => member.leadership.isLeader,
       memory: { disk, path: `${dataDir}/backup-place` },
     });
-    const restoring = { target, clusterId, key, disk, clock, requireSpace: spaceCheck(dataDir) };
+    const restoring = { target, clusterId, key, disk, clock, source, requireSpace: spaceCheck(dataDir) };
     const verifier = new BackupVerifier({
       ...restoring,
       folder: `${dataDir}/verified-backup`,
-      store: member.state.store,
+      store,
       everyMs: verifyEveryMs,
       logger: log.named('backup/backup-verifier.ts'),
       isResponsible: () => verifies(member, isReachable),
     });
-    const moments = new PastMoments({ ...restoring, folder: `${dataDir}/restored-moment` });
+    const moments = new PastMoments({ ...restoring, sharing: store.sharing, folder: `${dataDir}/restored-moment` });
     return new MemberBackups({
       url,
       target,
@@ -110,24 +116,23 @@ export class MemberBackups {
     return this.#parts.verifier.status;
   }
 
-  /** Age of the oldest change that is not backed up, in seconds; 0 if there is none or another member writes. */
+  /** Age of the oldest change that cannot be restored, in seconds; 0 if there is none or another member writes. */
   get missingSeconds(): number {
-    const { unsavedSinceMs } = this.status;
-    return unsavedSinceMs === undefined ? 0 : Math.max(0, this.#parts.clock.wallMs() - unsavedSinceMs) / 1000;
+    return Math.round(this.status.missingMs) / 1000;
   }
 
   /** Time since a backup was verified, or since the member started, in seconds; 0 if none is to be verified. */
   get unverifiedSeconds(): number {
     const { clock, verifyEveryMs } = this.#parts;
     if (verifyEveryMs === 0) return 0;
-    return Math.max(0, clock.wallMs() - (this.verification.verifiedMs ?? this.#openedMs)) / 1000;
+    return Math.round(this.verification.ageMs ?? clock.monotonicMs() - this.#openedMs) / 1000;
   }
 
   get verifyEverySeconds(): number {
     return this.#parts.verifyEveryMs / 1000;
   }
 
-  /** For `/debug/vars`, where the command line looks for the place. */
+  /** For `/debug/vars`, where the command line looks for the target. */
   get description(): Readonly<Record<string, unknown>> {
     const { isWriting, savedRevision, problem } = this.status;
     const { verifiedMs, verifiedRevision, problem: verificationProblem } = this.verification;
@@ -143,7 +148,7 @@ export class MemberBackups {
     };
   }
 
-  /** Which moments of this cluster can be restored, and how the backups are. */
+  /** Which times of this cluster can be restored, and how the backups are. */
   async describe(): Promise<BackupStatusResponse> {
     const { url, target, clusterId } = this.#parts;
     const catalogs = await readCatalogs(target, clusterId);
@@ -156,6 +161,11 @@ export class MemberBackups {
   start(): void {
     this.#parts.writer.start();
     if (this.#parts.verifyEveryMs > 0) this.#parts.verifier.start();
+  }
+
+  /** Stores the last changes, if this member leads or has just led. */
+  async flush(): Promise<void> {
+    await this.#parts.writer.flush(flushMsMax);
   }
 
   stop(): void {

@@ -12,6 +12,7 @@ export class MemberServer implements RunningServer {
   readonly #member: Member;
   readonly #clients: ClientSide;
   readonly #peers: PeerSide;
+  readonly #flush: () => Promise<void>;
   readonly #release: () => Promise<void>;
   #stopping: Promise<void> | undefined;
 
@@ -20,12 +21,13 @@ export class MemberServer implements RunningServer {
     clients: ClientSide,
     peers: PeerSide,
     ready: Promise<void>,
-    release: () => Promise<void>,
+    { flush, release }: { readonly flush: () => Promise<void>; readonly release: () => Promise<void> },
   ) {
     this.ready = ready;
     this.#member = member;
     this.#clients = clients;
     this.#peers = peers;
+    this.#flush = flush;
     this.#release = release;
   }
 
@@ -39,6 +41,7 @@ export class MemberServer implements RunningServer {
     // Leadership is transferred first, so that the cluster continues while this member finishes its clients' calls.
     await this.#member.handOver();
     await this.#clients.shutdown(shutdownGraceMs);
+    await this.#flush();
     await this.#member.stop();
     await this.#peers.close();
     await this.#release();

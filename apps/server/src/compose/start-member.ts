@@ -101,11 +101,19 @@ export async function serveMember(
 
   const { member, peerSide, transport } = opened;
   const ready = Promise.withResolvers<void>();
-  const server = new MemberServer(member, clients, peerSide, ready.promise, async () => {
-    for (const work of upkeep) work.stop();
-    services.close();
-    tls.close();
-    await tracing?.close();
+  let hasFailed = false;
+  const server = new MemberServer(member, clients, peerSide, ready.promise, {
+    // A member that has failed may be in the middle of an entry.
+    flush: async () => (hasFailed ? undefined : backups?.flush()),
+    async release() {
+      for (const work of upkeep) work.stop();
+      services.close();
+      tls.close();
+      await tracing?.close();
+    },
+  });
+  ended.promise.then(({ kind }) => {
+    hasFailed = kind === 'failed';
   });
   ended.promise.then((end) => (host.onEnd ? host.onEnd(end) : endProcess(server, end, log)));
   log.named(caller).info('starting local etcd server', {

@@ -64,6 +64,7 @@ export function buildConfig(values: FlagValues, given: ReadonlySet<FlagName>): S
         : {
             to: values['backup-to'],
             keepMs: values['backup-keep'],
+            sizeBytesMax: values['backup-size-limit'],
             verifyEveryMs: values['backup-verify'],
             keyFile: values['backup-key-file'],
           },

@@ -1,6 +1,7 @@
 import { parseGoDuration } from '@quorate/go-duration';
 import { parseBoolean } from '@quorate/node-ports';
 import { splitList } from '@quorate/ports';
+import { parseSize } from '@quorate/ports/internal';
 import { EtcdUrlError, parseEtcdUrls } from './etcd-url.ts';
 
 /** The value is not valid for its flag. The message is the part after `invalid value "…" for flag -name: `. */
@@ -88,18 +89,15 @@ const durationKind: FlagKind<number> = {
 };
 
 /** Like the limits of containers and services, sizes are multiples of 1024. */
-const sizeUnits = ['', 'k', 'm', 'g', 't'];
-
 const sizeKind = (bytesMin: number): FlagKind<number | undefined> => ({
   isBoolean: false,
   fileType: 'size',
   parse(text) {
     if (text === '') return undefined;
-    const [, digits, unit = ''] = /^(\d+(?:\.\d+)?)\s*([kmgt]?)(?:i?b)?$/i.exec(text.trim()) ?? [];
-    const bytes = Math.floor(Number(digits) * 1024 ** sizeUnits.indexOf(unit.toLowerCase()));
-    if (!(bytes > 0)) throw new FlagValueError('parse error; it must be a size like 512MiB or 4GiB');
+    const bytes = parseSize(text);
+    if (bytes === undefined) throw new FlagValueError('parse error; it must be a size like 512MiB or 4GiB');
     if (bytes < bytesMin) {
-      const hint = unit === '' ? '; a number without a unit means bytes' : '';
+      const hint = /[kmgt]/i.test(text) ? '' : '; a number without a unit means bytes';
       throw new FlagValueError(`it must be at least ${bytesMin / 1024 ** 2}MiB${hint}`);
     }
     return bytes;

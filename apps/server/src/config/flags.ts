@@ -189,6 +189,10 @@ const backup = {
     'Where the cluster is backed up continuously: /folder or s3://bucket/prefix. Not in etcd.',
   ),
   'backup-keep': flag.duration('720h', 'How far back the cluster can be restored. Not in etcd.'),
+  'backup-size-limit': flag.size(
+    1024 ** 2,
+    'Size of the backups, such as 500GiB, above which the oldest are removed before --backup-keep is over. Not in etcd.',
+  ),
   'backup-verify': flag.duration(
     '24h',
     'How often a member restores the newest backup and compares it with the cluster; 0 for never. Not in etcd.',

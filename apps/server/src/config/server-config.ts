@@ -69,6 +69,8 @@ export interface TracingSettings {
 export interface BackupSettings {
   readonly to: string;
   readonly keepMs: number;
+  /** The most that the backups may take, in bytes; no limit if undefined. */
+  readonly sizeBytesMax?: number | undefined;
   /** Time between two checks of the newest backup; 0 for none. */
   readonly verifyEveryMs: number;
   /** Empty if the backups are not encrypted. */

@@ -8,19 +8,25 @@ export function backupMetrics(backups: MemberBackups): MetricGroup {
     families: [
       gauge(
         'quorate_backup_missing_seconds',
-        'Age of the oldest change that is not backed up.',
+        'Age of the oldest change that cannot be restored from the backups.',
         () => backups.missingSeconds,
       ),
       gauge(
         'quorate_backup_copied_timestamp_seconds',
-        'Unix time of the last copy of the whole database; 0 if there was none.',
+        'Unix time of the newest intact base backup; 0 if there was none.',
         () => Math.floor((backups.status.copiedMs ?? 0) / 1000),
       ),
       counter('quorate_backup_failures_total', 'Backups that failed and were retried.', () => backups.status.failures),
       counter(
         'quorate_backup_restarts_total',
-        'Times that backups began anew because earlier ones, or changes that they lacked, were gone.',
+        'Times that backups began anew because earlier ones, or changes that they lacked, were gone or damaged.',
         () => backups.status.restarts,
+      ),
+      gauge('quorate_backup_size_bytes', 'Stored size of the backups of this cluster.', () => backups.status.sizeBytes),
+      counter(
+        'quorate_backup_evictions_total',
+        'Times that backups were removed early because of --backup-size-limit.',
+        () => backups.status.evictions,
       ),
       gauge(
         'quorate_backup_verified_timestamp_seconds',

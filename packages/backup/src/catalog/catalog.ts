@@ -1,14 +1,24 @@
 import type { BackupTarget, StoredObject } from '../target/backup-target.ts';
-import { type ChangesRange, type History, parseName } from './names.ts';
+import {
+  type BaseFacts,
+  type ChangesRange,
+  damageNoteName,
+  type History,
+  numberOf,
+  type ParsedName,
+  parseName,
+  type SegmentFacts,
+} from './names.ts';
+import { comparePositions, laterOf, type Position } from './position.ts';
 
-/** A piece with changes. */
-export interface Changes extends ChangesRange {
+/** A segment: an object with changes. */
+export interface Changes extends ChangesRange, SegmentFacts {
   readonly name: string;
   readonly sizeBytes: number;
 }
 
-/** A copy of the whole database, of which all parts are there. */
-export interface Copy {
+/** A base backup: a copy of the whole database, of which all parts are there. */
+export interface Copy extends BaseFacts {
   /** The names of its parts, in order. */
   readonly parts: readonly string[];
   /** The revision that it contains. */
@@ -16,6 +26,7 @@ export interface Copy {
   /** When it was begun. */
   readonly atMs: number;
   readonly sizeBytes: number;
+  readonly rawBytes: number;
 }
 
 /** Says that a revision was restored and equal to the cluster's. */
@@ -25,7 +36,15 @@ export interface Check {
   readonly atMs: number;
 }
 
-/** The backups in one history. */
+/** An object that no restore can use. */
+export interface UnusableObject extends StoredObject {
+  readonly atMs: number;
+  readonly runMs: number;
+  /** The position that it was meant to reach. */
+  readonly end: Position;
+}
+
+/** The backups in one timeline. */
 export interface Catalog {
   readonly history: History;
   /** Oldest first. */
@@ -34,102 +53,127 @@ export interface Catalog {
   readonly changes: readonly Changes[];
   /** Oldest first. */
   readonly checks: readonly Check[];
-  /** Parts of copies that are still being written, or never were finished. */
-  readonly unfinished: readonly { readonly name: string; readonly atMs: number }[];
+  /** Parts of base backups that are still being written, or never were finished. */
+  readonly unfinished: readonly UnusableObject[];
+  /** Segments and whole base backups that have the wrong size, lack a part, or are known to be unreadable. */
+  readonly damaged: readonly UnusableObject[];
+  /** The names of notes about damage, and of requests for a base backup. */
+  readonly notes: readonly string[];
 }
 
-/** Lists a target's backups, the newest history first; of one cluster or of all. */
-export async function readCatalogs(target: BackupTarget, clusterId?: string): Promise<readonly Catalog[]> {
+/** Lists a target's backups, the newest timeline of each cluster first; of one cluster or of all. */
+export function readCatalogs(target: BackupTarget, clusterId?: string): Promise<readonly Catalog[]> {
+  return readCatalogsWithout(new Set(), target, clusterId);
+}
+
+/** The same for a reader that has found objects to be damaged. */
+export async function readCatalogsWithout(
+  damaged: ReadonlySet<string>,
+  target: BackupTarget,
+  clusterId: string | undefined,
+): Promise<readonly Catalog[]> {
   const objects = await target.list(clusterId === undefined ? '' : `${clusterId}/`);
   const collected = new Map<string, CatalogBuilder>();
   for (const object of objects) {
     const name = parseName(object.name);
     if (name === undefined) continue;
     const id = `${name.history.clusterId}/${name.history.id}`;
-    const builder = collected.get(id) ?? new CatalogBuilder(name.history);
+    const builder = collected.get(id) ?? new CatalogBuilder(name.history, damaged);
     collected.set(id, builder);
     builder.add(name, object);
   }
   return [...collected.values()]
     .map((builder) => builder.build())
-    .sort((a, b) => b.history.begunMs - a.history.begunMs);
+    .sort(({ history: a }, { history: b }) => numberOf(b) - numberOf(a) || b.begunMs - a.begunMs);
 }
 
-/** Sorts the objects of one history. */
+/** The newest thing that a timeline has heard of, whether it can be restored or not. */
+export function newestKnown({ history, changes, copies, damaged }: Catalog): Omit<UnusableObject, keyof StoredObject> {
+  let [end, runMs, atMs] = [{ revision: 0, step: 0 }, 0, history.begunMs];
+  const note = (position: Position, itsRunMs: number, itsMs: number): void => {
+    end = laterOf(end, position);
+    if (itsRunMs >= runMs) [runMs, atMs] = [itsRunMs, itsMs];
+  };
+  for (const segment of changes) note(segment.end, segment.runMs, segment.toMs);
+  for (const copy of copies) note(copy.position, copy.runMs, copy.atMs);
+  for (const object of damaged) note(object.end, object.runMs, object.atMs);
+  return { end, runMs, atMs };
+}
+
+/** The stored size of everything in a timeline, in bytes. */
+export function sizeOf({ copies, changes, unfinished, damaged }: Catalog): number {
+  return [copies, changes, unfinished, damaged].flat().reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
+}
+
+type Listed<Kind> = Extract<ParsedName, { is: Kind }> & { readonly object: StoredObject };
+
+/** Sorts the objects of one timeline. */
 class CatalogBuilder {
   readonly #history: History;
-  readonly #changes: Changes[] = [];
-  readonly #copies = new Map<string, CopyParts>();
+  readonly #damagedNames: ReadonlySet<string>;
+  readonly #segments: Listed<'segment'>[] = [];
+  readonly #bases = new Map<string, Listed<'part'>[]>();
   readonly #checks: Check[] = [];
+  readonly #notes = new Set<string>();
 
-  constructor(history: History) {
+  constructor(history: History, damagedNames: ReadonlySet<string>) {
     this.#history = history;
+    this.#damagedNames = damagedNames;
   }
 
-  add(parsed: NonNullable<ReturnType<typeof parseName>>, { name, sizeBytes }: StoredObject): void {
-    if (parsed.kind === 'changes') {
-      const { after, to, fromMs, toMs } = parsed;
-      this.#changes.push({ name, sizeBytes, after, to, fromMs, toMs });
-      return;
+  add(parsed: ParsedName, object: StoredObject): void {
+    if (parsed.is === 'segment') this.#segments.push({ ...parsed, object });
+    else if (parsed.is === 'note') this.#notes.add(object.name);
+    else if (parsed.is === 'check')
+      this.#checks.push({ name: object.name, revision: parsed.revision, atMs: parsed.atMs });
+    else {
+      const parts = this.#bases.get(parsed.folder) ?? [];
+      parts.push({ ...parsed, object });
+      this.#bases.set(parsed.folder, parts);
     }
-    if (parsed.kind === 'check') {
-      this.#checks.push({ name, revision: parsed.revision, atMs: parsed.atMs });
-      return;
-    }
-    const { copy, revision, atMs, part, isLast } = parsed;
-    const parts = this.#copies.get(copy) ?? new CopyParts(revision, atMs);
-    parts.add(name, sizeBytes, part, isLast);
-    this.#copies.set(copy, parts);
   }
 
   build(): Catalog {
-    const copies = [...this.#copies.values()];
+    const [changes, copies]: [Changes[], Copy[]] = [[], []];
+    const [unfinished, damaged]: [UnusableObject[], UnusableObject[]] = [[], []];
+    for (const segment of this.#segments) {
+      const { facts, object } = segment;
+      if (this.#isIntact(segment)) changes.push({ ...facts, name: object.name, sizeBytes: object.sizeBytes });
+      else damaged.push({ ...object, atMs: facts.toMs, runMs: facts.runMs, end: facts.end });
+    }
+    for (const parts of this.#bases.values()) {
+      const last = parts.find(({ isLast }) => isLast);
+      if (last?.number === parts.length - 1 && parts.every((part) => this.#isIntact(part))) {
+        copies.push(copyOf(last.facts, parts));
+        continue;
+      }
+      for (const { object, facts } of parts) {
+        (last ? damaged : unfinished).push({ ...object, atMs: facts.atMs, runMs: facts.runMs, end: facts.position });
+      }
+    }
     return {
       history: this.#history,
-      copies: copies
-        .filter(({ isComplete }) => isComplete)
-        .map((parts) => parts.toCopy())
-        .sort((a, b) => a.revision - b.revision || a.atMs - b.atMs),
-      changes: this.#changes.sort((a, b) => a.after - b.after || a.fromMs - b.fromMs),
+      copies: copies.sort((a, b) => comparePositions(a.position, b.position) || a.runMs - b.runMs),
+      changes: changes.sort((a, b) => comparePositions(a.start, b.start) || a.runMs - b.runMs),
       checks: this.#checks.sort((a, b) => a.atMs - b.atMs),
-      unfinished: copies.filter(({ isComplete }) => !isComplete).flatMap((parts) => parts.listed()),
+      unfinished,
+      damaged,
+      notes: [...this.#notes],
     };
+  }
+
+  #isIntact({ object, sizeBytes = object.sizeBytes }: Listed<'segment' | 'part'>): boolean {
+    if (sizeBytes !== object.sizeBytes || this.#damagedNames.has(object.name)) return false;
+    return this.#notes.size === 0 || !this.#notes.has(damageNoteName(this.#history, object.name));
   }
 }
 
-/** The parts of a copy, as far as they are there. */
-class CopyParts {
-  readonly #revision: number;
-  readonly #atMs: number;
-  readonly #names: string[] = [];
-  #sizeBytes = 0;
-  #lastPart: number | undefined;
-
-  constructor(revision: number, atMs: number) {
-    this.#revision = revision;
-    this.#atMs = atMs;
-  }
-
-  add(name: string, sizeBytes: number, part: number, isLast: boolean): void {
-    this.#names.push(name);
-    this.#sizeBytes += sizeBytes;
-    if (isLast) this.#lastPart = part;
-  }
-
-  get isComplete(): boolean {
-    return this.#names.length - 1 === this.#lastPart;
-  }
-
-  toCopy(): Copy {
-    return {
-      parts: this.#names.sort(),
-      revision: this.#revision,
-      atMs: this.#atMs,
-      sizeBytes: this.#sizeBytes,
-    };
-  }
-
-  listed(): readonly { readonly name: string; readonly atMs: number }[] {
-    return this.#names.map((name) => ({ name, atMs: this.#atMs }));
-  }
+function copyOf(facts: BaseFacts, parts: readonly Listed<'part'>[]): Copy {
+  return {
+    ...facts,
+    parts: parts.map(({ object }) => object.name).sort(),
+    revision: facts.position.revision,
+    sizeBytes: parts.reduce((sum, { object }) => sum + object.sizeBytes, 0),
+    rawBytes: parts.reduce((sum, { rawBytes }) => sum + rawBytes, 0),
+  };
 }

@@ -1,33 +1,107 @@
-import type { Catalog } from './catalog.ts';
+import type { StoredObject } from '../target/backup-target.ts';
+import { type Catalog, type Changes, type Copy, newestKnown, sizeOf } from './catalog.ts';
+import { baseRequestPrefix, damageNoteName, isFormat1 } from './names.ts';
+import { isBefore } from './position.ts';
+import { currentTimelines } from './spans.ts';
 
-/** How long parts of an unfinished copy are kept, in milliseconds: a copy that takes longer has failed. */
-const unfinishedMsMax = 24 * 3600_000;
+/** An unfinished base backup of another writer is given this long to finish, in milliseconds. */
+const unfinishedMsMax = 10 * 60_000;
+/** A time that is further in the future than this was stamped by a wrong clock, in milliseconds. */
+const futureMsMax = 24 * 3600_000;
+
+export interface Retention {
+  /** The id of the timeline that is being written. */
+  readonly timelineId: string;
+  /** The present, by the writers' running time and by the wall clock. */
+  readonly runMs: number;
+  readonly wallMs: number;
+  readonly keepMs: number;
+  readonly sizeBytesMax: number;
+  /** Whether an object belongs to a base backup that is being written. */
+  readonly isInProgress: (name: string) => boolean;
+}
+
+export interface Expired {
+  /** Base backups come before their segments, so that an interrupted removal promises nothing that is gone. */
+  readonly names: readonly string[];
+  /** Whether some are younger than `keepMs`, and go because of the size limit. */
+  readonly isShortened: boolean;
+}
 
 /**
- * The names of objects that no moment of the last `keepMs` milliseconds needs. The oldest of these moments needs the
- * newest copy before it, and all changes since then. `catalogs` are those of one cluster, newest history first.
+ * The objects that no recovery point of the last `keepMs` milliseconds needs, and the oldest others while the size is
+ * above its limit. An object is old only if both clocks say so. `catalogs` are those of one cluster, newest first.
  */
-export function expired(catalogs: readonly Catalog[], nowMs: number, keepMs: number): readonly string[] {
-  const horizonMs = nowMs - keepMs;
-  return catalogs.flatMap((catalog, index) => {
-    const next = catalogs[index - 1];
-    return next !== undefined && isReachable(next, horizonMs) ? namesIn(catalog) : expiredIn(catalog, nowMs, horizonMs);
+export function expired(catalogs: readonly Catalog[], retention: Retention): Expired {
+  const removed = new Map<string, number>();
+  let sizeBytes = catalogs.reduce((sum, catalog) => sum + sizeOf(catalog), 0);
+  const remove = (objects: readonly StoredObject[]): void => {
+    for (const object of objects) {
+      sizeBytes -= object.sizeBytes - (removed.get(object.name) ?? 0);
+      removed.set(object.name, object.sizeBytes);
+    }
+  };
+  const own = catalogs.find(({ history }) => history.id === retention.timelineId);
+  const isReplaced = (catalog: Catalog) => catalog !== own && own !== undefined && own.copies.length > 0;
+  for (const catalog of catalogs) {
+    const newest = newestKnown(catalog);
+    const isOlder = (keepMs: number, { runMs, atMs }: { runMs: number; atMs: number }): boolean => {
+      // Writers of format 1 did not count their time. It ended where that of format 2 began.
+      const ageMs = retention.runMs - runMs + (isFormat1(catalog.history) ? newest.runMs : 0);
+      return ageMs >= keepMs && (atMs <= retention.wallMs - keepMs || atMs > retention.wallMs + futureMsMax);
+    };
+    const base = catalog.copies.findLast((copy) => isOlder(retention.keepMs, copy));
+    if (isReplaced(catalog) && isOlder(retention.keepMs, newest)) remove(everythingIn(catalog));
+    else if (base !== undefined) remove(before(base, catalog));
+    // Another cluster with the same id may need hours for its base backup.
+    const graceMs = catalog === own ? unfinishedMsMax : futureMsMax;
+    remove(catalog.unfinished.filter((part) => isOlder(graceMs, part) && !retention.isInProgress(part.name)));
+    remove([...merged(catalog), ...staleNotes(catalog)]);
+  }
+  const expiredCount = removed.size;
+  const current = currentTimelines(catalogs);
+  const ended = catalogs.filter((catalog) => catalog !== own && !current.includes(catalog)).reverse();
+  for (const catalog of own === undefined ? ended : [...ended, own]) {
+    for (const base of catalog.copies) if (sizeBytes > retention.sizeBytesMax) remove(before(base, catalog));
+    if (sizeBytes > retention.sizeBytesMax && isReplaced(catalog)) remove(everythingIn(catalog));
+  }
+  return { names: [...removed.keys()], isShortened: removed.size > expiredCount };
+}
+
+/** What only recovery points before a base backup need. */
+function before(base: Copy, { copies, changes, damaged }: Catalog): readonly StoredObject[] {
+  const isEarlier = ({ end, runMs }: Pick<Changes, 'end' | 'runMs'>) =>
+    !isBefore(base.position, end) && runMs < base.runMs;
+  // The last segment shows the next writer that the timeline is its own.
+  const segments = changes.slice(0, -1).filter(isEarlier);
+  return [...copies.slice(0, copies.indexOf(base)).flatMap(partsOf), ...segments, ...damaged.filter(isEarlier)];
+}
+
+function everythingIn({ copies, changes, checks, unfinished, damaged, notes }: Catalog): readonly StoredObject[] {
+  const empty = [...checks.map(({ name }) => name), ...notes].map((name) => ({ name, sizeBytes: 0 }));
+  return [...copies.flatMap(partsOf), ...changes, ...unfinished, ...damaged, ...empty];
+}
+
+/** The last part first, so that what remains of an interrupted removal is unfinished and not damaged. */
+function partsOf({ parts, sizeBytes }: Copy): readonly StoredObject[] {
+  return parts.toReversed().map((name) => ({ name, sizeBytes: sizeBytes / parts.length }));
+}
+
+/** Small segments that were merged, but whose removal failed. */
+function merged({ history, changes }: Catalog): readonly Changes[] {
+  if (isFormat1(history)) return [];
+  const widest = new Map<string, Changes>();
+  return changes.filter((segment) => {
+    const wide = widest.get(segment.writer);
+    const isWithin = wide && isBefore(wide.start, segment.start) && isBefore(segment.end, wide.end);
+    if (wide === undefined || isBefore(wide.end, segment.end)) widest.set(segment.writer, segment);
+    return isWithin;
   });
 }
 
-function isReachable({ copies }: Catalog, ms: number): boolean {
-  return copies.some(({ atMs }) => atMs <= ms);
-}
-
-function expiredIn({ copies, changes, unfinished }: Catalog, nowMs: number, horizonMs: number): readonly string[] {
-  const failed = unfinished.filter(({ atMs }) => atMs < nowMs - unfinishedMsMax).map(({ name }) => name);
-  const base = copies.findLast(({ atMs }) => atMs <= horizonMs);
-  if (base === undefined) return failed;
-  const oldCopies = copies.filter(({ atMs }) => atMs < base.atMs);
-  const oldChanges = changes.filter(({ to, toMs }) => to <= base.revision && toMs <= base.atMs);
-  return [...oldCopies.flatMap(({ parts }) => parts), ...oldChanges.map(({ name }) => name), ...failed];
-}
-
-function namesIn({ copies, changes, checks, unfinished }: Catalog): readonly string[] {
-  return [...copies.flatMap(({ parts }) => parts), ...[...changes, ...checks, ...unfinished].map(({ name }) => name)];
+/** Notes about damaged objects that are gone. */
+function staleNotes({ history, notes, damaged }: Catalog): readonly StoredObject[] {
+  const needed = new Set(damaged.map(({ name }) => damageNoteName(history, name)));
+  const isStale = (name: string) => !needed.has(name) && !name.startsWith(baseRequestPrefix(history));
+  return notes.filter(isStale).map((name) => ({ name, sizeBytes: 0 }));
 }

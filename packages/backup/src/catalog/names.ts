@@ -1,28 +1,46 @@
+import { createHash } from 'node:crypto';
+import type { Position } from './position.ts';
+
 /**
- * Names say what objects contain, so that a listing is all that is needed to plan a restore:
+ * Names say what objects contain, so that a listing is all that is needed to plan a restore. Format 2:
  *
  * ```text
- * CLUSTER/BEGUN_MS-WRITER/changes/AFTER-TO-FROM_MS-TO_MS-WRITER    changes of the revisions after AFTER, up to TO
- * CLUSTER/BEGUN_MS-WRITER/copies/REVISION-AT_MS-WRITER/PART        a part of a copy of the whole database
- * CLUSTER/BEGUN_MS-WRITER/copies/REVISION-AT_MS-WRITER/PART.last   its last part, written at the end
- * CLUSTER/BEGUN_MS-WRITER/verified/REVISION-AT_MS                  says that REVISION was restored and compared
+ * CLUSTER/NUMBER-BEGUN_MS-RANDOM/      a timeline; each new one has a higher NUMBER
+ *   segments/AFTER-STEP-TO-STEP-RUN_MS-LEAST_MS-MOST_MS-LAST_MS-AUTH-RAW-SIZE-KIND-WRITER
+ *                                      the changes after one position, up to another
+ *   bases/REVISION-STEP-RUN_MS-AT_MS-AUTH-WRITER/PART-RAW-SIZE
+ *                                      a part of a base backup; the last one ends with `.last`
+ *   verified/REVISION-AT_MS            says that REVISION was restored and compared
+ *   notes/damaged-HASH                 says that the object whose name has this SHA-256 cannot be read
+ *   notes/base-RANDOM                  asks the writer for a base backup
  * ```
  *
- * The second folder is a history: a cluster begins another one if its data does not continue what is in the target, for
- * instance after it was restored. CLUSTER is the cluster's id and WRITER 8 random digits that differ whenever a member
- * begins to write, both in hexadecimal. Revisions have 19 digits, parts 6, and times are milliseconds since the Unix
- * epoch with 13 digits. The parts of a copy, one after the other, are a snapshot as `etcdctl snapshot save` writes it.
+ * Format 1 is only read:
+ *
+ * ```text
+ * CLUSTER/BEGUN_MS-WRITER/
+ *   changes/AFTER-TO-FROM_MS-TO_MS-WRITER
+ *   copies/REVISION-AT_MS-WRITER/PART
+ *   verified/REVISION-AT_MS
+ * ```
+ *
+ * CLUSTER is the cluster's id, RANDOM and WRITER are 8 random digits, all in hexadecimal. RAW is the length before
+ * compression and SIZE the stored one, so that a listing shows a truncated object. The other fields are explained
+ * below. The parts of a base backup, one after the other, are a snapshot as `etcdctl snapshot save` writes it.
  */
-const historyPattern = '([\\da-f]{16})/((\\d{13})-[\\da-f]{8})';
-const changesPattern = new RegExp(`^${historyPattern}/changes/(\\d{19})-(\\d{19})-(\\d{13})-(\\d{13})-[\\da-f]{8}$`);
-const copyPattern = new RegExp(`^${historyPattern}/copies/((\\d{19})-(\\d{13})-[\\da-f]{8})/(\\d{6})(\\.last)?$`);
-const checkPattern = new RegExp(`^${historyPattern}/verified/(\\d{19})-(\\d{13})$`);
+const namePattern = /^([\da-f]{16})\/((?:(\d{6})-)?(\d{13})-[\da-f]{8})\/([a-z]+)\/(.+)$/;
+const segmentPattern = /^(\d+(?:-\d+){10})-(exact|gap|polled)-([\da-f]{8})$/;
+const basePattern = /^((\d+(?:-\d+){4})-[\da-f]{8})\/(\d{6})-(\d+)-(\d+)(\.last)?$/;
+const checkPattern = /^(\d{19})-(\d{13})$/;
+const notePattern = /^(damaged|base)-[\da-f]+$/;
+const changesPattern = /^(\d{19}-\d{19}-\d{13}-\d{13})-([\da-f]{8})$/;
+const copyPattern = /^((\d{19}-\d{13})-[\da-f]{8})\/(\d{6})(\.last)?$/;
 
 const revisionDigits = 19;
 const timeDigits = 13;
-const partDigits = 6;
+const numberDigits = 6;
 
-/** A sequence of backups in which each continues the one before. */
+/** A timeline: the changes of one cluster. A restored cluster begins another one, even if it has the same id. */
 export interface History {
   readonly clusterId: string;
   /** The name of its folder within the cluster's. */
@@ -35,92 +53,169 @@ export interface ChangesRange {
   /** The newest revision before these changes. */
   readonly after: number;
   readonly to: number;
-  /** When the first and the last of them were applied, by the writer's clock. */
+  /** The least time in them and the last one, by the writer's wall clock. */
   readonly fromMs: number;
   readonly toMs: number;
 }
 
-export interface ChangesName extends ChangesRange {
-  readonly kind: 'changes';
-  readonly history: History;
+/** What the name of a segment says. */
+export interface SegmentFacts extends ChangesRange {
+  /** The positions of `after` and `to`. */
+  readonly start: Position;
+  readonly end: Position;
+  /** The highest time in it. It differs from `toMs` if the clock was set back. */
+  readonly mostMs: number;
+  /** For how long writers had run when it was written. Schedules and expiry rely on this, which no clock step changes. */
+  readonly runMs: number;
+  /** The revision of users and roles, if they are only in base backups; otherwise 0. */
+  readonly authRevision: number;
+  readonly rawBytes: number;
+  /**
+   * `exact`: has every change. `gap`: has all keys, but not every state of users, roles and leases on the way.
+   * `polled`: the same, for a cluster that is read from outside.
+   */
+  readonly kind: 'exact' | 'gap' | 'polled';
+  readonly writer: string;
 }
 
-export interface CopyPartName {
-  readonly kind: 'copy';
-  readonly history: History;
-  /** The same for all parts of a copy. */
-  readonly copy: string;
-  readonly revision: number;
+/** What the folder of a base backup says. */
+export interface BaseFacts {
+  readonly position: Position;
+  readonly runMs: number;
   readonly atMs: number;
-  readonly part: number;
+  readonly authRevision: number;
+}
+
+export type ParsedName = { readonly history: History } & (
+  | { readonly is: 'segment'; readonly facts: SegmentFacts; readonly sizeBytes: number | undefined }
+  | ({ readonly is: 'part'; readonly folder: string; readonly facts: BaseFacts } & PartFacts)
+  | { readonly is: 'check'; readonly revision: number; readonly atMs: number }
+  | { readonly is: 'note' }
+);
+
+export interface PartFacts {
+  readonly number: number;
+  readonly rawBytes: number;
+  /** Undefined in format 1. */
+  readonly sizeBytes: number | undefined;
   readonly isLast: boolean;
 }
 
-/** A successful check of the backups. */
-export interface CheckName {
-  readonly kind: 'check';
-  readonly history: History;
-  readonly revision: number;
-  readonly atMs: number;
+/** Orders the timelines of a cluster; 0 in format 1. */
+export function numberOf({ id }: History): number {
+  return id.charAt(numberDigits) === '-' ? Number(id.slice(0, numberDigits)) : 0;
 }
 
-export function newHistory(clusterId: string, writer: string, begunMs: number): History {
-  return { clusterId, id: `${digits(begunMs, timeDigits)}-${writer}`, begunMs };
+export function isFormat1(history: History): boolean {
+  return numberOf(history) === 0;
 }
 
-export function changesName(history: History, writer: string, { after, to, fromMs, toMs }: ChangesRange): string {
-  const revisions = [after, to].map((revision) => digits(revision, revisionDigits));
-  const times = [fromMs, toMs].map((ms) => digits(ms, timeDigits));
-  return `${history.clusterId}/${history.id}/changes/${[...revisions, ...times, writer].join('-')}`;
+/** What recovery points and messages call a timeline. */
+export function shortIdOf({ id }: History): string {
+  return id.slice(-8);
 }
 
-/** The folder of a copy's parts. */
-export function copyFolder(history: History, writer: string, revision: number, atMs: number): string {
-  const name = `${digits(revision, revisionDigits)}-${digits(atMs, timeDigits)}-${writer}`;
-  return `${history.clusterId}/${history.id}/copies/${name}`;
+export function newTimeline(clusterId: string, number: number, begunMs: number, random: string): History {
+  return { clusterId, id: `${digits(number, numberDigits)}-${digits(begunMs, timeDigits)}-${random}`, begunMs };
 }
 
-export function partName(folder: string, part: number, isLast: boolean): string {
-  return `${folder}/${digits(part, partDigits)}${isLast ? '.last' : ''}`;
+export function segmentName(history: History, facts: SegmentFacts, sizeBytes: number): string {
+  const { start, end, runMs, fromMs, mostMs, toMs, authRevision, rawBytes, kind, writer } = facts;
+  const numbers = [start.step, end.revision, end.step, runMs, fromMs, mostMs, toMs, authRevision, rawBytes, sizeBytes];
+  const fields = [digits(start.revision, revisionDigits), ...numbers.map(Math.trunc), kind, writer];
+  return `${folderOf(history)}/segments/${fields.join('-')}`;
 }
 
-export function checkName({ clusterId, id }: History, revision: number, atMs: number): string {
-  return `${clusterId}/${id}/verified/${digits(revision, revisionDigits)}-${digits(atMs, timeDigits)}`;
+export function baseFolder(
+  history: History,
+  { position, runMs, atMs, authRevision }: BaseFacts,
+  random: string,
+): string {
+  const numbers = [position.step, runMs, atMs, authRevision].map(Math.trunc);
+  return `${folderOf(history)}/bases/${[digits(position.revision, revisionDigits), ...numbers, random].join('-')}`;
+}
+
+export function partName(folder: string, { number, rawBytes, sizeBytes, isLast }: PartFacts): string {
+  return `${folder}/${digits(number, numberDigits)}-${rawBytes}-${sizeBytes}${isLast ? '.last' : ''}`;
+}
+
+export function checkName(history: History, revision: number, atMs: number): string {
+  return `${folderOf(history)}/verified/${digits(revision, revisionDigits)}-${digits(atMs, timeDigits)}`;
+}
+
+export function notesPrefix(history: History): string {
+  return `${folderOf(history)}/notes/`;
+}
+
+export function damageNoteName(history: History, objectName: string): string {
+  return `${notesPrefix(history)}damaged-${createHash('sha256').update(objectName).digest('hex').slice(0, 32)}`;
+}
+
+export function baseRequestPrefix(history: History): string {
+  return `${notesPrefix(history)}base-`;
 }
 
 /** Reads a name; undefined if it is not one of ours. */
-export function parseName(name: string): ChangesName | CopyPartName | CheckName | undefined {
-  const changes = changesPattern.exec(name);
-  if (changes !== null) {
-    const [, clusterId = '', id = '', begunMs, after, to, fromMs, toMs] = changes;
-    const history = { clusterId, id, begunMs: Number(begunMs) };
-    return {
-      kind: 'changes',
-      history,
-      after: Number(after),
-      to: Number(to),
-      fromMs: Number(fromMs),
-      toMs: Number(toMs),
-    };
+export function parseName(name: string): ParsedName | undefined {
+  const [, clusterId, id = '', number, begunMs, folder, rest = ''] = namePattern.exec(name) ?? [];
+  if (clusterId === undefined) return undefined;
+  const history = { clusterId, id, begunMs: Number(begunMs) };
+  if (folder === 'notes') return notePattern.test(rest) ? { is: 'note', history } : undefined;
+  if (folder === 'verified') {
+    const [, revision, atMs] = checkPattern.exec(rest) ?? [];
+    return revision === undefined
+      ? undefined
+      : { is: 'check', history, revision: Number(revision), atMs: Number(atMs) };
   }
-  const check = checkPattern.exec(name);
-  if (check !== null) {
-    const [, clusterId = '', id = '', begunMs, revision, atMs] = check;
-    const history = { clusterId, id, begunMs: Number(begunMs) };
-    return { kind: 'check', history, revision: Number(revision), atMs: Number(atMs) };
+  if (number === undefined) return parseFormat1(history, folder, rest);
+  if (folder === 'segments') return parseSegment(history, rest);
+  return folder === 'bases' ? parsePart(history, rest) : undefined;
+}
+
+function parseSegment(history: History, text: string): ParsedName | undefined {
+  const [, numbers, kind, writer = ''] = segmentPattern.exec(text) ?? [];
+  if (numbers === undefined) return undefined;
+  const [after = 0, afterStep = 0, to = 0, toStep = 0, runMs = 0, ...others] = numbersIn(numbers);
+  const [fromMs = 0, mostMs = 0, toMs = 0, authRevision = 0, rawBytes = 0, sizeBytes] = others;
+  const range = { after, to, start: { revision: after, step: afterStep }, end: { revision: to, step: toStep } };
+  const times = { runMs, fromMs, mostMs, toMs };
+  const facts = { ...range, ...times, authRevision, rawBytes, kind: kind as SegmentFacts['kind'], writer };
+  return { is: 'segment', history, facts, sizeBytes };
+}
+
+function parsePart(history: History, text: string): ParsedName | undefined {
+  const [, folder, numbers = '', number, rawBytes, sizeBytes, last] = basePattern.exec(text) ?? [];
+  if (folder === undefined) return undefined;
+  const [revision = 0, step = 0, runMs = 0, atMs = 0, authRevision = 0] = numbersIn(numbers);
+  const facts = { position: { revision, step }, runMs, atMs, authRevision };
+  const sizes = { rawBytes: Number(rawBytes), sizeBytes: Number(sizeBytes) };
+  return { is: 'part', history, folder, facts, number: Number(number), ...sizes, isLast: last !== undefined };
+}
+
+/** Format 1 has only the wall clock, which stands in for `runMs`. */
+function parseFormat1(history: History, folder: string | undefined, text: string): ParsedName | undefined {
+  const [, range, writer = ''] = (folder === 'changes' && changesPattern.exec(text)) || [];
+  if (range !== undefined) {
+    const [after = 0, to = 0, fromMs = 0, toMs = 0] = numbersIn(range);
+    const positions = { start: { revision: after, step: 0 }, end: { revision: to, step: 0 } };
+    const times = { fromMs, toMs, mostMs: toMs, runMs: toMs };
+    const facts = { after, to, ...positions, ...times, authRevision: 0, rawBytes: 0, kind: 'polled', writer } as const;
+    return { is: 'segment', history, facts, sizeBytes: undefined };
   }
-  const parts = copyPattern.exec(name);
-  if (parts === null) return undefined;
-  const [, clusterId = '', id = '', begunMs, copy = '', revision, atMs, part, last] = parts;
-  return {
-    kind: 'copy',
-    history: { clusterId, id, begunMs: Number(begunMs) },
-    copy,
-    revision: Number(revision),
-    atMs: Number(atMs),
-    part: Number(part),
-    isLast: last !== undefined,
-  };
+  const [, copy, numbers = '', number, last] = (folder === 'copies' && copyPattern.exec(text)) || [];
+  if (copy === undefined) return undefined;
+  const [revision = 0, atMs = 0] = numbersIn(numbers);
+  const facts = { position: { revision, step: 0 }, runMs: atMs, atMs, authRevision: 0 };
+  const part = { number: Number(number), rawBytes: 0, sizeBytes: undefined, isLast: last !== undefined };
+  return { is: 'part', history, folder: copy, facts, ...part };
+}
+
+function numbersIn(text: string): number[] {
+  return text.split('-').map(Number);
+}
+
+function folderOf({ clusterId, id }: History): string {
+  return `${clusterId}/${id}`;
 }
 
 function digits(value: number, count: number): string {

@@ -1,4 +1,5 @@
 import { BackupError } from '../backup-error.ts';
+import type { Position } from '../catalog/position.ts';
 
 /**
  * What the blocks of changes consist of. An entry has a kind (1 byte), the lengths of its key and value (4 bytes each),
@@ -8,7 +9,7 @@ export const entryKind = {
   /** A record of the bucket `key`: etcd's own key and value. */
   record: 1,
   /**
-   * Key: milliseconds since the Unix epoch. Value: the newest revision at that time, and the one compacted to, or 0. 8
+   * Only in format 1. Key: milliseconds since the Unix epoch. Value: the newest revision at that time, and the one compacted to, or 0. 8
    * bytes each. If it is not known to within a few seconds when the revisions since the last mark were made, 8 more
    * bytes follow: a time before all of them.
    */
@@ -17,8 +18,10 @@ export const entryKind = {
   bucket: 3,
   put: 4,
   delete: 5,
-  /** Everything that was read at the same moment has come. */
+  /** Only in format 1. Everything that was read at the same time has come. */
   end: 6,
+  /** The following `bucket`, `put` and `delete` happen at this position. Key: revision and step, 8 bytes each. */
+  position: 7,
 } as const;
 
 export type EntryKind = (typeof entryKind)[keyof typeof entryKind];
@@ -154,4 +157,26 @@ export function* readEntries(block: Uint8Array): Generator<Entry, void> {
     yield { kind, key: block.subarray(keyStart, valueStart), value: block.subarray(valueStart, end) };
     at = end;
   }
+}
+
+export function addPosition(entries: EntryBlocks, { revision, step }: Position): void {
+  const key = Buffer.alloc(16);
+  key.writeBigUInt64BE(BigInt(revision), 0);
+  key.writeBigUInt64BE(BigInt(step), 8);
+  entries.add(entryKind.position, key, new Uint8Array(0));
+}
+
+/** Reads a number of eight bytes. */
+export function readNumber(bytes: Uint8Array, at: number): number {
+  return Number(new DataView(bytes.buffer, bytes.byteOffset, bytes.length).getBigUint64(at));
+}
+
+/** A copy of the last record in some blocks; undefined if they have none. */
+export function lastRecordIn(blocks: readonly Uint8Array[]): Entry | undefined {
+  for (const block of blocks.toReversed()) {
+    let last: Entry | undefined;
+    for (const entry of readEntries(block)) if (entry.kind === entryKind.record) last = entry;
+    if (last !== undefined) return { ...last, key: new Uint8Array(last.key), value: new Uint8Array(last.value) };
+  }
+  return undefined;
 }

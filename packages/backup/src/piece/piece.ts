@@ -1,6 +1,6 @@
 import { crc32 } from 'node:zlib';
 import type { Random } from '@quorate/ports';
-import { BackupError } from '../backup-error.ts';
+import { BackupError, DamagedObjectError } from '../backup-error.ts';
 import type { Compression } from './compression.ts';
 import type { EncryptionKey, PieceKey } from './encryption-key.ts';
 
@@ -9,7 +9,7 @@ import type { EncryptionKey, PieceKey } from './encryption-key.ts';
  *
  * ```text
  * 8 bytes   "QUORBKUP"
- * 2 bytes   version of the format: 1
+ * 2 bytes   version of the format: 1 or 2
  * 2 bytes   length of the salt: 0, or 32 if the piece is encrypted
  * n bytes   salt
  * blocks:
@@ -19,7 +19,7 @@ import type { EncryptionKey, PieceKey } from './encryption-key.ts';
  * ```
  */
 const magic = Buffer.from('QUORBKUP');
-const version = 1;
+const version = 2;
 const headerBytes = 12;
 const blockHeaderBytes = 8;
 const saltBytes = 32;
@@ -31,6 +31,16 @@ export interface PieceFormat {
   readonly random: Random;
   /** Encrypts new pieces. Reading needs it only for encrypted ones. */
   readonly key?: EncryptionKey | undefined;
+  /** Whether to read unencrypted pieces although there is a key. Anybody who can write to the target can make those. */
+  readonly allowsUnencrypted?: boolean | undefined;
+}
+
+/** Thrown for a piece that should be encrypted and is not. */
+export class UnencryptedError extends BackupError {
+  constructor(name: string) {
+    const advice = 'leave out the key file, or add --allow-unencrypted if the backups began without it';
+    super('key', `${name} is not encrypted, so the key does not prove where it comes from: ${advice}`);
+  }
 }
 
 /** Encodes blocks as a piece. There must be at least one, and each is held in memory as a whole. */
@@ -61,7 +71,7 @@ export async function* decodePiece(
   name: string,
 ): AsyncGenerator<Uint8Array> {
   const bytes = Buffer.from(piece.buffer, piece.byteOffset, piece.length);
-  const damaged = (what: string) => new BackupError('damaged', `${name} ${what}`);
+  const damaged = (what: string) => new DamagedObjectError(name, what);
   if (bytes.length < headerBytes || !bytes.subarray(0, magic.length).equals(magic)) {
     throw damaged('is not a piece of a backup');
   }
@@ -70,22 +80,27 @@ export async function* decodePiece(
     throw new BackupError('unsupported', `${name} has format ${itsVersion}: a newer release of Quorate can read it`);
   }
   let at = headerBytes + bytes.readUInt16BE(10);
-  const key = pieceKey(bytes.subarray(headerBytes, at), format.key, name);
+  if (![headerBytes, headerBytes + saltBytes].includes(at) || at > bytes.length) throw damaged('has a damaged header');
+  const key = pieceKey(bytes.subarray(headerBytes, at), format, name);
   for (let number = 0; ; number++) {
     if (at + blockHeaderBytes > bytes.length) throw damaged('ends too early');
     const length = bytes.readUInt32BE(at);
     const isLast = length >= lastMark;
     const start = at + blockHeaderBytes;
     const stored = bytes.subarray(start, start + (length & ~lastMark));
-    if (crc32(stored) !== bytes.readUInt32BE(at + 4))
+    // Zeros have a matching checksum, but no block is empty.
+    if (stored.length === 0 || crc32(stored) !== bytes.readUInt32BE(at + 4)) {
       throw damaged(`is damaged between bytes ${at} and ${start + stored.length}`);
+    }
     yield await format.compression.decompress(key?.decrypt(stored, number, contextOf(isLast)) ?? stored);
     at = start + stored.length;
     if (isLast) return;
   }
 }
 
-function pieceKey(salt: Uint8Array, key: EncryptionKey | undefined, name: string): PieceKey | undefined {
+function pieceKey(salt: Uint8Array, format: Omit<PieceFormat, 'random'>, name: string): PieceKey | undefined {
+  const { key, allowsUnencrypted = false } = format;
+  if (salt.length === 0 && key !== undefined && !allowsUnencrypted) throw new UnencryptedError(name);
   if (salt.length === 0) return undefined;
   if (key === undefined) throw new BackupError('key', `${name} is encrypted: name the file with the key`);
   return key.forPiece(salt);

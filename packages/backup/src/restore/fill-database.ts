@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { DiskFile } from '@quorate/ports';
 import { trailerBytes } from '@quorate/snapshot';
-import { BackupError } from '../backup-error.ts';
+import { DamagedObjectError } from '../backup-error.ts';
 import type { Copy } from '../catalog/catalog.ts';
 import { decodePiece } from '../piece/piece.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
@@ -10,7 +10,7 @@ import type { ReadFormat } from './moment.ts';
 /** Called from time to time with the bytes read so far, and the total. */
 export type RestoreProgress = (doneBytes: number, totalBytes: number) => void;
 
-/** Writes the database of a copy to an empty file, and checks the SHA-256 at its end. */
+/** Writes the database of a base backup to an empty file, and checks the SHA-256 at its end. */
 export async function fillDatabase(
   { parts }: Copy,
   target: BackupTarget,
@@ -47,7 +47,7 @@ export async function fillDatabase(
     onProgress(doneBytes);
   }
   if (last.length === trailerBytes && hash.digest().equals(last)) return;
-  throw new BackupError('damaged', `the copy in ${parts[0]} does not match its hash`);
+  throw new DamagedObjectError(parts[0] ?? '', 'begins a base backup that does not match its hash');
 }
 
 /** Keeps back as many bytes as the hash has from the end of two blocks. */

@@ -1,20 +1,27 @@
 import { BackupError } from '../backup-error.ts';
-import { type Catalog, readCatalogs } from '../catalog/catalog.ts';
-import { planRevision, type RestorePlan, reachableSpans, type Span, timeText, unreachable } from '../catalog/plan.ts';
+import { type Catalog, newestKnown, readCatalogs } from '../catalog/catalog.ts';
+import { isFormat1, shortIdOf } from '../catalog/names.ts';
+import { planPositions, type RestorePlan } from '../catalog/plan.ts';
+import { endOfRevision, isBefore, laterOf, type Position, parsePointId, pointId } from '../catalog/position.ts';
+import { currentTimelines, lastPointOf, type Span, timeText, unreachable, windowsOf } from '../catalog/spans.ts';
+import { format1PointAt, planFormat1 } from '../format-1/find-point.ts';
+import { StoredMarks } from '../format-1/stored-marks.ts';
 import type { PieceFormat } from '../piece/piece.ts';
+import { SegmentReader } from '../piece/segment.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
-import { StoredMarks } from './stored-marks.ts';
+import { pointsAt } from './point-at-time.ts';
 
-/** Changes of this many milliseconds before a moment may always be left out. */
-const exactMs = 1000;
-
-/** Which state to restore. Without a time or a revision, the newest. */
+/** Which state to restore. Without a recovery point, a time or a revision, the newest. */
 export interface Moment {
+  /** The id of a recovery point, as a restore returns it. It always gives the same data. */
+  readonly point?: string;
   /** Milliseconds since the Unix epoch. */
   readonly atMs?: number;
   readonly revision?: number;
-  /** The cluster's id in hexadecimal. Needed if the target has this moment of several clusters. */
+  /** The cluster's id in hexadecimal. Needed if the target has this time or revision of several clusters. */
   readonly clusterId?: string;
+  /** The first 8 digits of a recovery point. Needed if several timelines have this time or revision. */
+  readonly timeline?: string;
 }
 
 /** Revisions that were made at unknown times within a span, because nobody watched. */
@@ -25,8 +32,11 @@ export interface FoundMoment {
   readonly revision: number;
   readonly clusterId: string;
   readonly plan: RestorePlan;
-  /** The backups of the history that has it. */
+  /** The backups of the timeline that has it. */
   readonly catalog: Catalog;
+  /** Its position. The two differ for a revision, during which users, roles and leases may have changed. */
+  readonly first: Position;
+  readonly last: Position;
   /** Changes that are left out, although some may be from before the time that was asked for. */
   readonly untimed?: UntimedChanges | undefined;
 }
@@ -34,92 +44,125 @@ export interface FoundMoment {
 export type ReadFormat = Omit<PieceFormat, 'random'>;
 
 /**
- * Finds what has to be read for a moment. Rejects with `unreachable`, and says what is there; with `ambiguous` if
- * several clusters have such a moment; or with `damaged` if pieces are missing after the newest state.
+ * Finds what has to be read for a recovery point. Rejects with `unreachable`, and says what is there; with `ambiguous`,
+ * and names the choices; or with `damaged` if the newest known write cannot be restored.
  */
 export async function findMoment(target: BackupTarget, format: ReadFormat, moment: Moment): Promise<FoundMoment> {
-  const catalogs = await readCatalogs(target, moment.clusterId);
-  const clusterIds = [...new Set(catalogs.map(({ history }) => history.clusterId))];
-  const found: FoundMoment[] = [];
-  for (const clusterId of clusterIds) {
-    const own = catalogs.filter(({ history }) => history.clusterId === clusterId);
-    const result = await search(own, target, format, moment);
-    if (result !== undefined) found.push({ clusterId, ...result });
-  }
-  const [first, second] = found;
-  if (first !== undefined && second === undefined) return first;
-  const what = nameOf(moment);
-  if (catalogs.length === 0 && moment.clusterId !== undefined && (await readCatalogs(target)).length > 0) {
-    throw new BackupError('unreachable', `${target.url} has backups, but none of cluster ${moment.clusterId}`);
-  }
-  if (first === undefined) throw unreachable(what, catalogs);
-  const ids = found.map(({ clusterId }) => clusterId).join(', ');
-  throw new BackupError('ambiguous', `${target.url} has ${what} of several clusters: choose one of ${ids}`);
+  return findMomentIn(await readCatalogs(target), target, format, moment);
 }
 
-function nameOf({ atMs, revision }: Moment): string {
+/** The same in a listing of the target. */
+export async function findMomentIn(
+  listed: readonly Catalog[],
+  target: BackupTarget,
+  format: ReadFormat,
+  moment: Moment,
+): Promise<FoundMoment> {
+  const point = moment.point === undefined ? undefined : parsePointId(moment.point);
+  const { clusterId, revision, atMs } = moment;
+  const timeline = point?.timeline ?? moment.timeline;
+  const ofCluster = listed.filter(({ history }) => clusterId === undefined || history.clusterId === clusterId);
+  if (ofCluster.length === 0 && listed.length > 0) {
+    throw new BackupError('unreachable', `${target.url} has backups, but none of cluster ${clusterId}`);
+  }
+  const catalogs = ofCluster.filter(({ history }) => timeline === undefined || shortIdOf(history) === timeline);
+  const found =
+    point !== undefined
+      ? catalogs.flatMap((catalog) => between(catalog, point, point))
+      : revision !== undefined
+        ? catalogs.flatMap((catalog) => atRevision(catalog, revision))
+        : atMs !== undefined
+          ? await atTime(catalogs, target, format, atMs)
+          : newest(catalogs);
+  const [first, second] = found;
+  if (first === undefined) throw unreachable(nameOf(moment), ofCluster);
+  if (second === undefined) return first;
+  const clusterIds = [...new Set(found.map((each) => each.clusterId))];
+  const choices = `choose one with --point: ${found.map(describe).join('; ')}`;
+  const where = clusterIds.length > 1 ? `of several clusters (${clusterIds.join(', ')})` : 'more than once';
+  throw new BackupError('ambiguous', `${target.url} has ${nameOf(moment)} ${where}; ${choices}`);
+}
+
+function nameOf({ point, atMs, revision }: Moment): string {
+  if (point !== undefined) return `recovery point ${point}`;
   if (revision !== undefined) return `revision ${revision}`;
   return atMs === undefined ? 'the newest state' : timeText(atMs);
 }
 
-async function search(
+function describe({ catalog, first, plan }: FoundMoment): string {
+  const { history } = catalog;
+  const near = timeText(plan.changes.at(-1)?.toMs ?? plan.copy.atMs);
+  const id = pointId({ ...first, timeline: shortIdOf(history) });
+  return `${id} (cluster ${history.clusterId}, timeline begun ${timeText(history.begunMs)}, stored ${near})`;
+}
+
+/** The positions from `first` to `last`, if a window has them. */
+function between(catalog: Catalog, first: Position, last: Position): readonly FoundMoment[] {
+  const window = windowsOf(catalog).find(({ from, to }) => !isBefore(first, from) && !isBefore(to, last));
+  const plan = isFormat1(catalog.history)
+    ? planFormat1(catalog, last.revision, last.step)
+    : window && planPositions(window, first, last);
+  if (plan === undefined) return [];
+  const [from, to] = [first, last].map(({ revision, step }) => ({ revision, step })) as [Position, Position];
+  return [{ revision: last.revision, clusterId: catalog.history.clusterId, catalog, plan, first: from, last: to }];
+}
+
+function atRevision(catalog: Catalog, revision: number): readonly FoundMoment[] {
+  const begin = { revision, step: 0 };
+  if (isFormat1(catalog.history)) return between(catalog, begin, begin);
+  return windowsOf(catalog)
+    .filter(({ from, to }) => from.revision <= revision && revision <= to.revision)
+    .flatMap(({ from, to }) =>
+      between(catalog, laterOf(from, begin), to.revision > revision ? endOfRevision(revision) : to),
+    );
+}
+
+async function atTime(
   catalogs: readonly Catalog[],
   target: BackupTarget,
   format: ReadFormat,
-  { atMs, revision }: Moment,
-): Promise<Omit<FoundMoment, 'clusterId'> | undefined> {
-  const marks = new StoredMarks(target, format);
-  for (const catalog of catalogs) {
-    const wanted = revision ?? (await revisionAt(catalog, marks, atMs));
-    const plan = wanted === undefined ? undefined : planRevision(catalog, wanted, atMs);
-    if (plan === undefined || wanted === undefined) continue;
-    const isByTime = revision === undefined && atMs !== undefined;
-    const untimed = isByTime ? await untimedAfter(catalog, marks, wanted, atMs) : undefined;
-    return { revision: wanted, plan, catalog, untimed };
-  }
-  return undefined;
-}
-
-/** The newest revision at a time; undefined if the history does not reach it. */
-async function revisionAt(catalog: Catalog, marks: StoredMarks, atMs: number | undefined): Promise<number | undefined> {
-  const spans = reachableSpans(catalog);
-  if (atMs === undefined) return newestRevision(catalog, spans.at(-1)?.toRevision);
-  const span = spans.find(({ fromMs, toMs }) => fromMs <= atMs && atMs <= toMs);
-  if (span === undefined) return undefined;
-  let newest = span.fromRevision;
-  const pieces = catalog.changes.filter(({ fromMs, after, to }) => fromMs <= atMs && to > after);
-  // Pieces that end before this time need not be read.
-  for (const { name, to, toMs } of pieces) {
-    if (toMs <= atMs) newest = Math.max(newest, to);
-    else for (const { ms, revision } of await marks.of(name)) if (ms <= atMs) newest = Math.max(newest, revision);
-  }
-  return Math.min(newest, span.toRevision);
-}
-
-/** Whoever asks for the newest state must not get an old one because a piece is missing. */
-function newestRevision({ changes }: Catalog, reached: number | undefined): number | undefined {
-  const newest = Math.max(0, ...changes.map(({ to }) => to));
-  if (reached === undefined || newest <= reached) return reached;
-  throw new BackupError(
-    'damaged',
-    `a piece is missing after revision ${reached}, so the newest state (revision ${newest}) cannot be restored: name an earlier moment`,
-  );
-}
-
-/** The changes that follow a revision, if they may be from before a time although no mark says so. */
-async function untimedAfter(
-  { changes }: Catalog,
-  marks: StoredMarks,
-  revision: number,
   atMs: number,
-): Promise<UntimedChanges | undefined> {
-  const piece = changes.find(({ after, to }) => after <= revision && revision < to);
-  // The moment does not need this piece, so it must not fail because of it.
-  const stored = piece === undefined ? [] : await marks.of(piece.name).catch(() => []);
-  const inDoubt = stored.filter(
-    ({ revision: its, untimedSinceMs = atMs }) => its > revision && untimedSinceMs + exactMs < atMs,
+): Promise<readonly FoundMoment[]> {
+  const [observed, others]: [FoundMoment[], FoundMoment[]] = [[], []];
+  for (const catalog of catalogs) {
+    const points = isFormat1(catalog.history)
+      ? await format1PointAt(catalog, new StoredMarks(target, format), atMs)
+      : await pointsAt(catalog, new SegmentReader(target, format, catalog.history), atMs);
+    for (const { position, isObserved, untimed } of points) {
+      const list = isObserved ? observed : others;
+      const isKnown = list.some((each) => each.catalog === catalog && pointsAreEqual(each.last, position));
+      if (!isKnown) list.push(...between(catalog, position, position).map((found) => ({ ...found, untimed })));
+    }
+  }
+  // A clock that jumped ahead has passed over times that it shows later.
+  const isObservedIn = ({ clusterId }: FoundMoment) => observed.some((each) => each.clusterId === clusterId);
+  return [...observed, ...others.filter((found) => !isObservedIn(found))];
+}
+
+function pointsAreEqual(a: Position, b: Position): boolean {
+  return a.revision === b.revision && a.step === b.step;
+}
+
+/** Whoever asks for the newest state must not get an older one because something is missing. */
+function newest(catalogs: readonly Catalog[]): readonly FoundMoment[] {
+  const byCluster = Map.groupBy(catalogs, ({ history }) => history.clusterId);
+  return [...byCluster.values()].flatMap((own) =>
+    currentTimelines(own).flatMap((catalog) => {
+      const window = windowsOf(catalog).at(-1);
+      const { end } = newestKnown(catalog);
+      if (window !== undefined && !isBefore(window.to, end)) return between(catalog, window.to, window.to);
+      const [older] = [catalog, ...own].flatMap((each) =>
+        windowsOf(each)
+          .slice(-1)
+          .map((last) => ({ each, last })),
+      );
+      if (older === undefined) return [];
+      const { each, last } = older;
+      throw new BackupError(
+        'damaged',
+        `the newest known write (revision ${end.revision}) cannot be restored, because a base backup or a segment is missing or damaged. ` +
+          `The newest recovery point is revision ${last.to.revision} of ${timeText(last.atMs)}: choose it with --point ${lastPointOf(each, last)}`,
+      );
+    }),
   );
-  const [fromMs, last] = [inDoubt[0]?.untimedSinceMs, inDoubt.at(-1)];
-  if (fromMs === undefined || last === undefined) return undefined;
-  return { fromMs, toMs: last.ms, fromRevision: revision + 1, toRevision: last.revision };
 }

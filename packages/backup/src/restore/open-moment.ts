@@ -2,14 +2,19 @@ import { Database } from '@quorate/bbolt';
 import { Backend, Store } from '@quorate/mvcc-store';
 import type { Clock } from '@quorate/ports';
 import type { UntimedChanges } from './moment.ts';
-import { type RestoreBackupOptions, restoreBackup } from './restore-backup.ts';
+import { type ReadingOptions, type RestoreBackupOptions, restorePoint } from './restore-backup.ts';
+
+/** Pages and values that a reader keeps in memory, in bytes each. The operating system caches the file as well. */
+const cacheBytes = 2 * 1024 * 1024;
+/** What the store's index takes for a key at its peak, besides the key itself, in bytes. */
+const indexBytesPerKey = 160;
 
 /** A restored state, to read from. */
 export interface OpenMoment {
   readonly store: Store;
   /** The revision that was asked for. */
   readonly revision: number;
-  /** The history that it comes from. */
+  /** The timeline that it comes from. */
   readonly historyId: string;
   /** Changes that are left out, although some may be from before the time that was asked for. */
   readonly untimed?: UntimedChanges | undefined;
@@ -17,18 +22,27 @@ export interface OpenMoment {
 }
 
 /**
- * Restores a moment into a new folder and opens its keys. The caller removes the folder afterwards. Needs as much space
- * as the database.
+ * Restores a recovery point into a new folder and opens its keys. The caller removes the folder afterwards. Needs as
+ * much space as the database.
  */
 export async function openMoment(
   options: Omit<RestoreBackupOptions, 'bumpRevision' | 'markCompacted'> & { readonly clock: Clock },
 ): Promise<OpenMoment> {
-  const { snapDirectory, revision, history, untimed } = await restoreBackup(options);
+  return openPoint(options);
+}
+
+/** The same for readers that need no history, or share a member's time and memory. */
+export async function openPoint(options: Parameters<typeof openMoment>[0] & ReadingOptions): Promise<OpenMoment> {
+  // A reader sees the revisions as they were.
+  const point = options.point === undefined ? {} : { point: options.point.replace(/\+\d+\s*$/, '') };
+  const restored = await restorePoint({ ...options, ...point, isTemporary: true });
+  const { snapDirectory, revision, history, untimed, keyCount, keyBytes } = restored;
   const { disk, clock } = options;
-  const database = await Database.open({ disk, path: `${snapDirectory}/db`, noSync: true });
+  options.onMemory?.(2 * cacheBytes + keyCount * indexBytesPerKey + keyBytes);
+  const database = await Database.open({ disk, path: `${snapDirectory}/db`, noSync: true, cacheBytes });
   // Failed writes surface when the backend is closed, and nothing depends on them.
   const backend = new Backend({ database, clock, onFailure: () => {} });
-  const store = await Store.open({ backend, clock });
+  const store = await Store.open({ backend, clock, valueCacheBytesMax: cacheBytes });
   return {
     store,
     revision,

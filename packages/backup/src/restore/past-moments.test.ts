@@ -51,7 +51,7 @@ function momentsOf(cluster: SmallCluster, change: Partial<BackupTarget> = {}, re
   return { reads, moments: new PastMoments(options) };
 }
 
-it('one restore serves the moments around it, compacted ones too', async () => {
+it('a recovery point stays open for further pages, and compacted ones can be read too', async () => {
   const { cluster, times } = await counted();
   const { moments, reads } = momentsOf(cluster);
   const at = async (number: number) => {
@@ -60,15 +60,15 @@ it('one restore serves the moments around it, compacted ones too', async () => {
     return reading;
   };
   expect(await at(20)).toBe('n=20');
-  const copies = () => reads.filter((name) => name.includes('/copies/')).length;
+  const copies = () => reads.filter((name) => name.includes('/bases/')).length;
   expect(copies()).toBe(1);
-  for (const number of [5, 26, 35]) expect(await at(number)).toBe(`n=${number}`);
-  expect(await moments.read({ revision: 8 }, valuesOf)).toBe('n=7');
+  expect(await moments.read({ revision: 21 }, valuesOf)).toBe('n=20');
   expect(copies()).toBe(1);
   expect(await cluster.disk.kind('/restored')).toBeUndefined();
   await cluster.clock.advance(10 * 60 * second);
   expect(await at(20)).toBe('n=20');
   expect(copies()).toBe(2);
+  for (const number of [5, 26, 35]) expect(await at(number)).toBe(`n=${number}`);
   const stopped = moments.stop();
   await cluster.clock.runTurns();
   await stopped;
@@ -79,7 +79,7 @@ it('a reader learns how far a slow restore is, and why it failed', async () => {
   let isSlow = true;
   let isFull = false;
   const get = async (name: string) => {
-    while (isSlow && name.includes('/copies/')) await new Promise<void>((go) => cluster.clock.setTimer(second, go));
+    while (isSlow && name.includes('/bases/')) await new Promise<void>((go) => cluster.clock.setTimer(second, go));
     return cluster.target.get(name);
   };
   const { moments } = momentsOf(cluster, { get }, () => {

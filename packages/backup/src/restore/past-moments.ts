@@ -1,18 +1,25 @@
 import type { Store } from '@quorate/mvcc-store';
 import { type Clock, type Disk, pause, type Timer } from '@quorate/ports';
+import { Account, type Holding, type Sharing } from '@quorate/sharing';
 import { BackupError } from '../backup-error.ts';
+import { readCatalogs } from '../catalog/catalog.ts';
+import { shortIdOf } from '../catalog/names.ts';
+import { pointId } from '../catalog/position.ts';
 import { type Compression, zstd } from '../piece/compression.ts';
 import type { EncryptionKey } from '../piece/encryption-key.ts';
+import type { BackupSource } from '../source/backup-source.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
-import { findMoment, type Moment } from './moment.ts';
-import { type OpenMoment, openMoment } from './open-moment.ts';
+import { findOwnTimeline } from '../writer/own-timeline.ts';
+import { type FoundMoment, findMomentIn, type Moment } from './moment.ts';
+import { type OpenMoment, openPoint } from './open-moment.ts';
 
-/** What is restored after the moment that was asked for, so that the next one answers at once: an hour. */
-const spanMs = 3600_000;
 /** How long a reader waits for a restore before it is told how far it is, in milliseconds. */
 const waitMsMax = 2000;
 /** An opened copy is closed after this time without readers, in milliseconds. */
 const idleMsMax = 5 * 60_000;
+
+const tooManyKeys =
+  'this member has too little free memory for the keys of that time: use quoratectl backup diff or recover';
 
 export interface PastMomentsOptions {
   readonly target: BackupTarget;
@@ -25,6 +32,10 @@ export interface PastMomentsOptions {
   readonly folder: string;
   /** Throws if the disk has too little space to go on. */
   readonly requireSpace: () => void;
+  /** The member whose time and memory a restored database shares with clients. */
+  readonly sharing?: Sharing;
+  /** Its timeline is preferred if several have a time. */
+  readonly source?: BackupSource;
 }
 
 export type ReadableMoment = Pick<OpenMoment, 'store' | 'revision'>;
@@ -36,12 +47,12 @@ export interface Opening {
 }
 
 /**
- * Reads moments of a cluster's backups, one after the other. It keeps the last restored database for a while, because
- * that also has the moments before and soon after.
+ * Reads recovery points of a cluster's backups, one after the other. It keeps the last one open for a while, because
+ * readers come back for the next page.
  */
 export class PastMoments {
   readonly #options: PastMomentsOptions;
-  #opened: OpenMoment | undefined;
+  #opened: (OpenMoment & { readonly memory: Holding | undefined }) | undefined;
   #opening: { readonly done: Promise<void>; progress: Opening } | undefined;
   /** Why the last restore failed, until a reader has been told. */
   #failure: unknown;
@@ -54,20 +65,33 @@ export class PastMoments {
   }
 
   /**
-   * Calls `read` with a moment, or returns how far its restore is. Ask again then. Rejects with BackupError, for
+   * Calls `read` with a recovery point, or returns how far its restore is. Ask again then. Rejects with BackupError, for
    * instance `unreachable`.
    */
   async read<Result>(wanted: Moment, read: (moment: ReadableMoment) => Promise<Result>): Promise<Result | Opening> {
-    const { target, clusterId, key, compression = zstd } = this.#options;
-    const moment = { ...wanted, clusterId };
     const known = wanted.revision === undefined ? undefined : this.#storeWith(wanted.revision);
     if (known !== undefined && wanted.revision !== undefined) return this.#use(known, wanted.revision, read);
-    const { revision, catalog } = await findMoment(target, { key, compression }, moment);
+    const { revision, catalog, first } = await this.#find(wanted);
     const store = this.#storeWith(revision, catalog.history.id);
     if (store !== undefined) return this.#use(store, revision, read);
-    const progress = await this.#restore(moment);
+    const progress = await this.#restore({ point: pointId({ ...first, timeline: shortIdOf(catalog.history) }) });
     const opened = this.#storeWith(revision, catalog.history.id);
     return opened === undefined ? progress : this.#use(opened, revision, read);
+  }
+
+  async #find(moment: Moment): Promise<FoundMoment> {
+    const { target, clusterId, key, source, compression = zstd } = this.#options;
+    const format = { key, compression };
+    const catalogs = await readCatalogs(target, clusterId);
+    return findMomentIn(catalogs, target, format, moment).catch(async (error) => {
+      const own =
+        error.code === 'ambiguous' &&
+        moment.revision === undefined &&
+        source &&
+        (await findOwnTimeline(catalogs, { source, target, format }));
+      if (!own) throw error;
+      return findMomentIn([own.catalog], target, format, moment);
+    });
   }
 
   /** Closes the restored database. */
@@ -79,8 +103,7 @@ export class PastMoments {
 
   #storeWith(revision: number, historyId = this.#opened?.historyId): Store | undefined {
     if (this.#opened === undefined || this.#opened.historyId !== historyId) return undefined;
-    const { store } = this.#opened;
-    return store.compactRevision <= revision && revision <= store.revision ? store : undefined;
+    return this.#opened.revision === revision ? this.#opened.store : undefined;
   }
 
   async #use<Result>(
@@ -114,32 +137,41 @@ export class PastMoments {
   }
 
   #open(moment: Moment): { readonly done: Promise<void>; progress: Opening } {
-    const { requireSpace, folder, disk } = this.#options;
+    const { requireSpace, folder, disk, sharing } = this.#options;
+    const memory = sharing?.clients.holdingOf(new Account(() => this.#closeWhenIdle(0)));
     const restore = async (): Promise<void> => {
       await this.#close();
       await disk.removeTree(folder);
       requireSpace();
-      const opened = await openMoment({
+      const opened = await openPoint({
         ...this.#options,
         ...moment,
-        spanMs,
+        dropsHistory: true,
         dataDirectory: folder,
+        turns: sharing?.turns,
+        onMemory: (bytes) => {
+          if (memory === undefined || sharing === undefined) return;
+          if (bytes - memory.bytes > sharing.clients.freeBytes) throw new BackupError('target', tooManyKeys);
+          memory.add(bytes - memory.bytes);
+        },
         onProgress: (doneBytes, totalBytes) => {
           if (this.#isStopped) throw new BackupError('unreachable', 'the member is stopping');
           requireSpace();
           opening.progress = { doneBytes, totalBytes };
         },
       });
+      this.#opened = { ...opened, memory };
+      this.#closeWhenIdle();
       // The open file stays readable, and nothing remains if the process ends.
       await disk.removeTree(folder);
-      this.#opened = opened;
-      this.#closeWhenIdle();
     };
     const opening = {
       progress: { doneBytes: 0, totalBytes: 0 },
       done: restore()
-        .catch((error) => {
+        .catch(async (error) => {
           this.#failure = error;
+          memory?.release();
+          await disk.removeTree(folder).catch(() => {});
         })
         .finally(() => {
           this.#opening = undefined;
@@ -148,9 +180,9 @@ export class PastMoments {
     return opening;
   }
 
-  #closeWhenIdle(): void {
+  #closeWhenIdle(afterMs = idleMsMax): void {
     this.#idle?.cancel();
-    this.#idle = this.#options.clock.setTimer(idleMsMax, () => {
+    this.#idle = this.#options.clock.setTimer(afterMs, () => {
       if (this.#readers === 0) void this.#close();
     });
   }
@@ -159,6 +191,7 @@ export class PastMoments {
     this.#idle?.cancel();
     const opened = this.#opened;
     this.#opened = undefined;
+    opened?.memory?.release();
     await opened?.close();
   }
 }

@@ -1,29 +1,79 @@
+import type { Database } from '@quorate/bbolt';
+import type { Clock } from '@quorate/ports';
+import { Turns } from '@quorate/sharing';
 import { type NewMemberOptions, type RestoredMember, restoreMember } from '@quorate/snapshot';
-import type { History } from '../catalog/names.ts';
-import { extendPlan, planEnd, type RestorePlan } from '../catalog/plan.ts';
+import { BackupError, DamagedObjectError } from '../backup-error.ts';
+import { type Catalog, newestKnown, readCatalogsWithout } from '../catalog/catalog.ts';
+import { type History, isFormat1, shortIdOf } from '../catalog/names.ts';
+import { isBefore, laterOf, type Position, parsePointId, pointId } from '../catalog/position.ts';
+import { timeText, windowsOf } from '../catalog/spans.ts';
+import { format1Compaction } from '../format-1/find-point.ts';
+import { StoredMarks } from '../format-1/stored-marks.ts';
 import { type Compression, zstd } from '../piece/compression.ts';
 import type { EncryptionKey } from '../piece/encryption-key.ts';
+import { SegmentReader, type Summary } from '../piece/segment.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
-import { applyChanges } from './apply-changes.ts';
 import { fillDatabase, type RestoreProgress } from './fill-database.ts';
-import { type FoundMoment, findMoment, type Moment, type UntimedChanges } from './moment.ts';
+import { type FoundMoment, findMomentIn, type Moment, type ReadFormat, type UntimedChanges } from './moment.ts';
+import { type Replayed, replay } from './replay.ts';
+
+/** How often a restore begins again because segments were merged while it read them, and because of damage. */
+const attemptsMax = 3;
+const damagedMax = 16;
+/** A restored file is rewritten if this share of it is unused. A member's quota counts the file, not its content. */
+const unusedShareMax = 0.1;
+const unusedBytesMin = 256 * 1024;
+/** At most this many choices are named for an ambiguous revision. */
+const choicesMax = 10;
 
 export interface RestoreBackupOptions extends NewMemberOptions, Moment {
   readonly target: BackupTarget;
   readonly key?: EncryptionKey | undefined;
+  /** Whether to read unencrypted objects although there is a key. */
+  readonly allowsUnencrypted?: boolean;
   readonly compression?: Compression;
   /**
-   * Also restores what was changed within this time after the moment, in milliseconds, and keeps what was compacted. So
-   * the database has all moments from the last copy on.
+   * Also restores what was changed within this time after the point, in milliseconds, and keeps what was compacted. So
+   * the database has all revisions from the last base backup on, and needs room for all of them.
    */
   readonly spanMs?: number;
   /** An error that it throws ends the restore. */
   readonly onProgress?: RestoreProgress;
+  /** Called for an object that cannot be read. The restore goes on without it if it can. */
+  readonly onDamage?: (error: BackupError, objectName: string) => void;
+}
+
+/** What only readers of a recovery point ask for. */
+export interface ReadingOptions {
+  /** Whether to leave out all earlier revisions. */
+  readonly dropsHistory?: boolean;
+  /** On a member, the work waits for its turns. */
+  readonly turns?: Turns | undefined;
+  /** Gets the memory that the restore holds, in bytes. An error that it throws ends the restore. */
+  readonly onMemory?: (bytes: number) => void;
 }
 
 export interface RestoredBackup extends RestoredMember {
   /** The revision that was restored, before any increase. */
   readonly revision: number;
+  /** The id of the recovery point. */
+  readonly point: string;
+  /** When that point was reached, in milliseconds since the Unix epoch. */
+  readonly atMs: number;
+  /**
+   * By how much the revision was raised: `bumpRevision`, or as many times that as it takes to exceed every revision in
+   * the target. `${point}+${raise}` gives the other members the same data, whatever the target has by then.
+   */
+  readonly raise: number;
+  /** The highest revision in the target. */
+  readonly highestRevision: number;
+  /** The newest write that the target knows of this cluster, restorable or not. */
+  readonly newest: { readonly revision: number; readonly atMs: number; readonly history: History };
+  /** False if users, roles and leases are those of an earlier point, because no writer saw them at this one. */
+  readonly hasExactState: boolean;
+  /** The number of keys, and their bytes without the values. */
+  readonly keyCount: number;
+  readonly keyBytes: number;
   /** The cluster whose backup it was, in hexadecimal. */
   readonly originalClusterId: string;
   readonly history: History;
@@ -31,46 +81,162 @@ export interface RestoredBackup extends RestoredMember {
   readonly untimed?: UntimedChanges | undefined;
 }
 
-/** How often a restore begins again because pieces were joined while it read them. */
-const attemptsMax = 3;
-
 /**
- * Creates the data directory of a new cluster's member with the data of a moment. Rejects with BackupError, or with the
- * errors of `restoreSnapshot`; nothing remains then.
+ * Creates the data directory of a new cluster's member with the data of a recovery point. If a base backup is damaged,
+ * it takes an older one. Rejects with BackupError, or with the errors of `restoreSnapshot`; nothing remains then.
  */
-export async function restoreBackup(options: RestoreBackupOptions): Promise<RestoredBackup> {
-  for (let attempt = 1; ; attempt++) {
+export function restoreBackup(options: RestoreBackupOptions): Promise<RestoredBackup> {
+  return restorePoint(options);
+}
+
+export async function restorePoint(options: RestoreBackupOptions & ReadingOptions): Promise<RestoredBackup> {
+  const { target, compression = zstd, key, allowsUnencrypted } = options;
+  const format = { compression, key, allowsUnencrypted };
+  const damaged = new Map<string, BackupError>();
+  let moment: Moment = options;
+  for (let attempt = 1; ; ) {
     try {
-      return await restoreOnce(options);
+      const catalogs = await readCatalogsWithout(new Set(damaged.keys()), target, undefined);
+      const found = await findMomentIn(catalogs, target, format, moment);
+      // Another attempt must not end in another timeline.
+      moment = { ...moment, timeline: shortIdOf(found.catalog.history) };
+      return await restoreFound(found, catalogs, format, options);
     } catch (error) {
-      const isMissing = error instanceof Error && 'code' in error && error.code === 'missing';
-      if (!isMissing || attempt === attemptsMax) throw error;
+      if (error instanceof DamagedObjectError && damaged.size < damagedMax) {
+        damaged.set(error.objectName, error);
+        options.onDamage?.(error, error.objectName);
+        continue;
+      }
+      const code = error instanceof Error && 'code' in error ? error.code : undefined;
+      // A listing that overlaps with a merge may show a gap.
+      if ((code === 'missing' || code === 'damaged') && attempt++ < attemptsMax) continue;
+      const [cause] = damaged.values();
+      if (cause === undefined || !(error instanceof BackupError) || !['damaged', 'unreachable'].includes(error.code))
+        throw error;
+      throw new BackupError('damaged', `${cause.message}; ${error.message}`, { cause });
     }
   }
 }
 
-async function restoreOnce(options: RestoreBackupOptions): Promise<RestoredBackup> {
-  const { target, compression = zstd, key, spanMs, onProgress = () => {} } = options;
-  const format = { compression, key };
-  const found = await findMoment(target, format, options);
-  const { copy, changes } = spanMs === undefined ? found.plan : withFollowing(found, options.atMs, spanMs);
-  const revision = spanMs === undefined ? found.revision : planEnd({ copy, changes });
-  const totalBytes = [copy, ...changes].reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
-  const report = (doneBytes: number) => onProgress(doneBytes, totalBytes);
-  const restored = await restoreMember(options, {
-    name: target.url,
-    fill: (file) => fillDatabase(copy, target, format, file, report),
-    complete: (database) =>
-      applyChanges(database, { changes, revision, keepsHistory: spanMs !== undefined }, target, format, (bytes) =>
-        report(copy.sizeBytes + bytes),
-      ),
-  });
-  const { clusterId, catalog, untimed } = found;
-  return { ...restored, revision: found.revision, originalClusterId: clusterId, history: catalog.history, untimed };
+async function restoreFound(
+  wanted: FoundMoment,
+  catalogs: readonly Catalog[],
+  format: ReadFormat,
+  options: RestoreBackupOptions & ReadingOptions,
+): Promise<RestoredBackup> {
+  const { target, spanMs, turns, onProgress = () => {} } = options;
+  const found = spanMs === undefined ? wanted : await withFollowing(wanted, catalogs, format, options, spanMs);
+  const { catalog, plan, last } = found;
+  const { history } = catalog;
+  const reader = new SegmentReader(target, format, history);
+  const highestRevision = catalogs.reduce((most, each) => Math.max(most, newestKnown(each).end.revision), 0);
+  const raise = raiseOf(options, last.revision, highestRevision);
+  const lastSegment = plan.changes.at(-1);
+  const { summary } = lastSegment === undefined || isFormat1(history) ? {} : await reader.open(lastSegment);
+  const compaction = summary?.compactions.findLast((each) => !isBefore(last, each));
+  const compactedThen = isFormat1(history)
+    ? await format1Compaction(plan, new StoredMarks(target, format), last.revision)
+    : (compaction?.compactRevision ?? 0);
+  // A raised revision is marked as compacted, so no history outlives the first start.
+  const compactRevision = raise > 0 || options.dropsHistory ? last.revision : spanMs === undefined ? compactedThen : 0;
+  const totalBytes = plan.changes.reduce((sum, { sizeBytes }) => sum + sizeBytes, plan.copy.sizeBytes);
+  const outcome = Promise.withResolvers<Replayed>();
+  const complete = async (database: Database): Promise<void> => {
+    const replayed = await replay(database, {
+      found,
+      compactRevision,
+      reader,
+      pace: turns?.pace(),
+      onProgress(doneBytes, memoryBytes) {
+        options.onMemory?.(memoryBytes);
+        onProgress(plan.copy.sizeBytes + doneBytes, totalBytes);
+      },
+    });
+    outcome.resolve(replayed);
+    // For a reader, neither the users of a revision nor the size of the file matter.
+    if (options.isTemporary) return;
+    if (replayed.states.length > 1 && spanMs === undefined) throw ambiguousRevision(found, replayed.states, summary);
+    await shrink(database, replayed.removedBytes);
+  };
+  const bump = raise === (options.bumpRevision ?? 0) ? {} : { bumpRevision: raise, markCompacted: raise > 0 };
+  const restored = await restoreMember(
+    { ...options, ...bump },
+    {
+      name: target.url,
+      fill: (file) => fillDatabase(plan.copy, target, format, file, (doneBytes) => onProgress(doneBytes, totalBytes)),
+      complete,
+    },
+  );
+  const { states, hasExactState, keyCount, keyBytes } = await outcome.promise;
+  const position = laterOf(states.at(-1) ?? found.first, compaction ?? found.first);
+  return {
+    ...restored,
+    ...{ raise, highestRevision, hasExactState, keyCount, keyBytes, history },
+    revision: wanted.revision,
+    point: pointId({ revision: position.revision, step: position.step, timeline: shortIdOf(history) }),
+    atMs: timeOf(position, found, summary),
+    newest: newestWrite(catalogs.find((each) => each.history.clusterId === history.clusterId) ?? catalog),
+    originalClusterId: history.clusterId,
+    untimed: wanted.untimed,
+  };
 }
 
-/** Adds what was changed in the time after a moment. */
-function withFollowing({ catalog, plan }: FoundMoment, atMs: number | undefined, spanMs: number): RestorePlan {
-  const momentMs = atMs ?? plan.changes.at(-1)?.toMs ?? plan.copy.atMs;
-  return extendPlan(catalog, plan, momentMs + spanMs);
+/** Whole multiples, and half of one to spare: the old cluster may go on writing while the members are restored. */
+function raiseOf({ point, bumpRevision = 0 }: RestoreBackupOptions, revision: number, highestRevision: number): number {
+  const { raise } = point === undefined ? {} : parsePointId(point);
+  if (raise !== undefined || bumpRevision <= 0) return raise ?? bumpRevision;
+  return bumpRevision * (Math.floor((highestRevision - revision) / bumpRevision + 0.5) + 1);
+}
+
+/** When a position was first seen. */
+function timeOf(position: Position, { plan, catalog }: FoundMoment, summary: Summary | undefined): number {
+  if (isFormat1(catalog.history) && position.step > 0) return position.step;
+  const mark = summary?.marks.find((each) => !isBefore(each, position));
+  return mark?.fromMs ?? plan.changes.at(-1)?.toMs ?? plan.copy.atMs;
+}
+
+function newestWrite(catalog: Catalog): RestoredBackup['newest'] {
+  const { end, atMs } = newestKnown(catalog);
+  const segment = catalog.changes.find(({ after, to }) => after < to && to === end.revision);
+  return { revision: end.revision, atMs: segment?.toMs ?? atMs, history: catalog.history };
+}
+
+function ambiguousRevision(found: FoundMoment, states: readonly Position[], summary: Summary | undefined): BackupError {
+  const timeline = shortIdOf(found.catalog.history);
+  const named = states.length > choicesMax ? [...states.slice(0, choicesMax - 1), ...states.slice(-1)] : states;
+  const choices = named.map((position) => {
+    const isTimed = summary !== undefined && isBefore(summary.start, position);
+    return `${pointId({ ...position, timeline })}${isTimed ? ` (${timeText(timeOf(position, found, summary))})` : ''}`;
+  });
+  return new BackupError(
+    'ambiguous',
+    `users, roles or leases had ${states.length} different states at revision ${found.revision}; choose one with --point, oldest first: ${choices.join(', ')}`,
+  );
+}
+
+/** Rewrites the file if much of it is free pages, or pages that the compaction has thinned out. */
+async function shrink(database: Database, removedBytes: number): Promise<void> {
+  const unusedBytes = Math.max(removedBytes, database.sizeBytes() - database.sizeInUseBytes());
+  if (unusedBytes < Math.max(unusedBytesMin, unusedShareMax * database.sizeBytes())) return;
+  // Nothing else waits for this database, so its work needs no pauses.
+  const clock = { monotonicMs: () => 0, nextTurn: queueMicrotask } as Clock;
+  await database.defragment({ clock, turns: new Turns(clock), tempPath: `${database.path}.tmp` });
+}
+
+/** The newest point within some time after another one. */
+function withFollowing(
+  found: FoundMoment,
+  catalogs: readonly Catalog[],
+  format: ReadFormat,
+  { target, atMs }: RestoreBackupOptions,
+  spanMs: number,
+): Promise<FoundMoment> {
+  const { catalog, plan, revision } = found;
+  const untilMs = (atMs ?? plan.changes.at(-1)?.toMs ?? plan.copy.atMs) + spanMs;
+  const window = windowsOf(catalog).find(({ copies }) => copies.includes(plan.copy));
+  const end = window?.changes.findLast(({ fromMs }) => fromMs <= untilMs)?.end;
+  const timeline = shortIdOf(catalog.history);
+  if (end === undefined || end.revision <= revision) return Promise.resolve(found);
+  const fromSameBase = catalogs.map((each) => (each === catalog ? { ...catalog, copies: [plan.copy] } : each));
+  return findMomentIn(fromSameBase, target, format, { point: pointId({ ...end, timeline }) });
 }

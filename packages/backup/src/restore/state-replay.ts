@@ -1,45 +1,65 @@
 import type { WriteTransaction } from '@quorate/bbolt';
-import { type Entry, entryKind } from '../piece/entry.ts';
+import { isBefore, laterOf, type Position } from '../catalog/position.ts';
+import { type Entry, entryKind, readNumber } from '../piece/entry.ts';
 
-/**
- * Applies stored changes of leases, users and alarms. They are stored before the records of the same seconds. If a
- * restore ends among these records, deletions wait for their end and are dropped, because keys may still need what was
- * deleted.
- */
+/** Applies the changes of users, roles, leases and alarms between two positions. */
 export class StateReplay {
+  /** The positions at the last revision at which something really changed, in order. */
+  readonly changedAt: Position[] = [];
+  /** Leases that are stored after the last position, by their keys in Latin-1. */
+  readonly laterLeases: Map<string, Uint8Array> = new Map();
+  readonly #last: Position;
+  /** Everything up to this position has been applied. */
+  #reached: Position;
+  #position: Position = { revision: 0, step: 0 };
   #bucket = '';
-  #deletions = new Map<string, { readonly bucket: string; readonly key: Uint8Array }>();
+  /** While all keys of a bucket are listed, those that have not come yet. */
+  #unlisted = new Set<string>();
+
+  constructor(base: Position, last: Position) {
+    this.#reached = base;
+    this.#last = last;
+  }
 
   apply(transaction: WriteTransaction, { kind, key, value }: Entry): void {
-    switch (kind) {
-      case entryKind.bucket:
-        this.#bucket = new TextDecoder().decode(key);
-        if (value[0] === 1) this.#deleteAll(transaction);
-        break;
-      case entryKind.put:
-        this.#deletions.delete(this.#idOf(key));
-        transaction.createBucketIfMissing(this.#bucket).put(key, value);
-        break;
-      case entryKind.delete:
-        this.#deletions.set(this.#idOf(key), { bucket: this.#bucket, key });
-        break;
+    if (kind === entryKind.position || kind === entryKind.bucket) this.#removeUnlisted(transaction);
+    if (kind === entryKind.position) this.#position = { revision: readNumber(key, 0), step: readNumber(key, 8) };
+    if (kind === entryKind.bucket) this.#bucket = textOf(key);
+    if (!isBefore(this.#reached, this.#position) || kind === entryKind.position) return;
+    if (isBefore(this.#last, this.#position)) {
+      if (kind === entryKind.put && this.#bucket === 'lease') this.laterLeases.set(textOf(key), new Uint8Array(value));
+      return;
     }
+    const bucket = transaction.createBucketIfMissing(this.#bucket);
+    if (kind === entryKind.bucket && value[0] === 1) bucket.forEach((each) => void this.#unlisted.add(textOf(each)));
+    if (kind === entryKind.delete && bucket.delete(key)) this.#noteChange();
+    if (kind !== entryKind.put) return;
+    this.#unlisted.delete(textOf(key));
+    const stored = bucket.get(key);
+    if (stored !== undefined && Buffer.compare(stored, value) === 0) return;
+    bucket.put(key, value);
+    this.#noteChange();
   }
 
-  /** All records that were stored with the latest changes have been applied. */
-  complete(transaction: WriteTransaction): void {
-    for (const { bucket, key } of this.#deletions.values()) transaction.bucket(bucket)?.delete(key);
-    this.#deletions.clear();
+  /** All entries of a segment have come. */
+  endSegment(transaction: WriteTransaction, end: Position): void {
+    this.#removeUnlisted(transaction);
+    this.#reached = laterOf(this.#reached, end);
   }
 
-  #deleteAll(transaction: WriteTransaction): void {
-    const bucket = this.#bucket;
-    transaction.bucket(bucket)?.forEach((key) => {
-      this.#deletions.set(this.#idOf(key), { bucket, key: Uint8Array.from(key) });
-    });
+  #removeUnlisted(transaction: WriteTransaction): void {
+    if (this.#unlisted.size === 0) return;
+    for (const key of this.#unlisted) transaction.bucket(this.#bucket)?.delete(Buffer.from(key, 'latin1'));
+    this.#unlisted = new Set();
+    this.#noteChange();
   }
 
-  #idOf(key: Uint8Array): string {
-    return `${this.#bucket}/${Buffer.from(key.buffer, key.byteOffset, key.length).toString('latin1')}`;
+  #noteChange(): void {
+    const position = this.#position;
+    if (position.revision === this.#last.revision && this.changedAt.at(-1) !== position) this.changedAt.push(position);
   }
+}
+
+export function textOf(bytes: Uint8Array): string {
+  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString('latin1');
 }

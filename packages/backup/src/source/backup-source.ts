@@ -1,4 +1,12 @@
+import type { Position } from '../catalog/position.ts';
 import type { EntryBlocks } from '../piece/entry.ts';
+import type { Compaction } from '../piece/segment.ts';
+
+/** Identifies an entry of the raft log. Its content is unique to a cluster, whatever the cluster's id and keys are. */
+export interface LogStamp {
+  readonly index: number;
+  readonly crc: number;
+}
 
 /** What is backed up: a member's database, or a cluster that is watched from outside. */
 export interface BackupSource {
@@ -6,15 +14,32 @@ export interface BackupSource {
   readonly clusterId: string;
   /** The newest revision. */
   readonly revision: number;
+  /** The step of the newest position. A source without one is polled for its leases. */
+  readonly step?: number;
+  /** For a source that has users and roles only in its copies: their revision, as of the last view. */
+  readonly authRevision?: number;
+  /** Changes whenever another cluster may have taken the source's place. */
+  readonly interruptions?: number;
+  /** The size of a copy in bytes, if it is known. */
+  readonly sizeBytes?: number;
   /** `revision` was the newest at some time between these two, in milliseconds since the Unix epoch. Default: now. */
   readonly seen?: { readonly fromMs: number; readonly toMs: number };
   /** The revision up to which history was removed; 0 if it never was. */
   readonly compactRevision: number;
-  /**
-   * Opens a view on the data up to the newest revision. With `after`, it may end earlier, if the records that follow
-   * are at hand in a piece of their own.
-   */
+  /** Opens a view on the data up to the newest revision. With `after`, it is for the records that follow that one. */
   open(after?: number): Promise<SourceView>;
+  /** The same for a source with steps. Its `addState` gives the state at exactly the view's position. */
+  openWithState?(after?: number): Promise<SourceView>;
+  /** Whether it still has every change of users, roles and leases after a position. */
+  hasStateAfter?(position: Position): boolean;
+  /** Adds those changes up to another position, and returns the compactions among them. */
+  addStateChanges?(entries: EntryBlocks, after: Position, to: Position): readonly Compaction[];
+  /** One of the newest entries that were applied. */
+  stamp?(): LogStamp | undefined;
+  /** Whether that entry was applied here; undefined if the log no longer tells. */
+  hasApplied?(stamp: LogStamp): boolean | undefined;
+  /** Resolves when the source has everything that its cluster has committed so far. */
+  catchUp?(): Promise<void>;
   /** Whether so much has changed since a revision that it should be stored at once. */
   isPieceFull?(after: number): boolean;
   /** Changes up to a revision are stored or old, so the source need not have them at hand any more. */
@@ -23,9 +48,12 @@ export interface BackupSource {
   copy(): Promise<SourceCopy>;
 }
 
-/** The data at one moment. Close it soon. */
+/** The data at one position. Close it soon. */
 export interface SourceView {
   readonly revision: number;
+  readonly step?: number;
+  /** Default: the source's. */
+  readonly compactRevision?: number;
   /** Whether a record is stored with this content. */
   contains(key: Uint8Array, value: Uint8Array): Promise<boolean>;
   /**
@@ -35,7 +63,7 @@ export interface SourceView {
   addRecords(entries: EntryBlocks, after: number): Promise<number | undefined>;
   /** Adds the newest record. With it, the next writer can tell whether its database continues this one. */
   addNewest(entries: EntryBlocks): Promise<void>;
-  /** Adds leases, users and alarms: either all of them, or what has changed since the last call. */
+  /** Adds all leases, users and alarms. `isWhole` is always true. */
   addState(entries: EntryBlocks, isWhole: boolean): Promise<void>;
   close(): void;
   /** @deprecated Never called. */
@@ -46,6 +74,8 @@ export interface SourceView {
 export interface SourceCopy {
   /** It contains at least everything up to this revision. */
   readonly revision: number;
+  /** If it has a step, it contains exactly the state at that position. */
+  readonly step?: number;
   /** Iterate once, until the end. */
   readonly chunks: AsyncIterable<Uint8Array>;
 }

@@ -1,14 +1,18 @@
 import { createHash } from 'node:crypto';
-import type { ReadTransaction } from '@quorate/bbolt';
-import type { Store } from '@quorate/mvcc-store';
+import { crc32 } from 'node:zlib';
+import type { Backend, Store } from '@quorate/mvcc-store';
 import type { Clock } from '@quorate/ports';
-import { mainOf, revisionKey } from '@quorate/protocol';
-import { limits, type Pace, type Slices } from '@quorate/sharing';
+import { mainOf } from '@quorate/protocol';
+import { limits } from '@quorate/sharing';
 import { BackupError } from '../backup-error.ts';
-import { type EntryBlocks, entryKind } from '../piece/entry.ts';
-import type { BackupSource, SourceCopy, SourceView } from './backup-source.ts';
-import { type RecentGroup, RecentRecords } from './recent-records.ts';
-import { StateChanges, sliceEntries } from './state-changes.ts';
+import type { Position } from '../catalog/position.ts';
+import type { EntryBlocks } from '../piece/entry.ts';
+import type { Compaction } from '../piece/segment.ts';
+import { scheduledCompaction } from '../restore/compaction-marks.ts';
+import type { BackupSource, LogStamp, SourceCopy, SourceView } from './backup-source.ts';
+import { DatabaseView } from './database-view.ts';
+import { RecentRecords } from './recent-records.ts';
+import { StateJournal } from './state-journal.ts';
 
 /**
  * How much the database may grow while it is copied, in bytes. Until the copy is complete, the database cannot use the
@@ -16,22 +20,46 @@ import { StateChanges, sliceEntries } from './state-changes.ts';
  */
 const growthBytesMax = 1024 * 1024 * 1024;
 
-const scheduledCompaction = new TextEncoder().encode('scheduledCompactRev');
+/** How many of the newest log entries are searched for a request. Elections and changes of members add others. */
+const stampEntriesMax = 32;
 
-/** Backs up a member beside its normal work: the newest records as they are written, and others from its database. */
+/** What backups need to know of the member's raft log. */
+export interface AppliedLog {
+  /** The index of the last entry that was applied to the store. */
+  readonly appliedIndex: number;
+  /** The request in an applied entry: empty if it has none, undefined if the log no longer has the entry. */
+  requestAt(index: number): Uint8Array | undefined;
+  /** Resolves when everything that is committed now has been applied. */
+  linearizableBarrier(): Promise<void>;
+}
+
+export interface DatabaseSourceOptions {
+  readonly clusterId: string;
+  readonly store: Store;
+  readonly clock?: Clock;
+  /** Required if several members take turns in writing. Without it, steps are counted from the time of the start. */
+  readonly log?: AppliedLog;
+}
+
+/** Backs up a member beside its normal work: the newest changes as they are made, and others from its database. */
 export class DatabaseSource implements BackupSource {
   readonly clusterId: string;
   readonly #store: Store;
-  readonly #state = new StateChanges();
-  #recent: RecentRecords;
+  readonly #log: AppliedLog | undefined;
+  #countedStep: number;
+  #followed: { readonly records: RecentRecords; readonly journal: StateJournal; isFollowing(): boolean };
+  /** The newest record's revision, and the index that was applied before its entry. */
+  #recordRevision = 0;
+  #recordAppliedIndex = -1;
 
-  /** `clock` is not used any more. */
-  constructor(options: { readonly clusterId: string; readonly store: Store; readonly clock?: Clock }) {
+  constructor(options: DatabaseSourceOptions) {
     this.clusterId = options.clusterId;
     this.#store = options.store;
-    this.#recent = this.#follow();
+    this.#log = options.log;
+    this.#countedStep = Math.trunc(options.clock?.wallMs() ?? Date.now());
+    this.#followed = this.#follow();
     this.#store.onRestore(() => {
-      this.#recent = this.#follow();
+      this.#followed = this.#follow();
     });
   }
 
@@ -39,134 +67,134 @@ export class DatabaseSource implements BackupSource {
     return this.#store.revision;
   }
 
+  get step(): number {
+    return this.#log?.appliedIndex ?? this.#countedStep;
+  }
+
   get compactRevision(): number {
     return Math.max(0, this.#store.compactRevision);
   }
 
+  get sizeBytes(): number {
+    return this.#store.backend.database.sizeBytes();
+  }
+
   isPieceFull(after: number): boolean {
-    return this.#recent.fullTo > after;
+    return this.#followed.records.fullTo > after;
   }
 
   release(to: number): void {
-    this.#recent.forget(to);
+    this.#followed.records.forget(to);
+    this.#followed.journal.forget(to);
   }
 
   async open(after?: number): Promise<SourceView> {
-    this.#state.follow();
     const store = this.#store;
     // A change that takes several turns has only some of its records yet.
     while (store.backend.unfinishedChange !== undefined) await store.backend.unfinishedChange;
-    const recent = after === undefined ? undefined : this.#recent.following(after);
-    const revision = recent === undefined ? store.revision : this.#recent.fullTo;
-    return new DatabaseView({ store, revision, recent, state: this.#state, records: this.#recent });
+    return this.#view(after);
   }
 
-  async copy(): Promise<SourceCopy> {
-    const { revision, backend } = this.#store;
-    await backend.forceCommit();
-    const { database } = backend;
-    const copy = await database.copy();
-    const sizeBytesMax = copy.sizeBytes + growthBytesMax;
-    async function* chunks(): AsyncGenerator<Uint8Array> {
-      const hash = createHash('sha256');
-      for await (const chunk of copy.chunks()) {
-        hash.update(chunk);
-        if (database.sizeBytes() > sizeBytesMax) {
-          throw new BackupError('target', 'the target is too slow: the database grew by 1 GiB while it was copied');
-        }
-        yield chunk;
-      }
-      yield hash.digest();
+  openWithState(after?: number): Promise<SourceView> {
+    return this.#atCommit(async () => {
+      const view = this.#view(after);
+      await view.begin();
+      return view;
+    });
+  }
+
+  hasStateAfter(position: Position): boolean {
+    return this.#followed.isFollowing() && this.#followed.journal.hasAllAfter(position);
+  }
+
+  addStateChanges(entries: EntryBlocks, after: Position, to: Position): readonly Compaction[] {
+    return this.#followed.journal.addTo(entries, after, to);
+  }
+
+  stamp(): LogStamp | undefined {
+    const appliedIndex = this.#log?.appliedIndex ?? 0;
+    for (let index = appliedIndex; index > Math.max(0, appliedIndex - stampEntriesMax); index--) {
+      const request = this.#log?.requestAt(index);
+      if (request !== undefined && request.length > 0) return { index, crc: crc32(request) };
     }
-    return { revision, chunks: chunks() };
+    return undefined;
+  }
+
+  hasApplied({ index, crc }: LogStamp): boolean | undefined {
+    if (this.#log === undefined) return undefined;
+    if (index > this.#log.appliedIndex) return false;
+    const request = this.#log.requestAt(index);
+    return request && request.length > 0 ? crc32(request) === crc : request && false;
+  }
+
+  async catchUp(): Promise<void> {
+    await this.#log?.linearizableBarrier();
+  }
+
+  copy(): Promise<SourceCopy> {
+    return this.#atCommit(async (backend) => {
+      const { revision, step } = this;
+      const { database } = backend;
+      // A failed commit stops the member, and fails the copy too.
+      backend.forceCommit().catch(() => {});
+      const copy = await database.copy();
+      const sizeBytesMax = copy.sizeBytes + growthBytesMax;
+      async function* chunks(): AsyncGenerator<Uint8Array> {
+        const hash = createHash('sha256');
+        for await (const chunk of copy.chunks()) {
+          hash.update(chunk);
+          if (database.sizeBytes() > sizeBytesMax) {
+            throw new BackupError('target', 'the target is too slow: the database grew by 1 GiB while it was copied');
+          }
+          yield chunk;
+        }
+        yield hash.digest();
+      }
+      return { revision, step, chunks: chunks() };
+    });
+  }
+
+  /** Runs `work` when it can commit at once, so that nothing is applied between reading the position and the commit. */
+  async #atCommit<Result>(work: (backend: Backend) => Promise<Result>): Promise<Result> {
+    const store = this.#store;
+    for (let wait = store.backend.readyToCommit(); wait; wait = store.backend.readyToCommit()) await wait;
+    return work(store.backend);
+  }
+
+  #view(after: number | undefined): DatabaseView {
+    const { records } = this.#followed;
+    const recent = after === undefined ? undefined : records.following(after);
+    const position = { revision: this.revision, step: this.step };
+    return new DatabaseView({ store: this.#store, position, records, recent });
+  }
+
+  /** The position of a change that is being applied. One that comes with records, as a revocation does, is theirs. */
+  #positionOfChange(): Position {
+    const revision = Math.max(this.revision, this.#recordRevision);
+    if (this.#log === undefined) return { revision, step: ++this.#countedStep };
+    const { appliedIndex } = this.#log;
+    return { revision, step: appliedIndex === this.#recordAppliedIndex ? 0 : appliedIndex + 1 };
   }
 
   /** Follows the current database. A leader's snapshot may have replaced the one before. */
-  #follow(): RecentRecords {
+  #follow() {
     const { backend, sharing } = this.#store;
-    const recent = new RecentRecords(sharing.bytesMax(limits.backups));
-    this.#state.forget();
-    backend.stateListener = (bucket, key, value) => this.#state.add(bucket, key, value);
-    backend.recordListener = (key, value) => recent.add(key, value);
-    return recent;
-  }
-}
-
-interface DatabaseViewOptions {
-  readonly store: Store;
-  readonly revision: number;
-  readonly state: StateChanges;
-  readonly records: RecentRecords;
-  /** The records to store next, if they are in memory. */
-  readonly recent: RecentGroup | undefined;
-}
-
-class DatabaseView implements SourceView {
-  readonly revision: number;
-  readonly #options: DatabaseViewOptions;
-  readonly #pace: Pace;
-  /** Opened when it is needed, because that takes a commit. */
-  #transaction: ReadTransaction | undefined;
-
-  constructor(options: DatabaseViewOptions) {
-    this.revision = options.revision;
-    this.#options = options;
-    this.#pace = options.store.sharing.turns.pace();
-  }
-
-  async contains(key: Uint8Array, value: Uint8Array): Promise<boolean> {
-    const stored = (await this.#begin()).get('key', key);
-    if (stored !== undefined) return Buffer.compare(stored, value) === 0;
-    // It may have been compacted since.
-    return this.#options.records.contains(key, value);
-  }
-
-  async addRecords(entries: EntryBlocks, after: number): Promise<number | undefined> {
-    const { recent } = this.#options;
-    if (recent !== undefined) {
-      entries.append(recent.blocks);
-      return recent.to;
-    }
-    if (after >= this.revision) return after;
-    const transaction = await this.#begin();
-    const compacted = transaction.get('meta', scheduledCompaction);
-    if (compacted !== undefined && mainOf(compacted) > after) return undefined;
-    return this.#pace.run(this.#addRecords(transaction, entries, after));
-  }
-
-  *#addRecords(transaction: ReadTransaction, entries: EntryBlocks, after: number): Slices<number> {
-    let added = 0;
-    const cursor = transaction.bucket('key')?.cursor();
-    let reached = after;
-    for (let isThere = cursor?.seek(revisionKey(after + 1, 0)); cursor && isThere; isThere = cursor.next()) {
-      const { key, value } = cursor;
-      const revision = mainOf(key);
-      if (revision > this.revision) break;
-      if (revision > reached && entries.isFull) return reached;
-      reached = revision;
-      entries.add(entryKind.record, key, value ?? new Uint8Array(0));
-      if (++added % sliceEntries === 0) yield this.#options.store.fetchHistory(revision);
-    }
-    return this.revision;
-  }
-
-  async addNewest(entries: EntryBlocks): Promise<void> {
-    const cursor = (await this.#begin()).bucket('key')?.cursor();
-    if (cursor?.last()) entries.add(entryKind.record, cursor.key, cursor.value ?? new Uint8Array(0));
-  }
-
-  async addState(entries: EntryBlocks, isWhole: boolean): Promise<void> {
-    const { state } = this.#options;
-    const transaction = isWhole || state.needsWhole ? await this.#begin() : undefined;
-    await this.#pace.run(state.addTo(entries, transaction));
-  }
-
-  close(): void {
-    this.#transaction?.close();
-  }
-
-  async #begin(): Promise<ReadTransaction> {
-    this.#transaction ??= await this.#options.store.backend.beginRead();
-    return this.#transaction;
+    const bytesMax = sharing.bytesMax(limits.backups);
+    const records = new RecentRecords(bytesMax);
+    const journal = new StateJournal({ revision: this.revision, step: this.step }, bytesMax / 4);
+    const recordListener = (key: Uint8Array, value: Uint8Array): void => {
+      records.add(key, value);
+      this.#recordRevision = mainOf(key);
+      this.#recordAppliedIndex = this.#log?.appliedIndex ?? -1;
+    };
+    backend.recordListener = recordListener;
+    backend.stateListener = (bucket, key, value) => {
+      if (StateJournal.isState(bucket)) journal.add(this.#positionOfChange(), bucket, key, value);
+    };
+    backend.metaListener = (key, value) => {
+      if (Buffer.compare(key, scheduledCompaction) !== 0) return;
+      journal.addCompaction({ ...this.#positionOfChange(), compactRevision: mainOf(value) });
+    };
+    return { records, journal, isFollowing: () => backend.recordListener === recordListener };
   }
 }

@@ -81,7 +81,9 @@ export class FolderTarget implements BackupTarget {
       const kind = await this.#disk.kind(path);
       if (kind === 'directory') await this.#listInto(found, `${folder}${name}/`);
       if (kind !== 'file' || unfinished.test(name)) continue;
-      const file = await this.#disk.open(path, 'read');
+      // The writer may have merged it meanwhile.
+      const file = await this.#disk.open(path, 'read').catch(ignoreMissing);
+      if (file === undefined) continue;
       found.push({ name: `${folder}${name}`, sizeBytes: await file.size().finally(() => file.close()) });
     }
   }

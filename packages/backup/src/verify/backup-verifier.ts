@@ -1,15 +1,14 @@
-import { Database } from '@quorate/bbolt';
 import type { Store } from '@quorate/mvcc-store';
-import { type Clock, type Disk, type Logger, pause, type Timer } from '@quorate/ports';
+import type { Clock, Disk, Logger, Timer } from '@quorate/ports';
 import { BackupError } from '../backup-error.ts';
-import { readCatalogs } from '../catalog/catalog.ts';
+import { type Catalog, readCatalogs } from '../catalog/catalog.ts';
 import { type Compression, zstd } from '../piece/compression.ts';
 import type { EncryptionKey } from '../piece/encryption-key.ts';
-import { restoreBackup } from '../restore/restore-backup.ts';
+import type { BackupSource } from '../source/backup-source.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
-import { lastCheck, storeCheck } from './checks.ts';
-import { compareRecords } from './compare-records.ts';
+import { findOwnTimeline } from '../writer/own-timeline.ts';
 import { QuietTimes } from './quiet-times.ts';
+import { restoreAndCompare } from './restore-and-compare.ts';
 
 const hourMs = 3600_000;
 /** How often the verifier looks whether a check is due. */
@@ -18,10 +17,10 @@ const lookMsMax = 60_000;
 const askEveryMs = hourMs;
 /** A due check waits this long for a quiet time. */
 const patienceMsMax = 6 * hourMs;
-/** Pause after a check that failed. */
+/** Pause after a check that failed again. */
 const retryMs = hourMs;
-/** How long a member may need to apply what the leader has backed up, in milliseconds. */
-const lagMsMax = 60_000;
+/** Pause after the first failure, in which a new base backup may repair it. */
+const repairMs = 10 * 60_000;
 
 export interface BackupVerifierOptions {
   readonly target: BackupTarget;
@@ -29,6 +28,8 @@ export interface BackupVerifierOptions {
   readonly key?: EncryptionKey | undefined;
   readonly compression?: Compression;
   readonly store: Store;
+  /** The store as it is backed up. With it, users, roles and leases are compared too, and backups that lag fail. */
+  readonly source?: BackupSource;
   readonly disk: Disk;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -46,6 +47,8 @@ export interface VerifierStatus {
   /** When the cluster's backups were last restored and equal to it; undefined if never. */
   readonly verifiedMs: number | undefined;
   readonly verifiedRevision: number | undefined;
+  /** The time since then in milliseconds. A step of the wall clock does not change it. */
+  readonly ageMs?: number | undefined;
   /** Checks of this member that failed. */
   readonly failures: number;
   /** Why the last one failed; undefined if it succeeded. */
@@ -63,6 +66,8 @@ export class BackupVerifier {
   #askedMs = Number.NEGATIVE_INFINITY;
   #notBeforeMs = 0;
   #dueSinceMs: number | undefined;
+  /** When the last check was made, by the monotonic clock. */
+  #verifiedAtMs: number | undefined;
   #status: VerifierStatus = { verifiedMs: undefined, verifiedRevision: undefined, failures: 0, problem: undefined };
 
   constructor(options: BackupVerifierOptions) {
@@ -70,7 +75,8 @@ export class BackupVerifier {
   }
 
   get status(): VerifierStatus {
-    return this.#status;
+    const ageMs = this.#verifiedAtMs === undefined ? undefined : this.#ageMs;
+    return { ...this.#status, ageMs };
   }
 
   start(): void {
@@ -86,6 +92,10 @@ export class BackupVerifier {
     this.#timer = undefined;
   }
 
+  get #ageMs(): number {
+    return this.#options.clock.monotonicMs() - (this.#verifiedAtMs ?? Number.NEGATIVE_INFINITY);
+  }
+
   async #look(): Promise<void> {
     const { clock, logger, store, everyMs, isResponsible } = this.#options;
     const nowMs = clock.monotonicMs();
@@ -93,8 +103,7 @@ export class BackupVerifier {
     if (nowMs - this.#askedMs >= Math.min(askEveryMs, everyMs)) {
       await this.#ask().catch((error) => logger.debug('the last check of the backups is not known', { error }));
     }
-    const { verifiedMs = Number.NEGATIVE_INFINITY } = this.#status;
-    if (clock.wallMs() - verifiedMs < everyMs) {
+    if (this.#ageMs < everyMs) {
       this.#dueSinceMs = undefined;
       return;
     }
@@ -104,31 +113,39 @@ export class BackupVerifier {
     await this.#check();
   }
 
-  /** Reads the last check, which may be another member's. Returns whether there is anything to check. */
-  async #ask(): Promise<boolean> {
-    const { target, clusterId, clock } = this.#options;
+  /** Reads the last check, which may be another member's. Returns the cluster's timeline, if it has one. */
+  async #ask(): Promise<Catalog | undefined> {
+    const { target, clusterId, clock, source, key, compression = zstd } = this.#options;
     this.#askedMs = clock.monotonicMs();
     const catalogs = await readCatalogs(target, clusterId);
-    const last = lastCheck(catalogs);
-    if (last !== undefined && last.atMs !== this.#status.verifiedMs) {
+    const format = { key, compression };
+    const own =
+      source === undefined ? catalogs[0] : (await findOwnTimeline(catalogs, { source, target, format }))?.catalog;
+    const last = own?.checks.at(-1);
+    // A check that seems to be in the future says nothing about when it was made.
+    const ageMs = clock.wallMs() - (last?.atMs ?? Number.POSITIVE_INFINITY);
+    if (last !== undefined && last.atMs !== this.#status.verifiedMs && ageMs > -lookMsMax) {
+      this.#verifiedAtMs = clock.monotonicMs() - Math.max(0, ageMs);
       this.#status = { ...this.#status, verifiedMs: last.atMs, verifiedRevision: last.revision, problem: undefined };
     }
-    return catalogs.some(({ copies }) => copies.length > 0);
+    return own;
   }
 
   async #check(): Promise<void> {
     const { target, clock, logger, everyMs } = this.#options;
     const startedMs = clock.monotonicMs();
     try {
-      if (!(await this.#ask())) {
-        // The first copy is still to come, or else somebody has removed them all.
-        if (this.#status.verifiedMs === undefined) return;
-        throw new BackupError('unreachable', 'there is no complete copy of the database any more');
+      const own = await this.#ask();
+      if (own === undefined || own.copies.length + own.damaged.length === 0) {
+        // The first base backup is still to come, or else somebody has removed them all.
+        if (this.#status.verifiedMs === undefined && startedMs - (this.#dueSinceMs ?? 0) < retryMs) return;
+        throw new BackupError('unreachable', 'the target has no complete base backup of this cluster');
       }
       // Another member may have made it meanwhile.
-      if (clock.wallMs() - (this.#status.verifiedMs ?? Number.NEGATIVE_INFINITY) < everyMs) return;
-      const revision = await this.#restoreAndCompare();
-      this.#status = { ...this.#status, verifiedMs: clock.wallMs(), verifiedRevision: revision, problem: undefined };
+      if (this.#ageMs < everyMs) return;
+      const { revision, atMs } = await restoreAndCompare(this.#options, own.history, () => this.#timer === undefined);
+      this.#verifiedAtMs = clock.monotonicMs();
+      this.#status = { ...this.#status, verifiedMs: atMs, verifiedRevision: revision, problem: undefined };
       const tookMs = Math.round(clock.monotonicMs() - startedMs);
       logger.info('restored the backup and found it equal to the cluster', {
         'backup-to': target.url,
@@ -137,55 +154,11 @@ export class BackupVerifier {
       });
     } catch (error) {
       if (this.#timer === undefined) return;
-      this.#notBeforeMs = clock.monotonicMs() + Math.min(retryMs, everyMs);
+      this.#notBeforeMs =
+        clock.monotonicMs() + Math.min(this.#status.problem === undefined ? repairMs : retryMs, everyMs);
       const problem = error instanceof Error ? error.message : String(error);
       this.#status = { ...this.#status, failures: this.#status.failures + 1, problem };
       logger.warn('the backup could not be verified', { 'backup-to': target.url, error });
-    }
-  }
-
-  async #restoreAndCompare(): Promise<number> {
-    const { target, clusterId, key, compression = zstd, store, disk, clock, folder, requireSpace } = this.#options;
-    await disk.removeTree(folder);
-    requireSpace();
-    try {
-      const { revision, snapDirectory, history } = await restoreBackup({
-        target,
-        clusterId,
-        key,
-        compression,
-        disk,
-        dataDirectory: folder,
-        onProgress: () => {
-          if (this.#timer === undefined) throw new BackupError('unreachable', 'the member is stopping');
-          requireSpace();
-        },
-      });
-      await this.#applied(revision);
-      const database = await Database.open({ disk, path: `${snapDirectory}/db` });
-      try {
-        await compareRecords(database, store, revision);
-      } finally {
-        await database.close();
-      }
-      const catalogs = await readCatalogs(target, clusterId);
-      const checks = catalogs.find(({ history: { id } }) => id === history.id)?.checks ?? [];
-      await storeCheck(target, { history, checks }, revision, clock.wallMs());
-      return revision;
-    } finally {
-      await disk.removeTree(folder);
-    }
-  }
-
-  /** Waits until this member has applied a revision that the leader has backed up. */
-  async #applied(revision: number): Promise<void> {
-    const { clock, store } = this.#options;
-    for (const endMs = clock.monotonicMs() + lagMsMax; store.revision < revision; ) {
-      if (clock.monotonicMs() > endMs) {
-        const message = `this member is at revision ${store.revision}, and the backup at ${revision}`;
-        throw new BackupError('different', message);
-      }
-      await pause(clock, 100);
     }
   }
 }

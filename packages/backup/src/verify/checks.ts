@@ -1,5 +1,5 @@
 import type { Catalog, Check } from '../catalog/catalog.ts';
-import { checkName, type History } from '../catalog/names.ts';
+import { baseRequestPrefix, checkName, damageNoteName, type History } from '../catalog/names.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
 
 /** The newest successful check of a cluster's backups; undefined if there was none. */
@@ -14,6 +14,19 @@ export async function storeCheck(
   revision: number,
   atMs: number,
 ): Promise<void> {
-  await target.put(checkName(history satisfies History, revision, atMs), new Uint8Array(0));
-  if (checks.length > 0) await target.remove(checks.map(({ name }) => name));
+  const name = checkName(history, revision, atMs);
+  await target.put(name, new Uint8Array(0));
+  if (checks.length > 0) await target.remove(checks.map((check) => check.name).filter((each) => each !== name));
+}
+
+/** Tells everybody who lists the target that objects cannot be read. The writer then takes a base backup. */
+export async function reportDamage(target: BackupTarget, history: History, names: readonly string[]): Promise<void> {
+  for (const name of names) await target.put(damageNoteName(history, name), new Uint8Array(0));
+}
+
+/** Asks the writer of a timeline for a base backup, and returns the request's name. `id` is a number used once. */
+export async function requestBase(target: BackupTarget, history: History, id: number): Promise<string> {
+  const name = `${baseRequestPrefix(history)}${Math.trunc(id).toString(16)}`;
+  await target.put(name, new Uint8Array(0));
+  return name;
 }

@@ -3,12 +3,11 @@ import type { Store } from '@quorate/mvcc-store';
 import { KeyValue, mainOf, revisionKey } from '@quorate/protocol';
 import type { Pace } from '@quorate/sharing';
 import { BackupError } from '../backup-error.ts';
-import { sliceEntries } from '../source/state-changes.ts';
+import { scheduledCompactionOf } from '../restore/compaction-marks.ts';
+import { sliceEntries } from '../source/state-journal.ts';
 
 /** Records compared with one view of the running store. While it is open, the database cannot use free space again. */
 const recordsPerView = 10_000;
-
-const scheduledCompaction = new TextEncoder().encode('scheduledCompactRev');
 
 /**
  * Compares a restored database with a running store, record by record, up to a revision. It needs no memory for the
@@ -36,7 +35,7 @@ async function compareSome(
   from: Uint8Array,
   { store, revision, pace }: Comparison,
 ): Promise<Uint8Array | undefined> {
-  const compacted = Math.max(compactionOf(copy), compactionOf(live));
+  const compacted = Math.max(scheduledCompactionOf(copy), scheduledCompactionOf(live));
   const [saved, current] = [new Records(copy, from, revision), new Records(live, from, revision)];
   for (let count = 0; count < recordsPerView; count++) {
     const [savedKey, currentKey] = [saved.key, current.key];
@@ -63,11 +62,6 @@ function isNeeded(store: Store, key: Uint8Array, value: Uint8Array, compacted: n
   const name = Buffer.from(KeyValue.decode(value).key).toString('latin1');
   const kept = store.keyAt(name, Math.max(compacted, store.compactRevision));
   return kept !== undefined && KeyValue.decode(kept).modRevision === mainOf(key);
-}
-
-function compactionOf(transaction: ReadTransaction): number {
-  const scheduled = transaction.get('meta', scheduledCompaction);
-  return scheduled === undefined ? 0 : mainOf(scheduled);
 }
 
 function earlier(a: Uint8Array | undefined, b: Uint8Array | undefined): Uint8Array | undefined {

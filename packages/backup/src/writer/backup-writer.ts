@@ -1,45 +1,37 @@
 import type { Clock, Logger, Random, Timer } from '@quorate/ports';
 import { BackupError } from '../backup-error.ts';
-import { readCatalogs } from '../catalog/catalog.ts';
-import { expired } from '../catalog/expired.ts';
+import { type Catalog, readCatalogs } from '../catalog/catalog.ts';
+import { type Expired, expired } from '../catalog/expired.ts';
 import { type Compression, zstd } from '../piece/compression.ts';
 import type { EncryptionKey } from '../piece/encryption-key.ts';
-import type { PieceFormat } from '../piece/piece.ts';
 import type { BackupSource } from '../source/backup-source.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
+import { Audit, type Coverage, coverageOf } from './audit.ts';
+import { BaseBackups } from './base-backups.ts';
+import { beginShipping, shippingFromNow } from './begin-shipping.ts';
+import { Job } from './job.ts';
 import { KnownPlace, type KnownPlaceOptions } from './known-place.ts';
-import { Marks } from './marks.ts';
-import { saveCopy } from './save-copy.ts';
-import { Session } from './session.ts';
+import { lastMsOf, Marks } from './marks.ts';
+import type { Shipping, WriterContext } from './shipping.ts';
 
 /** How often the writer looks what is to be done, in milliseconds. It is also how exactly a time can be restored. */
-const lookEveryMs = 1000;
-/** How long changes wait for others before they are stored. With the time that storing takes, stays below 10 s. */
-const saveAfterMs = 6000;
+const tickMs = 1000;
 /** How long the other members keep changes at hand that the leader may not have stored, because one may take over. */
 const takeoverMsMax = 5 * 60_000;
-/** Without changes, a piece says so as often as this. */
-const idleMsMax = 30_000;
-/** How often the other members look whether a bucket has backups, until they have seen some. Each look costs money. */
-const askBucketEveryMs = 10_000;
-/** A member warns if it has seen none for this long. */
-const unseenMsMax = 600_000;
-/** Pauses after a failure: the first, and the longest. */
-const retryMsMin = 2000;
-const retryMsMax = 60_000;
+/** A member that stops still flushes this long after it has led, because the next leader may be stopping too. */
+const handedOverMsMax = 10_000;
 
-const dayMs = 24 * 3600_000;
+const minuteMs = 60_000;
+const dayMs = 24 * 60 * minuteMs;
 
 /** Why a writer starts again, for the log. */
 const restartReasons = {
-  lost: 'changes were compacted before they were backed up, so the backups begin anew',
-  replaced: 'the place for backups no longer has the last one, so it is looked through again',
-  unrelated: 'the last backup does not lead to the present data, so the backups begin anew',
-  emptied: 'the place had backups of this cluster and has none any more, so the backups begin anew',
+  lost: 'changes were compacted before they were backed up, so the backups begin anew with a base backup',
+  replaced: 'the backup target no longer has the last segment, so it is listed again',
+  damaged: 'a base backup or a segment is missing or damaged, so the backups begin anew with a base backup',
+  unrelated: 'the last backup does not lead to the present data, so the backups begin anew in another timeline',
+  emptied: 'the target had backups of this cluster and has none any more, so the backups begin anew',
 } as const;
-
-const keyAdvice =
-  'name the key file that these backups were made with (--backup-key-file, or --key-file of backup run); a new key needs a new folder or prefix';
 
 export interface BackupWriterOptions {
   readonly source: BackupSource;
@@ -51,12 +43,14 @@ export interface BackupWriterOptions {
   readonly isResponsible: () => boolean;
   /** How far back the cluster can be restored, in milliseconds. Default: 30 days. */
   readonly keepMs?: number;
-  /** Time between two copies of the whole database, in milliseconds. Default: one day. */
+  /** While the cluster's backups take more bytes than this, the oldest go before `keepMs` is over. Default: no limit. */
+  readonly sizeBytesMax?: number | undefined;
+  /** Longest time between two base backups, in milliseconds. Default: one day. */
   readonly copyEveryMs?: number;
   readonly key?: EncryptionKey | undefined;
   readonly compression?: Compression;
   /**
-   * Where to remember that the place had backups. With it, a folder whose disk is not mounted gets no new ones, and an
+   * Where to remember that the target had backups. With it, a folder whose disk is not mounted gets no new ones, and an
    * emptied bucket is reported.
    */
   readonly memory?: KnownPlaceOptions;
@@ -66,206 +60,253 @@ export interface BackupWriterOptions {
 export interface BackupStatus {
   /** Whether this member writes the backups. */
   readonly isWriting: boolean;
-  /** Milliseconds since the Unix epoch up to which everything is stored; undefined before the first piece. */
+  /** The time and revision of the newest recovery point that can be restored; undefined if none is known. */
   readonly savedMs: number | undefined;
   readonly savedRevision: number | undefined;
-  /** When the last copy of the whole database was begun. */
+  /** When the newest intact base backup was begun. */
   readonly copiedMs: number | undefined;
-  /** When the oldest change was made that is not stored yet; undefined if there is none or another member writes. */
+  /** The age of the oldest change that cannot be restored, by the monotonic clock; 0 if another member writes. */
+  readonly missingMs: number;
+  /** The same as a time; undefined if there is no such change. */
   readonly unsavedSinceMs: number | undefined;
   readonly failures: number;
   /** How often backups began anew because the earlier ones, or changes that they lacked, were gone. */
   readonly restarts: number;
+  /** The size of the cluster's backups in bytes, as last listed. */
+  readonly sizeBytes: number;
+  /** How often backups were removed early because of `sizeBytesMax`. */
+  readonly evictions: number;
   /** Why the last attempt failed; undefined if it succeeded. */
   readonly problem: string | undefined;
 }
 
-/** Keeps a cluster's backups up to date. A failure is retried, and never concerns the member. */
+/**
+ * Keeps a cluster's backups up to date. Shipping changes, taking base backups and expiring are jobs of their own. So is
+ * the audit, which lists the target for the other two. A failure is retried, and never concerns the member.
+ */
 export class BackupWriter {
   readonly #options: BackupWriterOptions;
-  readonly #format: PieceFormat;
-  readonly #writer: string;
-  readonly #marks = new Marks();
+  readonly #context: WriterContext;
   readonly #place: KnownPlace | undefined;
-  #askAtMs = 0;
-  #warnAtMs: number;
+  readonly #bases: BaseBackups;
+  readonly #jobs: Readonly<Record<'ship' | 'base' | 'audit' | 'expiry', Job>>;
   #timer: Timer | undefined;
-  #session: Session | undefined;
-  /** Whether the newest history in the target cannot be continued. */
-  #beginsAnew = false;
-  /** The work under way: storing changes, and storing a copy beside it. */
-  #saving: Promise<void> | undefined;
-  #copying: Promise<void> | undefined;
-  #copiedMs: number | undefined;
-  #failures = 0;
+  #isFlushing = false;
+  /** Undefined while another member writes, or the target has not been listed yet. */
+  #audit: Audit | undefined;
+  /** What the last listing found to remove. */
+  #expired: Expired | undefined;
+  /** By the monotonic clock: up to when everything was known to be restorable, and when this member last led. */
+  #coveredMs: number | undefined;
+  #responsibleMs = Number.NEGATIVE_INFINITY;
   #restarts = 0;
-  #problem: string | undefined;
-  #retry = { atMs: 0, pauseMs: retryMsMin };
+  #evictions = 0;
 
   constructor(options: BackupWriterOptions) {
-    const { random, key, compression = zstd, memory, source, target } = options;
+    const { source, target, clock, random, logger, key, compression = zstd, memory } = options;
+    const { copyEveryMs: everyMs = dayMs, sizeBytesMax = Number.POSITIVE_INFINITY } = options;
+    const writer = Buffer.from(random.bytes(4)).toString('hex');
     this.#options = options;
-    this.#format = { compression, random, key };
-    this.#writer = Buffer.from(random.bytes(4)).toString('hex');
-    this.#place = memory && new KnownPlace(memory, target, source.clusterId);
-    this.#warnAtMs = options.clock.monotonicMs() + unseenMsMax;
+    this.#context = {
+      source,
+      target,
+      clock,
+      logger,
+      writer,
+      marks: new Marks(clock),
+      format: { compression, random, key },
+    };
+    this.#place = memory && new KnownPlace(memory, this.#context);
+    this.#bases = new BaseBackups(this.#context, { everyMs, sizeBytesMax });
+    const job = (name: string, pauseMsMin: number, pauseMsMax: number) =>
+      new Job({ name, pauseMsMin, pauseMsMax, clock, logger, targetUrl: target.url });
+    this.#jobs = {
+      ship: job('shipping changes', 2000, minuteMs),
+      base: job('base backup', 4000, 5 * minuteMs),
+      audit: job('listing', 2000, minuteMs),
+      expiry: job('expiry', 10_000, 15 * minuteMs),
+    };
   }
 
   get status(): BackupStatus {
-    const session = this.#session;
-    const firstMs = this.#options.isResponsible() ? this.#marks.firstAfterMs(session?.after ?? 0) : undefined;
+    const { shipping, coverage } = this.#audit ?? {};
+    const jobs = Object.values(this.#jobs);
+    const missingMs = this.#options.isResponsible() ? this.#missingMs() : undefined;
+    const mark = coverage?.isComplete ? shipping?.tail.mark : undefined;
     return {
-      isWriting: session !== undefined,
-      savedMs: session?.savedMs,
-      savedRevision: session?.after,
-      unsavedSinceMs: session?.pendingSinceMs ?? firstMs,
-      copiedMs: this.#copiedMs,
-      failures: this.#failures,
+      isWriting: shipping !== undefined,
+      savedMs: mark === undefined ? coverage?.restorable?.atMs : lastMsOf(mark),
+      savedRevision: (coverage?.isComplete ? shipping?.position : coverage?.restorable?.to)?.revision,
+      copiedMs: coverage?.base?.atMs,
+      missingMs: missingMs ?? 0,
+      unsavedSinceMs: missingMs === undefined ? undefined : this.#options.clock.wallMs() - missingMs,
+      failures: jobs.reduce((sum, { failures }) => sum + failures, 0),
       restarts: this.#restarts,
-      problem: this.#problem,
+      sizeBytes: coverage?.sizeBytes ?? 0,
+      evictions: this.#evictions,
+      problem: jobs.find(({ problem }) => problem !== undefined)?.problem,
     };
   }
 
   start(): void {
-    this.#timer = this.#options.clock.setTimer(lookEveryMs, () => {
+    this.#timer = this.#options.clock.setTimer(tickMs, () => {
       this.start();
-      this.#look();
+      this.#tick();
     });
+  }
+
+  /**
+   * Stores everything that the source has, with a base backup if it needs one. Call it before `stop`, once the source
+   * takes no more writes. Resolves with whether that succeeded within `limitMs`; with true if another member writes.
+   */
+  async flush(limitMs: number): Promise<boolean> {
+    const { clock, logger, target, isResponsible } = this.#options;
+    if (!isResponsible() && clock.monotonicMs() - this.#responsibleMs > handedOverMsMax) return true;
+    this.#isFlushing = true;
+    const limit = Promise.withResolvers<boolean>();
+    const timer = clock.setTimer(limitMs, () => limit.resolve(false));
+    const isDone = await Promise.race([this.#flush(), limit.promise]);
+    timer.cancel();
+    this.#isFlushing = false;
+    const problem = this.status.problem ?? `it takes longer than ${limitMs / 1000} s`;
+    if (!isDone) logger.warn('the last changes are not backed up', { 'backup-to': target.url, problem });
+    return isDone;
   }
 
   /** Ends the work. What is under way is abandoned; the next writer continues from what is stored. */
   stop(): void {
     this.#timer?.cancel();
-    this.#timer = undefined;
+    for (const job of Object.values(this.#jobs)) job.stop();
   }
 
-  #look(): void {
-    const { clock, logger, source, isResponsible } = this.#options;
-    const nowMs = clock.wallMs();
-    this.#marks.note(source, nowMs);
-    if (!isResponsible()) {
-      this.#session = undefined;
-      const old = this.#marks.newestBefore(nowMs - takeoverMsMax);
-      this.#marks.forget(old);
-      source.release?.(old);
-      void this.#learnPlace().catch((error) => logger.debug('it is not known whether there are backups', { error }));
+  #missingMs(): number | undefined {
+    const { clock, marks } = this.#context;
+    const [audit, nowMs] = [this.#audit, clock.monotonicMs()];
+    const unshippedMs = audit && marks.firstSeenAfter(audit.shipping.position);
+    if (audit?.isCovered) return unshippedMs === undefined ? undefined : nowMs - unshippedMs;
+    const restorable = audit?.coverage.restorable;
+    const restorableAgeMs = restorable === undefined ? 0 : (audit?.shipping.runMs ?? 0) - restorable.runMs;
+    return Math.max(restorableAgeMs, nowMs - Math.min(unshippedMs ?? nowMs, this.#coveredMs ?? nowMs));
+  }
+
+  #tick(): void {
+    const { source, marks, clock } = this.#context;
+    const [jobs, audit, nowMs] = [this.#jobs, this.#audit, clock.monotonicMs()];
+    if (this.#isFlushing) return;
+    marks.note(source);
+    // Sources keep the last record that is stored. It shows the next writer that its data continues the timeline.
+    if (!this.#options.isResponsible()) {
+      [this.#audit, this.#expired, this.#coveredMs] = [undefined, undefined, undefined];
+      source.release?.(marks.forgetOlderThan(nowMs - takeoverMsMax) - 1);
+      this.#place?.learn();
       return;
     }
-    // The last one shows the next writer that its data continues what is stored, even if it was compacted.
-    if (this.#session !== undefined) source.release?.(this.#session.after - 1);
-    if (this.#saving === undefined && clock.monotonicMs() >= this.#retry.atMs && this.#isDue(nowMs)) {
-      this.#saving = this.#attempt(() => this.#save()).finally(() => {
-        this.#saving = undefined;
-      });
-    }
+    this.#responsibleMs = nowMs;
+    if (audit?.isCovered || this.#coveredMs === undefined) this.#coveredMs = nowMs - (this.#missingMs() ?? 0);
+    if (jobs.ship.isReady && (audit?.shipping.isDue ?? true)) void jobs.ship.run(() => this.#ship());
+    if (audit === undefined) return;
+    source.release?.(audit.shipping.position.revision - 1);
+    if (jobs.audit.isReady && audit.isDue) void jobs.audit.run(() => audit.run());
+    if (jobs.base.isReady) void this.#takeBaseIfDue();
+    if (jobs.expiry.isReady && this.#expired !== undefined) void jobs.expiry.run(() => this.#expire());
   }
 
-  #isDue(nowMs: number): boolean {
-    const session = this.#session;
-    if (session === undefined || session.pendingSinceMs !== undefined) return true;
-    if (this.#options.source.isPieceFull?.(session.after)) return true;
-    const waitingSinceMs = this.#marks.firstAfterMs(session.after);
-    return (waitingSinceMs ?? Number.POSITIVE_INFINITY) <= nowMs - saveAfterMs || session.savedMs <= nowMs - idleMsMax;
+  async #flush(): Promise<boolean> {
+    const { ship, base } = this.#jobs;
+    await ship.running;
+    await ship.run(() => this.#ship());
+    if (ship.problem !== undefined) return false;
+    if (!this.#audit?.isCovered) await base.running;
+    if (!this.#audit?.isCovered) await this.#takeBaseIfDue();
+    return this.#audit?.isCovered ?? false;
   }
 
-  async #save(): Promise<void> {
-    const { clock, source, target, copyEveryMs = dayMs } = this.#options;
-    if (this.#session === undefined) {
-      const found = await readCatalogs(target, source.clusterId);
-      if (await this.#place?.check(found)) this.#reportRestart('emptied');
-      const catalogs = this.#beginsAnew ? [] : found;
-      const options = { ...this.#options, format: this.#format, marks: this.#marks, writer: this.#writer };
-      this.#session = await Session.begin(options, catalogs);
-      this.#beginsAnew = false;
-      const { id } = this.#session.history;
-      const [newest] = catalogs;
-      if (newest !== undefined && newest.history.id !== id) this.#reportRestart('unrelated');
-      this.#copiedMs = catalogs.find(({ history }) => history.id === id)?.copies.at(-1)?.atMs;
-    }
-    const session = this.#session;
-    for (let result = await session.save(); result !== 'current'; result = await session.save()) {
+  async #ship(): Promise<void> {
+    const hadFailed = this.#jobs.ship.problem !== undefined;
+    while (this.#isFlushing || this.#options.isResponsible()) {
+      const audit = this.#audit === undefined || this.#audit.shipping.isInDoubt ? await this.#begin() : this.#audit;
+      const { shipping } = audit;
+      const result = await shipping.ship();
+      if (result === 'current' || audit !== this.#audit) break;
       if (result === 'behind') continue;
-      this.#reportRestart(result, session.after);
-      this.#session = undefined;
-      this.#beginsAnew = result === 'lost';
-      return;
+      this.#reportRestart(result, shipping.position.revision);
+      if (result === 'lost') {
+        const next = await shippingFromNow(this.#context, shipping.history, shipping.runMs);
+        this.#use(next, { ...audit.coverage, isComplete: false, shippedBytes: 0 });
+        continue;
+      }
+      this.#audit = undefined;
+      if (!this.#isFlushing) return;
     }
-    const nowMs = clock.wallMs();
-    if (this.#copying === undefined && (this.#copiedMs ?? 0) <= nowMs - copyEveryMs) this.#beginCopy(session, nowMs);
+    if (hadFailed) this.#jobs.base.wake();
+    if (this.#jobs.base.isReady && !this.#isFlushing) void this.#takeBaseIfDue();
+  }
+
+  async #begin(): Promise<Audit> {
+    const { source, target } = this.#context;
+    this.#audit = undefined;
+    const catalogs = await readCatalogs(target, source.clusterId);
+    if (await this.#place?.check(catalogs)) this.#reportRestart('emptied');
+    const { shipping, isUnrelated } = await beginShipping(this.#context, catalogs);
+    if (isUnrelated) this.#reportRestart('unrelated');
+    return this.#use(shipping, coverageOf(catalogs, shipping));
+  }
+
+  #use(shipping: Shipping, coverage: Coverage): Audit {
+    this.#audit = new Audit(this.#context, shipping, coverage, (catalogs, hasBroken) => {
+      if (hasBroken) this.#reportRestart('damaged');
+      this.#findExpired(catalogs, shipping);
+    });
+    return this.#audit;
   }
 
   #reportRestart(reason: keyof typeof restartReasons, savedRevision?: number): void {
-    const { logger, target } = this.#options;
+    const { logger, target } = this.#context;
     if (reason !== 'replaced') this.#restarts++;
     const saved = savedRevision === undefined ? {} : { 'saved-revision': savedRevision };
     logger.warn(restartReasons[reason], { 'backup-to': target.url, ...saved });
   }
 
-  #beginCopy(session: Session, nowMs: number): void {
-    this.#copying = this.#attempt(async () => {
-      const { clock, logger, source, target, keepMs = 30 * dayMs } = this.#options;
-      const startedMs = clock.monotonicMs();
-      const { sizeBytes } = await saveCopy(
-        { source, target, format: this.#format },
-        session.history,
-        this.#writer,
-        nowMs,
-      );
-      this.#copiedMs = nowMs;
+  async #takeBaseIfDue(): Promise<void> {
+    const audit = this.#audit;
+    const reason = audit?.shipping.hasStored && this.#bases.reasonFor(audit.shipping, audit.coverage);
+    if (!reason) return;
+    await this.#jobs.base.run(async () => {
+      // A folder that has lost its disk since the last segment must get nothing.
+      if (this.#context.target.mayBeUnmounted) await this.#place?.check(await audit.list());
+      const name = await this.#bases.take(audit.shipping, audit.coverage, reason);
+      // Shipping may have begun again meanwhile.
+      const catalogs = await (this.#audit ?? audit).list();
+      if (!catalogs.some(({ copies }) => copies.some(({ parts }) => parts.includes(name)))) {
+        throw new BackupError(
+          'target',
+          `${this.#context.target.url} accepted a base backup, but does not list it whole`,
+        );
+      }
       await this.#place?.remember();
-      const tookMs = Math.round(clock.monotonicMs() - startedMs);
-      logger.info('backed up the whole database', {
-        'backup-to': target.url,
-        'size-bytes': sizeBytes,
-        'took-ms': tookMs,
-      });
-      await target.remove(expired(await readCatalogs(target, source.clusterId), clock.wallMs(), keepMs));
-    }).finally(() => {
-      this.#copying = undefined;
     });
   }
 
-  /** A member that does not write learns that the place has backups, in case that it takes over without its disk. */
-  async #learnPlace(): Promise<void> {
-    const { clock, logger, source, target } = this.#options;
-    const place = this.#place;
-    const nowMs = clock.monotonicMs();
-    if (place === undefined || (await place.isKnown())) return;
-    if (nowMs >= this.#warnAtMs) {
-      this.#warnAtMs = Number.POSITIVE_INFINITY;
-      logger.warn('this member sees no backups of its cluster', {
-        'backup-to': target.url,
-        'what-to-do': 'give all members the same place, which all of them can reach',
-      });
-    }
-    if (nowMs < this.#askAtMs) return;
-    // A place that does not respond is asked only once.
-    this.#askAtMs = Number.POSITIVE_INFINITY;
-    try {
-      await place.check(await readCatalogs(target, source.clusterId));
-    } finally {
-      this.#askAtMs = target.mayBeUnmounted ? nowMs : nowMs + askBucketEveryMs;
-    }
+  #findExpired(catalogs: readonly Catalog[], { history, runMs }: Shipping): void {
+    const { clock, keepMs = 30 * dayMs, sizeBytesMax = Number.POSITIVE_INFINITY } = this.#options;
+    const isInProgress = (name: string) => this.#bases.isInProgress(name);
+    const retention = { timelineId: history.id, runMs, wallMs: clock.wallMs(), keepMs, sizeBytesMax, isInProgress };
+    const found = expired(catalogs, retention);
+    this.#expired = found.names.length > 0 || this.#jobs.expiry.problem !== undefined ? found : undefined;
   }
 
-  async #attempt(work: () => Promise<void>): Promise<void> {
-    const { clock, logger, target } = this.#options;
-    try {
-      await work();
-      if (this.#problem !== undefined) logger.info('backups work again', { 'backup-to': target.url });
-      this.#problem = undefined;
-      this.#retry = { atMs: 0, pauseMs: retryMsMin };
-    } catch (error) {
-      if (this.#timer === undefined) return;
-      this.#failures++;
-      const problem = error instanceof Error ? error.message : String(error);
-      const advice = error instanceof BackupError && error.code === 'key' ? { 'what-to-do': keyAdvice } : {};
-      if (problem !== this.#problem) {
-        logger.warn('a backup failed and will be retried', { 'backup-to': target.url, error, ...advice });
-      }
-      this.#problem = problem;
-      const { pauseMs } = this.#retry;
-      this.#retry = { atMs: clock.monotonicMs() + pauseMs, pauseMs: Math.min(2 * pauseMs, retryMsMax) };
-    }
+  async #expire(): Promise<void> {
+    const { target, logger } = this.#context;
+    const { names = [], isShortened } = this.#expired ?? {};
+    this.#expired = undefined;
+    if (names.length === 0) return;
+    await target.remove(names);
+    // They may have failed because the target was full.
+    for (const job of [this.#jobs.ship, this.#jobs.base]) job.wake();
+    if (!isShortened) return;
+    this.#evictions++;
+    logger.warn('the backups have reached their size limit, so the oldest were removed early', {
+      'backup-to': target.url,
+    });
   }
 }

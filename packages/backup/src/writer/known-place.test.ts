@@ -1,7 +1,7 @@
 import { silentLogger } from '@quorate/ports';
 import { describe, expect, it } from 'vitest';
 import { readCatalogs } from '../catalog/catalog.ts';
-import { reachableSpans } from '../catalog/plan.ts';
+import { reachableSpans } from '../catalog/spans.ts';
 import { FolderTarget } from '../target/folder-target.ts';
 import { clusterId, SmallCluster } from '../testdata/small-cluster.ts';
 import type { BackupWriter } from './backup-writer.ts';

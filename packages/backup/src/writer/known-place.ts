@@ -1,36 +1,73 @@
 import { type Disk, DiskError, parentOf } from '@quorate/ports';
 import { readFile, writeDurably } from '@quorate/snapshot';
 import { BackupError } from '../backup-error.ts';
-import type { Catalog } from '../catalog/catalog.ts';
+import { type Catalog, readCatalogs } from '../catalog/catalog.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
+import type { WriterContext } from './shipping.ts';
 
 /** Whoever has deleted the backups of a folder on purpose creates this file in it. */
 const permission = 'begin-anew';
 
+/** How often the other members ask whether a bucket has backups, until they have seen some. Each request costs money. */
+const askBucketEveryMs = 10_000;
+/** A member warns if it has seen none for this long. */
+const unseenMsMax = 600_000;
+
 export interface KnownPlaceOptions {
   readonly disk: Disk;
-  /** The file that remembers the place. Its folder must exist. */
+  /** The file that remembers the target. Its folder must exist. */
   readonly path: string;
 }
 
 /**
- * Remembers that a place has had a cluster's backups. If a folder is empty later, its disk is probably not mounted:
+ * Remembers that a target has had a cluster's backups. If a folder is empty later, its disk is probably not mounted:
  * backups would fill another disk, and be gone once the right one is there again.
  */
 export class KnownPlace {
   readonly #options: KnownPlaceOptions;
   readonly #target: BackupTarget;
-  /** What the file contains if it is about this place and cluster. */
+  /** What the file contains if it is about this target and cluster. */
   readonly #content: string;
   #isKnown: boolean | undefined;
+  readonly #context: WriterContext;
+  #askAtMs = 0;
+  #warnAtMs: number;
 
-  constructor(options: KnownPlaceOptions, target: BackupTarget, clusterId: string) {
+  constructor(options: KnownPlaceOptions, context: WriterContext) {
     this.#options = options;
-    this.#target = target;
-    this.#content = `${clusterId} ${target.url}\n`;
+    this.#context = context;
+    this.#target = context.target;
+    this.#content = `${context.source.clusterId} ${context.target.url}\n`;
+    this.#warnAtMs = context.clock.monotonicMs() + unseenMsMax;
   }
 
-  /** Whether the place has had the cluster's backups. */
+  /** A member that does not write learns that the target has backups, in case that it takes over without its disk. */
+  learn(): void {
+    this.#learn().catch((error) => this.#context.logger.debug('it is not known whether there are backups', { error }));
+  }
+
+  async #learn(): Promise<void> {
+    const { clock, logger, source, target } = this.#context;
+    const nowMs = clock.monotonicMs();
+    if (await this.isKnown()) return;
+    if (nowMs >= this.#warnAtMs) {
+      this.#warnAtMs = Number.POSITIVE_INFINITY;
+      logger.warn('this member sees no backups of its cluster', {
+        'backup-to': target.url,
+        'what-to-do': 'give all members the same backup target, which all of them can reach',
+      });
+    }
+    if (nowMs < this.#askAtMs) return;
+    // A target that does not respond is asked only once.
+    this.#askAtMs = Number.POSITIVE_INFINITY;
+    try {
+      await this.check(await readCatalogs(target, source.clusterId));
+    } finally {
+      this.#askAtMs = target.mayBeUnmounted ? nowMs : nowMs + askBucketEveryMs;
+    }
+  }
+
+  /** Whether the target has had the cluster's backups. */
   async isKnown(): Promise<boolean> {
     const { disk, path } = this.#options;
     this.#isKnown ??= await readFile(disk, path).then(
@@ -44,7 +81,7 @@ export class KnownPlace {
   }
 
   /**
-   * Call it with what the place has. Resolves with whether its backups are gone. Rejects with BackupError `target` if
+   * Call it with what the target has. Resolves with whether its backups are gone. Rejects with BackupError `target` if
    * they probably are on a disk that is not mounted.
    */
   async check(catalogs: readonly Catalog[]): Promise<boolean> {
@@ -53,7 +90,8 @@ export class KnownPlace {
       if (!isKnown) await this.remember();
       return false;
     }
-    if (!isKnown) return false;
+    // Its base backups are damaged or deleted, but it is the right disk.
+    if (!isKnown || catalogs.some(({ changes, damaged }) => changes.length > 1 || damaged.length > 0)) return false;
     if (!this.#target.mayBeUnmounted) return true;
     if (await this.#target.has(permission)) return false;
     throw new BackupError(
@@ -62,7 +100,7 @@ export class KnownPlace {
     );
   }
 
-  /** The place has a complete copy of the database. */
+  /** The target has a complete base backup. */
   async remember(): Promise<void> {
     const { disk, path } = this.#options;
     await writeDurably(disk, parentOf(path), path, Buffer.from(this.#content));

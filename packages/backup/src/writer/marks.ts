@@ -1,76 +1,88 @@
-import { type EntryBlocks, entryKind } from '../piece/entry.ts';
+import type { Clock } from '@quorate/ports';
+import { comparePositions, isBefore, laterOf, type Position } from '../catalog/position.ts';
+import { clockSkewMsMax } from '../catalog/spans.ts';
+import type { TimeMark } from '../piece/segment.ts';
 import type { BackupSource } from '../source/backup-source.ts';
 
 /** From this number of marks on, every other one is dropped. */
 const marksMax = 4096;
 
-/** Changes count as timed if they were seen within this many milliseconds. */
-const timedMsMax = 3000;
+/** The wall clock has been set if it gains or loses more than this on the monotonic one, in milliseconds. */
+const driftMsMax = 1000;
 
-interface Mark {
-  readonly ms: number;
-  readonly revision: number;
-  readonly compactRevision: number;
-  /** When an older revision was last seen, and which; undefined if none was. */
-  readonly before: Seen | undefined;
+interface Mark extends Position {
+  readonly fromMs: number;
+  toMs: number;
+  /** When it was first seen, by the monotonic clock. */
+  readonly seenMs: number;
 }
 
-/** The newest revision at a time. */
-export interface Seen {
-  readonly ms: number;
-  readonly revision: number;
-}
-
-/** Remembers which revisions were the newest and the compacted one at a time, so that it can be restored. */
+/** Remembers which position was the newest at which time. etcd's records have no times of their own. */
 export class Marks {
+  readonly #clock: Pick<Clock, 'wallMs' | 'monotonicMs'>;
   #marks: Mark[] = [];
-  #seen: Seen | undefined;
+  #offsetMs = 0;
 
-  /** When the oldest revision after `after` was seen; undefined if there is none. */
-  firstAfterMs(after: number): number | undefined {
-    return this.#marks.find(({ revision }) => revision > after)?.ms;
-  }
-
-  /** The newest revision that was seen before a time; 0 if there is none. */
-  newestBefore(ms: number): number {
-    return this.#marks.findLast((mark) => mark.ms < ms)?.revision ?? 0;
+  constructor(clock: Pick<Clock, 'wallMs' | 'monotonicMs'>) {
+    this.#clock = clock;
   }
 
   /** Notes where the source is. */
-  note({ revision, compactRevision, seen }: BackupSource, nowMs: number): void {
-    const ms = seen?.toMs ?? nowMs;
-    const [last, before] = [this.#marks.at(-1), this.#seen];
-    this.#seen = { ms: seen?.fromMs ?? nowMs, revision };
-    if (last?.revision === revision && last.compactRevision === compactRevision) return;
-    this.#marks.push({ ms, revision, compactRevision, before });
-    if (this.#marks.length <= marksMax) return;
-    // While the target does not respond, old moments become less exact instead of using more memory.
-    this.#marks = this.#marks.flatMap((mark, index, all) =>
-      index % 2 === 0 ? [{ ...mark, before: (all[index - 1] ?? mark).before }] : [],
-    );
-  }
-
-  /** Adds the marks up to a revision, and the next one if it is the first that follows what is `stored`. */
-  addTo(entries: EntryBlocks, to: number, stored: Seen): void {
-    const first = this.#marks.find(({ revision }) => revision > stored.revision);
-    for (const mark of this.#marks) {
-      const { ms, revision, compactRevision, before } = mark;
-      const followsUnseen = mark === first && (before === undefined || before.revision > stored.revision);
-      const sinceMs = followsUnseen ? stored.ms : (before?.ms ?? ms);
-      const untimed = ms - sinceMs > timedMsMax ? [sinceMs] : [];
-      if (revision > to && (mark !== first || untimed.length === 0)) return;
-      entries.add(entryKind.mark, eightBytes(ms), eightBytes(revision, compactRevision, ...untimed));
+  note({ revision, step = 0, seen }: Pick<BackupSource, 'revision' | 'step' | 'seen'>): void {
+    const [nowMs, seenMs] = [this.#clock.wallMs(), this.#clock.monotonicMs()];
+    const isSteady = Math.abs(nowMs - seenMs - this.#offsetMs) <= driftMsMax;
+    this.#offsetMs = nowMs - seenMs;
+    // A source that is asked had the position before its response, and still had it after the request.
+    const mark = { revision, step, fromMs: seen?.toMs ?? nowMs, toMs: seen?.fromMs ?? nowMs, seenMs };
+    const last = this.#marks.at(-1);
+    const order = last === undefined ? 1 : comparePositions(mark, last);
+    if (last !== undefined && order === 0 && isSteady && Math.abs(mark.toMs - last.toMs) < clockSkewMsMax) {
+      last.toMs = mark.toMs;
+      return;
     }
+    // Another cluster has taken the source's place.
+    if (order < 0) this.#marks = [];
+    this.#marks.push(mark);
+    // While the target does not respond, old times become less exact instead of using more memory.
+    if (this.#marks.length > marksMax) this.#marks = this.#marks.filter((_, index) => index % 2 === 0);
   }
 
-  /** Forgets the marks up to a revision. */
-  forget(to: number): void {
-    this.#marks = this.#marks.filter(({ revision }) => revision > to);
+  /** When the first position after another one was seen, by the monotonic clock; undefined if there is none. */
+  firstSeenAfter(position: Position): number | undefined {
+    return this.#marks.find((mark) => isBefore(position, mark))?.seenMs;
+  }
+
+  /** Forgets the marks that were seen before a time, and returns the newest revision among them, or 0. */
+  forgetOlderThan(monotonicMs: number): number {
+    const old = this.#marks.findLast(({ seenMs }) => seenMs < monotonicMs);
+    if (old !== undefined) this.#marks = this.#marks.slice(this.#marks.indexOf(old));
+    return old?.revision ?? 0;
+  }
+
+  /** Forgets the marks up to a position, except the newest of them, which may still last. */
+  forget(to: Position): void {
+    const index = this.#marks.findLastIndex((mark) => !isBefore(to, mark));
+    if (index > 0) this.#marks = this.#marks.slice(index);
+  }
+
+  /** The marks of a segment. They continue the last one that is stored, which another member may have made. */
+  between(start: Position, end: Position, stored: TimeMark | undefined): TimeMark[] {
+    const marks: TimeMark[] = stored === undefined ? [] : [{ ...stored, fromMs: lastMsOf(stored) }];
+    for (const mark of this.#marks) {
+      if (isBefore(end, mark)) break;
+      // A polled source has no steps.
+      if (mark.revision < start.revision || (mark.step > 0 && isBefore(mark, start))) continue;
+      const { revision, step } = laterOf(start, mark);
+      const previous = marks.at(-1);
+      const previousMs = previous === undefined ? 0 : lastMsOf(previous);
+      const isSetBack = lastMsOf(mark) < previousMs - clockSkewMsMax;
+      const era = (previous?.era ?? 0) + Number(isSetBack);
+      marks.push({ revision, step, fromMs: Math.max(mark.fromMs, isSetBack ? 0 : previousMs), toMs: mark.toMs, era });
+    }
+    return marks;
   }
 }
 
-function eightBytes(...numbers: readonly number[]): Uint8Array {
-  const bytes = Buffer.alloc(8 * numbers.length);
-  for (const [index, number] of numbers.entries()) bytes.writeBigUInt64BE(BigInt(Math.trunc(number)), 8 * index);
-  return bytes;
+export function lastMsOf({ fromMs, toMs }: Pick<TimeMark, 'fromMs' | 'toMs'>): number {
+  return Math.max(fromMs, toMs);
 }

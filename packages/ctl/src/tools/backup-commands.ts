@@ -10,10 +10,15 @@ export interface BackupWorks {
   readonly recover: () => Promise<CommandRun>;
   readonly verify: () => Promise<CommandRun>;
   readonly run: () => Promise<CommandRun>;
+  /** Without it, there is no `backup base`. */
+  readonly base?: () => Promise<CommandRun>;
 }
 
-const atFlag = stringFlag('at', '', 'The moment, such as 2027-01-05T14:02 or "5 minutes ago"; the newest by default');
-const revisionFlag = uintFlag('revision', 0, 'The revision, instead of a moment');
+const pointFlags = [
+  stringFlag('at', '', 'The time, such as 2027-01-05T14:02 or "5 minutes ago"; the newest state by default'),
+  uintFlag('revision', 0, 'The revision, instead of a time'),
+  stringFlag('point', '', 'The id of a recovery point, as restore and list print it'),
+];
 const keyFlags = [
   stringFlag('prefix', '', 'Only keys that begin with this; all keys if it is empty'),
   stringFlag('namespace', '', 'Only the objects of this Kubernetes namespace, and the namespace itself'),
@@ -31,25 +36,25 @@ export function backupCommand(works: BackupWorks): CommandSpec {
   return {
     name: 'backup',
     parameters: '<subcommand>',
-    short: 'Restores any moment from the continuous backups of a cluster',
+    short: 'Point-in-time recovery from the continuous backups of a cluster',
     persistentFlags: [
       stringFlag('from', '', 'Where the backups are: /folder or s3://bucket/prefix; by default, a member is asked'),
-      stringFlag('cluster', '', 'Id of the cluster, if the place has the backups of several'),
+      stringFlag('cluster', '', 'Id of the cluster, if the target has the backups of several'),
       stringFlag('key-file', '', 'File with the key, if the backups are encrypted'),
+      boolFlag('allow-unencrypted', 'With --key-file, also read objects that were stored before the key was set'),
     ],
     subcommands: [
       {
         name: 'list',
-        short: 'Shows which moments can be restored',
+        short: 'Shows which times can be restored',
         formats: ['json', 'simple', 'table', 'yaml'],
         load: works.list,
       },
       {
         name: 'restore',
-        short: 'Creates a data directory with the keys of a moment',
+        short: 'Creates a data directory from a recovery point',
         flags: [
-          atFlag,
-          revisionFlag,
+          ...pointFlags,
           ...(snapshotRestoreCommand.flags ?? []).filter(({ name }) => memberFlags.has(name)),
           uintFlag('bump-revision', bumpRevisionDefault, 'How much to increase the revision, so that watchers notice'),
         ],
@@ -57,10 +62,9 @@ export function backupCommand(works: BackupWorks): CommandSpec {
       },
       {
         name: 'diff',
-        short: 'Shows which keys have changed since a moment',
+        short: 'Shows which keys have changed since a recovery point',
         flags: [
-          atFlag,
-          revisionFlag,
+          ...pointFlags,
           ...keyFlags,
           stringFlag('to', '', 'The end of the comparison; now by default'),
           boolFlag('values', 'Also show how the values differ'),
@@ -70,10 +74,9 @@ export function backupCommand(works: BackupWorks): CommandSpec {
       },
       {
         name: 'recover',
-        short: 'Puts keys back into the running cluster, as they were at a moment',
+        short: 'Puts keys back into the running cluster, as they were at a recovery point',
         flags: [
-          atFlag,
-          revisionFlag,
+          ...pointFlags,
           ...keyFlags,
           boolFlag('overwrite', 'Also replace keys that exist with another value'),
           boolFlag('without-leases', 'Also recover keys whose lease has ended, as keys without a lease'),
@@ -86,6 +89,9 @@ export function backupCommand(works: BackupWorks): CommandSpec {
         short: 'Restores the newest state and compares it with the running cluster',
         load: works.verify,
       },
+      ...(works.base
+        ? [{ name: 'base', short: 'Has a base backup taken now, and waits for it', load: works.base }]
+        : []),
       {
         name: 'run',
         short: 'Backs up a cluster of etcd members, until it is interrupted',
@@ -93,6 +99,7 @@ export function backupCommand(works: BackupWorks): CommandSpec {
         flags: [
           stringFlag('to', '', 'Where the backups go: /folder or s3://bucket/prefix', { required: true }),
           durationFlag('keep', 720 * 3_600_000, 'How far back the cluster can be restored'),
+          stringFlag('size-limit', '', 'Size of the backups, such as 500GiB, above which the oldest are removed early'),
         ],
         load: works.run,
       },

@@ -50,6 +50,8 @@ export class MemberState {
   #backend: Backend;
   /** Resolves when the switch to another database is complete; undefined if none is in progress. */
   #replaced: Promise<void> | undefined;
+  /** The index of the old database, while the store has not switched yet. */
+  #replacedIndex = 0;
   /** Resolves when the current defragmentation has ended, successfully or not. */
   #defragmented: Promise<void> | undefined;
 
@@ -138,6 +140,11 @@ export class MemberState {
 
   get backend(): Backend {
     return this.#backend;
+  }
+
+  /** The index of the last entry in the store. It lags `consistentIndex` while a leader's snapshot is being loaded. */
+  get storeIndex(): number {
+    return this.store.backend === this.#backend ? this.consistentIndex.index : this.#replacedIndex;
   }
 
   /** Size of the database file in bytes, as it counts towards the quota. */
@@ -242,6 +249,7 @@ export class MemberState {
       restored.restore(opened);
       return opened;
     });
+    this.#replacedIndex = this.consistentIndex.index;
     Object.assign(this.consistentIndex, { index: restored.index, term: restored.term, confState: restored.confState });
     this.#backend = backend;
     this.lessor.restore(backend);

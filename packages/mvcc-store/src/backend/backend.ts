@@ -70,6 +70,8 @@ export class Backend {
   stateListener: StateListener | undefined;
   /** Called with each record of a key as it is written: the record's key and value. It must not change them. */
   recordListener: ((key: Uint8Array, value: Uint8Array) => void) | undefined;
+  /** Called with each value that is written to the bucket `meta`, such as the revision of a compaction. */
+  metaListener: ((key: Uint8Array, value: Uint8Array) => void) | undefined;
   readonly #options: BackendOptions;
   readonly #clock: Clock;
   readonly #batchIntervalMs: number;
@@ -184,7 +186,8 @@ export class Backend {
     this.bucket(name).put(key, value);
     this.#bytes += key.length + value.length;
     if (name === 'key') this.recordListener?.(key, value);
-    else if (name !== 'meta') this.stateListener?.(name, key, value);
+    else if (name === 'meta') this.metaListener?.(key, value);
+    else this.stateListener?.(name, key, value);
     this.#noteOperation();
   }
 

@@ -43,7 +43,7 @@ export class Backups {
     this.#seen.add(member.id);
     member.state.store.onRestore(() => this.forgottenAt.push(revisionNow()));
     new BackupWriter({
-      source: new DatabaseSource({ clusterId: '000000000000c1a5', store: member.state.store, clock }),
+      source: new DatabaseSource({ clusterId: '000000000000c1a5', store: member.state.store, log: member }),
       target: this.#seenBy(life),
       clock,
       copyEveryMs,

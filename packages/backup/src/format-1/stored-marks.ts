@@ -1,10 +1,11 @@
-import { entryKind, readEntries } from '../piece/entry.ts';
+import { entryKind, readEntries, readNumber } from '../piece/entry.ts';
 import { decodePiece, type PieceFormat } from '../piece/piece.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
 
 export interface StoredMark {
   readonly ms: number;
   readonly revision: number;
+  readonly compactRevision: number;
   /** Set if the revisions since the last mark were made at unknown times after this one. */
   readonly untimedSinceMs: number | undefined;
 }
@@ -28,15 +29,15 @@ export class StoredMarks {
       for (const { kind, key, value } of readEntries(block)) {
         if (kind !== entryKind.mark) continue;
         const untimedSinceMs = value.length > 16 ? readNumber(value, 16) : undefined;
-        marks.push({ ms: readNumber(key, 0), revision: readNumber(value, 0), untimedSinceMs });
+        marks.push({
+          ms: readNumber(key, 0),
+          revision: readNumber(value, 0),
+          compactRevision: readNumber(value, 8),
+          untimedSinceMs,
+        });
       }
     }
     this.#read.set(name, marks);
     return marks;
   }
-}
-
-/** Reads a number of eight bytes. */
-export function readNumber(bytes: Uint8Array, at: number): number {
-  return Number(new DataView(bytes.buffer, bytes.byteOffset, bytes.length).getBigUint64(at));
 }

@@ -1,0 +1,58 @@
+import { setTimeout } from 'node:timers/promises';
+import { type Catalog, readCatalogs, timeText } from '@quorate/backup';
+import { currentTimelines, isFormat1, newestKnown, pointId, requestBase, shortIdOf } from '@quorate/backup/internal';
+import { type CommandContext, CtlError, exitCode } from '@quorate/ctl/extend';
+import { backupPlace, chosenCluster, explained } from './backup-place.ts';
+
+/** The writer reads its notes every 15 s. It counts as absent if it stores no part for this long, in milliseconds. */
+const silentMsMax = 90_000;
+const listEveryMs = 2000;
+
+/** `backup base`: leaves a request in the target, and waits until the writer has stored a base backup after it. */
+export function takeBaseBackup(context: CommandContext): Promise<void> {
+  const { io } = context;
+  return explained(async () => {
+    const { target } = await backupPlace(context);
+    const before = chosenTimeline(await readCatalogs(target, chosenCluster(context).clusterId), target.url);
+    const { history } = before;
+    const request = await requestBase(target, history, Date.now());
+    io.stderr.write('Waiting for the writer, which looks for requests every 15 seconds\n');
+    for (let [parts, partMs] = [before.unfinished.length, performance.now()]; !io.interrupted.aborted; ) {
+      await setTimeout(listEveryMs);
+      const now = (await readCatalogs(target, history.clusterId)).find((each) => each.history.id === history.id);
+      const base = now?.copies.findLast(({ runMs }) => runMs >= newestKnown(before).runMs);
+      const isNew = base !== undefined && !before.copies.some(({ parts: [first] }) => first === base.parts[0]);
+      // One that was under way before the request leaves the request there.
+      const isServed = !now?.notes.includes(request) || performance.now() - partMs > silentMsMax;
+      if (isNew && isServed) {
+        const point = pointId({ ...base.position, timeline: shortIdOf(history) });
+        io.stdout.write(
+          `Stored a base backup of revision ${base.revision}: recovery point ${point} of ${timeText(base.atMs)}\n`,
+        );
+        return;
+      }
+      if (now?.unfinished.length !== parts) [parts, partMs] = [now?.unfinished.length ?? 0, performance.now()];
+      if (performance.now() - partMs <= silentMsMax) continue;
+      const hint = 'The log of the leader, or of backup run, says why. The request stays in the target.';
+      throw new CtlError(exitCode.error, `no base backup has arrived in ${target.url}`, hint);
+    }
+    throw new CtlError(exitCode.error, 'interrupted');
+  });
+}
+
+function chosenTimeline(catalogs: readonly Catalog[], url: string): Catalog {
+  const clusterIds = [...new Set(catalogs.map(({ history }) => history.clusterId))];
+  if (clusterIds.length > 1) {
+    throw new CtlError(
+      exitCode.badArguments,
+      `${url} has several clusters: choose one of ${clusterIds.join(', ')} with --cluster`,
+    );
+  }
+  // Of two timelines with one cluster id, the one that was written last is still in use.
+  const [catalog] = currentTimelines(catalogs).toSorted((a, b) => newestKnown(b).atMs - newestKnown(a).atMs);
+  if (catalog === undefined)
+    throw new CtlError(exitCode.error, `${url} has no backups yet; the first begins with a base backup`);
+  if (isFormat1(catalog.history))
+    throw new CtlError(exitCode.error, 'the writer is of an earlier release, which takes no requests');
+  return catalog;
+}

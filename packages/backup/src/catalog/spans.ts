@@ -1,0 +1,113 @@
+import { BackupError } from '../backup-error.ts';
+import { type Catalog, type Changes, type Copy, newestKnown } from './catalog.ts';
+import { isFormat1, shortIdOf } from './names.ts';
+import { isBefore, laterOf, type Position, pointId } from './position.ts';
+
+/** Clocks of members may differ by this many milliseconds. A larger difference is a step of the clock. */
+export const clockSkewMsMax = 3000;
+
+/** A span of revisions and time to which a cluster can be restored. */
+export interface Span {
+  readonly fromMs: number;
+  readonly toMs: number;
+  readonly fromRevision: number;
+  readonly toRevision: number;
+}
+
+/** A base backup and all that follows it without a gap. Every position from `from` to `to` can be restored. */
+export interface Window {
+  readonly from: Position;
+  readonly to: Position;
+  /** Oldest first. */
+  readonly copies: readonly [Copy, ...Copy[]];
+  /** Those that end at `from` or later, in the catalog's order. */
+  readonly changes: readonly Changes[];
+  /** When `to` was last known to be the newest position, by the wall clock and by the writers' running time. */
+  readonly atMs: number;
+  readonly runMs: number;
+}
+
+/**
+ * What can be restored of a timeline, oldest first. Restores, `list`, the gauge and verification all rely on this one
+ * function.
+ */
+export function windowsOf({ copies, changes }: Catalog): readonly Window[] {
+  const windows: Window[] = [];
+  let next = 0;
+  for (let index = 0, first = copies[0]; first !== undefined; first = copies[index]) {
+    const from = first.position;
+    const included: Changes[] = [];
+    let [to, { atMs, runMs }] = [from, first];
+    for (let segment = changes[next]; segment && !isBefore(to, segment.start); segment = changes[++next]) {
+      if (isBefore(segment.end, from)) continue;
+      included.push(segment);
+      if (isBefore(to, segment.end) || (!isBefore(segment.end, to) && segment.runMs >= runMs)) {
+        [atMs, runMs] = [segment.toMs, segment.runMs];
+      }
+      to = laterOf(to, segment.end);
+    }
+    const later: Copy[] = [];
+    for (let copy = copies[++index]; copy && !isBefore(to, copy.position); copy = copies[++index]) later.push(copy);
+    windows.push({ from, to, copies: [first, ...later], changes: included, atMs, runMs });
+  }
+  return windows;
+}
+
+/** The spans of a timeline that can be restored, oldest first. Between two there is a gap, or the clock was set back. */
+export function reachableSpans(catalog: Catalog): readonly Span[] {
+  return windowsOf(catalog).flatMap(spansOf);
+}
+
+export function spansOf({ from, to, copies: [base], changes, atMs }: Window): readonly Span[] {
+  const spans: Span[] = [];
+  let [fromMs, fromRevision, lastMs, reached] = [base.atMs, from.revision, base.atMs, from];
+  for (const segment of changes) {
+    if (segment.runMs < base.runMs || isBefore(segment.end, reached)) continue;
+    const mostMs = Math.max(lastMs, segment.mostMs);
+    if (segment.toMs < lastMs - clockSkewMsMax) {
+      spans.push({ fromMs, toMs: mostMs, fromRevision, toRevision: Math.max(fromRevision, segment.after) });
+      [fromMs, fromRevision] = [segment.toMs, segment.to];
+    }
+    [lastMs, reached] = [segment.toMs, segment.end];
+  }
+  return [...spans, { fromMs, toMs: Math.max(fromMs, atMs), fromRevision, toRevision: to.revision }];
+}
+
+/**
+ * The newest timeline of a cluster, followed by others that were still written after it had begun. Those are of another
+ * cluster with the same id.
+ */
+export function currentTimelines([newest, ...others]: readonly Catalog[]): readonly Catalog[] {
+  if (newest === undefined) return [];
+  const rivals = others.filter((catalog) => {
+    // During an upgrade, members of both releases write in turn.
+    const sinceMs = isFormat1(catalog.history) ? newestKnown(newest).atMs : newest.history.begunMs;
+    return catalog.copies.length > 0 && newestKnown(catalog).atMs > sinceMs + clockSkewMsMax;
+  });
+  return [newest, ...rivals];
+}
+
+/** The id of the last recovery point in a window. */
+export function lastPointOf({ history }: Catalog, { to }: Window): string {
+  return pointId({ ...to, timeline: shortIdOf(history) });
+}
+
+/** Why something cannot be restored, with what can. */
+export function unreachable(what: string, catalogs: readonly Catalog[]): BackupError {
+  const spans = catalogs.toReversed().flatMap(reachableSpans);
+  const texts = spans.map(
+    ({ fromMs, toMs, fromRevision, toRevision }) =>
+      `${timeText(fromMs)} to ${timeText(toMs)} (revisions ${fromRevision} to ${toRevision})`,
+  );
+  const lack =
+    catalogs.length === 0
+      ? 'there are none; if there were some, check that their disk is mounted'
+      : 'there is no complete base backup yet';
+  const reach = texts.length === 0 ? lack : `they reach ${texts.join(', ')}`;
+  return new BackupError('unreachable', `no backup has ${what}: ${reach}`);
+}
+
+/** A time as messages and tables show it. */
+export function timeText(ms: number): string {
+  return new Date(ms).toISOString().replace(/\.\d+Z$/, 'Z');
+}

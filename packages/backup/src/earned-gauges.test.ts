@@ -1,0 +1,143 @@
+import { describe, expect, it } from 'vitest';
+import { readCatalogs } from './catalog/catalog.ts';
+import { reachableSpans } from './catalog/spans.ts';
+import { LoggedCluster } from './testdata/logged-cluster.ts';
+
+const second = 1000;
+const minute = 60 * second;
+const hour = 60 * minute;
+
+describe('a wall clock', () => {
+  it('that is set back delays nothing, and a time that it shows twice is refused with the choices', async () => {
+    const cluster = await LoggedCluster.create();
+    const { clock } = cluster;
+    const writer = cluster.start();
+    await cluster.write(30);
+    const [atMs, { content }] = [clock.wallMs(), cluster];
+    await cluster.write(30);
+    clock.jumpWall(-hour);
+    await cluster.write(30);
+    const [earlierMs, later] = [clock.wallMs(), cluster.content];
+    await cluster.write(30);
+    expect(writer.status.missingMs).toBeLessThan(10 * second);
+    expect((await cluster.restore()).revision).toBeGreaterThan(cluster.store.revision - 10);
+    expect((await cluster.restore({ atMs })).content).toEqual(content);
+    expect((await cluster.restore({ atMs: earlierMs })).content).toEqual(later);
+    const spans = (await readCatalogs(cluster.target)).flatMap(reachableSpans);
+    for (const ms of [atMs, earlierMs]) expect(spans.some(({ fromMs, toMs }) => fromMs <= ms && ms <= toMs)).toBe(true);
+    await clock.advance(hour);
+    await expect(cluster.restore({ atMs })).rejects.toMatchObject({ code: 'ambiguous' });
+  });
+
+  it('that is a year ahead for a while expires nothing, and stops no base backup', async () => {
+    const cluster = await LoggedCluster.create();
+    const { clock, target } = cluster;
+    cluster.start({ copyEveryMs: minute, keepMs: hour });
+    await cluster.write(150);
+    const bases = target.named('/bases/');
+    clock.jumpWall(365 * 24 * hour);
+    await cluster.write(70);
+    clock.jumpWall(-365 * 24 * hour);
+    expect(target.named('/bases/')).toEqual(expect.arrayContaining(bases));
+    const count = target.named('/bases/').length;
+    await cluster.write(70);
+    const [atMs, { content }] = [clock.wallMs(), cluster];
+    await cluster.write(70);
+    expect(target.named('/bases/').length).toBeGreaterThanOrEqual(count + 2);
+    expect(await cluster.restore({ atMs })).toMatchObject({ content, untimed: undefined });
+  });
+});
+
+it('changes that no base backup leads to count as missing, and get one', async () => {
+  const cluster = await LoggedCluster.create({ processBytes: 100_000 });
+  const { clock, target } = cluster;
+  target.onPut = (name) => (name.includes('/bases/') ? 2 * minute : 20 * second);
+  const writer = cluster.start();
+  await clock.advance(30 * second);
+  await cluster.write(40, 1000);
+  cluster.compact();
+  await clock.advance(90 * second);
+  expect(target.named('/bases/')).toHaveLength(1);
+  expect(writer.status.missingMs).toBeGreaterThan(100 * second);
+  await expect(cluster.restore()).rejects.toThrow(/newest known write \(revision 41\) cannot be restored.*--point/);
+  await clock.advance(4 * minute);
+  expect(writer.status).toMatchObject({ missingMs: 0, savedRevision: 41, restarts: 1 });
+  expect((await cluster.restore()).content).toEqual(cluster.content);
+});
+
+it('a role is stored as soon as a key, and is missing until then', async () => {
+  const cluster = await LoggedCluster.create();
+  const writer = cluster.start();
+  await cluster.clock.advance(5 * second);
+  cluster.setRole('reader');
+  await cluster.clock.advance(4 * second);
+  expect(writer.status.missingMs).toBeGreaterThan(0);
+  await cluster.clock.advance(4 * second);
+  expect(writer.status.missingMs).toBe(0);
+  expect((await cluster.restore()).content).toEqual(['authRoles/reader']);
+});
+
+describe('a clean stop', () => {
+  it.each([0, 20])('stores the last write, after %i s of work', async (seconds) => {
+    const cluster = await LoggedCluster.create();
+    const writer = cluster.start();
+    await cluster.write(seconds);
+    cluster.put('last', 'write');
+    const flushed = writer.flush(5 * second);
+    await cluster.clock.advance(100);
+    expect(await flushed).toBe(true);
+    expect((await cluster.restore()).content).toEqual(cluster.content);
+  });
+
+  it('does not wait for a target that hangs', async () => {
+    const cluster = await LoggedCluster.create();
+    const writer = cluster.start();
+    await cluster.write(10);
+    cluster.target.onPut = () => hour;
+    const flushed = writer.flush(5 * second);
+    await cluster.clock.advance(5 * second);
+    expect(await flushed).toBe(false);
+  });
+});
+
+describe('verification', () => {
+  async function verified(change: (cluster: LoggedCluster, stop: () => void) => unknown) {
+    const cluster = await LoggedCluster.create();
+    const writer = cluster.start();
+    await cluster.write(20);
+    cluster.setRole('reader');
+    await cluster.clock.advance(10 * second);
+    await change(cluster, () => writer.stop());
+    const verifier = cluster.startVerifier();
+    await cluster.clock.runUntil(() => verifier.status.failures > 0 || verifier.status.verifiedMs !== undefined, hour);
+    return { cluster, verifier, problem: verifier.status.problem };
+  }
+
+  it('passes if all is well', async () => {
+    expect((await verified(() => {})).problem).toBeUndefined();
+  });
+
+  it('fails if the backups lag', async () => {
+    const { problem } = await verified((cluster, stop) => [stop(), cluster.put('unsaved', '')]);
+    expect(problem).toContain('the backups are behind');
+  });
+
+  it('fails for a role that the backups lack, and passes after the base backup that it asks for', async () => {
+    const { cluster, verifier, problem } = await verified(({ store }) => {
+      store.backend.bucket('authRoles').put(Buffer.from('unnoticed'), Buffer.of(1));
+      store.backend.put('meta', Buffer.from('something to commit'), Buffer.of(1));
+    });
+    expect(problem).toBe('the backup has other roles than the cluster');
+    await cluster.write(200);
+    expect(verifier.status.problem).toBeUndefined();
+    expect((await cluster.restore()).content).toContain('authRoles/unnoticed');
+  });
+
+  it('finds a changed byte, so that the listing no longer promises it and a base backup follows', async () => {
+    const { cluster, verifier, problem } = await verified(({ target }) => target.flip(target.named('/segments/')[2]));
+    expect(problem).toContain('is damaged');
+    await cluster.write(200);
+    expect(verifier.status.problem).toBeUndefined();
+    expect((await readCatalogs(cluster.target)).flatMap(reachableSpans)).toHaveLength(2);
+  });
+});

@@ -1,0 +1,90 @@
+import type { Catalog, Changes, Copy } from '../catalog/catalog.ts';
+import type { RestorePlan } from '../catalog/plan.ts';
+import { reachableSpans, type Span } from '../catalog/spans.ts';
+import type { PointAtTime } from '../restore/point-at-time.ts';
+import type { StoredMarks } from './stored-marks.ts';
+
+/** Changes of this many milliseconds before a time may always be left out. */
+const exactMs = 1000;
+
+/**
+ * The recovery point at a time. Format 1 has no positions for users, roles and leases, only the times of its segments.
+ * So the step of a point is the time up to which those count, or 0 for all at its revision.
+ */
+export async function format1PointAt(catalog: Catalog, marks: StoredMarks, atMs: number): Promise<PointAtTime[]> {
+  const span = reachableSpans(catalog).find(({ fromMs, toMs }) => fromMs <= atMs && atMs <= toMs);
+  if (span === undefined) return [];
+  let newest = span.fromRevision;
+  const segments = catalog.changes.filter(({ fromMs, after, to }) => fromMs <= atMs && to > after);
+  // Those that end before this time need not be read.
+  for (const { name, to, toMs } of segments) {
+    if (toMs <= atMs) newest = Math.max(newest, to);
+    else for (const { ms, revision } of await marks.of(name)) if (ms <= atMs) newest = Math.max(newest, revision);
+  }
+  const revision = Math.min(newest, span.toRevision);
+  const untimed = await untimedAfter(catalog, marks, revision, atMs);
+  return [{ position: { revision, step: Math.trunc(atMs) }, isObserved: untimed === undefined, untimed }];
+}
+
+/** The changes that follow a revision, if they may be from before a time although no mark says so. */
+async function untimedAfter(
+  { changes }: Catalog,
+  marks: StoredMarks,
+  revision: number,
+  atMs: number,
+): Promise<Span | undefined> {
+  const segment = changes.find(({ after, to }) => after <= revision && revision < to);
+  // The point does not need this segment, so it must not fail because of it.
+  const stored = segment === undefined ? [] : await marks.of(segment.name).catch(() => []);
+  const inDoubt = stored.filter(
+    ({ revision: its, untimedSinceMs = atMs }) => its > revision && untimedSinceMs + exactMs < atMs,
+  );
+  const [fromMs, last] = [inDoubt[0]?.untimedSinceMs, inDoubt.at(-1)];
+  if (fromMs === undefined || last === undefined) return undefined;
+  return { fromMs, toMs: last.ms, fromRevision: revision + 1, toRevision: last.revision };
+}
+
+/** Finds the newest copy from which a revision can be reached, and the changes after it; undefined if there is none. */
+export function planFormat1(catalog: Catalog, revision: number, step: number): RestorePlan | undefined {
+  const untilMs = step || Number.POSITIVE_INFINITY;
+  // A later copy at the same revision has later users and leases.
+  const copies = catalog.copies.filter((copy) => copy.revision <= revision).toReversed();
+  for (const copy of [...copies.filter(({ atMs }) => atMs <= untilMs), ...copies]) {
+    const changes = chain(catalog, copy, revision, untilMs);
+    if (Math.max(copy.revision, changes.at(-1)?.to ?? 0) >= revision) return { copy, changes };
+  }
+  return undefined;
+}
+
+/**
+ * The changes that continue from a copy as far as a revision, or as far as they go. Segments without a new revision
+ * have changes of leases and users. Those from before the copy are left out, and so are those from after `untilMs`.
+ */
+function chain({ changes }: Catalog, { revision: from, atMs }: Copy, to: number, untilMs: number): readonly Changes[] {
+  const chosen: Changes[] = [];
+  const sorted = changes.toSorted((a, b) => a.after - b.after || a.fromMs - b.fromMs);
+  for (let [at, reached] = [0, from]; ; ) {
+    let best: Changes | undefined;
+    for (let next = sorted[at]; next !== undefined && next.after <= reached; next = sorted[++at]) {
+      if (next.to > (best?.to ?? reached)) best = next;
+      const isNews = next.fromMs >= atMs && next.fromMs <= untilMs;
+      if (next.after === reached && next.to === reached && isNews) chosen.push(next);
+    }
+    if (best === undefined || reached >= to) return chosen;
+    chosen.push(best);
+    reached = best.to;
+  }
+}
+
+/** The revision up to which history was compacted at a revision; 0 if the plan's segments do not tell. */
+export async function format1Compaction(
+  { changes }: RestorePlan,
+  marks: StoredMarks,
+  revision: number,
+): Promise<number> {
+  for (const { name } of changes.toReversed()) {
+    const mark = (await marks.of(name)).findLast((each) => each.revision <= revision);
+    if (mark !== undefined) return mark.compactRevision;
+  }
+  return 0;
+}

@@ -1,0 +1,90 @@
+import { DamagedObjectError } from '../backup-error.ts';
+import type { Changes } from '../catalog/catalog.ts';
+import { type History, isFormat1 } from '../catalog/names.ts';
+import { comparePositions, type Position } from '../catalog/position.ts';
+import type { LogStamp } from '../source/backup-source.ts';
+import type { BackupTarget } from '../target/backup-target.ts';
+import { decodePiece, type PieceFormat } from './piece.ts';
+
+/**
+ * The first block of a segment, as JSON. The other blocks have entries. The first record repeats the last one of the
+ * segment before, so that a restore notices if they do not belong together.
+ */
+export interface Summary {
+  /** Repeats the name, which is not authenticated. */
+  readonly timelineId: string;
+  readonly start: Position;
+  readonly end: Position;
+  /** In order. The first repeats the last one of the segment before. */
+  readonly marks: readonly TimeMark[];
+  /** In order. The first is the one in effect at `start`. */
+  readonly compactions: readonly Compaction[];
+  readonly gaps: readonly StateGap[];
+  readonly stamp?: LogStamp | undefined;
+  /** For a polled cluster, the SHA-256 of the leases at `end`. */
+  readonly stateHash?: string | undefined;
+}
+
+/** A position was the newest one from one reading of the wall clock to another. */
+export interface TimeMark extends Position {
+  readonly fromMs: number;
+  readonly toMs: number;
+  /** Rises whenever the clock was set back. Within an era, times only rise. */
+  readonly era: number;
+}
+
+/** At this position, history was compacted up to a revision. */
+export interface Compaction extends Position {
+  readonly compactRevision: number;
+}
+
+/** The users, roles and leases between two positions are not known, for instance because the member restarted. */
+export interface StateGap {
+  readonly start: Position;
+  readonly end: Position;
+  /** Whether they are known again at `end`. */
+  readonly isClosed: boolean;
+}
+
+export interface OpenSegment {
+  /** Undefined in format 1. */
+  readonly summary: Summary | undefined;
+  readonly blocks: AsyncIterable<Uint8Array>;
+}
+
+/** Reads the segments of a timeline. */
+export class SegmentReader {
+  readonly #target: BackupTarget;
+  readonly #format: Omit<PieceFormat, 'random'>;
+  readonly #history: History;
+
+  constructor(target: BackupTarget, format: Omit<PieceFormat, 'random'>, history: History) {
+    this.#target = target;
+    this.#format = format;
+    this.#history = history;
+  }
+
+  async open({ name, start, end }: Changes): Promise<OpenSegment> {
+    const blocks = decodePiece(await this.#target.get(name), this.#format, name);
+    if (isFormat1(this.#history)) return { summary: undefined, blocks };
+    const summary = parseSummary((await blocks.next()).value);
+    const isItself =
+      summary?.timelineId === this.#history.id &&
+      comparePositions(summary.start, start) === 0 &&
+      comparePositions(summary.end, end) === 0;
+    if (!isItself) throw new DamagedObjectError(name, 'does not contain what its name says');
+    return { summary, blocks };
+  }
+}
+
+export function encodeSummary(summary: Summary): Uint8Array {
+  return Buffer.from(JSON.stringify(summary));
+}
+
+function parseSummary(block: Uint8Array): Summary | undefined {
+  try {
+    return JSON.parse(Buffer.from(block).toString());
+  } catch {
+    return undefined;
+  }
+}

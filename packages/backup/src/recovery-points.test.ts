@@ -1,0 +1,145 @@
+import { describe, expect, it } from 'vitest';
+import { readCatalogs } from './catalog/catalog.ts';
+import { EncryptionKey } from './piece/encryption-key.ts';
+import { LoggedCluster } from './testdata/logged-cluster.ts';
+import { clusterId } from './testdata/small-cluster.ts';
+
+const second = 1000;
+const minute = 60 * second;
+const billion = 1_000_000_000;
+
+/** A role exists at a time, and is gone soon after. No key is written in between. */
+async function passingRole() {
+  const cluster = await LoggedCluster.create();
+  const { clock } = cluster;
+  cluster.start();
+  await cluster.write(10);
+  cluster.setRole('reader');
+  await clock.advance(2 * second);
+  const [atMs, { content }] = [clock.wallMs(), cluster];
+  await clock.advance(second);
+  cluster.setRole('reader', false);
+  await clock.advance(40 * second);
+  return { cluster, atMs, content };
+}
+
+describe('a recovery point', () => {
+  it('gives every member the same roles, also after segments were merged', async () => {
+    const { cluster, atMs, content } = await passingRole();
+    const first = await cluster.restore({ atMs });
+    expect(first.content).toEqual(content);
+    expect(content).toContain('authRoles/reader');
+    const segments = cluster.target.named('/segments/');
+    await cluster.write(11 * 60);
+    expect(cluster.target.named('/segments/')).not.toContain(segments[1]);
+    expect((await cluster.restore({ point: first.point })).content).toEqual(content);
+    expect(await cluster.restore({ atMs })).toMatchObject({ content, point: first.point });
+  });
+
+  it('is asked for if a revision had several states', async () => {
+    const { cluster, content } = await passingRole();
+    const error = await cluster.restore({ revision: 11 }).catch((failure) => failure);
+    expect(error).toMatchObject({ code: 'ambiguous' });
+    const choices: string[] = error.message.match(/[\da-f]{8}-11-\d+/g);
+    const contents = await Promise.all(choices.map(async (point) => (await cluster.restore({ point })).content));
+    expect(contents).toEqual([cluster.content, content, cluster.content]);
+    expect(await cluster.restore({ revision: 10 })).toMatchObject({ revision: 10, newest: { revision: 11 } });
+  });
+
+  it('is not in doubt because the member restarted at its revision', async () => {
+    const cluster = await LoggedCluster.create();
+    const writer = cluster.start();
+    await cluster.write(20);
+    await cluster.clock.advance(10 * second);
+    writer.stop();
+    cluster.appliedIndex += 2;
+    cluster.restart();
+    cluster.start();
+    await cluster.clock.advance(10 * second);
+    expect(await cluster.restore({ revision: 21 })).toMatchObject({ content: cluster.content, hasExactState: true });
+  });
+
+  it('says so if the roles of its revision were lost in a crash', async () => {
+    const cluster = await LoggedCluster.create();
+    const writer = cluster.start();
+    await cluster.write(20);
+    writer.stop();
+    cluster.setRole('unseen');
+    await cluster.write(10);
+    cluster.restart();
+    cluster.start();
+    await cluster.write(20);
+    expect(await cluster.restore({ revision: 25 })).toMatchObject({ hasExactState: false });
+    const later = await cluster.restore({ revision: 40 });
+    expect(later.hasExactState).toBe(true);
+    expect(later.content).toContain('authRoles/unseen');
+  });
+});
+
+describe('restores of restores', () => {
+  it('never take revisions back, and a late member gets the same one', async () => {
+    const original = await LoggedCluster.create();
+    const writer = original.start();
+    await original.write(20);
+    await original.clock.advance(10 * second);
+    writer.stop();
+    const first = await original.restore({ revision: 15, bumpRevision: billion });
+    expect(first.cluster.store.revision).toBe(billion + 15);
+    first.cluster.start();
+    await first.cluster.write(20);
+    const again = await original.restore({ revision: 5, bumpRevision: billion });
+    expect(again.cluster.store.revision).toBe(2 * billion + 5);
+    const late = await original.restore({ point: `${first.point}+${first.raise}`, bumpRevision: billion });
+    expect(late.cluster.store.revision).toBe(billion + 15);
+  });
+
+  it('with the same revisions are told apart', async () => {
+    const original = await LoggedCluster.create();
+    const writer = original.start();
+    await original.write(20);
+    await original.clock.advance(10 * second);
+    writer.stop();
+    const { cluster } = await original.restore({ revision: 5 });
+    await cluster.clock.advance(minute);
+    cluster.start();
+    await cluster.write(20);
+    await cluster.clock.advance(10 * second);
+    await expect(original.restore({ revision: 15 })).rejects.toThrow(/more than once; choose one with --point: .*; /);
+    expect((await original.restore()).content).toEqual(cluster.content);
+  });
+});
+
+it.each([
+  ['one after the other', true],
+  ['at the same time', false],
+])('two clusters with one id and the same last write are not mixed: %s', async (_, stopsFirst) => {
+  const one = await LoggedCluster.create();
+  const other = await LoggedCluster.create({ beside: one });
+  const writer = one.start();
+  one.put('of one', '');
+  other.put('of the other', '');
+  for (const cluster of [one, other]) cluster.put('same', 'value');
+  await one.clock.advance(20 * second);
+  if (stopsFirst) writer.stop();
+  other.start();
+  other.put('more', '');
+  await one.clock.advance(2 * minute);
+  const catalogs = await readCatalogs(one.target, clusterId);
+  const contents = catalogs.map(async ({ history }) => (await one.restore({ timeline: history.id.slice(-8) })).content);
+  expect(await Promise.all(contents)).toEqual([other.content, one.content]);
+  if (!stopsFirst) await expect(one.restore()).rejects.toMatchObject({ code: 'ambiguous' });
+});
+
+it('an unencrypted object is refused if there is a key, unless that is allowed', async () => {
+  const cluster = await LoggedCluster.create();
+  const key = EncryptionKey.parse(Buffer.alloc(32, 7));
+  const writer = cluster.start();
+  await cluster.write(10);
+  writer.stop();
+  await expect(cluster.restore({ key })).rejects.toThrow('is not encrypted');
+  expect((await cluster.restore({ key, allowsUnencrypted: true })).revision).toBeGreaterThan(1);
+  // A key that is set later begins a timeline that is encrypted as a whole.
+  cluster.start({ key });
+  await cluster.clock.advance(10 * second);
+  expect((await cluster.restore({ key })).content).toEqual(cluster.content);
+});

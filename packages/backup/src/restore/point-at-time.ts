@@ -1,0 +1,60 @@
+import type { Catalog } from '../catalog/catalog.ts';
+import { isBefore, type Position } from '../catalog/position.ts';
+import { type Span, type Window, windowsOf } from '../catalog/spans.ts';
+import type { SegmentReader, TimeMark } from '../piece/segment.ts';
+import { lastMsOf } from '../writer/marks.ts';
+
+/** Changes of this many milliseconds before a time may always be left out. */
+const exactMs = 1000;
+/** Changes count as timed if they were seen within this many milliseconds. */
+const timedMsMax = 3000;
+
+export interface PointAtTime {
+  readonly position: Position;
+  /** False if no writer read the clock around that time: none ran, or the clock jumped over it. */
+  readonly isObserved: boolean;
+  /** The revisions that follow, if they may be from before the time. */
+  readonly untimed: Span | undefined;
+}
+
+/** The positions of a timeline at a time. There are several if the clock was set back and showed that time again. */
+export async function pointsAt(catalog: Catalog, reader: SegmentReader, atMs: number): Promise<readonly PointAtTime[]> {
+  const byEra = new Map<string, PointAtTime>();
+  for (const window of windowsOf(catalog)) {
+    const before = byEra.size;
+    for (const segment of window.changes.filter(({ fromMs, mostMs }) => fromMs <= atMs && atMs <= mostMs)) {
+      const { marks = [] } = (await reader.open(segment)).summary ?? {};
+      for (const [index, mark] of marks.entries()) {
+        const point = pointOf(mark, marks[index + 1], atMs);
+        if (point === undefined || isBefore(mark, window.from)) continue;
+        const id = `${window.from.revision} ${mark.era} ${point.isObserved}`;
+        // Two members may have written at once. The one that saw more by then is nearer to the truth.
+        if (isBefore(byEra.get(id)?.position ?? { revision: 0, step: 0 }, point.position)) byEra.set(id, point);
+      }
+    }
+    const base = byEra.size === before ? baseAt(window, atMs) : undefined;
+    if (base !== undefined) byEra.set(`${window.from.revision}`, base);
+  }
+  return [...byEra.values()];
+}
+
+function pointOf(mark: TimeMark, following: TimeMark | undefined, atMs: number): PointAtTime | undefined {
+  const next = following?.era === mark.era ? following : undefined;
+  if (atMs < mark.fromMs || (next === undefined ? atMs > lastMsOf(mark) : atMs >= next.fromMs)) {
+    // Before the clock was set back, the position lasted until the next reading.
+    const isLast = following !== undefined && next === undefined && atMs >= mark.fromMs;
+    if (!isLast || atMs > lastMsOf(mark) + exactMs) return undefined;
+  }
+  const position = { revision: mark.revision, step: mark.step };
+  if (next === undefined || atMs <= mark.toMs + exactMs || next.fromMs - mark.toMs <= timedMsMax) {
+    return { position, isObserved: true, untimed: undefined };
+  }
+  const untimed = { fromMs: mark.toMs, toMs: next.fromMs, fromRevision: mark.revision + 1, toRevision: next.revision };
+  return { position, isObserved: false, untimed: next.revision > mark.revision ? untimed : undefined };
+}
+
+/** A window begins with its base backup, before any mark that follows it is stored. */
+function baseAt({ from, copies: [base] }: Window, atMs: number): PointAtTime | undefined {
+  const isNear = base.atMs <= atMs && atMs <= base.atMs + exactMs;
+  return isNear ? { position: from, isObserved: true, untimed: undefined } : undefined;
+}

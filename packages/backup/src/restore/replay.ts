@@ -1,0 +1,138 @@
+import type { Database, WriteTransaction } from '@quorate/bbolt';
+import { KeyValue, LeaseRecord, mainOf, revisionKey } from '@quorate/protocol';
+import type { Pace } from '@quorate/sharing';
+import { BackupError, DamagedObjectError } from '../backup-error.ts';
+import { isFormat1 } from '../catalog/names.ts';
+import { isBefore, laterOf, type Position } from '../catalog/position.ts';
+import { Format1StateReplay } from '../format-1/state-replay.ts';
+import { entryKind, readEntries } from '../piece/entry.ts';
+import type { SegmentReader, StateGap } from '../piece/segment.ts';
+import { markCompacted, scheduledCompactionOf } from './compaction-marks.ts';
+import type { FoundMoment } from './moment.ts';
+import { RecordReplay } from './record-replay.ts';
+import { StateReplay, textOf } from './state-replay.ts';
+
+/** Records are added in order, so that their pages can be filled. The number is etcd's. */
+const fillPercent = 0.9;
+/** The time to live of a lease that began and ended unseen, in seconds. */
+const unseenLeaseSeconds = 60;
+
+export interface ReplayOptions {
+  readonly found: FoundMoment;
+  /** History up to this revision is removed. A base backup may have removed more. */
+  readonly compactRevision: number;
+  readonly reader: SegmentReader;
+  readonly pace: Pace | undefined;
+  /** Gets the stored bytes of the segments read so far, and the memory in use. An error that it throws ends the work. */
+  readonly onProgress: (doneBytes: number, memoryBytes: number) => void;
+}
+
+export interface Replayed {
+  /** The positions from `first` to `last` at which users, roles, leases or alarms differ from those before. */
+  readonly states: readonly [Position, ...Position[]];
+  /** False if those are from an earlier position than the keys. */
+  readonly hasExactState: boolean;
+  readonly keyCount: number;
+  readonly keyBytes: number;
+  readonly removedBytes: number;
+}
+
+/** Brings the database of a base backup to a recovery point. */
+export async function replay(database: Database, options: ReplayOptions): Promise<Replayed> {
+  const { found, reader, pace, onProgress } = options;
+  const { copy, changes } = found.plan;
+  const { last } = found;
+  const write = async <Result>(work: (transaction: WriteTransaction) => Result): Promise<Result> => {
+    await pace?.pause();
+    await database.commitCapacity();
+    using transaction = database.beginWrite();
+    transaction.createBucketIfMissing('key').fillPercent = fillPercent;
+    const result = work(transaction);
+    // Commits become durable in order, and the last one is awaited.
+    transaction.commit().catch(() => {});
+    return result;
+  };
+  const baseCompaction = await write(scheduledCompactionOf);
+  // A base backup of a polled cluster, or of format 1, is a little newer than its name says.
+  if (baseCompaction > last.revision)
+    throw new DamagedObjectError(copy.parts[0] ?? '', 'was compacted while it was taken');
+  const compactRevision = Math.max(baseCompaction, options.compactRevision);
+  const records = new RecordReplay(copy.revision, compactRevision);
+  while (await write((transaction) => records.visitBase(transaction.createBucketIfMissing('key')))) {
+    onProgress(0, records.latest.byteLength);
+  }
+
+  const state = new StateReplay(copy.position, last);
+  const format1 = isFormat1(found.catalog.history) ? new Format1StateReplay() : undefined;
+  let isOver = false;
+  const applyBlock = (transaction: WriteTransaction, block: Uint8Array): void => {
+    const keys = transaction.createBucketIfMissing('key');
+    for (const entry of readEntries(block)) {
+      if (entry.kind === entryKind.record) {
+        if (mainOf(entry.key) <= last.revision) records.add(keys, entry.key, entry.value);
+        else isOver ||= records.revision === last.revision;
+      } else if (format1 === undefined) state.apply(transaction, entry);
+      else if (!isOver && entry.kind === entryKind.end) format1.complete(transaction);
+      else if (!isOver) format1.apply(transaction, entry);
+    }
+  };
+  let gap: StateGap | undefined;
+  let [doneBytes, reached] = [0, copy.position];
+  for (const segment of changes) {
+    const { summary, blocks } = await reader.open(segment);
+    for await (const block of blocks) await write((transaction) => applyBlock(transaction, block));
+    await write((transaction) => state.endSegment(transaction, segment.end));
+    const gaps = summary?.gaps.filter(({ start, end }) => isBefore(reached, end) && isBefore(start, last)) ?? [];
+    gap = gaps.findLast(({ start }) => isBefore(start, found.first)) ?? gap;
+    if (gaps.some((each) => !isBefore(each.start, found.first) && isWithin(last, each))) gap = gaps.at(-1);
+    reached = laterOf(reached, segment.end);
+    doneBytes += segment.sizeBytes;
+    onProgress(doneBytes, records.latest.byteLength);
+  }
+  if (records.revision !== last.revision) {
+    throw new BackupError('damaged', `the segments have no records after revision ${records.revision}`);
+  }
+
+  const isPolled = changes.some(({ kind }) => kind === 'polled');
+  const isInGap = gap !== undefined && isWithin(last, gap);
+  await write((transaction) => {
+    if (format1 === undefined && (isInGap || isPolled)) addMissingLeases(transaction, records, state);
+    if (compactRevision > 0) markCompacted(transaction, compactRevision);
+    // etcd 3.5 compacts the newest record too if it is a deletion, and a raised revision is counted from that record.
+    const cursor = transaction.createBucketIfMissing('key').cursor();
+    if (last.revision > 1 && !(cursor.last() && mainOf(cursor.key) === last.revision)) {
+      transaction.createBucketIfMissing('key').put(revisionKey(last.revision, 0), new Uint8Array(0));
+    }
+  });
+  await database.flushed();
+  // Within a gap, the first state of a revision is the one that ends the gap.
+  const first = gap !== undefined && !isInGap ? laterOf(found.first, gap.end) : found.first;
+  return {
+    states: [first, ...state.changedAt.filter((position) => isBefore(first, position))],
+    hasExactState: !isInGap && (changes.at(-1) ?? copy).authRevision === copy.authRevision,
+    keyCount: records.latest.size,
+    keyBytes: records.keyBytes,
+    removedBytes: records.removedBytes,
+  };
+}
+
+/** Whether the state at a position after a gap's start is unknown. */
+function isWithin(position: Position, { end, isClosed }: StateGap): boolean {
+  return isBefore(position, end) || !isClosed;
+}
+
+/** A key whose lease does not exist would never expire. */
+function addMissingLeases(transaction: WriteTransaction, { latest }: RecordReplay, { laterLeases }: StateReplay): void {
+  const [keys, leases] = [transaction.createBucketIfMissing('key'), transaction.createBucketIfMissing('lease')];
+  for (const { main, sub } of latest) {
+    const { lease: id } = KeyValue.decode(keys.get(revisionKey(main, sub)) ?? new Uint8Array(0));
+    if (id === 0n) continue;
+    const key = Buffer.alloc(8);
+    key.writeBigInt64BE(id);
+    if (leases.get(key) !== undefined) continue;
+    leases.put(
+      key,
+      laterLeases.get(textOf(key)) ?? LeaseRecord.encode(LeaseRecord.create({ id, ttl: unseenLeaseSeconds })),
+    );
+  }
+}

@@ -1,0 +1,148 @@
+import { createHash } from 'node:crypto';
+import { Database } from '@quorate/bbolt';
+import { pause } from '@quorate/ports';
+import { BackupError } from '../backup-error.ts';
+import { type Catalog, readCatalogs } from '../catalog/catalog.ts';
+import { type History, shortIdOf } from '../catalog/names.ts';
+import { isBefore, type Position, pointId } from '../catalog/position.ts';
+import { windowsOf } from '../catalog/spans.ts';
+import { EntryBlocks, entryKind, readEntries } from '../piece/entry.ts';
+import { restorePoint } from '../restore/restore-backup.ts';
+import { textOf } from '../restore/state-replay.ts';
+import { addWholeState } from '../source/state-journal.ts';
+import type { BackupVerifierOptions } from './backup-verifier.ts';
+import { reportDamage, requestBase, storeCheck } from './checks.ts';
+import { compareRecords } from './compare-records.ts';
+
+/** How long the backups may lag behind this member, or the member behind the backups, in milliseconds. */
+const lagMsMax = 60_000;
+/** The pause between two listings while it waits, which is about as long as changes wait to be stored. */
+const listEveryMs = 8000;
+
+const bucketTitles: Readonly<Record<string, string>> = {
+  alarm: 'alarms',
+  auth: 'authentication settings',
+  authRoles: 'roles',
+  authUsers: 'users',
+  lease: 'leases',
+};
+
+/**
+ * Restores the position that the member has now, once it is stored, and compares keys, users, roles and leases. Rejects
+ * with BackupError, and leaves notes that make the writer take a base backup if that would help.
+ */
+export async function restoreAndCompare(
+  options: BackupVerifierOptions,
+  history: History,
+  isStopped: () => boolean,
+): Promise<{ readonly revision: number; readonly atMs: number }> {
+  const { target, store, disk, clock, folder, requireSpace } = options;
+  const timeline = shortIdOf(history);
+  const present = await presentState(options);
+  if (present !== undefined) await untilStored(options, history, present.position);
+  const damaged = new Map<string, BackupError>();
+  await disk.removeTree(folder);
+  requireSpace();
+  try {
+    const restored = await restorePoint({
+      ...options,
+      ...(present === undefined ? { timeline } : { point: pointId({ ...present.position, timeline }) }),
+      dataDirectory: folder,
+      isTemporary: true,
+      turns: store.sharing.turns,
+      onDamage: (error, name) => damaged.set(name, error),
+      onProgress: () => {
+        if (isStopped()) throw new BackupError('unreachable', 'the member is stopping');
+        requireSpace();
+      },
+    });
+    // An older base backup has helped out, but the next damage would not be survived.
+    for (const error of damaged.values()) throw error;
+    const { revision } = restored;
+    await untilApplied(options, revision);
+    const database = await Database.open({ disk, path: `${restored.snapDirectory}/db` });
+    try {
+      await compareRecords(database, store, revision);
+      if (present !== undefined && restored.hasExactState) await compareState(database, present.hashes, options);
+    } finally {
+      await database.close();
+    }
+    if (!restored.hasExactState && present !== undefined) {
+      throw new BackupError('unreachable', `the backups lack the users, roles and leases of revision ${revision}`);
+    }
+    const atMs = clock.wallMs();
+    await storeCheck(target, (await catalogOf(options, history)) ?? { history, checks: [] }, revision, atMs);
+    return { revision, atMs };
+  } catch (error) {
+    const isWrong = error instanceof BackupError && (error.code === 'different' || error.code === 'damaged');
+    await reportDamage(target, history, [...damaged.keys()]).catch(() => {});
+    if (isWrong) await requestBase(target, history, clock.wallMs()).catch(() => {});
+    throw error;
+  } finally {
+    await disk.removeTree(folder);
+  }
+}
+
+async function presentState({ source }: BackupVerifierOptions) {
+  const view = await source?.openWithState?.();
+  if (view === undefined) return undefined;
+  try {
+    const entries = new EntryBlocks();
+    await view.addState(entries, true);
+    return { position: { revision: view.revision, step: view.step ?? 0 }, hashes: hashesOf(entries) };
+  } finally {
+    view.close();
+  }
+}
+
+async function catalogOf({ target, clusterId }: BackupVerifierOptions, { id }: History): Promise<Catalog | undefined> {
+  return (await readCatalogs(target, clusterId)).find(({ history }) => history.id === id);
+}
+
+async function untilStored(options: BackupVerifierOptions, history: History, position: Position): Promise<void> {
+  const { clock } = options;
+  for (const endMs = clock.monotonicMs() + lagMsMax; ; await pause(clock, listEveryMs)) {
+    const catalog = await catalogOf(options, history);
+    const to = catalog && windowsOf(catalog).at(-1)?.to;
+    if (to !== undefined && !isBefore(to, position)) return;
+    if (clock.monotonicMs() < endMs) continue;
+    const newest =
+      to === undefined ? 'nothing can be restored' : `the newest recovery point is at revision ${to.revision}`;
+    throw new BackupError(
+      'unreachable',
+      `the backups are behind: the cluster had revision ${position.revision} a minute ago, and ${newest}`,
+    );
+  }
+}
+
+/** Waits until this member has applied a revision that the leader has backed up. */
+async function untilApplied({ clock, store }: BackupVerifierOptions, revision: number): Promise<void> {
+  for (const endMs = clock.monotonicMs() + lagMsMax; store.revision < revision; await pause(clock, 100)) {
+    if (clock.monotonicMs() <= endMs) continue;
+    throw new BackupError('different', `this member is at revision ${store.revision}, and the backup at ${revision}`);
+  }
+}
+
+async function compareState(database: Database, wanted: ReadonlyMap<string, string>, { store }: BackupVerifierOptions) {
+  using transaction = database.beginRead();
+  const entries = new EntryBlocks();
+  await store.sharing.turns.pace().run(addWholeState(entries, transaction));
+  for (const [bucket, hash] of hashesOf(entries)) {
+    if (wanted.get(bucket) === hash) continue;
+    throw new BackupError('different', `the backup has other ${bucketTitles[bucket]} than the cluster`);
+  }
+}
+
+/** The hash of each bucket of a whole state. */
+function hashesOf(entries: EntryBlocks): ReadonlyMap<string, string> {
+  const hashes = new Map<string, ReturnType<typeof createHash>>();
+  let hash = createHash('sha256');
+  for (const block of entries.finish()) {
+    for (const { kind, key, value } of readEntries(block)) {
+      if (kind === entryKind.bucket) hash = createHash('sha256');
+      if (kind === entryKind.bucket) hashes.set(textOf(key), hash);
+      else hash.update(`${key.length} ${value.length} `).update(key).update(value);
+    }
+  }
+  return new Map([...hashes].map(([bucket, each]) => [bucket, each.digest('hex')]));
+}

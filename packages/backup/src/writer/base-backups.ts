@@ -1,0 +1,128 @@
+import type { Copy } from '../catalog/catalog.ts';
+import { baseFolder, partName } from '../catalog/names.ts';
+import { encodePiece } from '../piece/piece.ts';
+import type { Coverage } from './audit.ts';
+import type { Shipping, WriterContext } from './shipping.ts';
+
+/** Size of a part before it is compressed, in bytes. It is held in memory. */
+const partBytes = 16 * 1024 * 1024;
+/** Least size of a block within a part, in bytes. */
+const blockBytes = 1024 * 1024;
+
+/**
+ * A restore reads a base backup and the changes since. Another one is due when these are this many times the database,
+ * and at least this many bytes. Base backups then add a third to what is stored.
+ */
+const changesPerDatabase = 3;
+const changesBytesMin = 16 * 1024 * 1024;
+
+export interface BaseBackupOptions {
+  readonly everyMs: number;
+  readonly sizeBytesMax: number;
+}
+
+/** Takes base backups, and says when one is due. */
+export class BaseBackups {
+  readonly #context: WriterContext;
+  readonly #options: BaseBackupOptions;
+  /** The folders of the last two, unless they failed. A listing may show them as unfinished. */
+  #folders: readonly string[] = [];
+  /** Requests that were served. A target may refuse to remove them. */
+  #served: readonly string[] = [];
+  #restUntilMs = 0;
+
+  constructor(context: WriterContext, options: BaseBackupOptions) {
+    this.#context = context;
+    this.#options = options;
+  }
+
+  isInProgress(name: string): boolean {
+    return this.#folders.some((folder) => name.startsWith(folder));
+  }
+
+  /** Why one is due, for the log; undefined if none is. */
+  reasonFor(shipping: Shipping, coverage: Coverage): string | undefined {
+    const { base, isComplete, hasNewDamage, requests } = coverage;
+    if (base === undefined || !isComplete) return 'no base backup leads to the newest changes';
+    if (base.authRevision !== shipping.tail.authRevision) return 'users or roles have changed';
+    if (requests.some((name) => !this.#served.includes(name))) return 'it was requested';
+    if (this.#context.clock.monotonicMs() < this.#restUntilMs) return undefined;
+    if (hasNewDamage) return 'the target has a damaged object';
+    if (shipping.runMs - base.runMs >= this.#options.everyMs) return 'the last one is old';
+    return this.#isOutgrown(base, shipping, coverage) ? 'much has changed since the last one' : undefined;
+  }
+
+  #isOutgrown(base: Copy, { shippedBytes }: Shipping, coverage: Coverage): boolean {
+    const { sizeBytes = base.rawBytes } = this.#context.source;
+    const changesBytes = coverage.changesBytes + shippedBytes - coverage.shippedBytes;
+    // Changes can only expire once a base backup follows them.
+    if (coverage.sizeBytes > this.#options.sizeBytesMax && changesBytes > sizeBytes) return true;
+    const bytesMax = Math.max(changesBytesMin, changesPerDatabase * sizeBytes);
+    return changesBytes > bytesMax || base.rawBytes > sizeBytes + bytesMax;
+  }
+
+  /** Stores a base backup in parts, and returns the name of the last one, with which it counts. */
+  async take(shipping: Shipping, { requests }: Coverage, reason: string): Promise<string> {
+    const { source, target, format, marks, clock, logger, writer } = this.#context;
+    const startedMs = clock.monotonicMs();
+    const { end, authRevision } = shipping.tail;
+    const { revision, step = revision === end.revision ? end.step : 0, chunks } = await source.copy();
+    marks.note(source);
+    const facts = { position: { revision, step }, runMs: shipping.runMs, atMs: clock.wallMs(), authRevision };
+    const folder = baseFolder(shipping.history, facts, writer);
+    const names: string[] = [];
+    let sizeBytes = 0;
+    this.#folders = [...this.#folders.slice(-1), folder];
+    try {
+      for await (const { blocks, isLast } of inParts(chunks)) {
+        const part = await encodePiece(blocks, format);
+        const rawBytes = blocks.reduce((sum, { length }) => sum + length, 0);
+        const name = partName(folder, { number: names.length, rawBytes, sizeBytes: part.length, isLast });
+        names.push(name);
+        await target.put(name, part);
+        sizeBytes += part.length;
+      }
+    } catch (error) {
+      this.#folders = this.#folders.slice(0, -1);
+      // In a full target, they would keep the changes out. The last part goes first, in case that it has arrived.
+      if (names.length > 0) await target.remove(names.reverse()).catch(() => {});
+      throw error;
+    }
+    const tookMs = Math.round(clock.monotonicMs() - startedMs);
+    this.#restUntilMs = clock.monotonicMs() + tookMs;
+    this.#served = requests;
+    if (requests.length > 0) await target.remove(requests).catch(() => {});
+    const fields = { 'backup-to': target.url, 'size-bytes': sizeBytes, 'took-ms': tookMs, reason };
+    logger.info('backed up the whole database', fields);
+    return names.at(-1) ?? '';
+  }
+}
+
+async function* inParts(
+  chunks: AsyncIterable<Uint8Array>,
+): AsyncGenerator<{ readonly blocks: readonly Uint8Array[]; readonly isLast: boolean }> {
+  let blocks: Uint8Array[] = [];
+  for await (const block of inBlocks(chunks)) {
+    if (blocks.length * blockBytes >= partBytes) {
+      yield { blocks, isLast: false };
+      blocks = [];
+    }
+    blocks.push(block);
+  }
+  yield { blocks, isLast: true };
+}
+
+/** Joins small chunks to blocks. */
+async function* inBlocks(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  let waiting: Uint8Array[] = [];
+  let length = 0;
+  for await (const chunk of chunks) {
+    waiting.push(chunk);
+    length += chunk.length;
+    if (length < blockBytes) continue;
+    yield waiting.length === 1 ? chunk : Buffer.concat(waiting);
+    waiting = [];
+    length = 0;
+  }
+  yield Buffer.concat(waiting);
+}

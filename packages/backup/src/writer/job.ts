@@ -1,0 +1,76 @@
+import type { Clock, Logger } from '@quorate/ports';
+import { BackupError } from '../backup-error.ts';
+
+const keyAdvice =
+  'name the key file that these backups were made with (--backup-key-file, or --key-file of backup run); a new key needs a new folder or prefix';
+
+export interface JobOptions {
+  /** What it does, for the log. */
+  readonly name: string;
+  /** The pause after the first failure and the longest one, in milliseconds. */
+  readonly pauseMsMin: number;
+  readonly pauseMsMax: number;
+  readonly clock: Pick<Clock, 'monotonicMs'>;
+  readonly logger: Pick<Logger, 'info' | 'warn'>;
+  readonly targetUrl: string;
+}
+
+/** Work on a target that runs once at a time, and backs off while it fails. One job's failure does not delay another. */
+export class Job {
+  failures = 0;
+  /** Why the last run failed; undefined if it succeeded. */
+  problem: string | undefined;
+  /** Resolves when the current run has ended; undefined if there is none. */
+  running: Promise<void> | undefined;
+  readonly #options: JobOptions;
+  #notBeforeMs = 0;
+  #pauseMs: number;
+  #isStopped = false;
+
+  constructor(options: JobOptions) {
+    this.#options = options;
+    this.#pauseMs = options.pauseMsMin;
+  }
+
+  get isReady(): boolean {
+    return this.running === undefined && this.#options.clock.monotonicMs() >= this.#notBeforeMs;
+  }
+
+  /** Runs `work`, unless a run is under way, and resolves when the run has ended. Never rejects. */
+  run(work: () => Promise<void>): Promise<void> {
+    this.running ??= this.#attempt(work).finally(() => {
+      this.running = undefined;
+    });
+    return this.running;
+  }
+
+  /** Ends the pause, because the cause of the failure may be gone. */
+  wake(): void {
+    this.#notBeforeMs = 0;
+  }
+
+  /** From now on, failures are not reported: the database may be closed. */
+  stop(): void {
+    this.#isStopped = true;
+  }
+
+  async #attempt(work: () => Promise<void>): Promise<void> {
+    const { name, clock, logger, targetUrl, pauseMsMin, pauseMsMax } = this.#options;
+    const fields = { 'backup-to': targetUrl, job: name };
+    try {
+      await work();
+      if (this.problem !== undefined) logger.info('backups work again', fields);
+      this.problem = undefined;
+      this.#pauseMs = pauseMsMin;
+    } catch (error) {
+      if (this.#isStopped) return;
+      this.failures++;
+      const problem = error instanceof Error ? error.message : String(error);
+      const advice = error instanceof BackupError && error.code === 'key' ? { 'what-to-do': keyAdvice } : {};
+      if (problem !== this.problem) logger.warn('a backup failed and will be retried', { ...fields, error, ...advice });
+      this.problem = problem;
+      this.#notBeforeMs = clock.monotonicMs() + this.#pauseMs;
+      this.#pauseMs = Math.min(2 * this.#pauseMs, pauseMsMax);
+    }
+  }
+}

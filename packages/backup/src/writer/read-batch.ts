@@ -1,0 +1,111 @@
+import { createHash } from 'node:crypto';
+import type { SegmentFacts } from '../catalog/names.ts';
+import { isBefore, type Position } from '../catalog/position.ts';
+import { addPosition, type Entry, EntryBlocks, entryKind, lastRecordIn } from '../piece/entry.ts';
+import type { Compaction, Summary, TimeMark } from '../piece/segment.ts';
+import type { BackupSource, SourceView } from '../source/backup-source.ts';
+import type { Marks } from './marks.ts';
+
+/** The end of what is stored, as far as the next segment depends on it. */
+export interface Tail extends Pick<Summary, 'end' | 'stamp' | 'stateHash'> {
+  readonly mark: TimeMark | undefined;
+  readonly compactRevision: number;
+  /** Whether users, roles and leases at `end` are stored. */
+  readonly hasState: boolean;
+  readonly lastRecord: Entry | undefined;
+  readonly authRevision: number;
+}
+
+/** The content of a segment. */
+export interface Batch {
+  readonly summary: Omit<Summary, 'timelineId'>;
+  readonly blocks: readonly Uint8Array[];
+  readonly kind: SegmentFacts['kind'];
+  readonly tail: Tail;
+  /** Whether it contains everything that the source had. */
+  readonly isComplete: boolean;
+}
+
+/** Reads the changes after what is stored, as many as fit into a segment; undefined if some have been compacted. */
+export async function readBatch(source: BackupSource, marks: Marks, tail: Tail): Promise<Batch | undefined> {
+  const start = tail.end;
+  const hasAllChanges = () => tail.hasState && source.hasStateAfter?.(start) === true;
+  const isExact = hasAllChanges();
+  const view = await ((!isExact && source.openWithState?.(start.revision)) || source.open(start.revision));
+  try {
+    marks.note(source);
+    const entries = new EntryBlocks();
+    if (tail.lastRecord !== undefined) entries.add(entryKind.record, tail.lastRecord.key, tail.lastRecord.value);
+    const revision = await view.addRecords(entries, start.revision);
+    if (revision === undefined) return undefined;
+    if (tail.lastRecord === undefined && revision === start.revision) await view.addNewest(entries);
+    const isComplete = revision === view.revision;
+    const end = { revision, step: isComplete ? (view.step ?? 0) : 0 };
+    const state =
+      isExact && hasAllChanges()
+        ? { end, compactions: source.addStateChanges?.(entries, start, end) ?? [], isKnown: true, hash: undefined }
+        : isComplete && !isExact
+          ? await addWholeState(entries, source, view, tail)
+          : { end, compactions: [], isKnown: false, hash: undefined };
+    const hasGap = !(isExact && state.isKnown) && isBefore(start, state.end);
+    const blocks = entries.finish();
+    const summary = {
+      start,
+      end: state.end,
+      marks: marks.between(start, state.end, tail.mark).map((mark) => settled(mark, state.end, view)),
+      compactions: [{ ...start, compactRevision: tail.compactRevision }, ...state.compactions],
+      gaps: hasGap ? [{ start, end: state.end, isClosed: state.isKnown }] : [],
+      stamp: source.stamp?.() ?? tail.stamp,
+      stateHash: state.hash,
+    };
+    const kind = view.step === undefined ? 'polled' : hasGap ? 'gap' : 'exact';
+    const next = tailOf(summary, lastRecordIn(blocks), source.authRevision ?? 0);
+    return { summary, blocks, kind, isComplete, tail: hasGap ? next : { ...next, hasState: tail.hasState } };
+  } finally {
+    view.close();
+  }
+}
+
+export function tailOf(summary: Batch['summary'], lastRecord: Entry | undefined, authRevision: number): Tail {
+  const { end, stamp, stateHash, marks, compactions, gaps } = summary;
+  const compactRevision = compactions.at(-1)?.compactRevision ?? 0;
+  const hasState = gaps.at(-1)?.isClosed ?? true;
+  return { end, stamp, stateHash, mark: marks.at(-1), compactRevision, hasState, lastRecord, authRevision };
+}
+
+interface AddedState {
+  readonly end: Position;
+  readonly compactions: readonly Compaction[];
+  readonly isKnown: boolean;
+  readonly hash: string | undefined;
+}
+
+/** For a source whose single changes are not known. One that is polled takes a step whenever its state differs. */
+async function addWholeState(
+  entries: EntryBlocks,
+  source: BackupSource,
+  view: SourceView,
+  tail: Tail,
+): Promise<AddedState> {
+  const { revision, compactRevision = source.compactRevision } = view;
+  const state = new EntryBlocks();
+  await view.addState(state, true);
+  const blocks = state.finish();
+  let [{ step }, hash]: [Pick<SourceView, 'step'>, string | undefined] = [view, undefined];
+  if (step === undefined) {
+    const hasher = createHash('sha256').update(`${source.authRevision} ${compactRevision}`);
+    hash = blocks.reduce((sum, block) => sum.update(block), hasher).digest('hex');
+    step = revision > tail.end.revision ? 1 : tail.end.step + Number(hash !== tail.stateHash);
+  }
+  const end = { revision, step };
+  if (!isBefore(tail.end, end)) return { end, compactions: [], isKnown: true, hash };
+  addPosition(entries, end);
+  entries.append(blocks);
+  const isCompacted = compactRevision > tail.compactRevision;
+  return { end, compactions: isCompacted ? [{ ...end, compactRevision }] : [], isKnown: true, hash };
+}
+
+/** The marks of a polled source have no steps. Those at the last revision get the state that was read with it. */
+function settled(mark: TimeMark, end: Position, view: SourceView): TimeMark {
+  return view.step === undefined && mark.step === 0 && mark.revision === end.revision ? { ...mark, ...end } : mark;
+}
