@@ -11,6 +11,7 @@ const versioned = [
   'apps/ctl/src/program-works.ts',
   'deploy/helm/quorate/Chart.yaml',
   'deploy/kubernetes/quorate.yaml',
+  'docs/kubernetes.md',
 ];
 
 const readVersion = () => JSON.parse(readFileSync(join(root, 'apps/server/package.json'), 'utf8')).version;

@@ -5,38 +5,17 @@
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 
-if [ "${1:-}" != --inside ]; then
-  work=$(realpath "$1")
-  # Namespaces do not cover control groups: a folder, or one for each controller.
-  group=quorate-e2e-$$
-  hierarchies=(/sys/fs/cgroup/*/)
-  [ ! -e /sys/fs/cgroup/cgroup.controllers ] || hierarchies=(/sys/fs/cgroup/)
-  mkdir -p "${hierarchies[@]/%/$group}"
-  for file in cpuset.cpus cpuset.mems; do
-    [ ! -d /sys/fs/cgroup/cpuset ] || cat "/sys/fs/cgroup/cpuset/$file" >"/sys/fs/cgroup/cpuset/$group/$file"
-  done
-  unshare --mount --net --pid --uts --ipc --fork --kill-child --mount-proc --propagation private \
-    "$here/node.sh" --inside "$group" "$work" "${@:2}" &
-  trap 'kill -KILL $!' INT TERM
-  status=0
-  wait $! || status=$?
-  for folder in "${hierarchies[@]/%/$group}"; do
-    while [ -d "$folder" ]; do find "$folder" -depth -type d -exec rmdir {} + 2>/dev/null || sleep 0.2; done
-  done
-  exit $status
-fi
+[ -n "${SANDBOX_GROUP:-}" ] || exec "$here/../sandbox.sh" "$here/node.sh" "$(realpath "$1")" "${@:2}"
 
-group=$2 work=$3 plugins=$4 quorate=$5
-shift 5
+group=$SANDBOX_GROUP work=$1 plugins=$2 quorate=$3
+shift 3
 mount --make-rshared /
-mount -t tmpfs tmpfs /run
 mkdir -p "$work"/{log,kubelet,volumes,containerd,cni,certificates} /run/lock
 mount --bind "$work/log" /var/log
 hostname node
 
 # The node's address, and a default route for programs that look for the address there. Nothing answers behind it.
 address=10.77.0.1
-ip link set lo up
 ip link add node type bridge
 ip address add $address/24 dev node
 ip link set node up

@@ -1,0 +1,34 @@
+#!/usr/bin/env bash
+# Follows docs/kubernetes.md with the real kubeadm, kubelet and containerd, on up to three machines that are namespaces.
+# Usage: kubeadm.sh [new-cluster] [switch]      Each story takes about ten minutes.
+# Needs root on Linux, a built repository, micromamba, and Debian's buildah, containerd, runc and
+# containernetworking-plugins. After a failure, the machines' logs are kept.
+set -euo pipefail
+cd "$(dirname "$0")/../.."
+export PATH=$PWD/node_modules/.bin:$PATH CNI_PATH=${CNI_PATH:-/usr/lib/cni}
+[ $# != 0 ] || set -- new-cluster switch
+
+fail() {
+  echo "kubeadm.sh: $1" >&2
+  exit 1
+}
+
+[ "$(id -u)" = 0 ] || fail 'needs root'
+for program in micromamba buildah containerd ctr runc curl ss "$CNI_PATH/bridge"; do
+  command -v "$program" >/dev/null || fail "needs $program"
+done
+for story in "$@"; do
+  [[ $story =~ ^(new-cluster|switch)$ ]] || fail "the stories are new-cluster and switch, not $story"
+done
+
+work=$(mktemp -d)
+for each in older=1.33.4 newer=1.34.3; do
+  micromamba create --yes --quiet --prefix "$work/conda-${each%=*}" --override-channels --channel conda-forge \
+    kubernetes-{server,client}="${each#*=}" >/dev/null
+  ln -s "conda-${each%=*}/bin" "$work/${each%=*}"
+done
+tools/e2e/sandbox.sh tools/e2e/kubeadm/images.sh "$work" "$(npm run --silent real-etcd -- 3.5)" "$work"/{older,newer}
+for story in "$@"; do
+  tools/e2e/sandbox.sh "tools/e2e/kubeadm/$story.sh" "$work" || fail "$story failed; see $work/$story/node*/var/log"
+done
+rm -rf "$work"

@@ -1,0 +1,48 @@
+#!/usr/bin/env bash
+# Builds all images that the stories need into FOLDER/images, without a registry.
+# Usage: sandbox.sh images.sh FOLDER ETCD-3.5-PROGRAMS KUBERNETES-PROGRAMS…
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+work=$1 etcd=$2
+shift 2
+rm -rf "$work/images"
+mkdir -p "$work/images"
+# Buildah keeps a cache there.
+mount -t tmpfs tmpfs /var/lib
+
+build() { buildah --root "$work/buildah" --runroot "$work/buildah-run" --storage-driver vfs "$@" >/dev/null; }
+
+# Usage: save NAME ARGUMENTS-OF-BUILD…
+save() {
+  build build --quiet --network host --format docker --tag "$1" "${@:2}"
+  build push --quiet "$1" "docker-archive:$work/images/${1//[\/:]/-}.tar:$1"
+  build rmi "$1"
+}
+
+# Usage: wrap NAME INSTRUCTION PROGRAM…
+wrap() {
+  local root=$work/root
+  rm -rf "$root"
+  mkdir -p "$root/usr/local/bin"
+  cp "${@:3}" "$root/usr/local/bin"
+  # ldd does not show the loader of a program that needs no library. That of sleep is the same.
+  { ldd "$3" || true; ldd "$(command -v sleep)"; } 2>/dev/null | grep -o '/[^ ]*' | sort -u |
+    xargs cp -L --parents --target-directory="$root"
+  printf 'FROM scratch\nCOPY . /\nENV PATH=/usr/local/bin\n%s\n' "$2" >"$work/Containerfile"
+  save "$1" --file "$work/Containerfile" "$root"
+}
+
+# The Containerfile's first stage needs Node's image. Its two commands run here, and the other stages use the result.
+node scripts/executables.mjs --output "$work/executable" >/dev/null
+deploy/container/root-filesystem.sh "$work/executable/quorate" "$work/stage/image"
+sed '/ AS build$/,/^$/d' deploy/container/Containerfile >"$work/Containerfile"
+save "localhost/quorate/etcd:$(deploy/container/image-name.sh etcd | sed -n '1s/.*://p')" \
+  --file "$work/Containerfile" --target etcd --build-context "build=$work/stage" "$work/stage"
+
+wrap localhost/pause:latest 'ENTRYPOINT ["sleep", "infinity"]' "$(command -v sleep)"
+wrap localhost/kubernetes/etcd:3.5.21-0 '' "$etcd"/{etcd,etcdctl}
+for programs in "$@"; do
+  for name in kube-apiserver kube-controller-manager kube-scheduler; do
+    wrap "localhost/kubernetes/$name:$("$programs/kubeadm" version --output short)" '' "$programs/$name"
+  done
+done
