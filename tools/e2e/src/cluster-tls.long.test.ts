@@ -92,6 +92,7 @@ describe('three members with certificates for clients and for each other', () =>
     await Promise.all([first.ready(), second.ready()]);
     if (first.kind === 'quorate') {
       await first.log.waitFor('"msg":"rejected connection on peer endpoint"', 10_000);
+      await third.log.waitFor('It probably refuses our certificate (tls: bad certificate)', 10_000);
       await third.log.waitFor('"msg":"failed to dial a remote peer"', 10_000);
       const reasons = third.log.parsed().filter(({ msg }) => msg === 'failed to dial a remote peer');
       expect(reasons.map(({ error }) => String(error)).join()).toMatch(/certificate/);

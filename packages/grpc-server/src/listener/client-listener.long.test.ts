@@ -112,7 +112,7 @@ it('handshakes that end with the connection are reported once, with the address 
     const client = connect(port, '127.0.0.1').on('error', () => {});
     await once(client, 'connect');
     const reason =
-      'tls: ECONNRESET: the other side closed the connection during the handshake; it may not accept this certificate';
+      'tls: ECONNRESET: the other side closed the connection during the handshake. It probably refuses our certificate (tls: bad certificate), and its own log says why';
     left.push(`127.0.0.1:${client.localPort} ${reason}`);
     // The start of a record that contains a ClientHello.
     client.write(Buffer.from([22, 3, 1, 0, 200]));

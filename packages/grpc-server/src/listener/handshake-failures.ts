@@ -14,7 +14,7 @@ function handshakeFailure(error: Error, socket: TLSSocket): string {
   const code = 'code' in error && typeof error.code === 'string' ? error.code : error.message;
   const text = tlsErrorText(error) ?? `tls: ${code}`;
   if (code !== 'ECONNRESET') return text;
-  return `${text}: the other side closed the connection during the handshake; it may not accept this certificate`;
+  return `${text}: the other side closed the connection during the handshake. It probably refuses our certificate (tls: bad certificate), and its own log says why`;
 }
 
 /**

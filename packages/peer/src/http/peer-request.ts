@@ -97,8 +97,7 @@ export class PeerHttp {
       if (cause instanceof PeerError) reject(cause);
       else if (cause.cause instanceof PeerError) reject(cause.cause);
       else {
-        const reason = tlsErrorText(cause) ?? cause.message.replace(nodeAdvice, '');
-        reject(new PeerError('unreachable', `no answer from ${request.baseUrl}: ${reason}`, { cause }));
+        reject(new PeerError('unreachable', `no answer from ${request.baseUrl}: ${reasonOf(cause)}`, { cause }));
       }
     });
     outgoing.once('close', () => this.#requests.delete(outgoing));
@@ -150,6 +149,14 @@ export class PeerHttp {
 
 /** The end of Node's message about an unknown authority. It is about flags of Node, which a member does not have. */
 const nodeAdvice = /; if the root CA is installed locally.*$/;
+
+function reasonOf(error: Error): string {
+  // With TLS 1.2, a member refuses a certificate without an alert.
+  if (error.message.includes('disconnected before secure TLS connection')) {
+    return 'it closed the connection during the TLS handshake. It probably refuses our certificate, and its own log says why';
+  }
+  return tlsErrorText(error) ?? error.message.replace(nodeAdvice, '');
+}
 
 /**
  * Returns the address to connect to. On a unix socket, the certificate must be valid for the host in the socket's name,

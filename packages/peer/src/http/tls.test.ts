@@ -45,6 +45,13 @@ describe('requests over TLS', () => {
     http.close();
   });
 
+  it('name the likely cause if the server hangs up during the handshake', async () => {
+    server.removeAllListeners('connection').on('connection', (socket) => socket.resume().end());
+    const http = open(() => ({ ...pair('one'), ca: pem('ca') }));
+    await expect(get(http)).rejects.toThrow('It probably refuses our certificate');
+    http.close();
+  });
+
   it('reach a server at a unix socket, whose name its certificate must hold', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'quorate-peer-'));
     const previous = process.cwd();
