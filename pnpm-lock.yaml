@@ -819,6 +819,9 @@ importers:
       diff:
         specifier: 8.0.2
         version: 8.0.2
+      typescript:
+        specifier: 6.0.3
+        version: 6.0.3
 
   tools/bench:
     dependencies:

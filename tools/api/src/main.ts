@@ -1,19 +1,39 @@
 // Compares what programs, scripts and dashboards can rely on with what is recorded in `reports/`, and records what is
 // new.
 //   --check    changes no file, and fails if anything differs
-//   --accept   also records what was removed or changed
+//   --accept   also records lines that were removed or changed; what a release in `releases/` had must stay
+//   --release NAME [--from CHECKOUT]   records what programs can reach in a release
 
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { entryPoints } from './entry-points.ts';
+import { harmlessLosses } from './harmless-losses.ts';
 import { lostLines } from './lost-lines.ts';
+import { lostMembers } from './lost-members.ts';
+import { memberGraph } from './member-graph.ts';
 import { programReport } from './program-report.ts';
 import { writeReports } from './write-reports.ts';
 
-const { values: flags } = parseArgs({ options: { check: { type: 'boolean' }, accept: { type: 'boolean' } } });
+const { values: flags } = parseArgs({
+  options: {
+    check: { type: 'boolean' },
+    accept: { type: 'boolean' },
+    release: { type: 'string' },
+    from: { type: 'string' },
+  },
+});
+const modules = entryPoints(resolve(flags.from ?? fileURLToPath(new URL('../../..', import.meta.url))));
+const members = memberGraph(modules);
+const releasesFolder = fileURLToPath(new URL('../releases', import.meta.url));
+if (flags.release !== undefined) {
+  const lines = members.map((node) => JSON.stringify(node));
+  writeFileSync(join(releasesFolder, `${flags.release}.jsonl`), `${lines.join('\n')}\n`, { flag: 'wx' });
+  process.exit(0);
+}
+
 const recordedFolder = fileURLToPath(new URL('../reports', import.meta.url));
 const currentFolder = mkdtempSync(join(tmpdir(), 'quorate-api-'));
 
@@ -22,7 +42,7 @@ const read = (folder: string, name: string): string =>
 const reportsIn = (folder: string): string[] => readdirSync(folder).filter((name) => /\.(md|txt)$/.test(name));
 
 try {
-  writeReports(entryPoints(fileURLToPath(new URL('../../..', import.meta.url))), currentFolder);
+  writeReports(modules, currentFolder);
   writeFileSync(join(currentFolder, 'programs.txt'), await programReport());
   const names = [...new Set([...reportsIn(recordedFolder), ...reportsIn(currentFolder)])].sort();
   const changed = names.filter((name) => read(recordedFolder, name) !== read(currentFolder, name));
@@ -31,7 +51,22 @@ try {
       ({ owner, text }) => `  ${[name.replace(/\..*/, ''), owner, text].filter(Boolean).join(': ')}`,
     ),
   );
-  if (lost.length > 0 && flags.accept !== true) {
+  const broken = readdirSync(releasesFolder).flatMap((name) => {
+    const released = read(releasesFolder, name)
+      .trimEnd()
+      .split('\n')
+      .map((line) => JSON.parse(line));
+    return lostMembers(released, members)
+      .filter((path) => !Object.keys(harmlessLosses).some((start) => path.startsWith(start)))
+      .map((path) => `  ${path} (in ${name.replace('.jsonl', '')})`);
+  });
+  if (broken.length > 0) {
+    console.error(`Programs can use these in an earlier release, and they are gone:
+${broken.join('\n')}
+Keep them, as thin aliases marked @deprecated if something replaces them. --accept does not cover this; see
+tools/api/src/harmless-losses.ts.`);
+    process.exitCode = 1;
+  } else if (lost.length > 0 && flags.accept !== true) {
     console.error(`Programs and scripts written for an earlier release may rely on these, which are gone or changed:
 ${lost.join('\n')}
 Keep what was there, as a thin alias marked @deprecated if something replaces it. If every program that compiled and ran

@@ -3,7 +3,7 @@ import { CompilerState, Extractor, ExtractorConfig, ExtractorLogLevel } from '@m
 import type { EntryPoint } from './entry-points.ts';
 
 /** The settings that `tsconfig.base.json` gives the compiler, as far as declarations depend on them. */
-const compilerOptions = {
+export const compilerOptions = {
   target: 'es2024',
   lib: ['es2024', 'esnext.disposable'],
   module: 'nodenext',

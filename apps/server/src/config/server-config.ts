@@ -126,7 +126,7 @@ export interface ServerConfig {
   readonly raftWriteTimeoutMs: number;
 
   /** Memory that the member may use, in bytes; undefined for what the machine or the container has. */
-  readonly memoryLimitBytes: number | undefined;
+  readonly memoryLimitBytes?: number | undefined;
   /** Size limit of the database in bytes; undefined for no limit. */
   readonly quotaBackendBytes: number | undefined;
   readonly backendBatchIntervalMs: number;
@@ -185,5 +185,5 @@ export interface ServerConfig {
   /** `--audit-log`; its size is always limited. */
   readonly auditLog: { readonly path: string; readonly rotation: LogRotation } | undefined;
   readonly tracing: TracingSettings | undefined;
-  readonly backup: BackupSettings | undefined;
+  readonly backup?: BackupSettings | undefined;
 }

@@ -4,7 +4,7 @@ import { createLog } from './root-logger.ts';
 
 function logOf(level: Level, format: 'json' | 'console' = 'json') {
   const lines: string[] = [];
-  const output = { write: (line: string) => lines.push(line), close: () => {} };
+  const output = { write: (line: string) => void lines.push(line), close: () => {} };
   return { lines, log: createLog({ level, format }, [output], () => 1_767_323_045_123_456) };
 }
 
@@ -38,7 +38,9 @@ describe('a log line', () => {
 
   it("has the machine's time, even after that was set", () => {
     const lines: string[] = [];
-    const log = createLog({ level: 'info', format: 'json' }, [{ write: (line) => lines.push(line), close: () => {} }]);
+    const log = createLog({ level: 'info', format: 'json' }, [
+      { write: (line) => void lines.push(line), close: () => {} },
+    ]);
     const times = [Date.UTC(2030, 0, 1), Date.UTC(2029, 0, 1)];
     const now = vi.spyOn(Date, 'now');
     for (const time of times) {

@@ -40,11 +40,13 @@ export interface CertificateFacts {
   readonly names: GeneralNames | undefined;
   readonly constraints: NameConstraints | undefined;
   readonly policies: Policies;
+  /** The values of all extensions, by identifier. */
+  readonly extensions: ReadonlyMap<string, Extension>;
   /** Whether a critical extension is unknown, in which case the certificate must be refused. */
   readonly hasUnknownExtension: boolean;
 }
 
-interface Extension {
+export interface Extension {
   readonly critical: boolean;
   readonly value: Uint8Array;
 }
@@ -125,6 +127,7 @@ export function certificateFacts(certificate: X509Certificate): CertificateFacts
       constraints: elementOf(extensionId.policyConstraints),
       inhibitAny: elementOf(extensionId.inhibitAnyPolicy),
     }),
+    extensions,
     hasUnknownExtension: [...extensions].some(([id, { critical }]) => {
       if (!critical) return false;
       if (id === extensionId.alternativeNames) return names === undefined || isEmpty(names);

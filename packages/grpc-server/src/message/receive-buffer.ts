@@ -4,6 +4,10 @@ import { ByteQueue } from '@quorate/protocol';
 export interface MessageMemory {
   /** Adds received bytes, or subtracts processed ones if negative. Throws if there are too many. */
   add(bytes: number): void;
+  /** What the connection holds. The memory of the requests that our listeners pass on has this and `close`. */
+  readonly bytes?: number;
+  /** Ends the connection. */
+  close?(): void;
 }
 
 /** Buffers incoming messages of any protocol in linear time, and charges the bytes to their client. */

@@ -20,4 +20,14 @@ export class RequestMemory implements MessageMemory {
       throw new RpcError(StatusCode.ResourceExhausted, 'etcdserver: too many requests');
     }
   }
+
+  get bytes(): number {
+    return this.holding.bytes;
+  }
+
+  /** Ends the connection and subtracts everything it holds. */
+  close(): void {
+    this.holding.release();
+    this.holding.account.drop('closed');
+  }
 }

@@ -1,0 +1,35 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { lostMembers } from './lost-members.ts';
+import { memberGraph } from './member-graph.ts';
+
+function graphOf(code: string) {
+  const folder = mkdtempSync(join(tmpdir(), 'quorate-api-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const declarations = join(folder, 'index.d.ts');
+  writeFileSync(declarations, `${code}\nexport {};`);
+  return memberGraph([{ name: 'x', folder, declarations }]);
+}
+
+it('finds members that are lost, but not those that have moved or whose type has another name', () => {
+  const released = graphOf(`
+    declare class Base { inherited(): void; moved(): void; private own; }
+    export declare class Task extends Base { static create(): Task }
+    interface Result<T> { value: T; size: number; map<U>(to: U): Result<U[]> }
+    export declare function run(options: { kept?: 'a' | 'b'; gone?: number }): Promise<Result<{ deep: 1 }>[]>;
+    export declare function removed(): void;`);
+  const current = graphOf(`
+    export declare class Task { moved(): void; added(): void }
+    interface Renamed<T> { value: T; size: number; map<U>(to: U): Renamed<U[]> }
+    export declare function run(options: { kept?: 'a' | 'c' }): Renamed<{}>[] | Promise<Renamed<{}>[]>;`);
+  expect(lostMembers(released, current)).toEqual([
+    'x.removed',
+    'x.Task.create',
+    'x type Task.inherited',
+    'x.run(0).gone',
+    'x.run().value.deep',
+    'x.run(0).kept = "b"',
+  ]);
+});
