@@ -1,6 +1,4 @@
-import { fromBase64 } from './base64.ts';
-
-type Bytes = Uint8Array<ArrayBuffer>;
+import { type Bytes, fromBase64 } from './base64.ts';
 
 /** Bytes as `get` prints them: base64 in JSON, otherwise text or, if they are not text, `{ base64: … }`. */
 type PrintedBytes = string | { readonly base64: string };

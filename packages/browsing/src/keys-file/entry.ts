@@ -1,6 +1,4 @@
-import { fromBase64 } from '../base64.ts';
-
-type Bytes = Uint8Array<ArrayBuffer>;
+import { type Bytes, fromBase64 } from '../base64.ts';
 
 /** A key and the value that it should get. */
 export interface Entry {
