@@ -51,13 +51,15 @@ tls:
     # For health checks, backups and your own use.
     client: ""
 
-# Continuous backups, from which any moment can be restored: see docs/backup.md.
+# Continuous backups, for point-in-time recovery: see docs/backup.md.
 continuousBackup:
   # s3://bucket/prefix, or /folder on a volume that all pods can write to.
   to: ""
   # How far back the cluster can be restored, and how often a member checks that it can be.
   keep: 720h
   verify: 24h
+  # Above this size, such as 500GiB, the oldest backups are removed early.
+  sizeLimit: ""
   # A secret whose entries become environment variables: AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, and others that AWS's
   # own tools know, such as AWS_REGION and AWS_ENDPOINT_URL. Not needed if serviceAccountName has a role.
   credentialsSecret: ""

@@ -23,7 +23,7 @@ export async function askMember(context: CommandContext): Promise<string> {
   throw new CtlError(
     exitCode.badArguments,
     `no member says where the backups are (${problems.join('; ')})`,
-    'Name the place with --from /folder or --from s3://bucket/prefix.',
+    'Name the target with --from /folder or --from s3://bucket/prefix.',
   );
 }
 

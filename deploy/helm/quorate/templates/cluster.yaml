@@ -135,6 +135,9 @@ spec:
             - {{ printf "--backup-to=%s" .to | quote }}
             - --backup-keep={{ .keep }}
             - --backup-verify={{ .verify }}
+            {{- with .sizeLimit }}
+            - --backup-size-limit={{ . }}
+            {{- end }}
             {{- if .keySecret }}
             - --backup-key-file=/etc/quorate/backup/key
             {{- end }}
