@@ -11,8 +11,8 @@ import {
   readSequence,
 } from '../der/read-der.ts';
 
-// Parts of a certificate that Go refuses if they are malformed, while OpenSSL tolerates or skips them. Each check throws
-// a `DerError`.
+// Parts of a certificate that Go refuses if they are malformed, while OpenSSL tolerates or skips them. Each check
+// throws a `DerError`.
 
 const latin1 = (bytes: Uint8Array) => Buffer.from(bytes).toString('latin1');
 const matching = (pattern: RegExp) => (bytes: Uint8Array) => pattern.test(latin1(bytes));

@@ -82,6 +82,13 @@ it('keeps the file for its owner', async () => {
   });
 });
 
+it('does not quote a password when the file is malformed', async () => {
+  await run('cluster save production --endpoints a:1 --password hunter2');
+  const path = join(folder, 'quorate', 'clusters.json');
+  writeFileSync(path, readFileSync(path, 'utf8').replace('"hunter2"', 'hunter2'));
+  expect(await run('cluster list')).toBe(`Error: ${path} is not valid JSON: Unexpected token 'h'\n`);
+});
+
 it('says which names it knows', async () => {
   expect(await run('where --cluster-name nowhere')).toContain('None is saved yet');
   await run('cluster save production --endpoints a:1');

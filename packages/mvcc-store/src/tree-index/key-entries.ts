@@ -18,10 +18,7 @@ const olderWord = 11;
 const keyBytesWord = 12;
 const keyWord = 13;
 
-/**
- * Up to this many numbers, a list of older revisions grows to the exact size, because the engine would otherwise
- * reserve room for 16 more.
- */
+/** Up to this many numbers, a list of older revisions grows exactly, or the engine would reserve room for 16 more. */
 const exactGrowthMax = 8;
 
 /** Initial size of the buffer for the sought key. */
@@ -47,10 +44,7 @@ export class KeyEntries {
   #seekCount = 0;
   /** How many leading words the sought key shares with the last key compared. */
   #commonWords = 0;
-  /**
-   * How many leading words the sought key shares with the nearest known keys below and above it. All keys in between
-   * share the smaller number of words.
-   */
+  /** The same for the nearest known keys below and above it. All keys in between share the smaller number. */
   #commonBelow = 0;
   #commonAbove = 0;
 
