@@ -168,7 +168,8 @@ for (const release of ['3.5', '3.6'] as const) {
     );
   });
 
-  it.runIf('path' in etcd && release === '3.5')(
+  if (release !== '3.5') continue;
+  it.runIf('path' in etcd)(
     `one member holds ${release} against the leader, until it is restarted without`,
     async () => {
       await using cluster = await startEtcd(3);
