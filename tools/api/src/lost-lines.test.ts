@@ -8,6 +8,7 @@ import type { Clock } from '@quorate/ports';
 // @public
 export interface Options {
     readonly clock: Clock;
+    /** Reworded later. */
     readonly name?: string;
 }
 

@@ -24,5 +24,5 @@ export function lostLines(recorded: string, current: string): readonly LostLine[
 /** The declarations in a report, or all of its lines if it has no code. Comments and imports promise nothing. */
 function promises(report: string): string[] {
   const [, code = report] = /```ts\n(.*)```/s.exec(report) ?? [];
-  return code.split('\n').filter((line) => !/^\s*(?:\/\/|import |$)/.test(line));
+  return code.split('\n').filter((line) => !/^\s*(?:\/\/|\/?\*|import |$)/.test(line));
 }
