@@ -29,6 +29,22 @@ describe('a wall clock', () => {
     await expect(cluster.restore({ atMs })).rejects.toMatchObject({ code: 'ambiguous' });
   });
 
+  it.each(['a running writer', 'a starting writer'])(
+    'that jumps ahead under %s does not answer for the times it skips',
+    async (who) => {
+      const cluster = await LoggedCluster.create();
+      const { clock } = cluster;
+      const writer = cluster.start();
+      await cluster.write(20);
+      clock.jumpWall(365 * 24 * hour);
+      if (who === 'a starting writer') [writer.stop(), cluster.restart(), cluster.start()];
+      await cluster.write(16);
+      clock.jumpWall(-365 * 24 * hour);
+      await cluster.write(60);
+      await expect(cluster.restore({ atMs: clock.wallMs() + minute })).rejects.toMatchObject({ code: 'unreachable' });
+    },
+  );
+
   it('that is a year ahead for a while expires nothing, and stops no base backup', async () => {
     const cluster = await LoggedCluster.create();
     const { clock, target } = cluster;

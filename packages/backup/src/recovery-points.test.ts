@@ -4,6 +4,8 @@ import { EncryptionKey } from './piece/encryption-key.ts';
 import { LoggedCluster } from './testdata/logged-cluster.ts';
 import { clusterId } from './testdata/small-cluster.ts';
 
+import type { BackupWriterOptions } from './writer/backup-writer.ts';
+
 const second = 1000;
 const minute = 60 * second;
 const billion = 1_000_000_000;
@@ -128,6 +130,57 @@ it.each([
   const contents = catalogs.map(async ({ history }) => (await one.restore({ timeline: history.id.slice(-8) })).content);
   expect(await Promise.all(contents)).toEqual([other.content, one.content]);
   if (!stopsFirst) await expect(one.restore()).rejects.toMatchObject({ code: 'ambiguous' });
+});
+
+describe('another cluster with the same id', () => {
+  async function twins(options: Partial<BackupWriterOptions> = {}) {
+    const one = await LoggedCluster.create();
+    const other = await LoggedCluster.create({ beside: one });
+    const writer = one.start({ copyEveryMs: minute });
+    await one.write(130, 10_000);
+    await one.clock.advance(20 * second);
+    other.start(options);
+    return { one, other, writer };
+  }
+
+  it.each([{ keepMs: minute }, { sizeBytesMax: 100_000 }])('does not expire its backups with %o', async (options) => {
+    const { one } = await twins(options);
+    const bases = one.target.named('/bases/');
+    await one.clock.advance(5 * minute);
+    expect(one.target.named('/bases/')).toEqual(expect.arrayContaining(bases));
+  });
+
+  it('does not answer for a time that this one has not stored', async () => {
+    const { one, other, writer } = await twins();
+    await other.write(60);
+    writer.stop();
+    const atMs = one.clock.wallMs();
+    await other.write(20);
+    await expect(one.restore({ atMs })).rejects.toMatchObject({ code: 'ambiguous' });
+  });
+});
+
+it.each([8, 9, 11, 20])('a changed byte %i of a header is damage, and not another key or release', async (at) => {
+  const cluster = await LoggedCluster.create();
+  const key = EncryptionKey.parse(Buffer.alloc(32, 7));
+  cluster.start({ key, copyEveryMs: 30 * second });
+  await cluster.write(35);
+  await cluster.clock.advance(10 * second);
+  cluster.target.flip(cluster.target.named('/bases/').at(-1), at);
+  expect((await cluster.restore({ key })).content).toEqual(cluster.content);
+});
+
+it('a base backup from a member that lagged is not taken for its revision', async () => {
+  const cluster = await LoggedCluster.create();
+  const { source, clock } = cluster;
+  cluster.start({ copyEveryMs: 30 * second });
+  await cluster.write(10);
+  const early = await source.copy();
+  source.copy = async () => ({ ...early, revision: source.revision, step: source.step });
+  cluster.put('between', '');
+  await clock.advance(30 * second);
+  expect(cluster.target.named('/bases/')).toHaveLength(2);
+  expect((await cluster.restore()).content).toEqual(cluster.content);
 });
 
 it('an unencrypted object is refused if there is a key, unless that is allowed', async () => {

@@ -13,9 +13,11 @@ import {
   timeText,
   type UntimedChanges,
 } from '@quorate/backup';
-import { openPoint } from '@quorate/backup/internal';
+import { openPoint, storedWithinMs } from '@quorate/backup/internal';
+import type { EtcdClient } from '@quorate/client';
 import { badArguments, type CommandContext, CtlError, exitCode, ProgressBar } from '@quorate/ctl/extend';
 import { NodeClock, NodeDisk } from '@quorate/node-ports';
+import { hex16 } from '@quorate/protocol';
 import { askMember } from './ask-member.ts';
 import { parseMoment } from './parse-moment.ts';
 
@@ -100,6 +102,19 @@ export async function withMoment<Result>(
   }
 }
 
+/** A target may hold the backups of several clusters. */
+export async function warnOfOtherCluster(
+  { io }: CommandContext,
+  opened: OpenMoment,
+  client: EtcdClient,
+): Promise<void> {
+  const clusterId = hex16((await client.maintenance.status()).header?.clusterId ?? 0n);
+  if (opened.clusterId === clusterId) return;
+  io.stderr.write(
+    `warning: this backup is of cluster ${opened.clusterId}, and the endpoints are those of ${clusterId}\n`,
+  );
+}
+
 export function warnOfDamage({ stderr }: CommandContext['io'], { message }: Error): void {
   stderr.write(`warning: ${message}; trying without it\n`);
 }
@@ -113,9 +128,6 @@ export function warnOfUntimed({ stderr }: CommandContext['io'], untimed: Untimed
       `revisions ${fromRevision} to ${toRevision} were made. Choose one of them with --revision.\n`,
   );
 }
-
-/** How long members take to store the newest changes, or that there were none, in milliseconds. */
-export const storedWithinMs = 45_000;
 
 /** Repeats `open` while a time that has just passed is not stored yet. */
 export async function onceStored<T>({ atMs }: Moment, io: CommandContext['io'], open: () => Promise<T>): Promise<T> {

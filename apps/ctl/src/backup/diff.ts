@@ -1,6 +1,6 @@
 import { type KeyChange, keyChanges, keysOf } from '@quorate/backup';
 import { type CommandContext, changeLines, print, visibleKey } from '@quorate/ctl/extend';
-import { backupPlace, chosenMoment, explained, withMoment } from './backup-place.ts';
+import { backupPlace, chosenMoment, explained, warnOfOtherCluster, withMoment } from './backup-place.ts';
 import { chosenKeys } from './chosen-keys.ts';
 import { clusterOf, keysBelow, withClient } from './cluster-keys.ts';
 
@@ -18,7 +18,10 @@ export function diffSince(context: CommandContext): Promise<void> {
         }
       };
       if (context.flags.string('to') === '') {
-        await withClient(context, (...client) => collect(clusterOf(...client).keys(range)));
+        await withClient(context, async (...client) => {
+          await warnOfOtherCluster(context, opened, client[0]);
+          await collect(clusterOf(...client).keys(range));
+        });
       } else {
         await withMoment(context, place, chosenMoment(context, 'to'), (later) => collect(keysOf(later, range)));
       }

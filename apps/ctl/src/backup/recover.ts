@@ -1,7 +1,7 @@
 import { keyChanges, keysOf, Recovery } from '@quorate/backup';
 import { type CommandContext, CtlError, exitCode, isConfirmed, ProgressBar, visibleKey } from '@quorate/ctl/extend';
 import { RecoveryAction } from '@quorate/protocol';
-import { backupPlace, chosenMoment, explained, withMoment } from './backup-place.ts';
+import { backupPlace, chosenMoment, explained, warnOfOtherCluster, withMoment } from './backup-place.ts';
 import { chosenKeys } from './chosen-keys.ts';
 import { clusterOf, keysBelow, withClient } from './cluster-keys.ts';
 
@@ -24,6 +24,7 @@ export function recoverKeys(context: CommandContext): Promise<void> {
     const place = await backupPlace(context);
     await withMoment(context, place, chosenMoment(context), (opened) =>
       withClient(context, async (...client) => {
+        await warnOfOtherCluster(context, opened, client[0]);
         const cluster = clusterOf(...client);
         const recovery = await Recovery.begin(cluster, flags.bool('overwrite'), flags.bool('without-leases'));
         const range = keysBelow(prefix);

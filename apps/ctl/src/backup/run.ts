@@ -12,6 +12,7 @@ import { WatchSource } from './watch-source.ts';
 const refreshEveryMs = 250;
 /** How long the last changes may take after an interrupt, in milliseconds. */
 const flushMsMax = 8000;
+const behindMsMax = 60_000;
 
 /** `backup run`: backs up a cluster that does not do so by itself, until interrupted. */
 export function runBackups(context: CommandContext): Promise<void> {
@@ -48,12 +49,17 @@ export function runBackups(context: CommandContext): Promise<void> {
       });
       writer.start();
       io.stdout.write(`Backing up cluster ${source.clusterId} to ${target.url} until you press Ctrl-C\n`);
-      let responds = true;
+      let [responds, isBehind] = [true, false];
       while (!io.interrupted.aborted) {
         const error = await source.refresh().catch((failure: unknown) => failure);
         if (error !== undefined && responds) say('the cluster does not respond', { error });
         if (error === undefined && !responds) say('the cluster responds again');
         responds = error === undefined;
+        // There is no gauge here.
+        const { missingMs } = writer.status;
+        if (missingMs > behindMsMax !== isBehind)
+          say(isBehind ? 'the backups have caught up' : 'the last minute cannot be restored yet');
+        isBehind = missingMs > behindMsMax;
         const pause = AbortSignal.any([io.interrupted, AbortSignal.timeout(refreshEveryMs)]);
         if (!pause.aborted) await once(pause, 'abort');
       }

@@ -14,6 +14,7 @@ import {
   lastPointOf,
   reportDamage,
   requestBase,
+  storedWithinMs,
   unreachable,
   type Window,
   windowsOf,
@@ -21,7 +22,7 @@ import {
 import { CompactedError, type EtcdClient } from '@quorate/client';
 import { type CommandContext, CtlError, exitCode, longCall, visibleKey } from '@quorate/ctl/extend';
 import { hex16, KeyValue } from '@quorate/protocol';
-import { type BackupPlace, backupPlace, chosenCluster, explained, storedWithinMs, withMoment } from './backup-place.ts';
+import { type BackupPlace, backupPlace, chosenCluster, explained, withMoment } from './backup-place.ts';
 import { keysBelow, withClient } from './cluster-keys.ts';
 import { stateDifferences, stateOfBackup, stateOfCluster } from './state-differences.ts';
 import { authRevisionOf } from './watch-source.ts';

@@ -2,8 +2,8 @@ import { type BackupSource, type EntryBlocks, entryKind, type SourceCopy, type S
 import { allKeys, CompactedError, type EtcdClient, EtcdError, type WatchEvent } from '@quorate/client';
 import { hex16, KeyValue, LeaseRecord, mainOf, revisionKey, subOf, tombstoneKey } from '@quorate/protocol';
 
-/** After a response that took this long, in milliseconds, another cluster may be behind the endpoints. */
-const interruptedMsMin = 1000;
+/** How long to wait for the events of a revision that may have none, in milliseconds. */
+const probeMsMax = 2000;
 /** How long a watch for stored events may stay silent, in milliseconds. */
 const silentMsMax = 30_000;
 /** The gRPC code of a method that a server lacks. */
@@ -17,7 +17,6 @@ export class WatchSource implements BackupSource {
   readonly clusterId: string;
   compactRevision = 0;
   authRevision = 0;
-  interruptions = 0;
   revision: number;
   seen: { readonly fromMs: number; readonly toMs: number };
   sizeBytes: number;
@@ -26,6 +25,7 @@ export class WatchSource implements BackupSource {
   /** Counts the requests for the revision, and names the latest that was answered. */
   #asked = 0;
   #answered = 0;
+  #copies = 0;
 
   private constructor(client: EtcdClient, clusterId: string, revision: number, askedMs: number, sizeBytes: number) {
     this.seen = { fromMs: askedMs, toMs: Date.now() };
@@ -43,12 +43,9 @@ export class WatchSource implements BackupSource {
 
   /** Asks for the newest revision. */
   async refresh(): Promise<void> {
-    const [number, askedMs, startedMs, before] = [++this.#asked, Date.now(), performance.now(), this.revision];
-    const { revision } = await this.#client.kv.range('\0', { countOnly: true }).catch((error) => {
-      this.interruptions++;
-      throw error;
-    });
-    if (performance.now() - startedMs > interruptedMsMin || revision < before) this.interruptions++;
+    const [number, askedMs, before] = [++this.#asked, Date.now(), this.revision];
+    const { revision } = await this.#client.kv.range('\0', { countOnly: true });
+    // Another cluster has taken its place.
     if (revision < before) [this.compactRevision, this.revision] = [0, revision];
     this.revision = Math.max(this.revision, revision);
     this.seen = { fromMs: number > this.#answered ? askedMs : this.seen.fromMs, toMs: Date.now() };
@@ -69,25 +66,22 @@ export class WatchSource implements BackupSource {
 
   async copy(): Promise<SourceCopy> {
     const client = this.#client;
+    // Another member than the one that has told the revision may not have it yet. After a failure, the next is asked.
+    const endpoint = client.endpoints[this.#copies++ % client.endpoints.length];
+    const { revision } = await client.kv.range('\0', { countOnly: true, endpoint });
     await this.refresh();
     async function* chunks(): AsyncGenerator<Uint8Array> {
-      for await (const { bytes } of client.maintenance.snapshot()) yield bytes;
+      for await (const { bytes } of client.maintenance.snapshot({ endpoint })) yield bytes;
     }
-    return { revision: this.revision, chunks: chunks() };
+    return { revision, chunks: chunks() };
   }
 }
 
 /** etcd only tells a watcher whose revision is gone. A read shows whether there is anything new to tell. */
 async function compactRevisionOf(client: EtcdClient, known: number): Promise<number> {
   const revision = Math.max(1, known);
-  const read = client.kv.get('\0', { revision });
-  if (
-    await read.then(
-      () => true,
-      (error) => !(error instanceof CompactedError),
-    )
-  )
-    return known;
+  const failure = await client.kv.get('\0', { revision }).catch((error: unknown) => error);
+  if (!(failure instanceof CompactedError)) return known;
   await using watcher = client.watch('\0', { startRevision: revision, signal: AbortSignal.timeout(silentMsMax) });
   try {
     for await (const _ of watcher.batches()) break;
@@ -180,7 +174,7 @@ class WatchedView implements SourceView {
   async #eventsAt(revision: number): Promise<readonly WatchEvent[] | undefined> {
     if (revision <= 1) return undefined;
     // A revision that a restore has raised has no events, and etcd 3.5 compacts a deletion that is the last one.
-    const signal = AbortSignal.timeout(revision === this.compactRevision ? interruptedMsMin : silentMsMax);
+    const signal = AbortSignal.timeout(revision === this.compactRevision ? probeMsMax : silentMsMax);
     await using watcher = this.#client.watch(allKeys(), { startRevision: revision, signal });
     try {
       for await (const { events } of watcher.batches()) {

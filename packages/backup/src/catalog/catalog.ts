@@ -111,7 +111,8 @@ type Listed<Kind> = Extract<ParsedName, { is: Kind }> & { readonly object: Store
 class CatalogBuilder {
   readonly #history: History;
   readonly #damagedNames: ReadonlySet<string>;
-  readonly #segments: Listed<'segment'>[] = [];
+  readonly #segments: Changes[] = [];
+  readonly #truncated = new Set<string>();
   readonly #bases = new Map<string, Listed<'part'>[]>();
   readonly #checks: Check[] = [];
   readonly #notes = new Set<string>();
@@ -122,7 +123,10 @@ class CatalogBuilder {
   }
 
   add(parsed: ParsedName, object: StoredObject): void {
-    if (parsed.is === 'segment') this.#segments.push({ ...parsed, object });
+    if ('sizeBytes' in parsed && (parsed.sizeBytes ?? object.sizeBytes) !== object.sizeBytes)
+      this.#truncated.add(object.name);
+    // There may be millions, so each is one object.
+    if (parsed.is === 'segment') this.#segments.push(Object.assign(parsed.facts, object));
     else if (parsed.is === 'note') this.#notes.add(object.name);
     else if (parsed.is === 'check')
       this.#checks.push({ name: object.name, revision: parsed.revision, atMs: parsed.atMs });
@@ -137,13 +141,13 @@ class CatalogBuilder {
     const [changes, copies]: [Changes[], Copy[]] = [[], []];
     const [unfinished, damaged]: [UnusableObject[], UnusableObject[]] = [[], []];
     for (const segment of this.#segments) {
-      const { facts, object } = segment;
-      if (this.#isIntact(segment)) changes.push({ ...facts, name: object.name, sizeBytes: object.sizeBytes });
-      else damaged.push({ ...object, atMs: facts.toMs, runMs: facts.runMs, end: facts.end });
+      const { name, sizeBytes, toMs, runMs, end } = segment;
+      if (this.#isIntact(name)) changes.push(segment);
+      else damaged.push({ name, sizeBytes, atMs: toMs, runMs, end });
     }
     for (const parts of this.#bases.values()) {
       const last = parts.find(({ isLast }) => isLast);
-      if (last?.number === parts.length - 1 && parts.every((part) => this.#isIntact(part))) {
+      if (last?.number === parts.length - 1 && parts.every(({ object }) => this.#isIntact(object.name))) {
         copies.push(copyOf(last.facts, parts));
         continue;
       }
@@ -162,9 +166,9 @@ class CatalogBuilder {
     };
   }
 
-  #isIntact({ object, sizeBytes = object.sizeBytes }: Listed<'segment' | 'part'>): boolean {
-    if (sizeBytes !== object.sizeBytes || this.#damagedNames.has(object.name)) return false;
-    return this.#notes.size === 0 || !this.#notes.has(damageNoteName(this.#history, object.name));
+  #isIntact(name: string): boolean {
+    if (this.#truncated.has(name) || this.#damagedNames.has(name)) return false;
+    return this.#notes.size === 0 || !this.#notes.has(damageNoteName(this.#history, name));
   }
 }
 

@@ -1,11 +1,12 @@
 import type { StoredObject } from '../target/backup-target.ts';
-import { type Catalog, type Changes, type Copy, newestKnown, sizeOf } from './catalog.ts';
+import { type Catalog, type Changes, type Copy, newestKnown } from './catalog.ts';
 import { baseRequestPrefix, damageNoteName, isFormat1 } from './names.ts';
 import { isBefore } from './position.ts';
-import { currentTimelines } from './spans.ts';
 
 /** An unfinished base backup of another writer is given this long to finish, in milliseconds. */
 const unfinishedMsMax = 10 * 60_000;
+/** Another timeline may be that of a running cluster with the same id, until it has been silent for this long. */
+const silentMsMin = 3600_000;
 /** A time that is further in the future than this was stamped by a wrong clock, in milliseconds. */
 const futureMsMax = 24 * 3600_000;
 
@@ -33,16 +34,14 @@ export interface Expired {
  * above its limit. An object is old only if both clocks say so. `catalogs` are those of one cluster, newest first.
  */
 export function expired(catalogs: readonly Catalog[], retention: Retention): Expired {
-  const removed = new Map<string, number>();
-  let sizeBytes = catalogs.reduce((sum, catalog) => sum + sizeOf(catalog), 0);
+  const removed = new Set<string>();
+
   const remove = (objects: readonly StoredObject[]): void => {
-    for (const object of objects) {
-      sizeBytes -= object.sizeBytes - (removed.get(object.name) ?? 0);
-      removed.set(object.name, object.sizeBytes);
-    }
+    for (const { name } of objects) removed.add(name);
   };
   const own = catalogs.find(({ history }) => history.id === retention.timelineId);
   const isReplaced = (catalog: Catalog) => catalog !== own && own !== undefined && own.copies.length > 0;
+  const ended: Catalog[] = [];
   for (const catalog of catalogs) {
     const newest = newestKnown(catalog);
     const isOlder = (keepMs: number, { runMs, atMs }: { runMs: number; atMs: number }): boolean => {
@@ -50,8 +49,11 @@ export function expired(catalogs: readonly Catalog[], retention: Retention): Exp
       const ageMs = retention.runMs - runMs + (isFormat1(catalog.history) ? newest.runMs : 0);
       return ageMs >= keepMs && (atMs <= retention.wallMs - keepMs || atMs > retention.wallMs + futureMsMax);
     };
-    const base = catalog.copies.findLast((copy) => isOlder(retention.keepMs, copy));
-    if (isReplaced(catalog) && isOlder(retention.keepMs, newest)) remove(everythingIn(catalog));
+    const keepMs = Math.max(retention.keepMs, catalog === own ? 0 : (catalog.copies.at(-1)?.keepMs ?? 0));
+    const base = catalog.copies.findLast((copy) => isOlder(keepMs, copy));
+    const hasEnded = catalog !== own && isOlder(silentMsMin, newest);
+    if (hasEnded) ended.unshift(catalog);
+    if (hasEnded && isReplaced(catalog) && isOlder(keepMs, newest)) remove(everythingIn(catalog));
     else if (base !== undefined) remove(before(base, catalog));
     // Another cluster with the same id may need hours for its base backup.
     const graceMs = catalog === own ? unfinishedMsMax : futureMsMax;
@@ -59,13 +61,19 @@ export function expired(catalogs: readonly Catalog[], retention: Retention): Exp
     remove([...merged(catalog), ...staleNotes(catalog)]);
   }
   const expiredCount = removed.size;
-  const current = currentTimelines(catalogs);
-  const ended = catalogs.filter((catalog) => catalog !== own && !current.includes(catalog)).reverse();
-  for (const catalog of own === undefined ? ended : [...ended, own]) {
-    for (const base of catalog.copies) if (sizeBytes > retention.sizeBytesMax) remove(before(base, catalog));
-    if (sizeBytes > retention.sizeBytesMax && isReplaced(catalog)) remove(everythingIn(catalog));
+  const limited = own === undefined ? ended : [...ended, own];
+  const remainingBytes = (objects: readonly StoredObject[]) =>
+    objects.reduce((sum, { name, sizeBytes }) => sum + (removed.has(name) ? 0 : sizeBytes), 0);
+  let excessBytes = remainingBytes(limited.flatMap(everythingIn)) - retention.sizeBytesMax;
+  const evict = (objects: readonly StoredObject[]): void => {
+    excessBytes -= remainingBytes(objects);
+    remove(objects);
+  };
+  for (const catalog of limited) {
+    for (const base of catalog.copies) if (excessBytes > 0) evict(before(base, catalog));
+    if (excessBytes > 0 && isReplaced(catalog)) evict(everythingIn(catalog));
   }
-  return { names: [...removed.keys()], isShortened: removed.size > expiredCount };
+  return { names: [...removed], isShortened: removed.size > expiredCount };
 }
 
 /** What only recovery points before a base backup need. */

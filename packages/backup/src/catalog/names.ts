@@ -6,9 +6,9 @@ import type { Position } from './position.ts';
  *
  * ```text
  * CLUSTER/NUMBER-BEGUN_MS-RANDOM/      a timeline; each new one has a higher NUMBER
- *   segments/AFTER-STEP-TO-STEP-RUN_MS-LEAST_MS-MOST_MS-LAST_MS-AUTH-RAW-SIZE-KIND-WRITER
+ *   segments/AFTER-STEP-TO-STEP-RUN_MS-LEAST_MS-MOST_MS-LAST_MS-ERA-AUTH-RAW-SIZE-KIND-WRITER
  *                                      the changes after one position, up to another
- *   bases/REVISION-STEP-RUN_MS-AT_MS-AUTH-WRITER/PART-RAW-SIZE
+ *   bases/REVISION-STEP-RUN_MS-AT_MS-KEEP_MS-AUTH-WRITER/PART-RAW-SIZE
  *                                      a part of a base backup; the last one ends with `.last`
  *   verified/REVISION-AT_MS            says that REVISION was restored and compared
  *   notes/damaged-HASH                 says that the object whose name has this SHA-256 cannot be read
@@ -29,8 +29,8 @@ import type { Position } from './position.ts';
  * below. The parts of a base backup, one after the other, are a snapshot as `etcdctl snapshot save` writes it.
  */
 const namePattern = /^([\da-f]{16})\/((?:(\d{6})-)?(\d{13})-[\da-f]{8})\/([a-z]+)\/(.+)$/;
-const segmentPattern = /^(\d+(?:-\d+){10})-(exact|gap|polled)-([\da-f]{8})$/;
-const basePattern = /^((\d+(?:-\d+){4})-[\da-f]{8})\/(\d{6})-(\d+)-(\d+)(\.last)?$/;
+const segmentPattern = /^(\d+(?:-\d+){11})-(exact|gap|polled)-([\da-f]{8})$/;
+const basePattern = /^((\d+(?:-\d+){5})-[\da-f]{8})\/(\d{6})-(\d+)-(\d+)(\.last)?$/;
 const checkPattern = /^(\d{19})-(\d{13})$/;
 const notePattern = /^(damaged|base)-[\da-f]+$/;
 const changesPattern = /^(\d{19}-\d{19}-\d{13}-\d{13})-([\da-f]{8})$/;
@@ -65,6 +65,8 @@ export interface SegmentFacts extends ChangesRange {
   readonly end: Position;
   /** The highest time in it. It differs from `toMs` if the clock was set back. */
   readonly mostMs: number;
+  /** The era of its last time, which rises whenever the clock was set. */
+  readonly era: number;
   /** For how long writers had run when it was written. Schedules and expiry rely on this, which no clock step changes. */
   readonly runMs: number;
   /** The revision of users and roles, if they are only in base backups; otherwise 0. */
@@ -83,6 +85,8 @@ export interface BaseFacts {
   readonly position: Position;
   readonly runMs: number;
   readonly atMs: number;
+  /** How long its writer meant to keep backups. The writer of another timeline keeps them at least as long. */
+  readonly keepMs: number;
   readonly authRevision: number;
 }
 
@@ -120,18 +124,30 @@ export function newTimeline(clusterId: string, number: number, begunMs: number, 
 }
 
 export function segmentName(history: History, facts: SegmentFacts, sizeBytes: number): string {
-  const { start, end, runMs, fromMs, mostMs, toMs, authRevision, rawBytes, kind, writer } = facts;
-  const numbers = [start.step, end.revision, end.step, runMs, fromMs, mostMs, toMs, authRevision, rawBytes, sizeBytes];
+  const { start, end, runMs, fromMs, mostMs, toMs, era, authRevision, rawBytes, kind, writer } = facts;
+  const numbers = [
+    start.step,
+    end.revision,
+    end.step,
+    runMs,
+    fromMs,
+    mostMs,
+    toMs,
+    era,
+    authRevision,
+    rawBytes,
+    sizeBytes,
+  ];
   const fields = [digits(start.revision, revisionDigits), ...numbers.map(Math.trunc), kind, writer];
   return `${folderOf(history)}/segments/${fields.join('-')}`;
 }
 
 export function baseFolder(
   history: History,
-  { position, runMs, atMs, authRevision }: BaseFacts,
+  { position, runMs, atMs, keepMs, authRevision }: BaseFacts,
   random: string,
 ): string {
-  const numbers = [position.step, runMs, atMs, authRevision].map(Math.trunc);
+  const numbers = [position.step, runMs, atMs, Math.min(keepMs, Number.MAX_SAFE_INTEGER), authRevision].map(Math.trunc);
   return `${folderOf(history)}/bases/${[digits(position.revision, revisionDigits), ...numbers, random].join('-')}`;
 }
 
@@ -173,21 +189,24 @@ export function parseName(name: string): ParsedName | undefined {
 }
 
 function parseSegment(history: History, text: string): ParsedName | undefined {
-  const [, numbers, kind, writer = ''] = segmentPattern.exec(text) ?? [];
+  const [, numbers, kindText, writer = ''] = segmentPattern.exec(text) ?? [];
   if (numbers === undefined) return undefined;
-  const [after = 0, afterStep = 0, to = 0, toStep = 0, runMs = 0, ...others] = numbersIn(numbers);
-  const [fromMs = 0, mostMs = 0, toMs = 0, authRevision = 0, rawBytes = 0, sizeBytes] = others;
-  const range = { after, to, start: { revision: after, step: afterStep }, end: { revision: to, step: toStep } };
-  const times = { runMs, fromMs, mostMs, toMs };
-  const facts = { ...range, ...times, authRevision, rawBytes, kind: kind as SegmentFacts['kind'], writer };
+  const [after = 0, afterStep = 0, to = 0, toStep = 0, runMs = 0, fromMs = 0, ...others] = numbersIn(numbers);
+  const [mostMs = 0, toMs = 0, era = 0, authRevision = 0, rawBytes = 0, sizeBytes] = others;
+  const [start, end] = [
+    { revision: after, step: afterStep },
+    { revision: to, step: toStep },
+  ];
+  const kind = kindText as SegmentFacts['kind'];
+  const facts = { after, to, start, end, runMs, fromMs, mostMs, toMs, era, authRevision, rawBytes, kind, writer };
   return { is: 'segment', history, facts, sizeBytes };
 }
 
 function parsePart(history: History, text: string): ParsedName | undefined {
   const [, folder, numbers = '', number, rawBytes, sizeBytes, last] = basePattern.exec(text) ?? [];
   if (folder === undefined) return undefined;
-  const [revision = 0, step = 0, runMs = 0, atMs = 0, authRevision = 0] = numbersIn(numbers);
-  const facts = { position: { revision, step }, runMs, atMs, authRevision };
+  const [revision = 0, step = 0, runMs = 0, atMs = 0, keepMs = 0, authRevision = 0] = numbersIn(numbers);
+  const facts = { position: { revision, step }, runMs, atMs, keepMs, authRevision };
   const sizes = { rawBytes: Number(rawBytes), sizeBytes: Number(sizeBytes) };
   return { is: 'part', history, folder, facts, number: Number(number), ...sizes, isLast: last !== undefined };
 }
@@ -198,14 +217,14 @@ function parseFormat1(history: History, folder: string | undefined, text: string
   if (range !== undefined) {
     const [after = 0, to = 0, fromMs = 0, toMs = 0] = numbersIn(range);
     const positions = { start: { revision: after, step: 0 }, end: { revision: to, step: 0 } };
-    const times = { fromMs, toMs, mostMs: toMs, runMs: toMs };
+    const times = { fromMs, toMs, mostMs: toMs, runMs: toMs, era: 0 };
     const facts = { after, to, ...positions, ...times, authRevision: 0, rawBytes: 0, kind: 'polled', writer } as const;
     return { is: 'segment', history, facts, sizeBytes: undefined };
   }
   const [, copy, numbers = '', number, last] = (folder === 'copies' && copyPattern.exec(text)) || [];
   if (copy === undefined) return undefined;
   const [revision = 0, atMs = 0] = numbersIn(numbers);
-  const facts = { position: { revision, step: 0 }, runMs: atMs, atMs, authRevision: 0 };
+  const facts = { position: { revision, step: 0 }, runMs: atMs, atMs, keepMs: 0, authRevision: 0 };
   const part = { number: Number(number), rawBytes: 0, sizeBytes: undefined, isLast: last !== undefined };
   return { is: 'part', history, folder: copy, facts, ...part };
 }

@@ -53,7 +53,7 @@ export function windowsOf({ copies, changes }: Catalog): readonly Window[] {
   return windows;
 }
 
-/** The spans of a timeline that can be restored, oldest first. Between two there is a gap, or the clock was set back. */
+/** The spans of a timeline that can be restored, oldest first. Between two there is a gap, or the clock was set. */
 export function reachableSpans(catalog: Catalog): readonly Span[] {
   return windowsOf(catalog).flatMap(spansOf);
 }
@@ -61,14 +61,17 @@ export function reachableSpans(catalog: Catalog): readonly Span[] {
 export function spansOf({ from, to, copies: [base], changes, atMs }: Window): readonly Span[] {
   const spans: Span[] = [];
   let [fromMs, fromRevision, lastMs, reached] = [base.atMs, from.revision, base.atMs, from];
+  let era: number | undefined;
   for (const segment of changes) {
-    if (segment.runMs < base.runMs || isBefore(segment.end, reached)) continue;
-    const mostMs = Math.max(lastMs, segment.mostMs);
-    if (segment.toMs < lastMs - clockSkewMsMax) {
-      spans.push({ fromMs, toMs: mostMs, fromRevision, toRevision: Math.max(fromRevision, segment.after) });
+    if (isBefore(segment.end, reached)) continue;
+    const isSet = (era ?? segment.era) !== segment.era || segment.toMs < lastMs - clockSkewMsMax;
+    era = segment.era;
+    if (segment.runMs < base.runMs) continue;
+    if (isSet) {
+      spans.push({ fromMs, toMs: lastMs, fromRevision, toRevision: reached.revision });
       [fromMs, fromRevision] = [segment.toMs, segment.to];
     }
-    [lastMs, reached] = [segment.toMs, segment.end];
+    [lastMs, reached] = [isSet ? segment.toMs : Math.max(lastMs, segment.toMs), segment.end];
   }
   return [...spans, { fromMs, toMs: Math.max(fromMs, atMs), fromRevision, toRevision: to.revision }];
 }
@@ -85,6 +88,12 @@ export function currentTimelines([newest, ...others]: readonly Catalog[]): reado
     return catalog.copies.length > 0 && newestKnown(catalog).atMs > sinceMs + clockSkewMsMax;
   });
   return [newest, ...rivals];
+}
+
+/** Whether two timelines are of different clusters: they have different ids, or were written at the same time. */
+export function areOfDifferentClusters(a: Catalog, b: Catalog): boolean {
+  const outlasts = (one: Catalog, other: Catalog) => newestKnown(one).atMs > other.history.begunMs + clockSkewMsMax;
+  return a.history.clusterId !== b.history.clusterId || (outlasts(a, b) && outlasts(b, a));
 }
 
 /** The id of the last recovery point in a window. */

@@ -14,7 +14,7 @@ import type { EncryptionKey, PieceKey } from './encryption-key.ts';
  * n bytes   salt
  * blocks:
  *   4 bytes   length of the stored block; the highest bit is set in the last one
- *   4 bytes   CRC-32 of the stored block
+ *   4 bytes   CRC-32 of the stored block; from version 2 on, of header, salt and stored block
  *   n bytes   the block: compressed with Zstandard, then encrypted if there is a salt
  * ```
  */
@@ -52,13 +52,14 @@ export async function encodePiece(blocks: readonly Uint8Array[], format: PieceFo
   header.writeUInt16BE(version, 8);
   header.writeUInt16BE(salt.length, 10);
   const parts: Uint8Array[] = [header, salt];
+  const headerCrc = crc32(Buffer.concat(parts));
   for (const [number, block] of blocks.entries()) {
     const isLast = number === blocks.length - 1;
     const compressed = await format.compression.compress(block);
     const stored = key?.encrypt(compressed, number, contextOf(isLast)) ?? compressed;
     const blockHeader = Buffer.alloc(blockHeaderBytes);
     blockHeader.writeUInt32BE((stored.length | (isLast ? lastMark : 0)) >>> 0);
-    blockHeader.writeUInt32BE(crc32(stored), 4);
+    blockHeader.writeUInt32BE(crc32(stored, headerCrc), 4);
     parts.push(blockHeader, stored);
   }
   return Buffer.concat(parts);
@@ -76,12 +77,13 @@ export async function* decodePiece(
     throw damaged('is not a piece of a backup');
   }
   const itsVersion = bytes.readUInt16BE(8);
-  if (itsVersion > version) {
-    throw new BackupError('unsupported', `${name} has format ${itsVersion}: a newer release of Quorate can read it`);
-  }
+  // A newer format has other names, so this release would not have listed the piece.
+  if (itsVersion < 1 || itsVersion > version) throw damaged(`has the unknown version ${itsVersion}`);
   let at = headerBytes + bytes.readUInt16BE(10);
   if (![headerBytes, headerBytes + saltBytes].includes(at) || at > bytes.length) throw damaged('has a damaged header');
-  const key = pieceKey(bytes.subarray(headerBytes, at), format, name);
+  const salt = bytes.subarray(headerBytes, at);
+  const headerCrc = itsVersion === 1 ? 0 : crc32(bytes.subarray(0, at));
+  let key: PieceKey | undefined;
   for (let number = 0; ; number++) {
     if (at + blockHeaderBytes > bytes.length) throw damaged('ends too early');
     const length = bytes.readUInt32BE(at);
@@ -89,9 +91,11 @@ export async function* decodePiece(
     const start = at + blockHeaderBytes;
     const stored = bytes.subarray(start, start + (length & ~lastMark));
     // Zeros have a matching checksum, but no block is empty.
-    if (stored.length === 0 || crc32(stored) !== bytes.readUInt32BE(at + 4)) {
+    if (stored.length === 0 || crc32(stored, headerCrc) !== bytes.readUInt32BE(at + 4)) {
       throw damaged(`is damaged between bytes ${at} and ${start + stored.length}`);
     }
+    // After the checksum, so that damage is not taken for another key.
+    if (number === 0) key = pieceKey(salt, format, name);
     yield await format.compression.decompress(key?.decrypt(stored, number, contextOf(isLast)) ?? stored);
     at = start + stored.length;
     if (isLast) return;

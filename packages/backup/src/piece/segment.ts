@@ -29,7 +29,7 @@ export interface Summary {
 export interface TimeMark extends Position {
   readonly fromMs: number;
   readonly toMs: number;
-  /** Rises whenever the clock was set back. Within an era, times only rise. */
+  /** Rises whenever the clock was set. Within an era, times only rise, and none is skipped. */
   readonly era: number;
 }
 

@@ -3,13 +3,24 @@ import { type Catalog, newestKnown, readCatalogs } from '../catalog/catalog.ts';
 import { isFormat1, shortIdOf } from '../catalog/names.ts';
 import { planPositions, type RestorePlan } from '../catalog/plan.ts';
 import { endOfRevision, isBefore, laterOf, type Position, parsePointId, pointId } from '../catalog/position.ts';
-import { currentTimelines, lastPointOf, type Span, timeText, unreachable, windowsOf } from '../catalog/spans.ts';
+import {
+  areOfDifferentClusters,
+  currentTimelines,
+  lastPointOf,
+  type Span,
+  timeText,
+  unreachable,
+  windowsOf,
+} from '../catalog/spans.ts';
 import { format1PointAt, planFormat1 } from '../format-1/find-point.ts';
 import { StoredMarks } from '../format-1/stored-marks.ts';
 import type { PieceFormat } from '../piece/piece.ts';
 import { SegmentReader } from '../piece/segment.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
 import { pointsAt } from './point-at-time.ts';
+
+/** How long a writer takes to store the newest changes, or that there were none, in milliseconds. */
+export const storedWithinMs = 45_000;
 
 /** Which state to restore. Without a recovery point, a time or a revision, the newest. */
 export interface Moment {
@@ -134,9 +145,22 @@ async function atTime(
       if (!isKnown) list.push(...between(catalog, position, position).map((found) => ({ ...found, untimed })));
     }
   }
-  // A clock that jumped ahead has passed over times that it shows later.
-  const isObservedIn = ({ clusterId }: FoundMoment) => observed.some((each) => each.clusterId === clusterId);
-  return [...observed, ...others.filter((found) => !isObservedIn(found))];
+  const found = [...observed, ...others.filter(({ catalog }) => !observed.some((each) => each.catalog === catalog))];
+  const [first] = found;
+  if (first === undefined) return [];
+  // The cluster that is meant may be another one, which has a gap at that time or has not stored it yet.
+  const rivals = catalogs.filter(
+    (catalog) =>
+      !found.some((each) => each.catalog === catalog) &&
+      areOfDifferentClusters(catalog, first.catalog) &&
+      catalog.history.begunMs <= atMs &&
+      atMs <= newestKnown(catalog).atMs + storedWithinMs,
+  );
+  const before = (catalog: Catalog) => windowsOf(catalog).findLast((window) => window.atMs <= atMs)?.to;
+  return [
+    ...found,
+    ...rivals.flatMap((catalog) => [before(catalog) ?? []].flat().flatMap((to) => between(catalog, to, to))),
+  ];
 }
 
 function pointsAreEqual(a: Position, b: Position): boolean {

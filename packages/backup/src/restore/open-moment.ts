@@ -16,6 +16,8 @@ export interface OpenMoment {
   readonly revision: number;
   /** The timeline that it comes from. */
   readonly historyId: string;
+  /** The cluster whose backup it is, in hexadecimal. */
+  readonly clusterId?: string;
   /** Changes that are left out, although some may be from before the time that was asked for. */
   readonly untimed?: UntimedChanges | undefined;
   close(): Promise<void>;
@@ -47,6 +49,7 @@ export async function openPoint(options: Parameters<typeof openMoment>[0] & Read
     store,
     revision,
     historyId: history.id,
+    clusterId: history.clusterId,
     untimed,
     async close() {
       await store.close();

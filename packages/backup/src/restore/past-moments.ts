@@ -5,6 +5,7 @@ import { BackupError } from '../backup-error.ts';
 import { readCatalogs } from '../catalog/catalog.ts';
 import { shortIdOf } from '../catalog/names.ts';
 import { pointId } from '../catalog/position.ts';
+import { areOfDifferentClusters } from '../catalog/spans.ts';
 import { type Compression, zstd } from '../piece/compression.ts';
 import type { EncryptionKey } from '../piece/encryption-key.ts';
 import type { BackupSource } from '../source/backup-source.ts';
@@ -34,7 +35,7 @@ export interface PastMomentsOptions {
   readonly requireSpace: () => void;
   /** The member whose time and memory a restored database shares with clients. */
   readonly sharing?: Sharing;
-  /** Its timeline is preferred if several have a time. */
+  /** With it, the timelines of other clusters with the same id are left out. */
   readonly source?: BackupSource;
 }
 
@@ -83,15 +84,12 @@ export class PastMoments {
     const { target, clusterId, key, source, compression = zstd } = this.#options;
     const format = { key, compression };
     const catalogs = await readCatalogs(target, clusterId);
-    return findMomentIn(catalogs, target, format, moment).catch(async (error) => {
-      const own =
-        error.code === 'ambiguous' &&
-        moment.revision === undefined &&
-        source &&
-        (await findOwnTimeline(catalogs, { source, target, format }));
-      if (!own) throw error;
-      return findMomentIn([own.catalog], target, format, moment);
-    });
+    const own = source && catalogs.length > 1 && (await findOwnTimeline(catalogs, { source, target, format }));
+    // Timelines from before a restore are the cluster's too.
+    const related = catalogs.filter(
+      (each) => !own || each === own.catalog || !areOfDifferentClusters(each, own.catalog),
+    );
+    return findMomentIn(related, target, format, moment);
   }
 
   /** Closes the restored database. */

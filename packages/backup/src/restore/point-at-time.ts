@@ -1,4 +1,4 @@
-import type { Catalog } from '../catalog/catalog.ts';
+import type { Catalog, Changes } from '../catalog/catalog.ts';
 import { isBefore, type Position } from '../catalog/position.ts';
 import { type Span, type Window, windowsOf } from '../catalog/spans.ts';
 import type { SegmentReader, TimeMark } from '../piece/segment.ts';
@@ -11,7 +11,7 @@ const timedMsMax = 3000;
 
 export interface PointAtTime {
   readonly position: Position;
-  /** False if no writer read the clock around that time: none ran, or the clock jumped over it. */
+  /** False if no writer read the clock around that time. */
   readonly isObserved: boolean;
   /** The revisions that follow, if they may be from before the time. */
   readonly untimed: Span | undefined;
@@ -27,6 +27,12 @@ export async function pointsAt(catalog: Catalog, reader: SegmentReader, atMs: nu
       for (const [index, mark] of marks.entries()) {
         const point = pointOf(mark, marks[index + 1], atMs);
         if (point === undefined || isBefore(mark, window.from)) continue;
+        // A writer that started with a wrong clock has not seen the times that it skipped.
+        const comesAgain = (each: Changes) => each.runMs > segment.runMs && each.era > mark.era && each.fromMs <= atMs;
+        const isSkipped =
+          !point.isObserved &&
+          (window.changes.some(comesAgain) || marks.some((each) => each.era > mark.era && each.fromMs <= atMs));
+        if (isSkipped) continue;
         const id = `${window.from.revision} ${mark.era} ${point.isObserved}`;
         // Two members may have written at once. The one that saw more by then is nearer to the truth.
         if (isBefore(byEra.get(id)?.position ?? { revision: 0, step: 0 }, point.position)) byEra.set(id, point);
@@ -41,7 +47,7 @@ export async function pointsAt(catalog: Catalog, reader: SegmentReader, atMs: nu
 function pointOf(mark: TimeMark, following: TimeMark | undefined, atMs: number): PointAtTime | undefined {
   const next = following?.era === mark.era ? following : undefined;
   if (atMs < mark.fromMs || (next === undefined ? atMs > lastMsOf(mark) : atMs >= next.fromMs)) {
-    // Before the clock was set back, the position lasted until the next reading.
+    // Before the clock was set, the position lasted until the next reading.
     const isLast = following !== undefined && next === undefined && atMs >= mark.fromMs;
     if (!isLast || atMs > lastMsOf(mark) + exactMs) return undefined;
   }

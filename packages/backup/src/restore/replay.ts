@@ -56,6 +56,13 @@ export async function replay(database: Database, options: ReplayOptions): Promis
   // A base backup of a polled cluster, or of format 1, is a little newer than its name says.
   if (baseCompaction > last.revision)
     throw new DamagedObjectError(copy.parts[0] ?? '', 'was compacted while it was taken');
+  const baseRevision = await write((transaction) => {
+    const cursor = transaction.createBucketIfMissing('key').cursor();
+    return Math.max(1, baseCompaction, cursor.last() ? mainOf(cursor.key) : 0);
+  });
+  if (baseRevision < copy.revision) {
+    throw new DamagedObjectError(copy.parts[0] ?? '', `was taken from a member that had only revision ${baseRevision}`);
+  }
   const compactRevision = Math.max(baseCompaction, options.compactRevision);
   const records = new RecordReplay(copy.revision, compactRevision);
   while (await write((transaction) => records.visitBase(transaction.createBucketIfMissing('key')))) {

@@ -96,7 +96,9 @@ export async function restorePoint(options: RestoreBackupOptions & ReadingOption
   let moment: Moment = options;
   for (let attempt = 1; ; ) {
     try {
-      const catalogs = await readCatalogsWithout(new Set(damaged.keys()), target, undefined);
+      // Only a raised revision depends on other clusters.
+      const clusterId = options.isTemporary ? options.clusterId : undefined;
+      const catalogs = await readCatalogsWithout(new Set(damaged.keys()), target, clusterId);
       const found = await findMomentIn(catalogs, target, format, moment);
       // Another attempt must not end in another timeline.
       moment = { ...moment, timeline: shortIdOf(found.catalog.history) };

@@ -18,8 +18,6 @@ export interface BackupSource {
   readonly step?: number;
   /** For a source that has users and roles only in its copies: their revision, as of the last view. */
   readonly authRevision?: number;
-  /** Changes whenever another cluster may have taken the source's place. */
-  readonly interruptions?: number;
   /** The size of a copy in bytes, if it is known. */
   readonly sizeBytes?: number;
   /** `revision` was the newest at some time between these two, in milliseconds since the Unix epoch. Default: now. */

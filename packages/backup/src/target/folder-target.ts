@@ -45,47 +45,43 @@ export class FolderTarget implements BackupTarget {
     return this.#gate.run(async () => (await this.#disk.kind(this.#pathOf(name))) === 'file');
   }
 
-  list(prefix: string): Promise<readonly StoredObject[]> {
-    return this.#gate.run(async () => {
-      const found: StoredObject[] = [];
-      const folder = prefix.slice(0, prefix.lastIndexOf('/') + 1);
-      await this.#listInto(found, folder);
-      return found.filter(({ name }) => name.startsWith(prefix));
-    });
+  async list(prefix: string): Promise<readonly StoredObject[]> {
+    const found: StoredObject[] = [];
+    await this.#listInto(found, prefix.slice(0, prefix.lastIndexOf('/') + 1));
+    return found.filter(({ name }) => name.startsWith(prefix));
   }
 
-  remove(names: readonly string[]): Promise<void> {
-    return this.#gate.run(async () => {
-      const folders = new Set<string>();
-      for (const name of names) {
-        const path = this.#pathOf(name);
-        folders.add(parentOf(path));
-        await this.#disk.remove(path).catch(ignoreMissing);
-      }
-      for (const folder of folders) {
+  async remove(names: readonly string[]): Promise<void> {
+    const paths = names.map((name) => this.#pathOf(name));
+    for (const path of paths) await this.#gate.run(() => this.#disk.remove(path).catch(ignoreMissing));
+    for (const folder of new Set(paths.map(parentOf))) {
+      await this.#gate.run(async () => {
         const isEmpty = (await this.#disk.list(folder).catch(ignoreMissing))?.length === 0;
         if (isEmpty && folder !== this.#folder) await this.#disk.removeTree(folder);
-      }
-    });
+      });
+    }
   }
 
   #pathOf(name: string): string {
     return `${this.#folder}/${name}`;
   }
 
-  /** Adds the files below a folder, whose name ends with `/` unless it is empty. */
+  /** Adds the files below a folder, whose name ends with `/` unless it is empty. Segments are stored in between. */
   async #listInto(found: StoredObject[], folder: string): Promise<void> {
-    const names = (await this.#disk.list(this.#pathOf(folder)).catch(ignoreMissing)) ?? [];
-    for (const name of names) {
-      const path = this.#pathOf(`${folder}${name}`);
-      const kind = await this.#disk.kind(path);
-      if (kind === 'directory') await this.#listInto(found, `${folder}${name}/`);
-      if (kind !== 'file' || unfinished.test(name)) continue;
-      // The writer may have merged it meanwhile.
-      const file = await this.#disk.open(path, 'read').catch(ignoreMissing);
-      if (file === undefined) continue;
-      found.push({ name: `${folder}${name}`, sizeBytes: await file.size().finally(() => file.close()) });
+    const names = (await this.#gate.run(() => this.#disk.list(this.#pathOf(folder)).catch(ignoreMissing))) ?? [];
+    for (const name of names.filter((each) => !unfinished.test(each))) {
+      const size = await this.#gate.run(() => this.#sizeOf(this.#pathOf(`${folder}${name}`)));
+      if (size === 'directory') await this.#listInto(found, `${folder}${name}/`);
+      else if (size !== undefined) found.push({ name: `${folder}${name}`, sizeBytes: size });
     }
+  }
+
+  /** Undefined if there is no such file. The writer may have merged it meanwhile. */
+  async #sizeOf(path: string): Promise<number | 'directory' | undefined> {
+    const kind = await this.#disk.kind(path);
+    if (kind !== 'file') return kind === 'directory' ? kind : undefined;
+    const file = await this.#disk.open(path, 'read').catch(ignoreMissing);
+    return file?.size().finally(() => file.close());
   }
 }
 

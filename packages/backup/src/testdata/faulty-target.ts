@@ -26,9 +26,9 @@ export class FaultyTarget implements BackupTarget {
   }
 
   /** Changes a byte, which no listing shows. */
-  flip(name = ''): void {
+  flip(name = '', at = -5): void {
     const content = Uint8Array.from(this.objects.get(name) ?? []);
-    content[content.length - 5] = ~(content.at(-5) ?? 0);
+    content[at < 0 ? content.length + at : at] = ~(content.at(at) ?? 0);
     this.objects.set(name, content);
   }
 

@@ -89,6 +89,7 @@ export class BackupWriter {
   readonly #context: WriterContext;
   readonly #place: KnownPlace | undefined;
   readonly #bases: BaseBackups;
+  readonly #limits: { readonly keepMs: number; readonly sizeBytesMax: number };
   readonly #jobs: Readonly<Record<'ship' | 'base' | 'audit' | 'expiry', Job>>;
   #timer: Timer | undefined;
   #isFlushing = false;
@@ -104,7 +105,7 @@ export class BackupWriter {
 
   constructor(options: BackupWriterOptions) {
     const { source, target, clock, random, logger, key, compression = zstd, memory } = options;
-    const { copyEveryMs: everyMs = dayMs, sizeBytesMax = Number.POSITIVE_INFINITY } = options;
+    const { copyEveryMs: everyMs = dayMs, keepMs = 30 * dayMs, sizeBytesMax = Number.POSITIVE_INFINITY } = options;
     const writer = Buffer.from(random.bytes(4)).toString('hex');
     this.#options = options;
     this.#context = {
@@ -117,7 +118,8 @@ export class BackupWriter {
       format: { compression, random, key },
     };
     this.#place = memory && new KnownPlace(memory, this.#context);
-    this.#bases = new BaseBackups(this.#context, { everyMs, sizeBytesMax });
+    this.#limits = { keepMs, sizeBytesMax };
+    this.#bases = new BaseBackups(this.#context, { everyMs, ...this.#limits });
     const job = (name: string, pauseMsMin: number, pauseMsMax: number) =>
       new Job({ name, pauseMsMin, pauseMsMax, clock, logger, targetUrl: target.url });
     this.#jobs = {
@@ -215,6 +217,8 @@ export class BackupWriter {
     const { ship, base } = this.#jobs;
     await ship.running;
     await ship.run(() => this.#ship());
+    // It has found that it must begin again.
+    if (this.#audit === undefined && ship.problem === undefined) await ship.run(() => this.#ship());
     if (ship.problem !== undefined) return false;
     if (!this.#audit?.isCovered) await base.running;
     if (!this.#audit?.isCovered) await this.#takeBaseIfDue();
@@ -224,19 +228,20 @@ export class BackupWriter {
   async #ship(): Promise<void> {
     const hadFailed = this.#jobs.ship.problem !== undefined;
     while (this.#isFlushing || this.#options.isResponsible()) {
-      const audit = this.#audit === undefined || this.#audit.shipping.isInDoubt ? await this.#begin() : this.#audit;
+      const audit = this.#audit ?? (await this.#begin());
       const { shipping } = audit;
       const result = await shipping.ship();
       if (result === 'current' || audit !== this.#audit) break;
       if (result === 'behind') continue;
-      this.#reportRestart(result, shipping.position.revision);
+      // The next start finds out whether another timeline is needed, and reports that.
+      if (result !== 'diverged') this.#reportRestart(result, shipping.position.revision);
       if (result === 'lost') {
         const next = await shippingFromNow(this.#context, shipping.history, shipping.runMs);
         this.#use(next, { ...audit.coverage, isComplete: false, shippedBytes: 0 });
         continue;
       }
       this.#audit = undefined;
-      if (!this.#isFlushing) return;
+      return;
     }
     if (hadFailed) this.#jobs.base.wake();
     if (this.#jobs.base.isReady && !this.#isFlushing) void this.#takeBaseIfDue();
@@ -288,9 +293,9 @@ export class BackupWriter {
   }
 
   #findExpired(catalogs: readonly Catalog[], { history, runMs }: Shipping): void {
-    const { clock, keepMs = 30 * dayMs, sizeBytesMax = Number.POSITIVE_INFINITY } = this.#options;
+    const { clock } = this.#options;
     const isInProgress = (name: string) => this.#bases.isInProgress(name);
-    const retention = { timelineId: history.id, runMs, wallMs: clock.wallMs(), keepMs, sizeBytesMax, isInProgress };
+    const retention = { timelineId: history.id, runMs, wallMs: clock.wallMs(), ...this.#limits, isInProgress };
     const found = expired(catalogs, retention);
     this.#expired = found.names.length > 0 || this.#jobs.expiry.problem !== undefined ? found : undefined;
   }

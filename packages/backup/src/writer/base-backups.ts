@@ -18,6 +18,7 @@ const changesBytesMin = 16 * 1024 * 1024;
 
 export interface BaseBackupOptions {
   readonly everyMs: number;
+  readonly keepMs: number;
   readonly sizeBytesMax: number;
 }
 
@@ -68,7 +69,13 @@ export class BaseBackups {
     const { end, authRevision } = shipping.tail;
     const { revision, step = revision === end.revision ? end.step : 0, chunks } = await source.copy();
     marks.note(source);
-    const facts = { position: { revision, step }, runMs: shipping.runMs, atMs: clock.wallMs(), authRevision };
+    const facts = {
+      position: { revision, step },
+      runMs: shipping.runMs,
+      atMs: clock.wallMs(),
+      keepMs: this.#options.keepMs,
+      authRevision,
+    };
     const folder = baseFolder(shipping.history, facts, writer);
     const names: string[] = [];
     let sizeBytes = 0;

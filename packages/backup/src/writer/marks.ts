@@ -7,14 +7,13 @@ import type { BackupSource } from '../source/backup-source.ts';
 /** From this number of marks on, every other one is dropped. */
 const marksMax = 4096;
 
-/** The wall clock has been set if it gains or loses more than this on the monotonic one, in milliseconds. */
-const driftMsMax = 1000;
-
 interface Mark extends Position {
   readonly fromMs: number;
   toMs: number;
   /** When it was first seen, by the monotonic clock. */
   readonly seenMs: number;
+  /** How often the wall clock had been set by then. */
+  readonly clockSteps: number;
 }
 
 /** Remembers which position was the newest at which time. etcd's records have no times of their own. */
@@ -22,6 +21,7 @@ export class Marks {
   readonly #clock: Pick<Clock, 'wallMs' | 'monotonicMs'>;
   #marks: Mark[] = [];
   #offsetMs = 0;
+  #clockSteps = 0;
 
   constructor(clock: Pick<Clock, 'wallMs' | 'monotonicMs'>) {
     this.#clock = clock;
@@ -30,10 +30,12 @@ export class Marks {
   /** Notes where the source is. */
   note({ revision, step = 0, seen }: Pick<BackupSource, 'revision' | 'step' | 'seen'>): void {
     const [nowMs, seenMs] = [this.#clock.wallMs(), this.#clock.monotonicMs()];
-    const isSteady = Math.abs(nowMs - seenMs - this.#offsetMs) <= driftMsMax;
+    const isSteady = Math.abs(nowMs - seenMs - this.#offsetMs) <= clockSkewMsMax;
+    if (!isSteady) this.#clockSteps++;
     this.#offsetMs = nowMs - seenMs;
     // A source that is asked had the position before its response, and still had it after the request.
-    const mark = { revision, step, fromMs: seen?.toMs ?? nowMs, toMs: seen?.fromMs ?? nowMs, seenMs };
+    const times = { fromMs: seen?.toMs ?? nowMs, toMs: seen?.fromMs ?? nowMs, seenMs, clockSteps: this.#clockSteps };
+    const mark = { revision, step, ...times };
     const last = this.#marks.at(-1);
     const order = last === undefined ? 1 : comparePositions(mark, last);
     if (last !== undefined && order === 0 && isSteady && Math.abs(mark.toMs - last.toMs) < clockSkewMsMax) {
@@ -68,16 +70,17 @@ export class Marks {
   /** The marks of a segment. They continue the last one that is stored, which another member may have made. */
   between(start: Position, end: Position, stored: TimeMark | undefined): TimeMark[] {
     const marks: TimeMark[] = stored === undefined ? [] : [{ ...stored, fromMs: lastMsOf(stored) }];
-    for (const mark of this.#marks) {
+    for (const [index, mark] of this.#marks.entries()) {
       if (isBefore(end, mark)) break;
       // A polled source has no steps.
       if (mark.revision < start.revision || (mark.step > 0 && isBefore(mark, start))) continue;
       const { revision, step } = laterOf(start, mark);
       const previous = marks.at(-1);
       const previousMs = previous === undefined ? 0 : lastMsOf(previous);
-      const isSetBack = lastMsOf(mark) < previousMs - clockSkewMsMax;
-      const era = (previous?.era ?? 0) + Number(isSetBack);
-      marks.push({ revision, step, fromMs: Math.max(mark.fromMs, isSetBack ? 0 : previousMs), toMs: mark.toMs, era });
+      const isSet =
+        lastMsOf(mark) < previousMs - clockSkewMsMax || mark.clockSteps !== (this.#marks[index - 1] ?? mark).clockSteps;
+      const era = (previous?.era ?? 0) + Number(isSet);
+      marks.push({ revision, step, fromMs: Math.max(mark.fromMs, isSet ? 0 : previousMs), toMs: mark.toMs, era });
     }
     return marks;
   }

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { mainOf } from '@quorate/protocol';
 import type { SegmentFacts } from '../catalog/names.ts';
 import { isBefore, type Position } from '../catalog/position.ts';
 import { addPosition, type Entry, EntryBlocks, entryKind, lastRecordIn } from '../piece/entry.ts';
@@ -26,18 +27,19 @@ export interface Batch {
   readonly isComplete: boolean;
 }
 
-/** Reads the changes after what is stored, as many as fit into a segment; undefined if some have been compacted. */
-export async function readBatch(source: BackupSource, marks: Marks, tail: Tail): Promise<Batch | undefined> {
+/** Reads the changes after what is stored, as many as fit into a segment, or says why there are none to read. */
+export async function readBatch(source: BackupSource, marks: Marks, tail: Tail): Promise<Batch | 'lost' | 'diverged'> {
   const start = tail.end;
   const hasAllChanges = () => tail.hasState && source.hasStateAfter?.(start) === true;
   const isExact = hasAllChanges();
   const view = await ((!isExact && source.openWithState?.(start.revision)) || source.open(start.revision));
   try {
     marks.note(source);
+    if (view.step === undefined && !(await continuesTail(view, tail))) return 'diverged';
     const entries = new EntryBlocks();
     if (tail.lastRecord !== undefined) entries.add(entryKind.record, tail.lastRecord.key, tail.lastRecord.value);
     const revision = await view.addRecords(entries, start.revision);
-    if (revision === undefined) return undefined;
+    if (revision === undefined) return 'lost';
     if (tail.lastRecord === undefined && revision === start.revision) await view.addNewest(entries);
     const isComplete = revision === view.revision;
     const end = { revision, step: isComplete ? (view.step ?? 0) : 0 };
@@ -64,6 +66,13 @@ export async function readBatch(source: BackupSource, marks: Marks, tail: Tail):
   } finally {
     view.close();
   }
+}
+
+/** Another cluster may answer at the endpoints of a polled one at any time. */
+async function continuesTail(view: SourceView, { end, lastRecord }: Tail): Promise<boolean> {
+  if (view.revision < end.revision) return false;
+  if (lastRecord === undefined || mainOf(lastRecord.key) <= (view.compactRevision ?? 0)) return true;
+  return view.contains(lastRecord.key, lastRecord.value);
 }
 
 export function tailOf(summary: Batch['summary'], lastRecord: Entry | undefined, authRevision: number): Tail {

@@ -47,6 +47,8 @@ export type ShipResult =
   | 'behind'
   /** records that were not stored have been compacted */
   | 'lost'
+  /** the source no longer continues what is stored: another cluster has taken its place */
+  | 'diverged'
   /** the target no longer has the last segment: it was emptied, or another disk is mounted there */
   | 'replaced';
 
@@ -65,7 +67,7 @@ export class Shipping {
   shippedBytes = 0;
   readonly #context: WriterContext;
   readonly #runOffsetMs: number;
-  readonly #interruptions: number | undefined;
+
   #lastName: string | undefined;
   /** When the source was last read, and when a segment was last stored, by the monotonic clock. */
   #readMs = Number.NEGATIVE_INFINITY;
@@ -76,6 +78,8 @@ export class Shipping {
   #small: { readonly batch: Batch; readonly name: string; readonly facts: SegmentFacts }[] = [];
   #merging: Promise<void> | undefined;
   #isListing = false;
+  /** The clock's era before the small segments. */
+  #eraBefore: number;
 
   constructor(context: WriterContext, { history, tail, runMs, lastName }: ShippingStart) {
     this.#context = context;
@@ -83,7 +87,7 @@ export class Shipping {
     this.tail = tail;
     this.#lastName = lastName;
     this.#runOffsetMs = runMs + 1 - context.clock.monotonicMs();
-    this.#interruptions = context.source.interruptions;
+    this.#eraBefore = tail.mark?.era ?? 0;
   }
 
   /** For how long writers have run, in milliseconds. Only the monotonic clock advances it. */
@@ -98,12 +102,6 @@ export class Shipping {
   /** Whether the target has the segment that ends at `position`. */
   get hasStored(): boolean {
     return this.#lastName !== undefined;
-  }
-
-  /** Whether the source may be another cluster by now. */
-  get isInDoubt(): boolean {
-    const { source } = this.#context;
-    return source.interruptions !== this.#interruptions || source.revision < this.position.revision;
   }
 
   get isDue(): boolean {
@@ -121,8 +119,7 @@ export class Shipping {
     if (this.#pending === undefined) {
       this.#readMs = clock.monotonicMs();
       const batch = await readBatch(source, marks, this.tail);
-      if (this.isInDoubt) return 'current';
-      if (batch === undefined) return 'lost';
+      if (typeof batch === 'string') return batch;
       const isIdle = comparePositions(batch.summary.end, this.position) === 0;
       if (isIdle && this.#storedMs > this.#readMs - idleMsMax) return 'current';
       this.#pending = { batch, encoded: await this.#encode(batch) };
@@ -162,6 +159,7 @@ export class Shipping {
       fromMs: times.reduce((a, b) => Math.min(a, b)),
       mostMs: times.reduce((a, b) => Math.max(a, b)),
       toMs: times.at(-1) ?? 0,
+      era: tail.mark?.era ?? 0,
       runMs: this.runMs,
       rawBytes: blocks.reduce((sum, { length }) => sum + length, 0),
     };
@@ -179,8 +177,12 @@ export class Shipping {
     if (last.facts.runMs - first.facts.runMs < mergeMsMax && rawBytes < mergeBytesMax) return;
     if (this.#isListing && rawBytes < mergeBytesMax) return;
     this.#small = [];
-    // Each segment of a polled cluster names the base backup that has its users.
-    if (first === last || this.#isListing || first.facts.authRevision !== last.facts.authRevision) return;
+    // Names show when the clock was set, and which base backup has the users of a polled cluster.
+    const areAlike = small.every(
+      ({ facts }) => facts.era === this.#eraBefore && facts.authRevision === first.facts.authRevision,
+    );
+    this.#eraBefore = last.facts.era;
+    if (first === last || this.#isListing || !areAlike) return;
     try {
       const { name, content } = await this.#encode(
         mergedBatch(
