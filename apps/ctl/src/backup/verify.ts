@@ -40,7 +40,9 @@ interface Stored {
   readonly window: Window;
 }
 
-/** `backup verify`: restores the newest state and compares its keys, users, roles and leases with the running cluster. */
+/**
+ * `backup verify`: restores the newest state and compares its keys, users, roles and leases with the running cluster.
+ */
 export function verifyBackup(context: CommandContext): Promise<void> {
   return explained(async () => {
     const place = await backupPlace(context);

@@ -174,7 +174,8 @@ class WatchedView implements SourceView {
   async #eventsAt(revision: number): Promise<readonly WatchEvent[] | undefined> {
     if (revision <= 1) return undefined;
     // A revision that a restore has raised has no events, and etcd 3.5 compacts a deletion that is the last one.
-    const signal = AbortSignal.timeout(revision === this.compactRevision ? probeMsMax : silentMsMax);
+    const signal =
+      revision === this.compactRevision ? AbortSignal.timeout(probeMsMax) : AbortSignal.timeout(silentMsMax);
     await using watcher = this.#client.watch(allKeys(), { startRevision: revision, signal });
     try {
       for await (const { events } of watcher.batches()) {

@@ -2,9 +2,9 @@ import type { WriteTransaction } from '@quorate/bbolt';
 import { type Entry, entryKind } from '../piece/entry.ts';
 
 /**
- * Applies the changes of leases, users and alarms in format 1. They are stored before the records of the same seconds. If a
- * restore ends among these records, deletions wait for their end and are dropped, because keys may still need what was
- * deleted.
+ * Applies the changes of leases, users and alarms in format 1. They are stored before the records of the same seconds.
+ * If a restore ends among these records, deletions wait for their end and are dropped, because keys may still need what
+ * was deleted.
  */
 export class Format1StateReplay {
   #bucket = '';

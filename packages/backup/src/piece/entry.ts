@@ -9,9 +9,9 @@ export const entryKind = {
   /** A record of the bucket `key`: etcd's own key and value. */
   record: 1,
   /**
-   * Only in format 1. Key: milliseconds since the Unix epoch. Value: the newest revision at that time, and the one compacted to, or 0. 8
-   * bytes each. If it is not known to within a few seconds when the revisions since the last mark were made, 8 more
-   * bytes follow: a time before all of them.
+   * Only in format 1. Key: milliseconds since the Unix epoch. Value: the newest revision at that time, and the one
+   * compacted to, or 0. 8 bytes each. If it is not known to within a few seconds when the revisions since the last mark
+   * were made, 8 more bytes follow: a time before all of them.
    */
   mark: 2,
   /** Selects a bucket for the following `put` and `delete`. Key: its name. Value: 1 if they are all that it has. */

@@ -2,7 +2,7 @@ import { DamagedObjectError } from '../backup-error.ts';
 import type { Changes } from '../catalog/catalog.ts';
 import { type History, isFormat1 } from '../catalog/names.ts';
 import { comparePositions, type Position } from '../catalog/position.ts';
-import type { LogStamp } from '../source/backup-source.ts';
+
 import type { BackupTarget } from '../target/backup-target.ts';
 import { decodePiece, type PieceFormat } from './piece.ts';
 
@@ -44,6 +44,12 @@ export interface StateGap {
   readonly end: Position;
   /** Whether they are known again at `end`. */
   readonly isClosed: boolean;
+}
+
+/** Identifies an entry of the raft log. Its content is unique to a cluster, whatever the cluster's id and keys are. */
+export interface LogStamp {
+  readonly index: number;
+  readonly crc: number;
 }
 
 export interface OpenSegment {

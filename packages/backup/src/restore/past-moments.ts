@@ -66,8 +66,8 @@ export class PastMoments {
   }
 
   /**
-   * Calls `read` with a recovery point, or returns how far its restore is. Ask again then. Rejects with BackupError, for
-   * instance `unreachable`.
+   * Calls `read` with a recovery point, or returns how far its restore is. Ask again then. Rejects with BackupError,
+   * for instance `unreachable`.
    */
   async read<Result>(wanted: Moment, read: (moment: ReadableMoment) => Promise<Result>): Promise<Result | Opening> {
     const known = wanted.revision === undefined ? undefined : this.#storeWith(wanted.revision);

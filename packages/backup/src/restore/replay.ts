@@ -23,7 +23,9 @@ export interface ReplayOptions {
   readonly compactRevision: number;
   readonly reader: SegmentReader;
   readonly pace: Pace | undefined;
-  /** Gets the stored bytes of the segments read so far, and the memory in use. An error that it throws ends the work. */
+  /**
+   * Gets the stored bytes of the segments read so far, and the memory in use. An error that it throws ends the work.
+   */
   readonly onProgress: (doneBytes: number, memoryBytes: number) => void;
 }
 

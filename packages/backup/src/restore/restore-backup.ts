@@ -173,7 +173,12 @@ async function restoreFound(
   const position = laterOf(states.at(-1) ?? found.first, compaction ?? found.first);
   return {
     ...restored,
-    ...{ raise, highestRevision, hasExactState, keyCount, keyBytes, history },
+    raise,
+    highestRevision,
+    hasExactState,
+    keyCount,
+    keyBytes,
+    history,
     revision: wanted.revision,
     point: pointId({ revision: position.revision, step: position.step, timeline: shortIdOf(history) }),
     atMs: timeOf(position, found, summary),

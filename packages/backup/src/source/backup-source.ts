@@ -1,12 +1,6 @@
 import type { Position } from '../catalog/position.ts';
 import type { EntryBlocks } from '../piece/entry.ts';
-import type { Compaction } from '../piece/segment.ts';
-
-/** Identifies an entry of the raft log. Its content is unique to a cluster, whatever the cluster's id and keys are. */
-export interface LogStamp {
-  readonly index: number;
-  readonly crc: number;
-}
+import type { Compaction, LogStamp } from '../piece/segment.ts';
 
 /** What is backed up: a member's database, or a cluster that is watched from outside. */
 export interface BackupSource {

@@ -58,8 +58,8 @@ export class LoggedCluster implements AppliedLog {
   startVerifier(): BackupVerifier {
     const { source, target, clock, store } = this;
     const verifier = new BackupVerifier({
-      ...{ source, target, clock, store, clusterId, compression: compressionNow, logger: silentLogger },
-      ...{ disk: new SimulatedDisk(), folder: '/verified', everyMs: 60_000 },
+      source, target, clock, store, clusterId, compression: compressionNow, logger: silentLogger,
+      disk: new SimulatedDisk(), folder: '/verified', everyMs: 60_000,
       requireSpace() {},
       isResponsible: () => true,
     });

@@ -2,9 +2,10 @@ import { silentLogger } from '@quorate/ports';
 import { expect, it } from 'vitest';
 import { readCatalogs } from '../catalog/catalog.ts';
 import { clusterId, compressionNow, SmallCluster } from '../testdata/small-cluster.ts';
-import { BackupVerifier, type BackupVerifierOptions } from './backup-verifier.ts';
+import { BackupVerifier } from './backup-verifier.ts';
 import { lastCheck } from './checks.ts';
 import { QuietTimes } from './quiet-times.ts';
+import type { BackupVerifierOptions } from './restore-and-compare.ts';
 
 const second = 1000;
 const minute = 60 * second;

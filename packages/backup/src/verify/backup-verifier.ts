@@ -1,14 +1,10 @@
-import type { Store } from '@quorate/mvcc-store';
-import type { Clock, Disk, Logger, Timer } from '@quorate/ports';
+import type { Timer } from '@quorate/ports';
 import { BackupError } from '../backup-error.ts';
 import { type Catalog, readCatalogs } from '../catalog/catalog.ts';
-import { type Compression, zstd } from '../piece/compression.ts';
-import type { EncryptionKey } from '../piece/encryption-key.ts';
-import type { BackupSource } from '../source/backup-source.ts';
-import type { BackupTarget } from '../target/backup-target.ts';
+import { zstd } from '../piece/compression.ts';
 import { findOwnTimeline } from '../writer/own-timeline.ts';
 import { QuietTimes } from './quiet-times.ts';
-import { restoreAndCompare } from './restore-and-compare.ts';
+import { type BackupVerifierOptions, restoreAndCompare } from './restore-and-compare.ts';
 
 const hourMs = 3600_000;
 /** How often the verifier looks whether a check is due. */
@@ -21,27 +17,6 @@ const patienceMsMax = 6 * hourMs;
 const retryMs = hourMs;
 /** Pause after the first failure, in which a new base backup may repair it. */
 const repairMs = 10 * 60_000;
-
-export interface BackupVerifierOptions {
-  readonly target: BackupTarget;
-  readonly clusterId: string;
-  readonly key?: EncryptionKey | undefined;
-  readonly compression?: Compression;
-  readonly store: Store;
-  /** The store as it is backed up. With it, users, roles and leases are compared too, and backups that lag fail. */
-  readonly source?: BackupSource;
-  readonly disk: Disk;
-  readonly clock: Clock;
-  readonly logger: Logger;
-  /** Holds the restored database during a check. Its content is replaced. */
-  readonly folder: string;
-  /** Throws if the disk has too little space to go on. */
-  readonly requireSpace: () => void;
-  /** Whether this member is the one that checks. */
-  readonly isResponsible: () => boolean;
-  /** Time between two checks, in milliseconds. */
-  readonly everyMs: number;
-}
 
 export interface VerifierStatus {
   /** When the cluster's backups were last restored and equal to it; undefined if never. */

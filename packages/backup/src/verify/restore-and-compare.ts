@@ -1,16 +1,20 @@
 import { createHash } from 'node:crypto';
 import { Database } from '@quorate/bbolt';
-import { pause } from '@quorate/ports';
+import type { Store } from '@quorate/mvcc-store';
+import { type Clock, type Disk, type Logger, pause } from '@quorate/ports';
 import { BackupError } from '../backup-error.ts';
 import { type Catalog, readCatalogs } from '../catalog/catalog.ts';
 import { type History, shortIdOf } from '../catalog/names.ts';
 import { isBefore, type Position, pointId } from '../catalog/position.ts';
 import { windowsOf } from '../catalog/spans.ts';
+import type { Compression } from '../piece/compression.ts';
+import type { EncryptionKey } from '../piece/encryption-key.ts';
 import { EntryBlocks, entryKind, readEntries } from '../piece/entry.ts';
 import { restorePoint } from '../restore/restore-backup.ts';
 import { textOf } from '../restore/state-replay.ts';
+import type { BackupSource } from '../source/backup-source.ts';
 import { addWholeState } from '../source/state-journal.ts';
-import type { BackupVerifierOptions } from './backup-verifier.ts';
+import type { BackupTarget } from '../target/backup-target.ts';
 import { reportDamage, requestBase, storeCheck } from './checks.ts';
 import { compareRecords } from './compare-records.ts';
 
@@ -26,6 +30,27 @@ const bucketTitles: Readonly<Record<string, string>> = {
   authUsers: 'users',
   lease: 'leases',
 };
+
+export interface BackupVerifierOptions {
+  readonly target: BackupTarget;
+  readonly clusterId: string;
+  readonly key?: EncryptionKey | undefined;
+  readonly compression?: Compression;
+  readonly store: Store;
+  /** The store as it is backed up. With it, users, roles and leases are compared too, and backups that lag fail. */
+  readonly source?: BackupSource;
+  readonly disk: Disk;
+  readonly clock: Clock;
+  readonly logger: Logger;
+  /** Holds the restored database during a check. Its content is replaced. */
+  readonly folder: string;
+  /** Throws if the disk has too little space to go on. */
+  readonly requireSpace: () => void;
+  /** Whether this member is the one that checks. */
+  readonly isResponsible: () => boolean;
+  /** Time between two checks, in milliseconds. */
+  readonly everyMs: number;
+}
 
 /**
  * Restores the position that the member has now, once it is stored, and compares keys, users, roles and leases. Rejects

@@ -43,7 +43,9 @@ export interface BackupWriterOptions {
   readonly isResponsible: () => boolean;
   /** How far back the cluster can be restored, in milliseconds. Default: 30 days. */
   readonly keepMs?: number;
-  /** While the cluster's backups take more bytes than this, the oldest go before `keepMs` is over. Default: no limit. */
+  /**
+   * While the cluster's backups take more bytes than this, the oldest go before `keepMs` is over. Default: no limit.
+   */
   readonly sizeBytesMax?: number | undefined;
   /** Longest time between two base backups, in milliseconds. Default: one day. */
   readonly copyEveryMs?: number;

@@ -15,7 +15,9 @@ export interface JobOptions {
   readonly targetUrl: string;
 }
 
-/** Work on a target that runs once at a time, and backs off while it fails. One job's failure does not delay another. */
+/**
+ * Work on a target that runs once at a time, and backs off while it fails. One job's failure does not delay another.
+ */
 export class Job {
   failures = 0;
   /** Why the last run failed; undefined if it succeeded. */

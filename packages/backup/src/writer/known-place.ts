@@ -8,7 +8,9 @@ import type { WriterContext } from './shipping.ts';
 /** Whoever has deleted the backups of a folder on purpose creates this file in it. */
 const permission = 'begin-anew';
 
-/** How often the other members ask whether a bucket has backups, until they have seen some. Each request costs money. */
+/**
+ * How often the other members ask whether a bucket has backups, until they have seen some. Each request costs money.
+ */
 const askBucketEveryMs = 10_000;
 /** A member warns if it has seen none for this long. */
 const unseenMsMax = 600_000;

@@ -155,7 +155,13 @@ export class Shipping {
     const { start, end, marks } = summary;
     const times = marks.length > 0 ? marks.flatMap((mark) => [mark.fromMs, lastMsOf(mark)]) : [clock.wallMs()];
     const facts = {
-      ...{ start, end, after: start.revision, to: end.revision, kind, writer, authRevision: tail.authRevision },
+      start,
+      end,
+      after: start.revision,
+      to: end.revision,
+      kind,
+      writer,
+      authRevision: tail.authRevision,
       fromMs: times.reduce((a, b) => Math.min(a, b)),
       mostMs: times.reduce((a, b) => Math.max(a, b)),
       toMs: times.at(-1) ?? 0,
