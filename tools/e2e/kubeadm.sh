@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
 # Follows docs/kubernetes.md with the real kubeadm, kubelet and containerd, on up to three machines that are namespaces.
-# Usage: kubeadm.sh [new-cluster] [switch]      Each story takes about ten minutes.
+# Usage: kubeadm.sh [new-cluster] [switch] [upgrade]      Each story takes up to twenty minutes.
 # Needs root on Linux, a built repository, micromamba, and Debian's buildah, containerd, runc and
 # containernetworking-plugins. After a failure, the machines' logs are kept.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 export PATH=$PWD/node_modules/.bin:$PATH CNI_PATH=${CNI_PATH:-/usr/lib/cni}
-[ $# != 0 ] || set -- new-cluster switch
+[ $# != 0 ] || set -- new-cluster switch upgrade
 
 fail() {
   echo "kubeadm.sh: $1" >&2
@@ -18,7 +18,7 @@ for program in micromamba buildah containerd ctr runc curl ss "$CNI_PATH/bridge"
   command -v "$program" >/dev/null || fail "needs $program"
 done
 for story in "$@"; do
-  [[ $story =~ ^(new-cluster|switch)$ ]] || fail "the stories are new-cluster and switch, not $story"
+  [[ $story =~ ^(new-cluster|switch|upgrade)$ ]] || fail "the stories are new-cluster, switch and upgrade, not $story"
 done
 
 work=$(mktemp -d)

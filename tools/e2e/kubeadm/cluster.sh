@@ -8,6 +8,7 @@ pki=/etc/kubernetes/pki/etcd
 tls=(--cacert=$pki/ca.crt --cert=$pki/server.crt --key=$pki/server.key)
 # The machines have no systemd, and may be small.
 preflight=--ignore-preflight-errors=SystemVerification,NumCPU,FileExisting-iptables,FileExisting-conntrack,Swap
+replicas=3
 declare -A pids
 
 rm -rf "$machines"
@@ -135,4 +136,22 @@ shop_runs() {
 scale_shop() {
   eventually kubectl --namespace shop scale deployment web --replicas="$1"
   eventually shop_runs "$1"
+}
+
+# Usage: switch_to quorate|etcd NUMBER…
+switch_to() {
+  local image=localhost/quorate/etcd:$tag version=3.7 n
+  [ "$1" = quorate ] || image=localhost/kubernetes/etcd:3.5.21-0 version=3.5
+  say "to $1: ${*:2}"
+  for n in "${@:2}"; do
+    on "$n" grep -q ETCD_HOLD $manifest ||
+      edit_manifest "$n" 's|^    image: .*|&\n    env: [{ name: ETCD_HOLD_CLUSTER_VERSION, value: "true" }]|'
+    edit_manifest "$n" "s|^    image: .*|    image: $image|"
+    eventually serves "$n" $version 3.5
+    eventually on "$n" etcdctl "${tls[@]}" endpoint health --cluster
+  done
+  # What was written before must still be there.
+  eventually shop_runs $replicas
+  scale_shop $((++replicas))
+  for n in "${@:2}"; do eventually serves "$n" $version 3.5; done
 }
