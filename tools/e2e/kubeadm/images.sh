@@ -14,7 +14,7 @@ build() { buildah --root "$work/buildah" --runroot "$work/buildah-run" --storage
 
 # Usage: save NAME ARGUMENTS-OF-BUILD…
 save() {
-  build build --quiet --network host --format docker --tag "$1" "${@:2}"
+  build build --quiet --network host --cni-config-dir "$work/buildah-run" --format docker --tag "$1" "${@:2}"
   build push --quiet "$1" "docker-archive:$work/images/${1//[\/:]/-}.tar:$1"
   build rmi "$1"
 }
