@@ -1,0 +1,68 @@
+import { readFileSync } from 'node:fs';
+import { brotliDecompressSync } from 'node:zlib';
+import { Database } from '@quorate/bbolt';
+import { SimulatedDisk } from '@quorate/simulated-ports';
+import { describe, expect, it } from 'vitest';
+import { readCatalogs } from './catalog/catalog.ts';
+import { isFormat1 } from './catalog/names.ts';
+import { EncryptionKey } from './piece/encryption-key.ts';
+import type { Moment } from './restore/moment.ts';
+import { restoreBackup } from './restore/restore-backup.ts';
+import { LoggedCluster } from './testdata/logged-cluster.ts';
+import { compressionNow } from './testdata/small-cluster.ts';
+import { contentOf, keyFile, type StoredBackup } from './testdata/stored-formats/stored-backup.ts';
+
+const read = (name: string) => readFileSync(new URL(`testdata/stored-formats/${name}`, import.meta.url));
+const { endMs, restores }: StoredBackup = JSON.parse(read('1.json').toString());
+
+describe.for([
+  { name: 'plain', key: undefined },
+  { name: 'encrypted', key: EncryptionKey.parse(keyFile) },
+])('a recorded backup of format 1, $name', ({ name, key }) => {
+  async function recorded() {
+    const empty = await LoggedCluster.create();
+    const { target, clock } = empty;
+    const objects: Record<string, string> = JSON.parse(brotliDecompressSync(read(`1-${name}.br`)).toString());
+    for (const [object, content] of Object.entries(objects)) target.objects.set(object, Buffer.from(content, 'base64'));
+    clock.jumpWall(endMs - clock.wallMs());
+    const restore = async (moment: Moment) => {
+      const disk = new SimulatedDisk();
+      const options = { disk, target, key, compression: compressionNow, ...moment };
+      const { revision, point, snapDirectory } = await restoreBackup(options);
+      return { revision, point, content: contentOf(await Database.open({ disk, path: `${snapDirectory}/db` })) };
+    };
+    return { empty, target, restore };
+  }
+
+  it('has two base backups, a merged segment and small ones', async () => {
+    const [catalog] = await readCatalogs((await recorded()).target);
+    expect(catalog?.copies).toHaveLength(2);
+    expect(catalog?.changes.filter(({ fromMs, toMs }) => toMs - fromMs > 9 * 60_000)).toHaveLength(1);
+    expect(catalog?.changes.length).toBeGreaterThan(3);
+  });
+
+  it('gives what its own release gave: the newest state, by time, by revision, and by the point of each', async () => {
+    const { restore } = await recorded();
+    for (const { moment, revision, content } of restores) {
+      const first = await restore(moment);
+      expect.soft(first, JSON.stringify(moment)).toMatchObject({ revision, content });
+      expect.soft(await restore({ point: first.point }), first.point).toEqual(first);
+    }
+  });
+
+  it('is continued by a new writer, and stays restorable', async () => {
+    const { empty, target, restore } = await recorded();
+    const { cluster } = await empty.restore({ key });
+    const writer = cluster.start({ key });
+    await cluster.write(5);
+    cluster.setRole('new');
+    await cluster.write(5);
+    await cluster.clock.advance(60_000);
+    expect(writer.status).toMatchObject({ missingMs: 0, failures: 0, restarts: 0 });
+    expect((await readCatalogs(target)).map(({ history }) => isFormat1(history))).toEqual([false, true]);
+    expect((await cluster.restore({ key })).content).toEqual(cluster.content);
+    for (const { moment, revision, content } of restores.filter(({ moment }) => moment.atMs).slice(-3)) {
+      expect(await restore(moment)).toMatchObject({ revision, content });
+    }
+  });
+});
