@@ -39,3 +39,16 @@ jobs:
       - run: npm run build
       - run: npm run simulate -- --budget 30m --jobs 2
       - run: npm run torture -- --power-cuts 600
+
+  # Months of continuous backups, with new seeds too.
+  backup-months:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 24
+      - run: npm run build
+      - run: npm run simulate -- --with backupDays=30 --budget 15m --jobs 2
+      - run: npm run simulate -- --with backups=1 --budget 10m --jobs 2

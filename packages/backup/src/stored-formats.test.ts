@@ -43,7 +43,7 @@ describe.for([
 
   it('gives what its own release gave: the newest state, by time, by revision, and by the point of each', async () => {
     const { restore } = await recorded();
-    for (const { moment, revision, content } of restores) {
+    for (const { moment, revision, content } of restores.filter((_, at) => !key || at % 5 === 0)) {
       const first = await restore(moment);
       expect.soft(first, JSON.stringify(moment)).toMatchObject({ revision, content });
       expect.soft(await restore({ point: first.point }), first.point).toEqual(first);

@@ -1,31 +1,38 @@
-import { type Catalog, findMoment, openMoment, reachableSpans, readCatalogs } from '@quorate/backup';
-import { KeyValue, RangeRequest } from '@quorate/protocol';
-import { type SeededRandom, SimulatedDisk, VirtualClock } from '@quorate/simulated-ports';
+import { type Catalog, reachableSpans, readCatalogs } from '@quorate/backup';
+import { isBefore, pointId, shortIdOf, windowsOf } from '@quorate/backup/internal';
+import type { SeededRandom, VirtualClock } from '@quorate/simulated-ports';
 import { type Backups, compressionNow } from '../cluster/backups.ts';
 import type { AgreedHistory } from './agreed-history.ts';
-import { rangeAt } from './past-check.ts';
+import { differenceOf, keyLine, restoreContent } from './restored-content.ts';
 import { Violation } from './violation.ts';
 
-/** Revisions that are restored in each span. */
-const restoresPerSpan = 2;
+/** Recovery points that are restored in each window. */
+const restoresPerWindow = 6;
 
 /**
- * Checks that the newest revision is backed up, that nothing is missing before it unless members had forgotten it, and
- * that revisions come back with the keys that they had. Throws a Violation.
+ * Checks that the newest state is backed up, that nothing is missing before it unless members had forgotten it, and
+ * that recovery points come back with the keys, users, roles and leases that they had. Throws a Violation.
  */
 export async function checkBackups(backups: Backups, history: AgreedHistory, random: SeededRandom): Promise<void> {
   const catalogs = await readCatalogs(backups.target);
-  const spans = catalogs.flatMap(reachableSpans);
-  const newest = Math.max(0, ...spans.map(({ toRevision }) => toRevision));
+  const newest = Math.max(0, ...catalogs.flatMap(reachableSpans).map(({ toRevision }) => toRevision));
   if (newest !== history.lastRevision) {
     throw new Violation('backups are complete', `they reach revision ${newest}, the cluster ${history.lastRevision}`);
   }
+  const [needless] = [...backups.timelines].find(([, isNeedless]) => isNeedless) ?? [];
+  if (needless !== undefined) throw new Violation('one cluster has one timeline', `${needless} is another one`);
   checkGaps(catalogs, backups.forgottenAt);
-  for (const { fromRevision, toRevision } of spans) {
-    for (let count = 0; count < restoresPerSpan; count++) {
-      await checkRevision(backups, history, fromRevision + random.below(toRevision - fromRevision + 1));
+  const positions = [...backups.states].map(([step, { revision }]) => ({ revision, step }));
+  for (const catalog of catalogs) {
+    for (const { from, to } of windowsOf(catalog)) {
+      const within = positions.filter((position) => !isBefore(position, from) && !isBefore(to, position));
+      for (let count = 0; count < Math.min(restoresPerWindow, within.length); count++) {
+        const position = within[random.below(within.length)] ?? to;
+        await checkPoint(backups, history, position.step, pointId({ ...position, timeline: shortIdOf(catalog.history) }));
+      }
     }
   }
+  await checkPoint(backups, history, Math.max(...backups.states.keys()), undefined);
 }
 
 /** Changes are stored without a gap, whatever is compacted, as long as no member has forgotten anything. */
@@ -43,32 +50,24 @@ function checkGaps(catalogs: readonly Catalog[], forgottenAt: readonly number[])
   }
 }
 
-async function checkRevision({ target }: Backups, history: AgreedHistory, revision: number): Promise<void> {
-  const format = { compression: compressionNow, key: undefined };
-  const { plan } = await findMoment(target, format, { revision });
-  const clock = new VirtualClock();
-  const opening = openMoment({
-    target,
-    revision,
-    clock,
-    compression: compressionNow,
-    disk: new SimulatedDisk(),
-    dataDirectory: '/restored',
+/** Restores the state after an entry of the log. Without a point, that is the newest one. */
+async function checkPoint(backups: Backups, history: AgreedHistory, index: number, point: string | undefined) {
+  const { target, states, forgottenAt } = backups;
+  const { revision = 0, state = [] } = states.get(index) ?? {};
+  const found = await restoreContent({ target, compression: compressionNow, ...(point ? { point } : {}) });
+  const fail = (promise: string, detail: string) => new Violation(promise, `${point ?? 'the newest state'} ${detail}`);
+  const keys = history.keys().flatMap((key) => {
+    const change = history.keyAt(key, revision);
+    return change === undefined ? [] : [keyLine(key, change.value, change)];
   });
-  const { store, close } = await outcome(opening, clock);
-  const all = RangeRequest.create({ key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0), revision });
-  const found = store.range(all).kvs.map((kv) => {
-    const { key, value, version, createRevision, modRevision } = KeyValue.decode(kv);
-    return `${Buffer.from(key)}=${Buffer.from(value)}@${version}/${createRevision}/${modRevision}`;
-  });
-  const expected = rangeAt(history, '', '\uffff', revision).map(
-    ({ key, value, version, createRevision, modRevision }) =>
-      `${key}=${value}@${version}/${createRevision}/${modRevision}`,
-  );
-  await outcome(close(), clock);
-  if (found.join(' ') === expected.join(' ')) return;
-  const from = `a copy of ${plan.copy.revision} and ${plan.changes.length} pieces`;
-  throw new Violation('backups are true', `${revision} held ${expected.join(' ')}; ${from} gave ${found.join(' ')}`);
+  const wrongKeys = differenceOf(keys, found.keys);
+  if (wrongKeys !== undefined) throw fail('a recovery point has its keys', wrongKeys);
+  if (found.missingLeases.length > 0) throw fail('no key outlives its lease', `lacks ${found.missingLeases.join()}`);
+  if (!found.hasExactState && (point === undefined || forgottenAt.length === 0)) {
+    throw fail('states are exact unless nobody saw them', 'is not');
+  }
+  const wrongState = found.hasExactState ? differenceOf(state, found.state) : undefined;
+  if (wrongState !== undefined) throw fail('a recovery point has its users, roles and leases', wrongState);
 }
 
 /** Lets time pass on a clock until work on it has ended. */

@@ -1,4 +1,4 @@
-import { type FaultKind, faultKinds } from '../faults/fault-plan.ts';
+import { faultKinds } from '../faults/fault-plan.ts';
 import type { RunSummary } from './run-summary.ts';
 
 /** Adds up the results of many runs. */
@@ -10,7 +10,7 @@ export class Figures {
   #acknowledged = 0;
   #terms = 0;
   #undecided = 0;
-  readonly #faults = new Map<FaultKind, number>();
+  readonly #faults = new Map<string, number>();
 
   get runs(): number {
     return this.#runs;
@@ -30,7 +30,7 @@ export class Figures {
   /** Formats the totals. `realMs` is the real time that all runs took. */
   describe(realMs: number): string {
     const seconds = Math.max(0.001, realMs / 1000);
-    const faults = faultKinds
+    const faults = [...new Set([...faultKinds, ...[...this.#faults.keys()].sort()])]
       .filter((kind) => this.#faults.has(kind))
       .map((kind) => `${kind} ${this.#faults.get(kind)}`);
     return [

@@ -31,7 +31,8 @@ export const usage = `usage: npm run simulate -- [--seeds N] [--budget 60s] [--s
   --seed X      begin with this seed; alone: run only this one (default: taken from the clock, and printed)
   --faults A,B  of the seed's faults only those with these numbers; "none" for none
   --kinds A,B   faults of these kinds only: ${faultKinds.join(', ')}
-  --with A=1,…  settings in place of the seed's own, such as members=5,preVote=false
+  --with A=1,…  settings in place of the seed's own, such as members=5,preVote=false;
+                backupDays=30 runs a month of continuous backups instead
   --jobs N      so many seeds at a time, each in a process of its own (default 1)
   --trace       print the run event by event
   --no-shrink   do not look for a smaller set of faults that fails`;

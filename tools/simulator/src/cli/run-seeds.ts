@@ -80,6 +80,9 @@ async function report(seed: number, asked: Arguments, { nowMs, print }: Surround
   const { kinds, settings, faults } = asked;
   const failed = await simulate({ seed, kinds, settings, ...(faults ? { faults } : {}) });
   print(`seed ${seed} broke a promise: ${failed.violation?.message}`);
+  if (failed.settings.backupDays > 0) {
+    return print(`to see it again: npm run simulate -- --seed ${seed}${scenarioOf(asked)} --trace`);
+  }
   const shrinkUntilMs = nowMs() + shrinkMsMax;
   const runWith = (chosen: readonly number[]) => simulate({ seed, kinds, settings, faults: chosen });
   const shrunk = asked.keepPlan ? undefined : await shrinkPlan(failed, () => nowMs() > shrinkUntilMs, runWith);

@@ -1,4 +1,3 @@
-import type { FaultKind } from '../faults/fault-plan.ts';
 import type { RunResult } from '../run/simulate.ts';
 
 /** A run's results in a form that can be sent between processes. */
@@ -11,7 +10,7 @@ export interface RunSummary {
   readonly acknowledged: number;
   readonly terms: number;
   readonly undecidedHistories: number;
-  readonly faultCounts: ReadonlyMap<FaultKind, number>;
+  readonly faultCounts: ReadonlyMap<string, number>;
 }
 
 export function summaryOf(run: RunResult): RunSummary {

@@ -3,6 +3,7 @@ import { type BackupTarget, BackupWriter, type Compression, DatabaseSource, Fold
 import type { Member } from '@quorate/member';
 import { silentLogger } from '@quorate/ports';
 import { type SeededRandom, SimulatedDisk, type VirtualClock } from '@quorate/simulated-ports';
+import { endRevisionOf, stateBuckets, stateLine } from '../checks/restored-content.ts';
 import type { Life } from './member-life.ts';
 
 /** Time between two copies of the database in milliseconds, short enough for several in a run. */
@@ -26,6 +27,10 @@ export class Backups {
    * over a database. From then on, a compaction may leave a gap.
    */
   readonly forgottenAt: number[] = [];
+  /** Users, roles and leases after each request, by its index in the log, as the first member applied it. */
+  readonly states: Map<number, { readonly revision: number; readonly state: readonly string[] }> = new Map();
+  /** The timelines that were begun, and whether their writers could have continued another one. */
+  readonly timelines: Map<string, boolean> = new Map();
   readonly #seen = new Set<bigint>();
   readonly #clock: VirtualClock;
   readonly #random: SeededRandom;
@@ -44,7 +49,7 @@ export class Backups {
     member.state.store.onRestore(() => this.forgottenAt.push(revisionNow()));
     new BackupWriter({
       source: new DatabaseSource({ clusterId: '000000000000c1a5', store: member.state.store, log: member }),
-      target: this.#seenBy(life),
+      target: this.#seenBy(life, member),
       clock,
       copyEveryMs,
       random: this.#random,
@@ -54,8 +59,18 @@ export class Backups {
     }).start();
   }
 
-  /** The place as one process reaches it. When the process dies, nothing in it continues. */
-  #seenBy(life: Life): BackupTarget {
+  /** A member has applied a request, and has not counted its entry yet. */
+  applied({ appliedIndex, state: { backend, store } }: Member): void {
+    if (this.states.has(appliedIndex + 1)) return;
+    const state: string[] = [];
+    for (const bucket of stateBuckets) {
+      backend.bucket(bucket).forEach((key, value) => void state.push(stateLine(bucket, key, value)));
+    }
+    this.states.set(appliedIndex + 1, { revision: store.revision, state });
+  }
+
+  /** The target as one process reaches it. When the process dies, nothing in it continues. */
+  #seenBy(life: Life, member: Member): BackupTarget {
     const reach = async <T>(work: () => Promise<T>): Promise<T> => {
       await this.#travel(life);
       const result = await work();
@@ -63,12 +78,25 @@ export class Backups {
       return result;
     };
     const { target } = this;
+    let listedRevision = 0;
+    const put = (name: string, content: Uint8Array): Promise<void> => {
+      const [, timeline = ''] = name.split('/');
+      // Without the last stored record, nothing may be left to prove that a timeline is the cluster's own.
+      const mayLackRecord = this.forgottenAt.length > 0 && member.state.store.compactRevision >= listedRevision;
+      if (!this.timelines.has(timeline)) this.timelines.set(timeline, listedRevision > 1 && !mayLackRecord);
+      return target.put(name, content);
+    };
+    const list: BackupTarget['list'] = async (prefix) => {
+      const objects = await reach(() => target.list(prefix));
+      for (const { name } of objects) listedRevision = Math.max(listedRevision, endRevisionOf(name));
+      return objects;
+    };
     return {
       url: target.url,
-      put: (name, content) => reach(() => target.put(name, content)),
+      put: (name, content) => reach(() => put(name, content)),
       get: (name) => reach(() => target.get(name)),
       has: (name) => reach(() => target.has(name)),
-      list: (prefix) => reach(() => target.list(prefix)),
+      list,
       remove: (names) => reach(() => target.remove(names)),
     };
   }

@@ -173,6 +173,7 @@ export class SimulatedCluster implements MachineHost {
           this.violations.add('members get only entries that they can apply', `${machine.name} gets ${kind}`);
         }
         if (life.member) this.history.requestApplied(kind, life.member.state.store.revision);
+        if (life.member && !life.clock.isDead) this.backups?.applied(life.member);
       },
       onLeaderChanged: (leaderId, isLeader) => {
         this.trace.tell(

@@ -1,3 +1,4 @@
+import { backupMutants } from './backup-mutants.ts';
 import { etcdMutants } from './etcd-mutants.ts';
 import type { Mutant } from './mutant.ts';
 import { otherMutants } from './other-mutants.ts';
@@ -5,4 +6,4 @@ import { sharingMutants } from './sharing-mutants.ts';
 import { stressMutants } from './stress-mutants.ts';
 
 /** The table of known bugs. The checks must detect every one. */
-export const mutants: readonly Mutant[] = [...etcdMutants, ...otherMutants, ...stressMutants, ...sharingMutants];
+export const mutants: readonly Mutant[] = [...etcdMutants, ...otherMutants, ...stressMutants, ...sharingMutants, ...backupMutants];

@@ -28,6 +28,8 @@ export interface Settings {
   readonly users: number;
   /** 1 if the cluster backs itself up continuously, which changes when databases are committed. */
   readonly backups: number;
+  /** If above 0, the run is of another kind: so many days of backups, without raft. No other setting applies to it. */
+  readonly backupDays: number;
   /** A client's longest pause between two requests, in milliseconds. */
   readonly thinkMsMax: number;
   /** How much too fast or slow clocks may run, as a fraction. */
@@ -72,6 +74,7 @@ export function settingsOf(random: SeededRandom): Settings {
     leaseCheckpointSeconds: pick(random, [1, 3, 300]),
     users: pick(random, [0, 0, 1, 3]),
     backups: 0,
+    backupDays: 0,
   };
 }
 

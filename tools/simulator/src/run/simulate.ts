@@ -1,4 +1,6 @@
 import { SeededRandom, VirtualClock } from '@quorate/simulated-ports';
+import { BackupDays } from '../backup-days/backup-days.ts';
+import { World } from '../backup-days/world.ts';
 import { AgreedHistory } from '../checks/agreed-history.ts';
 import { checkBackups } from '../checks/backup-check.ts';
 import { checkHistories } from '../checks/check-histories.ts';
@@ -46,7 +48,7 @@ export interface RunResult {
   readonly acknowledged: number;
   readonly terms: number;
   readonly undecidedHistories: number;
-  readonly faultCounts: ReadonlyMap<FaultKind, number>;
+  readonly faultCounts: ReadonlyMap<string, number>;
 }
 
 /** Runs a cluster and its clients, from the first start to the final checks. The seed alone determines everything. */
@@ -54,6 +56,7 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
   const { seed, faults, kinds, trace: listener } = options;
   const random = new SeededRandom(seed);
   const settings = { ...settingsOf(random.fork('settings')), ...options.settings };
+  if (settings.backupDays > 0) return simulateBackupDays(random, settings, listener);
   const drawn = planFaults(random.fork('plan'), settings.faultsMs, kinds);
   const plan = drawn.filter(({ number }) => !faults || faults.includes(number));
   const clock = new VirtualClock();
@@ -122,5 +125,34 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
     terms: safety.terms,
     undecidedHistories,
     faultCounts: injector.counts,
+  };
+}
+
+async function simulateBackupDays(
+  random: SeededRandom,
+  settings: Settings,
+  listener: RunOptions['trace'],
+): Promise<RunResult> {
+  const world = new World(random.fork('backup days'), listener);
+  const { violations, schedule, verifyEveryMs, format } = world;
+  const days = new BackupDays(world);
+  world.trace.tell('run', () => JSON.stringify({ ...schedule, verifyEveryMs, isEncrypted: format.key !== undefined }));
+  const onStray = (error: unknown) => violations.addError('no stray rejection', error);
+  process.on('unhandledRejection', onStray);
+  await days.run(settings.backupDays).catch((error) => violations.addError('no exception', error));
+  process.off('unhandledRejection', onStray);
+  const entries = days.models.flatMap((model) => model.entries);
+  return {
+    seed: random.seed,
+    settings,
+    plan: [],
+    violation: violations.first,
+    simulatedMs: world.nowMs,
+    events: entries.length,
+    revisions: days.models.reduce((sum, model) => sum + model.last.revision - model.at(0).revision, 0),
+    acknowledged: entries.length,
+    terms: entries.filter(({ request }) => request.kind === 'nothing').length,
+    undecidedHistories: 0,
+    faultCounts: world.counts,
   };
 }

@@ -1,0 +1,165 @@
+import { BackupVerifier, BackupWriter, DatabaseSource } from '@quorate/backup';
+import type { Database } from '@quorate/bbolt';
+import { Backend, noLeases, Store } from '@quorate/mvcc-store';
+import type { Logger } from '@quorate/ports';
+import { DeleteRangeRequest, PutRequest } from '@quorate/protocol';
+import { SimulatedDisk } from '@quorate/simulated-ports';
+import { outcome } from '../checks/backup-check.ts';
+import { leaseKey } from '../checks/restored-content.ts';
+import { ProcessClock } from '../cluster/process-clock.ts';
+import { periodMs } from './calendar.ts';
+import type { ClusterModel, Request } from './cluster-model.ts';
+import type { World } from './world.ts';
+
+/** All clusters of a run have the same peer URLs, and so the same id. */
+const clusterId = '000000000000c1a5';
+/** How many entries the log keeps in memory. */
+const logEntries = 100;
+/** A follower keeps changes at hand for this long, in milliseconds. */
+const takeoverMs = periodMs;
+/** A process has read its clock within this time after its start, in milliseconds. */
+const firstTickMs = 2000;
+
+/** A member's process, from its start to its end. */
+export interface BackupProcess {
+  readonly clock: ProcessClock;
+  readonly writer: BackupWriter;
+  readonly verifier: BackupVerifier;
+  /** True times: of its start, of its last election, and of the target as the writer last listed it. */
+  readonly startedMs: number;
+  electedMs: number;
+  listedMs: number;
+  isLeader: boolean;
+  isStopping: boolean;
+}
+
+/** A real store with its backups. The model's log takes the place of raft. */
+export class BackedUpMember {
+  readonly name: string;
+  appliedIndex = 0;
+  process: BackupProcess | undefined;
+  readonly #world: World;
+  readonly #model: ClusterModel;
+  readonly #store: Store;
+
+  private constructor(world: World, model: ClusterModel, name: string, store: Store) {
+    this.name = name;
+    this.#world = world;
+    this.#model = model;
+    this.#store = store;
+  }
+
+  static async open(world: World, model: ClusterModel, name: string, database: Database): Promise<BackedUpMember> {
+    const { clock, violations } = world;
+    const backend = new Backend({ database, clock, onFailure: (error) => violations.addError('no exception', error) });
+    const opening = Store.open({ backend, clock, compactionPauseMs: 1, leases: { ...noLeases, has: () => true } });
+    return new BackedUpMember(world, model, name, await outcome(opening, clock));
+  }
+
+  get revision(): number {
+    return this.#store.revision;
+  }
+
+  requestAt(index: number): Uint8Array | undefined {
+    if (index <= this.appliedIndex - logEntries) return undefined;
+    return Buffer.from(this.#model.at(index).request.kind === 'nothing' ? '' : `${this.#model.name} ${index}`);
+  }
+
+  async linearizableBarrier(): Promise<void> {}
+
+  /** With `isFromSnapshot`, the process does not see the changes that the member has missed. */
+  start(isFromSnapshot: boolean): void {
+    const world = this.#world;
+    const { target, format, schedule, nowMs } = world;
+    if (isFromSnapshot) this.catchUp();
+    const random = world.random.fork(`${this.name} at ${nowMs}`);
+    const clock = new ProcessClock(world.calendar, { rate: 1, offsetMs: random.below(1e6), wallOffsetMs: 0 });
+    const store = this.#store;
+    const source = new DatabaseSource({ clusterId, store, log: this });
+    const common = { ...format, source, clock, logger: this.#logger(), isResponsible: () => process.isLeader };
+    const observed = target.reachedBy(clock, {
+      onPut: (name) => this.#notePut(process, name),
+      onRemove: (names) => this.#noteRemoval(names),
+      onList(prefix, atMs) {
+        if (!prefix.includes('/notes/')) process.listedMs = atMs;
+      },
+    });
+    const writer = new BackupWriter({ ...common, ...schedule, random, target: observed });
+    const verifier = new BackupVerifier({
+      ...{ ...common, store, clusterId, target: target.reachedBy(clock), everyMs: world.verifyEveryMs },
+      ...{ disk: new SimulatedDisk(), folder: '/verified', requireSpace() {} },
+    });
+    const times = { startedMs: nowMs, electedMs: nowMs, listedMs: 0 };
+    const process: BackupProcess = { clock, writer, verifier, ...times, isLeader: false, isStopping: false };
+    this.process = process;
+    writer.start();
+    verifier.start();
+    this.catchUp();
+  }
+
+  kill(): void {
+    this.process?.clock.kill();
+    this.process = undefined;
+  }
+
+  catchUp(): void {
+    for (; this.appliedIndex < this.#model.lastIndex; this.appliedIndex++) {
+      this.#apply(this.#model.at(this.appliedIndex + 1).request);
+    }
+  }
+
+  #apply(request: Request): void {
+    const store = this.#store;
+    if (request.kind === 'put') {
+      const { key, value, lease } = request;
+      store.put(PutRequest.create({ key: Buffer.from(key), value: Buffer.from(value), lease }));
+    } else if (request.kind === 'delete') {
+      store.deleteRange(DeleteRangeRequest.create({ key: Buffer.from(request.key) }));
+    } else if (request.kind === 'grant') store.backend.put('lease', leaseKey(request.lease), request.record);
+    else if (request.kind === 'revoke') {
+      const [key, rangeEnd] = [Buffer.from(`events/${request.lease}/`), Buffer.from(`events/${request.lease}0`)];
+      store.deleteRange(DeleteRangeRequest.create({ key, rangeEnd }));
+      store.backend.delete('lease', leaseKey(request.lease));
+    } else if (request.kind === 'access') {
+      const { bucket, name, value } = request;
+      if (value === undefined) store.backend.delete(bucket, Buffer.from(name));
+      else store.backend.put(bucket, Buffer.from(name), Buffer.from(value));
+    } else if (request.kind === 'compact') store.compact(request.revision);
+  }
+
+  /** Tells the model whose timeline it is, and whether the process can know when and how the changes were made. */
+  #notePut(process: BackupProcess, name: string): void {
+    const { owners, violations, trace, target } = this.#world;
+    const model = this.#model;
+    const [, timeline = '', folder, rest = ''] = name.split('/');
+    trace.tell(this.name, () => `stores ${timeline.slice(-8)}/${folder}/${rest.replace(/^0+/, '')}`);
+    const owner = owners.get(timeline) ?? model;
+    owners.set(timeline, owner);
+    if (owner !== model) violations.add('a timeline has one cluster', `${this.name} stores ${name} of ${owner.name}`);
+    if (folder !== 'segments') return;
+    const [revision = 0, step = 0, toRevision = 0, toStep = 0] = rest.split('-').map(Number);
+    const [after, to] = [model.indexOf({ revision, step }), model.indexOf({ revision: toRevision, step: toStep })];
+    const madeMs = model.entries[after + 1]?.atMs ?? Number.POSITIVE_INFINITY;
+    // After damage, a writer goes back to changes that it has stored and forgotten.
+    const knowsFromMs = Math.max(process.startedMs + firstTickMs, process.electedMs - takeoverMs, target.damagedMs);
+    const isMerged = this.#shipped?.process === process && this.#shipped.to === to && this.#shipped.after >= after;
+    if (madeMs <= knowsFromMs && !isMerged) model.doubts.push({ after, to });
+    this.#shipped = { process, after, to };
+  }
+
+  #shipped: { readonly process: BackupProcess; readonly after: number; readonly to: number } | undefined;
+
+  /** Under a size limit, a cluster may remove what another one believes to have. */
+  #noteRemoval(names: readonly string[]): void {
+    const { owners, schedule, target, trace, nowMs } = this.#world;
+    trace.tell(this.name, () => `removes ${names.length} objects`);
+    const isForeign = names.some((name) => owners.get(name.split('/')[1] ?? '') !== this.#model);
+    if (isForeign && schedule.sizeBytesMax !== undefined) target.damagedMs = nowMs;
+  }
+
+  #logger(): Logger {
+    const say: Logger['warn'] = (message, { error = '', reason = '' } = {}) =>
+      this.#world.trace.tell(this.name, () => `${message} ${error}${reason}`);
+    return { debug: say, info: say, warn: say, error: say };
+  }
+}

@@ -1,0 +1,257 @@
+import { Database } from '@quorate/bbolt';
+import { outcome } from '../checks/backup-check.ts';
+import { Violation } from '../checks/violation.ts';
+import { BackedUpCluster } from './backed-up-cluster.ts';
+import type { BackedUpMember } from './backed-up-member.ts';
+import { dayMs, hourMs, minuteMs, periodMs } from './calendar.ts';
+import { ClusterModel } from './cluster-model.ts';
+import { checkGauge, newestOf, RetentionCheck } from './gauge-check.ts';
+import { RestoreCheck, readPromises } from './restore-check.ts';
+import type { World } from './world.ts';
+
+/** How long a member that stops waits for its last changes to be stored, in milliseconds. */
+const flushMs = 10_000;
+/** The verifier waits up to six hours for a quiet time, and an hour after a failure. */
+const verifierPatienceMs = 8 * hourMs;
+/** Backups outlast `keepMs` by at most this: the time in which no writer ran, and steps of the clock. */
+const expiryLateMsMax = 2 * dayMs;
+
+/** Days of a cluster's backups: troubled minutes, in which faults occur and overlap, and calm hours between them. */
+export class BackupDays {
+  readonly models: ClusterModel[] = [];
+  readonly #world: World;
+  readonly #restores: RestoreCheck;
+  readonly #retention: RetentionCheck;
+  /** The cluster, and sometimes a second one that writes to the same target. */
+  #clusters: BackedUpCluster[] = [];
+  /** The last true time at which there were two, and at which the target had trouble. */
+  #sharedMs = Number.NEGATIVE_INFINITY;
+  #troubledMs = 0;
+
+  constructor(world: World) {
+    this.#world = world;
+    this.#restores = new RestoreCheck(world);
+    this.#retention = new RetentionCheck(world);
+  }
+
+  /** Throws a Violation. */
+  async run(days: number): Promise<void> {
+    const world = this.#world;
+    this.#clusters = [await BackedUpCluster.start(world, this.#newModel(), [undefined, undefined, undefined])];
+    while (world.nowMs < days * dayMs) {
+      for (let count = 4 + world.random.below(8); count > 0 && world.nowMs < days * dayMs; count--) {
+        await this.#trouble((1 + world.random.below(2)) * periodMs);
+        await this.#calm(Math.min(world.pick([1, 12, 72, 144]) * periodMs, Math.max(0, days * dayMs - world.nowMs)));
+      }
+      await this.#checkHealing();
+    }
+  }
+
+  get #main(): BackedUpCluster {
+    return this.#clusters[0] as BackedUpCluster;
+  }
+
+  readonly #faults: Readonly<Record<string, () => unknown>> = {
+    election: () => this.#anyCluster().elect(),
+    crash: () => this.#end(this.#anyCluster(), (member) => member.kill()),
+    'power cut': () => this.#anyCluster().kill(),
+    'clean stop': () => this.#stopCleanly(this.#anyCluster()),
+    'clock step': () => {
+      const { calendar, random } = this.#world;
+      const byMs = this.#world.pick([10_000, 2 * minuteMs, hourMs, 365 * dayMs]) * (random.oneIn(2) ? 1 : -1);
+      calendar.step(calendar.errorMs !== 0 && !random.oneIn(4) ? -calendar.errorMs : byMs);
+    },
+    'slow target': () => {
+      this.#world.target.latencyMsMax = this.#world.pick([500, 5000, 40_000]);
+    },
+    'failing target': () => {
+      this.#world.target.lossPercent = this.#world.pick([10, 30, 100]);
+    },
+    'full target': () => {
+      this.#world.target.capacityBytes = this.#world.target.sizeBytes + this.#world.pick([-50_000, 0, 10_000]);
+    },
+    damage: () => this.#damage(),
+    restore: () => this.#restore(),
+    'second cluster': () => this.#toggleSecondCluster(),
+  };
+
+  async #trouble(forMs: number): Promise<void> {
+    const world = this.#world;
+    const { random, target } = world;
+    // Each spell has some kinds of faults only, so that rare ones get a chance to matter.
+    const kinds = Object.keys(this.#faults).filter(() => random.oneIn(2));
+    for (const endMs = world.nowMs + forMs; world.nowMs < endMs; ) {
+      if (kinds.length > 0 && random.oneIn(2)) {
+        const kind = world.pick(kinds);
+        world.count(kind);
+        await this.#faults[kind]?.();
+        world.trace.tell('fault', () => `${kind}; the clock is off by ${world.calendar.errorMs} ms`);
+      }
+      await this.#pass(random.below(world.pick([3000, 20_000, 60_000])), world.pick([1000, 5000, 60_000]));
+      await this.#check();
+      if (random.oneIn(5)) target.heal();
+      for (const cluster of this.#clusters) if (!random.oneIn(3)) cluster.heal();
+    }
+  }
+
+  /** The target may stay in trouble for these hours. */
+  async #calm(forMs: number): Promise<void> {
+    const world = this.#world;
+    if (!world.random.oneIn(5)) world.target.heal();
+    for (const cluster of this.#clusters) cluster.heal();
+    const endMs = Math.ceil((world.nowMs + forMs) / periodMs) * periodMs;
+    world.calendar.calmUntil(endMs);
+    while (world.nowMs < endMs) {
+      await this.#pass(Math.min(2 * hourMs, endMs - world.nowMs), periodMs);
+      await this.#check();
+    }
+  }
+
+  /** Lets time pass, with pauses of up to `pauseMsMax` between requests, and a compaction in each period. */
+  async #pass(forMs: number, pauseMsMax: number): Promise<void> {
+    const world = this.#world;
+    for (const endMs = world.nowMs + forMs; world.nowMs < endMs; ) {
+      const period = Math.floor(world.nowMs / periodMs);
+      if (!world.target.isHealthy) this.#troubledMs = world.nowMs;
+      if (this.#clusters.length > 1) this.#sharedMs = world.nowMs;
+      await world.clock.advance(Math.min(endMs - world.nowMs, world.random.below(pauseMsMax)));
+      if (world.violations.first) throw world.violations.first;
+      for (const cluster of this.#clusters) {
+        if (Math.floor(world.nowMs / periodMs) > period) cluster.compact();
+        cluster.churn();
+      }
+    }
+  }
+
+  /** The gauge promises no more than the listing, and what the listing promises can be restored. */
+  async #check(): Promise<void> {
+    const world = this.#world;
+    const all = await readPromises(world);
+    this.#retention.check(all);
+    for (const cluster of this.#clusters) checkGauge(world, cluster, all);
+    const newest = newestOf(all, this.#anyCluster());
+    if (newest !== undefined) await this.#restores.byPoint(newest, newest.last);
+    await this.#restores.any(all);
+  }
+
+  /** Ends all faults. Without an operator, the backups must become whole, be verified, and keep to their limits. */
+  async #checkHealing(): Promise<void> {
+    const world = this.#world;
+    const { target, calendar, schedule } = world;
+    const fail = (detail: string) => new Violation('backups become whole again', detail);
+    world.trace.tell('run', () => 'faults end');
+    if (this.#clusters.length > 1) await this.#toggleSecondCluster();
+    if (calendar.errorMs !== 0) calendar.step(-calendar.errorMs);
+    target.heal();
+    const healedMs = world.nowMs;
+    const status = () => this.#main.leader?.process?.verifier.status;
+    const isVerified = () => status()?.problem === undefined && (status()?.ageMs ?? dayMs) < world.nowMs - healedMs;
+    do {
+      if (world.nowMs - healedMs > world.verifyEveryMs + verifierPatienceMs) throw fail(JSON.stringify(status()));
+      await this.#calm(2 * hourMs);
+    } while (!isVerified());
+    await world.clock.advance(minuteMs);
+    const { model, leader } = this.#main;
+    const { missingMs, problem, savedRevision } = leader?.process?.writer.status ?? {};
+    if (missingMs !== 0 || problem !== undefined || savedRevision !== model.last.revision) {
+      throw fail(`${missingMs} ms after revision ${savedRevision} of ${model.last.revision} are missing: ${problem}`);
+    }
+    const newest = newestOf(await readPromises(world), this.#main);
+    if (newest?.last !== model.lastIndex || !(await this.#restores.byPoint(newest, newest.last))?.hasExactState) {
+      throw fail(`entry ${model.lastIndex} cannot be restored exactly`);
+    }
+    const isShared = world.nowMs - this.#sharedMs < schedule.keepMs + expiryLateMsMax;
+    await this.#restores.newest(model, model.lastIndex, isShared);
+    const oldestMs = world.nowMs - schedule.keepMs - schedule.copyEveryMs - expiryLateMsMax;
+    const [old] = [...target.objects].find(([, { storedMs }]) => storedMs < oldestMs) ?? [];
+    if (old !== undefined) throw new Violation('old backups expire', old);
+    if (target.sizeBytes > 2 * (schedule.sizeBytesMax ?? target.sizeBytes)) {
+      throw new Violation('the size limit holds', `the target has ${target.sizeBytes} bytes`);
+    }
+    world.count('healings');
+  }
+
+  #anyCluster(): BackedUpCluster {
+    return this.#world.pick(this.#clusters);
+  }
+
+  #newModel(origin?: ConstructorParameters<typeof ClusterModel>[2]): ClusterModel {
+    const model = new ClusterModel(`c${this.models.length + 1}`, this.#world.nowMs, origin);
+    this.models.push(model);
+    return model;
+  }
+
+  /** Ends a process, mostly the leader's. */
+  #end(cluster: BackedUpCluster, end: (member: BackedUpMember) => void): void {
+    end((this.#world.random.oneIn(3) ? undefined : cluster.leader) ?? this.#world.pick(cluster.members));
+    if (cluster.leader === undefined) cluster.elect();
+  }
+
+  /** The leader flushes, while the next one may already write. */
+  async #stopCleanly(cluster: BackedUpCluster): Promise<void> {
+    const world = this.#world;
+    const member = cluster.leader;
+    const process = member?.process;
+    if (member === undefined || process === undefined) return;
+    process.isStopping = true;
+    const flushing = process.writer.flush(flushMs);
+    process.isLeader = false;
+    if (world.random.oneIn(2)) cluster.elect();
+    const isFlushed = await outcome(flushing, world.clock);
+    member.kill();
+    const reach = newestOf(await readPromises(world), cluster)?.last ?? -1;
+    const isKnown = process.listedMs > world.target.damagedMs;
+    const isHealthy = world.target.isHealthy && world.nowMs - this.#troubledMs > periodMs;
+    if (isKnown && (isFlushed ? reach < member.appliedIndex : isHealthy)) {
+      const detail = `${member.name} says ${isFlushed}, with entry ${reach} of ${member.appliedIndex} stored`;
+      throw new Violation('a clean stop loses nothing', detail);
+    }
+  }
+
+  /** Damages the last segment, the last base backup, any object, or all of them. */
+  #damage(): void {
+    const world = this.#world;
+    const names = [...world.target.objects.keys()];
+    if (names.length === 0) return;
+    if (world.random.oneIn(20)) for (const name of names) world.target.damage(name, 'remove');
+    const part = world.pick(['/segments/', '/bases/', undefined]);
+    const name = (part && names.findLast((each) => each.includes(part))) ?? world.pick(names);
+    const how = world.pick(['flip', 'truncate', 'remove'] as const);
+    world.trace.tell('fault', () => `${how} ${name}`);
+    world.target.damage(name, how);
+  }
+
+  /** The cluster is lost. Its members are restored to some recovery point, of whichever timeline, and go on. */
+  async #restore(): Promise<void> {
+    const old = this.#main;
+    const restored = await this.#restoredCluster(3);
+    if (restored === undefined) return;
+    old.kill();
+    this.#clusters[0] = restored;
+  }
+
+  /** A second cluster is a new one with the same peer URLs, or a rehearsal of a restore. */
+  async #toggleSecondCluster(): Promise<void> {
+    const world = this.#world;
+    if (this.#clusters.length > 1) return this.#clusters.pop()?.kill();
+    const restored = world.random.oneIn(2) ? await this.#restoredCluster(1) : undefined;
+    this.#clusters.push(restored ?? (await BackedUpCluster.start(world, this.#newModel(), [undefined])));
+    this.#sharedMs = world.nowMs;
+  }
+
+  async #restoredCluster(size: number): Promise<BackedUpCluster | undefined> {
+    const world = this.#world;
+    const first = world.target.flipped.size > 0 ? undefined : await this.#restores.any(await readPromises(world));
+    if (!first?.hasExactState || first.model.isInDoubt(first.index)) return undefined;
+    const databases: Database[] = [];
+    while (databases.length < size) {
+      const { disk, snapDirectory } = databases.length === 0 ? first : await this.#restores.otherMember(first);
+      databases.push(await Database.open({ disk, path: `${snapDirectory}/db` }));
+    }
+    const cluster = await BackedUpCluster.start(world, this.#newModel(first), databases);
+    world.trace.tell(cluster.model.name, () => `is restored from ${first.point}+${first.raise}`);
+    world.count(first.model.at(0).revision > 1 ? 'restored clusters, from restored ones' : 'restored clusters');
+    if (cluster.members.every(({ revision }) => revision === cluster.model.last.revision)) return cluster;
+    throw new Violation('raised revisions never go back', `${first.point}+${first.raise} starts at another revision`);
+  }
+}

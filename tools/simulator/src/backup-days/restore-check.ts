@@ -1,0 +1,192 @@
+import { BackupError, type Catalog, type Moment, reachableSpans, readCatalogs } from '@quorate/backup';
+import { pointId, shortIdOf, spansOf, type Window, windowsOf } from '@quorate/backup/internal';
+import type { SeededRandom } from '@quorate/simulated-ports';
+import { differenceOf, endRevisionOf, type RestoredContent, restoreContent } from '../checks/restored-content.ts';
+import { Violation } from '../checks/violation.ts';
+import type { ClusterModel } from './cluster-model.ts';
+import type { World } from './world.ts';
+
+/** A restore by time may leave out the changes of this many milliseconds without saying so. */
+const exactMs = 3000;
+/** What operators raise revisions by. It is small, so that restores of restores need multiples of it. */
+const bumpRevision = 1000;
+
+/** A window that the listing shows, and the entries of its cluster that it stands for. */
+export interface Promised {
+  readonly catalog: Catalog;
+  readonly timeline: string;
+  readonly window: Window;
+  readonly model: ClusterModel;
+  readonly first: number;
+  readonly last: number;
+}
+
+/** A restore that was found right, and the entry that it stands for. */
+export interface Checked extends RestoredContent {
+  readonly model: ClusterModel;
+  readonly index: number;
+}
+
+export async function readPromises({ target, owners }: World): Promise<readonly Promised[]> {
+  return (await readCatalogs(target)).flatMap((catalog) => {
+    const [model, timeline] = [owners.get(catalog.history.id) as ClusterModel, shortIdOf(catalog.history)];
+    return windowsOf(catalog).map((window) => {
+      return { catalog, timeline, window, model, first: model.indexOf(window.from), last: model.indexOf(window.to) };
+    });
+  });
+}
+
+/** Restores what a listing promises, and compares it with the model. Its methods throw a Violation. */
+export class RestoreCheck {
+  readonly #world: World;
+  readonly #random: SeededRandom;
+
+  constructor(world: World) {
+    this.#world = world;
+    this.#random = world.random.fork('restores');
+  }
+
+  /** Restores something by its point, its revision or its time. Undefined if that was rightly refused. */
+  async any(all: readonly Promised[]): Promise<Checked | undefined> {
+    if (all.length === 0) return undefined;
+    const promised = this.#world.pick(all, this.#random);
+    const { first, last } = promised;
+    // Faults have left their traces in the last entries.
+    const index = last - this.#random.below(Math.min(last - first, this.#random.oneIn(3) ? last : 100) + 1);
+    const way = this.#random.below(4);
+    if (way === 0) return this.byPoint(promised, index);
+    return way === 1 ? this.#byRevision(promised, index, all) : this.#byTime(promised, index, all);
+  }
+
+  async byPoint({ model, timeline }: Promised, index: number): Promise<Checked | undefined> {
+    const point = pointId({ timeline, revision: model.at(index).revision, step: index });
+    const found = await this.#restore({ point }, false);
+    if (found !== undefined) this.#compare(found, index, point);
+    return found;
+  }
+
+  /** Restores without naming anything. Of several clusters that write, none may be chosen silently. */
+  async newest(model: ClusterModel, index: number, mayBeAmbiguous: boolean): Promise<void> {
+    const found = await this.#restore({}, mayBeAmbiguous);
+    if (found === undefined) return;
+    if (found.model !== model) throw new Violation('the newest state is restored', `${found.point} is not of ${model.name}`);
+    this.#compare(found, index, 'the newest state');
+  }
+
+  /** Restores another member with what the first restore has printed. */
+  async otherMember(first: Checked): Promise<RestoredContent> {
+    const { target, format } = this.#world;
+    const point = `${first.point}+${first.raise}`;
+    const other = await restoreContent({ ...format, target, point, name: 'default' });
+    if (other.digest === first.digest) return other;
+    const difference = differenceOf([...first.keys, ...first.state], [...other.keys, ...other.state]);
+    const compactions = `is compacted to ${other.compactRevision}, the first to ${first.compactRevision}`;
+    throw new Violation('all members are restored alike', `${point} ${difference ?? compactions}`);
+  }
+
+  async #byRevision(promised: Promised, index: number, all: readonly Promised[]): Promise<Checked | undefined> {
+    const { model, timeline } = promised;
+    const { revision } = model.at(index);
+    const first = Math.max(promised.first, model.indexOf({ revision, step: 0 }));
+    const last = Math.min(promised.last, model.indexOf({ revision: revision + 1, step: 0 }) - 1);
+    const moment = this.#random.oneIn(2) ? { revision } : { revision, timeline };
+    const having = all.filter(({ window: { from, to }, ...each }) => {
+      return from.revision <= revision && revision <= to.revision && each.timeline === (moment.timeline ?? each.timeline);
+    });
+    const hasSeveralStates = model.entries.slice(first + 1, last + 1).some(({ changesState }) => changesState);
+    const found = await this.#restore(moment, having.length > 1 || hasSeveralStates);
+    if (found === undefined) return undefined;
+    const isHidden = model.isInDoubt(first, last) || this.#world.target.flipped.size > 0;
+    if (found.revision !== revision || (!isHidden && (having.length > 1 || hasSeveralStates))) {
+      throw new Violation('an ambiguous revision is refused', `revision ${revision} gave ${found.point}`);
+    }
+    return found;
+  }
+
+  async #byTime(promised: Promised, index: number, all: readonly Promised[]): Promise<Checked | undefined> {
+    const { calendar, target } = this.#world;
+    const spans = spansOf(promised.window);
+    const span = this.#world.pick(spans, this.#random);
+    const nearMs = calendar.wallMsAt(promised.model.at(index).atMs + this.#random.below(8000));
+    const isPromised = spans.some(({ fromMs, toMs }) => fromMs <= nearMs && nearMs <= toMs);
+    const atMs = isPromised ? nearMs : Math.round(span.fromMs + ((span.toMs - span.fromMs) * this.#random.below(9)) / 8);
+    const moment = this.#random.oneIn(2) ? { atMs } : { atMs, timeline: promised.timeline };
+    const trueTimes = calendar.trueTimesOf(atMs, exactMs);
+    const isRival = ({ timeline, catalog }: Promised) =>
+      timeline !== promised.timeline &&
+      reachableSpans(catalog).some(({ fromMs, toMs }) => fromMs - exactMs <= atMs && atMs <= toMs + exactMs);
+    const found = await this.#restore(moment, trueTimes.length > 1 || (!moment.timeline && all.some(isRival)));
+    if (found === undefined) return undefined;
+    const { model, untimed } = found;
+    const isRight = (trueMs: number): boolean => {
+      const [least, most] = [model.indexAt(trueMs - exactMs), model.indexAt(trueMs + 1)];
+      const isUnseen = calendar.wasCalm(trueMs, trueMs) || model.isInDoubt(found.index, most);
+      if (found.index > most) return false;
+      const { revision } = model.at(least);
+      if (untimed !== undefined) {
+        return (isUnseen || calendar.hasStepped(trueMs - exactMs, trueMs + exactMs)) && revision <= untimed.toRevision;
+      }
+      // Only revisions are announced as untimed.
+      const isLeftOut = model.entries.slice(found.index + 1, least + 1).some(({ changesState }) => changesState);
+      return revision <= found.revision && (isUnseen || !isLeftOut);
+    };
+    if (untimed !== undefined) this.#world.count('untimed');
+    // A segment that cannot be read takes its times with it.
+    if (trueTimes.some(isRight) || target.flipped.size > 0) return found;
+    const wanted = trueTimes.map((trueMs) => `entry ${model.indexAt(trueMs)} at ${trueMs}`).join(' or ');
+    const detail = `${JSON.stringify(moment)} gave ${found.point}, untimed ${JSON.stringify(untimed)}, not ${wanted}`;
+    throw new Violation('a time gives the state of that time', detail);
+  }
+
+  /** Restores a member, and checks that it has what the model has at the point that the restore names. */
+  async #restore(moment: Moment, mayBeAmbiguous: boolean): Promise<Checked | undefined> {
+    const world = this.#world;
+    const { target, format, owners } = world;
+    const what = JSON.stringify(moment);
+    const bump = this.#random.oneIn(2) ? { bumpRevision } : {};
+    let hasReadFlipped = false;
+    const onDamage = (error: BackupError, name: string): void => {
+      if (!target.flipped.has(name)) throw new Violation('only damaged objects are called so', error.message);
+      hasReadFlipped = true;
+    };
+    const content = await restoreContent({ ...format, ...moment, ...bump, target, onDamage }).catch((error) => {
+      if (!(error instanceof BackupError)) throw error;
+      const isRight = error.code === 'ambiguous' ? mayBeAmbiguous : error.code === 'damaged' && hasReadFlipped;
+      if (!isRight) throw new Violation('what is promised can be restored', `${what}: ${error.message}`);
+      world.count(`refused as ${error.code}`);
+    });
+    world.trace.tell('check', () => `${what} gives ${content?.point} ${content?.digest}`);
+    if (content === undefined) return undefined;
+    const model = owners.get(content.history.id) as ClusterModel;
+    const [, revision = 0, step = 0] = content.point.split('-').map(Number);
+    const found = { ...content, model, index: model.indexOf({ revision, step }) };
+    this.#compare(found, found.index, what);
+    this.#checkRaise(found);
+    if (!hasReadFlipped && this.#random.oneIn(3)) await this.otherMember(found);
+    world.count(found.hasExactState ? 'exact restores' : 'restores without exact state');
+    return found;
+  }
+
+  #compare(found: Checked, index: number, what: string): void {
+    const { model, point, hasExactState, missingLeases, raise } = found;
+    const { revision, compactRevision } = model.at(index);
+    const fail = (promise: string, detail: string) => new Violation(promise, `${what} gave ${point}, which ${detail}`);
+    const keys = found.revision === revision ? differenceOf(model.keysAt(index), found.keys) : `is not ${revision}`;
+    if (keys !== undefined) throw fail('a recovery point has its keys', keys);
+    if (missingLeases.length > 0) throw fail('no key outlives its lease', `lacks lease ${missingLeases.join()}`);
+    if (!hasExactState && !model.isInDoubt(index)) throw fail('states are exact unless nobody saw them', 'is not');
+    if (!hasExactState) return;
+    const state = differenceOf(model.stateAt(index), found.state);
+    if (state !== undefined) throw fail('a recovery point has its users, roles and leases', state);
+    if (raise === 0 && found.compactRevision !== compactRevision && !model.isInDoubt(index)) {
+      throw fail('a recovery point has its history', `is compacted to ${found.compactRevision}, not ${compactRevision}`);
+    }
+  }
+
+  #checkRaise({ point, revision, raise, startRevision }: Checked): void {
+    const highest = raise === 0 ? 0 : Math.max(0, ...this.#world.target.objects.keys().map(endRevisionOf));
+    // As in etcd, the raise counts from the last record, and revision 1 has none.
+    if (startRevision === Math.max(1, (revision === 1 ? 0 : revision) + raise) && startRevision > highest) return;
+    throw new Violation('raised revisions never go back', `${point}+${raise} starts at ${startRevision}, of ${highest}`);
+  }
+}

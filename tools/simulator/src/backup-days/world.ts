@@ -1,0 +1,50 @@
+import { type Compression, EncryptionKey } from '@quorate/backup';
+import { type SeededRandom, VirtualClock } from '@quorate/simulated-ports';
+import { Violations } from '../checks/violation.ts';
+import { Trace } from '../trace/trace.ts';
+import { Calendar, hourMs } from './calendar.ts';
+import type { ClusterModel } from './cluster-model.ts';
+import { TroubledTarget } from './troubled-target.ts';
+
+/** Compressing would take most of the time of a run. */
+const noCompression: Compression = { compress: async (block) => block, decompress: async (block) => block };
+
+/** What the clusters of a run share: time, the target, and the settings of their backups. */
+export class World {
+  readonly clock: VirtualClock = new VirtualClock();
+  readonly calendar: Calendar = new Calendar(this.clock);
+  readonly violations: Violations = new Violations();
+  readonly random: SeededRandom;
+  readonly trace: Trace;
+  readonly target: TroubledTarget;
+  readonly format: { readonly compression: Compression; readonly key: EncryptionKey | undefined };
+  readonly schedule: { readonly keepMs: number; readonly copyEveryMs: number; readonly sizeBytesMax?: number };
+  readonly verifyEveryMs: number;
+  /** The cluster that has begun each timeline, by the timeline's id. */
+  readonly owners: Map<string, ClusterModel> = new Map();
+  /** How often each fault has occurred, and each outcome of a check. */
+  readonly counts: Map<string, number> = new Map();
+
+  constructor(random: SeededRandom, listener: ((line: string) => void) | undefined) {
+    this.random = random;
+    this.trace = new Trace(this.clock, listener);
+    this.target = new TroubledTarget(this.clock, random.fork('target'));
+    const key = random.oneIn(3) ? EncryptionKey.parse(random.bytes(32)) : undefined;
+    this.format = { compression: noCompression, key };
+    const times = { keepMs: this.pick([6, 12, 24]) * hourMs, copyEveryMs: this.pick([1, 2, 4]) * hourMs };
+    this.schedule = random.oneIn(3) ? { ...times, sizeBytesMax: 400_000 } : times;
+    this.verifyEveryMs = this.pick([3, 6]) * hourMs;
+  }
+
+  get nowMs(): number {
+    return this.clock.monotonicMs();
+  }
+
+  pick<Item>(items: readonly Item[], random: SeededRandom = this.random): Item {
+    return items[random.below(items.length)] as Item;
+  }
+
+  count(what: string): void {
+    this.counts.set(what, (this.counts.get(what) ?? 0) + 1);
+  }
+}

@@ -1,0 +1,77 @@
+import { fewClients, type Mutant, type Scenario } from './mutant.ts';
+
+const days = { kinds: undefined, settings: { backupDays: 0.2 } } as const;
+const cluster = { kinds: ['kill'], settings: { ...fewClients, users: 1, backups: 1 } } as const;
+
+function mutant(
+  name: string,
+  bug: string,
+  [file, find, replace]: readonly [string, string, string],
+  run: Pick<Scenario, 'kinds' | 'settings'>,
+  ...promises: string[]
+): Mutant {
+  const edits = [{ file: `packages/backup/src/${file}.ts`, find, replace }];
+  return { name, bug, known: 'our own review', edits, scenario: { seed: 1, ...run, promises } };
+}
+
+const wrongState = 'a recovery point has its users, roles and leases';
+
+/** Bugs in continuous backups. */
+export const backupMutants: readonly Mutant[] = [
+  mutant(
+    'backup-state-one-entry-early',
+    'a recovery point has the lease or the user of the entry after it',
+    ['source/database-source', '? 0 : appliedIndex + 1 }', '? 0 : appliedIndex }'],
+    days,
+    wrongState,
+  ),
+  mutant(
+    'backup-forgets-deletions',
+    'revoked leases come back with a restore',
+    ['restore/state-replay', 'kind === entryKind.delete && bucket.delete(key)', 'false'],
+    cluster,
+    wrongState,
+  ),
+  mutant(
+    'backup-timeline-per-leader',
+    'each leader begins a timeline of its own',
+    ['writer/begin-shipping', 'if (end?.summary !== undefined) {', 'if (false) {'],
+    cluster,
+    'one cluster has one timeline',
+  ),
+  mutant(
+    'backup-continues-any-timeline',
+    'a second cluster with the same id writes to the timeline of the first',
+    ['writer/own-timeline', 'if (isInLog !== undefined) return isInLog;', 'return true;'],
+    days,
+    'a timeline has one cluster',
+  ),
+  mutant(
+    'backup-hides-gaps',
+    'a restore does not say that users and leases are those of an earlier point',
+    ['restore/replay', 'hasExactState: !isInGap && ', 'hasExactState: '],
+    days,
+    wrongState,
+  ),
+  mutant(
+    'backup-gauge-trusts-shipping',
+    'the gauge is green while no base backup leads to the stored changes',
+    ['writer/backup-writer', 'if (audit?.isCovered) return unshippedMs', 'if (audit) return unshippedMs'],
+    days,
+    'the gauge is true',
+  ),
+  mutant(
+    'backup-expires-by-wall-clock',
+    'a clock that is set ahead makes backups expire',
+    ['catalog/expired', 'return ageMs >= keepMs && (', 'return ('],
+    days,
+    'nothing expires early',
+  ),
+  mutant(
+    'backup-raises-once',
+    'a restore of an early point gives out revisions that clients have seen',
+    ['restore/restore-backup', '(highestRevision - revision) / bumpRevision + 0.5', '0'],
+    days,
+    'raised revisions never go back',
+  ),
+];
