@@ -183,6 +183,48 @@ it('a base backup from a member that lagged is not taken for its revision', asyn
   expect((await cluster.restore()).content).toEqual(cluster.content);
 });
 
+describe('the newest state of two timelines', () => {
+  /** A second cluster writes for a while, by a clock that is a year ahead. */
+  async function afterRehearsal() {
+    const one = await LoggedCluster.create();
+    const other = await LoggedCluster.create({ beside: one });
+    one.start();
+    await one.write(20);
+    one.clock.jumpWall(365 * 24 * 60 * minute);
+    const writer = other.start();
+    await other.write(20);
+    writer.stop();
+    one.clock.jumpWall(-365 * 24 * 60 * minute);
+    await one.write(60);
+    return one;
+  }
+
+  it('is not that of the one with the later clock', async () => {
+    await expect((await afterRehearsal()).restore()).rejects.toMatchObject({ code: 'ambiguous' });
+  });
+
+  it('names both as choices if one is damaged', async () => {
+    const one = await afterRehearsal();
+    const [rehearsal, own] = await readCatalogs(one.target);
+    one.target.truncate(rehearsal?.changes.at(-1)?.name);
+    const message = expect.stringContaining(`${own?.history.id.slice(-8)}-`);
+    await expect(one.restore()).rejects.toMatchObject({ code: 'ambiguous', message });
+  });
+
+  it('is that of the restored cluster, even if the clock of the old one was ahead', async () => {
+    const old = await LoggedCluster.create();
+    const writer = old.start();
+    await old.write(20);
+    writer.stop();
+    old.clock.jumpWall(-60 * minute);
+    const { cluster } = await old.restore({ bumpRevision: 1000 });
+    cluster.start();
+    await cluster.write(5);
+    await cluster.clock.advance(minute);
+    expect((await cluster.restore()).content).toEqual(cluster.content);
+  });
+});
+
 it('an unencrypted object is refused if there is a key, unless that is allowed', async () => {
   const cluster = await LoggedCluster.create();
   const key = EncryptionKey.parse(Buffer.alloc(32, 7));

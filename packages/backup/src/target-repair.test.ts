@@ -70,6 +70,30 @@ it('a base backup that fails backs off, and changes are shipped meanwhile', asyn
   expect(writer.status.missingMs).toBeLessThan(10 * second);
 });
 
+it('a problem is over once the base backup that seemed to fail is listed', async () => {
+  const cluster = await LoggedCluster.create();
+  const { target } = cluster;
+  const list = target.list.bind(target);
+  let failures = 0;
+  target.list = (prefix) =>
+    target.named('/bases/').length === 1 && failures++ === 0 ? Promise.reject(new Error('timed out')) : list(prefix);
+  const writer = cluster.start();
+  await cluster.write(60);
+  expect(writer.status).toMatchObject({ failures: 1, problem: undefined });
+});
+
+it('a member that no longer leads has no problem', async () => {
+  const cluster = await LoggedCluster.create();
+  let leads = true;
+  cluster.target.onPut = () => new Error('timed out');
+  const writer = cluster.start({ isResponsible: () => leads });
+  await cluster.write(5);
+  expect(writer.status.problem).toBe('timed out');
+  leads = false;
+  await cluster.write(2);
+  expect(writer.status.problem).toBeUndefined();
+});
+
 it('a base backup is taken on request', async () => {
   const cluster = await LoggedCluster.create();
   cluster.start();

@@ -82,10 +82,13 @@ export function spansOf({ from, to, copies: [base], changes, atMs }: Window): re
  */
 export function currentTimelines([newest, ...others]: readonly Catalog[]): readonly Catalog[] {
   if (newest === undefined) return [];
+  const objects = [newest.changes, newest.copies, newest.damaged, newest.unfinished].flat();
+  const begunRunMs = objects.reduce((least, { runMs }) => Math.min(least, runMs), Number.POSITIVE_INFINITY);
   const rivals = others.filter((catalog) => {
-    // During an upgrade, members of both releases write in turn.
-    const sinceMs = isFormat1(catalog.history) ? newestKnown(newest).atMs : newest.history.begunMs;
-    return catalog.copies.length > 0 && newestKnown(catalog).atMs > sinceMs + clockSkewMsMax;
+    const { atMs, runMs } = newestKnown(catalog);
+    // During an upgrade, members of both releases write in turn. Format 1 has only the wall clock, which may be wrong.
+    const laterMs = isFormat1(catalog.history) ? atMs - newestKnown(newest).atMs : runMs - begunRunMs;
+    return catalog.copies.length > 0 && laterMs > clockSkewMsMax;
   });
   return [newest, ...rivals];
 }

@@ -94,6 +94,8 @@ export async function* decodePiece(
     if (stored.length === 0 || crc32(stored, headerCrc) !== bytes.readUInt32BE(at + 4)) {
       throw damaged(`is damaged between bytes ${at} and ${start + stored.length}`);
     }
+    // No checksum covers the mark of the last block.
+    if (isLast !== (start + stored.length === bytes.length)) throw damaged('ends too early or too late');
     // After the checksum, so that damage is not taken for another key.
     if (number === 0) key = pieceKey(salt, format, name);
     yield await format.compression.decompress(key?.decrypt(stored, number, contextOf(isLast)) ?? stored);

@@ -171,10 +171,11 @@ function pointsAreEqual(a: Position, b: Position): boolean {
 function newest(catalogs: readonly Catalog[]): readonly FoundMoment[] {
   const byCluster = Map.groupBy(catalogs, ({ history }) => history.clusterId);
   return [...byCluster.values()].flatMap((own) =>
-    currentTimelines(own).flatMap((catalog) => {
+    currentTimelines(own).flatMap((catalog, _, current) => {
       const window = windowsOf(catalog).at(-1);
       const { end } = newestKnown(catalog);
       if (window !== undefined && !isBefore(window.to, end)) return between(catalog, window.to, window.to);
+      if (current.length > 1) throw ambiguousNewest(current);
       const [older] = [catalog, ...own].flatMap((each) =>
         windowsOf(each)
           .slice(-1)
@@ -189,4 +190,18 @@ function newest(catalogs: readonly Catalog[]): readonly FoundMoment[] {
       );
     }),
   );
+}
+
+/** One of several clusters has incomplete backups. Its last recovery point must not be the only advice. */
+function ambiguousNewest(current: readonly Catalog[]): BackupError {
+  const choices = current.map((catalog) => {
+    const { history } = catalog;
+    const window = windowsOf(catalog).at(-1);
+    const begun = `timeline begun ${timeText(history.begunMs)}`;
+    if (window === undefined) return `nothing of ${shortIdOf(history)} can be restored (${begun})`;
+    const lack = isBefore(window.to, newestKnown(catalog).end) ? ', later writes are missing or damaged' : '';
+    return `${lastPointOf(catalog, window)} (${begun}, stored ${timeText(window.atMs)}${lack})`;
+  });
+  const advice = `choose one with --point: ${choices.join('; ')}`;
+  return new BackupError('ambiguous', `several clusters with the same id have written the newest state; ${advice}`);
 }

@@ -102,6 +102,8 @@ export class BackupWriter {
   /** By the monotonic clock: up to when everything was known to be restorable, and when this member last led. */
   #coveredMs: number | undefined;
   #responsibleMs = Number.NEGATIVE_INFINITY;
+  /** When the last attempt at a base backup began, by the writers' running time. */
+  #baseBegunRunMs = 0;
   #restarts = 0;
   #evictions = 0;
 
@@ -203,6 +205,7 @@ export class BackupWriter {
       [this.#audit, this.#expired, this.#coveredMs] = [undefined, undefined, undefined];
       source.release?.(marks.forgetOlderThan(nowMs - takeoverMsMax) - 1);
       this.#place?.learn();
+      for (const job of Object.values(jobs)) job.forgetProblem();
       return;
     }
     this.#responsibleMs = nowMs;
@@ -277,8 +280,11 @@ export class BackupWriter {
   async #takeBaseIfDue(): Promise<void> {
     const audit = this.#audit;
     const reason = audit?.shipping.hasStored && this.#bases.reasonFor(audit.shipping, audit.coverage);
+    // An attempt may fail after its base backup has arrived.
+    if (audit?.isCovered && (audit.coverage.base?.runMs ?? 0) >= this.#baseBegunRunMs) this.#jobs.base.forgetProblem();
     if (!reason) return;
     await this.#jobs.base.run(async () => {
+      this.#baseBegunRunMs = audit.shipping.runMs;
       // A folder that has lost its disk since the last segment must get nothing.
       if (this.#context.target.mayBeUnmounted) await this.#place?.check(await audit.list());
       const name = await this.#bases.take(audit.shipping, audit.coverage, reason);

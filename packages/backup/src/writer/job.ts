@@ -51,6 +51,12 @@ export class Job {
     this.#notBeforeMs = 0;
   }
 
+  /** The work that failed is no longer needed, so no run will show that the problem is over. */
+  forgetProblem(): void {
+    this.problem = undefined;
+    this.#pauseMs = this.#options.pauseMsMin;
+  }
+
   /** From now on, failures are not reported: the database may be closed. */
   stop(): void {
     this.#isStopped = true;
