@@ -143,7 +143,8 @@ export class BackedUpMember {
     // After damage, a writer goes back to changes that it has stored and forgotten.
     const knowsFromMs = Math.max(process.startedMs + firstTickMs, process.electedMs - takeoverMs, target.damagedMs);
     const isMerged = this.#shipped?.process === process && this.#shipped.to === to && this.#shipped.after >= after;
-    if (madeMs <= knowsFromMs && !isMerged) model.doubts.push({ after, to });
+    const continuesDoubt = step === 0 && model.isInDoubt(after);
+    if ((madeMs <= knowsFromMs || continuesDoubt) && !isMerged) model.doubts.push({ after, to });
     this.#shipped = { process, after, to };
   }
 

@@ -24,8 +24,7 @@ export class BackupDays {
   readonly #retention: RetentionCheck;
   /** The cluster, and sometimes a second one that writes to the same target. */
   #clusters: BackedUpCluster[] = [];
-  /** The last true time at which there were two, and at which the target had trouble. */
-  #sharedMs = Number.NEGATIVE_INFINITY;
+  /** The last true time at which the target had trouble. */
   #troubledMs = 0;
 
   constructor(world: World) {
@@ -113,7 +112,6 @@ export class BackupDays {
     for (const endMs = world.nowMs + forMs; world.nowMs < endMs; ) {
       const period = Math.floor(world.nowMs / periodMs);
       if (!world.target.isHealthy) this.#troubledMs = world.nowMs;
-      if (this.#clusters.length > 1) this.#sharedMs = world.nowMs;
       await world.clock.advance(Math.min(endMs - world.nowMs, world.random.below(pauseMsMax)));
       if (world.violations.first) throw world.violations.first;
       for (const cluster of this.#clusters) {
@@ -160,7 +158,9 @@ export class BackupDays {
     if (newest?.last !== model.lastIndex || !(await this.#restores.byPoint(newest, newest.last))?.hasExactState) {
       throw fail(`entry ${model.lastIndex} cannot be restored exactly`);
     }
-    const isShared = world.nowMs - this.#sharedMs < schedule.keepMs + expiryLateMsMax;
+    const isShared = [...target.objects].some(
+      ([name, { storedMs }]) => !name.includes(newest.catalog.history.id) && storedMs >= model.at(0).atMs,
+    );
     await this.#restores.newest(model, model.lastIndex, isShared);
     const oldestMs = world.nowMs - schedule.keepMs - schedule.copyEveryMs - expiryLateMsMax;
     const [old] = [...target.objects].find(([, { storedMs }]) => storedMs < oldestMs) ?? [];
@@ -236,7 +236,6 @@ export class BackupDays {
     if (this.#clusters.length > 1) return this.#clusters.pop()?.kill();
     const restored = world.random.oneIn(2) ? await this.#restoredCluster(1) : undefined;
     this.#clusters.push(restored ?? (await BackedUpCluster.start(world, this.#newModel(), [undefined])));
-    this.#sharedMs = world.nowMs;
   }
 
   async #restoredCluster(size: number): Promise<BackedUpCluster | undefined> {

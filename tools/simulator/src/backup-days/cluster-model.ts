@@ -6,7 +6,12 @@ export type Request =
   | { readonly kind: 'delete'; readonly key: string }
   | { readonly kind: 'grant'; readonly lease: bigint; readonly record: Uint8Array }
   | { readonly kind: 'revoke'; readonly lease: bigint }
-  | { readonly kind: 'access'; readonly bucket: 'authUsers' | 'authRoles'; readonly name: string; readonly value?: string }
+  | {
+      readonly kind: 'access';
+      readonly bucket: 'authUsers' | 'authRoles';
+      readonly name: string;
+      readonly value?: string;
+    }
   | { readonly kind: 'compact'; readonly revision: number }
   | { readonly kind: 'publish' | 'nothing' };
 

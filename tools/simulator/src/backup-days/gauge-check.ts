@@ -33,7 +33,8 @@ export function checkGauge(world: World, cluster: BackedUpCluster, all: readonly
   }
   const unsavedMs = model.entries[reach + 1]?.atMs ?? nowMs;
   // A process cannot know for how long changes have waited before it ran, or before it first reached the target.
-  const knownMs = isWriting && reach >= 0 ? Math.max(process.startedMs, process.electedMs - periodMs) : process.electedMs;
+  const knownMs =
+    isWriting && reach >= 0 ? Math.max(process.startedMs, process.electedMs - periodMs) : process.electedMs;
   const ageMs = nowMs - Math.max(unsavedMs, knownMs, target.damagedMs);
   const slackMs = noticeMs + (calendar.wasCalm(nowMs - ageMs, nowMs - ageMs) ? periodMs : 0);
   if (missingMs < ageMs - slackMs) throw fail(`says that ${missingMs} ms are missing, not ${ageMs}`);
@@ -42,7 +43,8 @@ export function checkGauge(world: World, cluster: BackedUpCluster, all: readonly
 /** Checks that what was promised stays so for `keepMs`, whatever the clock shows, unless it is damaged or evicted. */
 export class RetentionCheck {
   readonly #world: World;
-  #earlier: { readonly timeline: string; readonly index: number; readonly atMs: number; readonly seenMs: number }[] = [];
+  #earlier: { readonly timeline: string; readonly index: number; readonly atMs: number; readonly seenMs: number }[] =
+    [];
 
   constructor(world: World) {
     this.#world = world;

@@ -69,7 +69,8 @@ export class RestoreCheck {
   async newest(model: ClusterModel, index: number, mayBeAmbiguous: boolean): Promise<void> {
     const found = await this.#restore({}, mayBeAmbiguous);
     if (found === undefined) return;
-    if (found.model !== model) throw new Violation('the newest state is restored', `${found.point} is not of ${model.name}`);
+    if (found.model !== model)
+      throw new Violation('the newest state is restored', `${found.point} is not of ${model.name}`);
     this.#compare(found, index, 'the newest state');
   }
 
@@ -91,7 +92,9 @@ export class RestoreCheck {
     const last = Math.min(promised.last, model.indexOf({ revision: revision + 1, step: 0 }) - 1);
     const moment = this.#random.oneIn(2) ? { revision } : { revision, timeline };
     const having = all.filter(({ window: { from, to }, ...each }) => {
-      return from.revision <= revision && revision <= to.revision && each.timeline === (moment.timeline ?? each.timeline);
+      return (
+        from.revision <= revision && revision <= to.revision && each.timeline === (moment.timeline ?? each.timeline)
+      );
     });
     const hasSeveralStates = model.entries.slice(first + 1, last + 1).some(({ changesState }) => changesState);
     const found = await this.#restore(moment, having.length > 1 || hasSeveralStates);
@@ -109,7 +112,9 @@ export class RestoreCheck {
     const span = this.#world.pick(spans, this.#random);
     const nearMs = calendar.wallMsAt(promised.model.at(index).atMs + this.#random.below(8000));
     const isPromised = spans.some(({ fromMs, toMs }) => fromMs <= nearMs && nearMs <= toMs);
-    const atMs = isPromised ? nearMs : Math.round(span.fromMs + ((span.toMs - span.fromMs) * this.#random.below(9)) / 8);
+    const atMs = isPromised
+      ? nearMs
+      : Math.round(span.fromMs + ((span.toMs - span.fromMs) * this.#random.below(9)) / 8);
     const moment = this.#random.oneIn(2) ? { atMs } : { atMs, timeline: promised.timeline };
     const trueTimes = calendar.trueTimesOf(atMs, exactMs);
     const isRival = ({ timeline, catalog }: Promised) =>
@@ -179,7 +184,10 @@ export class RestoreCheck {
     const state = differenceOf(model.stateAt(index), found.state);
     if (state !== undefined) throw fail('a recovery point has its users, roles and leases', state);
     if (raise === 0 && found.compactRevision !== compactRevision && !model.isInDoubt(index)) {
-      throw fail('a recovery point has its history', `is compacted to ${found.compactRevision}, not ${compactRevision}`);
+      throw fail(
+        'a recovery point has its history',
+        `is compacted to ${found.compactRevision}, not ${compactRevision}`,
+      );
     }
   }
 
@@ -187,6 +195,9 @@ export class RestoreCheck {
     const highest = raise === 0 ? 0 : Math.max(0, ...this.#world.target.objects.keys().map(endRevisionOf));
     // As in etcd, the raise counts from the last record, and revision 1 has none.
     if (startRevision === Math.max(1, (revision === 1 ? 0 : revision) + raise) && startRevision > highest) return;
-    throw new Violation('raised revisions never go back', `${point}+${raise} starts at ${startRevision}, of ${highest}`);
+    throw new Violation(
+      'raised revisions never go back',
+      `${point}+${raise} starts at ${startRevision}, of ${highest}`,
+    );
   }
 }

@@ -28,7 +28,12 @@ export async function checkBackups(backups: Backups, history: AgreedHistory, ran
       const within = positions.filter((position) => !isBefore(position, from) && !isBefore(to, position));
       for (let count = 0; count < Math.min(restoresPerWindow, within.length); count++) {
         const position = within[random.below(within.length)] ?? to;
-        await checkPoint(backups, history, position.step, pointId({ ...position, timeline: shortIdOf(catalog.history) }));
+        await checkPoint(
+          backups,
+          history,
+          position.step,
+          pointId({ ...position, timeline: shortIdOf(catalog.history) }),
+        );
       }
     }
   }

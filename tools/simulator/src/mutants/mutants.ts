@@ -6,4 +6,10 @@ import { sharingMutants } from './sharing-mutants.ts';
 import { stressMutants } from './stress-mutants.ts';
 
 /** The table of known bugs. The checks must detect every one. */
-export const mutants: readonly Mutant[] = [...etcdMutants, ...otherMutants, ...stressMutants, ...sharingMutants, ...backupMutants];
+export const mutants: readonly Mutant[] = [
+  ...etcdMutants,
+  ...otherMutants,
+  ...stressMutants,
+  ...sharingMutants,
+  ...backupMutants,
+];
