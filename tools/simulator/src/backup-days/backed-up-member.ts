@@ -41,6 +41,8 @@ export class BackedUpMember {
   readonly #world: World;
   readonly #model: ClusterModel;
   readonly #store: Store;
+  /** The last entry of the last segment that it has stored, and the true time of that. */
+  #shipped = { to: 0, atMs: 0 };
 
   private constructor(world: World, model: ClusterModel, name: string, store: Store) {
     this.name = name;
@@ -142,13 +144,12 @@ export class BackedUpMember {
     const madeMs = model.entries[after + 1]?.atMs ?? Number.POSITIVE_INFINITY;
     // After damage, a writer goes back to changes that it has stored and forgotten.
     const knowsFromMs = Math.max(process.startedMs + firstTickMs, process.electedMs - takeoverMs, target.damagedMs);
-    const isMerged = this.#shipped?.process === process && this.#shipped.to === to && this.#shipped.after >= after;
+    // A merge stores again what the process has just stored.
+    const isMerged = this.#shipped.to === to && this.#shipped.atMs > Math.max(process.startedMs, target.damagedMs);
     const continuesDoubt = step === 0 && model.isInDoubt(after);
     if ((madeMs <= knowsFromMs || continuesDoubt) && !isMerged) model.doubts.push({ after, to });
-    this.#shipped = { process, after, to };
+    this.#shipped = { to, atMs: this.#world.nowMs };
   }
-
-  #shipped: { readonly process: BackupProcess; readonly after: number; readonly to: number } | undefined;
 
   /** Under a size limit, a cluster may remove what another one believes to have. */
   #noteRemoval(names: readonly string[]): void {
