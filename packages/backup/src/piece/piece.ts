@@ -89,17 +89,18 @@ export async function* decodePiece(
     const length = bytes.readUInt32BE(at);
     const isLast = length >= lastMark;
     const start = at + blockHeaderBytes;
-    const stored = bytes.subarray(start, start + (length & ~lastMark));
+    const end = start + (length & ~lastMark);
+    const stored = bytes.subarray(start, end);
     // Zeros have a matching checksum, but no block is empty.
     if (stored.length === 0 || crc32(stored, headerCrc) !== bytes.readUInt32BE(at + 4)) {
       throw damaged(`is damaged between bytes ${at} and ${start + stored.length}`);
     }
     // No checksum covers the mark of the last block.
-    if (isLast !== (start + stored.length === bytes.length)) throw damaged('ends too early or too late');
+    if (isLast !== (end === bytes.length)) throw damaged('ends too early or too late');
     // After the checksum, so that damage is not taken for another key.
     if (number === 0) key = pieceKey(salt, format, name);
     yield await format.compression.decompress(key?.decrypt(stored, number, contextOf(isLast)) ?? stored);
-    at = start + stored.length;
+    at = end;
     if (isLast) return;
   }
 }

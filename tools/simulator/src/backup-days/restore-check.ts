@@ -1,8 +1,9 @@
 import { BackupError, type Catalog, type Moment, reachableSpans, readCatalogs } from '@quorate/backup';
-import { pointId, shortIdOf, spansOf, type Window, windowsOf } from '@quorate/backup/internal';
+import { newestKnown, pointId, shortIdOf, spansOf, type Window, windowsOf } from '@quorate/backup/internal';
 import type { SeededRandom } from '@quorate/simulated-ports';
 import { differenceOf, endRevisionOf, type RestoredContent, restoreContent } from '../checks/restored-content.ts';
 import { Violation } from '../checks/violation.ts';
+import { periodMs } from './calendar.ts';
 import type { ClusterModel } from './cluster-model.ts';
 import type { World } from './world.ts';
 
@@ -117,9 +118,12 @@ export class RestoreCheck {
       : Math.round(span.fromMs + ((span.toMs - span.fromMs) * this.#random.below(9)) / 8);
     const moment = this.#random.oneIn(2) ? { atMs } : { atMs, timeline: promised.timeline };
     const trueTimes = calendar.trueTimesOf(atMs, exactMs);
+    // Another cluster may have been running then, even if it has not stored that time.
     const isRival = ({ timeline, catalog }: Promised) =>
       timeline !== promised.timeline &&
-      reachableSpans(catalog).some(({ fromMs, toMs }) => fromMs - exactMs <= atMs && atMs <= toMs + exactMs);
+      [...reachableSpans(catalog), { fromMs: catalog.history.begunMs, toMs: newestKnown(catalog).atMs + periodMs }].some(
+        ({ fromMs, toMs }) => fromMs - exactMs <= atMs && atMs <= toMs + exactMs,
+      );
     const found = await this.#restore(moment, trueTimes.length > 1 || (!moment.timeline && all.some(isRival)));
     if (found === undefined) return undefined;
     const { model, untimed } = found;
