@@ -35,7 +35,7 @@ export interface DatabaseOptions {
    */
   readonly pageSize?: number;
   /**
-   * Maximum size of the page cache in bytes. Default: 256 MiB. Pages that are not written yet, and views that callers
+   * Maximum size of the page cache in bytes. Default: 32 MiB. Pages that are not written yet, and views that callers
    * still hold, may exceed it.
    */
   readonly cacheBytes?: number;

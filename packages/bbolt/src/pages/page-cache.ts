@@ -1,7 +1,7 @@
 import { assert, type DiskFile } from '@quorate/ports';
 import { DatabaseError, damagedFile } from '../database-error.ts';
 import { Page } from './page.ts';
-import { SpareMemory } from './page-memory.ts';
+import { PageAllocator, SpareMemory } from './page-memory.ts';
 
 /**
  * Pages per chunk of the page table, as a power of two: large enough to keep the list of chunks short, small enough for
@@ -41,6 +41,8 @@ export class PageCache implements PageSource {
   onDamage: ((error: DatabaseError) => void) | undefined;
   /** Memory of pages that were written and never read. */
   readonly spare: SpareMemory = new SpareMemory();
+  /** All commits share it, so that a small one does not occupy a whole block. */
+  readonly allocator: PageAllocator;
   /** Pages read synchronously although the disk was slow. */
   slowReads = 0;
   #bytes = 0;
@@ -55,6 +57,7 @@ export class PageCache implements PageSource {
 
   constructor(pageSize: number, file: DiskFile | undefined, bytesMax: number) {
     this.pageSize = pageSize;
+    this.allocator = new PageAllocator(pageSize, this.spare);
     this.#file = file;
     this.bytesMax = bytesMax;
   }

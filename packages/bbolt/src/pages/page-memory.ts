@@ -33,7 +33,7 @@ export class SpareMemory {
   }
 }
 
-/** Allocates memory for the pages of one commit. It may contain old data. */
+/** Allocates memory for the pages that commits write. It may contain old data. */
 export class PageAllocator {
   readonly #pageSize: number;
   readonly #spare: SpareMemory;

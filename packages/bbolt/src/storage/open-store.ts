@@ -10,7 +10,8 @@ import { PageStore } from './page-store.ts';
 import { readFreelist } from './read-freelist.ts';
 import { readMetas, requireFileBytes } from './read-metas.ts';
 
-const cacheBytesDefault = 256 * 1024 * 1024;
+/** The operating system caches the file as well. */
+const cacheBytesDefault = 32 * 1024 * 1024;
 
 export interface OpenedStore {
   readonly store: PageStore;

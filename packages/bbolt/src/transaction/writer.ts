@@ -7,7 +7,6 @@ import type { Meta } from '../format/meta.ts';
 import { trailerBytes } from '../format/page-trailer.ts';
 import type { FreedPage } from '../pages/free-pages.ts';
 import { Page } from '../pages/page.ts';
-import { PageAllocator } from '../pages/page-memory.ts';
 import type { PageStore } from '../storage/page-store.ts';
 import { encodeNode } from '../tree/encode-node.ts';
 import type { Node } from '../tree/node.ts';
@@ -27,7 +26,6 @@ export class Writer implements WriteTransaction {
   /** The bucket of buckets. */
   readonly root: WritableBucket;
   readonly #pages: Page[] = [];
-  readonly #allocator: PageAllocator;
   #highWater: number;
   #changes = 0;
   #changedBytes = 0;
@@ -43,7 +41,6 @@ export class Writer implements WriteTransaction {
     this.#store = store;
     this.#commitsInFlightMax = commitsInFlightMax;
     this.#onEnd = onEnd;
-    this.#allocator = new PageAllocator(store.pageSize, store.cache.spare);
     this.#base = store.latest;
     this.#highWater = this.#base.highWater;
     this.#context = {
@@ -179,7 +176,7 @@ export class Writer implements WriteTransaction {
 
   #encode(node: Node): Page {
     const span = Math.ceil((node.bytes + trailerBytes) / this.#store.pageSize);
-    const { memory, bytes } = this.#allocator.allocate(span);
+    const { memory, bytes } = this.#store.cache.allocator.allocate(span);
     encodeNode(node, 0, span, bytes);
     return new Page(bytes, span, this.transactionId, memory);
   }

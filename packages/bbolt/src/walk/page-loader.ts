@@ -13,6 +13,9 @@ const readsMax = 64;
 /** Pages near each other take one read, up to this many. */
 const readPagesMax = 64;
 
+/** Bytes of large pages that one fetch loads. More might push each other out of the cache before they are used. */
+const largeBytesMax = 4 * 1024 * 1024;
+
 /** Trees are not as deep as this. It ends the search if pages are evicted as fast as they are loaded. */
 const levelsMax = 8;
 
@@ -42,11 +45,12 @@ export class PageLoader {
   async #fetchAll(reader: Reader, root: number, first: readonly number[], options: FetchOptions): Promise<void> {
     try {
       let missing = first;
-      for (let level = 0; level < levelsMax && missing.length > 0; level++) {
+      const allowance = { bytes: largeBytesMax };
+      for (let level = 0; level < levelsMax && missing.length > 0 && allowance.bytes > 0; level++) {
         const groups = neighbours(missing);
         for (let from = 0; from < groups.length; from += readsMax) {
           using _place = await this.#gate.enter(options.account);
-          await Promise.all(groups.slice(from, from + readsMax).map((ids) => load(reader, ids)));
+          await Promise.all(groups.slice(from, from + readsMax).map((ids) => load(reader, ids, allowance)));
         }
         missing = missingPages(reader.store.cache, root, options);
       }
@@ -76,7 +80,11 @@ function missingPages(cache: PageCache, root: number, { keys, leaves = 1 }: Fetc
       page = want(page.child(index));
     }
     if (page === undefined || parent === undefined) continue;
-    for (let next = index + 1; next < Math.min(index + leaves, parent.count); next++) want(parent.child(next));
+    let bytes = page.bytes.length;
+    for (let next = index + 1; next < Math.min(index + leaves, parent.count) && bytes < largeBytesMax; next++) {
+      // A page that is missing is probably as large as the first.
+      bytes += (want(parent.child(next)) ?? page).bytes.length;
+    }
   }
   return [...missing].sort((a, b) => a - b);
 }
@@ -96,8 +104,8 @@ function neighbours(ids: readonly number[]): number[][] {
   return groups;
 }
 
-async function load({ store, meta }: Reader, ids: readonly number[]): Promise<void> {
-  const pages = await new PageReader(store.cache, store.file, meta.highWater).fetch(ids);
+async function load({ store, meta }: Reader, ids: readonly number[], allowance: { bytes: number }): Promise<void> {
+  const pages = await new PageReader(store.cache, store.file, meta.highWater).fetch(ids, allowance);
   for (const page of pages) {
     // Somebody else may have read it meanwhile.
     if (page instanceof Page && store.cache.peek(page.id) === undefined) {

@@ -9,11 +9,15 @@ const readBytesMax = 256 * 1024;
 /** Maximum gap of unneeded pages that is read along to save a call. */
 export const gapPagesMax = 16;
 
-/** Neighbouring pages that one call reads: `count` pages from `first` on, for the sake of those in `ids`. */
-interface PageRun {
-  readonly first: number;
-  count: number;
+/** Bytes of ordinary reads in one fetch, and again of pages that need a read of their own. */
+const fetchBytesMax = 4 * 1024 * 1024;
+/** Pages worth asking for in one fetch. It limits how long processing them blocks the event loop. */
+const fetchPagesMax = 256;
+
+/** One read of the file: nearby pages in ascending order, and the bytes from the first to the end of the last. */
+interface Read {
   readonly ids: number[];
+  bytes: number;
 }
 
 /**
@@ -21,42 +25,48 @@ interface PageRun {
  * than reading, since it runs after every few dozen megabytes.
  */
 class ReadMemory {
-  readonly #free: Buffer<ArrayBuffer>[] = [];
-  /** Buffers by fetch. The pages of the previous fetch are still in use during the next one. */
-  readonly #held: Buffer<ArrayBuffer>[][] = [];
-
-  /** The buffers of this fetch. The last one is taken up to `#takenBytes`. */
-  #used: Buffer<ArrayBuffer>[] = [];
-  #takenBytes = 0;
+  readonly #free: ArrayBuffer[] = [];
+  /** Blocks of the latest fetch with leaves, which are still in use during the next one. */
+  #previous: ArrayBuffer[] = [];
+  #earlier: ArrayBuffer[] = [];
+  #current: ArrayBuffer[] = [];
+  #usedBytes = 0;
 
   beginFetch(): void {
-    while (this.#held.length > 1) this.#free.push(...(this.#held.shift() as Buffer<ArrayBuffer>[]));
+    this.#free.push(...this.#earlier.splice(0));
   }
 
-  take(bytes: number): Buffer<ArrayBuffer> {
-    if (bytes > readBytesMax) return Buffer.allocUnsafeSlow(bytes);
-    let buffer = this.#used.at(-1);
-    if (buffer === undefined || this.#takenBytes + bytes > readBytesMax) {
-      buffer = this.#free.pop() ?? Buffer.allocUnsafeSlow(readBytesMax);
-      this.#used.push(buffer);
-      this.#takenBytes = 0;
+  take(bytes: number): Uint8Array<ArrayBuffer> {
+    let block = this.#current.at(-1);
+    if (block === undefined || this.#usedBytes + bytes > block.byteLength) {
+      // If no block is large enough, a new one replaces one that is too small.
+      const [free] = this.#free.splice(
+        this.#free.findLastIndex(({ byteLength }) => byteLength >= bytes),
+        1,
+      );
+      const blockBytes = Math.ceil(bytes / readBytesMax) * readBytesMax;
+      block = free && free.byteLength >= bytes ? free : Buffer.allocUnsafeSlow(blockBytes).buffer;
+      this.#current.push(block);
+      this.#usedBytes = 0;
     }
-    this.#takenBytes += bytes;
-    return buffer.subarray(this.#takenBytes - bytes, this.#takenBytes);
+    this.#usedBytes += bytes;
+    return new Uint8Array(block, this.#usedBytes - bytes, bytes);
   }
 
-  endFetch(isLookedAt: boolean): void {
-    if (isLookedAt) this.#held.push(this.#used);
-    else this.#free.push(...this.#used);
-    this.#used = [];
+  endFetch(hasLeaves: boolean): void {
+    if (hasLeaves) [this.#earlier, this.#previous] = [this.#previous, this.#current];
+    else this.#free.push(...this.#current);
+    this.#current = [];
   }
 }
 
 /**
- * Reads many pages with few calls. Bypasses the cache, because a walk over the whole file must not evict pages in use.
- * Leaves are valid until the second fetch of leaves after theirs; branches stay valid.
+ * Reads many pages with few calls, a few megabytes at a time. Bypasses the cache, because a walk over the whole file
+ * must not evict pages in use. Leaves are valid until the second fetch of leaves after theirs; branches stay valid.
  */
 export class PageReader {
+  /** How many pages the next fetch will probably return, judged by the size of the last ones. */
+  batchPages: number = fetchPagesMax;
   readonly #cache: PageCache;
   readonly #file: DiskFile | undefined;
   readonly #highWater: number;
@@ -69,16 +79,53 @@ export class PageReader {
    * at once while the disk is fast.
    */
   constructor(cache: PageCache, file: DiskFile | undefined, highWater: number, fromFile = false, readsMax = 2) {
+    this.#readsMax = readsMax;
     this.#cache = cache;
     this.#fromFile = fromFile;
-    this.#readsMax = readsMax;
     this.#file = file;
     this.#highWater = highWater;
   }
 
-  /** The pages with these ids, in the same order. For a damaged page, the error that describes the damage. */
-  async fetch(ids: readonly number[]): Promise<(Page | DatabaseError)[]> {
-    const found = new Map<number, Page | DatabaseError>();
+  /**
+   * The pages with the first of these ids, in the same order: as many as fit into a few megabytes. For a damaged page,
+   * the error that describes the damage. Readers that run at the same time can share an `allowance` for large pages.
+   * Without one, the result has at least one page.
+   */
+  async fetch(ids: readonly number[], allowance = { bytes: fetchBytesMax }): Promise<(Page | DatabaseError)[]> {
+    const found = new Map<number, Page | DatabaseError | number>();
+    let wanted = ids;
+    let reads = this.#plan(wanted, found);
+    while (reads.reduce((sum, { bytes }) => sum + bytes, 0) > fetchBytesMax) {
+      wanted = wanted.slice(0, Math.ceil(wanted.length / 2));
+      reads = this.#plan(wanted, found);
+    }
+    this.#memory.beginFetch();
+    await this.#forEach(reads, async ({ ids: nearby, bytes }) => {
+      const first = nearby[0] as number;
+      const content = await this.#read(first, bytes);
+      for (const id of nearby) found.set(id, this.#pageIn(content, id, first));
+    });
+    const large: { readonly id: number; readonly length: number }[] = [];
+    let count = 0;
+    for (const id of wanted) {
+      const length = found.get(id);
+      if (typeof length === 'number') {
+        if (allowance.bytes <= 0) break;
+        allowance.bytes -= length;
+        large.push({ id, length });
+      }
+      count++;
+    }
+    await this.#forEach(large, async ({ id, length }) => void found.set(id, await this.#readLarge(id, length)));
+    const pages = wanted.slice(0, count).map((id) => found.get(id) as Page | DatabaseError);
+    this.#memory.endFetch(reads.length > 0 && pages.some((page) => page instanceof Page && page.isLeaf));
+    const pagesNext = pages.length < ids.length ? pages.length : this.batchPages + Math.ceil(this.batchPages / 4);
+    this.batchPages = Math.min(fetchPagesMax, Math.max(1, pagesNext));
+    return pages;
+  }
+
+  /** Adds the pages that need no read to `found`, and groups the others. */
+  #plan(ids: readonly number[], found: Map<number, Page | DatabaseError | number>): Read[] {
     const missing: number[] = [];
     for (const id of ids) {
       const cached = this.#fromFile ? undefined : this.#cache.peek(id);
@@ -90,41 +137,31 @@ export class PageReader {
         missing.push(id);
       }
     }
-    missing.sort((left, right) => left - right);
-    this.#memory.beginFetch();
-    const runs = this.#runsOf(missing).values();
-    let hasLeaves = false;
-    const readRuns = async () => {
-      for (const { first, count, ids: wanted } of runs) {
-        const content = await this.#read(first, count * this.#cache.pageSize);
-        for (const id of wanted) {
-          const begun = this.#pageIn(content, id, first);
-          const page = typeof begun === 'number' ? await this.#readLarge(id, begun) : begun;
-          hasLeaves ||= page instanceof Page && page.isLeaf;
-          found.set(id, page);
-        }
+    const { pageSize } = this.#cache;
+    const reads: Read[] = [];
+    for (const id of missing.sort((left, right) => left - right)) {
+      const last = reads.at(-1);
+      const bytes = (id + 1 - (last?.ids[0] ?? id)) * pageSize;
+      if (last === undefined || id - (last.ids.at(-1) as number) > gapPagesMax || bytes > readBytesMax) {
+        reads.push({ ids: [id], bytes: pageSize });
+      } else {
+        last.ids.push(id);
+        last.bytes = bytes;
       }
-    };
-    // On a slow disk, many reads would keep the log waiting for a thread.
-    const readers = Math.min(missing.length, this.#file?.isSlow ? 1 : this.#readsMax);
-    const results = await Promise.allSettled(Array.from({ length: readers }, readRuns));
-    this.#memory.endFetch(hasLeaves);
-    for (const result of results) if (result.status === 'rejected') throw result.reason;
-    return ids.map((id) => found.get(id) as Page | DatabaseError);
+    }
+    return reads;
   }
 
-  /** Groups sorted ids. */
-  #runsOf(ids: readonly number[]): PageRun[] {
-    const runs: PageRun[] = [];
-    for (const id of ids) {
-      const run = runs.at(-1);
-      const count = id + 1 - (run?.first ?? 0);
-      if (run !== undefined && count - run.count <= gapPagesMax && count * this.#cache.pageSize <= readBytesMax) {
-        run.count = count;
-        run.ids.push(id);
-      } else runs.push({ first: id, count: 1, ids: [id] });
-    }
-    return runs;
+  /** Runs a few reads at once. If one fails, waits for the others before it rejects. */
+  async #forEach<Item>(items: readonly Item[], read: (item: Item) => Promise<void>): Promise<void> {
+    const rest = items.values();
+    const readRest = async () => {
+      for (const item of rest) await read(item);
+    };
+    // On a slow disk, many reads would keep the log waiting for a thread.
+    const readers = Math.min(items.length, this.#file?.isSlow ? 1 : this.#readsMax);
+    const results = await Promise.allSettled(Array.from({ length: readers }, readRest));
+    for (const result of results) if (result.status === 'rejected') throw result.reason;
   }
 
   /** Returns fewer bytes if the file ends earlier. */

@@ -4,7 +4,7 @@ import type { PageStore } from '../storage/page-store.ts';
 import { circle, depthMax } from '../tree/tree.ts';
 import { PageReader } from './page-reader.ts';
 
-/** Pages per read: 256 KiB, unless values are larger than a page. */
+/** Pages per read: 256 KiB. Of pages with large values, the reader returns fewer. */
 const batchPages = 64;
 
 /**
@@ -44,15 +44,16 @@ async function* leavesUnder(
   depth: number,
 ): AsyncGenerator<readonly Page[]> {
   if (depth > depthMax) throw circle(branch.id);
-  for (let from = 0; from < branch.count; from += batchPages) {
-    const ids: number[] = [];
-    for (let index = from; index < branch.count && index < from + batchPages; index++) ids.push(branch.child(index));
+  for (let from = 0; from < branch.count; ) {
+    const to = Math.min(branch.count, from + batchPages, from + reader.batchPages);
+    const ids = Array.from({ length: to - from }, (_, index) => branch.child(from + index));
     const pages = (await reader.fetch(ids)).map((page) => {
       if (!(page instanceof DatabaseError)) return page;
       const error = damagedFile(store.file?.path, page.message, { cause: page });
       store.cache.onDamage?.(error);
       throw error;
     });
+    from += pages.length;
     // All leaves of a tree are at the same depth.
     if (pages[0]?.isLeaf) yield pages;
     else for (const page of pages) yield* leavesUnder(store, reader, page, depth + 1);

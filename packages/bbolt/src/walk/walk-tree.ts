@@ -6,9 +6,6 @@ import { PageBitmap } from '../pages/page-bitmap.ts';
 import { decodeBucketHeader, inlinePage } from '../transaction/bucket-header.ts';
 import type { PageReader } from './page-reader.ts';
 
-/** Children per fetch. Limits a walk's memory and how long it blocks the event loop. */
-const batchPages = 256;
-
 /** Stands for the name of every nested bucket. No top-level bucket has this name, because names are not empty. */
 const nestedBucket = '';
 
@@ -79,7 +76,8 @@ class Walk {
       while (batch.length > 0) {
         const visited = batch;
         const pages = await fetched;
-        for (let index = 0; index < visited.length; index++) {
+        this.#stack.push(...visited.slice(pages.length).reverse());
+        for (let index = 0; index < pages.length; index++) {
           this.#visit(visited[index] as Expected, pages[index] as Page | DatabaseError);
         }
         this.#stack.push(...this.#children.reverse());
@@ -102,7 +100,7 @@ class Walk {
   }
 
   #nextBatch(): Expected[] {
-    return this.#stack.splice(Math.max(0, this.#stack.length - batchPages)).reverse();
+    return this.#stack.splice(Math.max(0, this.#stack.length - this.#options.reader.batchPages)).reverse();
   }
 
   #visit(expected: Expected, page: Page | DatabaseError): void {
