@@ -76,6 +76,7 @@ export class ClientSide {
     const methods = [...services.methods, ...this.health.methods, ...more];
     const grpc = new GrpcServer({
       ...services,
+      sharing: this.#sharing,
       methods: tracing?.methods(methods) ?? methods,
       receiveBytesMax: config.requestBytesMax + GRPC_OVERHEAD_BYTES,
       concurrentStreamsMax: config.concurrentStreamsMax,

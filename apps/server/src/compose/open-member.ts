@@ -76,7 +76,6 @@ async function openBehind(
   const options: MemberOptions = {
     ...memberSettings(config),
     clock,
-    sharing,
     disk,
     measures,
     databaseCacheBytes: sharing.bytesMax(limits.pageCache),
@@ -92,7 +91,7 @@ async function openBehind(
     ...(tracing ? { wrapLog: tracing.log(measures) } : {}),
     ...(failpoints ? { failpoints } : {}),
   };
-  const member = await Member.open(options, onEnd);
+  const member = await Member.open({ ...options, sharing }, onEnd);
   await defragmentAtStart(member, config, clock, log.named('defragmentation/defragment-at-start.ts'));
   if (!transport) throw new Error('the member did not create its transport');
   return { member, isRestart, transport, peerSide, http };

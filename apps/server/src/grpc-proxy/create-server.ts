@@ -1,18 +1,20 @@
 import { GRPC_OVERHEAD_BYTES, GrpcServer, type GrpcServerOptions } from '@quorate/grpc-server';
 import type { Logger } from '@quorate/ports';
 import { methods } from '@quorate/protocol';
+import type { Sharing } from '@quorate/sharing';
 import { requestStats } from '../compose/request-stats.ts';
 import type { ProxyValues } from './proxy-flags.ts';
 
 /** Creates the proxy's gRPC server from the flags. */
 export function createServer(
   values: ProxyValues,
-  services: Pick<GrpcServerOptions, 'methods' | 'gates' | 'mapError' | 'sharing' | 'onDisconnect'>,
+  services: Pick<GrpcServerOptions, 'methods' | 'gates' | 'mapError' | 'onDisconnect'> & { readonly sharing: Sharing },
   logger: Logger,
 ): GrpcServer {
   const logsCalls = values['experimental-enable-grpc-logging'];
   return new GrpcServer({
     ...services,
+    sharing: services.sharing,
     receiveBytesMax: values['max-send-bytes'] + GRPC_OVERHEAD_BYTES,
     concurrentStreamsMax: values['max-concurrent-streams'],
     keepalive: {

@@ -118,7 +118,6 @@ export class MemberState {
     const storeOptions = {
       backend,
       clock,
-      sharing,
       logger: options.logger,
       leases: lessor,
       valueCacheBytesMax: sharing.bytesMax(limits.valueCache),
@@ -127,7 +126,7 @@ export class MemberState {
       ...(compactionPauseMs ? { compactionPauseMs } : {}),
       ...(deletionBatchMax ? { deletionBatchMax } : {}),
     };
-    const store = await Store.open(storeOptions, restored);
+    const store = await Store.open({ ...storeOptions, sharing }, restored);
     try {
       return new MemberState(options, delegate, { backend, consistentIndex, lessor, store });
     } catch (error) {

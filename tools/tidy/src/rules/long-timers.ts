@@ -52,7 +52,7 @@ function timerCalls(code: string): TimerCall[] {
 }
 
 /** The arguments of the call whose opening bracket ends at `start`. */
-function splitArguments(code: string, start: number): string[] {
+export function splitArguments(code: string, start: number): string[] {
   const parts: string[] = [];
   let depth = 0;
   let from = start;
