@@ -60,7 +60,7 @@ export { PacedHandshake, PacedSocket } from './listener/paced-socket.ts';
 export { sniffTls } from './listener/sniff-protocol.ts';
 export { commonNameOf, peerOf } from './listener/socket-peer.ts';
 export { destroyOnError, TlsEntrance, type TlsEntranceOptions } from './listener/tls-entrance.ts';
-export { type EncodedMessage, frameMessage, messageBytes } from './message/framing.ts';
+export { type EncodedMessage, frameMessage, messageBytes, type StreamedMessage } from './message/framing.ts';
 export { MessageReader } from './message/message-reader.ts';
 export { ReceiveBuffer } from './message/receive-buffer.ts';
 export { decodeStatusMessage } from './status/status-message.ts';

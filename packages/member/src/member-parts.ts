@@ -81,7 +81,7 @@ export function memberParts(
   const node = createNode(memberId, { log, layout, state, storage, ...booted }, options);
   const { sharing } = store;
   const loop = new RaftLoop({
-    turns: sharing.turns,
+    sharing,
     node,
     storage,
     log: wrapLog?.(wal) ?? wal,

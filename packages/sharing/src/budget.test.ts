@@ -2,7 +2,7 @@ import { VirtualClock } from '@quorate/simulated-ports';
 import { expect, it } from 'vitest';
 import { Account } from './account.ts';
 import { Budget } from './budget.ts';
-import { limits, type MemoryLimit } from './limits.ts';
+import { limits } from './limits.ts';
 import { Sharing } from './sharing.ts';
 
 /** Creates accounts that note why they were dropped. */
@@ -41,10 +41,38 @@ it('a budget also counts for the one above it', () => {
   expect([all.bytes, answers.bytes, requests.bytes]).toEqual([50, 0, 50]);
 });
 
-it('what clients hold fits into their share of memory', () => {
-  const percent = (...of: MemoryLimit[]) => of.reduce((sum, each) => sum + each.percent, 0);
-  expect(limits.reads.percent).toBeLessThan(limits.answers.percent);
-  expect(percent(limits.requests, limits.answers, limits.writes)).toBeLessThanOrEqual(limits.clients.percent);
+it.each([200, 1024, 4096, 65_536])('with %i MiB, the budgets of clients fit into their root', (mebibytes) => {
+  const sharing = new Sharing({ clock: new VirtualClock(), processBytes: mebibytes * 1024 ** 2 });
+  const budgets = Object.values(sharing).filter((part) => part instanceof Budget);
+  /** The budget itself and all above it. */
+  const depthOf = (budget: Budget) => {
+    const holding = budget.holdingOf(new Account());
+    holding.add(1);
+    expect(sharing.clients.bytes).toBe(1);
+    const depth = budgets.filter(({ bytes }) => bytes === 1).length;
+    holding.release();
+    return depth;
+  };
+  const children = budgets.filter((budget) => depthOf(budget) === 2);
+  expect(children).toHaveLength(3);
+  expect(children.reduce((sum, { bytesMax }) => sum + bytesMax, 0)).toBeLessThanOrEqual(sharing.clients.bytesMax);
+});
+
+it("a member's own buffers leave room for the program and for clients", () => {
+  const ofClients = /^(clients$|requests|largeRequests|jsonRequests|answers|stalledAnswers|reads)/;
+  // These fill only while a disk hangs or another member is far behind, and count as data then.
+  const inFaults = /^(appendBytes|proposals|unapplied|unwritten|walBacklog|retainedLogForSnapshot)$/;
+  const percent = Object.entries(limits)
+    .filter(([name]) => !ofClients.test(name) && !inFaults.test(name) && !/^(proxy|data)/.test(name))
+    .reduce((sum, [, limit]) => sum + ('percent' in limit ? limit.percent : 0), 0);
+  // The program takes 78 MiB of the smallest limit, 200 MiB.
+  expect(percent + 39).toBeLessThanOrEqual(100);
+});
+
+it('entries are refused long before the WAL gives up', () => {
+  const { proposals, unwritten, walBacklog } = limits;
+  expect(1.5 * (proposals.percent + unwritten.percent)).toBeLessThan(walBacklog.percent);
+  expect(1.5 * (proposals.max + unwritten.max)).toBeLessThan(walBacklog.max);
 });
 
 it('a small process allows its clients less', () => {
@@ -69,23 +97,4 @@ it('clients get what the data leaves, and a little in any case', () => {
     [120, 70],
     [650, 450],
   ]);
-});
-
-it('of a large memory, some is left for the gaps between answers', () => {
-  const sharing = new Sharing({ clock: new VirtualClock(), processBytes: 1000 * 1024 ** 2 });
-  sharing.leaveRoomFor(550 * 1024 ** 2);
-  expect(sharing.clients.bytesMax / 1024 ** 2).toBe(270);
-});
-
-it('all holdings of an account count together, also those in different parts of the budget', () => {
-  const { dropped, account } = accounts();
-  const all = new Budget({ what: 'all', bytesMax: 100 });
-  const answers = new Budget({ what: 'answers', bytesMax: 100, parent: all });
-  const requests = new Budget({ what: 'requests', bytesMax: 100, parent: all });
-  const greedy = account('greedy');
-  for (let count = 0; count < 4; count++) for (const part of [answers, requests]) part.holdingOf(greedy).add(9);
-  answers.holdingOf(account('modest')).add(40);
-  expect(dropped).toEqual(['greedy: all']);
-  expect(greedy.dropped).toEqual({ bytes: 72, bytesMax: 100 });
-  expect([all.bytes, answers.bytes, requests.bytes]).toEqual([40, 40, 0]);
 });

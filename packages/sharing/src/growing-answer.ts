@@ -40,13 +40,15 @@ export class GrowingAnswer {
     const { answers, unread, answerBytesMax } = this.#memory;
     const total = this.#holding.bytes + bytes;
     if (total > answerBytesMax) return false;
-    if (total > this.#countedAtBytes + stepBytes || bytes > answers.freeBytes) {
+    const hasGrown = total > this.#countedAtBytes + stepBytes || bytes > answers.freeBytes;
+    if (hasGrown) {
       this.#countedAtBytes = total;
       unread.recount();
       if (bytes > answers.freeBytes && !this.#waitsForClients()) return false;
-      this.#memory.onGrowth?.();
     }
     this.#holding.add(bytes);
+    // Only now, or else these bytes would be taken for data.
+    if (hasGrown) this.#memory.onGrowth?.();
     return true;
   }
 

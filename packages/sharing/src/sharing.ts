@@ -3,15 +3,11 @@ import { Budget } from './budget.ts';
 import { Gate } from './gate.ts';
 import { bytesAllowed, limits, type MemoryLimit } from './limits.ts';
 import { Reads } from './reads.ts';
+import { StreamedReads } from './streamed-reads.ts';
 import { Turns } from './turns.ts';
-import { UnreadAnswers } from './unread-answers.ts';
+import { setSystemTimer, UnreadAnswers } from './unread-answers.ts';
 
-/** The share of a process's memory for data and clients. The rest is for garbage. */
-const usableShare = 0.85;
-/** Beyond these bytes, this share of the memory for clients is lost in gaps between the parts of their answers. */
-const gaplessBytes = 100 * 1024 ** 2;
-const gapShare = 0.15;
-/** Room for small requests beside what clients hold, as a share of the same. */
+/** Room for small requests beside what clients hold, as a share of the process's memory. */
 const spareShare = 0.005;
 /** What the answer to a write may take, whatever other clients hold. Enough for a few of the largest values. */
 const smallAnswerBytes = 16 * 1024 ** 2;
@@ -40,6 +36,7 @@ export class Sharing {
   /** Fills the two budgets of answers with those that are complete. */
   readonly unread: UnreadAnswers;
   readonly reads: Reads;
+  readonly streams: StreamedReads;
   /** The memory that the process may use, in bytes. */
   readonly processBytes: number;
   /** Set while the data takes almost all of it. The member then refuses to store more. */
@@ -57,7 +54,9 @@ export class Sharing {
     this.answers = this.#budget('unread_answers', limits.answers, this.clients);
     this.stalledAnswers = this.#budget('unread_answers', limits.stalledAnswers, this.answers);
     this.growingAnswers = this.#budget('unread_answers', limits.answers, this.answers);
-    this.unread = new UnreadAnswers(this, clock.setTimer?.bind(clock));
+    const setTimer = clock.setTimer?.bind(clock) ?? setSystemTimer;
+    this.unread = new UnreadAnswers(this, setTimer);
+    this.streams = new StreamedReads(this, setTimer, this.bytesMax(limits.chunks));
     this.reads = new Reads(this.turns, this.bytesMax(limits.reads), this);
   }
 
@@ -79,8 +78,7 @@ export class Sharing {
 
   /** Takes note of how much memory the member needs without its clients, in bytes. They get what is left. */
   leaveRoomFor(dataBytes: number): void {
-    const freeBytes = usableShare * this.processBytes - dataBytes;
-    const leftBytes = freeBytes - gapShare * Math.max(0, freeBytes - gaplessBytes);
+    const leftBytes = this.bytesMax(limits.data) - dataBytes;
     const leastBytes = this.bytesMax(limits.clientsBesideData);
     const { clients } = this;
     // What they have been allowed to take stays theirs, or else the next small request would drop one of them.

@@ -128,7 +128,7 @@ export class UnreadAnswers {
   }
 }
 
-function setSystemTimer(delayMs: number, callback: () => void): Timer {
+export function setSystemTimer(delayMs: number, callback: () => void): Timer {
   const timer = setTimeout(callback, Math.min(delayMs, hostTimerMsMax)).unref();
   return { cancel: () => clearTimeout(timer) };
 }

@@ -1,41 +1,50 @@
 import { readFileSync } from 'node:fs';
+import { connect } from 'node:http2';
+import { RangeRequest, SortTarget } from '@quorate/protocol';
 import { expect, it } from 'vitest';
 import { KvClient } from './client/kv-client.ts';
 import { MemberProcess } from './process/member-process.ts';
 
 const value = 'v'.repeat(10_000);
-const refusal = 'the answer needs more memory than the member has for it';
 
-it('long lists wait for each other or are refused, and a small member goes on taking writes', async () => {
-  await using member = await MemberProcess.single({ flags: ['--memory-limit=400MiB'] });
-  const clients = Array.from({ length: 3 }, () => new KvClient(member.endpoint));
-  const [writer, ...listers] = clients as [KvClient, ...KvClient[]];
-  // 100 MB in each half.
-  for (let batch = 0; batch < 200; batch++) {
-    await Promise.all(Array.from({ length: 100 }, (_, key) => writer.put(`k${batch % 2}/${batch}/${key}`, value)));
-  }
-  const viaGateway = async (key: string, end: string) => {
-    const body = JSON.stringify({ key: btoa(key), range_end: btoa(end) });
-    return (await fetch(`${member.endpoint}/v3/kv/range`, { method: 'POST', body })).json();
-  };
-  let isOver = false;
-  const lists = Promise.all(
-    listers.map(async (lister) => {
-      for (let round = 0; round < 2; round++) expect((await lister.range('k0')).size).toBe(10_000);
-      await expect(lister.range('k')).rejects.toThrow(refusal);
-      expect(await viaGateway('k1/1', 'k1/12')).toHaveProperty('kvs.length', 1200);
-      expect(await viaGateway('k', 'l')).toMatchObject({ code: 8, message: expect.stringContaining(refusal) });
-    }),
-  ).finally(() => {
-    isOver = true;
-  });
-  const writes = async () => {
-    while (!isOver) await writer.put('small', 'value');
-  };
-  await Promise.all([lists, writes()]).finally(() => {
-    for (const client of clients) client.close();
-  });
-}, 180_000);
+function peakMebibytes({ pid }: MemberProcess): number {
+  return Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]) / 1024;
+}
+
+it.runIf(process.platform === 'linux')(
+  'the smallest member lists 110 MB, refuses only to sort it, and goes on taking writes',
+  async () => {
+    await using member = await MemberProcess.single({ flags: ['--memory-limit=200MiB'] });
+    const clients = Array.from({ length: 2 }, () => new KvClient(member.endpoint));
+    const [writer, lister] = clients as [KvClient, KvClient];
+    for (let key = 0; key < 110; key++) await writer.put(`k${key % 2}/${key}`, value.repeat(100));
+    const viaGateway = async (key: string, end: string, options = {}) => {
+      const body = JSON.stringify({ key: btoa(key), range_end: btoa(end), ...options });
+      return (await fetch(`${member.endpoint}/v3/kv/range`, { method: 'POST', body })).json();
+    };
+    let isOver = false;
+    const lists = async () => {
+      expect((await lister.range('k')).size).toBe(110);
+      expect(await viaGateway('k1', 'k2')).toHaveProperty('kvs.length', 55);
+      for (let round = 0; round < 5; round++) {
+        const message = expect.stringContaining('needs more memory than the member has for it');
+        expect(await viaGateway('k', 'l', { sort_target: 'MOD' })).toMatchObject({ code: 8, message });
+      }
+    };
+    const writes = async () => {
+      while (!isOver) await writer.put('small', 'value');
+    };
+    await Promise.all([lists().finally(() => (isOver = true)), writes()]).finally(() => {
+      for (const client of clients) client.close();
+    });
+    expect(peakMebibytes(member)).toBeLessThan(230);
+    await member.stop();
+    member.restart();
+    await member.ready();
+    expect(peakMebibytes(member)).toBeLessThan(200);
+  },
+  180_000,
+);
 
 it.runIf(process.platform === 'linux')(
   'large answers of every kind keep a member within its limit',
@@ -47,6 +56,7 @@ it.runIf(process.platform === 'linux')(
         body: JSON.stringify(request),
       });
       let bytes = 0;
+      if (!response.ok) return response.text();
       for await (const chunk of response.body ?? []) bytes += chunk.length;
       return bytes > 100e6;
     };
@@ -64,8 +74,7 @@ it.runIf(process.platform === 'linux')(
     const write = () => call('txn', { success: [{ request_put: { key: btoa('a') } }, { request_range: all }] });
     expect(await Promise.all([write(), write(), write()])).toContain(true);
     expect(await call('deleterange', { ...all, prev_kv: true })).toBe(true);
-    const peakKibibytes = /VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${member.pid}/status`, 'utf8'))?.[1];
-    expect(Number(peakKibibytes) / 1024).toBeLessThan(512);
+    expect(peakMebibytes(member)).toBeLessThan(512);
   },
   180_000,
 );
@@ -76,21 +85,26 @@ it('the log names the user of a client that is disconnected because it reads not
     const response = await fetch(`${member.endpoint}/v3/${path}`, { method: 'POST', body: JSON.stringify(request) });
     return (await response.json()) as { token: string };
   };
-  for (let key = 0; key < 110; key++) await call('kv/put', { key: btoa(`k${key}`), value: btoa(value.repeat(100)) });
+  for (let key = 0; key < 60; key++) await call('kv/put', { key: btoa(`k${key}`), value: btoa(value.repeat(100)) });
   await call('auth/user/add', { name: 'root', password: 'secret' });
   await call('auth/user/grant', { user: 'root', role: 'root' });
   await call('auth/enable', {});
   const { token } = await call('auth/authenticate', { name: 'root', password: 'secret' });
-  const body = JSON.stringify({ key: btoa('k'), range_end: btoa('l') });
-  const list = () =>
-    fetch(`${member.endpoint}/v3/kv/range`, { method: 'POST', body, headers: { authorization: token } });
-  const unread = await list();
-  expect(await (await list()).json()).toHaveProperty('kvs.length', 110);
+  // A sorted range is held in memory.
+  const sorted = { key: Buffer.from('k'), rangeEnd: Buffer.from('l'), sortTarget: SortTarget.Mod };
+  const request = RangeRequest.encode(RangeRequest.create(sorted));
+  const session = connect(member.endpoint).on('error', () => {});
+  session
+    .request({ ':method': 'POST', ':path': '/etcdserverpb.KV/Range', 'content-type': 'application/grpc', token })
+    .on('error', () => {})
+    .end(Uint8Array.of(0, 0, 0, 0, request.length, ...request));
   await expect
-    .poll(() => member.log.parsed().find(({ msg }) => String(msg).startsWith('disconnected a client')))
+    .poll(() => member.log.parsed().find(({ msg }) => String(msg).startsWith('disconnected a client')), {
+      timeout: 60_000,
+    })
     .toMatchObject({ user: 'root', 'held-bytes': expect.any(Number) });
-  await expect(unread.json()).rejects.toThrow();
-});
+  session.destroy();
+}, 120_000);
 
 it('a member that is full of keys takes writes again once they are deleted and compacted', async () => {
   await using member = await MemberProcess.single({ flags: ['--memory-limit=220MiB'] });

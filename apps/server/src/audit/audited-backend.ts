@@ -14,6 +14,10 @@ export function auditedBackend(backend: EtcdBackend, identify: Identify, log: Au
     member,
     kv: {
       range: (request, raw, call) => auditor.follow(call, request, () => kv.range(request, raw, call)),
+      ...(kv.streamedRange && {
+        streamedRange: (request, raw, call, responder) =>
+          auditor.followAnswer(call, request, responder, (answer) => kv.streamedRange?.(request, raw, call, answer)),
+      }),
       put: (request, raw, call, responder) =>
         auditor.followAnswer(call, request, responder, (answer) => kv.put(request, raw, call, answer)),
       deleteRange: (request, raw, call, responder) =>
@@ -93,6 +97,12 @@ class Auditor {
         responder.respond(message);
         record();
       },
+      ...(responder.stream && {
+        stream: (message) => {
+          responder.stream?.(message);
+          record();
+        },
+      }),
       fail: (error) => {
         responder.fail(error);
         record(error);

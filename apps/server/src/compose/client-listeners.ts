@@ -57,7 +57,7 @@ export class ClientListeners {
         ...(account?.dropped && {
           'held-bytes': account.dropped.bytes,
           'limit-bytes': Math.floor(account.dropped.bytesMax),
-          'what-to-do': 'let the client read long lists in pages and without pauses, or give the member more memory',
+          'what-to-do': 'let the client read its responses without pauses, or give the member more memory',
         }),
       });
   }

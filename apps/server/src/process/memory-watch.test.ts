@@ -52,7 +52,7 @@ it('garbage is collected however often it fills the memory, and never counts as 
     expect(isShort()).toBe(false);
   }
   expect(lines).toEqual(['collected', 'collected', 'collected']);
-  expect(sharing.clients.bytesMax).toBe(227.5 * mebibyte);
+  expect(sharing.clients.bytesMax).toBe(250 * mebibyte);
 });
 
 it('a growing answer does not wait for the next look', () => {

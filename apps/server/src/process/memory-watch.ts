@@ -1,6 +1,6 @@
 import { getHeapStatistics } from 'node:v8';
 import { type Clock, type Logger, RepeatedWarning } from '@quorate/ports';
-import type { Sharing } from '@quorate/sharing';
+import { limits, type Sharing } from '@quorate/sharing';
 import { collectGarbage } from './collect-garbage.ts';
 
 const mebibyte = 1024 ** 2;
@@ -8,12 +8,8 @@ const mebibyte = 1024 ** 2;
 /** Interval between measurements, in milliseconds. Long lists ask for more, because they leave much garbage. */
 const periodMs = 100;
 
-/**
- * A member refuses to store more when its data takes this share of its memory, until it takes less than the second one.
- * The rest is for requests, answers and garbage.
- */
-const fullShare = 0.85;
-const relaxedShare = 0.8;
+const fullShare = limits.data.percent / 100;
+const relaxedShare = limits.dataToResume.percent / 100;
 
 /** While memory is full, garbage is collected this often, in milliseconds, and whenever it may take this share. */
 const collectEveryMs = 10_000;

@@ -55,18 +55,30 @@ function tracedKeys(
   clock: Clock,
   step: TracedStep,
 ): KvBackend {
+  /** A stream reads its range page by page, all in one span. */
+  const beginPages = (call: Call) => {
+    const traced = calls.of(call);
+    if (traced?.within.length !== 0) return;
+    const attributes = attributesOf.rangeStreaming(traced.latestRequest as RangeRequest);
+    traced.within.push(traced.span.child('range_streaming', clock.monotonicMs(), attributes));
+  };
   return {
     range: (request, raw, call) => {
       const read = () => kv.range(request, raw, call);
       if (call.method.kind === 'unary') return step(call, 'range', attributesOf.range(request), read);
-      // A stream reads its range page by page.
-      const traced = calls.of(call);
-      if (traced?.within.length === 0) {
-        const attributes = attributesOf.rangeStreaming(traced.latestRequest as RangeRequest);
-        traced.within.push(traced.span.child('range_streaming', clock.monotonicMs(), attributes));
-      }
+      beginPages(call);
       return read();
     },
+    ...(kv.streamedRange && {
+      streamedRange: (request, raw, call, responder) => {
+        const traced = call.method.kind === 'unary' ? calls.of(call) : undefined;
+        if (call.method.kind !== 'unary') beginPages(call);
+        const answer = traced
+          ? writes.follow(traced, 'range', attributesOf.range(request), responder, true)
+          : responder;
+        kv.streamedRange?.(request, raw, call, answer);
+      },
+    }),
     put: (request, raw, call, responder) => {
       const traced = calls.of(call);
       const answer = traced ? writes.follow(traced, 'put', attributesOf.put(request), responder) : responder;

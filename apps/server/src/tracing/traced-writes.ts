@@ -54,6 +54,13 @@ export class TracedWrites {
         responder.respond(message);
         call.end();
       },
+      ...(responder.stream && {
+        stream: (message) => {
+          span.end(this.#clock.monotonicMs());
+          responder.stream?.(message);
+          call.end();
+        },
+      }),
       fail: (error) => {
         span.end(this.#clock.monotonicMs(), {}, String(error));
         responder.fail(error);

@@ -96,6 +96,8 @@ export type WriteAnswer = ReturnType<UnaryHandler<unknown>>;
  */
 export interface KvBackend {
   range(request: RangeRequest, raw: Uint8Array, call: Call): Answer;
+  /** Used instead of `range` for a responder that can `stream`, so that a large response is never in memory. */
+  streamedRange?(request: RangeRequest, raw: Uint8Array, call: Call, responder: Responder): void;
   put(request: PutRequest, raw: Uint8Array, call: Call, responder: Responder): WriteAnswer;
   deleteRange(request: DeleteRangeRequest, raw: Uint8Array, call: Call, responder: Responder): WriteAnswer;
   txn(request: TxnRequest, raw: Uint8Array, call: Call, responder: Responder): WriteAnswer;

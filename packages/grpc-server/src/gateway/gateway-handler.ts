@@ -118,7 +118,11 @@ async function unaryResponse(
   call: LocalCall,
   conversion: JsonConversion,
 ): Promise<HttpResponse> {
-  return { status: 200, headers: okHeaders, body: await conversion.toJson(response, await call.encodedAnswer(), call) };
+  return {
+    status: 200,
+    headers: okHeaders,
+    body: await conversion.toJson(response, await call.streamedAnswer(), call),
+  };
 }
 
 /** Waits for the first message, because until then an error can still set the HTTP status. */

@@ -1,7 +1,13 @@
 import type { AnyMessageCodec } from '@quorate/protocol';
 import type { Sharing, Slices } from '@quorate/sharing';
 import { etcdError } from '../etcd/etcd-errors.ts';
-import { type EncodedMessage, joinMessage, messageBytes } from '../message/framing.ts';
+import {
+  type EncodedMessage,
+  isStreamed,
+  joinMessage,
+  messageBytes,
+  type StreamedMessage,
+} from '../message/framing.ts';
 import { accountOf } from '../rpc/account-of.ts';
 import type { Call } from '../rpc/call.ts';
 import { RpcError } from '../status/rpc-error.ts';
@@ -51,28 +57,29 @@ export class JsonConversion {
    */
   async toJson(
     codec: AnyMessageCodec,
-    message: EncodedMessage,
+    message: EncodedMessage | StreamedMessage,
     call: Call,
   ): Promise<string | AsyncIterable<Uint8Array>> {
-    const bytes = messageBytes(message);
-    if (bytes <= smallAnswerBytesMax)
+    if (!isStreamed(message) && messageBytes(message) <= smallAnswerBytesMax)
       return this.#run(call, () => JSON.stringify(toJson(codec, codec.decode(joinMessage(message)))));
     return this.#inParts(codec, new UnreadMessage(message), call);
   }
 
-  /** What is not converted yet counts as an answer that waits for its client. */
+  /** What is in memory and not converted yet counts as an answer that waits for its client. */
   async *#inParts(codec: AnyMessageCodec, message: UnreadMessage, call: Call): AsyncGenerator<Uint8Array> {
     const holding = this.#sharing.answers.holdingOf(accountOf(call));
     const pieces = jsonPieces(codec, message, message.length);
     try {
       for (;;) {
-        holding.add(message.length - holding.bytes);
+        holding.add(message.heldBytes - holding.bytes);
         const part = await this.#run(call, () => nextPart(pieces));
-        if (part.length === 0) return;
-        yield part;
+        if (part === undefined) return;
+        if (part.length > 0) yield part;
+        if (message.needsChunk) await message.readChunk();
       }
     } finally {
       holding.release();
+      message.close();
     }
   }
 
@@ -90,12 +97,13 @@ function* inOneSlice<Result>(work: () => Result, expectedMs: number): Slices<Res
   return work();
 }
 
-/** Empty at the end. */
-function nextPart(pieces: Iterator<string>): Uint8Array {
+/** Undefined at the end. A part ends early where the next chunk of the message is needed. */
+function nextPart(pieces: Iterator<string | undefined>): Uint8Array | undefined {
   let text = '';
   while (text.length < partCharactersMax) {
     const { done, value } = pieces.next();
-    if (done) break;
+    if (done && text === '') return undefined;
+    if (value === undefined) break;
     text += value;
   }
   return Buffer.from(text);

@@ -1,5 +1,5 @@
 import { type AnyMessageCodec, ByteQueue, cursor, readUint32, readVarint64, wireType } from '@quorate/protocol';
-import { type EncodedMessage, messageBytes } from '../message/framing.ts';
+import { type EncodedMessage, isStreamed, messageBytes, type StreamedMessage } from '../message/framing.ts';
 import { toJson } from './json-writer.ts';
 
 /** Messages up to this size are decoded whole. */
@@ -12,13 +12,51 @@ const fieldStartBytesMax = 15;
 export class UnreadMessage {
   /** The bytes that are left. */
   length: number;
+  /** Whether `available` is waiting for `readChunk`. */
+  needsChunk = false;
   /** The last one first. */
-  readonly #parts: Uint8Array[];
+  #parts: Uint8Array[] = [];
   readonly #queue = new ByteQueue();
+  readonly #stream: StreamedMessage | undefined;
+  /** The bytes that are still in the stream. */
+  #streamBytes = 0;
 
-  constructor(message: EncodedMessage) {
-    this.length = messageBytes(message);
-    this.#parts = message instanceof Uint8Array ? [message] : message.toReversed();
+  constructor(message: EncodedMessage | StreamedMessage) {
+    if (isStreamed(message)) {
+      this.#stream = message;
+      this.#streamBytes = message.length;
+      this.length = message.length;
+    } else {
+      this.#parts = message instanceof Uint8Array ? [message] : message.toReversed();
+      this.length = messageBytes(message);
+    }
+  }
+
+  /** The bytes that are left and in memory. */
+  get heldBytes(): number {
+    return this.length - this.#streamBytes;
+  }
+
+  /** Yields until the next `length` bytes are in memory. */
+  *available(length: number): Generator<undefined, void> {
+    while (this.heldBytes < Math.min(length, this.length)) {
+      this.needsChunk = true;
+      yield;
+    }
+  }
+
+  async readChunk(): Promise<void> {
+    const chunk = await this.#stream?.read();
+    if (chunk === undefined) throw new RangeError('the answer is shorter than its length');
+    this.#parts = [...chunk.toReversed(), ...this.#parts];
+    this.#streamBytes -= messageBytes(chunk);
+    this.needsChunk = false;
+    // Reading beyond the last chunk completes the call.
+    if (this.#streamBytes === 0) await this.#stream?.read();
+  }
+
+  close(): void {
+    this.#stream?.close();
   }
 
   peek(length: number): Uint8Array {
@@ -41,21 +79,31 @@ export class UnreadMessage {
 
 /**
  * Yields the text of {@link toJson} for the next `length` bytes in small pieces, one field after the other, so that a
- * large message is neither copied nor decoded as a whole. The elements of a list must follow each other.
+ * large message is neither copied nor decoded as a whole. The elements of a list must follow each other. Yields
+ * undefined where the message needs its next chunk.
  */
-export function* jsonPieces(codec: AnyMessageCodec, message: UnreadMessage, length: number): Generator<string, void> {
-  if (length <= wholeBytesMax) return yield JSON.stringify(toJson(codec, codec.decode(message.take(length))));
+export function* jsonPieces(
+  codec: AnyMessageCodec,
+  message: UnreadMessage,
+  length: number,
+): Generator<string | undefined, void> {
+  if (length <= wholeBytesMax) {
+    yield* message.available(length);
+    return yield JSON.stringify(toJson(codec, codec.decode(message.take(length))));
+  }
   const end = message.length - length;
   let before = '{';
   let list: string | undefined;
   while (message.length > end) {
+    yield* message.available(fieldStartBytesMax);
     const { number, startBytes, contentBytes } = nextField(message);
     const field = codec.fields.find((candidate) => candidate.number === number);
-    let value: Iterable<string>;
+    let value: Iterable<string | undefined>;
     if (field?.message !== undefined) {
       message.take(startBytes);
       value = jsonPieces(field.message, message, contentBytes);
     } else {
+      yield* message.available(startBytes + contentBytes);
       const [json] = Object.values(toJson(codec, codec.decode(message.take(startBytes + contentBytes))));
       if (field === undefined || json === undefined) continue;
       value = [field.repeated ? JSON.stringify(json).slice(1, -1) : JSON.stringify(json)];

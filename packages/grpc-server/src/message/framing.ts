@@ -9,6 +9,30 @@ export const prefixBytes = 5;
 /** A message to send: its bytes, either whole or in consecutive parts. */
 export type EncodedMessage = Uint8Array | readonly Uint8Array[];
 
+/** A large message whose bytes are produced as its receiver takes them. */
+export interface StreamedMessage {
+  /** The bytes of all chunks together. */
+  readonly length: number;
+  /** The message without its bulk, for logs. */
+  readonly summary: Uint8Array;
+  /** The next chunk, in consecutive parts; undefined after the last one. Call it when the previous one was taken. */
+  read(): Promise<readonly Uint8Array[] | undefined>;
+  /** Releases what the rest of the message holds. */
+  close(): void;
+}
+
+export function isStreamed(message: EncodedMessage | StreamedMessage): message is StreamedMessage {
+  return 'read' in message;
+}
+
+/** Reads all of a message into memory. */
+export async function collectMessage(message: EncodedMessage | StreamedMessage): Promise<EncodedMessage> {
+  if (!isStreamed(message)) return message;
+  const parts: Uint8Array[] = [];
+  for (let chunk = await message.read(); chunk; chunk = await message.read()) parts.push(...chunk);
+  return parts;
+}
+
 /** Total bytes of an encoded message. */
 export function messageBytes(message: EncodedMessage): number {
   if (message instanceof Uint8Array) return message.length;

@@ -1,5 +1,5 @@
 import type { Account } from '@quorate/sharing';
-import type { EncodedMessage } from '../message/framing.ts';
+import type { EncodedMessage, StreamedMessage } from '../message/framing.ts';
 import type { Metadata } from '../metadata/metadata.ts';
 
 /** The four kinds of gRPC method, spelt as in the `grpc_type` label of metrics. */
@@ -53,6 +53,8 @@ export interface Call {
 /** Accepts the single answer to a request. */
 export interface Responder {
   respond(message: EncodedMessage): void;
+  /** Responds with a large message, and closes it. Without this method, the message has to be in memory. */
+  stream?(message: StreamedMessage): void;
   fail(error: unknown): void;
 }
 

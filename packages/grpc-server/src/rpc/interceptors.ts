@@ -26,7 +26,8 @@ export function withInterceptors(method: AnyMethod, interceptors: readonly Unary
 /** Runs a handler, and returns its answer even if it gives it to the call. */
 function answerOf(method: UnaryMethod<unknown>, request: unknown, raw: Uint8Array, call: UnaryCall): Answer {
   const { promise, resolve: respond, reject: fail } = Promise.withResolvers<EncodedMessage>();
-  const responder: Partial<UnaryCall> = { respond, fail };
+  // Interceptors see whole messages, so nothing is streamed.
+  const responder = { respond, fail, stream: undefined };
   const answered = new Proxy(call, {
     get(target, name) {
       const value = Reflect.get(name in responder ? responder : target, name);

@@ -1,4 +1,11 @@
-import { type EncodedMessage, joinMessage, messageBytes } from '../message/framing.ts';
+import {
+  collectMessage,
+  type EncodedMessage,
+  isStreamed,
+  joinMessage,
+  messageBytes,
+  type StreamedMessage,
+} from '../message/framing.ts';
 import { checkMessageBytes } from '../message/message-reader.ts';
 import { type HeaderField, parseTimeoutMs } from '../metadata/metadata.ts';
 import { RpcError } from '../status/rpc-error.ts';
@@ -19,7 +26,7 @@ const queuedBytesMax = 256 * 1024;
  */
 export class LocalCall extends ServerCall {
   readonly #headers: ReadonlyMap<string, string>;
-  readonly #sent: EncodedMessage[] = [];
+  readonly #sent: (EncodedMessage | StreamedMessage)[] = [];
   readonly #received: Uint8Array[] = [];
   #sentBytes = 0;
   #finishedSending = false;
@@ -97,13 +104,13 @@ export class LocalCall extends ServerCall {
 
   /** The response messages. Throws the status if it is not OK. Can be read only once. */
   async *messages(): AsyncIterable<Uint8Array> {
-    for await (const message of this.#encodedMessages()) yield joinMessage(message);
+    for await (const message of this.#encodedMessages()) yield joinMessage(await collectMessage(message));
   }
 
-  async *#encodedMessages(): AsyncIterable<EncodedMessage> {
+  async *#encodedMessages(): AsyncIterable<EncodedMessage | StreamedMessage> {
     for (;;) {
       for (let message = this.#sent.shift(); message !== undefined; message = this.#sent.shift()) {
-        this.#sentBytes -= messageBytes(message);
+        if (!isStreamed(message)) this.#sentBytes -= messageBytes(message);
         if (this.#sentBytes < queuedBytesMax) this.#release();
         yield message;
       }
@@ -122,6 +129,11 @@ export class LocalCall extends ServerCall {
 
   /** The same without copying its parts together. */
   async encodedAnswer(): Promise<EncodedMessage> {
+    return collectMessage(await this.streamedAnswer());
+  }
+
+  /** The same without holding a large one in memory. Read a streamed message to its end, or close it. */
+  async streamedAnswer(): Promise<EncodedMessage | StreamedMessage> {
     for await (const message of this.#encodedMessages()) return message;
     throw new RpcError(StatusCode.Internal, 'the call ended without a response');
   }
@@ -139,6 +151,25 @@ export class LocalCall extends ServerCall {
     this.#sentBytes += messageBytes(message);
     this.#wake?.();
     return this.#sentBytes < queuedBytesMax;
+  }
+
+  protected override deliverStreamed(message: StreamedMessage): Promise<void> {
+    return new Promise((resolve, reject) => {
+      const read = async () => {
+        try {
+          if (this.#status !== undefined) throw this.#status;
+          const chunk = await message.read();
+          if (chunk === undefined) resolve();
+          return chunk;
+        } catch (error) {
+          reject(error);
+          throw this.core.mapError(error);
+        }
+      };
+      const close = () => reject(new RpcError(StatusCode.Canceled, 'context canceled'));
+      this.#sent.push({ length: message.length, summary: message.summary, read, close });
+      this.#wake?.();
+    });
   }
 
   protected override finish(status: RpcError | undefined): void {

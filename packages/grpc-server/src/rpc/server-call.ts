@@ -1,4 +1,4 @@
-import { type EncodedMessage, messageBytes } from '../message/framing.ts';
+import { type EncodedMessage, messageBytes, type StreamedMessage } from '../message/framing.ts';
 import { type HeaderField, Metadata, timeoutMsMax } from '../metadata/metadata.ts';
 import { RpcError } from '../status/rpc-error.ts';
 import { StatusCode } from '../status/status-code.ts';
@@ -46,6 +46,8 @@ export abstract class ServerCall implements StreamCall, Expiring {
   protected abstract headerFields(): Iterable<HeaderField>;
   /** Sends a message. Returns false if the next one should wait for `drained`. */
   protected abstract deliver(message: EncodedMessage): boolean;
+  /** Sends a message chunk by chunk. Resolves when all of it has been taken, or the call has ended. */
+  protected abstract deliverStreamed(message: StreamedMessage): Promise<void>;
   /** Reports the end of the call to the client. Called once. */
   protected abstract finish(status: RpcError | undefined): void;
   abstract drained(): Promise<void>;
@@ -127,6 +129,23 @@ export abstract class ServerCall implements StreamCall, Expiring {
     this.#countSent(message);
     this.#close(undefined, message);
     this.finishWith(message);
+  }
+
+  /** Sends the single answer of a unary call as the client takes it, and then ends the call. */
+  stream(message: StreamedMessage): void {
+    const hasEnded = this.#endHandling();
+    this.onEnd(() => message.close());
+    if (hasEnded) return;
+    this.#responseBytes += message.length;
+    this.core.metrics.sent(this.registered.slot, message.length);
+    this.deliverStreamed(message).then(
+      () => {
+        if (this.#ended) return;
+        this.#close(undefined, message.summary);
+        this.finish(undefined);
+      },
+      (error) => this.fail(error),
+    );
   }
 
   /** Sends the answer and the status. Transports that can send both together override this. */

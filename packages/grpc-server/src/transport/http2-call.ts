@@ -8,9 +8,15 @@ import {
 import type { Gate, Place } from '@quorate/sharing';
 import { CompressedOutput } from '../message/compressed-output.ts';
 import { decompress, type Encoding } from '../message/compression.ts';
-import { type EncodedMessage, prefixBytes, readPrefixLength, viewOf } from '../message/framing.ts';
+import {
+  type EncodedMessage,
+  prefixBytes,
+  readPrefixLength,
+  type StreamedMessage,
+  viewOf,
+} from '../message/framing.ts';
 import { MessageReader } from '../message/message-reader.ts';
-import { framedParts } from '../message/prefix.ts';
+import { framedParts, prefixOf } from '../message/prefix.ts';
 import { type MessageMemory, ReceiveBuffer } from '../message/receive-buffer.ts';
 import type { Peer } from '../rpc/call.ts';
 import { openStream, runUnary } from '../rpc/run-call.ts';
@@ -253,6 +259,15 @@ export class Http2Call extends ServerCall implements StreamHandler<ServerStream>
     });
     this.#compressed.write(message);
     return this.#writable;
+  }
+
+  /** Never compressed, because the prefix states the length. gRPC lets the sender decide this for each message. */
+  protected override async deliverStreamed(message: StreamedMessage): Promise<void> {
+    let prefix = [prefixOf(message.length)];
+    for (let chunk = await message.read(); chunk && !this.ended; chunk = await message.read()) {
+      if (!this.#send([...prefix, ...chunk])) await this.drained();
+      prefix = [];
+    }
   }
 
   #send(framed: readonly Uint8Array[]): boolean {

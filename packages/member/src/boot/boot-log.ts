@@ -25,6 +25,7 @@ export interface LogPlace {
   readonly directory: string;
   readonly clock: Clock;
   readonly segmentBytes?: number;
+  readonly pendingBytesMax?: number;
   readonly onFlush?: (report: FlushReport) => void;
   readonly failpoints?: Failpoints;
 }

@@ -3,6 +3,7 @@ import { formatGoDuration } from '@quorate/go-duration';
 import { type Disk, makeDurableDirectory, parentOf } from '@quorate/ports';
 import type { ConfState, Entry, HardState } from '@quorate/protocol';
 import { MemoryStorage } from '@quorate/raft';
+import { bytesAllowed, limits } from '@quorate/sharing';
 import { findReceivedDatabase, foundingLog, purgeReceivedDatabases } from '@quorate/snapshot';
 import { emptyFingerprint, isFingerprint } from '@quorate/snapshot/internal';
 import { hasWal } from '@quorate/wal';
@@ -64,6 +65,9 @@ function logPlace(options: MemberOptions, layout: DataLayout): LogPlace {
     disk: options.disk,
     directory: layout.walDirectory,
     clock: options.clock,
+    // A single request may be larger than any limit.
+    pendingBytesMax:
+      bytesAllowed(limits.walBacklog, options.sharing?.processBytes ?? Infinity) + 2 * options.requestBytesMax,
     ...(options.failpoints ? { failpoints: options.failpoints } : {}),
     ...(options.walSegmentBytes ? { segmentBytes: options.walSegmentBytes } : {}),
     onFlush: ({ writeMs, syncMs, bytes }) => {

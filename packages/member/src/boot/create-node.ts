@@ -9,6 +9,7 @@ const appendBytesMax = 1024 * 1024;
 /** Creates the raft node of a member from its files. */
 export function createNode(id: bigint, booted: BootedMember, options: MemberOptions): RawNode {
   const { heartbeatMs, electionMs, preVote, random } = options;
+  const { sharing } = booted.state.store;
   return new RawNode({
     id,
     electionTicks: Math.max(2, Math.round(electionMs / heartbeatMs)),
@@ -19,9 +20,9 @@ export function createNode(id: bigint, booted: BootedMember, options: MemberOpti
     asyncStorageWrites: true,
     messageBytesMax: appendBytesMax,
     inflightMessagesMax: limits.appends.max,
-    inflightBytesMax: limits.appendBytes.max,
+    inflightBytesMax: sharing.bytesMax(limits.appendBytes),
     // Further ones wait at the member that received them.
-    uncommittedBytesMax: limits.proposals.max,
+    uncommittedBytesMax: sharing.bytesMax(limits.proposals),
     checkQuorum: true,
     preVote,
   });

@@ -1,6 +1,7 @@
 import type { FailpointName, Failpoints } from '@quorate/ports';
 import { Entry, type HardState, MessageType, RaftMessage } from '@quorate/protocol';
 import { localAppendThread, MemoryStorage, type RawNode, type Ready } from '@quorate/raft';
+import { Sharing } from '@quorate/sharing';
 import { VirtualClock } from '@quorate/simulated-ports';
 import { describe, expect, it } from 'vitest';
 import { RaftLoop, type RaftLoopDelegate } from './raft-loop.ts';
@@ -56,7 +57,7 @@ function appendWork(entries: Entry[], response: RaftMessage): Ready {
 
 const answer = (index: number) => RaftMessage.create({ type: MessageType.MsgAppResp, from: 1n, to: 2n, index });
 
-function setUp(readies: Ready[], leaderId = 2n, failpoints?: Failpoints) {
+function setUp(readies: Ready[], leaderId = 2n, failpoints?: Failpoints, processBytes = Infinity) {
   const clock = new VirtualClock();
   const log = new HandLog();
   const sent: RaftMessage[] = [];
@@ -78,7 +79,8 @@ function setUp(readies: Ready[], leaderId = 2n, failpoints?: Failpoints) {
   const storage = new MemoryStorage();
   const taken: RaftMessage[] = [];
   const node = scriptedNode(readies, taken, leaderId);
-  const loop = new RaftLoop({ node, storage, log, clock, tickMs: 100, failpoints });
+  const sharing = new Sharing({ clock, processBytes });
+  const loop = new RaftLoop({ node, storage, log, clock, sharing, tickMs: 100, failpoints });
   loop.start(delegate);
   return { clock, log, sent, steps, taken, loop, storage };
 }
@@ -95,6 +97,20 @@ describe('the raft loop', () => {
     await clock.runTurns();
     expect(sent.map(({ index }) => index)).toEqual([1, 2]);
     expect(storage.lastIndex()).toBe(1);
+  });
+
+  it('refuses entries while too many wait for the log, and takes them again once those are written', async () => {
+    const entries = [Entry.create({ term: 1, index: 1, data: new Uint8Array(100_000) })];
+    const { clock, log, taken, loop } = setUp([appendWork(entries, answer(1))], 2n, undefined, 1_000_000);
+    const append = RaftMessage.create({ type: MessageType.MsgApp, entries });
+    const heartbeat = RaftMessage.create({ type: MessageType.MsgHeartbeat });
+    loop.turn();
+    loop.receive(append);
+    loop.receive(heartbeat);
+    log.endNext();
+    await clock.runTurns();
+    loop.receive(append);
+    expect(taken).toEqual([heartbeat, append]);
   });
 
   it('sends an answer that needs no write at once when no append is under way', async () => {

@@ -11,7 +11,7 @@ import {
   type Ready,
   type SoftState,
 } from '@quorate/raft';
-import { limits, Turns } from '@quorate/sharing';
+import { limits, type Sharing } from '@quorate/sharing';
 import { ApplyQueue } from './apply-queue.ts';
 import { CommitNotices } from './commit-notices.ts';
 import { logWithFailpoints, type RaftLogWriter } from './raft-log-writer.ts';
@@ -47,8 +47,7 @@ export interface RaftLoopOptions {
   readonly storage: MemoryStorage;
   readonly log: RaftLogWriter;
   readonly clock: Clock;
-  /** Default: those of nobody else. */
-  readonly turns?: Turns;
+  readonly sharing: Sharing;
   /** One tick of raft, in milliseconds (`--heartbeat-interval`). */
   readonly tickMs: number;
   readonly failpoints?: Failpoints | undefined;
@@ -58,6 +57,12 @@ function hardStateOf(message: RaftMessage): HardState | undefined {
   // The three fields are set together if any of them changed, and a stored hard state always has a term.
   if (message.term === 0 && message.vote === none && message.commit === 0) return undefined;
   return { term: message.term, vote: message.vote, commit: message.commit };
+}
+
+function bytesOf(entries: readonly Entry[]): number {
+  let bytes = 0;
+  for (const { data } of entries) bytes += data.length;
+  return bytes;
 }
 
 function changesMembers({ committedEntries }: Ready): boolean {
@@ -75,7 +80,7 @@ export class RaftLoop {
   readonly #storage: MemoryStorage;
   readonly #log: RaftLogWriter;
   readonly #clock: Clock;
-  readonly #turns: Turns;
+  readonly #sharing: Sharing;
   readonly #tickMs: number;
   /** Set by `start`. */
   #delegate!: RaftLoopDelegate;
@@ -95,6 +100,8 @@ export class RaftLoop {
   /** The last append handed to the log. */
   #lastAppend: Promise<void> = Promise.resolve();
   #unfinishedAppends = 0;
+  /** Bytes of the entries that raft has handed over and the log has not written. */
+  #unwrittenBytes = 0;
   /** When the log last finished an append, or began one after it had none. */
   #logProgressMs = 0;
 
@@ -107,10 +114,10 @@ export class RaftLoop {
     this.#log = failpoints ? logWithFailpoints(options.log, failpoints) : options.log;
     this.#clock = options.clock;
     this.#tickMs = options.tickMs;
-    this.#turns = options.turns ?? new Turns(options.clock);
+    this.#sharing = options.sharing;
     this.#applying = new ApplyQueue({
       apply: (entries) => this.#stopped || this.#delegate.applyEntries(entries),
-      turns: this.#turns,
+      turns: this.#sharing.turns,
       room: (entries) => (this.#stopped ? undefined : this.#delegate.roomToApply(entries)),
       failpoints,
     });
@@ -157,7 +164,7 @@ export class RaftLoop {
   schedule(): void {
     if (this.#turnScheduled || this.#stopped) return;
     this.#turnScheduled = true;
-    this.#turns.urgent(() => {
+    this.#sharing.turns.urgent(() => {
       this.#turnScheduled = false;
       this.turn();
     });
@@ -175,8 +182,10 @@ export class RaftLoop {
 
   #isTooFarBehind({ type }: RaftMessage): boolean {
     if (type !== MessageType.MsgApp) return false;
+    if (this.#unwrittenBytes > this.#sharing.bytesMax(limits.unwritten)) return true;
     const { appliedIndex, hardState } = this.#node.basicStatus();
-    return this.#storage.bytesAfter(appliedIndex) - this.#storage.bytesAfter(hardState.commit) > limits.unapplied.max;
+    const unappliedBytes = this.#storage.bytesAfter(appliedIndex) - this.#storage.bytesAfter(hardState.commit);
+    return unappliedBytes > this.#sharing.bytesMax(limits.unapplied);
   }
 
   /** Runs raft until it has no more work. */
@@ -228,8 +237,10 @@ export class RaftLoop {
       local.push(RaftMessage.create({ to: localAppendThread }));
     }
     for (const message of local) {
-      if (message.to === localAppendThread) this.#append(message);
-      else this.#apply(message);
+      if (message.to === localAppendThread) {
+        this.#unwrittenBytes += bytesOf(message.entries);
+        this.#append(message);
+      } else this.#apply(message);
     }
   }
 
@@ -295,6 +306,7 @@ export class RaftLoop {
   }
 
   #appended(message: RaftMessage): void {
+    this.#unwrittenBytes -= bytesOf(message.entries);
     if (this.#stopped) return;
     try {
       const hardState = hardStateOf(message);

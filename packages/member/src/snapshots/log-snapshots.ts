@@ -1,18 +1,10 @@
 import type { Failpoints, Logger } from '@quorate/ports';
 import type { MemoryStorage, RawNode } from '@quorate/raft';
+import { limits, type MemoryLimit } from '@quorate/sharing';
 import type { Wal } from '@quorate/wal';
 import type { MemberState } from '../state/member-state.ts';
 import type { LaggingMembers } from './lagging-members.ts';
 import type { SnapshotExchange } from './snapshot-exchange.ts';
-
-/**
- * Entries are held in memory, so their size is limited in bytes as well as in number. A snapshot is due after
- * `snapshotBytesMax`, and `catchUpBytesMax` are kept behind it, or up to `laggingBytesMax` while a member is receiving
- * a snapshot.
- */
-const snapshotBytesMax = 32 * 1024 * 1024;
-const catchUpBytesMax = 64 * 1024 * 1024;
-const laggingBytesMax = 512 * 1024 * 1024;
 
 export interface LogSnapshotsOptions {
   readonly storage: MemoryStorage;
@@ -63,7 +55,7 @@ export class LogSnapshots {
     lagging.applied(index - catchUpEntries);
     if (this.#running) return;
     const bytes = storage.bytesAfter(this.#snapshotIndex) - storage.bytesAfter(index);
-    if (index - this.#snapshotIndex <= snapshotEntries && bytes <= snapshotBytesMax) return;
+    if (index - this.#snapshotIndex <= snapshotEntries && bytes <= this.#bytesMax(limits.logBetweenSnapshots)) return;
     void this.#start();
   }
 
@@ -136,7 +128,13 @@ export class LogSnapshots {
     const { storage, state, catchUpEntries, lagging } = this.#options;
     // Nobody can ask a single member for entries, and a member that is added later starts with a snapshot.
     if (state.membership.list().length === 1) return index;
-    const wanted = Math.max(index - catchUpEntries, storage.indexToKeep(catchUpBytesMax));
-    return Math.min(index, Math.max(lagging.compactableTo(wanted), storage.indexToKeep(laggingBytesMax)));
+    const wanted = Math.max(index - catchUpEntries, storage.indexToKeep(this.#bytesMax(limits.retainedLog)));
+    const oldestKept = storage.indexToKeep(this.#bytesMax(limits.retainedLogForSnapshot));
+    return Math.min(index, Math.max(lagging.compactableTo(wanted), oldestKept));
+  }
+
+  /** Entries are held in memory, so they are limited in bytes as well as in number. */
+  #bytesMax(limit: MemoryLimit): number {
+    return this.#options.state.store.sharing.bytesMax(limit);
   }
 }

@@ -12,9 +12,14 @@ export function needsAll(request: RangeRequest): boolean {
   return !isKeyOrder || hasFilters(request);
 }
 
+/** Whether the response has its keys in ascending order. */
+export function isInKeyOrder({ sortTarget, sortOrder }: RangeRequest): boolean {
+  return sortTarget === SortTarget.Key && sortOrder !== SortOrder.Descend;
+}
+
 /** Whether the response is anything other than the range's keys in order. */
 export function isReordered(request: RangeRequest): boolean {
-  return request.sortTarget !== SortTarget.Key || request.sortOrder === SortOrder.Descend || hasFilters(request);
+  return !isInKeyOrder(request) || hasFilters(request);
 }
 
 /** Whether the request filters by revision. */

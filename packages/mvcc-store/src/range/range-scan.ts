@@ -10,8 +10,12 @@ import { findFirstCreated } from './first-created.ts';
 import { hasFilters, isReordered, needsAll } from './range-order.ts';
 import { SortableVersions } from './sortable-versions.ts';
 
+/** Keys and bytes read per slice. Either limit takes about 0.1 ms, and a write waits for two slices. */
+export const sliceKeysMax = 125;
+export const sliceBytesMax = 512 * 1024;
+
 /** Looking up this many keys in the index takes as long as reading one. */
-const looksPerRead = 10;
+export const looksPerRead = 10;
 
 /** Sorted versions that are put into the answer per slice. */
 const sortedPerSlice = 1_000;
@@ -25,9 +29,10 @@ export class RangeScan {
   readonly revision: number;
   /** Whether everything that is read becomes part of the answer. */
   readonly isAnswer: boolean;
+  /** The revision in the response header. */
+  readonly currentRevision: number;
+  readonly request: RangeRequest;
   readonly #state: StoreState;
-  readonly #request: RangeRequest;
-  readonly #currentRevision: number;
   readonly #end: Uint8Array | undefined;
   readonly #readsValues: boolean;
   readonly #fetchMax: number;
@@ -39,9 +44,10 @@ export class RangeScan {
   #uncounted: Uint8Array | undefined;
   #looked = 0;
   #bytesRead = 0;
+  #isEstimated = false;
   #packed: PackedVersions | undefined;
   /** What has been read, if the answer's order is not that of the keys. */
-  readonly #sortable: SortableVersions | undefined;
+  #sortable: SortableVersions | undefined;
   /** The result, if the index was enough to find it. */
   #found: RangeResult | undefined;
 
@@ -56,8 +62,8 @@ export class RangeScan {
     if (this.revision > currentRevision) throw new StoreError('future-revision');
     if (this.revision < state.compactRevision) throw new StoreError('compacted');
     this.#state = state;
-    this.#request = request;
-    this.#currentRevision = currentRevision;
+    this.request = request;
+    this.currentRevision = currentRevision;
     this.#next = request.countOnly ? undefined : request.key;
     this.#uncounted = request.countOnly ? request.key : undefined;
     this.#end = rangeEndOf(request.key, request.rangeEnd);
@@ -78,6 +84,13 @@ export class RangeScan {
     return this.#uncounted === undefined;
   }
 
+  /** Lets go of what has been read. The scan has no result after that. */
+  discard(): void {
+    this.#kvs = [];
+    this.#packed = undefined;
+    this.#sortable = undefined;
+  }
+
   /** Encodes what has been read for the answer, unless some of it is beyond the limit. */
   pack(): void {
     if (this.#kvs.length > 0 && !this.#reachedLimit) this.#packAll();
@@ -91,30 +104,26 @@ export class RangeScan {
 
   /** Brings what the next step reads into memory, if the disk is slow. Returns undefined if the step may follow. */
   fetch(keysMax: number, account: unknown): Promise<void> | undefined {
-    const { backend, index } = this.#state;
     const start = this.#next;
-    if (start === undefined || !backend.isSlow) return undefined;
-    const keys: Uint8Array[] = [];
-    let left = Math.min(keysMax, this.#fetchMax - this.#versions);
-    index.visit(start, this.#end, (entry) => {
-      if (!this.#readsValues && index.entries.main(entry) <= this.revision) return true;
-      const key = this.#state.storedKeyAt(entry, this.revision);
-      if (key !== undefined) keys.push(key);
-      return --left > 0;
+    if (start === undefined || !this.#state.backend.isSlow) return undefined;
+    return this.#state.fetchVersions(start, this.#end, this.revision, {
+      keysMax: Math.min(keysMax, this.#fetchMax - this.#versions),
+      bytesMax: sliceBytesMax,
+      withLatest: this.#readsValues,
+      account,
     });
-    return keys.length > 0 ? backend.fetch('key', { keys, account }) : undefined;
   }
 
   #readSome(keysMax: number, bytesMax: number): boolean {
     const start = this.#next;
     if (start === undefined) return true;
     this.#next = undefined;
-    if (this.#request.rangeEnd.length === 0) {
+    if (this.request.rangeEnd.length === 0) {
       this.#readOne(start);
       return true;
     }
-    if (start === this.#request.key) {
-      this.#found = findFirstCreated(this.#state, this.#request, this.#currentRevision);
+    if (start === this.request.key) {
+      this.#found = findFirstCreated(this.#state, this.request, this.currentRevision);
       if (this.#found) return true;
     }
     const { backend } = this.#state;
@@ -138,7 +147,7 @@ export class RangeScan {
     });
     this.#bytesRead += bytes;
     this.#moveToSortable();
-    if (this.#reachedLimit) this.#uncounted = this.#request.key;
+    if (this.#reachedLimit) this.#uncounted = this.request.key;
     return this.#next === undefined;
   }
 
@@ -164,6 +173,15 @@ export class RangeScan {
     return this.#bytesRead;
   }
 
+  /** Whether more than `bytesMax` have been read, or will be if the other keys are like those of the first step. */
+  mayExceed(bytesMax: number): boolean {
+    if (this.#bytesRead > bytesMax) return true;
+    if (this.#next === undefined || this.#bytesRead === 0 || this.#isEstimated) return false;
+    this.#isEstimated = true;
+    const keysMax = (bytesMax * this.#versions) / this.#bytesRead;
+    return this.#fetchMax > keysMax && this.#state.index.span(this.request.key, this.#end) > keysMax;
+  }
+
   /** Whether everything is kept until the end, to be sorted. */
   get isSorted(): boolean {
     return this.#sortable !== undefined;
@@ -177,9 +195,9 @@ export class RangeScan {
   /** Sorts in slices; the generator returns the result. With `packs`, encodes long ones for the answer. */
   *resultInSlices(packs = false): Generator<void, RangeResult> {
     if (this.#found) return this.#found;
-    const { limit } = this.#request;
+    const { limit } = this.request;
     const sortable = this.#sortable;
-    const count = this.#request.countOnly || this.#reachedLimit ? this.#count : this.#versions;
+    const count = this.request.countOnly || this.#reachedLimit ? this.#count : this.#versions;
     const found = sortable?.length ?? this.#versions;
     const more = limit > 0 && found > limit;
     if (sortable === undefined) {
@@ -194,8 +212,8 @@ export class RangeScan {
         yield;
       }
     }
-    const kvs = this.#request.keysOnly && this.#readsValues ? this.#kvs.map(withoutValue) : this.#kvs;
-    const result = { kvs, more, count, revision: this.#currentRevision };
+    const kvs = this.request.keysOnly && this.#readsValues ? this.#kvs.map(withoutValue) : this.#kvs;
+    const result = { kvs, more, count, revision: this.currentRevision };
     return this.#packed ? { ...result, packed: this.#packed } : result;
   }
 
@@ -210,24 +228,36 @@ export class RangeScan {
     const entry = this.#state.index.find(key);
     if (entry === 0) return;
     const kv = this.#read(entry);
-    if (kv !== undefined) this.#kvs.push(kv);
+    if (kv === undefined) return;
+    this.#kvs.push(kv);
+    this.#bytesRead += kv.length;
     this.#moveToSortable();
   }
 
   #read(entry: number): Uint8Array | undefined {
-    const { entries } = this.#state.index;
-    if (entries.main(entry) <= this.revision) {
-      if (entries.isDeleted(entry)) return undefined;
-      if (this.#readsValues) return this.#state.readLatest(entry);
-      return encodeKeyOnly(entries.key(entry), entries.created(entry), entries.main(entry), entries.version(entry));
-    }
-    const position = entries.positionAt(entry, this.revision);
-    if (position < 0 || entries.isTombstoneAt(entry, position)) return undefined;
-    const kv = this.#state.readAt(entry, position);
-    if (this.#readsValues) return kv;
-    const { createRevision, modRevision, version } = KeyValue.decode(kv);
-    return encodeKeyOnly(entries.key(entry), createRevision, modRevision, version);
+    return readVersion(this.#state, entry, this.revision, this.#readsValues);
   }
+}
+
+/** The encoded KeyValue of a key at a revision; undefined if the key did not exist then. */
+export function readVersion(
+  state: StoreState,
+  entry: number,
+  revision: number,
+  withValue: boolean,
+): Uint8Array | undefined {
+  const { entries } = state.index;
+  if (entries.main(entry) <= revision) {
+    if (entries.isDeleted(entry)) return undefined;
+    if (withValue) return state.readLatest(entry);
+    return encodeKeyOnly(entries.key(entry), entries.created(entry), entries.main(entry), entries.version(entry));
+  }
+  const position = entries.positionAt(entry, revision);
+  if (position < 0 || entries.isTombstoneAt(entry, position)) return undefined;
+  const kv = state.readAt(entry, position);
+  if (withValue) return kv;
+  const { createRevision, modRevision, version } = KeyValue.decode(kv);
+  return encodeKeyOnly(entries.key(entry), createRevision, modRevision, version);
 }
 
 /** @throws StoreError `invalid-sort-option` for an order or a target that etcd does not know */

@@ -3,12 +3,12 @@ import type { Account, HeldBytes, Reads, Slices } from '@quorate/sharing';
 import type { RangeResult } from '../result/results.ts';
 import type { StoreState } from '../state/store-state.ts';
 import { hold, requireSendable } from './answer-size.ts';
-import { hasFilters, isReordered } from './range-order.ts';
-import { RangeScan, requireKnownOrder } from './range-scan.ts';
+import { hasFilters, isInKeyOrder, isReordered } from './range-order.ts';
+import { RangeScan, requireKnownOrder, sliceBytesMax, sliceKeysMax } from './range-scan.ts';
+import { type StreamContext, StreamedResponse } from './streamed-response.ts';
 
-/** Keys and bytes read per slice. Either limit takes about 0.1 ms, and a write waits for two slices. */
-export const sliceKeysMax = 125;
-export const sliceBytesMax = 512 * 1024;
+/** Ranges in key order that read more bytes than this are streamed, if their caller can send a stream. */
+export const heldBytesMax: number = sliceBytesMax;
 
 /** Up to this many keys are sorted without a pause. */
 const sortedAtOnceMax = 100;
@@ -34,16 +34,16 @@ function scanAtOnce(state: StoreState, request: RangeRequest, currentRevision: n
 
 /**
  * Reads a range at one revision. Returns the result directly if one slice is enough and this turn has time for it,
- * otherwise reads in slices over many turns.
+ * otherwise runs `finish` in slices over many turns.
  */
-export function rangeInSlices(
+export function rangeInSlices<Result>(
   state: StoreState,
   request: RangeRequest,
   reads: Reads,
   account: Account | undefined,
   requireWanted: () => void,
-  use: ResultUse,
-): RangeResult | Promise<RangeResult> {
+  finish: (scan: RangeScan, held: HeldBytes, state: StoreState) => Slices<Result>,
+): RangeResult | Result | Promise<Result> {
   const { isSlow } = state.backend;
   if (isPlainGet(request) && !(isSlow && isStored(state, request))) return get(state, request, state.revision);
   const scan = new RangeScan(state, request, state.revision);
@@ -54,7 +54,7 @@ export function rangeInSlices(
   };
   if (!isSlow) reads.tryStep(readOnce, account);
   if (isRead && (scan.keysRead <= sortedAtOnceMax || !isReordered(request))) return scan.result();
-  const result = reads.run((held) => scanInSlices(scan, held, use), account, requireWanted);
+  const result = reads.run((held) => finish(scan, held, state), account, requireWanted);
   return result instanceof Promise ? result.finally(state.pins.pin(scan.revision)) : result;
 }
 
@@ -63,24 +63,48 @@ export function rangeInSlices(
  *
  * @throws StoreError `answer-too-large`, `answer-beyond-memory`
  */
-export function* scanInSlices(scan: RangeScan, held: HeldBytes, { packs, isCopied }: ResultUse): Slices<RangeResult> {
+export function* scanInSlices(scan: RangeScan, held: HeldBytes, use: ResultUse): Slices<RangeResult> {
+  return (yield* scanUpTo(Number.POSITIVE_INFINITY, scan, held, use)) as RangeResult;
+}
+
+/** The same, but a large range in key order is only measured. */
+export function* scanOrStream(
+  state: StoreState,
+  scan: RangeScan,
+  held: HeldBytes,
+  context: StreamContext,
+): Slices<RangeResult | StreamedResponse> {
+  const bytesMax = isInKeyOrder(scan.request) ? heldBytesMax : Number.POSITIVE_INFINITY;
+  const result = yield* scanUpTo(bytesMax, scan, held, { packs: true, isCopied: false });
+  return result ?? (yield* StreamedResponse.measure(state, [scan], context, scan.currentRevision));
+}
+
+/** Like {@link scanInSlices}, but gives up and returns undefined once the range is expected to exceed `bytesMax`. */
+export function* scanUpTo(
+  bytesMax: number,
+  scan: RangeScan,
+  held: HeldBytes,
+  { packs, isCopied }: ResultUse,
+): Slices<RangeResult | undefined> {
   let countedBytes = 0;
   const copies = scan.isAnswer && (scan.isSorted || isCopied) ? 2 : 1;
-  const count = () => {
+  for (let isRead = false, isFirst = true; ; isFirst = false) {
+    if (Number.isFinite(bytesMax) && scan.mayExceed(bytesMax)) {
+      scan.discard();
+      return undefined;
+    }
     hold(held, copies * (scan.bytesRead - countedBytes));
     countedBytes = scan.bytesRead;
-  };
-  count();
-  for (;;) {
+    if (isRead) break;
+    if (!isFirst) {
+      if (packs) scan.pack();
+      yield;
+    }
     for (let wait = held.room(); wait; wait = held.room()) yield wait;
     const fetched = scan.fetch(sliceKeysMax, held.account);
     if (fetched) yield fetched;
-    const isRead = scan.step(sliceKeysMax, sliceBytesMax);
+    isRead = scan.step(sliceKeysMax, sliceBytesMax);
     if (scan.isAnswer) requireSendable(scan.bytesRead);
-    count();
-    if (isRead) break;
-    if (packs) scan.pack();
-    yield;
   }
   const result = yield* scan.resultInSlices(packs);
   if (!scan.isAnswer) requireSendable(result.kvs.reduce((bytes, kv) => bytes + kv.length, 0));

@@ -50,6 +50,31 @@ export function* rangeResponseInSlices(header: AnswerHeader, result: RangeResult
   return [start, ...packed.parts, end];
 }
 
+/**
+ * What comes before and after the versions of a RangeResponse, which take `versionBytes` as fields. Without a header,
+ * the response is one of those in a TxnResponse, and `start` includes their tags and lengths.
+ */
+export function rangeFrame(
+  header: AnswerHeader | undefined,
+  result: RangeResult,
+  versionBytes: number,
+): { readonly start: Uint8Array; readonly end: Uint8Array } {
+  const full = header ? headerOf(header, result.revision) : innerHeader(result.revision);
+  const end = new Uint8Array(rangeEndSize(result));
+  writeRangeEnd(end, 0, result);
+  const size = headerSize(full) + versionBytes + end.length;
+  const tagBytes = header ? 0 : delimitedSize(delimitedSize(size)) - size;
+  const start = new Uint8Array(tagBytes + headerSize(full));
+  if (header === undefined) {
+    start[0] = responsesTag;
+    const at = writeVarint(start, 1, delimitedSize(size));
+    start[at] = operationTags.range;
+    writeVarint(start, at + 1, size);
+  }
+  writeHeader(start, tagBytes, full);
+  return { start, end };
+}
+
 export function encodePutResponse(header: AnswerHeader, result: PutResult): Uint8Array {
   const full = headerOf(header, result.revision);
   const out = allocateAnswer(putSize(full, result));

@@ -2,7 +2,7 @@ import { varintSize, writeVarint } from '@quorate/protocol';
 import { allocateAnswer } from './allocate-answer.ts';
 import { delimitedSize, writeDelimited } from './delimited.ts';
 
-const rangeKvsTag = 0x12;
+export const rangeKvsTag = 0x12;
 
 /** From this size on, a stored KeyValue becomes a separate part instead of being copied. */
 const ownPartBytesMin = 16 * 1024;

@@ -12,6 +12,13 @@ const leavesAhead = 100;
 
 const scratchKey = new Uint8Array(revisionKeyBytes);
 
+interface VersionsWanted {
+  readonly keysMax: number;
+  readonly bytesMax: number;
+  readonly withLatest: boolean;
+  readonly account: unknown;
+}
+
 /** All state that belongs to one database. A snapshot replaces both together. */
 export class StoreState {
   readonly backend: Backend;
@@ -84,6 +91,31 @@ export class StoreState {
     const position = this.index.entries.positionAt(entry, revision);
     const isMissing = position < 0 || this.index.entries.isTombstoneAt(entry, position);
     return isMissing ? undefined : this.readAt(entry, position);
+  }
+
+  /**
+   * Brings the versions that the first keys of a range have at a revision into memory. `withLatest`: also those that are
+   * still the latest. Returns undefined if they are in memory.
+   */
+  fetchVersions(
+    start: Uint8Array,
+    end: Uint8Array | undefined,
+    revision: number,
+    { keysMax, bytesMax, withLatest, account }: VersionsWanted,
+  ): Promise<void> | undefined {
+    const { entries } = this.index;
+    const keys: Uint8Array[] = [];
+    let seen = 0;
+    let bytes = 0;
+    this.index.visit(start, end, (entry) => {
+      const key = withLatest || entries.main(entry) > revision ? this.storedKeyAt(entry, revision) : undefined;
+      if (key !== undefined) {
+        keys.push(key);
+        bytes += entries.valueBytes(entry);
+      }
+      return ++seen < keysMax && bytes <= bytesMax;
+    });
+    return keys.length > 0 ? this.backend.fetch('key', { keys, account }) : undefined;
   }
 
   /** If the disk is slow, brings the next records from this key on into memory. Returns undefined if they are there. */

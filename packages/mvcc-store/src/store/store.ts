@@ -15,8 +15,10 @@ import { type DatabaseHash, hashDatabase } from '../hash/hash-database.ts';
 import { hashKv } from '../hash/hash-kv.ts';
 import { HashQueue } from '../hash/hash-queue.ts';
 import { requireSendableDeletion } from '../range/answer-size.ts';
-import { rangeInSlices, rangeNow } from '../range/range.ts';
+import { rangeInSlices, rangeNow, scanInSlices, scanOrStream } from '../range/range.ts';
+import type { StreamContext, StreamedResponse } from '../range/streamed-response.ts';
 import { RestoredKeys } from '../restore/restored-keys.ts';
+import type { AnswerHeader } from '../result/encode-response.ts';
 import type { DeleteRangeResult, HashKvResult, PutResult, RangeResult, TxnResult } from '../result/results.ts';
 import { StoreState } from '../state/store-state.ts';
 import { StoreError } from '../store-error.ts';
@@ -133,7 +135,31 @@ export class Store {
     this.#counters.ranges++;
     const { reads } = this.sharing;
     const requireWanted = () => this.#requireWanted(isAbandoned);
-    return rangeInSlices(this.#state, request, reads, account, requireWanted, { packs, isCopied });
+    return rangeInSlices(this.#state, request, reads, account, requireWanted, (scan, held) =>
+      scanInSlices(scan, held, { packs, isCopied }),
+    );
+  }
+
+  /**
+   * Like {@link rangeSliced} with `packs`. But a large range in key order, of any size, is only measured: the result is
+   * then the encoded response, which the caller reads in chunks and must close.
+   */
+  rangeStreamed(
+    request: RangeRequest,
+    header: AnswerHeader,
+    isAbandoned: () => boolean = neverAbandoned,
+    account?: Account,
+  ): RangeResult | Promise<RangeResult | StreamedResponse> | StreamedResponse {
+    this.#counters.ranges++;
+    const requireWanted = () => this.#requireWanted(isAbandoned);
+    return rangeInSlices(this.#state, request, this.sharing.reads, account, requireWanted, (scan, held, state) =>
+      scanOrStream(state, scan, held, this.#streamContext(header, held.account)),
+    );
+  }
+
+  #streamContext(header: AnswerHeader, account: Account): StreamContext {
+    const currentState = () => (this.#isClosed ? undefined : this.#state);
+    return { header, account, sharing: this.sharing, clock: this.#clock, currentState };
   }
 
   /** @throws StoreError `lease-not-found`, `key-not-found` (ignore_value or ignore_lease for a missing key) */
@@ -198,10 +224,27 @@ export class Store {
     packs = false,
   ): TxnResult | Promise<TxnResult> {
     const requireWanted = () => this.#requireWanted(isAbandoned);
-    return this.sharing.reads.run((held) => this.#readTxn(request, held, packs), account, requireWanted);
+    const read = (held: HeldBytes) => this.#readTxn(request, held, packs, undefined) as Slices<TxnResult>;
+    return this.sharing.reads.run(read, account, requireWanted);
   }
 
-  *#readTxn(request: TxnRequest, held: HeldBytes, packs: boolean): Slices<TxnResult> {
+  /** The same with a large response as in {@link rangeStreamed}, if all ranges are in key order. */
+  readTxnStreamed(
+    request: TxnRequest,
+    header: AnswerHeader,
+    isAbandoned: () => boolean = neverAbandoned,
+    account?: Account,
+  ): TxnResult | StreamedResponse | Promise<TxnResult | StreamedResponse> {
+    const read = (held: HeldBytes) => this.#readTxn(request, held, true, this.#streamContext(header, held.account));
+    return this.sharing.reads.run(read, account, () => this.#requireWanted(isAbandoned));
+  }
+
+  *#readTxn(
+    request: TxnRequest,
+    held: HeldBytes,
+    packs: boolean,
+    stream: StreamContext | undefined,
+  ): Slices<TxnResult | StreamedResponse> {
     const fetched = fetchCompared(this.#state, request);
     if (fetched) yield fetched;
     // The comparisons look at the latest version of each key, which a large write may be changing.
@@ -211,7 +254,7 @@ export class Store {
     const decided = decideTxn(state, request);
     checkTxn(state, this.#leases, decided);
     this.#counters.countTxn(decided.operations, []);
-    return yield* readTxn(state, decided, held, packs);
+    return yield* readTxn(state, decided, held, packs, stream);
   }
 
   /**
@@ -312,8 +355,7 @@ export class Store {
     this.#state = state;
     this.#compactor = compactor;
     for (const listener of this.#restoreListeners) listener();
-    await oldCompactor.stop();
-    await oldState.pins.noneBelow(Number.POSITIVE_INFINITY);
+    await Promise.all([oldCompactor.stop(), oldState.pins.noneBelow(Number.POSITIVE_INFINITY)]);
   }
 
   /** Adds a listener for changes. The returned function removes it. */
@@ -355,8 +397,7 @@ export class Store {
   /** Stops background work. The backend stays open; its owner closes it. */
   async close(): Promise<void> {
     this.#isClosed = true;
-    await this.#compactor.stop();
-    await this.#state.pins.noneBelow(Number.POSITIVE_INFINITY);
+    await Promise.all([this.#compactor.stop(), this.#state.pins.noneBelow(Number.POSITIVE_INFINITY)]);
   }
 
   #requireWanted(isAbandoned = neverAbandoned): void {

@@ -2,8 +2,10 @@ import { assert } from '@quorate/ports';
 import type { RangeRequest, RequestOp, TxnRequest } from '@quorate/protocol';
 import type { HeldBytes, Slices } from '@quorate/sharing';
 import { requireSendable } from '../range/answer-size.ts';
-import { scanInSlices, sliceBytesMax, sliceKeysMax } from '../range/range.ts';
-import { RangeScan, requireKnownOrder } from '../range/range-scan.ts';
+import { heldBytesMax, scanUpTo } from '../range/range.ts';
+import { isInKeyOrder } from '../range/range-order.ts';
+import { RangeScan, requireKnownOrder, sliceBytesMax, sliceKeysMax } from '../range/range-scan.ts';
+import { type StreamContext, StreamedResponse } from '../range/streamed-response.ts';
 import type { OperationResult, TxnResult } from '../result/results.ts';
 import type { StoreState } from '../state/store-state.ts';
 import type { LeaseKeeper } from '../store/store-options.ts';
@@ -64,21 +66,24 @@ function checkRangeRevision(state: StoreState, { revision }: RangeRequest): void
 
 /**
  * Runs a txn that only reads, in slices; the generator returns the result. Everything comes from the revision at which
- * the comparisons were evaluated, whatever is written or compacted in the meantime.
+ * the comparisons were evaluated, whatever is written or compacted in the meantime. With `stream`, a large
+ * response is only measured if all its ranges are in key order.
  */
 export function* readTxn(
   state: StoreState,
   { succeeded, operations }: DecidedTxn,
   held: HeldBytes,
   packs: boolean,
-): Slices<TxnResult> {
+  stream: StreamContext | undefined,
+): Slices<TxnResult | StreamedResponse> {
   const { revision } = state;
-  const release = state.pins.pin(revision);
+  const scans = operations.map(({ request }) => {
+    assert(request?.case === 'requestRange', 'the txn only reads');
+    return new RangeScan(state, request.value, revision);
+  });
+  const release = state.pins.pin(scans.reduce((oldest, scan) => Math.min(oldest, scan.revision), revision));
   try {
-    const scans = operations.map(({ request }) => {
-      assert(request?.case === 'requestRange', 'the txn only reads');
-      return new RangeScan(state, request.value, revision);
-    });
+    const mayStream = stream !== undefined && scans.every(({ request }) => isInKeyOrder(request));
     const responses: OperationResult[] = [];
     let bytes = 0;
     const slice = { keys: 0, bytes: 0 };
@@ -88,7 +93,11 @@ export function* readTxn(
         slice.keys = 0;
         slice.bytes = 0;
       }
-      const value = yield* scanInSlices(scan, held, { packs, isCopied: !packs });
+      const bytesMax = mayStream ? heldBytesMax - bytes : Number.POSITIVE_INFINITY;
+      const value = yield* scanUpTo(bytesMax, scan, held, { packs, isCopied: !packs });
+      if (value === undefined) {
+        return yield* StreamedResponse.measure(state, scans, stream as StreamContext, revision, succeeded);
+      }
       slice.keys += scan.keysRead;
       slice.bytes += scan.bytesRead;
       for (const kv of value.kvs) bytes += kv.length;

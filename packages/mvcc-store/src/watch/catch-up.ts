@@ -1,4 +1,5 @@
 import { isTombstoneKey, mainOf } from '@quorate/protocol';
+import { limits } from '@quorate/sharing';
 import { keyTextOf } from '../history/record-reader.ts';
 import { encodeDeleted } from '../state/key-value.ts';
 import type { Store } from '../store/store.ts';
@@ -10,9 +11,6 @@ import { WatcherIndex } from './watcher-index.ts';
 
 /** Revisions with events that a watcher receives in one response. The number is etcd's. */
 const revisionsPerResponse = 1_000;
-
-/** A section ends once its events take this many bytes. There is one section at a time, so this limits their memory. */
-const sectionBytesMax = 64 * 1024 * 1024;
 
 /** Revisions in a section, so that watchers without events do not wait for too long. */
 const sectionRevisionsMax = 100_000;
@@ -35,6 +33,8 @@ export class HistorySection {
   /** Set if all watchers are for single keys. */
   readonly #keys: KeyFilter | undefined;
   readonly #end: number;
+  /** There is one section at a time, so this limits their memory. */
+  readonly #bytesMax: number;
   #bytes = 0;
   /** For each watcher with events, the set that holds them. Complete once everything has been read. */
   #sets: ReadonlyMap<Watcher, WatcherSet> | undefined;
@@ -43,6 +43,7 @@ export class HistorySection {
 
   constructor(store: Store, watchers: readonly Watcher[]) {
     this.#store = store;
+    this.#bytesMax = store.sharing.bytesMax(limits.history);
     this.#keyAt = (key, revision) => store.keyAt(key, revision);
     this.watchers = watchers;
     if (watchers.every(({ isExact }) => isExact)) this.#keys = new KeyFilter();
@@ -71,7 +72,7 @@ export class HistorySection {
   #readStep(): boolean {
     // Watchers get what was read before the compaction, and learn of it afterwards.
     if (this.lastRevision + 1 < this.#store.compactRevision) return false;
-    const bytesMax = Math.min(this.#bytes + stepBytesMax, sectionBytesMax);
+    const bytesMax = Math.min(this.#bytes + stepBytesMax, this.#bytesMax);
     let reading = this.lastRevision + 1;
     let records = 0;
     let isFull = false;
@@ -93,7 +94,7 @@ export class HistorySection {
       return true;
     });
     this.lastRevision = last;
-    return !isFull && last < this.#end && this.#bytes <= sectionBytesMax;
+    return !isFull && last < this.#end && this.#bytes <= this.#bytesMax;
   }
 
   /** Adds an event for its watchers. Returns true if one of them has as many as fit into a response. */

@@ -5,7 +5,9 @@ import {
   type Call,
   type EncodedMessage,
   type KvBackend,
+  messageBytes,
   type Responder,
+  type StreamedMessage,
 } from '@quorate/grpc-server';
 import type { AppliedResults, LoggedRequests, Member, WriteListener } from '@quorate/member';
 import {
@@ -35,6 +37,11 @@ import { ReadTimes } from './read-times.ts';
 /** Answers with more bytes than this are encoded in slices, and sent in parts instead of being copied together. */
 const joinedBytesMax = 64 * 1024;
 
+type Response = EncodedMessage | StreamedMessage;
+
+/** A large response, with the number of versions in each of its ranges. */
+type Streamed = StreamedMessage & { readonly versions: readonly number[] };
+
 /** A member's keys and values: reads from its store, writes through the log. */
 export class MemberKvBackend implements KvBackend {
   readonly #member: Member;
@@ -49,8 +56,23 @@ export class MemberKvBackend implements KvBackend {
   }
 
   range(request: RangeRequest, _raw: Uint8Array, call: Call): Answer {
+    return this.#range(request, call, false) as Answer;
+  }
+
+  streamedRange(request: RangeRequest, _raw: Uint8Array, call: Call, responder: Responder): void {
+    let response: Response | Promise<Response>;
+    try {
+      response = this.#range(request, call, responder.stream !== undefined);
+    } catch (error) {
+      responder.fail(error);
+      return;
+    }
+    send(response, responder);
+  }
+
+  #range(request: RangeRequest, call: Call, mayStream: boolean): Response | Promise<Response> {
     const startedMs = this.#times.start();
-    const read = () => this.#identity.as(call, (caller) => this.#read(request, caller, startedMs, call));
+    const read = () => this.#identity.as(call, (caller) => this.#read(request, caller, startedMs, call, mayStream));
     if (request.serializable) return read();
     return this.#member.linearizableBarrier().then(read, (error) => this.#failed('range', startedMs, request, error));
   }
@@ -69,15 +91,10 @@ export class MemberKvBackend implements KvBackend {
       return;
     }
     const startedMs = this.#times.start();
-    const read = () => this.#identity.as(call, (caller) => this.#readTxn(request, caller, startedMs, call));
+    const mayStream = responder.stream !== undefined;
+    const read = () => this.#identity.as(call, (caller) => this.#readTxn(request, caller, startedMs, call, mayStream));
     const isNow = isSerializable(request) ? Promise.resolve() : this.#member.linearizableBarrier();
-    isNow
-      .catch((error) => this.#failed('readonlyTxn', startedMs, request, error))
-      .then(read)
-      .then(
-        (answer) => responder.respond(answer),
-        (error) => responder.fail(error),
-      );
+    send(isNow.catch((error) => this.#failed('readonlyTxn', startedMs, request, error)).then(read), responder);
   }
 
   async compact(request: { revision: number; physical: boolean }, raw: Uint8Array, call: Call): Promise<Uint8Array> {
@@ -89,11 +106,21 @@ export class MemberKvBackend implements KvBackend {
     return CompactionResponse.encode({ header });
   }
 
-  #read(request: RangeRequest, caller: Caller, startedMs: number, call: Call): Answer {
+  #read(
+    request: RangeRequest,
+    caller: Caller,
+    startedMs: number,
+    call: Call,
+    mayStream: boolean,
+  ): Response | Promise<Response> {
     const readMs = this.#times.start();
     try {
       this.#member.admission.permissions.requireRead(caller, request.key, request.rangeEnd);
-      const result = this.#member.state.store.rangeSliced(request, () => call.cancelled, call.peer.account, true);
+      const { store } = this.#member.state;
+      const isAbandoned = () => call.cancelled;
+      const result = mayStream
+        ? store.rangeStreamed(request, headerOf(this.#member), isAbandoned, call.peer.account)
+        : store.rangeSliced(request, isAbandoned, call.peer.account, true);
       if (!(result instanceof Promise)) return this.#answerRange(request, caller, result, startedMs, readMs, call);
       return result
         .then((later) => this.#answerRange(request, caller, later, startedMs, readMs, call))
@@ -106,28 +133,33 @@ export class MemberKvBackend implements KvBackend {
   #answerRange(
     request: RangeRequest,
     caller: Caller,
-    result: RangeResult,
+    result: RangeResult | Streamed,
     startedMs: number,
     readMs: number,
     call: Call,
-  ): Answer {
-    this.#member.admission.permissions.requireCurrent(caller);
+  ): Response | Promise<Response> {
+    this.#requireCurrent(caller, result);
     this.#times.rangeRead(readMs, true);
+    if ('read' in result) return this.#rangeAnswered(request, result, result, startedMs);
     const answer = this.#encodeRange(result, call);
     if (!(answer instanceof Promise)) return this.#rangeAnswered(request, result, answer, startedMs);
     return answer.then((later) => this.#rangeAnswered(request, result, later, startedMs));
   }
 
-  #rangeAnswered(
-    request: RangeRequest,
-    result: RangeResult,
-    answer: EncodedMessage,
-    startedMs: number,
-  ): EncodedMessage {
+  #rangeAnswered(request: RangeRequest, result: RangeResult | Streamed, answer: Response, startedMs: number): Response {
     if (this.#times.ended('range', startedMs, true)) {
-      this.#times.reportAnswered('range', startedMs, request, answer, countOf(result));
+      this.#times.reportAnswered('range', startedMs, request, bytesOf(answer), countsOf(result));
     }
     return answer;
+  }
+
+  #requireCurrent(caller: Caller, result: RangeResult | TxnResult | Streamed): void {
+    try {
+      this.#member.admission.permissions.requireCurrent(caller);
+    } catch (error) {
+      if ('read' in result) result.close();
+      throw error;
+    }
   }
 
   #failedRange(request: RangeRequest, error: unknown, startedMs: number, readMs: number): never {
@@ -150,18 +182,33 @@ export class MemberKvBackend implements KvBackend {
     return this.#member.state.store.sharing.turns.run(accountOf(call), rangeResponseInSlices(header, result));
   }
 
-  async #readTxn(request: TxnRequest, caller: Caller, startedMs: number, call: Call): Promise<EncodedMessage> {
+  async #readTxn(
+    request: TxnRequest,
+    caller: Caller,
+    startedMs: number,
+    call: Call,
+    mayStream: boolean,
+  ): Promise<Response> {
     const {
       admission: { permissions },
       state,
     } = this.#member;
     try {
       permissions.requireTxn(caller, request);
-      const result = await state.store.readTxnSliced(request, () => call.cancelled, call.peer.account, true);
-      permissions.requireCurrent(caller);
-      const answer = txnAnswer(headerOf(this.#member), result);
+      const isAbandoned = () => call.cancelled;
+      const result = await (mayStream
+        ? state.store.readTxnStreamed(request, headerOf(this.#member), isAbandoned, call.peer.account)
+        : state.store.readTxnSliced(request, isAbandoned, call.peer.account, true));
+      this.#requireCurrent(caller, result);
+      const answer = 'read' in result ? result : txnAnswer(headerOf(this.#member), result);
       if (this.#times.ended('readonlyTxn', startedMs, true)) {
-        this.#times.reportAnswered('readonlyTxn', startedMs, request, answer, `responses:<${countsOf(result)}>`);
+        this.#times.reportAnswered(
+          'readonlyTxn',
+          startedMs,
+          request,
+          bytesOf(answer),
+          `responses:<${countsOf(result)}>`,
+        );
       }
       return answer;
     } catch (error) {
@@ -235,10 +282,23 @@ function isSerializable(request: TxnRequest): boolean {
   return request.success.every(serializable) && request.failure.every(serializable);
 }
 
-function countOf({ kvs, packed }: RangeResult): string {
-  return `range_response_count:${kvs.length + (packed?.length ?? 0)}`;
+function send(response: Response | Promise<Response>, responder: Responder): void {
+  if (response instanceof Promise) {
+    response.then(
+      (later) => send(later, responder),
+      (error) => responder.fail(error),
+    );
+  } else if ('read' in response) responder.stream?.(response);
+  else responder.respond(response);
 }
 
-function countsOf({ responses }: TxnResult): string {
-  return responses.map((response) => (response.case === 'range' ? countOf(response.value) : '')).join(' ');
+function bytesOf(response: Response): number {
+  return 'read' in response ? response.length : messageBytes(response);
+}
+
+/** The number of keys in each range, in etcd's wording. */
+function countsOf(result: RangeResult | TxnResult | Streamed): string {
+  if ('read' in result) return result.versions.map((count) => `range_response_count:${count}`).join(' ');
+  if ('kvs' in result) return `range_response_count:${result.kvs.length + (result.packed?.length ?? 0)}`;
+  return result.responses.map((response) => (response.case === 'range' ? countsOf(response.value) : '')).join(' ');
 }

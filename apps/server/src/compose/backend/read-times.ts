@@ -1,4 +1,3 @@
-import { type EncodedMessage, messageBytes } from '@quorate/grpc-server';
 import type { Member } from '@quorate/member';
 import type { Clock } from '@quorate/ports';
 import { type AnyMessageCodec, RangeRequest, ResponseHeader, requestText, TxnRequest } from '@quorate/protocol';
@@ -38,8 +37,8 @@ export class ReadTimes {
   }
 
   /** `counts` is the number of keys in the answer, in etcd's wording. */
-  reportAnswered(kind: ReadKind, startedMs: number, request: object, answer: EncodedMessage, counts: string): void {
-    const response = `${counts} size:${messageBytes(answer) - this.#identityBytes()}`;
+  reportAnswered(kind: ReadKind, startedMs: number, request: object, bytes: number, counts: string): void {
+    const response = `${counts} size:${bytes - this.#identityBytes()}`;
     this.#report(kind, startedMs, request, { response });
   }
 

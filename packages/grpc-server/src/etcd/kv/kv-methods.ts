@@ -17,7 +17,9 @@ export function kvMethods(backend: EtcdBackend, options: EtcdServiceOptions): An
       // Whether a learner may answer depends on the request, so the gate lets every range through.
       if (!request.serializable && member.isLearner()) throw etcdError('not-supported-for-learner');
       checkRange(request);
-      return backend.kv.range(request, raw, call);
+      if (backend.kv.streamedRange === undefined || call.stream === undefined)
+        return backend.kv.range(request, raw, call);
+      return backend.kv.streamedRange(request, raw, call, call);
     }),
     streaming(
       kv.RangeStream,

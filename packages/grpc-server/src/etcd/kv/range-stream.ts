@@ -1,5 +1,5 @@
 import { RangeRequest, SortOrder, SortTarget } from '@quorate/protocol';
-import { joinMessage } from '../../message/framing.ts';
+import { type EncodedMessage, isStreamed, joinMessage, type StreamedMessage } from '../../message/framing.ts';
 import type { StreamCall } from '../../rpc/call.ts';
 import { RpcError } from '../../status/rpc-error.ts';
 import { StatusCode } from '../../status/status-code.ts';
@@ -22,15 +22,15 @@ export async function streamRange(
 ): Promise<void> {
   refuseUnsupported(asked);
   let request = asked;
-  let limit = firstLimit;
   let sent = 0;
-  let page = await readPage(kv, request, limit, sent, call);
+  const pages = new Pages(kv, call, targetBytes);
+  let page = await pages.read(request, sent);
   if (request.sortTarget !== SortTarget.Key && page.more && page.kvCount !== request.limit) {
     // Without a sort order, a range sorts only what it has read up to its limit. etcd does this for each piece and then
     // continues after the piece's last key, so it can repeat or skip keys. We stream a range that does not fit into one
     // piece in key order instead.
     request = { ...request, sortTarget: SortTarget.Key };
-    page = await readPage(kv, request, limit, sent, call);
+    page = await pages.read(request, sent);
   }
   const { header } = page;
   const revision = request.revision > 0 ? request.revision : (header?.revision ?? 0);
@@ -44,11 +44,10 @@ export async function streamRange(
     }
     if (!call.write(encodeRangePiece(page))) await call.drained();
     if (call.ended) return;
-    if (page.kvFields.length < targetBytes / 2) limit *= 2;
-    else if (page.kvFields.length > targetBytes * 2) limit = Math.max(1, Math.floor(limit / 2));
+    pages.adaptTo(page);
     const key = Buffer.concat([page.lastKey, Uint8Array.of(0)]);
     // The member has already applied the pinned revision, so a linearizable read would add nothing.
-    page = await readPage(kv, { ...request, key, revision, serializable: true }, limit, sent, call);
+    page = await pages.read({ ...request, key, revision, serializable: true }, sent);
   }
 }
 
@@ -63,14 +62,45 @@ function refuseUnsupported(request: RangeRequest): void {
   }
 }
 
-/** Reads at most `limit` pairs, and no more than the client still wants. */
-async function readPage(
-  kv: KvBackend,
-  request: RangeRequest,
-  limit: number,
-  sent: number,
-  call: StreamCall,
-): Promise<RangePage> {
-  const page = { ...request, limit: request.limit > 0 ? Math.min(limit, request.limit - sent) : limit };
-  return readRangePage(joinMessage(await kv.range(page, RangeRequest.encode(page), call)));
+/** Reads pages, and adapts their number of keys to the size of the values. */
+class Pages {
+  readonly #kv: KvBackend;
+  readonly #call: StreamCall;
+  readonly #targetBytes: number;
+  #limit = firstLimit;
+
+  constructor(kv: KvBackend, call: StreamCall, targetBytes: number) {
+    this.#kv = kv;
+    this.#call = call;
+    this.#targetBytes = targetBytes;
+  }
+
+  adaptTo({ kvFields }: RangePage): void {
+    if (kvFields.length < this.#targetBytes / 2) this.#limit *= 2;
+    else if (kvFields.length > this.#targetBytes * 2) this.#limit = Math.max(1, Math.floor(this.#limit / 2));
+  }
+
+  /** Reads no more pairs than the client still wants. Large values after small ones do not make a page huge. */
+  async read(request: RangeRequest, sent: number): Promise<RangePage> {
+    for (;;) {
+      const limit = request.limit > 0 ? Math.min(this.#limit, request.limit - sent) : this.#limit;
+      const page = { ...request, limit };
+      const message = await this.#ask(page);
+      if (!isStreamed(message)) return readRangePage(joinMessage(message));
+      message.close();
+      if (limit === 1 || message.length <= this.#targetBytes * 2) {
+        // Unlike a stream, this waits until the member has memory for the whole page.
+        return readRangePage(joinMessage(await this.#kv.range(page, RangeRequest.encode(page), this.#call)));
+      }
+      this.#limit = Math.max(1, Math.floor((limit * this.#targetBytes) / message.length));
+    }
+  }
+
+  async #ask(page: RangeRequest): Promise<EncodedMessage | StreamedMessage> {
+    const raw = RangeRequest.encode(page);
+    if (this.#kv.streamedRange === undefined) return this.#kv.range(page, raw, this.#call);
+    const { promise, resolve, reject } = Promise.withResolvers<EncodedMessage | StreamedMessage>();
+    this.#kv.streamedRange(page, raw, this.#call, { respond: resolve, stream: resolve, fail: reject });
+    return promise;
+  }
 }

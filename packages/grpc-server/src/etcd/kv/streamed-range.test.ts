@@ -1,0 +1,156 @@
+import { connect } from 'node:http2';
+import { KeyValue, RangeRequest, RangeResponse, services } from '@quorate/protocol';
+import { expect, it } from 'vitest';
+import { JsonConversion } from '../../gateway/json-conversion.ts';
+import { toJson } from '../../gateway/json-writer.ts';
+import { frameMessage, type StreamedMessage } from '../../message/framing.ts';
+import { withInterceptors } from '../../rpc/interceptors.ts';
+import { FakeBackend } from '../../testdata/fake-backend/fake-backend.ts';
+import { LocalClient } from '../../testdata/local-client.ts';
+import { TestServer } from '../../testdata/test-server.ts';
+import { GrpcServer } from '../../transport/grpc-server.ts';
+import type { KvBackend } from '../backend.ts';
+import { etcdError } from '../etcd-errors.ts';
+import { etcdServices } from '../etcd-services.ts';
+
+const { Range, RangeStream, Put } = services['etcdserverpb.KV'];
+const port = 22_055;
+const peer = { address: 'test', commonName: undefined, viaGateway: true };
+const request = RangeRequest.encode(RangeRequest.create({ key: Buffer.from('k') }));
+const kvs = Array.from({ length: 40 }, (_, index) => KeyValue.create({ value: Buffer.alloc(index * 3000, index) }));
+const whole = RangeResponse.encode(RangeResponse.create({ kvs, count: kvs.length }));
+
+/** A message in chunks that end anywhere, also within a field. */
+class Chunks implements StreamedMessage {
+  readonly summary = new Uint8Array(0);
+  readonly length: number;
+  readBytes = 0;
+  failsAt = Number.POSITIVE_INFINITY;
+  readonly closed = Promise.withResolvers<void>();
+  readonly #bytes: Uint8Array;
+
+  constructor(bytes = whole) {
+    this.#bytes = bytes;
+    this.length = bytes.length;
+  }
+
+  async read() {
+    if (this.readBytes >= this.failsAt) throw etcdError('compacted');
+    const chunk = this.#bytes.subarray(this.readBytes, this.readBytes + 50_001);
+    this.readBytes += chunk.length;
+    return chunk.length === 0 ? undefined : [chunk.subarray(0, 1), chunk.subarray(1)];
+  }
+
+  close(): void {
+    this.closed.resolve();
+  }
+}
+
+function backendWith(message: StreamedMessage, backend = new FakeBackend()): FakeBackend {
+  const streamedRange: KvBackend['streamedRange'] = (_request, _raw, _call, responder) => responder.stream?.(message);
+  Object.assign(backend.kv, { streamedRange });
+  return backend;
+}
+
+/** Starts a range over HTTP/2, and reads nothing until `finish`. */
+async function startRange(message: StreamedMessage, headers = {}) {
+  const server = await TestServer.start({ address: { host: '127.0.0.1', port } });
+  backendWith(message, server.backend);
+  const session = connect(`http://127.0.0.1:${port}`).on('error', () => {});
+  const stream = session.request({
+    ':method': 'POST',
+    ':path': Range.path,
+    'content-type': 'application/grpc',
+    ...headers,
+  });
+  const status = new Promise((resolve) => stream.on('trailers', (trailers) => resolve(trailers['grpc-status'])));
+  stream.end(frameMessage(request));
+  await new Promise((resolve) => stream.on('readable', resolve));
+  return {
+    stream,
+    finish: async () => ({ body: Buffer.concat(await stream.toArray()), status: await status }),
+    async [Symbol.asyncDispose]() {
+      session.destroy();
+      await server[Symbol.asyncDispose]();
+    },
+  };
+}
+
+it.each([{}, { 'grpc-encoding': 'gzip' }])(
+  'a streamed response is read as the client takes it: %o',
+  async (headers) => {
+    const message = new Chunks();
+    await using range = await startRange(message, headers);
+    expect(message.readBytes).toBeLessThan(whole.length / 4);
+    const { body, status } = await range.finish();
+    expect([body.equals(frameMessage(whole)), status]).toEqual([true, '0']);
+    await message.closed.promise;
+  },
+);
+
+it('a response that fails half-way ends with its error', async () => {
+  const message = Object.assign(new Chunks(), { failsAt: 1e6 });
+  await using range = await startRange(message);
+  expect((await range.finish()).status).toBe('11');
+});
+
+it('a response is closed when its client goes away', async () => {
+  const message = new Chunks();
+  await using range = await startRange(message);
+  range.stream.destroy();
+  await message.closed.promise;
+  expect(message.readBytes).toBeLessThan(whole.length);
+});
+
+it('the gateway converts it to JSON chunk by chunk, and passes on a failure', async () => {
+  const convert = async (message: Chunks) => {
+    const server = new GrpcServer(etcdServices(backendWith(message)));
+    const call = server.call(Range.path, peer, new Map());
+    call.request(request);
+    let text = '';
+    for await (const part of await new JsonConversion(server.sharing).toJson(
+      RangeResponse,
+      await call.streamedAnswer(),
+      call,
+    )) {
+      text += Buffer.from(part).toString();
+      expect(message.readBytes).toBeLessThan(text.length + 200_000);
+    }
+    expect([call.ended, server.sharing.clients.bytes]).toEqual([true, 0]);
+    return text;
+  };
+  expect(await convert(new Chunks())).toBe(JSON.stringify(toJson(RangeResponse, RangeResponse.decode(whole))));
+  await expect(convert(Object.assign(new Chunks(), { failsAt: 1e6 }))).rejects.toThrow('compacted');
+});
+
+it('an interceptor gets a whole response', async () => {
+  const all = etcdServices(backendWith(new Chunks()));
+  const seen: unknown[] = [];
+  const methods = all.methods.map((method) =>
+    withInterceptors(method, [
+      async (_request, _call, next) => {
+        const answer = await next();
+        seen.push(answer);
+        return answer;
+      },
+    ]),
+  );
+  const call = new GrpcServer({ ...all, methods }).call(Range.path, peer, new Map());
+  call.request(request);
+  const answer = await call.encodedAnswer();
+  expect(seen).toEqual([answer]);
+});
+
+it('large values after small ones do not make a piece of RangeStream huge', async () => {
+  const backend = new FakeBackend();
+  const streamedRange: KvBackend['streamedRange'] = async (page, raw, call, responder) =>
+    responder.stream?.(new Chunks(Buffer.concat([await backend.kv.range(page, raw, call)].flat())));
+  const client = new LocalClient({ maxRequestBytes: 10_000 }, backend);
+  for (let index = 100; index < 400; index++) {
+    await client.call(Put, { key: Buffer.from(`k${index}`), value: Buffer.alloc(index < 300 ? 1 : 5000) });
+  }
+  Object.assign(backend.kv, { streamedRange });
+  const pieces = await client.stream(RangeStream, { key: Buffer.from('k'), rangeEnd: Buffer.from('l') }).rest();
+  expect(pieces.flatMap(({ rangeResponse }) => rangeResponse?.kvs)).toHaveLength(300);
+  expect(Math.max(...pieces.map((piece) => RangeStream.response.size(piece)))).toBeLessThan(21_000);
+});

@@ -1,0 +1,160 @@
+import { assert } from '@quorate/ports';
+import { KeyValue, type RangeRequest } from '@quorate/protocol';
+import type { Account, Slices } from '@quorate/sharing';
+import { delimitedSize } from '../result/delimited.ts';
+import type { StoreState } from '../state/store-state.ts';
+import { keyAfter, rangeEndOf } from '../tree-index/key-text.ts';
+import { requireSendable } from './answer-size.ts';
+import { hasFilters, passes } from './range-order.ts';
+import { looksPerRead, readVersion, sliceBytesMax, sliceKeysMax } from './range-scan.ts';
+
+/** The work done in one slice. */
+export interface SliceUse {
+  keys: number;
+  bytes: number;
+}
+
+export function isSliceFull({ keys, bytes }: SliceUse): boolean {
+  return keys >= sliceKeysMax || bytes >= sliceBytesMax;
+}
+
+/**
+ * Goes through a range in key order twice: first to measure the response, then to read it. Between two slices it
+ * remembers only a key, so writes and defragmentations do not affect it. The caller keeps the revision pinned.
+ */
+export class RangeCursor {
+  /** These describe the response once `measure` has ended: its versions, and their bytes as protobuf fields. */
+  versions = 0;
+  bytes = 0;
+  largestBytes = 0;
+  more = false;
+  count = 0;
+  readonly revision: number;
+  readonly #request: RangeRequest;
+  readonly #end: Uint8Array | undefined;
+  readonly #hasFilters: boolean;
+  #next: Uint8Array;
+  #versionsRead = 0;
+
+  constructor(request: RangeRequest, revision: number) {
+    this.revision = revision;
+    this.#request = request;
+    this.#end = rangeEndOf(request.key, request.rangeEnd);
+    this.#hasFilters = hasFilters(request);
+    this.#next = request.key;
+  }
+
+  /**
+   * The index knows the size of each key's latest version, so only keys that were written since the revision are read.
+   *
+   * @throws StoreError `answer-too-large`
+   */
+  *measure(state: StoreState, account: Account, use: SliceUse): Slices<void> {
+    const { backend, index } = state;
+    const { key, countOnly } = this.#request;
+    for (let next = countOnly ? undefined : key; next !== undefined; ) {
+      const fetched = backend.isSlow ? this.#fetch(state, next, account, true) : undefined;
+      if (fetched) yield fetched;
+      next = this.#walk(state, next, use, (entry) => this.#measureOne(state, entry, use));
+      requireSendable(this.bytes);
+      if (next !== undefined) yield* pause(use);
+    }
+    for (let next: Uint8Array | undefined = key; next !== undefined; ) {
+      const counted = index.count(next, this.#end, this.revision, looksPerRead * sliceKeysMax);
+      this.count += counted.keys;
+      use.keys += counted.looked / looksPerRead;
+      next = counted.next;
+      if (isSliceFull(use)) yield* pause(use);
+    }
+  }
+
+  /** Whether all versions of the response have been read. */
+  get isRead(): boolean {
+    return this.#versionsRead === this.versions;
+  }
+
+  /** If the disk is slow, brings what `read` needs next into memory. Returns undefined if `read` may follow. */
+  fetch(state: StoreState, account: Account): Promise<void> | undefined {
+    return state.backend.isSlow && !this.isRead ? this.#fetch(state, this.#next, account, false) : undefined;
+  }
+
+  /** The next versions, until the slice is full. */
+  read(state: StoreState, use: SliceUse): Uint8Array[] {
+    const kvs: Uint8Array[] = [];
+    if (this.isRead) return kvs;
+    const next = this.#walk(state, this.#next, use, (entry) => {
+      const kv = this.#read(state, entry, use);
+      if (kv === undefined) return true;
+      kvs.push(kv);
+      return ++this.#versionsRead < this.versions;
+    });
+    if (next === undefined) assert(this.isRead, 'a range has as many keys as were measured at its revision');
+    else this.#next = next;
+    return kvs;
+  }
+
+  /** Visits entries until the slice is full or the disk turns out to be slow. Returns where to continue. */
+  #walk(state: StoreState, start: Uint8Array, use: SliceUse, visit: (entry: number) => boolean) {
+    const { backend, index } = state;
+    const { slowReads } = backend;
+    let next: Uint8Array | undefined;
+    index.visit(start, this.#end, (entry) => {
+      use.keys += 1 / looksPerRead;
+      if (!visit(entry)) return false;
+      if (isSliceFull(use) || backend.slowReads > slowReads) next = keyAfter(index.entries.key(entry));
+      return next === undefined;
+    });
+    return next;
+  }
+
+  #measureOne(state: StoreState, entry: number, use: SliceUse): boolean {
+    const { entries } = state.index;
+    const { keysOnly, limit } = this.#request;
+    let bytes: number | undefined;
+    if (keysOnly || entries.main(entry) > this.revision) bytes = this.#read(state, entry, use)?.length;
+    else if (this.#isLatestShown(state, entry)) bytes = entries.valueBytes(entry);
+    if (bytes === undefined) return true;
+    this.more = limit > 0 && this.versions === limit;
+    if (this.more) return false;
+    this.versions++;
+    this.bytes += delimitedSize(bytes);
+    this.largestBytes = Math.max(this.largestBytes, bytes);
+    return true;
+  }
+
+  /** The version of a key that belongs in the response, if there is one. */
+  #read(state: StoreState, entry: number, use: SliceUse): Uint8Array | undefined {
+    const isLatest = state.index.entries.main(entry) <= this.revision;
+    if (isLatest && !this.#isLatestShown(state, entry)) return undefined;
+    const kv = readVersion(state, entry, this.revision, !this.#request.keysOnly);
+    if (kv === undefined) return undefined;
+    use.keys++;
+    use.bytes += kv.length;
+    return isLatest || !this.#hasFilters || passes(KeyValue.decode(kv), this.#request) ? kv : undefined;
+  }
+
+  #isLatestShown({ index: { entries } }: StoreState, entry: number): boolean {
+    if (entries.isDeleted(entry)) return false;
+    if (!this.#hasFilters) return true;
+    return passes({ modRevision: entries.main(entry), createRevision: entries.created(entry) }, this.#request);
+  }
+
+  #fetch(state: StoreState, start: Uint8Array, account: Account, isMeasuring: boolean): Promise<void> | undefined {
+    const { limit, keysOnly } = this.#request;
+    const left = isMeasuring ? (limit > 0 ? limit + 1 - this.versions : Infinity) : this.versions - this.#versionsRead;
+    const keysMax = Math.min(left, isMeasuring ? looksPerRead * sliceKeysMax : sliceKeysMax);
+    const withLatest = !isMeasuring && !keysOnly;
+    return state.fetchVersions(start, this.#end, this.revision, {
+      keysMax,
+      bytesMax: sliceBytesMax,
+      withLatest,
+      account,
+    });
+  }
+}
+
+function* pause(use: SliceUse): Slices<void> {
+  yield;
+  use.keys = 0;
+  use.bytes = 0;
+}

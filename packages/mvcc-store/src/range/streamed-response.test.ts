@@ -1,0 +1,156 @@
+import { Database } from '@quorate/bbolt';
+import { type RangeRequest, SortOrder, SortTarget, type TxnRequest } from '@quorate/protocol';
+import { limits, Sharing } from '@quorate/sharing';
+import { SimulatedDisk, VirtualClock } from '@quorate/simulated-ports';
+import { expect, it } from 'vitest';
+import { encodeRangeResponse, encodeTxnResponse } from '../result/encode-response.ts';
+import { compare, put, range, remove, txn } from '../testdata/requests.ts';
+import { openTestStore, settle, type TestStore } from '../testdata/test-store.ts';
+import { StreamedResponse } from './streamed-response.ts';
+
+const header = { clusterId: 1n, memberId: 2n, raftTerm: 3 };
+const everything = range('key', 'kez');
+const keys = 1200;
+const keyAt = (index: number) => `key${String(index).padStart(4, '0')}`.padEnd(600, '.');
+
+/** About 3 MB in values of many sizes, in a member that could hold none of it as a whole response. */
+async function filledStore(database?: Database): Promise<TestStore> {
+  const clock = new VirtualClock();
+  const sharing = new Sharing({ clock, processBytes: 6e6 });
+  const opened = await openTestStore({ clock, sharing, valueCacheBytesMax: 100_000 }, database);
+  for (let i = 0; i < keys; i++) opened.store.put(put(keyAt(i), 'v'.repeat(i % 300 === 0 ? 300_000 : i)));
+  return opened;
+}
+
+/** Overwrites, deletes and adds keys all over the range. */
+function change({ store }: TestStore, round: number): void {
+  for (let i = round; i < keys; i += 37) {
+    store.put(put(keyAt(i), `round ${round}`));
+    store.deleteRange(remove(keyAt(i + 1)));
+    store.put(put(`${keyAt(i + 2)}+`, 'new'));
+  }
+}
+
+async function begin({ store, clock }: TestStore, request: RangeRequest | TxnRequest): Promise<StreamedResponse> {
+  const started = 'success' in request ? store.readTxnStreamed(request, header) : store.rangeStreamed(request, header);
+  const response = await settle(clock, Promise.resolve(started));
+  if (!(response instanceof StreamedResponse)) throw new Error('the response is not streamed');
+  return response;
+}
+
+async function readAll({ clock }: TestStore, response: StreamedResponse, between: () => unknown = () => {}) {
+  const parts: Uint8Array[] = [];
+  for (let chunk = await settle(clock, response.read()); chunk; chunk = await settle(clock, response.read())) {
+    expect(Buffer.concat(chunk).length).toBeLessThan(850_000);
+    parts.push(...chunk);
+    await between();
+  }
+  expect(Buffer.concat(parts)).toHaveLength(response.length);
+  return Buffer.concat(parts);
+}
+
+const expected = ({ store }: TestStore, request = everything) => encodeRangeResponse(header, store.range(request));
+
+it.each<[string, Partial<RangeRequest>]>([
+  ['everything', {}],
+  ['a page', { limit: 700 }],
+  ['a limit of exactly all keys', { revision: keys + 1, limit: keys }],
+  ['a past revision', { revision: 1000 }],
+  ['only keys', { keysOnly: true, revision: keys + 1 }],
+  ['explicit key order', { sortOrder: SortOrder.Ascend, limit: 900 }],
+  ['filters', { minModRevision: 200, maxCreateRevision: 1100, limit: 800, revision: keys + 20 }],
+  ['filters that nothing passes', { minModRevision: 1e6 }],
+])('a streamed range has the bytes of a held one, whatever is written meanwhile: %s', async (_, options) => {
+  const opened = await filledStore();
+  let round = 0;
+  change(opened, round);
+  const request = { ...everything, ...options };
+  const whole = expected(opened, request);
+  const begun = begin(opened, request);
+  change(opened, ++round);
+  expect((await readAll(opened, await begun, () => change(opened, ++round))).equals(whole)).toBe(true);
+});
+
+it('so has a txn that only reads', async () => {
+  const opened = await filledStore();
+  const ranges = [range(keyAt(1)), everything, range('none'), { ...everything, countOnly: true }];
+  const request = txn([compare('none', 'version', '=', 0)], [...ranges, { ...everything, revision: 500, limit: 9 }]);
+  const whole = encodeTxnResponse(header, opened.store.txn(request));
+  const response = await begin(opened, request);
+  expect(response.versions).toEqual([1, keys, 0, 0, 9]);
+  expect((await readAll(opened, response, () => change(opened, 0))).equals(whole)).toBe(true);
+});
+
+it('a small range is returned at once, and a sorted one is held', async () => {
+  const opened = await filledStore();
+  expect(opened.store.rangeStreamed(range(keyAt(1), keyAt(9)), header)).toHaveProperty('kvs.length', 8);
+  await expect(begin(opened, { ...everything, sortTarget: SortTarget.Mod })).rejects.toThrow('needs more memory');
+  expect(opened.store.sharing.clients.bytes).toBe(0);
+});
+
+it('a compaction waits for a client that reads, and a defragmentation does not disturb it', async () => {
+  const disk = new SimulatedDisk();
+  await disk.makeDirectory('d');
+  const opened = await filledStore(await Database.open({ disk, path: 'd/db', cacheBytes: 100_000 }));
+  const { store, clock, database } = opened;
+  const whole = expected(opened);
+  const response = await begin(opened, everything);
+  change(opened, 0);
+  const { done } = store.compact(store.revision);
+  await settle(clock, store.backend.forceCommit());
+  await settle(clock, database.defragment({ clock, tempPath: 'd/db.tmp' }));
+  disk.hasSlowReads = true;
+  expect((await readAll(opened, response, () => clock.advance(limits.stalledStream.max / 2))).equals(whole)).toBe(true);
+  await settle(clock, done);
+  expect(store.counters.compactedRecords).toBeGreaterThan(0);
+});
+
+it('a stalled client keeps its response until a compaction needs its revision', async () => {
+  const opened = await filledStore();
+  const { store, clock } = opened;
+  const response = await begin(opened, everything);
+  await settle(clock, store.compact(store.revision).done);
+  await clock.advance(2 * limits.slowStream.max);
+  expect(await settle(clock, response.read())).toBeDefined();
+  change(opened, 0);
+  const startedMs = clock.monotonicMs();
+  await settle(clock, store.compact(store.revision).done);
+  expect(clock.monotonicMs() - startedMs).toBeLessThan(limits.stalledStream.max + 2000);
+  await expect(settle(clock, response.read())).rejects.toMatchObject({ code: 'compacted' });
+});
+
+it('a client that only trickles does not hold up a compaction for ever', async () => {
+  const opened = await filledStore();
+  const { store, clock } = opened;
+  const response = await begin(opened, txn([], Array(20).fill(everything)));
+  change(opened, 0);
+  const { done } = store.compact(store.revision);
+  const reading = readAll(opened, response, () => clock.advance(limits.stalledStream.max / 2));
+  await expect(reading).rejects.toMatchObject({ code: 'compacted' });
+  await settle(clock, done);
+});
+
+it('closing the store does not wait for a client, even behind a compaction', async () => {
+  const opened = await filledStore();
+  const { store, clock } = opened;
+  const response = await begin(opened, everything);
+  change(opened, 0);
+  store.compact(store.revision);
+  await clock.advance(1000);
+  await settle(clock, store.close());
+  expect(clock.monotonicMs()).toBeLessThan(limits.stalledStream.max / 2);
+  await expect(settle(clock, response.read())).rejects.toMatchObject({ code: 'closed' });
+});
+
+it.each([false, true])('a response continues in a database from the leader; compacted: %s', async (isCompacted) => {
+  const [opened, leader] = [await filledStore(), await filledStore()];
+  const whole = expected(opened);
+  const response = await begin(opened, everything);
+  change(leader, 0);
+  if (isCompacted) await settle(leader.clock, leader.store.compact(leader.store.revision).done);
+  const { backend } = opened.store;
+  await settle(opened.clock, opened.store.restore(leader.store.backend));
+  backend.abandon();
+  if (isCompacted) await expect(readAll(opened, response)).rejects.toMatchObject({ code: 'compacted' });
+  else expect((await readAll(opened, response)).equals(whole)).toBe(true);
+});

@@ -1,0 +1,193 @@
+import { assert, type Clock, type Timer } from '@quorate/ports';
+import { type Account, limits, type Sharing, type Slices } from '@quorate/sharing';
+import { allocateAnswer } from '../result/allocate-answer.ts';
+import { delimitedSize, writeDelimited } from '../result/delimited.ts';
+import { type AnswerHeader, encodeRangeResponse, encodeTxnResponse, rangeFrame } from '../result/encode-response.ts';
+import { rangeKvsTag } from '../result/packed-versions.ts';
+import type { StoreState } from '../state/store-state.ts';
+import { StoreError } from '../store-error.ts';
+import { requireSendable } from './answer-size.ts';
+import { isSliceFull, RangeCursor, type SliceUse } from './range-cursor.ts';
+import { type RangeScan, sliceBytesMax } from './range-scan.ts';
+
+/** Interval between checks of a response that a compaction waits for, in milliseconds. */
+const checkMs = 1000;
+
+/** What a streamed response needs from its store and its request. */
+export interface StreamContext {
+  readonly header: AnswerHeader;
+  readonly account: Account;
+  readonly sharing: Sharing;
+  readonly clock: Clock;
+  /** The state that the store serves now; undefined once it is closed. */
+  readonly currentState: () => StoreState | undefined;
+}
+
+/**
+ * A response to ranges in key order whose length is known, and whose bytes are read as its client takes them.
+ *
+ * Until the last chunk is read, it pins its revision. It holds no page and no transaction, so only a compaction beyond
+ * that revision has to wait. If the client stalls meanwhile, or takes too long, the response fails with `compacted`.
+ */
+export class StreamedResponse {
+  /** The bytes of the encoded response. */
+  readonly length: number;
+  /** The same response without its versions, for logs. */
+  readonly summary: Uint8Array;
+  /** The number of versions in each range. */
+  readonly versions: readonly number[];
+  readonly #context: StreamContext;
+  /** What is left to read, the next one last. */
+  readonly #segments: (Uint8Array | RangeCursor)[];
+  readonly #revision: number;
+  readonly #chunks: ReturnType<Sharing['streams']['open']>;
+  #state: StoreState;
+  #unpin: () => void;
+  #unreadBytes: number;
+  /** Since when the response waits for its client; undefined while a chunk is being read. */
+  #idleSinceMs: number | undefined;
+  #check: Timer | undefined;
+  #failure: StoreError | undefined;
+
+  /**
+   * Measures the response to one range, or to the ranges of a txn if `succeeded` is given. The caller pins their
+   * revisions until then.
+   *
+   * @throws StoreError `answer-too-large`
+   */
+  static *measure(
+    state: StoreState,
+    scans: readonly RangeScan[],
+    context: StreamContext,
+    revision: number,
+    succeeded?: boolean,
+  ): Slices<StreamedResponse> {
+    const { header, account } = context;
+    const isTxn = succeeded !== undefined;
+    const txnStart = isTxn ? encodeTxnResponse(header, { revision, succeeded, responses: [] }) : undefined;
+    const segments: (Uint8Array | RangeCursor)[] = txnStart ? [txnStart] : [];
+    const use = { keys: 0, bytes: 0 };
+    let summary = txnStart;
+    for (const scan of scans) {
+      const cursor = new RangeCursor(scan.request, scan.revision);
+      yield* cursor.measure(state, account, use);
+      const result = { kvs: [], more: cursor.more, count: cursor.count, revision };
+      const { start, end } = rangeFrame(isTxn ? undefined : header, result, cursor.bytes);
+      segments.push(start, cursor, end);
+      summary ??= encodeRangeResponse(header, result);
+    }
+    assert(summary !== undefined, 'a response has a range');
+    return new StreamedResponse(state, segments, summary, context);
+  }
+
+  private constructor(
+    state: StoreState,
+    segments: (Uint8Array | RangeCursor)[],
+    summary: Uint8Array,
+    context: StreamContext,
+  ) {
+    const cursors = segments.filter((segment) => segment instanceof RangeCursor);
+    this.length = segments.reduce((sum, each) => sum + (each instanceof RangeCursor ? each.bytes : each.length), 0);
+    requireSendable(this.length);
+    this.summary = summary;
+    this.versions = cursors.map(({ versions }) => versions);
+    this.#context = context;
+    this.#segments = segments.reverse();
+    this.#unreadBytes = this.length;
+    this.#revision = Math.min(...cursors.map(({ revision }) => revision));
+    const largestBytes = Math.max(...cursors.map(({ largestBytes }) => largestBytes));
+    // The version that fills a slice may be the largest.
+    this.#chunks = context.sharing.streams.open(context.account, sliceBytesMax + largestBytes);
+    this.#idleSinceMs = context.clock.monotonicMs();
+    this.#state = state;
+    this.#unpin = state.pins.pin(this.#revision, this.#onAwaited);
+  }
+
+  /**
+   * The next chunk, in consecutive parts; undefined after the last one. Call it when the client has taken the previous
+   * chunk. Rejects with `compacted`, `closed` or `corrupt`.
+   */
+  async read(): Promise<readonly Uint8Array[] | undefined> {
+    try {
+      if (this.#unreadBytes === 0) {
+        this.close();
+        return undefined;
+      }
+      this.#idleSinceMs = undefined;
+      return await this.#chunks.read(this.#readChunk());
+    } catch (error) {
+      this.close();
+      throw error;
+    } finally {
+      this.#idleSinceMs = this.#context.clock.monotonicMs();
+    }
+  }
+
+  /** Releases everything. Call it unless `read` has rejected or returned undefined. */
+  close(): void {
+    this.#end('closed');
+    this.#chunks.close();
+  }
+
+  *#readChunk(): Slices<Uint8Array[]> {
+    const parts: Uint8Array[] = [];
+    const use = { keys: 0, bytes: 0 };
+    for (let segment = this.#segments.at(-1); segment && !isSliceFull(use); segment = this.#segments.at(-1)) {
+      if (segment instanceof RangeCursor) {
+        parts.push(yield* this.#readVersions(segment, use));
+        if (!segment.isRead) break;
+      } else parts.push(segment);
+      this.#segments.pop();
+    }
+    for (const part of parts) this.#unreadBytes -= part.length;
+    const isRead = this.#segments.every((segment) => segment instanceof Uint8Array && segment.length === 0);
+    assert(isRead ? this.#unreadBytes === 0 : this.#unreadBytes >= 0, 'a response is as long as was measured');
+    if (this.#unreadBytes === 0) this.#end('closed');
+    return parts;
+  }
+
+  *#readVersions(cursor: RangeCursor, use: SliceUse): Slices<Uint8Array> {
+    const fetched = this.#failure ? undefined : cursor.fetch(this.#state, this.#context.account);
+    // The database must stay open until its pages have arrived, even if the response ends meanwhile.
+    if (fetched) yield fetched.finally(this.#state.pins.pin(this.#revision));
+    if (this.#failure) throw this.#failure;
+    // A copy, because a view would keep its whole page in memory until the client has taken it.
+    const kvs = cursor.read(this.#state, use);
+    const fields = allocateAnswer(kvs.reduce((bytes, { length }) => bytes + delimitedSize(length), 0));
+    kvs.reduce((offset, kv) => writeDelimited(fields, offset, rangeKvsTag, kv), 0);
+    return fields;
+  }
+
+  readonly #onAwaited = (isFinal: boolean): void => {
+    if (isFinal) this.#followStore();
+    else if (this.#check === undefined) this.#checkProgress(this.#context.clock.monotonicMs());
+  };
+
+  /** A database that replaces this one has the same history, unless that was compacted. */
+  #followStore(): void {
+    const state = this.#context.currentState();
+    if (state === undefined) this.#end('closed');
+    else if (state.compactRevision > this.#revision) this.#end('compacted');
+    else {
+      this.#check?.cancel();
+      this.#check = undefined;
+      this.#unpin();
+      this.#state = state;
+      this.#unpin = state.pins.pin(this.#revision, this.#onAwaited);
+    }
+  }
+
+  #checkProgress(awaitedSinceMs: number): void {
+    const { clock } = this.#context;
+    const nowMs = clock.monotonicMs();
+    const isStalled = nowMs - (this.#idleSinceMs ?? nowMs) >= limits.stalledStream.max;
+    if (isStalled || nowMs - awaitedSinceMs >= limits.slowStream.max) this.#end('compacted');
+    else this.#check = clock.setTimer(checkMs, () => this.#checkProgress(awaitedSinceMs));
+  }
+
+  #end(code: 'closed' | 'compacted'): void {
+    if (this.#unreadBytes > 0) this.#failure ??= new StoreError(code);
+    this.#check?.cancel();
+    this.#unpin();
+  }
+}
