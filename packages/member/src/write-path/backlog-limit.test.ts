@@ -46,10 +46,22 @@ it('a short hang of the disk rejects no writes; during a longer one the limit st
   const look = (waitedMs: number, answeredBytes: number) =>
     limit.adjust({ waitedMs, heldBytes: 5 * mebibyte, answeredBytes, elapsedMs: lookMs });
   look(5, 2 * mebibyte);
-  for (let waitedMs = lookMs; waitedMs <= 2000; waitedMs += lookMs) look(waitedMs, 0);
+  for (let waitedMs = lookMs; waitedMs <= 5000; waitedMs += lookMs) look(waitedMs, 0);
   expect(limit.bytes).toBe(backlogBytesMax);
-  look(2500, 0);
+  look(5500, 0);
   expect(limit.bytes).toBe(8 * mebibyte);
   for (let at = 0; at < 4; at++) look(5, 10_000);
   expect(limit.bytes).toBe(backlogBytesMax);
+});
+
+it('the writes that pile up during an election are all accepted, also while they are worked off', () => {
+  const limit = new BacklogLimit(backlogBytesMax);
+  const bytesPerLook = 1.5 * mebibyte;
+  let heldBytes = 0;
+  for (let look = 1; heldBytes >= 0; look++) {
+    const answeredBytes = look <= 7 ? 0 : 2 * bytesPerLook;
+    heldBytes += bytesPerLook - answeredBytes;
+    limit.adjust({ waitedMs: (heldBytes / bytesPerLook) * lookMs, heldBytes, answeredBytes, elapsedMs: lookMs });
+    expect(limit.bytes).toBe(backlogBytesMax);
+  }
 });

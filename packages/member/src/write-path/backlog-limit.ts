@@ -4,6 +4,12 @@
  */
 const waitMsMax = 2000;
 
+/**
+ * The same after a pause, such as an election. Writes that pile up meanwhile are no sign of overload, and most are
+ * answered before they time out, which takes seven seconds by default.
+ */
+const pauseMsMax = 5000;
+
 /** The expected wait is only taken into account once a write has waited this long, in milliseconds. */
 const waitMsNoticed = 500;
 
@@ -32,6 +38,8 @@ export class BacklogLimit {
   bytes: number;
   #bytesPerMs = 0;
   #silentMs = 0;
+  /** Whether the backlog began with, or went through, an interval in which no write was answered. */
+  #hasPaused = false;
 
   constructor(bytesMax: number) {
     this.bytesMax = bytesMax;
@@ -46,8 +54,12 @@ export class BacklogLimit {
       this.#bytesPerMs = this.#bytesPerMs === 0 ? latest : (this.#bytesPerMs + latest) / 2;
       this.#silentMs = 0;
     }
+    if (answeredBytes === 0) this.#hasPaused = true;
+    else if (waitedMs < waitMsNoticed) this.#hasPaused = false;
     const expectedMs = this.#bytesPerMs === 0 ? 0 : heldBytes / this.#bytesPerMs;
-    if (waitedMs > waitMsMax || (waitedMs > waitMsNoticed && expectedMs > waitMsMax)) {
+    const isSlow = waitedMs > waitMsMax || (waitedMs > waitMsNoticed && expectedMs > waitMsMax);
+    if (this.#hasPaused ? waitedMs > pauseMsMax : isSlow) {
+      this.#hasPaused &&= answeredBytes === 0;
       this.bytes = Math.min(this.bytesMax, Math.max(backlogBytesMin, this.#bytesPerMs * waitMsMax));
     } else if (waitedMs < waitMsMax / 2) {
       this.bytes = Math.min(this.bytesMax, 2 * this.bytes);
@@ -59,5 +71,6 @@ export class BacklogLimit {
     this.bytes = this.bytesMax;
     this.#bytesPerMs = 0;
     this.#silentMs = 0;
+    this.#hasPaused = false;
   }
 }
