@@ -94,8 +94,8 @@ export class StoreState {
   }
 
   /**
-   * Brings the versions that the first keys of a range have at a revision into memory. `withLatest`: also those that are
-   * still the latest. Returns undefined if they are in memory.
+   * Brings the versions that the first keys of a range have at a revision into memory. `withLatest`: also those that
+   * are still the latest. Returns undefined if they are in memory.
    */
   fetchVersions(
     start: Uint8Array,

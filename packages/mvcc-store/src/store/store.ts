@@ -1,4 +1,4 @@
-import { type Clock, type Logger, silentLogger } from '@quorate/ports';
+import type { Clock } from '@quorate/ports';
 import {
   type DeleteRangeRequest,
   type PutRequest,
@@ -9,8 +9,8 @@ import {
 } from '@quorate/protocol';
 import { type Account, allAtOnce, type HeldBytes, Sharing, type Slices } from '@quorate/sharing';
 import type { Backend } from '../backend/backend.ts';
-import { Compactor } from '../compaction/compactor.ts';
-import { type CompactionHash, readCompactMarks } from '../compaction/past-compactions.ts';
+import type { Compactor } from '../compaction/compactor.ts';
+import type { CompactionHash } from '../compaction/past-compactions.ts';
 import { type DatabaseHash, hashDatabase } from '../hash/hash-database.ts';
 import { hashKv } from '../hash/hash-kv.ts';
 import { HashQueue } from '../hash/hash-queue.ts';
@@ -20,7 +20,7 @@ import type { StreamContext, StreamedResponse } from '../range/streamed-response
 import { RestoredKeys } from '../restore/restored-keys.ts';
 import type { AnswerHeader } from '../result/encode-response.ts';
 import type { DeleteRangeResult, HashKvResult, PutResult, RangeResult, TxnResult } from '../result/results.ts';
-import { StoreState } from '../state/store-state.ts';
+import type { StoreState } from '../state/store-state.ts';
 import { StoreError } from '../store-error.ts';
 import { keyBytes } from '../tree-index/key-text.ts';
 import type { TreeIndex } from '../tree-index/tree-index.ts';
@@ -32,15 +32,8 @@ import { requireMemoryToDelete } from '../write/deletion-memory.ts';
 import { interruption } from '../write/interruption.ts';
 import { type ChangeListener, Writing } from '../write/writing.ts';
 import { CountingStoreCounters, type StoreCounters } from './store-counters.ts';
-import {
-  compactionBatchMaxDefault,
-  compactionPauseMsDefault,
-  deletionBatchMaxDefault,
-  type LeaseKeeper,
-  noLeases,
-  type StoreOptions,
-  valueCacheBytesMaxDefault,
-} from './store-options.ts';
+import { loadState } from './load-state.ts';
+import { deletionBatchMaxDefault, type LeaseKeeper, noLeases, type StoreOptions } from './store-options.ts';
 
 /**
  * The versioned key-value store, with the same revisions and history as etcd's. Requests for a few keys are synchronous
@@ -54,7 +47,6 @@ export class Store {
   readonly sharing: Sharing;
   readonly #options: StoreOptions;
   readonly #clock: Clock;
-  readonly #logger: Logger;
   readonly #leases: LeaseKeeper;
   readonly #counters = new CountingStoreCounters();
   readonly #changeListeners: ChangeListener[] = [];
@@ -69,11 +61,8 @@ export class Store {
     this.#options = options;
     this.#clock = options.clock;
     this.sharing = sharing;
-    this.#logger = options.logger ?? silentLogger;
     this.#leases = options.leases ?? noLeases;
-    this.#state = this.#newState(options.backend, restored, index);
-    this.#compactor = this.#newCompactor(this.#state);
-    this.#resume(this.#state, this.#compactor, restored);
+    [this.#state, this.#compactor] = loadState(options, sharing.turns, this.#counters, restored, index);
   }
 
   /**
@@ -348,12 +337,10 @@ export class Store {
   async restore(backend: Backend, restored?: RestoredKeys): Promise<void> {
     const pace = this.sharing.turns.pace();
     const keys = restored ?? (await RestoredKeys.scan(backend, this.#clock, pace));
-    const state = this.#newState(backend, keys, await keys.buildIndex(this.#clock, pace));
-    const compactor = this.#newCompactor(state);
-    this.#resume(state, compactor, keys);
+    const index = await keys.buildIndex(this.#clock, pace);
     const [oldState, oldCompactor] = [this.#state, this.#compactor];
-    this.#state = state;
-    this.#compactor = compactor;
+    const options = { ...this.#options, backend };
+    [this.#state, this.#compactor] = loadState(options, this.sharing.turns, this.#counters, keys, index);
     for (const listener of this.#restoreListeners) listener();
     await Promise.all([oldCompactor.stop(), oldState.pins.noneBelow(Number.POSITIVE_INFINITY)]);
   }
@@ -404,21 +391,6 @@ export class Store {
     if (this.#isClosed || isAbandoned()) throw new StoreError('closed');
   }
 
-  #resume(state: StoreState, compactor: Compactor, { leases }: RestoredKeys): void {
-    this.#attachLeases(leases);
-    const { scheduled = 0 } = readCompactMarks(state.backend);
-    if (scheduled <= state.compactRevision || scheduled === 0) return;
-    this.#logger.info('resume scheduled compaction', { compactRevision: scheduled });
-    compactor.schedule(scheduled).catch(() => {});
-  }
-
-  #attachLeases(leases: ReadonlyMap<string, bigint>): void {
-    for (const [key, lease] of leases) {
-      if (this.#leases.has(lease)) this.#leases.attach(lease, key);
-      else this.#logger.error('a key belongs to a lease that does not exist', { key, lease });
-    }
-  }
-
   /** Runs a request that has been checked, in slices. The generator returns the result. */
   *#write<Result>(run: (writing: Writing) => Generator<void, Result>): Generator<void, Result> {
     const writing = this.#beginWriting();
@@ -455,27 +427,6 @@ export class Store {
     this.#state.revision = revision;
     failpoints?.passes?.('afterWritebackBuf');
     for (const listener of this.#changeListeners) listener(revision, changes);
-  }
-
-  #newState(backend: Backend, { revision }: RestoredKeys, index: TreeIndex): StoreState {
-    const state = new StoreState(backend, index, this.#options.valueCacheBytesMax ?? valueCacheBytesMaxDefault);
-    const { scheduled = 0, finished = -1 } = readCompactMarks(backend);
-    state.compactRevision = finished;
-    // The revision must not go backwards, even if a compaction removed the newest record because it was a tombstone.
-    state.revision = Math.max(revision, finished, scheduled);
-    return state;
-  }
-
-  #newCompactor(state: StoreState): Compactor {
-    return new Compactor(state, {
-      clock: this.#clock,
-      turns: this.sharing.turns,
-      logger: this.#logger,
-      failpoints: this.#options.failpoints,
-      counters: this.#counters,
-      batchMax: this.#options.compactionBatchMax ?? compactionBatchMaxDefault,
-      pauseMs: this.#options.compactionPauseMs ?? compactionPauseMsDefault,
-    });
   }
 }
 

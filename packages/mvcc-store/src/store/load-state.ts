@@ -1,0 +1,43 @@
+import { silentLogger } from '@quorate/ports';
+import type { Turns } from '@quorate/sharing';
+import { Compactor } from '../compaction/compactor.ts';
+import { readCompactMarks } from '../compaction/past-compactions.ts';
+import type { RestoredKeys } from '../restore/restored-keys.ts';
+import { StoreState } from '../state/store-state.ts';
+import type { TreeIndex } from '../tree-index/tree-index.ts';
+import type { CountingStoreCounters } from './store-counters.ts';
+import {
+  compactionBatchMaxDefault,
+  compactionPauseMsDefault,
+  noLeases,
+  type StoreOptions,
+  valueCacheBytesMaxDefault,
+} from './store-options.ts';
+
+/** Builds the state of the database in `options`, attaches its keys to leases, and resumes its compaction. */
+export function loadState(
+  options: StoreOptions,
+  turns: Turns,
+  counters: CountingStoreCounters,
+  restored: RestoredKeys,
+  index: TreeIndex,
+): [StoreState, Compactor] {
+  const { backend, clock, failpoints, leases = noLeases, logger = silentLogger } = options;
+  const state = new StoreState(backend, index, options.valueCacheBytesMax ?? valueCacheBytesMaxDefault);
+  const { scheduled = 0, finished = -1 } = readCompactMarks(backend);
+  state.compactRevision = finished;
+  // The revision must not go backwards, even if a compaction removed the newest record because it was a tombstone.
+  state.revision = Math.max(restored.revision, finished, scheduled);
+  for (const [key, lease] of restored.leases) {
+    if (leases.has(lease)) leases.attach(lease, key);
+    else logger.error('a key belongs to a lease that does not exist', { key, lease });
+  }
+  const batchMax = options.compactionBatchMax ?? compactionBatchMaxDefault;
+  const pauseMs = options.compactionPauseMs ?? compactionPauseMsDefault;
+  const compactor = new Compactor(state, { clock, turns, logger, failpoints, counters, batchMax, pauseMs });
+  if (scheduled > finished && scheduled !== 0) {
+    logger.info('resume scheduled compaction', { compactRevision: scheduled });
+    compactor.schedule(scheduled).catch(() => {});
+  }
+  return [state, compactor];
+}
