@@ -29,6 +29,7 @@ export type {
   OperationResult,
   PutResult,
   RangeResult,
+  StreamedResult,
   TxnResult,
 } from './result/results.ts';
 export { Store } from './store/store.ts';

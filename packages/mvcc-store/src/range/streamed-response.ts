@@ -4,6 +4,7 @@ import { allocateAnswer } from '../result/allocate-answer.ts';
 import { delimitedSize, writeDelimited } from '../result/delimited.ts';
 import { type AnswerHeader, encodeRangeResponse, encodeTxnResponse, rangeFrame } from '../result/encode-response.ts';
 import { rangeKvsTag } from '../result/packed-versions.ts';
+import type { StreamedResult } from '../result/results.ts';
 import type { StoreState } from '../state/store-state.ts';
 import { StoreError } from '../store-error.ts';
 import { requireSendable } from './answer-size.ts';
@@ -29,12 +30,9 @@ export interface StreamContext {
  * Until the last chunk is read, it pins its revision. It holds no page and no transaction, so only a compaction beyond
  * that revision has to wait. If the client stalls meanwhile, or takes too long, the response fails with `compacted`.
  */
-export class StreamedResponse {
-  /** The bytes of the encoded response. */
+export class StreamedResponse implements StreamedResult {
   readonly length: number;
-  /** The same response without its versions, for logs. */
   readonly summary: Uint8Array;
-  /** The number of versions in each range. */
   readonly versions: readonly number[];
   readonly #context: StreamContext;
   /** What is left to read, the next one last. */
@@ -103,10 +101,6 @@ export class StreamedResponse {
     this.#unpin = state.pins.pin(this.#revision, this.#onAwaited);
   }
 
-  /**
-   * The next chunk, in consecutive parts; undefined after the last one. Call it when the client has taken the previous
-   * chunk. Rejects with `compacted`, `closed` or `corrupt`.
-   */
   async read(): Promise<readonly Uint8Array[] | undefined> {
     try {
       if (this.#unreadBytes === 0) {
@@ -123,7 +117,6 @@ export class StreamedResponse {
     }
   }
 
-  /** Releases everything. Call it unless `read` has rejected or returned undefined. */
   close(): void {
     this.#end('closed');
     this.#chunks.close();

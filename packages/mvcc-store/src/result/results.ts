@@ -20,6 +20,23 @@ export interface RangeResult {
   readonly packed?: PackedVersions;
 }
 
+/** An encoded response whose length is known, and whose bytes are read from the database in chunks. */
+export interface StreamedResult {
+  /** The bytes of all chunks together. */
+  readonly length: number;
+  /** The same response without its versions, for logs. */
+  readonly summary: Uint8Array;
+  /** The number of versions in each range. */
+  readonly versions: readonly number[];
+  /**
+   * The next chunk, in consecutive parts; undefined after the last one. Call it when the client has taken the previous
+   * chunk. Rejects with `compacted`, `closed` or `corrupt`.
+   */
+  read(): Promise<readonly Uint8Array[] | undefined>;
+  /** Releases everything. Call it unless `read` has rejected or returned undefined. */
+  close(): void;
+}
+
 export interface PutResult {
   /** The revision of the put. */
   readonly revision: number;

@@ -16,10 +16,17 @@ import { hashKv } from '../hash/hash-kv.ts';
 import { HashQueue } from '../hash/hash-queue.ts';
 import { requireSendableDeletion } from '../range/answer-size.ts';
 import { rangeInSlices, rangeNow, scanInSlices, scanOrStream } from '../range/range.ts';
-import type { StreamContext, StreamedResponse } from '../range/streamed-response.ts';
+import type { StreamContext } from '../range/streamed-response.ts';
 import { RestoredKeys } from '../restore/restored-keys.ts';
 import type { AnswerHeader } from '../result/encode-response.ts';
-import type { DeleteRangeResult, HashKvResult, PutResult, RangeResult, TxnResult } from '../result/results.ts';
+import type {
+  DeleteRangeResult,
+  HashKvResult,
+  PutResult,
+  RangeResult,
+  StreamedResult,
+  TxnResult,
+} from '../result/results.ts';
 import type { StoreState } from '../state/store-state.ts';
 import { StoreError } from '../store-error.ts';
 import { keyBytes } from '../tree-index/key-text.ts';
@@ -31,8 +38,8 @@ import { applyDeleteRange, applyPut, requireKeyToKeep, requireLease } from '../w
 import { requireMemoryToDelete } from '../write/deletion-memory.ts';
 import { interruption } from '../write/interruption.ts';
 import { type ChangeListener, Writing } from '../write/writing.ts';
-import { CountingStoreCounters, type StoreCounters } from './store-counters.ts';
 import { loadState } from './load-state.ts';
+import { CountingStoreCounters, type StoreCounters } from './store-counters.ts';
 import { deletionBatchMaxDefault, type LeaseKeeper, noLeases, type StoreOptions } from './store-options.ts';
 
 /**
@@ -138,7 +145,7 @@ export class Store {
     header: AnswerHeader,
     isAbandoned: () => boolean = neverAbandoned,
     account?: Account,
-  ): RangeResult | Promise<RangeResult | StreamedResponse> | StreamedResponse {
+  ): RangeResult | Promise<RangeResult | StreamedResult> | StreamedResult {
     this.#counters.ranges++;
     const requireWanted = () => this.#requireWanted(isAbandoned);
     return rangeInSlices(this.#state, request, this.sharing.reads, account, requireWanted, (scan, held, state) =>
@@ -223,7 +230,7 @@ export class Store {
     header: AnswerHeader,
     isAbandoned: () => boolean = neverAbandoned,
     account?: Account,
-  ): TxnResult | StreamedResponse | Promise<TxnResult | StreamedResponse> {
+  ): TxnResult | StreamedResult | Promise<TxnResult | StreamedResult> {
     const read = (held: HeldBytes) => this.#readTxn(request, held, true, this.#streamContext(header, held.account));
     return this.sharing.reads.run(read, account, () => this.#requireWanted(isAbandoned));
   }
@@ -233,7 +240,7 @@ export class Store {
     held: HeldBytes,
     packs: boolean,
     stream: StreamContext | undefined,
-  ): Slices<TxnResult | StreamedResponse> {
+  ): Slices<TxnResult | StreamedResult> {
     const fetched = fetchCompared(this.#state, request);
     if (fetched) yield fetched;
     // The comparisons look at the latest version of each key, which a large write may be changing.

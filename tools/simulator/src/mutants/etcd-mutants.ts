@@ -143,9 +143,9 @@ export const etcdMutants: readonly Mutant[] = [
     known: 'etcd #17780',
     edits: [
       {
-        file: 'packages/mvcc-store/src/store/store.ts',
-        find: 'state.revision = Math.max(revision, finished, scheduled);',
-        replace: 'state.revision = revision;',
+        file: 'packages/mvcc-store/src/store/load-state.ts',
+        find: 'state.revision = Math.max(restored.revision, finished, scheduled);',
+        replace: 'state.revision = restored.revision;',
       },
       {
         file: 'packages/mvcc-store/src/tree-index/key-entries.ts',

@@ -18,6 +18,7 @@ import {
   type RangeResult,
   rangeResponseInSlices,
   rangeResponseParts,
+  type StreamedResult,
   type TxnResult,
   txnAnswer,
 } from '@quorate/mvcc-store';
@@ -38,9 +39,6 @@ import { ReadTimes } from './read-times.ts';
 const joinedBytesMax = 64 * 1024;
 
 type Response = EncodedMessage | StreamedMessage;
-
-/** A large response, with the number of versions in each of its ranges. */
-type Streamed = StreamedMessage & { readonly versions: readonly number[] };
 
 /** A member's keys and values: reads from its store, writes through the log. */
 export class MemberKvBackend implements KvBackend {
@@ -133,7 +131,7 @@ export class MemberKvBackend implements KvBackend {
   #answerRange(
     request: RangeRequest,
     caller: Caller,
-    result: RangeResult | Streamed,
+    result: RangeResult | StreamedResult,
     startedMs: number,
     readMs: number,
     call: Call,
@@ -146,14 +144,19 @@ export class MemberKvBackend implements KvBackend {
     return answer.then((later) => this.#rangeAnswered(request, result, later, startedMs));
   }
 
-  #rangeAnswered(request: RangeRequest, result: RangeResult | Streamed, answer: Response, startedMs: number): Response {
+  #rangeAnswered(
+    request: RangeRequest,
+    result: RangeResult | StreamedResult,
+    answer: Response,
+    startedMs: number,
+  ): Response {
     if (this.#times.ended('range', startedMs, true)) {
       this.#times.reportAnswered('range', startedMs, request, bytesOf(answer), countsOf(result));
     }
     return answer;
   }
 
-  #requireCurrent(caller: Caller, result: RangeResult | TxnResult | Streamed): void {
+  #requireCurrent(caller: Caller, result: RangeResult | TxnResult | StreamedResult): void {
     try {
       this.#member.admission.permissions.requireCurrent(caller);
     } catch (error) {
@@ -297,7 +300,7 @@ function bytesOf(response: Response): number {
 }
 
 /** The number of keys in each range, in etcd's wording. */
-function countsOf(result: RangeResult | TxnResult | Streamed): string {
+function countsOf(result: RangeResult | TxnResult | StreamedResult): string {
   if ('read' in result) return result.versions.map((count) => `range_response_count:${count}`).join(' ');
   if ('kvs' in result) return `range_response_count:${result.kvs.length + (result.packed?.length ?? 0)}`;
   return result.responses.map((response) => (response.case === 'range' ? countsOf(response.value) : '')).join(' ');
