@@ -28,7 +28,7 @@ try {
 process.exit();
 
 async function main(options: BenchOptions): Promise<void> {
-  await checkH2load();
+  if (options.ceiling || options.scenarios.some(({ kind }) => kind !== 'kubernetes')) await checkH2load();
   if (options.ceiling) {
     say(await runCeiling(options));
     return;

@@ -5,6 +5,7 @@ import { memoryText, millisText, rateText } from './report/number-text.ts';
 import { measureBulk } from './scenarios/measure-bulk.ts';
 import { measureElection } from './scenarios/measure-election.ts';
 import { measureIdle } from './scenarios/measure-idle.ts';
+import { measureKubernetes } from './scenarios/measure-kubernetes.ts';
 import { prepare, runShape } from './scenarios/run-scenario.ts';
 import type { Scenario } from './scenarios/scenario.ts';
 import { type Shape, shapeName } from './scenarios/shape.ts';
@@ -64,6 +65,11 @@ async function* runTurn(
     yield { kind: 'idle', ...about, ...(await measureIdle(options.idle, start)) };
     return;
   }
+  if (scenario.kind === 'kubernetes') {
+    const figures = await measureKubernetes(program.program, firstPorts[program.side], options);
+    yield { kind: 'kubernetes', ...about, figures };
+    return;
+  }
   const cluster = await start();
   try {
     if (scenario.kind === 'bulk') {
@@ -99,6 +105,8 @@ function lineOf(measurement: Measurement, { rounds }: BenchOptions): string {
   switch (measurement.kind) {
     case 'load':
       return `${head}  ${loadLine(measurement)}`;
+    case 'kubernetes':
+      return `${head}  pods created in ${measurement.figures['load/seconds']?.toFixed(1)} s`;
     case 'bulk':
       return `${head}  ${rateText(measurement.putsPerSecond)} puts/s, restart ${measurement.restartSeconds.toFixed(1)} s`;
     case 'idle':

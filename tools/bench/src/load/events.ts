@@ -1,17 +1,13 @@
-import { execFile } from 'node:child_process';
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { promisify } from 'node:util';
 import { removeAtEnd } from '../process/clean-up.ts';
 import { runProcess } from '../process/run-process.ts';
 import type { ClientUrl } from '../servers/etcd-call.ts';
 import { loadResultOf } from './generator.ts';
+import { buildGoProgram } from './go-program.ts';
 import type { LoadPlan } from './h2load.ts';
 import { LoadError, type LoadResult } from './load-result.ts';
-
-const source = fileURLToPath(new URL('../../events', import.meta.url));
 
 /** Puts a second. Random keys must not be written faster than either server can sync them. */
 const rates = { same: 5, own: 500 };
@@ -27,10 +23,7 @@ export async function runEvents(
   const directory = mkdtempSync(join(tmpdir(), 'quorate-bench-events-'));
   const remove = removeAtEnd(directory);
   try {
-    const program = join(directory, 'events');
-    await promisify(execFile)('go', ['build', '-C', source, '-o', program, '.']).catch((error: Error) => {
-      throw new LoadError(`the loads "events" need Go: ${error.message}`);
-    });
+    const program = await buildGoProgram('events', directory);
     const options = [`-port=${port}`, `-connections=${shape.connections}`, `-own=${keys === 'own'}`];
     const times = [`-rate=${rates[keys]}`, `-warm-up=${warmUpSeconds}s`, `-duration=${seconds}s`];
     return loadResultOf(`events, ${keys}`, await runProcess(program, [...options, ...times], { cpus }));

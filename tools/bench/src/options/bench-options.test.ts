@@ -25,6 +25,7 @@ describe('the command line of the benchmark', () => {
       'neighbours',
       'watch',
       'cluster-put',
+      'kubernetes',
       'bulk',
     ]);
   });

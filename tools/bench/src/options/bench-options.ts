@@ -20,6 +20,13 @@ export interface BenchOptions {
   readonly keys: number;
   /** The number of keys in the bulk load. */
   readonly bulkKeys: number;
+  /** The number and size of pods in Kubernetes' load. */
+  readonly pods: number;
+  readonly podBytes: number;
+  /** Its phases, separated by commas. All of them if undefined. */
+  readonly phases: string | undefined;
+  /** The length of those phases that do not end by themselves. */
+  readonly phaseSeconds: number;
   readonly members: 1 | 3;
   readonly tls: boolean;
   /** How many idle connections, idle watch streams, and connections that watch to open. 0 skips these loads. */
@@ -47,10 +54,14 @@ export const usage = `Measures Quorate beside etcd with the same loads.
                          or their first words (put, range)
   --shapes C×S[,C×S]     connections × streams (default: 1x1,10x10,10x100,100x10)
   --rounds N             how often everything is repeated, on fresh servers (default: 3)
-  --seconds N            how long each load is measured (default: 5), after a warm-up of 1 s
+  --seconds N            how long each load is measured (default: 5, in "kubernetes" 15), after a warm-up
   --quick                one round of 1 s, with the smallest and the largest shape
   --keys N               keys of the loads over many keys (default: 100000)
   --bulk-keys N          keys of the load "bulk" (default: 1000000; with --quick 100000)
+  --pods N               pods of the load "kubernetes", which needs Go (default: 50000; with --quick 5000)
+  --pod-bytes N          the size of each (default: 10000)
+  --phases NAME[,NAME]   its phases: steady, compact, lists, defrag, restart, replace, failover, most-pods, most-leases
+                         (default: all; with --quick steady,lists,most-pods)
   --members 1|3          members of each cluster (default: 1)
   --tls                  clients speak TLS
   --idle N               also measures memory with N idle connections and N idle watch streams, and the delay of
@@ -83,6 +94,10 @@ export function parseOptions(argv: readonly string[]): BenchOptions | undefined 
     shapes: (values.shapes ?? (quick ? '1x1,100x10' : '1x1,10x10,10x100,100x10')).split(',').map(parseShape),
     keys: count('--keys', values.keys ?? '100000'),
     bulkKeys: count('--bulk-keys', values['bulk-keys'] ?? (quick ? '100000' : '1000000')),
+    pods: count('--pods', values.pods ?? (quick ? '5000' : '50000')),
+    podBytes: count('--pod-bytes', values['pod-bytes'] ?? '10000'),
+    phases: values.phases ?? (quick ? 'steady,lists,most-pods' : undefined),
+    phaseSeconds: Math.ceil(duration('--seconds', values.seconds ?? (quick ? '3' : '15'))),
     members,
     tls: values.tls === true,
     idle,
@@ -107,6 +122,9 @@ function parse(argv: readonly string[]) {
         quick: { type: 'boolean' },
         keys: { type: 'string' },
         'bulk-keys': { type: 'string' },
+        pods: { type: 'string' },
+        'pod-bytes': { type: 'string' },
+        phases: { type: 'string' },
         members: { type: 'string' },
         tls: { type: 'boolean' },
         idle: { type: 'string' },

@@ -2,6 +2,7 @@ import type { LoadResult } from '../load/load-result.ts';
 import type { BulkFigures } from '../scenarios/measure-bulk.ts';
 import type { ElectionTime } from '../scenarios/measure-election.ts';
 import type { IdleMemory } from '../scenarios/measure-idle.ts';
+import type { KubernetesFigures } from '../scenarios/measure-kubernetes.ts';
 import type { ServerUse } from '../scenarios/run-scenario.ts';
 import type { SideName } from '../servers/server-program.ts';
 
@@ -20,6 +21,7 @@ export type LoadMeasurement = MeasurementBase & { readonly kind: 'load'; readonl
 /** The possible results of a benchmark step. */
 export type Measurement =
   | LoadMeasurement
+  | (MeasurementBase & { readonly kind: 'kubernetes'; readonly figures: KubernetesFigures })
   | (MeasurementBase & { readonly kind: 'bulk' } & BulkFigures)
   | (MeasurementBase & { readonly kind: 'idle' } & IdleMemory)
   | (MeasurementBase & { readonly kind: 'election' } & ElectionTime);

@@ -2,6 +2,7 @@ import type { BulkFigures } from '../scenarios/measure-bulk.ts';
 import { allScenarios } from '../scenarios/scenario.ts';
 import type { SideName } from '../servers/server-program.ts';
 import { median } from '../statistics/median.ts';
+import { kubernetesTable } from './kubernetes-table.ts';
 import type { Measurement } from './measurement.ts';
 import { memoryText, millisText, rateText, ratioText } from './number-text.ts';
 import { type SummaryRow, summarize } from './summary.ts';
@@ -16,6 +17,7 @@ const generatorBusy = 0.9;
 export function summaryText(measurements: readonly Measurement[]): string {
   return [
     loadTable(summarize(measurements)),
+    kubernetesTable(measurements),
     bulkTable(measurements),
     idleTable(measurements),
     electionTable(measurements),

@@ -116,6 +116,7 @@ function runLoad(
     case 'bulk':
     case 'idle':
     case 'election':
+    case 'kubernetes':
       throw new Error(`${scenario.name} has no shapes`);
   }
 }

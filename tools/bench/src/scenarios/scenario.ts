@@ -1,7 +1,7 @@
 import type { Shape } from './shape.ts';
 
 /** h2load runs the loads that always send the same request. This package's generator runs the others. */
-export type ScenarioKind = 'fixed' | 'generated' | 'watch' | 'events' | 'bulk' | 'idle' | 'election';
+export type ScenarioKind = 'fixed' | 'generated' | 'watch' | 'events' | 'bulk' | 'idle' | 'election' | 'kubernetes';
 
 /** The request that a fixed load repeats. */
 export type FixedRequest = 'put' | 'range-linearizable' | 'range-serializable';
@@ -35,7 +35,7 @@ export type Scenario = ScenarioBase &
     | { readonly kind: 'generated'; readonly work: GeneratedWork }
     /** Connections with one watch each, on the same key or each on its own. */
     | { readonly kind: 'events'; readonly keys: 'same' | 'own' }
-    | { readonly kind: 'watch' | 'bulk' | 'idle' | 'election' }
+    | { readonly kind: 'watch' | 'bulk' | 'idle' | 'election' | 'kubernetes' }
   );
 
 /**
@@ -109,6 +109,7 @@ export const allScenarios: readonly Scenario[] = [
     warmUpSeconds: 6,
     filled: false,
   },
+  { name: 'kubernetes', title: 'Kubernetes’ load', kind: 'kubernetes', membersMin: 1, filled: false },
   { name: 'bulk', title: 'bulk txns, restart', kind: 'bulk', membersMin: 1, filled: false },
   { name: 'election', title: 'election after the leader’s kill', kind: 'election', membersMin: 3, filled: false },
   {

@@ -1,0 +1,231 @@
+// This program runs the store's share of a large Kubernetes cluster on any etcd binary: members with mutual TLS on loopback, three API
+// servers with their watches, guarded updates of pods and node leases, consistent reads, compactions and full lists.
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"flag"
+	"fmt"
+	"maps"
+	"os"
+	"runtime"
+	"runtime/debug"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	clientv3 "go.etcd.io/etcd/client/v3"
+)
+
+const allPhases = "steady,compact,lists,defrag,restart,replace,failover,most-pods,most-leases"
+
+var (
+	bin       = flag.String("bin", "", "the server's program")
+	dir       = flag.String("dir", "", "an empty folder for data and logs")
+	extra     = flag.String("flags", "", "more flags for the members")
+	port      = flag.Int("port", 25100, "the first of 30 ports")
+	size      = flag.Int("members", 3, "members")
+	pods      = flag.Int("pods", 50000, "pods")
+	podBytes  = flag.Int("pod-bytes", 10000, "size of a pod")
+	podRate   = flag.Float64("pod-rate", 100, "updates of pods a second")
+	leaseRate = flag.Float64("lease-rate", 200, "updates of node leases a second")
+	seconds   = flag.Int("seconds", 15, "length of a phase")
+	phases    = flag.String("phases", allPhases, "what to run after the load")
+	out       = flag.String("json", "", "file for the figures")
+)
+
+var figures = map[string]float64{}
+
+// measure runs one phase and prints what clients saw and what the members used.
+func measure(c *cluster, name string, phase func()) {
+	before, peak := map[int]usage{}, 0.0
+	for _, m := range c.members {
+		before[m.cmd.Process.Pid] = usageOf(m.cmd.Process.Pid)
+	}
+	own, term, disk := usageOf(os.Getpid()), c.status(c.members[0]).RaftTerm, written()
+	seen.take()
+	start, done := time.Now(), make(chan struct{})
+	go func() { phase(); close(done) }()
+	for running := true; running; {
+		select {
+		case <-done:
+			running = false
+		case <-time.After(100 * time.Millisecond):
+		}
+		for _, m := range c.members {
+			peak = max(peak, usageOf(m.cmd.Process.Pid).anonymous)
+		}
+	}
+	took := time.Since(start).Seconds()
+	ms, errors := seen.take()
+	var all usage
+	disk = written() - disk
+	for _, m := range c.members {
+		now, then := usageOf(m.cmd.Process.Pid), before[m.cmd.Process.Pid]
+		all.cpu += now.cpu - then.cpu
+		all.mainThread = max(all.mainThread, now.mainThread-then.mainThread)
+	}
+	status, failed := c.status(c.members[0]), 0
+	fmt.Printf("%s: %.1f s; members %.2f cores (busiest main thread %.2f), generator %.2f; written %.0f MB/s; peak %.0f MB; database %d MB; elections %d\n", name, took,
+		all.cpu/took, all.mainThread/took, (usageOf(os.Getpid()).cpu-own.cpu)/took, disk/took, peak, status.DbSize/1e6, status.RaftTerm-term)
+	for _, what := range slices.Sorted(maps.Keys(ms)) {
+		v := ms[what]
+		fmt.Printf("    %-16s %7.0f/s  median %7.1f  p99 %8.1f  max %8.1f ms\n", what, float64(len(v))/took, v[len(v)/2], v[len(v)*99/100], v[len(v)-1])
+		figures[name+"/"+what+"/rate"], figures[name+"/"+what+"/median"], figures[name+"/"+what+"/p99"] = float64(len(v))/took, v[len(v)/2], v[len(v)*99/100]
+		figures[name+"/"+what+"/cpu"] = all.cpu * 1000 / float64(len(v))
+	}
+	for what, n := range errors {
+		fmt.Printf("    FAILED %d × %s\n", n, what)
+		failed += n
+	}
+	for what, v := range map[string]float64{"seconds": took, "cores": all.cpu / took, "peak": peak, "written": disk / took, "failed": float64(failed), "elections": float64(status.RaftTerm - term)} {
+		figures[name+"/"+what] = v
+	}
+}
+
+func main() {
+	flag.Parse()
+	for _, name := range strings.Split(*phases, ",") {
+		if !slices.Contains(strings.Split(allPhases, ","), name) {
+			fmt.Fprintf(os.Stderr, "no phase %q; there are %s\n", name, allPhases)
+			os.Exit(2)
+		}
+	}
+	runtime.LockOSThread() // the members die with the thread that started them
+	debug.SetGCPercent(400)
+	must(0, os.MkdirAll(*dir, 0o700))
+	c := &cluster{bin: *bin, dir: *dir, extra: strings.Fields(*extra), tls: certificates(*dir)}
+	for i := range *size {
+		c.members = append(c.members, &member{n: i, port: *port + 3*i})
+	}
+	starts := make(chan func())
+	start := func(m *member, state string) {
+		ok := make(chan bool)
+		starts <- func() { c.start(m, state); close(ok) }
+		<-ok
+	}
+	go func() { defer close(starts); run(c, start) }()
+	for f := range starts {
+		f()
+	}
+	for _, m := range c.members {
+		m.kill()
+	}
+	if *out != "" {
+		os.WriteFile(*out, must(json.Marshal(figures)), 0o644)
+	}
+}
+
+func run(c *cluster, start func(*member, string)) {
+	for _, m := range c.members {
+		start(m, "new")
+	}
+	for _, m := range c.members {
+		if !c.serves(m, time.Minute) {
+			panic("a member does not start")
+		}
+	}
+	newKind := func(name string, count, bytes int) *kind {
+		k := &kind{name: name, prefix: "/registry/" + name + "s/", size: bytes, revisions: make([]atomic.Int64, count), watched: make([]atomic.Int64, 3)}
+		for range 3 {
+			k.clients = append(k.clients, c.dial(c.members...))
+		}
+		return k
+	}
+	pod, lease := newKind("pod", *pods, *podBytes), newKind("lease", 5000, 485)
+	measure(c, "load", func() {
+		for _, k := range []*kind{pod, lease} {
+			var n atomic.Int64
+			crowd(64, func() bool { return n.Add(1) <= int64(len(k.revisions)) }, k.write)
+		}
+	})
+	for server := range 3 {
+		go pod.watch(bg, server)
+		go lease.watch(bg, server)
+	}
+	admin, length := c.dial(c.members...), time.Duration(*seconds)*time.Second
+	back := func(m *member) {
+		since := time.Now()
+		if !c.serves(m, 10*time.Minute) {
+			panic("a member does not serve after ten minutes")
+		}
+		seen.add("return", since, nil)
+	}
+	crowded := func(k *kind, callers int) {
+		end := time.Now().Add(length)
+		crowd(callers, func() bool { return time.Now().Before(end) }, k.write)
+	}
+	all := map[string]func(){
+		"steady": func() { time.Sleep(length) },
+		"compact": func() {
+			since := time.Now()
+			_, err := admin.Compact(bg, c.status(c.members[0]).Header.Revision-2000, clientv3.WithCompactPhysical())
+			seen.add("compaction", since, err)
+			time.Sleep(2 * time.Second)
+		},
+		"lists": func() {
+			var group sync.WaitGroup
+			for server := range 3 {
+				group.Go(func() { pod.list(server) })
+			}
+			group.Wait()
+		},
+		"defrag": func() {
+			_, follower := c.roles()
+			since := time.Now()
+			_, err := admin.Defragment(bg, follower.url())
+			seen.add("defragment", since, err)
+			time.Sleep(2 * time.Second)
+		},
+		"restart": func() { // away for 10 s
+			_, follower := c.roles()
+			follower.kill()
+			time.Sleep(10 * time.Second)
+			start(follower, "existing")
+			back(follower)
+		},
+		"replace": func() {
+			leader, follower := c.roles()
+			id, client := c.status(follower).Header.MemberId, c.dial(leader)
+			follower.kill()
+			os.RemoveAll(fmt.Sprintf("%s/m%d", c.dir, follower.n))
+			time.Sleep(6 * time.Second)
+			must(client.MemberRemove(bg, id))
+			must(client.MemberAdd(bg, []string{follower.peer()}))
+			start(follower, "existing")
+			back(follower)
+		},
+		"failover": func() {
+			leader, _ := c.roles()
+			leader.kill()
+			time.Sleep(10 * time.Second)
+			start(leader, "existing")
+			back(leader)
+		},
+		"most-pods":   func() { crowded(pod, 128) },
+		"most-leases": func() { crowded(lease, 512) },
+	}
+	for _, name := range strings.Split(*phases, ",") {
+		ctx, stop := context.WithCancel(bg)
+		if !strings.HasPrefix(name, "most-") {
+			go at(ctx, *podRate, pod.write)
+			go at(ctx, *leaseRate, lease.write)
+			go at(ctx, 20, pod.consistentRead)
+		}
+		time.Sleep(2 * time.Second)
+		measure(c, name, all[name])
+		stop()
+		time.Sleep(time.Second)
+	}
+	time.Sleep(3 * time.Second)
+	revision, hashes := c.status(c.members[0]).Header.Revision, map[uint32]bool{}
+	for _, m := range c.members {
+		hashes[must(admin.HashKV(bg, m.url(), revision)).Hash] = true
+	}
+	if len(hashes) != 1 {
+		panic(fmt.Sprintf("the members' hashes differ at revision %d", revision))
+	}
+}

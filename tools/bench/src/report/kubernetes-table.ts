@@ -1,0 +1,50 @@
+import type { KubernetesFigures } from '../scenarios/measure-kubernetes.ts';
+import type { SideName } from '../servers/server-program.ts';
+import { median } from '../statistics/median.ts';
+import type { Measurement } from './measurement.ts';
+import { ratioText } from './number-text.ts';
+import { layOut } from './table.ts';
+
+/** The rows' titles, and the names of the figures that each adds up. */
+const rows: readonly (readonly [title: string, ...names: string[]])[] = [
+  ['pod updates a second, at full load', 'most-pods/pod write/rate'],
+  ['members’ CPU per pod update there, ms', 'most-pods/pod write/cpu'],
+  ['delay of pod events there, p99, ms', 'most-pods/pod event/p99'],
+  ['lease updates a second, at full load', 'most-leases/lease write/rate'],
+  ['members’ CPU per lease update there, ms', 'most-leases/lease write/cpu'],
+  ['members’ CPU at a steady 300 writes/s, cores', 'steady/cores'],
+  ['latency of pod updates there, p99, ms', 'steady/pod write/p99'],
+  ['a member’s anonymous memory there, MiB', 'steady/peak'],
+  ['the same during three full lists, MiB', 'lists/peak'],
+  ['three full lists at once, s', 'lists/seconds'],
+  ['latency of pod updates during a compaction, p99, ms', 'compact/pod write/p99'],
+  ['defragmentation, ms', 'defrag/defragment/median'],
+  ['a member that was down for 10 s serves again, ms', 'restart/return/median'],
+  ['a replaced member serves again, ms', 'replace/return/median'],
+  ['failed requests while all members run', 'steady/failed', 'compact/failed', 'lists/failed', 'defrag/failed'],
+  ['failed requests in a failover', 'failover/failed'],
+];
+
+/** The medians of the rounds under Kubernetes' load. Phases that did not run have no rows. */
+export function kubernetesTable(measurements: readonly Measurement[]): string {
+  const rounds = measurements.filter((measurement) => measurement.kind === 'kubernetes');
+  const lines = rows.flatMap(([title, ...names]) => {
+    const middle = (wanted: SideName) => {
+      const values = rounds.flatMap(({ side, figures }) => (side === wanted ? (sum(figures, names) ?? []) : []));
+      return values.length === 0 ? undefined : median(values);
+    };
+    const [ours, theirs] = [middle('quorate'), middle('etcd')];
+    if (ours === undefined && theirs === undefined) return [];
+    return [[title, text(ours), text(theirs), ratioText(ours !== undefined && theirs ? ours / theirs : undefined)]];
+  });
+  return lines.length === 0 ? '' : layOut([['under Kubernetes’ load', 'quorate', 'etcd', 'ratio'], ...lines], 1);
+}
+
+function sum(figures: KubernetesFigures, names: readonly string[]): number | undefined {
+  const values = names.flatMap((name) => figures[name] ?? []);
+  return values.length === 0 ? undefined : values.reduce((total, value) => total + value);
+}
+
+function text(value: number | undefined): string {
+  return value?.toLocaleString('en', { maximumFractionDigits: value < 10 ? 2 : 0 }) ?? '';
+}

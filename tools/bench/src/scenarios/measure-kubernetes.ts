@@ -1,0 +1,38 @@
+import { mkdtempSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { buildGoProgram } from '../load/go-program.ts';
+import { LoadError } from '../load/load-result.ts';
+import type { BenchOptions } from '../options/bench-options.ts';
+import { removeAtEnd } from '../process/clean-up.ts';
+import { runProcess } from '../process/run-process.ts';
+
+/** What the generator measured, by names such as `steady/cores` and `most-pods/pod write/p99`. Latencies are in ms. */
+export type KubernetesFigures = Readonly<Record<string, number>>;
+
+/** Runs the generator in `kubernetes/`, which starts its own three members. Throws if their data differs. */
+export async function measureKubernetes(
+  server: string,
+  firstPort: number,
+  options: BenchOptions,
+): Promise<KubernetesFigures> {
+  const directory = mkdtempSync(join(options.directory, 'quorate-bench-kubernetes-'));
+  const remove = removeAtEnd(directory);
+  try {
+    const program = await buildGoProgram('kubernetes', directory);
+    const json = join(directory, 'figures.json');
+    const { status, stdout, stderr } = await runProcess(program, [
+      `-bin=${server}`,
+      `-dir=${directory}`,
+      `-json=${json}`,
+      `-port=${firstPort}`,
+      `-pods=${options.pods}`,
+      `-pod-bytes=${options.podBytes}`,
+      `-seconds=${options.phaseSeconds}`,
+      ...(options.phases === undefined ? [] : [`-phases=${options.phases}`]),
+    ]);
+    if (status !== 0) throw new LoadError(`the load "kubernetes" failed on ${server}:\n${stdout}${stderr}`);
+    return JSON.parse(readFileSync(json, 'utf8')) as KubernetesFigures;
+  } finally {
+    remove();
+  }
+}
