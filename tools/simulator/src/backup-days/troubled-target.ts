@@ -33,7 +33,7 @@ export class TroubledTarget implements BackupTarget {
   }
 
   get sizeBytes(): number {
-    return this.objects.values().reduce((sum, { content }) => sum + content.length, 0);
+    return [...this.objects.values()].reduce((sum, { content }) => sum + content.length, 0);
   }
 
   get isHealthy(): boolean {
