@@ -45,6 +45,23 @@ describe('a wall clock', () => {
     },
   );
 
+  it('that is set back by a year still answers for an earlier time at which no writer ran', async () => {
+    const cluster = await LoggedCluster.create();
+    const { clock } = cluster;
+    const writer = cluster.start();
+    await cluster.write(5);
+    await clock.advance(10 * second);
+    writer.stop();
+    const [content, atMs] = [cluster.content, clock.wallMs() + minute];
+    await clock.advance(2 * minute);
+    cluster.restart();
+    cluster.start();
+    await cluster.write(10);
+    clock.jumpWall(-365 * 24 * hour);
+    await cluster.write(10);
+    expect((await cluster.restore({ atMs })).content).toEqual(content);
+  });
+
   it('that is a year ahead for a while expires nothing, and stops no base backup', async () => {
     const cluster = await LoggedCluster.create();
     const { clock, target } = cluster;

@@ -1,21 +1,27 @@
 import { SeededRandom } from '@quorate/simulated-ports';
 import { expect, it } from 'vitest';
 import { EncryptionKey } from './encryption-key.ts';
-import { decodePiece, encodePiece } from './piece.ts';
+import { decodePiece, encodePiece, type PieceFormat } from './piece.ts';
 
 const compression = { compress: async (block: Uint8Array) => block, decompress: async (block: Uint8Array) => block };
 const blocks = [Buffer.from('first'), Buffer.from('last')];
+
+async function decoded(piece: Uint8Array, format: PieceFormat): Promise<Uint8Array[]> {
+  const found: Uint8Array[] = [];
+  for await (const block of decodePiece(piece, format, 'piece')) found.push(block);
+  return found;
+}
 
 it.for([undefined, EncryptionKey.parse(Buffer.alloc(32, 7))])(
   'every changed bit is damage, and neither a wrong key nor a newer format (%#)',
   async (key) => {
     const format = { compression, key, random: new SeededRandom(1) };
     const piece = await encodePiece(blocks, format);
-    expect(await Array.fromAsync(decodePiece(piece, format, 'piece'))).toEqual(blocks);
+    expect(await decoded(piece, format)).toEqual(blocks);
     const codes = new Set<string>();
     for (let bit = 0; bit < 8 * piece.length; bit++) {
       const changed = Uint8Array.from(piece, (byte, at) => (at === bit >> 3 ? byte ^ (1 << (bit & 7)) : byte));
-      const decoding = Array.fromAsync(decodePiece(changed, format, 'piece'));
+      const decoding = decoded(changed, format);
       codes.add(await decoding.then(() => `bit ${bit} is ignored`).catch(({ code }) => code));
     }
     expect([...codes]).toEqual(['damaged']);

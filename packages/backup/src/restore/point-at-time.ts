@@ -1,6 +1,6 @@
-import type { Catalog, Changes } from '../catalog/catalog.ts';
+import type { Catalog } from '../catalog/catalog.ts';
 import { isBefore, type Position } from '../catalog/position.ts';
-import { type Span, type Window, windowsOf } from '../catalog/spans.ts';
+import { clockSkewMsMax, type Span, type Window, windowsOf } from '../catalog/spans.ts';
 import type { SegmentReader, TimeMark } from '../piece/segment.ts';
 import { lastMsOf } from '../writer/marks.ts';
 
@@ -28,10 +28,10 @@ export async function pointsAt(catalog: Catalog, reader: SegmentReader, atMs: nu
         const point = pointOf(mark, marks[index + 1], atMs);
         if (point === undefined || isBefore(mark, window.from)) continue;
         // A writer that started with a wrong clock has not seen the times that it skipped.
-        const comesAgain = (each: Changes) => each.runMs > segment.runMs && each.era > mark.era && each.fromMs <= atMs;
-        const isSkipped =
-          !point.isObserved &&
-          (window.changes.some(comesAgain) || marks.some((each) => each.era > mark.era && each.fromMs <= atMs));
+        // It shows when the clock is corrected to one of them.
+        const isCorrection = ({ era, toMs }: Pick<TimeMark, 'era' | 'toMs'>) =>
+          era > mark.era && mark.toMs - clockSkewMsMax <= toMs && toMs <= atMs;
+        const isSkipped = !point.isObserved && (window.changes.some(isCorrection) || marks.some(isCorrection));
         if (isSkipped) continue;
         const id = `${window.from.revision} ${mark.era} ${point.isObserved}`;
         // Two members may have written at once. The one that saw more by then is nearer to the truth.

@@ -63,6 +63,14 @@ export class Calendar implements Clock {
     return this.#eras.slice(1).some((era) => fromMs <= era.fromMs && era.fromMs <= toMs);
   }
 
+  /** Whether the wall clock was set after a true time, and has then shown a time in a range. */
+  hasReturned(afterMs: number, fromWallMs: number, toWallMs: number): boolean {
+    return this.#eras.some(({ fromMs, offsetMs }, at) => {
+      const toMs = this.#eras[at + 1]?.fromMs ?? this.monotonicMs();
+      return fromMs >= afterMs && fromMs + offsetMs <= toWallMs && fromWallMs <= toMs + offsetMs;
+    });
+  }
+
   wallMsAt(trueMs: number): number {
     return Math.floor(trueMs + (this.#eras.findLast(({ fromMs }) => fromMs <= trueMs)?.offsetMs ?? 0));
   }

@@ -3,7 +3,7 @@ import { newestKnown, pointId, shortIdOf, spansOf, type Window, windowsOf } from
 import type { SeededRandom } from '@quorate/simulated-ports';
 import { differenceOf, endRevisionOf, type RestoredContent, restoreContent } from '../checks/restored-content.ts';
 import { Violation } from '../checks/violation.ts';
-import { periodMs } from './calendar.ts';
+import { dayMs, periodMs } from './calendar.ts';
 import type { ClusterModel } from './cluster-model.ts';
 import type { World } from './world.ts';
 
@@ -121,10 +121,18 @@ export class RestoreCheck {
     // Another cluster may have been running then, even if it has not stored that time.
     const isRival = ({ timeline, catalog }: Promised) =>
       timeline !== promised.timeline &&
-      [...reachableSpans(catalog), { fromMs: catalog.history.begunMs, toMs: newestKnown(catalog).atMs + periodMs }].some(
-        ({ fromMs, toMs }) => fromMs - exactMs <= atMs && atMs <= toMs + exactMs,
-      );
-    const found = await this.#restore(moment, trueTimes.length > 1 || (!moment.timeline && all.some(isRival)));
+      [
+        ...reachableSpans(catalog),
+        { fromMs: catalog.history.begunMs, toMs: newestKnown(catalog).atMs + periodMs },
+      ].some(({ fromMs, toMs }) => fromMs - exactMs <= atMs && atMs <= toMs + exactMs);
+    // A time that nobody saw looks skipped if the clock was later set back to shortly before it.
+    const seemsSkipped = trueTimes.some((trueMs) => {
+      const at = promised.model.indexAt(trueMs);
+      const isUnseen = calendar.wasCalm(trueMs, trueMs) || promised.model.isInDoubt(at) || trueTimes.length > 1;
+      return isUnseen && calendar.hasReturned(trueMs, atMs - dayMs, atMs);
+    });
+    const mayBeAmbiguous = trueTimes.length > 1 || (!moment.timeline && all.some(isRival));
+    const found = await this.#restore(moment, mayBeAmbiguous, seemsSkipped);
     if (found === undefined) return undefined;
     const { model, untimed } = found;
     const isRight = (trueMs: number): boolean => {
@@ -148,7 +156,7 @@ export class RestoreCheck {
   }
 
   /** Restores a member, and checks that it has what the model has at the point that the restore names. */
-  async #restore(moment: Moment, mayBeAmbiguous: boolean): Promise<Checked | undefined> {
+  async #restore(moment: Moment, mayBeAmbiguous: boolean, mayBeUnreachable = false): Promise<Checked | undefined> {
     const world = this.#world;
     const { target, format, owners } = world;
     const what = JSON.stringify(moment);
@@ -160,8 +168,12 @@ export class RestoreCheck {
     };
     const content = await restoreContent({ ...format, ...moment, ...bump, target, onDamage }).catch((error) => {
       if (!(error instanceof BackupError)) throw error;
-      const isRight = error.code === 'ambiguous' ? mayBeAmbiguous : error.code === 'damaged' && hasReadFlipped;
-      if (!isRight) throw new Violation('what is promised can be restored', `${what}: ${error.message}`);
+      const excuses: Partial<Record<string, boolean>> = {
+        ambiguous: mayBeAmbiguous,
+        unreachable: mayBeUnreachable,
+        damaged: hasReadFlipped,
+      };
+      if (!excuses[error.code]) throw new Violation('what is promised can be restored', `${what}: ${error.message}`);
       world.count(`refused as ${error.code}`);
     });
     world.trace.tell('check', () => `${what} gives ${content?.point} ${content?.digest}`);
