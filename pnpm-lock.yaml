@@ -576,7 +576,7 @@ importers:
         specifier: workspace:*
         version: link:../snapshot
       '@quorate/wal':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../wal
     devDependencies:
       '@quorate/node-ports':

@@ -22,6 +22,7 @@ import type { MemberEnd } from './member-end.ts';
 import { type MemberOptions, requestTimeoutMsOf } from './member-options.ts';
 import { contextBytes, LinearizableReads } from './read/linearizable-reads.ts';
 import { LaggingMembers } from './snapshots/lagging-members.ts';
+import { LogCatchUp } from './snapshots/log-catch-up.ts';
 import { LogSnapshots } from './snapshots/log-snapshots.ts';
 import { SnapshotExchange } from './snapshots/snapshot-exchange.ts';
 import type { MemberState } from './state/member-state.ts';
@@ -54,6 +55,7 @@ export interface MemberParts {
   readonly writes: WritePath;
   readonly reads: LinearizableReads;
   readonly exchange: SnapshotExchange;
+  readonly catchUp: LogCatchUp;
   readonly snapshots: LogSnapshots;
   readonly version: ClusterVersion;
   readonly applier: EntryApplier;
@@ -151,6 +153,16 @@ export function memberParts(
 
   const lagging = new LaggingMembers(clock, node, (id) => transport.activeSinceMs(id) !== undefined);
   const exchange = new SnapshotExchange({ ...common, layout, wal, transport, lagging });
+  const catchUp = new LogCatchUp({
+    ...common,
+    layout,
+    node,
+    storage,
+    transport,
+    lagging,
+    isStopped: () => loop.isStopped,
+    snapshotIndex: log.snapshot.index,
+  });
   const snapshots = new LogSnapshots({
     ...common,
     storage,
@@ -233,6 +245,7 @@ export function memberParts(
     writes,
     reads,
     exchange,
+    catchUp,
     snapshots,
     version,
     applier,

@@ -85,13 +85,14 @@ export class Member {
   /** Starts to take part in the cluster. */
   start(): void {
     const { bootstrap, electionTickAdvance } = this.#options;
-    const { node, loop, exchange, peers, transport, version } = this.#parts;
+    const { node, loop, exchange, catchUp, peers, transport, version } = this.#parts;
     const { membership } = this.state;
     transport.setHandler(
       new PeerReceiver({
         node,
         loop,
         exchange,
+        catchUp,
         membership,
         isStopped: () => this.#stopped,
         isMember: (id) => peers.has(id),

@@ -62,15 +62,20 @@ export class RaftWork implements RaftLoopDelegate {
   }
 
   sendSnapshot(message: RaftMessage): void {
-    const { exchange, loop, node } = this.#parts;
-    exchange.send(message).catch(() => {
+    const { catchUp, exchange, loop, node } = this.#parts;
+    const probeAgain = (): void => {
       if (loop.isStopped) return;
       node.reportSnapshot(message.to, 'failed');
       loop.schedule();
-    });
+    };
+    catchUp
+      .serve(message)
+      .then((served) => (served === 'no' ? exchange.send(message) : served === 'partly' ? probeAgain() : undefined))
+      .catch(probeAgain);
   }
 
   recordSnapshot(snapshot: RaftSnapshot): Promise<void> {
+    this.#parts.catchUp.replaced(snapshot.metadata.index);
     return this.#parts.exchange.record(snapshot);
   }
 

@@ -2,6 +2,7 @@ import type { PeerHandler, RaftMessage } from '@quorate/protocol';
 import type { RawNode } from '@quorate/raft';
 import type { Membership } from '../cluster/membership.ts';
 import type { RaftLoop } from '../loop/raft-loop.ts';
+import type { LogCatchUp } from './log-catch-up.ts';
 import type { SnapshotExchange } from './snapshot-exchange.ts';
 
 /**
@@ -15,6 +16,7 @@ export interface PeerReceiverOptions {
   readonly node: RawNode;
   readonly loop: RaftLoop;
   readonly exchange: SnapshotExchange;
+  readonly catchUp: LogCatchUp;
   readonly membership: Membership;
   readonly isStopped: () => boolean;
   /** Whether this is a member of the cluster, as far as this one knows. */
@@ -34,6 +36,7 @@ export class PeerReceiver implements PeerHandler {
     const { isStopped, membership, loop } = this.#options;
     if (isStopped() || membership.isRemoved(message.from)) return;
     if (this.#isStranger(message.from) || !this.#canFollow(message.term)) return;
+    this.#options.catchUp.received(message);
     loop.receive(message);
   }
 

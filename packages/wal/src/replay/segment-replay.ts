@@ -128,7 +128,7 @@ function checkPlace(reader: RecordReader, record: number): void {
 }
 
 /** The running checksum of one segment. */
-class Chain {
+export class Chain {
   records = 0;
   #crc: number | undefined;
 

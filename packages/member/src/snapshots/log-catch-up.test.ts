@@ -1,0 +1,56 @@
+import { silentLogger } from '@quorate/ports';
+import { expect, it } from 'vitest';
+import { TestCluster, type TestMember } from '../testdata/test-cluster.ts';
+
+const value = 'v'.repeat(10_000);
+
+/** A cluster with a database of several WAL segments, whose log in memory is short. */
+async function filled() {
+  const lines: string[] = [];
+  const logger = { ...silentLogger, info: (message: string) => lines.push(message) };
+  const cluster = new TestCluster(3, { snapshotEntries: 10, catchUpEntries: 5, logger });
+  await cluster.start();
+  for (let key = 0; key < 150; key++) await cluster.leader.put(`old-${key}`, value);
+  const write = async (count: number, text: string) => {
+    for (let key = 0; key < count; key++) await cluster.leader.put(`new-${key}`, text);
+  };
+  const wayOf = async (member: TestMember, count: number, text: string) => {
+    await member.start();
+    await cluster.clock.advance(10_000);
+    for (let key = 0; key < count; key++) expect(member.peek(`new-${key}`)).toBe(text);
+    expect(member.member.state.store.revision).toBe(cluster.leader.member.state.store.revision);
+    return lines.includes('applied snapshot')
+      ? 'database'
+      : lines.some((line) => line.startsWith('sending entries')) && 'log';
+  };
+  return { cluster, write, wayOf };
+}
+
+it('a member that has missed less than the database gets the entries from the log on disk', async () => {
+  const { cluster, write, wayOf } = await filled();
+  const [absent] = cluster.followers as [TestMember];
+  absent.crash();
+  await write(70, value);
+  expect(await wayOf(absent, 70, value)).toBe('log');
+});
+
+it('so does a former leader, whose last entries were overwritten', async () => {
+  const { cluster, write, wayOf } = await filled();
+  const { leader } = cluster;
+  await write(20, 'before');
+  cluster.network.isolate(leader.id);
+  await leader.put('new-0', 'never committed').catch(() => {});
+  leader.crash('all');
+  cluster.network.heal();
+  await cluster.clock.advance(5000);
+  await write(40, 'after');
+  expect(await wayOf(leader, 40, 'after')).toBe('log');
+});
+
+it('one whose entries are gone from the disk gets the database', async () => {
+  const { cluster, write, wayOf } = await filled();
+  const [absent] = cluster.followers as [TestMember];
+  absent.crash();
+  await write(200, value);
+  expect(await wayOf(absent, 200, value)).toBe('database');
+});

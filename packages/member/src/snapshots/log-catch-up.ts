@@ -1,0 +1,180 @@
+import { type Clock, type Disk, type Logger, pause } from '@quorate/ports';
+import { type Entry, hexId, MessageType, type RaftMessage } from '@quorate/protocol';
+import { type MemoryStorage, newMessage, type RawNode } from '@quorate/raft';
+import { defaultSegmentBytes } from '@quorate/wal';
+import { committedEntries, segmentsWith } from '@quorate/wal/internal';
+import type { DataLayout } from '../boot/data-layout.ts';
+import type { MemberState } from '../state/member-state.ts';
+import type { PeerTransport } from '../transport/peer-transport.ts';
+import type { LaggingMembers } from './lagging-members.ts';
+
+/** The entries of one append, and of all that the member has not acknowledged, in bytes. */
+const appendBytesMax = 512 * 1024;
+const unacknowledgedBytesMax = 8 * 1024 * 1024;
+/** How often acknowledgements are looked for while nothing can be sent, in milliseconds. */
+const pollMs = 10;
+/** An attempt ends after this many election timeouts without an acknowledgement. */
+const electionsMax = 3;
+/** A member that this leader has not matched yet may have this many entries of an earlier one that were overwritten. */
+const overwrittenMax = 256;
+
+export interface LogCatchUpOptions {
+  readonly clock: Clock;
+  readonly disk: Disk;
+  readonly logger: Logger;
+  readonly electionMs: number;
+  readonly walSegmentBytes?: number;
+  readonly layout: DataLayout;
+  readonly node: RawNode;
+  readonly storage: MemoryStorage;
+  readonly state: MemberState;
+  readonly transport: PeerTransport;
+  readonly lagging: LaggingMembers;
+  readonly isStopped: () => boolean;
+  /** Index of the snapshot that the member started from. */
+  readonly snapshotIndex: number;
+}
+
+/**
+ * Catches a member up from the log on disk, if raft wants to send it a snapshot and that is larger. Raft waits for the
+ * snapshot meanwhile and sends nothing. The entries go out as ordinary appends, so the member may be etcd, and raft
+ * takes over again when their acknowledgements reach the log in memory.
+ */
+export class LogCatchUp {
+  readonly #options: LogCatchUpOptions;
+  /** Entries on disk up to this index may be left over from before a snapshot. */
+  #snapshotIndex: number;
+  /** Where each member's log ended when it last rejected an append. */
+  readonly #lastIndexes = new Map<bigint, number>();
+  /** The request for a snapshot that each member is being served for. */
+  readonly #requests = new Map<bigint, RaftMessage>();
+
+  constructor(options: LogCatchUpOptions) {
+    this.#options = options;
+    this.#snapshotIndex = options.snapshotIndex;
+  }
+
+  /** Called with each message from another member. */
+  received({ type, reject, from, rejectHint }: RaftMessage): void {
+    if (reject && type === MessageType.MsgAppResp) this.#lastIndexes.set(from, rejectHint);
+  }
+
+  /** Called when a leader's snapshot replaces the log up to an index. */
+  replaced(index: number): void {
+    this.#snapshotIndex = Math.max(this.#snapshotIndex, index);
+  }
+
+  /**
+   * Serves raft's request for a snapshot. Resolves with `done` if raft has taken over or no longer waits, with `partly`
+   * if it should probe the member again, and with `no` if the member needs the database.
+   */
+  async serve(request: RaftMessage): Promise<'done' | 'partly' | 'no'> {
+    const { disk, layout, logger, lagging, storage, state, walSegmentBytes = defaultSegmentBytes } = this.#options;
+    const { to } = request;
+    this.#requests.set(to, request);
+    const matchIndex = this.#matchIndex(request) ?? 0;
+    if (state.sizeBytes <= walSegmentBytes || this.#matchIndex(request) === undefined) return 'no';
+    lagging.sending(to, storage.firstIndex() - 1);
+    try {
+      const lastIndex = matchIndex || (await this.#probe(request));
+      const segments = lastIndex > this.#snapshotIndex ? await segmentsWith(disk, layout.walDirectory, lastIndex) : [];
+      if (segments[0] !== undefined && segments.length * walSegmentBytes < state.sizeBytes) {
+        const after =
+          matchIndex || Math.max(lastIndex - overwrittenMax, segments[0].firstIndex, this.#snapshotIndex + 1);
+        logger.info('sending entries from the log on disk instead of the database', {
+          'member-id': hexId(to),
+          'after-index': after,
+        });
+        await this.#send(request, after);
+      }
+    } catch (error) {
+      logger.warn('cannot send entries from the log on disk', { 'member-id': hexId(to), error: String(error) });
+    } finally {
+      if (this.#requests.get(to) === request) lagging.sent(to);
+    }
+    const reached = this.#matchIndex(request);
+    return reached === undefined ? 'done' : reached > matchIndex ? 'partly' : 'no';
+  }
+
+  /** Asks where the member's log ends, with an append that it rejects; 0 if it does not say. */
+  async #probe(request: RaftMessage): Promise<number> {
+    const { storage } = this.#options;
+    const index = storage.firstIndex() - 1;
+    this.#lastIndexes.delete(request.to);
+    this.#append(request, { index, term: storage.term(index) ?? 0 }, []);
+    await this.#until(request, () => this.#lastIndexes.has(request.to));
+    return this.#lastIndexes.get(request.to) ?? 0;
+  }
+
+  /** Everything that is sent from here is committed. */
+  #append({ from, to, term }: RaftMessage, previous: Pick<Entry, 'index' | 'term'>, entries: Entry[]): void {
+    const append = {
+      from,
+      term,
+      index: previous.index,
+      logTerm: previous.term,
+      entries,
+      commit: previous.index + entries.length,
+    };
+    this.#options.transport.send([Object.assign(newMessage(MessageType.MsgApp, to), append)]);
+  }
+
+  async #send(request: RaftMessage, after: number): Promise<void> {
+    const { disk, layout, storage } = this.#options;
+    const unacknowledged: { readonly index: number; readonly bytes: number }[] = [];
+    const hasRoom = (matchIndex: number): boolean => {
+      while ((unacknowledged[0]?.index ?? Number.POSITIVE_INFINITY) <= matchIndex) unacknowledged.shift();
+      const isNeeded = (unacknowledged.at(-1)?.index ?? 0) + 1 < storage.firstIndex();
+      return isNeeded && unacknowledged.reduce((sum, { bytes }) => sum + bytes, 0) < unacknowledgedBytesMax;
+    };
+    for await (const { previous, entries, bytes } of inAppends(committedEntries(disk, layout.walDirectory, after))) {
+      if (!(await this.#until(request, hasRoom))) return;
+      this.#append(request, previous, entries);
+      unacknowledged.push({ index: previous.index + entries.length, bytes });
+    }
+    await this.#until(request, (matchIndex) => matchIndex >= (unacknowledged.at(-1)?.index ?? 0));
+  }
+
+  /** Waits for a condition on the member's progress. Resolves with false if it makes none, or raft no longer waits. */
+  async #until(request: RaftMessage, condition: (matchIndex: number) => boolean): Promise<boolean> {
+    const { clock, electionMs } = this.#options;
+    for (let [seenIndex, seenMs] = [-1, 0]; ; await pause(clock, pollMs)) {
+      const matchIndex = this.#matchIndex(request);
+      if (matchIndex === undefined) return false;
+      if (condition(matchIndex)) return true;
+      if (matchIndex > seenIndex) [seenIndex, seenMs] = [matchIndex, clock.monotonicMs()];
+      if (clock.monotonicMs() - seenMs > electionsMax * electionMs) return false;
+    }
+  }
+
+  /** Undefined unless this member still leads in the request's term, and raft still waits for that snapshot. */
+  #matchIndex(request: RaftMessage): number | undefined {
+    const { node, isStopped } = this.#options;
+    if (isStopped() || this.#requests.get(request.to) !== request) return undefined;
+    const { hardState, progress } = node.status();
+    const member = progress.find(({ id }) => id === request.to);
+    return hardState.term === request.term && member?.state === 'snapshot' ? member.matchIndex : undefined;
+  }
+}
+
+/** Groups entries. The first one only tells the term of the entry before the first append. */
+async function* inAppends(
+  batches: AsyncIterable<readonly Entry[]>,
+): AsyncGenerator<{ readonly previous: Entry; readonly entries: Entry[]; readonly bytes: number }> {
+  let previous: Entry | undefined;
+  let [entries, bytes]: [Entry[], number] = [[], 0];
+  for await (const batch of batches) {
+    for (const entry of batch) {
+      if (previous === undefined) {
+        previous = entry;
+        continue;
+      }
+      entries.push(entry);
+      bytes += entry.data.length;
+      if (bytes < appendBytesMax) continue;
+      yield { previous, entries, bytes };
+      [previous, entries, bytes] = [entry, [], 0];
+    }
+  }
+  if (previous !== undefined && entries.length > 0) yield { previous, entries, bytes };
+}

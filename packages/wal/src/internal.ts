@@ -1,0 +1,1 @@
+export { committedEntries, segmentsWith } from './replay/committed-entries.ts';
