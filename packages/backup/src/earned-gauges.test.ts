@@ -41,7 +41,10 @@ describe('a wall clock', () => {
       await cluster.write(16);
       clock.jumpWall(-365 * 24 * hour);
       await cluster.write(60);
-      await expect(cluster.restore({ atMs: clock.wallMs() + minute })).rejects.toMatchObject({ code: 'unreachable' });
+      const atMs = clock.wallMs() + minute;
+      await expect(cluster.restore({ atMs })).rejects.toMatchObject({ code: 'unreachable' });
+      const spans = (await readCatalogs(cluster.target)).flatMap(reachableSpans);
+      expect(spans.filter(({ fromMs, toMs }) => fromMs <= atMs && atMs <= toMs)).toEqual([]);
     },
   );
 

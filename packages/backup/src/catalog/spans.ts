@@ -62,11 +62,17 @@ export function spansOf({ from, to, copies: [base], changes, atMs }: Window): re
   const spans: Span[] = [];
   let [fromMs, fromRevision, lastMs, reached] = [base.atMs, from.revision, base.atMs, from];
   let era: number | undefined;
+  let runMs = base.runMs;
   for (const segment of changes) {
     if (isBefore(segment.end, reached)) continue;
-    const isSet = (era ?? segment.era) !== segment.era || segment.toMs < lastMs - clockSkewMsMax;
+    // A writer that starts with a clock that is ahead looks like one after a pause, until the clock is corrected.
+    const isCorrection = ({ era, toMs }: Changes) =>
+      era > segment.era && lastMs - clockSkewMsMax <= toMs && toMs < segment.toMs;
+    const hasSkipped = segment.toMs - lastMs > segment.runMs - runMs + clockSkewMsMax && changes.some(isCorrection);
+    const isSet = (era ?? segment.era) !== segment.era || segment.toMs < lastMs - clockSkewMsMax || hasSkipped;
     era = segment.era;
     if (segment.runMs < base.runMs) continue;
+    runMs = segment.runMs;
     if (isSet) {
       spans.push({ fromMs, toMs: lastMs, fromRevision, toRevision: reached.revision });
       [fromMs, fromRevision] = [segment.toMs, segment.to];

@@ -41,7 +41,7 @@ export function endRevisionOf(name: string): number {
 class DiskWithoutLog extends SimulatedDisk {
   override async open(...words: Parameters<SimulatedDisk['open']>): ReturnType<SimulatedDisk['open']> {
     const file = await super.open(...words);
-    if (words[0].includes('/member/wal')) file.write = async () => {};
+    if (words[0].includes('/member/wal')) file.write = file.writeDurably = async () => {};
     return file;
   }
 }
