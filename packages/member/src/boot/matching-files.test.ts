@@ -1,5 +1,6 @@
+import { Database } from '@quorate/bbolt';
 import { restoreSnapshot } from '@quorate/snapshot';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { TestCluster } from '../testdata/test-cluster.ts';
 
 /** A member that has its log in `/old`, a snapshot of it with `a=1`, and a later write. */
@@ -104,4 +105,32 @@ it('a marker that another server left in place means nothing once that server ha
   disk.place('/restored/member/restored', marker);
   await expectRestored('/moved');
   expect(disk.contents('/restored/member/restored')).toBeUndefined();
+});
+
+describe('etcdctl 3.4 restores without updating the term and the members in the database', () => {
+  async function restoreAsOldEtcdctl(oldToken: string) {
+    const test = await setUp();
+    const { disk, restore } = test;
+    await restore('/old-members', { isTemporary: true, initialClusterToken: oldToken });
+    await restore('/restored', { isTemporary: true, initialClusterToken: 'new' });
+    const path = '/restored/member/snap/db';
+    await disk.rename('/old-members/member/snap/db', path);
+    const database = await Database.open({ disk, path });
+    const transaction = database.beginWrite();
+    transaction.bucket('meta')?.put(Buffer.from('term'), Uint8Array.of(0, 0, 0, 0, 0, 0, 0, 7));
+    await transaction.commit();
+    await database.close();
+    test.options.walDirectory = '/restored/member/wal';
+    return test;
+  }
+
+  it('the member starts if the members are the same as before', async () => {
+    const { expectRestored } = await restoreAsOldEtcdctl('new');
+    await expectRestored('/restored/member/wal');
+  });
+
+  it('otherwise the error names the cause', async () => {
+    const { machine } = await restoreAsOldEtcdctl('old');
+    await expect(machine.start()).rejects.toThrow(/etcdctl 3.4 or older.* `quoratectl snapshot restore`/);
+  });
 });

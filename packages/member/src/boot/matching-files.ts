@@ -40,11 +40,29 @@ async function lastCommitOf(disk: Disk, path: string): Promise<number | undefine
  * which the database stands. Only facts count that are committed together with that entry, so no crash causes this.
  */
 export function requireSameHistory(layout: DataLayout, log: BootedLog, state: MemberState): void {
+  const { index, term } = state.consistentIndex;
+  // The restore of etcdctl 3.4 sets the index, but leaves the term and the members of the old cluster in the database.
+  if (log.snapshot.term === foundingTerm && log.snapshot.index === index && term !== foundingTerm) {
+    requireRestoredMembers(layout, log, state);
+    state.consistentIndex.term = foundingTerm;
+  }
   const contradiction = otherTerm(log, state) ?? otherData(log, state) ?? otherMembers(log, state);
   if (contradiction === undefined) return;
   throw new FatalMemberError(
     `${layout.databasePath} and the log in ${layout.walDirectory} do not belong together: ${contradiction}. After a ` +
       `restore, start with the log that the restore wrote (see its --wal-dir). Otherwise, ${mismatchAdvice}`,
+  );
+}
+
+function requireRestoredMembers({ databasePath }: DataLayout, log: BootedLog, { membership }: MemberState): void {
+  const restored = log.snapshot.confState?.voters;
+  const stored = membership.list();
+  if (restored === undefined) return;
+  if (stored.length === restored.length && stored.every(({ id, isLearner }) => restored.includes(id) && !isLearner))
+    return;
+  throw new FatalMemberError(
+    `${databasePath} still has the members of the old cluster, as after a restore by etcdctl 3.4 or older: restore the ` +
+      'snapshot again with `quoratectl snapshot restore`, or with etcdutl',
   );
 }
 
