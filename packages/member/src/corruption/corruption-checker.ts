@@ -23,6 +23,7 @@ export interface CorruptionCheckerOptions {
 /** Compares the members' keys by their hashes (HashKV). Also works with etcd members. */
 export class CorruptionChecker {
   readonly #options: CorruptionCheckerOptions;
+  #hasDifferedInitially = false;
   /** Compactions up to this revision have been compared with all members. */
   #compared = 0;
 
@@ -72,13 +73,18 @@ export class CorruptionChecker {
   }
 
   /**
-   * Repeats the initial check on the running member. Resolves with whether another member could be compared. A
-   * difference raises the alarm: if the member exited instead, it would serve the same data again after each restart.
+   * Repeats the initial check on the running member. Resolves with whether it has come to a result. A difference
+   * raises the alarm: if the member exited instead, it would serve the same data again after each restart.
    */
-  async finishInitialCheck(): Promise<boolean> {
+  async finishInitialCheck(isLastAttempt: boolean): Promise<boolean> {
     const { memberId, raiseAlarm } = this.#options;
     const { own, peers } = await this.#currentHashes(backgroundHashMsMax);
     const { suspects, compared } = judgeCompaction(memberId, own, peers);
+    // If no key is left, the hashes of healthy members differ during a compaction. So a difference must show twice.
+    if (suspects.length > 0 && !this.#hasDifferedInitially && !isLastAttempt) {
+      this.#hasDifferedInitially = true;
+      return false;
+    }
     for (const suspicion of suspects) {
       this.#report({ ...suspicion, reason: 'initial corruption check found different hashes' }, own.hashRevision);
       raiseAlarm(suspicion.memberId);

@@ -87,7 +87,7 @@ export class CorruptionChecks {
         await this.#member.linearizableBarrier();
         const isLast = ++attempts === initialAttemptsMax;
         if (isLast) rest.stop();
-        const isFinished = await this.#checker.finishInitialCheck();
+        const isFinished = await this.#checker.finishInitialCheck(isLast);
         if (isFinished) rest.stop();
         else if (isLast) {
           this.#logger.warn('initial corruption check gave up; no other member could be compared', {

@@ -1,5 +1,5 @@
 import { pause, silentLogger } from '@quorate/ports';
-import { AlarmAction, AlarmRequest, AlarmType, CompactionRequest } from '@quorate/protocol';
+import { AlarmAction, AlarmRequest, AlarmType, CompactionRequest, DeleteRangeRequest } from '@quorate/protocol';
 import { describe, expect, it } from 'vitest';
 import { memberOf, TestCluster, type TestMember } from '../testdata/test-cluster.ts';
 import { CorruptionChecks } from './corruption-checks.ts';
@@ -155,6 +155,35 @@ describe('the comparison at start', () => {
     await cluster.clock.advance(60_000);
     expect(alarmsOf(cluster.leader)).toMatchObject([{ memberId: odd.id, alarm: AlarmType.Corrupt }]);
     expect(log).not.toContain(passed);
+  });
+
+  it('raises no alarm if all keys are deleted and the others are compacted while it asks them', async () => {
+    const { cluster, odd } = await startedCluster({});
+    await compact(cluster, 4);
+    const request = DeleteRangeRequest.create({ key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0) });
+    await cluster.finish(cluster.leader.member.propose('deleteRange', request, DeleteRangeRequest.encode(request)));
+    await cluster.clock.advance(500);
+    const log: string[] = [];
+    let compacted: Promise<unknown> | undefined;
+    const checks = new CorruptionChecks(odd.member, {
+      clock: cluster.clock,
+      logger: { ...silentLogger, info: (message) => log.push(message) },
+      hashOf: async (_urls, revision, timeoutMs) => {
+        if (timeoutMs === undefined) throw new Error('timeout');
+        const compaction = CompactionRequest.create({ revision: 7 });
+        const { member } = cluster.leader;
+        compacted ??= member
+          .propose('compaction', compaction, CompactionRequest.encode(compaction))
+          .then(({ done }) => done);
+        await compacted;
+        return member.state.store.hashKv(revision);
+      },
+    });
+    await cluster.finish(checks.compareWithPeers());
+    checks.start();
+    await cluster.clock.advance(20_000);
+    expect(alarmsOf(cluster.leader)).toEqual([]);
+    expect(log).toContain(passed);
   });
 
   it('does not count members that are compacted at another revision', async () => {
