@@ -1,3 +1,4 @@
+import { toBase64 } from '../base64.ts';
 import type { Document, Part } from './documents.ts';
 import { bytesOf, type Encoding, encodingOf, type FoundEntry, Mistake, quoted } from './entry.ts';
 
@@ -28,7 +29,24 @@ export function documentEntries({ root, isJson }: Document): FoundEntry[] {
   const encoding = declared ?? (isJson && !hasWrapped ? 'base64' : 'text');
   // etcdctl leaves out an empty value, and with --keys-only all values. What names its encoding leaves out none.
   const omitsEmpty = declared === undefined && pairs.some((pair) => pair.fields.has('value'));
-  return pairs.map((pair) => entryOf(pair.offset, pair.fields, encoding, omitsEmpty && pair.fields.has('version')));
+  const entries = pairs.map((pair) =>
+    entryOf(pair.offset, pair.fields, encoding, omitsEmpty && pair.fields.has('version')),
+  );
+  const [first] = entries;
+  if (first && declared === undefined && encoding === 'base64' && entries.every(mayBeText)) {
+    const problem = `${quoted(toBase64(first.key))} may be text or base64`;
+    throw new Mistake(first.offset, `${problem}: add "encoding": "text" or "encoding": "base64" beside "kvs"`);
+  }
+  return entries;
+}
+
+/**
+ * Earlier releases printed `--decode` without naming the encoding, and `/app/env` is valid base64. It is in doubt if a
+ * key was written like a path or a word, is binary when decoded, and nothing is padded.
+ */
+function mayBeText({ key, value }: FoundEntry): boolean {
+  const isName = /^(\/[A-Za-z][/A-Za-z\d]*|[a-z][/a-z\d]*)$/.test(toBase64(key));
+  return isName && value.length % 3 === 0 && new TextDecoder().decode(key).includes('\ufffd');
 }
 
 function entryOf(offset: number, fields: Fields, encoding: Encoding, mayLackValue: boolean): FoundEntry {

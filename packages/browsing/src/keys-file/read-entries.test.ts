@@ -30,10 +30,32 @@ describe('what get prints', () => {
   it('has the encoding that it names, whatever the content looks like', () => {
     const kvs = '"kvs":[{"key":"/app/env","value":"prod"}]';
     expect(read(`{"header":{},"encoding":"text",${kvs}}`)).toEqual(['/app/env=prod']);
-    expect(read(`{"header":{},${kvs}}`)).toEqual(['\xfd\xaa\x69\xfd\xe9\xef=\xa6\xba\x1d']);
+    expect(read(`{"header":{},"encoding":"base64",${kvs}}`)).toEqual(['\xfd\xaa\x69\xfd\xe9\xef=\xa6\xba\x1d']);
     expect(read('# a comment\n{"kvs":[{"key":"YQ==","value":"Yg=="}]}')).toEqual(['a=b']);
     expect(read(json({ key: 'abcd', value: { base64: '/w==' } }))).toEqual(['abcd=\xff']);
     expect(read('{"encoding":"text","kvs":[{"key":"a","value":1.10}]}')).toEqual(['a=1.10']);
+  });
+
+  it.each(['/app/env', '/App/Env', 'name', 'app/mode'])(
+    'is refused if %s may be text from an earlier --decode',
+    (key) => {
+      expect(() => read(json({ key, value: 'prod' }))).toThrow(/^line 5: .* may be text or base64: add "encoding"/);
+    },
+  );
+
+  it.each([
+    [[{ key: '//79', value: 'prod' }], ['\xff\xfe\xfd=\xa6\xba\x1d']],
+    [[{ key: 'enp6', value: 'enp6' }], ['zzz=zzz']],
+    [[{ key: 'name', value: 'YQ==' }], ['\x9d\xa9\x9e=a']],
+    [
+      [
+        { key: 'name', value: '' },
+        { key: 'L2Fi', value: '' },
+      ],
+      ['\x9d\xa9\x9e=', '/ab='],
+    ],
+  ])('%j is base64, as etcdctl prints it', (kvs, entries) => {
+    expect(read(json(...kvs))).toEqual(entries);
   });
 
   it('may leave out an empty value beside others', () => {
