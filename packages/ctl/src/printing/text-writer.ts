@@ -1,6 +1,6 @@
 import { visibleText } from '@quorate/ports/internal';
 import type { CtlOutput } from '../ctl-io.ts';
-import { objectReader, type ReadObject } from '../format/object-reader.ts';
+import type { ReadObject } from '../format/object-reader.ts';
 import { hexBytes } from '../text/hex-bytes.ts';
 
 /**
@@ -52,7 +52,8 @@ export class TextWriter {
 
   /** Prints everything added so far. Waits for a slow reader. Terminals get Kubernetes objects as YAML. */
   async printTo(output: CtlOutput): Promise<void> {
-    const read = output.isTerminal ? await objectReader(this.#parts) : undefined;
+    const objects = output.isTerminal ? await import('../format/object-reader.ts') : undefined;
+    const read = await objects?.objectReader(this.#parts);
     for (const chunk of this.#chunks(output.isTerminal, read)) {
       output.write(chunk);
       await output.flushed?.();
