@@ -122,3 +122,22 @@ it('a member with other data is refused even if the leader accepts it', async ()
   await expectRefused(late);
   expect(await valueAt(ours)).toBe('1');
 });
+
+it('a member starts on a restore by etcdctl 3.4 only if the snapshot has the same members', async () => {
+  await using member = await MemberProcess.prepare({ name: 'm1' });
+  const oldEtcdctl = realEtcdProgram('etcdctl', '3.4');
+  await restore(member, [member], 'one', oldEtcdctl);
+  member.start([member]);
+  await expect(member.ready()).rejects.toThrow('ended (1) before it was ready');
+  expect(member.log.raw.join('\n')).toContain('a restore by etcdctl 3.4 or older');
+
+  await restore(member, [member], 'one');
+  member.restart();
+  await member.ready();
+  await ask(member).output(['snapshot', 'save', join(folder, 'own')]);
+  await member.stop();
+  await restore(member, [member], 'own', oldEtcdctl);
+  member.restart();
+  await member.ready();
+  expect(await valueAt(member)).toBe('1');
+});

@@ -15,7 +15,7 @@ import { MemberState, type StateDelegate } from '../state/member-state.ts';
 import { type BootedLog, createBootLog, type LogPlace, openBootLog } from './boot-log.ts';
 import { type DataLayout, dataLayout } from './data-layout.ts';
 import { forceNewCluster } from './force-new-cluster.ts';
-import { requireLogOfRestore, requireSameHistory } from './matching-files.ts';
+import { completeOldRestore, requireLogOfRestore, requireSameHistory } from './matching-files.ts';
 
 /** etcd's message for a log that refers to a missing database. Runbooks and alerts search for this text. */
 const noSnapshotDatabase = "failed to find database snapshot file (snap: snapshot file doesn't exist)";
@@ -185,6 +185,7 @@ async function agree(
         `${lastIndex}: they do not belong together, or the log lost its end; ${mismatchAdvice}`,
     );
   }
+  completeOldRestore(layout, log, state);
   requireSameHistory(layout, log, state);
   consistentIndex.confState = knownConfiguration(log, state);
   let { hardState, entries } = log;

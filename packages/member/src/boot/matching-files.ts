@@ -1,6 +1,7 @@
 import { Database } from '@quorate/bbolt';
 import type { Disk } from '@quorate/ports';
-import { ConfChange, EntryType, foundingTerm } from '@quorate/protocol';
+import { ConfChange, ConfState, EntryType, foundingTerm } from '@quorate/protocol';
+import { clusterIdFromMemberIds } from '@quorate/snapshot';
 import { consumeRestoreMarker, revisionOfFingerprint } from '@quorate/snapshot/internal';
 import { FatalMemberError, mismatchAdvice } from '../member-error.ts';
 import type { MemberState } from '../state/member-state.ts';
@@ -36,33 +37,35 @@ async function lastCommitOf(disk: Disk, path: string): Promise<number | undefine
 }
 
 /**
+ * The restore of etcdctl 3.4 sets only the index in the database, and leaves the old cluster's term, configuration and
+ * members there. Corrects the first two. Throws a FatalMemberError if the members have changed too.
+ */
+export function completeOldRestore({ databasePath }: DataLayout, log: BootedLog, state: MemberState): void {
+  const { consistentIndex } = state;
+  const isRestored = log.snapshot.term === foundingTerm && log.snapshot.index === consistentIndex.index;
+  if (!isRestored || consistentIndex.term === foundingTerm) return;
+  const voters = state.membership.voters().map(({ id }) => id);
+  // Its log does not record the configuration, but the id of a new cluster follows from those of its members.
+  if (voters.length < state.membership.list().length || clusterIdFromMemberIds(voters) !== log.clusterId) {
+    throw new FatalMemberError(
+      `${databasePath} still has the members of the old cluster, as after a restore by etcdctl 3.4 or older: restore the ` +
+        'snapshot again with `quoratectl snapshot restore`, or with etcdutl',
+    );
+  }
+  consistentIndex.term = foundingTerm;
+  consistentIndex.confState = ConfState.create({ voters });
+}
+
+/**
  * Throws a FatalMemberError if the log's entries cannot have led to the database. The log must include the entry at
  * which the database stands. Only facts count that are committed together with that entry, so no crash causes this.
  */
 export function requireSameHistory(layout: DataLayout, log: BootedLog, state: MemberState): void {
-  const { index, term } = state.consistentIndex;
-  // The restore of etcdctl 3.4 sets the index, but leaves the term and the members of the old cluster in the database.
-  if (log.snapshot.term === foundingTerm && log.snapshot.index === index && term !== foundingTerm) {
-    requireRestoredMembers(layout, log, state);
-    state.consistentIndex.term = foundingTerm;
-  }
   const contradiction = otherTerm(log, state) ?? otherData(log, state) ?? otherMembers(log, state);
   if (contradiction === undefined) return;
   throw new FatalMemberError(
     `${layout.databasePath} and the log in ${layout.walDirectory} do not belong together: ${contradiction}. After a ` +
       `restore, start with the log that the restore wrote (see its --wal-dir). Otherwise, ${mismatchAdvice}`,
-  );
-}
-
-function requireRestoredMembers({ databasePath }: DataLayout, log: BootedLog, { membership }: MemberState): void {
-  const restored = log.snapshot.confState?.voters;
-  const stored = membership.list();
-  if (restored === undefined) return;
-  if (stored.length === restored.length && stored.every(({ id, isLearner }) => restored.includes(id) && !isLearner))
-    return;
-  throw new FatalMemberError(
-    `${databasePath} still has the members of the old cluster, as after a restore by etcdctl 3.4 or older: restore the ` +
-      'snapshot again with `quoratectl snapshot restore`, or with etcdutl',
   );
 }
 
