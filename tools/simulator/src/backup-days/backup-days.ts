@@ -15,6 +15,8 @@ const flushMs = 10_000;
 const verifierPatienceMs = 8 * hourMs;
 /** Backups outlast `keepMs` by at most this: the time in which no writer ran, and steps of the clock. */
 const expiryLateMsMax = 2 * dayMs;
+/** A longer run has longer calm hours, and so no more than about fifty spells of faults. */
+const denseDaysMax = 10;
 
 /** Days of a cluster's backups: troubled minutes, in which faults occur and overlap, and calm hours between them. */
 export class BackupDays {
@@ -40,7 +42,8 @@ export class BackupDays {
     while (world.nowMs < days * dayMs) {
       for (let count = 4 + world.random.below(8); count > 0 && world.nowMs < days * dayMs; count--) {
         await this.#trouble((1 + world.random.below(2)) * periodMs);
-        await this.#calm(Math.min(world.pick([1, 12, 72, 144]) * periodMs, Math.max(0, days * dayMs - world.nowMs)));
+        const calmMs = world.pick([1, 12, 72, 144]) * periodMs * Math.max(1, days / denseDaysMax);
+        await this.#calm(Math.min(calmMs, Math.max(0, days * dayMs - world.nowMs)));
       }
       await this.#checkHealing();
     }
