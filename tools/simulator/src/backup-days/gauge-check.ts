@@ -35,7 +35,9 @@ export function checkGauge(world: World, cluster: BackedUpCluster, all: readonly
   // A process cannot know for how long changes have waited before it ran, or before it first reached the target.
   const knownMs =
     isWriting && reach >= 0 ? Math.max(process.startedMs, process.electedMs - periodMs) : process.electedMs;
-  const ageMs = nowMs - Math.max(unsavedMs, knownMs, target.damagedMs);
+  // If damage has left no recovery point, the gauge counts from the listing that showed it.
+  const damagedMs = reach < 0 && target.damagedMs >= model.at(0).atMs ? process.listedMs : target.damagedMs;
+  const ageMs = nowMs - Math.max(unsavedMs, knownMs, damagedMs);
   const slackMs = noticeMs + (calendar.wasCalm(nowMs - ageMs, nowMs - ageMs) ? periodMs : 0);
   if (missingMs < ageMs - slackMs) throw fail(`says that ${missingMs} ms are missing, not ${ageMs}`);
 }

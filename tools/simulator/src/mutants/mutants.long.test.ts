@@ -15,6 +15,8 @@ const seedsMax = '40';
  */
 const quickNames: ReadonlySet<string> = new Set([
   'acknowledge-before-sync',
+  'backup-continues-any-timeline',
+  'backup-state-one-entry-early',
   'equal-ids-mix-requests-up',
   'index-ahead-of-data',
   'index-behind-data',
