@@ -125,6 +125,21 @@ describe('a clean stop', () => {
     expect((await cluster.restore()).content).toEqual(cluster.content);
   });
 
+  it('knows the time of the last write, however slow the target is', async () => {
+    const cluster = await LoggedCluster.create();
+    const { clock, target } = cluster;
+    const writer = cluster.start();
+    await cluster.write(5);
+    target.onPut = () => 20 * second;
+    await cluster.write(10);
+    cluster.put('last', '');
+    const atMs = clock.wallMs() + 2 * second;
+    const flushing = writer.flush(minute);
+    await clock.advance(minute);
+    expect(await flushing).toBe(true);
+    expect(await cluster.restore({ atMs })).toMatchObject({ content: cluster.content, untimed: undefined });
+  });
+
   it('does not wait for a target that hangs', async () => {
     const cluster = await LoggedCluster.create();
     const writer = cluster.start();

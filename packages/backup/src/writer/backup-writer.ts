@@ -198,8 +198,8 @@ export class BackupWriter {
   #tick(): void {
     const { source, marks, clock } = this.#context;
     const [jobs, audit, nowMs] = [this.#jobs, this.#audit, clock.monotonicMs()];
-    if (this.#isFlushing) return;
     marks.note(source);
+    if (this.#isFlushing) return;
     // Sources keep the last record that is stored. It shows the next writer that its data continues the timeline.
     if (!this.#options.isResponsible()) {
       [this.#audit, this.#expired, this.#coveredMs] = [undefined, undefined, undefined];
