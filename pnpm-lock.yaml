@@ -123,7 +123,7 @@ importers:
         specifier: workspace:^
         version: link:../../packages/auth
       '@quorate/backup':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/backup
       '@quorate/bbolt':
         specifier: workspace:^
@@ -604,7 +604,7 @@ importers:
         specifier: workspace:^
         version: link:../ports
       '@quorate/protocol':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../protocol
       '@quorate/sharing':
         specifier: workspace:^

@@ -4,6 +4,7 @@ export { newestKnown, sizeOf } from './catalog/catalog.ts';
 export { isFormat1, shortIdOf } from './catalog/names.ts';
 export { isBefore, pointId } from './catalog/position.ts';
 export { currentTimelines, lastPointOf, spansOf, unreachable, type Window, windowsOf } from './catalog/spans.ts';
+export { readKeyFile } from './piece/read-key-file.ts';
 export { storedWithinMs } from './restore/moment.ts';
 export { openPoint } from './restore/open-moment.ts';
 export { reportDamage, requestBase } from './verify/checks.ts';

@@ -1,19 +1,19 @@
 import { rmSync } from 'node:fs';
-import { mkdtemp, readFile } from 'node:fs/promises';
+import { mkdtemp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import {
   type BackupError,
   type BackupTarget,
-  EncryptionKey,
+  type EncryptionKey,
   type Moment,
   type OpenMoment,
   openTarget,
   timeText,
   type UntimedChanges,
 } from '@quorate/backup';
-import { openPoint, storedWithinMs } from '@quorate/backup/internal';
+import { openPoint, readKeyFile, storedWithinMs } from '@quorate/backup/internal';
 import type { EtcdClient } from '@quorate/client';
 import { badArguments, type CommandContext, CtlError, exitCode, ProgressBar } from '@quorate/ctl/extend';
 import { NodeClock, NodeDisk } from '@quorate/node-ports';
@@ -33,15 +33,11 @@ export async function backupPlace(context: CommandContext, given = ''): Promise<
   const { flags } = context;
   const url = given || flags.string('from') || (await askMember(context));
   const target = await openTarget(url, { disk: new NodeDisk(), loadS3: () => import('@quorate/backup-s3') });
-  return { target, key: await keyIn(flags.string('key-file')), allowsUnencrypted: flags.bool('allow-unencrypted') };
-}
-
-async function keyIn(path: string): Promise<EncryptionKey | undefined> {
-  if (path === '') return undefined;
-  const content = await readFile(path).catch((error: Error) => {
-    throw badArguments(`the key cannot be read: ${error.message}`);
-  });
-  return EncryptionKey.parse(content);
+  return {
+    target,
+    key: await readKeyFile('--key-file', flags.string('key-file')),
+    allowsUnencrypted: flags.bool('allow-unencrypted'),
+  };
 }
 
 /** The cluster that `--cluster` names, if it is given. */

@@ -1,11 +1,9 @@
-import { readFile } from 'node:fs/promises';
 import {
   type BackupStatus,
   type BackupTarget,
   BackupVerifier,
   BackupWriter,
   DatabaseSource,
-  EncryptionKey,
   lastCheck,
   openTarget,
   PastMoments,
@@ -13,6 +11,7 @@ import {
   readCatalogs,
   type VerifierStatus,
 } from '@quorate/backup';
+import { readKeyFile } from '@quorate/backup/internal';
 import type { Member } from '@quorate/member';
 import { NodeDisk, NodeRandom } from '@quorate/node-ports';
 import type { Clock } from '@quorate/ports';
@@ -70,7 +69,7 @@ export class MemberBackups {
     const target = await openTarget(url, { disk, loadS3: () => import('@quorate/backup-s3') });
     // Not awaited: a mount that does not respond must not keep the member from starting.
     void reportNewFolder(url, dataDir, log.named('backup/report-new-folder.ts')).catch(() => undefined);
-    const key = keyFile === '' ? undefined : await keyIn(keyFile);
+    const key = await readKeyFile('--backup-key-file', keyFile);
     const clusterId = hex16(member.clusterId);
     const { store } = member.state;
     const source = new DatabaseSource({ clusterId, store, log: member });
@@ -150,8 +149,8 @@ export class MemberBackups {
 
   /** Which times of this cluster can be restored, and how the backups are. */
   async describe(): Promise<BackupStatusResponse> {
-    const { url, target, clusterId } = this.#parts;
-    const catalogs = await readCatalogs(target, clusterId);
+    const { url, target, clusterId, clock } = this.#parts;
+    const catalogs = await readCatalogs(target, clusterId, clock);
     const spans = catalogs.toReversed().flatMap(reachableSpans);
     const { atMs: verifiedMs = 0, revision: verifiedRevision = 0 } = lastCheck(catalogs) ?? {};
     const problem = this.status.problem ?? this.verification.problem ?? '';
@@ -184,12 +183,4 @@ function verifies(member: Member, isReachable: (memberId: bigint) => boolean): b
     .map(({ id }) => id)
     .sort((a, b) => (a < b ? -1 : 1));
   return leaderId !== 0n && first === member.id;
-}
-
-async function keyIn(path: string): Promise<EncryptionKey> {
-  try {
-    return EncryptionKey.parse(await readFile(path));
-  } catch (cause) {
-    throw new Error(`--backup-key-file cannot be used: ${cause instanceof Error ? cause.message : cause}`, { cause });
-  }
 }

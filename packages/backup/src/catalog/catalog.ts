@@ -1,3 +1,4 @@
+import type { Clock } from '@quorate/ports';
 import type { BackupTarget, StoredObject } from '../target/backup-target.ts';
 import {
   type BaseFacts,
@@ -10,6 +11,9 @@ import {
   type SegmentFacts,
 } from './names.ts';
 import { comparePositions, laterOf, type Position } from './position.ts';
+
+/** Names that are read in one turn, which takes a few milliseconds. */
+const namesPerTurn = 1000;
 
 /** A segment: an object with changes. */
 export interface Changes extends ChangesRange, SegmentFacts {
@@ -61,9 +65,16 @@ export interface Catalog {
   readonly notes: readonly string[];
 }
 
-/** Lists a target's backups, the newest timeline of each cluster first; of one cluster or of all. */
-export function readCatalogs(target: BackupTarget, clusterId?: string): Promise<readonly Catalog[]> {
-  return readCatalogsWithout(new Set(), target, clusterId);
+/**
+ * Lists a target's backups, the newest timeline of each cluster first; of one cluster or of all. With a clock, other
+ * work goes on while a long listing is read.
+ */
+export function readCatalogs(
+  target: BackupTarget,
+  clusterId?: string,
+  clock?: Pick<Clock, 'nextTurn'>,
+): Promise<readonly Catalog[]> {
+  return readCatalogsWithout(new Set(), target, clusterId, clock);
 }
 
 /** The same for a reader that has found objects to be damaged. */
@@ -71,10 +82,12 @@ export async function readCatalogsWithout(
   damaged: ReadonlySet<string>,
   target: BackupTarget,
   clusterId: string | undefined,
+  clock: Pick<Clock, 'nextTurn'> | undefined,
 ): Promise<readonly Catalog[]> {
   const objects = await target.list(clusterId === undefined ? '' : `${clusterId}/`);
   const collected = new Map<string, CatalogBuilder>();
-  for (const object of objects) {
+  for (const [index, object] of objects.entries()) {
+    if (clock && index % namesPerTurn === namesPerTurn - 1) await new Promise<void>((next) => clock.nextTurn(next));
     const name = parseName(object.name);
     if (name === undefined) continue;
     const id = `${name.history.clusterId}/${name.history.id}`;

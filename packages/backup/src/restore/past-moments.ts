@@ -83,7 +83,7 @@ export class PastMoments {
   async #find(moment: Moment): Promise<FoundMoment> {
     const { target, clusterId, key, source, compression = zstd } = this.#options;
     const format = { key, compression };
-    const catalogs = await readCatalogs(target, clusterId);
+    const catalogs = await readCatalogs(target, clusterId, this.#options.clock);
     const own = source && catalogs.length > 1 && (await findOwnTimeline(catalogs, { source, target, format }));
     // Timelines from before a restore are the cluster's too.
     const related = catalogs.filter(

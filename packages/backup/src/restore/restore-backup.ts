@@ -49,6 +49,7 @@ export interface ReadingOptions {
   readonly dropsHistory?: boolean;
   /** On a member, the work waits for its turns. */
   readonly turns?: Turns | undefined;
+  readonly clock?: Pick<Clock, 'nextTurn'>;
   /** Gets the memory that the restore holds, in bytes. An error that it throws ends the restore. */
   readonly onMemory?: (bytes: number) => void;
 }
@@ -98,7 +99,7 @@ export async function restorePoint(options: RestoreBackupOptions & ReadingOption
     try {
       // Only a raised revision depends on other clusters.
       const clusterId = options.isTemporary ? options.clusterId : undefined;
-      const catalogs = await readCatalogsWithout(new Set(damaged.keys()), target, clusterId);
+      const catalogs = await readCatalogsWithout(new Set(damaged.keys()), target, clusterId, options.clock);
       const found = await findMomentIn(catalogs, target, format, moment);
       // Another attempt must not end in another timeline.
       moment = { ...moment, timeline: shortIdOf(found.catalog.history) };

@@ -92,7 +92,7 @@ export class BackupVerifier {
   async #ask(): Promise<Catalog | undefined> {
     const { target, clusterId, clock, source, key, compression = zstd } = this.#options;
     this.#askedMs = clock.monotonicMs();
-    const catalogs = await readCatalogs(target, clusterId);
+    const catalogs = await readCatalogs(target, clusterId, clock);
     const format = { key, compression };
     const own =
       source === undefined ? catalogs[0] : (await findOwnTimeline(catalogs, { source, target, format }))?.catalog;

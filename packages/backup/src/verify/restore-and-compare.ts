@@ -120,8 +120,11 @@ async function presentState({ source }: BackupVerifierOptions) {
   }
 }
 
-async function catalogOf({ target, clusterId }: BackupVerifierOptions, { id }: History): Promise<Catalog | undefined> {
-  return (await readCatalogs(target, clusterId)).find(({ history }) => history.id === id);
+async function catalogOf(
+  { target, clusterId, clock }: BackupVerifierOptions,
+  { id }: History,
+): Promise<Catalog | undefined> {
+  return (await readCatalogs(target, clusterId, clock)).find(({ history }) => history.id === id);
 }
 
 async function untilStored(options: BackupVerifierOptions, history: History, position: Position): Promise<void> {

@@ -77,7 +77,7 @@ export class Audit {
     const { source, target, clock } = this.#context;
     const list = async (): Promise<readonly Catalog[]> => {
       const { history, position, shippedBytes } = this.shipping;
-      const catalogs = await readCatalogs(target, source.clusterId);
+      const catalogs = await readCatalogs(target, source.clusterId, clock);
       const segmentCount = catalogs.reduce((sum, { changes }) => sum + changes.length, 0);
       const wasWhole = isWhole(this.coverage);
       this.coverage = coverageOf(catalogs, { history, position, shippedBytes });

@@ -255,7 +255,7 @@ export class BackupWriter {
   async #begin(): Promise<Audit> {
     const { source, target } = this.#context;
     this.#audit = undefined;
-    const catalogs = await readCatalogs(target, source.clusterId);
+    const catalogs = await readCatalogs(target, source.clusterId, this.#context.clock);
     if (await this.#place?.check(catalogs)) this.#reportRestart('emptied');
     const { shipping, isUnrelated } = await beginShipping(this.#context, catalogs);
     if (isUnrelated) this.#reportRestart('unrelated');

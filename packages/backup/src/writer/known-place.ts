@@ -63,7 +63,7 @@ export class KnownPlace {
     // A target that does not respond is asked only once.
     this.#askAtMs = Number.POSITIVE_INFINITY;
     try {
-      await this.check(await readCatalogs(target, source.clusterId));
+      await this.check(await readCatalogs(target, source.clusterId, clock));
     } finally {
       this.#askAtMs = target.mayBeUnmounted ? nowMs : nowMs + askBucketEveryMs;
     }

@@ -1,9 +1,10 @@
 import { assert } from '@quorate/ports';
 import { KeyValue, type RangeRequest } from '@quorate/protocol';
+import { keyAfter } from '@quorate/protocol/internal';
 import type { Account, Slices } from '@quorate/sharing';
 import { delimitedSize } from '../result/delimited.ts';
 import type { StoreState } from '../state/store-state.ts';
-import { keyAfter, rangeEndOf } from '../tree-index/key-text.ts';
+import { rangeEndOf } from '../tree-index/key-text.ts';
 import { requireSendable } from './answer-size.ts';
 import { hasFilters, passes } from './range-order.ts';
 import { looksPerRead, readVersion, sliceBytesMax, sliceKeysMax } from './range-scan.ts';

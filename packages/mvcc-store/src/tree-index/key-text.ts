@@ -1,4 +1,5 @@
 import { isOpenEnd } from '@quorate/protocol';
+import { keyAfter } from '@quorate/protocol/internal';
 
 const { latin1Slice } = Buffer.prototype as unknown as {
   latin1Slice(this: Uint8Array, start: number, end: number): string;
@@ -24,11 +25,4 @@ export function keyBytes(text: string): Uint8Array {
 export function rangeEndOf(key: Uint8Array, rangeEnd: Uint8Array): Uint8Array | undefined {
   if (rangeEnd.length === 0) return keyAfter(key);
   return isOpenEnd(rangeEnd) ? undefined : rangeEnd;
-}
-
-/** The smallest key greater than this one. */
-export function keyAfter(key: Uint8Array): Uint8Array {
-  const next = new Uint8Array(key.length + 1);
-  next.set(key);
-  return next;
 }

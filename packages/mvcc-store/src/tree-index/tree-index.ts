@@ -1,8 +1,8 @@
 import { assert } from '@quorate/ports';
+import { keyAfter } from '@quorate/protocol/internal';
 import type { KeptRevisions } from './kept-revisions.ts';
 import { KeyEntries } from './key-entries.ts';
 import { KeyHints } from './key-hints.ts';
-import { keyAfter } from './key-text.ts';
 import { OrderedTree } from './ordered-tree.ts';
 
 /** Entries visited per slice when walking the whole index. A slice takes about a millisecond. */
