@@ -23,6 +23,7 @@ export class Budget {
   readonly #parts: Budget[] = [];
   readonly #holdings = new Set<Holding>();
   #bytes = 0;
+  #drops = 0;
 
   constructor({ what, bytesMax, parent }: BudgetOptions) {
     this.what = what;
@@ -33,6 +34,11 @@ export class Budget {
 
   get bytes(): number {
     return this.#bytes;
+  }
+
+  /** How often this budget, or one within it, has had to drop accounts. */
+  get drops(): number {
+    return this.#parts.reduce((sum, part) => sum + part.drops, this.#drops);
   }
 
   /** The bytes that can be added before somebody is dropped. */
@@ -63,6 +69,7 @@ export class Budget {
   }
 
   #dropLargest(): void {
+    this.#drops++;
     const byAccount = Map.groupBy(this.#allHoldings(), (holding) => holding.account);
     const largest = [...byAccount]
       .map(([account, holdings]) => ({ account, holdings, bytes: holdings.reduce((sum, each) => sum + each.bytes, 0) }))

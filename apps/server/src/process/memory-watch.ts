@@ -22,6 +22,9 @@ const tightShare = 0.65;
 const restPerCollection = 4;
 const urgentShare = 0.85;
 
+/** The memory of a client that was dropped is in use until its calls have ended, in milliseconds. */
+const releaseMs = 200;
+
 /** What Node takes besides the heap and buffers, in bytes. */
 const runtimeBytes = 100 * mebibyte;
 
@@ -67,6 +70,7 @@ export class MemoryWatch {
   #collected = { atMs: Number.NEGATIVE_INFINITY, tookMs: 0 };
   /** What the data took after the last collection. */
   #dataShare = 0;
+  #dropped = { drops: 0, atMs: Number.NEGATIVE_INFINITY };
   #timer: NodeJS.Timeout | undefined;
 
   constructor({ sharing, logger, clock, measure = ofThisProcess, collect = collectGarbage }: MemoryWatchOptions) {
@@ -93,6 +97,7 @@ export class MemoryWatch {
   look(): void {
     const sharing = this.#sharing;
     const use = this.#measured();
+    this.#noteDrops();
     if (use === undefined) return;
     const share = this.#shareOf(use, sharing.clients.bytes);
     const usedShare = this.#shareOf(use, 0);
@@ -115,11 +120,18 @@ export class MemoryWatch {
     return true;
   }
 
-  /** Right after a collection, everything that clients do not hold is data. */
+  /** Right after a collection, everything that clients do not hold is data, unless one was just dropped. */
   #judge(): void {
     this.#sharing.unread.recount();
+    this.#noteDrops();
+    if (this.#clock.monotonicMs() - this.#dropped.atMs < releaseMs) return;
     const use = this.#measured();
     if (use !== undefined) this.#note(use);
+  }
+
+  #noteDrops(): void {
+    const { drops } = this.#sharing.clients;
+    if (drops !== this.#dropped.drops) this.#dropped = { drops, atMs: this.#clock.monotonicMs() };
   }
 
   #note(use: MemoryUse): void {
