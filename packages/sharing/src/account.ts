@@ -15,6 +15,8 @@ export class Account {
   user: string | undefined = undefined;
   /** What the client held when it was dropped, and what all may hold, in bytes; for the log. */
   dropped: { readonly bytes: number; readonly bytesMax: number } | undefined = undefined;
+  /** Whether bytes wait for the client, and it read none of them between the last two checks. */
+  isStalled = false;
   #usedMs = 0;
   #sinceMs = 0;
 

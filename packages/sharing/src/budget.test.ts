@@ -27,6 +27,23 @@ it('when there are too many bytes, those that hold the most are dropped, until t
   expect(budget.bytes).toBe(41);
 });
 
+it('a client that reads nothing is dropped before one that reads and holds a little more', async () => {
+  const { dropped, account } = accounts();
+  const clock = new VirtualClock();
+  const { unread, requests, clients } = new Sharing({ clock, processBytes: 1000 });
+  const reading = {
+    get bytesSent() {
+      return clock.monotonicMs();
+    },
+  };
+  unread.add({ account: account('stalled'), bytesQueued: 200, stats: { bytesSent: 0 } });
+  unread.add({ account: account('reading'), bytesQueued: 220, stats: reading });
+  await clock.advance(1000);
+  clients.bytesMax = 420;
+  requests.holdingOf(account('writer')).add(1);
+  expect(dropped).toEqual(['stalled: memory']);
+});
+
 it('a budget also counts for the one above it', () => {
   const { dropped, account } = accounts();
   const all = new Budget({ what: 'all', bytesMax: 100 });

@@ -3,6 +3,11 @@ import type { Account } from './account.ts';
 /** When a budget is exceeded, accounts are dropped until this share of it is in use, so that this happens rarely. */
 const shareKept = 0.75;
 
+/** Among clients that hold about the same, such as one chunk each, those that read nothing are dropped first. */
+function weightOf({ account, bytes }: { readonly account: Account; readonly bytes: number }): number {
+  return account.isStalled ? 4 * bytes : bytes;
+}
+
 export interface BudgetOptions {
   /** What the bytes are, for the messages of clients that are dropped. */
   readonly what: string;
@@ -73,7 +78,7 @@ export class Budget {
     const byAccount = Map.groupBy(this.#allHoldings(), (holding) => holding.account);
     const largest = [...byAccount]
       .map(([account, holdings]) => ({ account, holdings, bytes: holdings.reduce((sum, each) => sum + each.bytes, 0) }))
-      .sort((a, b) => b.bytes - a.bytes);
+      .sort((a, b) => weightOf(b) - weightOf(a));
     for (const { account, holdings, bytes } of largest) {
       if (this.#bytes <= this.bytesMax * shareKept) return;
       account.dropped = { bytes, bytesMax: this.bytesMax };

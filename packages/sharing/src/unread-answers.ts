@@ -112,6 +112,7 @@ export class UnreadAnswers {
     const waiting = before?.budget === budget ? before : this.#begin(reader, budget);
     waiting.bytesSent = bytesSent;
     waiting.idleChecks = idleChecks;
+    reader.account.isStalled = idleChecks > 0;
     return waiting;
   }
 
@@ -125,6 +126,7 @@ export class UnreadAnswers {
   #forget(reader: Reader): void {
     this.#waiting.get(reader)?.holding.release();
     this.#waiting.delete(reader);
+    reader.account.isStalled = false;
   }
 }
 

@@ -72,6 +72,12 @@ it('an answer that has just been handed to its connection is no data either', ()
   expect(isShort()).toBe(false);
 });
 
+it('nor is what such an answer keeps in use besides its bytes', () => {
+  const { sharing, isShort } = watchOf({ resident: 990, heap: 100, buffers: 690 });
+  sharing.unread.add({ account: new Account(), bytesQueued: 30 * mebibyte, stats: { bytesSent: 0 } });
+  expect(isShort()).toBe(false);
+});
+
 it('nor is that of a client that has just been dropped', () => {
   const { sharing, isShort } = watchOf({ resident: 990, heap: 100, buffers: 700 });
   sharing.unread.add({ account: new Account(), bytesQueued: 600 * mebibyte, stats: { bytesSent: 0 } });

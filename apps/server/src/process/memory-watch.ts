@@ -25,6 +25,12 @@ const urgentShare = 0.85;
 /** The memory of a client that was dropped is in use until its calls have ended, in milliseconds. */
 const releaseMs = 200;
 
+/**
+ * A response keeps more memory in use than is counted for it, such as the part of a chunk that was sent. Writes are
+ * refused only if the data is too large even with as much again for clients, up to this many bytes.
+ */
+const uncountedBytesMax = 24 * mebibyte;
+
 /** What Node takes besides the heap and buffers, in bytes. */
 const runtimeBytes = 100 * mebibyte;
 
@@ -141,7 +147,8 @@ export class MemoryWatch {
     const wasShort = sharing.isShortOfMemory;
     this.#dataShare = share;
     sharing.leaveRoomFor(dataBytes);
-    sharing.isShortOfMemory = share > (wasShort ? relaxedShare : fullShare);
+    const leastShare = this.#shareOf(use, sharing.clients.bytes + Math.min(sharing.clients.bytes, uncountedBytesMax));
+    sharing.isShortOfMemory = wasShort ? share > relaxedShare : leastShare > fullShare;
     if (wasShort && !sharing.isShortOfMemory) this.#logger.info('this member has memory again, and takes writes');
     if (!sharing.isShortOfMemory || wasShort) return;
     const { heapBytes, heapBytesMax } = use;

@@ -60,7 +60,7 @@ export const sharingMutants: readonly Mutant[] = [
   mutant(
     'small-clients-pay',
     'clients that hold little are disconnected because others read nothing',
-    [{ file: file('budget'), find: 'b.bytes - a.bytes', replace: 'a.bytes - b.bytes' }],
+    [{ file: file('budget'), find: 'weightOf(b) - weightOf(a)', replace: 'weightOf(a) - weightOf(b)' }],
     'who holds the most memory loses it',
   ),
   mutant(
