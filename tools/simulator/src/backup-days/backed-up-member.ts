@@ -88,8 +88,14 @@ export class BackedUpMember {
     });
     const writer = new BackupWriter({ ...common, ...schedule, random, target: observed });
     const verifier = new BackupVerifier({
-      ...{ ...common, store, clusterId, target: target.reachedBy(clock), everyMs: world.verifyEveryMs },
-      ...{ disk: new SimulatedDisk(), folder: '/verified', requireSpace() {} },
+      ...common,
+      store,
+      clusterId,
+      target: target.reachedBy(clock),
+      everyMs: world.verifyEveryMs,
+      disk: new SimulatedDisk(),
+      folder: '/verified',
+      requireSpace() {},
     });
     const times = { startedMs: nowMs, electedMs: nowMs, listedMs: 0 };
     const process: BackupProcess = { clock, writer, verifier, ...times, isLeader: false, isStopping: false };

@@ -1,6 +1,6 @@
 import { keyLine, leaseKey, stateLine } from '../checks/restored-content.ts';
 
-/** What an entry of the log asks for. `nothing` is the entry of a new leader, and `publish` that of a started member. */
+/** What an entry of the log asks for. A new leader adds `nothing`, and a started member `publish`. */
 export type Request =
   | { readonly kind: 'put'; readonly key: string; readonly value: string; readonly lease: bigint }
   | { readonly kind: 'delete'; readonly key: string }
