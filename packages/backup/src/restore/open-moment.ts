@@ -1,6 +1,7 @@
 import { Database } from '@quorate/bbolt';
 import { Backend, Store } from '@quorate/mvcc-store';
 import type { Clock } from '@quorate/ports';
+import { Sharing } from '@quorate/sharing';
 import type { UntimedChanges } from './moment.ts';
 import { type ReadingOptions, type RestoreBackupOptions, restorePoint } from './restore-backup.ts';
 
@@ -39,12 +40,12 @@ export async function openPoint(options: Parameters<typeof openMoment>[0] & Read
   const point = options.point === undefined ? {} : { point: options.point.replace(/\+\d+\s*$/, '') };
   const restored = await restorePoint({ ...options, ...point, isTemporary: true });
   const { snapDirectory, revision, history, untimed, keyCount, keyBytes } = restored;
-  const { disk, clock } = options;
+  const { disk, clock, sharing = new Sharing({ clock }) } = options;
   options.onMemory?.(2 * cacheBytes + keyCount * indexBytesPerKey + keyBytes);
   const database = await Database.open({ disk, path: `${snapDirectory}/db`, noSync: true, cacheBytes });
   // Failed writes surface when the backend is closed, and nothing depends on them.
   const backend = new Backend({ database, clock, onFailure: () => {} });
-  const store = await Store.open({ backend, clock, valueCacheBytesMax: cacheBytes });
+  const store = await Store.open({ backend, clock, sharing, valueCacheBytesMax: cacheBytes });
   return {
     store,
     revision,

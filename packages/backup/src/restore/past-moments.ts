@@ -146,7 +146,7 @@ export class PastMoments {
         ...moment,
         dropsHistory: true,
         dataDirectory: folder,
-        turns: sharing?.turns,
+
         onMemory: (bytes) => {
           if (memory === undefined || sharing === undefined) return;
           if (bytes - memory.bytes > sharing.clients.freeBytes) throw new BackupError('target', tooManyKeys);

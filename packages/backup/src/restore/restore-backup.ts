@@ -1,6 +1,6 @@
 import type { Database } from '@quorate/bbolt';
 import type { Clock } from '@quorate/ports';
-import { Turns } from '@quorate/sharing';
+import { type Sharing, Turns } from '@quorate/sharing';
 import { type NewMemberOptions, type RestoredMember, restoreMember } from '@quorate/snapshot';
 import { BackupError, DamagedObjectError } from '../backup-error.ts';
 import { type Catalog, newestKnown, readCatalogsWithout } from '../catalog/catalog.ts';
@@ -48,7 +48,7 @@ export interface ReadingOptions {
   /** Whether to leave out all earlier revisions. */
   readonly dropsHistory?: boolean;
   /** On a member, the work waits for its turns. */
-  readonly turns?: Turns | undefined;
+  readonly sharing?: Sharing | undefined;
   readonly clock?: Pick<Clock, 'nextTurn'>;
   /** Gets the memory that the restore holds, in bytes. An error that it throws ends the restore. */
   readonly onMemory?: (bytes: number) => void;
@@ -127,7 +127,7 @@ async function restoreFound(
   format: ReadFormat,
   options: RestoreBackupOptions & ReadingOptions,
 ): Promise<RestoredBackup> {
-  const { target, spanMs, turns, onProgress = () => {} } = options;
+  const { target, spanMs, sharing, onProgress = () => {} } = options;
   const found = spanMs === undefined ? wanted : await withFollowing(wanted, catalogs, format, options, spanMs);
   const { catalog, plan, last } = found;
   const { history } = catalog;
@@ -149,7 +149,7 @@ async function restoreFound(
       found,
       compactRevision,
       reader,
-      pace: turns?.pace(),
+      pace: sharing?.turns.pace(),
       onProgress(doneBytes, memoryBytes) {
         options.onMemory?.(memoryBytes);
         onProgress(plan.copy.sizeBytes + doneBytes, totalBytes);

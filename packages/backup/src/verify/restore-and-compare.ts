@@ -74,7 +74,7 @@ export async function restoreAndCompare(
       ...(present === undefined ? { timeline } : { point: pointId({ ...present.position, timeline }) }),
       dataDirectory: folder,
       isTemporary: true,
-      turns: store.sharing.turns,
+      sharing: store.sharing,
       onDamage: (error, name) => damaged.set(name, error),
       onProgress: () => {
         if (isStopped()) throw new BackupError('unreachable', 'the member is stopping');
