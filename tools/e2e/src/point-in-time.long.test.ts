@@ -117,32 +117,35 @@ describe.concurrent('point-in-time recovery', { timeout: 300_000 }, () => {
     expect((await next.maintenance.status()).dbSize).toBeLessThan(4_000_000);
   });
 
-  it.runIf('path' in etcd)("of etcd's own member has its first revision, its users and its last write", async ({ expect }) => {
-    const target = join(root, 'etcd');
-    await using original = await MemberProcess.single({ kind: 'etcd', program: 'path' in etcd ? [etcd.path] : [] });
-    await using client = clientOf(original);
-    const endpoints = `--endpoints=${original.endpoint}`;
-    const child = spawn(program, ['backup', 'run', `--to=${target}`, endpoints], {
-      env: environment(),
-      stdio: 'ignore',
-    });
-    const ended = once(child, 'exit');
-    try {
-      await expect.poll(async () => (await backup('list', `--from=${target}`)).stdout).toMatch(/, 1, 1, /);
-      await client.auth.users.add('someone', 'password');
-      await client.kv.put('leased', '', { lease: (await client.leases.grant(3600)).id });
-      expect((await backup('verify', `--from=${target}`, endpoints)).stdout).toContain('equals the cluster');
-      await client.auth.roles.add('reader');
-      await client.kv.put('last', 'write');
-    } finally {
-      child.kill('SIGTERM');
-      await ended;
-    }
-    await using member = await MemberProcess.prepare();
-    await restored([member], target);
-    await using next = clientOf(member);
-    expect(await next.kv.getText('last')).toBe('write');
-    expect([await next.auth.users.list(), await next.auth.roles.list()]).toEqual([['someone'], ['reader']]);
-    expect(await next.leases.list()).toEqual(await client.leases.list());
-  });
+  it.runIf('path' in etcd)(
+    "of etcd's own member has its first revision, its users and its last write",
+    async ({ expect }) => {
+      const target = join(root, 'etcd');
+      await using original = await MemberProcess.single({ kind: 'etcd', program: 'path' in etcd ? [etcd.path] : [] });
+      await using client = clientOf(original);
+      const endpoints = `--endpoints=${original.endpoint}`;
+      const child = spawn(program, ['backup', 'run', `--to=${target}`, endpoints], {
+        env: environment(),
+        stdio: 'ignore',
+      });
+      const ended = once(child, 'exit');
+      try {
+        await expect.poll(async () => (await backup('list', `--from=${target}`)).stdout).toMatch(/, 1, 1, /);
+        await client.auth.users.add('someone', 'password');
+        await client.kv.put('leased', '', { lease: (await client.leases.grant(3600)).id });
+        expect((await backup('verify', `--from=${target}`, endpoints)).stdout).toContain('equals the cluster');
+        await client.auth.roles.add('reader');
+        await client.kv.put('last', 'write');
+      } finally {
+        child.kill('SIGTERM');
+        await ended;
+      }
+      await using member = await MemberProcess.prepare();
+      await restored([member], target);
+      await using next = clientOf(member);
+      expect(await next.kv.getText('last')).toBe('write');
+      expect([await next.auth.users.list(), await next.auth.roles.list()]).toEqual([['someone'], ['reader']]);
+      expect(await next.leases.list()).toEqual(await client.leases.list());
+    },
+  );
 });
