@@ -123,6 +123,7 @@ export class RestoreCheck {
       timeline !== promised.timeline &&
       [
         ...reachableSpans(catalog),
+        ...catalog.changes.map(({ fromMs, mostMs }) => ({ fromMs, toMs: mostMs })),
         { fromMs: catalog.history.begunMs, toMs: newestKnown(catalog).atMs + periodMs },
       ].some(({ fromMs, toMs }) => fromMs - exactMs <= atMs && atMs <= toMs + exactMs);
     // A time that nobody saw looks skipped if the clock was later set back to shortly before it.
