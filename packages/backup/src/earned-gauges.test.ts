@@ -113,6 +113,58 @@ it('a role is stored as soon as a key, and is missing until then', async () => {
   expect((await cluster.restore()).content).toEqual(['authRoles/reader']);
 });
 
+it('a follower reports that the leader does not back up, until it does', async () => {
+  const cluster = await LoggedCluster.create();
+  const follower = cluster.start({ isResponsible: () => false });
+  const leader = cluster.start();
+  await cluster.write(300);
+  expect(follower.status.missingMs).toBe(0);
+  leader.stop();
+  await cluster.write(300);
+  expect(follower.status.missingMs).toBeGreaterThan(2 * minute);
+  cluster.start();
+  await cluster.write(60);
+  expect(follower.status.missingMs).toBe(0);
+});
+
+it('a restart does not make changes younger that cannot be stored', async () => {
+  const cluster = await LoggedCluster.create();
+  const writer = cluster.start();
+  await cluster.write(10);
+  cluster.target.onPut = () => new Error('full');
+  await cluster.write(100);
+  writer.stop();
+  cluster.restart();
+  const next = cluster.start();
+  await cluster.clock.advance(3 * second);
+  expect(next.status.missingMs).toBeGreaterThan(100 * second);
+});
+
+it('the time in which a leader had a clock that was behind does not give its later writes', async () => {
+  const cluster = await LoggedCluster.create();
+  const { clock } = cluster;
+  const behind = {
+    wallMs: () => clock.wallMs() - hour,
+    monotonicMs: () => clock.monotonicMs(),
+    setTimer: clock.setTimer.bind(clock),
+    nextTurn: clock.nextTurn.bind(clock),
+  };
+  let leader = 0;
+  // Both follow one source here, so neither may drop what the other needs.
+  cluster.source.release = () => {};
+  cluster.start({ isResponsible: () => leader === 0 });
+  cluster.start({ isResponsible: () => leader === 1, clock: behind });
+  await cluster.write(20);
+  leader = 1;
+  await cluster.write(12);
+  const atMs = clock.wallMs();
+  await cluster.write(5);
+  await clock.advance(12 * second);
+  leader = 0;
+  await cluster.write(14);
+  await expect(cluster.restore({ atMs })).rejects.toMatchObject({ code: 'unreachable' });
+});
+
 describe('a clean stop', () => {
   it.each([0, 20])('stores the last write, after %i s of work', async (seconds) => {
     const cluster = await LoggedCluster.create();

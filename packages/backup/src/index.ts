@@ -22,12 +22,12 @@ export { EntryBlocks, type EntryKind, entryKind } from './piece/entry.ts';
 
 // Comparing a recovery point with a running cluster, and recovering keys.
 
-export { keyAfter } from '@quorate/protocol/internal';
 export {
   comparedKeys,
   inPages,
   type KeyChange,
   type KeyPage,
+  keyAfter,
   keyChanges,
   keysOf,
 } from './recover/key-changes.ts';

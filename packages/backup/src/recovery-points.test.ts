@@ -95,6 +95,20 @@ describe('restores of restores', () => {
     expect(late.cluster.store.revision).toBe(billion + 15);
   });
 
+  it('never continue the timeline that they come from, even if their log is too short to tell', async () => {
+    const original = await LoggedCluster.create();
+    const writer = original.start();
+    await original.write(5);
+    await original.clock.advance(10 * second);
+    writer.stop();
+    const { cluster } = await original.restore();
+    cluster.appliedIndex += 1000;
+    cluster.requestAt = () => undefined;
+    cluster.start();
+    await cluster.clock.advance(10 * second);
+    expect(await readCatalogs(original.target)).toHaveLength(2);
+  });
+
   it('with the same revisions are told apart', async () => {
     const original = await LoggedCluster.create();
     const writer = original.start();
@@ -223,6 +237,16 @@ describe('the newest state of two timelines', () => {
     await cluster.clock.advance(minute);
     expect((await cluster.restore()).content).toEqual(cluster.content);
   });
+});
+
+it('a member that has started on an empty disk does not pass for the newest state', async () => {
+  const original = await LoggedCluster.create();
+  const writer = original.start();
+  await original.write(20);
+  writer.stop();
+  (await LoggedCluster.create({ beside: original })).start();
+  await original.clock.advance(minute);
+  await expect(original.restore()).rejects.toThrow(/choose one with --point: .*revision 1,.*revision \d\d,/);
 });
 
 it('an unencrypted object is refused if there is a key, unless that is allowed', async () => {

@@ -159,6 +159,11 @@ export class Member {
     return this.state.storeIndex;
   }
 
+  /** The fingerprint of the data that the cluster was restored from; undefined if it has none. */
+  get origin(): string | undefined {
+    return this.#booted.log.fingerprint;
+  }
+
   /** The request in an entry of the log: empty if it has none, undefined if the log in memory lacks the entry. */
   requestAt(index: number): Uint8Array | undefined {
     const { storage } = this.#booted;

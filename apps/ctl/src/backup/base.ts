@@ -5,7 +5,7 @@ import { type CommandContext, CtlError, exitCode } from '@quorate/ctl/extend';
 import { backupPlace, chosenCluster, explained } from './backup-place.ts';
 
 /** The writer reads its notes every 15 s. It counts as absent if it stores no part for this long, in milliseconds. */
-const silentMsMax = 90_000;
+const silentMsMax = 60_000;
 const listEveryMs = 2000;
 
 /** `backup base`: leaves a request in the target, and waits until the writer has stored a base backup after it. */
@@ -31,7 +31,8 @@ export function takeBaseBackup(context: CommandContext): Promise<void> {
         );
         return;
       }
-      if (now?.unfinished.length !== parts) [parts, partMs] = [now?.unfinished.length ?? 0, performance.now()];
+      // Parts that come and go are of attempts that fail.
+      if ((now?.unfinished.length ?? 0) > parts) [parts, partMs] = [now?.unfinished.length ?? 0, performance.now()];
       if (performance.now() - partMs <= silentMsMax) continue;
       const hint = 'The log of the leader, or of backup run, says why. The request stays in the target.';
       throw new CtlError(exitCode.error, `no base backup has arrived in ${target.url}`, hint);

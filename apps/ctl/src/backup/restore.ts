@@ -3,6 +3,11 @@ import { shortIdOf } from '@quorate/backup/internal';
 import { type CommandContext, fileFailure, newMemberOptions, ProgressBar } from '@quorate/ctl/extend';
 import { backupPlace, chosenMoment, explained, onceStored, warnOfDamage, warnOfUntimed } from './backup-place.ts';
 
+import { withClient } from './cluster-keys.ts';
+
+/** Time for a member to tell its revision, in milliseconds. */
+const statusMsMax = 2000;
+
 /** `backup restore`: creates the data directory of a new member from a recovery point. */
 export function restoreFromBackup(context: CommandContext): Promise<void> {
   const { flags, io } = context;
@@ -27,6 +32,14 @@ export function restoreFromBackup(context: CommandContext): Promise<void> {
     bar[Symbol.dispose]();
     warnOfUntimed(io, restored.untimed);
     for (const warning of warningsOf(restored)) io.stderr.write(`warning: ${warning}\n`);
+    if (
+      flags.string('from') === '' &&
+      moment.atMs === undefined &&
+      moment.revision === undefined &&
+      moment.point === undefined
+    ) {
+      await warnOfRunningCluster(context, restored);
+    }
     const { revision, originalClusterId, dataDirectory, point, atMs, raise } = restored;
     io.stdout.write(`Restored revision ${revision} of cluster ${originalClusterId} to ${dataDirectory}\n`);
     io.stdout.write(`Recovery point ${point} of ${timeText(atMs)}: ${distanceOf(restored)}\n`);
@@ -34,10 +47,20 @@ export function restoreFromBackup(context: CommandContext): Promise<void> {
   });
 }
 
+/** The member that has named the target may have writes that the target lacks. */
+async function warnOfRunningCluster(context: CommandContext, { revision }: RestoredBackup): Promise<void> {
+  const status = withClient(context, ({ maintenance }) => maintenance.status({ timeoutMs: statusMsMax }));
+  const running = (await status.catch(() => undefined))?.header?.revision ?? 0;
+  if (running <= revision) return;
+  context.io.stderr.write(
+    `warning: the running cluster is at revision ${running}, and the backups end at ${revision}\n`,
+  );
+}
+
 function distanceOf({ revision, atMs, history, newest }: RestoredBackup): string {
   const write = `the newest known write (revision ${newest.revision}, stored ${timeText(newest.atMs)})`;
   if (newest.history.id !== history.id) return `${write} is in another timeline, ${shortIdOf(newest.history)}`;
-  if (newest.revision === revision) return 'it has the newest known write';
+  if (newest.revision === revision) return 'it has the newest write in the target';
   const seconds = Math.max(0, Math.round((newest.atMs - atMs) / 1000));
   const time =
     seconds < 120

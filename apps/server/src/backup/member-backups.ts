@@ -115,7 +115,7 @@ export class MemberBackups {
     return this.#parts.verifier.status;
   }
 
-  /** Age of the oldest change that cannot be restored, in seconds; 0 if there is none or another member writes. */
+  /** Age of the oldest change that cannot be restored, in seconds; 0 if there is none. */
   get missingSeconds(): number {
     return Math.round(this.status.missingMs) / 1000;
   }

@@ -109,7 +109,7 @@ function pieceKey(salt: Uint8Array, format: Omit<PieceFormat, 'random'>, name: s
   const { key, allowsUnencrypted = false } = format;
   if (salt.length === 0 && key !== undefined && !allowsUnencrypted) throw new UnencryptedError(name);
   if (salt.length === 0) return undefined;
-  if (key === undefined) throw new BackupError('key', `${name} is encrypted: name the file with the key`);
+  if (key === undefined) throw new BackupError('key', `${name} is encrypted: name the file with the key (--key-file)`);
   return key.forPiece(salt);
 }
 

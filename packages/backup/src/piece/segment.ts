@@ -50,6 +50,8 @@ export interface StateGap {
 export interface LogStamp {
   readonly index: number;
   readonly crc: number;
+  /** What the cluster was restored from, if it was. */
+  readonly origin?: string | undefined;
 }
 
 export interface OpenSegment {

@@ -1,5 +1,5 @@
 import { KeyValue, RangeRequest } from '@quorate/protocol';
-import { keyAfter } from '@quorate/protocol/internal';
+import { keyAfter as nextKey } from '@quorate/protocol/internal';
 import type { OpenMoment } from '../restore/open-moment.ts';
 import type { KeyRange } from './running-cluster.ts';
 
@@ -42,6 +42,11 @@ export async function* inPages(
     if (!more || last === undefined) return;
     key = keyAfter(last.key);
   }
+}
+
+/** The first possible key after another one. */
+export function keyAfter(key: Uint8Array): Uint8Array {
+  return Buffer.from(nextKey(key).buffer);
 }
 
 /** Compares two lists of keys in order, and yields the keys with different values. */

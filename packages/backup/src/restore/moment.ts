@@ -174,6 +174,9 @@ function newest(catalogs: readonly Catalog[]): readonly FoundMoment[] {
     currentTimelines(own).flatMap((catalog, _, current) => {
       const window = windowsOf(catalog).at(-1);
       const { end } = newestKnown(catalog);
+      // A member that has lost its disk starts empty, with the same cluster id.
+      const fuller = own.find((each) => (windowsOf(each).at(-1)?.to.revision ?? 0) > end.revision);
+      if (current.length === 1 && fuller && catalog.copies[0]?.revision === 1) throw ambiguousNewest([catalog, fuller]);
       if (window !== undefined && !isBefore(window.to, end)) return between(catalog, window.to, window.to);
       if (current.length > 1) throw ambiguousNewest(current);
       const [older] = [catalog, ...own].flatMap((each) =>
@@ -192,7 +195,7 @@ function newest(catalogs: readonly Catalog[]): readonly FoundMoment[] {
   );
 }
 
-/** One of several clusters has incomplete backups. Its last recovery point must not be the only advice. */
+/** One of several clusters has incomplete backups, or began empty. Its last point must not be the only advice. */
 function ambiguousNewest(current: readonly Catalog[]): BackupError {
   const choices = current.map((catalog) => {
     const { history } = catalog;
@@ -200,7 +203,7 @@ function ambiguousNewest(current: readonly Catalog[]): BackupError {
     const begun = `timeline begun ${timeText(history.begunMs)}`;
     if (window === undefined) return `nothing of ${shortIdOf(history)} can be restored (${begun})`;
     const lack = isBefore(window.to, newestKnown(catalog).end) ? ', later writes are missing or damaged' : '';
-    return `${lastPointOf(catalog, window)} (${begun}, stored ${timeText(window.atMs)}${lack})`;
+    return `${lastPointOf(catalog, window)} (${begun}, revision ${window.to.revision}, stored ${timeText(window.atMs)}${lack})`;
   });
   const advice = `choose one with --point: ${choices.join('; ')}`;
   return new BackupError('ambiguous', `several clusters with the same id have written the newest state; ${advice}`);

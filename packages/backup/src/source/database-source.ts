@@ -27,6 +27,8 @@ const stampEntriesMax = 32;
 export interface AppliedLog {
   /** The index of the last entry that was applied to the store. */
   readonly appliedIndex: number;
+  /** Identifies the data that the cluster was restored from; undefined if it began empty, or that is not known. */
+  readonly origin?: string | undefined;
   /** The request in an applied entry: empty if it has none, undefined if the log no longer has the entry. */
   requestAt(index: number): Uint8Array | undefined;
   /** Resolves when everything that is committed now has been applied. */
@@ -115,16 +117,18 @@ export class DatabaseSource implements BackupSource {
     const appliedIndex = this.#log?.appliedIndex ?? 0;
     for (let index = appliedIndex; index > Math.max(0, appliedIndex - stampEntriesMax); index--) {
       const request = this.#log?.requestAt(index);
-      if (request !== undefined && request.length > 0) return { index, crc: crc32(request) };
+      if (request !== undefined && request.length > 0) return { index, crc: crc32(request), origin: this.#log?.origin };
     }
     return undefined;
   }
 
-  hasApplied({ index, crc }: LogStamp): boolean | undefined {
+  hasApplied({ index, crc, origin }: LogStamp): boolean | undefined {
     if (this.#log === undefined) return undefined;
     if (index > this.#log.appliedIndex) return false;
     const request = this.#log.requestAt(index);
-    return request && request.length > 0 ? crc32(request) === crc : request && false;
+    if (request !== undefined) return request.length > 0 && crc32(request) === crc;
+    // A restored cluster has the last record of the one that it comes from, so that record must not decide.
+    return origin === this.#log.origin ? undefined : false;
   }
 
   async catchUp(): Promise<void> {

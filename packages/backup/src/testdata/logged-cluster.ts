@@ -17,6 +17,7 @@ let clusters = 0;
 /** A store whose changes are entries of a log, as a member's are, with its backups in a target that can fail. */
 export class LoggedCluster implements AppliedLog {
   appliedIndex = 1;
+  origin: string | undefined;
   source: DatabaseSource;
   readonly clock: VirtualClock;
   readonly target: FaultyTarget;
@@ -39,7 +40,7 @@ export class LoggedCluster implements AppliedLog {
     return new LoggedCluster(store, clock, beside?.target ?? new FaultyTarget(clock));
   }
 
-  requestAt = (index: number): Uint8Array => Buffer.from(`request ${index} of cluster ${this.#id}`);
+  requestAt = (index: number): Uint8Array | undefined => Buffer.from(`request ${index} of cluster ${this.#id}`);
   linearizableBarrier = (): Promise<void> => Promise.resolve();
 
   /** Starts a writer. After `restart`, its source has nothing in memory. */
@@ -111,6 +112,7 @@ export class LoggedCluster implements AppliedLog {
     const database = await settled(clock, Database.open({ disk, path: `${restored.snapDirectory}/db` }));
     const sizeBytes = database.sizeBytes();
     const cluster = await LoggedCluster.create({ beside: this, database });
+    cluster.origin = restored.point;
     return { ...restored, sizeBytes, cluster, content: cluster.content };
   }
 

@@ -11,6 +11,7 @@ import { BaseBackups } from './base-backups.ts';
 import { beginShipping, shippingFromNow } from './begin-shipping.ts';
 import { Job } from './job.ts';
 import { KnownPlace, type KnownPlaceOptions } from './known-place.ts';
+import { LeaderWatch } from './leader-watch.ts';
 import { lastMsOf, Marks } from './marks.ts';
 import type { Shipping, WriterContext } from './shipping.ts';
 
@@ -67,7 +68,9 @@ export interface BackupStatus {
   readonly savedRevision: number | undefined;
   /** When the newest intact base backup was begun. */
   readonly copiedMs: number | undefined;
-  /** The age of the oldest change that cannot be restored, by the monotonic clock; 0 if another member writes. */
+  /**
+   * The age of the oldest change that cannot be restored, by the monotonic clock. A follower notices it after minutes.
+   */
   readonly missingMs: number;
   /** The same as a time; undefined if there is no such change. */
   readonly unsavedSinceMs: number | undefined;
@@ -91,6 +94,7 @@ export class BackupWriter {
   readonly #context: WriterContext;
   readonly #place: KnownPlace | undefined;
   readonly #bases: BaseBackups;
+  readonly #leaderWatch: LeaderWatch;
   readonly #limits: { readonly keepMs: number; readonly sizeBytesMax: number };
   readonly #jobs: Readonly<Record<'ship' | 'base' | 'audit' | 'expiry', Job>>;
   #timer: Timer | undefined;
@@ -122,6 +126,7 @@ export class BackupWriter {
       format: { compression, random, key },
     };
     this.#place = memory && new KnownPlace(memory, this.#context);
+    this.#leaderWatch = new LeaderWatch(this.#context);
     this.#limits = { keepMs, sizeBytesMax };
     this.#bases = new BaseBackups(this.#context, { everyMs, ...this.#limits });
     const job = (name: string, pauseMsMin: number, pauseMsMax: number) =>
@@ -137,7 +142,7 @@ export class BackupWriter {
   get status(): BackupStatus {
     const { shipping, coverage } = this.#audit ?? {};
     const jobs = Object.values(this.#jobs);
-    const missingMs = this.#options.isResponsible() ? this.#missingMs() : undefined;
+    const missingMs = this.#missingMs();
     const mark = coverage?.isComplete ? shipping?.tail.mark : undefined;
     return {
       isWriting: shipping !== undefined,
@@ -188,8 +193,12 @@ export class BackupWriter {
   #missingMs(): number | undefined {
     const { clock, marks } = this.#context;
     const [audit, nowMs] = [this.#audit, clock.monotonicMs()];
+    const { missingSinceMs } = this.#leaderWatch;
+    if (!this.#options.isResponsible()) return missingSinceMs === undefined ? undefined : nowMs - missingSinceMs;
     const unshippedMs = audit && marks.firstSeenAfter(audit.shipping.position);
-    if (audit?.isCovered) return unshippedMs === undefined ? undefined : nowMs - unshippedMs;
+    if (audit?.isCovered) {
+      return unshippedMs === undefined ? undefined : Math.max(nowMs - unshippedMs, audit.shipping.inheritedAgeMs);
+    }
     const restorable = audit?.coverage.restorable;
     const restorableAgeMs = restorable === undefined ? 0 : (audit?.shipping.runMs ?? 0) - restorable.runMs;
     return Math.max(restorableAgeMs, nowMs - Math.min(unshippedMs ?? nowMs, this.#coveredMs ?? nowMs));
@@ -205,10 +214,12 @@ export class BackupWriter {
       [this.#audit, this.#expired, this.#coveredMs] = [undefined, undefined, undefined];
       source.release?.(marks.forgetOlderThan(nowMs - takeoverMsMax) - 1);
       this.#place?.learn();
+      this.#leaderWatch.tick();
       for (const job of Object.values(jobs)) job.forgetProblem();
       return;
     }
     this.#responsibleMs = nowMs;
+    this.#leaderWatch.reset();
     if (audit?.isCovered || this.#coveredMs === undefined) this.#coveredMs = nowMs - (this.#missingMs() ?? 0);
     if (jobs.ship.isReady && (audit?.shipping.isDue ?? true)) void jobs.ship.run(() => this.#ship());
     if (audit === undefined) return;

@@ -70,6 +70,14 @@ export class Marks {
   /** The marks of a segment. They continue the last one that is stored, which another member may have made. */
   between(start: Position, end: Position, stored: TimeMark | undefined): TimeMark[] {
     const marks: TimeMark[] = stored === undefined ? [] : [{ ...stored, fromMs: lastMsOf(stored) }];
+    // If this member still had an earlier position after the stored mark had ended, the other's clock was behind.
+    const arrival = stored === undefined ? -1 : this.#marks.findIndex((mark) => !isBefore(mark, stored));
+    const before = this.#marks[arrival - 1];
+    const isOtherClock =
+      stored !== undefined &&
+      before !== undefined &&
+      before.step > 0 &&
+      before.toMs > lastMsOf(stored) + clockSkewMsMax;
     for (const [index, mark] of this.#marks.entries()) {
       if (isBefore(end, mark)) break;
       // A polled source has no steps.
@@ -78,7 +86,9 @@ export class Marks {
       const previous = marks.at(-1);
       const previousMs = previous === undefined ? 0 : lastMsOf(previous);
       const isSet =
-        lastMsOf(mark) < previousMs - clockSkewMsMax || mark.clockSteps !== (this.#marks[index - 1] ?? mark).clockSteps;
+        (marks.length === 1 && isOtherClock) ||
+        lastMsOf(mark) < previousMs - clockSkewMsMax ||
+        mark.clockSteps !== (this.#marks[index - 1] ?? mark).clockSteps;
       const era = (previous?.era ?? 0) + Number(isSet);
       marks.push({ revision, step, fromMs: Math.max(mark.fromMs, isSet ? 0 : previousMs), toMs: mark.toMs, era });
     }

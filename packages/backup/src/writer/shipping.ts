@@ -104,6 +104,12 @@ export class Shipping {
     return this.#lastName !== undefined;
   }
 
+  /** Until it has stored a segment, the age of the last one that another writer stored. Changes may be that old. */
+  get inheritedAgeMs(): number {
+    const { mark } = this.tail;
+    return mark === undefined || Number.isFinite(this.#storedMs) ? 0 : this.#context.clock.wallMs() - lastMsOf(mark);
+  }
+
   get isDue(): boolean {
     const { source, marks, clock } = this.#context;
     const nowMs = clock.monotonicMs();

@@ -1,4 +1,5 @@
 import type { AnyMessageCodec } from '../codec.ts';
+import * as build from '../gen/build.ts';
 import * as protocol from '../index.ts';
 
 function isCodec(value: unknown): value is AnyMessageCodec {
@@ -7,7 +8,7 @@ function isCodec(value: unknown): value is AnyMessageCodec {
 
 /** All codecs in this package, by their protobuf names. */
 export const everyCodec: ReadonlyMap<string, AnyMessageCodec> = new Map(
-  Object.values(protocol)
+  Object.values({ ...protocol, ...build })
     .filter(isCodec)
     .map((codec) => [codec.typeName, codec]),
 );

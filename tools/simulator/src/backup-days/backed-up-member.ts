@@ -62,6 +62,10 @@ export class BackedUpMember {
     return this.#store.revision;
   }
 
+  get origin(): string | undefined {
+    return this.#model.origin;
+  }
+
   requestAt(index: number): Uint8Array | undefined {
     if (index <= this.appliedIndex - logEntries) return undefined;
     return Buffer.from(this.#model.at(index).request.kind === 'nothing' ? '' : `${this.#model.name} ${index}`);

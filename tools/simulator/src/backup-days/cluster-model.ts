@@ -37,6 +37,8 @@ type Versions<Value> = { readonly index: number; readonly line: string | undefin
 /** What a cluster has held after each entry of its log. It shares no code with the store or the backups. */
 export class ClusterModel {
   readonly name: string;
+  /** What it was restored from. */
+  readonly origin: string | undefined;
   /** The first stands for the data that the cluster began with. */
   readonly entries: Entry[];
   /** Ranges of the log that were stored by a member that had not seen them happen, or had to forget them. */
@@ -47,6 +49,7 @@ export class ClusterModel {
   /** With `origin`, the cluster is restored from an entry of another one, and its revision is raised. */
   constructor(name: string, atMs: number, origin?: { model: ClusterModel; index: number; startRevision: number }) {
     this.name = name;
+    this.origin = origin && `${origin.model.name} ${origin.index} ${origin.startRevision}`;
     const { revision, compactRevision } = origin?.model.at(origin.index) ?? { revision: 1, compactRevision: 0 };
     const raised = origin?.startRevision ?? revision;
     const store = { revision: raised, compactRevision: raised > revision ? raised : compactRevision };
