@@ -15,6 +15,7 @@ import { limits, type Sharing } from '@quorate/sharing';
 import { ApplyQueue } from './apply-queue.ts';
 import { CommitNotices } from './commit-notices.ts';
 import { logWithFailpoints, type RaftLogWriter } from './raft-log-writer.ts';
+import { RepeatedAcks } from './repeated-acks.ts';
 
 /** Receives the work that the loop gets from raft. */
 export interface RaftLoopDelegate {
@@ -87,6 +88,7 @@ export class RaftLoop {
   readonly #failpoints: Failpoints | undefined;
   readonly #applying: ApplyQueue;
   readonly #notices: CommitNotices;
+  readonly #acks = new RepeatedAcks();
   #hardState: HardState;
   #isStarted = false;
   #tickTimer: Timer | undefined;
@@ -176,6 +178,7 @@ export class RaftLoop {
    */
   receive(message: RaftMessage): void {
     if (this.#stopped || (message.entries.length > 0 && this.#isTooFarBehind(message))) return;
+    this.#acks.received(message, this.#hardState.commit);
     this.#step(message);
     this.schedule();
   }
@@ -326,7 +329,7 @@ export class RaftLoop {
     const id = this.#node.basicStatus().id;
     for (const response of responses) {
       if (response.to === id) this.#step(response);
-      else outgoing.push(response);
+      else if (this.#acks.admits(response)) outgoing.push(response);
     }
     if (outgoing.length > 0) this.#send(outgoing);
   }
