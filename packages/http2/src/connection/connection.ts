@@ -8,6 +8,7 @@ import { defaultLimits, type Http2Limits } from '../limits/http2-limits.ts';
 import { Stall, Watchdog } from '../limits/watchdog.ts';
 import type { StreamState } from '../stream/stream-state.ts';
 import type { Transport } from '../transport/transport.ts';
+import { BandwidthProbes } from './bandwidth-probes.ts';
 import type { CloseReason, ConnectionOptions, ConnectionStats } from './connection-options.ts';
 import { FrameWriter } from './frame-writer.ts';
 import { IncomingFrames } from './incoming-frames.ts';
@@ -106,7 +107,8 @@ export abstract class Http2Connection<Stream extends StreamState = StreamState> 
         this.onGoAway(lastStreamId, code, debug);
       },
     };
-    this.frames = new IncomingFrames({ limits, streams, writer, guards, watchdog, pings, rules }, isServer);
+    const probes = BandwidthProbes.of(clock);
+    this.frames = new IncomingFrames({ limits, streams, writer, guards, watchdog, pings, probes, rules }, isServer);
     this.#output = output;
     this.#watchdog = watchdog;
     this.#pings = pings;

@@ -7,6 +7,7 @@ import { FloodError, type FloodGuards } from '../limits/flood-guard.ts';
 import type { Http2Limits } from '../limits/http2-limits.ts';
 import { Stall, type Watchdog } from '../limits/watchdog.ts';
 import type { StreamState } from '../stream/stream-state.ts';
+import { type BandwidthProbes, isBandwidthProbe, probePayload } from './bandwidth-probes.ts';
 import type { FrameWriter } from './frame-writer.ts';
 import { HeaderAssembler } from './header-assembler.ts';
 import type { Pings } from './pings.ts';
@@ -33,7 +34,7 @@ export interface SideRules {
   onGoAway(lastStreamId: number, code: ErrorCode, debug: Buffer): void;
   /** The peer's settings now apply. */
   onSettings(): void;
-  /** The peer's PING has been answered. */
+  /** The peer sent a PING. */
   onPing(): void;
 }
 
@@ -45,6 +46,7 @@ export interface FramesContext {
   readonly guards: FloodGuards;
   readonly watchdog: Watchdog;
   readonly pings: Pings;
+  readonly probes: BandwidthProbes;
   readonly rules: SideRules;
 }
 
@@ -65,6 +67,7 @@ export class IncomingFrames implements FrameSink {
   readonly #guards: FloodGuards;
   readonly #watchdog: Watchdog;
   readonly #pings: Pings;
+  readonly #probes: BandwidthProbes;
   readonly #rules: SideRules;
   readonly #reader: FrameReader;
   readonly #assembler: HeaderAssembler;
@@ -75,6 +78,8 @@ export class IncomingFrames implements FrameSink {
   #blocksInPieces = 0;
   /** Number of DATA frames sent when the last control frame was checked. */
   #dataFramesSeen = 0;
+  /** A bandwidth probe waits for its response. */
+  #owesProbe = false;
 
   /** `prefaceExpected`: whether the client's preface precedes the first frame. */
   constructor(context: FramesContext, prefaceExpected: boolean) {
@@ -85,6 +90,7 @@ export class IncomingFrames implements FrameSink {
     this.#guards = context.guards;
     this.#watchdog = context.watchdog;
     this.#pings = context.pings;
+    this.#probes = context.probes;
     this.#rules = context.rules;
     this.#prefaceBytes = prefaceExpected ? 0 : clientPreface.length;
     this.decoder = new HpackDecoder(limits.headerListBytesMax);
@@ -330,8 +336,16 @@ export class IncomingFrames implements FrameSink {
     }
     this.#forgiveIfDataFlowed();
     this.#guards.pings.take();
-    this.#writer.frame(FrameType.Ping, Flag.Ack, 0, bytes.subarray(start, start + 8));
+    if (!this.#owesProbe && isBandwidthProbe(bytes, start)) {
+      this.#owesProbe = true;
+      this.#probes.add(() => this.#answerProbe());
+    } else this.#writer.frame(FrameType.Ping, Flag.Ack, 0, bytes.subarray(start, start + 8));
     this.#rules.onPing();
+  }
+
+  #answerProbe(): void {
+    this.#owesProbe = false;
+    if (!this.closed) this.#writer.frame(FrameType.Ping, Flag.Ack, 0, probePayload);
   }
 
   #onGoAwayFrame(streamId: number, bytes: Buffer, start: number, end: number): void {

@@ -26,7 +26,7 @@ export interface ServerHandler {
     endStream: boolean,
     connection: Http2ServerConnection,
   ): StreamHandler<ServerStream>;
-  /** The client sent a PING, which has been answered. Useful for a keepalive policy. */
+  /** The client sent a PING, which the connection answers. Useful for a keepalive policy. */
   onPing?(connection: Http2ServerConnection): void;
   /** Data waits for the client or the transport. Also called when more is added. */
   onWaiting?(connection: Http2ServerConnection): void;
