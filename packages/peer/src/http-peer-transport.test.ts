@@ -4,7 +4,7 @@ import { type AddressInfo, connect } from 'node:net';
 import { MessageType, RaftMessage } from '@quorate/protocol';
 import { VirtualClock } from '@quorate/simulated-ports';
 import { describe, expect, it } from 'vitest';
-import { peerRequestListener } from './index.ts';
+import { encodeMessages, peerRequestListener } from './index.ts';
 import { append, heartbeat } from './testdata/messages.ts';
 import { join, TestPeer, testClusterId, until } from './testdata/test-peer.ts';
 
@@ -346,4 +346,33 @@ it('an observer is told of round trips, and a listener has no limits unless they
   expect(answer.status).toBe(204);
   server.closeAllConnections();
   server.close();
+});
+
+it.each([
+  ['that ends with the connection', '', (bytes: Uint8Array) => bytes],
+  [
+    'in chunks',
+    'Transfer-Encoding: chunked\r\n',
+    (bytes: Uint8Array) => Buffer.concat([Buffer.from(`${bytes.length.toString(16)}\r\n`), bytes, Buffer.from('\r\n')]),
+  ],
+])('a stream %s is read in order from its first byte, and requested again after its end', async (_, header, wrap) => {
+  await using a = await TestPeer.start(1n);
+  const commits = Array.from({ length: 10_000 }, (_, at) => at + 1);
+  const body = encodeMessages(commits.map((commit) => heartbeat(2n, 1n, commit)));
+  let asked = 0;
+  const writer = createServer(({ url, socket }) => {
+    if (!url?.includes('/message/') || ++asked > 1) return;
+    const head =
+      `HTTP/1.1 200 OK\r\nX-Etcd-Cluster-ID: ${testClusterId.toString(16)}\r\n` +
+      `X-Server-Version: 3.7.1\r\nX-Min-Cluster-Version: 3.0.0\r\n${header}\r\n`;
+    socket.end(Buffer.concat([Buffer.from(head), wrap(body)]));
+  });
+  await once(writer.listen(0, '127.0.0.1'), 'listening');
+  try {
+    a.transport.addPeer(2n, [`http://127.0.0.1:${(writer.address() as AddressInfo).port}`]);
+    await until(() => asked === 2, 'the second request');
+    expect(a.handler.received.map(({ commit }) => commit)).toEqual(commits);
+  } finally {
+    writer.close().closeAllConnections();
+  }
 });

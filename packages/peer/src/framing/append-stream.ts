@@ -1,6 +1,6 @@
 import { ByteQueue, Entry, MessageType, RaftMessage } from '@quorate/protocol';
 import { FramingError, lengthBytes, readLength, writeLength } from './length-prefix.ts';
-import { checkedLength, isLinkHeartbeat } from './message-stream.ts';
+import { checkedLength, freshBytes, isLinkHeartbeat, writeMessage } from './message-stream.ts';
 
 /** The frame types of a `msgapp` stream (etcd's msgappv2); the first byte of a frame is its type. */
 const frameLinkHeartbeat = 0;
@@ -32,44 +32,56 @@ class Position {
 export class AppendStreamEncoder {
   readonly #position = new Position();
 
-  /** Encodes messages, each of them a MsgApp or a link heartbeat, into one array. */
-  encode(messages: readonly RaftMessage[]): Uint8Array {
-    const parts = messages.map((message) => this.#frame(message));
-    return parts.length === 1 && parts[0] ? parts[0] : Buffer.concat(parts);
+  /**
+   * Encodes messages, each of them a MsgApp or a link heartbeat, into one array. It comes from `allocate`, and all of
+   * it is overwritten.
+   */
+  encode(messages: readonly RaftMessage[], allocate: (size: number) => Uint8Array = freshBytes): Uint8Array {
+    const kinds: number[] = [];
+    let size = 0;
+    for (const message of messages) {
+      const kind = this.#nextKind(message);
+      kinds.push(kind);
+      size += 1 + bodySize(kind, message);
+    }
+    const out = allocate(size);
+    let offset = 0;
+    for (let at = 0; at < messages.length; at++) {
+      const kind = kinds[at] as number;
+      out[offset++] = kind;
+      if (kind === frameEntries) offset = writeEntries(messages[at] as RaftMessage, out, offset);
+      else if (kind === frameMessage) offset = writeMessage(messages[at] as RaftMessage, out, offset);
+    }
+    return out;
   }
 
-  #frame(message: RaftMessage): Uint8Array {
-    if (isLinkHeartbeat(message)) return Uint8Array.of(frameLinkHeartbeat);
+  #nextKind(message: RaftMessage): number {
+    if (isLinkHeartbeat(message)) return frameLinkHeartbeat;
     if (this.#position.isContinuedBy(message)) {
       this.#position.index += message.entries.length;
-      return entriesFrame(message);
+      return frameEntries;
     }
     this.#position.moveBehind(message);
-    return messageFrame(message);
+    return frameMessage;
   }
 }
 
-function entriesFrame(message: RaftMessage): Uint8Array {
-  let size = 1 + 2 * lengthBytes;
+function bodySize(kind: number, message: RaftMessage): number {
+  if (kind === frameLinkHeartbeat) return 0;
+  if (kind === frameMessage) return lengthBytes + RaftMessage.size(message);
+  let size = 2 * lengthBytes;
   for (const entry of message.entries) size += lengthBytes + Entry.size(entry);
-  const out = new Uint8Array(size);
-  out[0] = frameEntries;
-  let offset = writeLength(out, 1, message.entries.length);
+  return size;
+}
+
+function writeEntries(message: RaftMessage, out: Uint8Array, start: number): number {
+  let offset = writeLength(out, start, message.entries.length);
   for (const entry of message.entries) {
     const end = Entry.write(entry, out, offset + lengthBytes);
     writeLength(out, offset, end - offset - lengthBytes);
     offset = end;
   }
-  writeLength(out, offset, message.commit);
-  return out;
-}
-
-function messageFrame(message: RaftMessage): Uint8Array {
-  const size = RaftMessage.size(message);
-  const out = new Uint8Array(1 + lengthBytes + size);
-  out[0] = frameMessage;
-  RaftMessage.write(message, out, writeLength(out, 1, size));
-  return out;
+  return writeLength(out, offset, message.commit);
 }
 
 /** The part of a frame that the decoder reads next. */

@@ -14,19 +14,30 @@ export function isLinkHeartbeat(message: RaftMessage): boolean {
 
 /**
  * Encodes messages for a `message` stream, each preceded by its length. They share one array, so that they are sent in
- * one write.
+ * one write. It comes from `allocate`, and all of it is overwritten.
  */
-export function encodeMessages(messages: readonly RaftMessage[]): Uint8Array {
+export function encodeMessages(
+  messages: readonly RaftMessage[],
+  allocate: (size: number) => Uint8Array = freshBytes,
+): Uint8Array {
   let size = 0;
   for (const message of messages) size += lengthBytes + RaftMessage.size(message);
-  const out = new Uint8Array(size);
+  const out = allocate(size);
   let offset = 0;
-  for (const message of messages) {
-    const end = RaftMessage.write(message, out, offset + lengthBytes);
-    writeLength(out, offset, end - offset - lengthBytes);
-    offset = end;
-  }
+  for (const message of messages) offset = writeMessage(message, out, offset);
   return out;
+}
+
+/** Writes a message preceded by its length, and returns the offset after it. */
+export function writeMessage(message: RaftMessage, out: Uint8Array, offset: number): number {
+  const end = RaftMessage.write(message, out, offset + lengthBytes);
+  writeLength(out, offset, end - offset - lengthBytes);
+  return end;
+}
+
+/** Memory that nobody else refers to. */
+export function freshBytes(size: number): Uint8Array {
+  return new Uint8Array(size);
 }
 
 /** Decodes a `message` stream from chunks of any size. Link heartbeats are skipped. */

@@ -47,6 +47,22 @@ export interface IncomingStreamOptions {
   readonly onRemoved: () => void;
 }
 
+/**
+ * Passes on the body of a response. One that ends with its connection, as ours do, is read straight from the socket:
+ * the HTTP parser would only copy it into a second stream. etcd sends chunks, which need the parser.
+ */
+function readBody(response: IncomingMessage, onData: (chunk: Uint8Array) => void): void {
+  const { headers, socket } = response;
+  // The response still reports the end of the connection.
+  response.on('data', onData);
+  if (headers['transfer-encoding'] !== undefined || headers['content-length'] !== undefined) return;
+  // What came with the headers goes first. Reading it calls the listener.
+  while (response.read() !== null);
+  socket.removeAllListeners('data').on('data', onData).resume();
+  // The agent's timer for idle connections would be restarted with every read.
+  socket.setTimeout(0);
+}
+
 /** Reads from a peer: requests a stream, and requests it again whenever it breaks, until stopped. */
 export class IncomingStream {
   readonly #options: IncomingStreamOptions;
@@ -145,7 +161,8 @@ export class IncomingStream {
       'stream-reader-type': kind,
       'remote-peer-id': hexId(peerId),
     });
-    response.on('data', (chunk: Uint8Array) => {
+    const onData = (chunk: Uint8Array) => {
+      if (response.destroyed) return;
       heardMs = clock.monotonicMs();
       counters.receivedBytes += chunk.length;
       activity.reached();
@@ -156,7 +173,7 @@ export class IncomingStream {
         counters.receivedFailures++;
         response.destroy(error instanceof Error ? error : new Error(String(error)));
       }
-    });
+    };
     response.once('error', reject);
     response.once('close', () => {
       watch?.cancel();
@@ -164,6 +181,7 @@ export class IncomingStream {
       activity.failed(`read ${kind} stream`, 'the stream broke');
       reject(new PeerError('unreachable', 'the stream ended'));
     });
+    readBody(response, onData);
     return promise;
   }
 

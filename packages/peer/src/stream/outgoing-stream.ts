@@ -5,7 +5,7 @@ import type { RaftMessage } from '@quorate/protocol';
 import { limits } from '@quorate/sharing';
 import { linkHeartbeat } from '../framing/message-stream.ts';
 import type { PeerCounters } from '../peer-counters.ts';
-import { type StreamKind, streamEncoder } from './stream-kind.ts';
+import { type StreamEncoder, type StreamKind, streamEncoder } from './stream-kind.ts';
 
 /**
  * Time between heartbeats on a stream, in milliseconds: a third of the shortest timeout that a reader may have. It does
@@ -15,6 +15,9 @@ const linkHeartbeatMs = 5000 / 3;
 
 /** The amount that a reader must accept within the write timeout, in bytes: usually the largest append. */
 const timedBytes = 1024 * 1024;
+
+/** Writes up to this size, in bytes, reuse their memory. For larger ones, allocating costs little beside copying. */
+const reusedBytes = 256 * 1024;
 
 export interface OutgoingStreamOptions {
   readonly kind: StreamKind;
@@ -34,7 +37,9 @@ export class OutgoingStream {
   readonly #options: OutgoingStreamOptions;
   /** The socket of the response. The body ends with the connection, so bytes can be written without HTTP framing. */
   #socket: Socket | undefined;
-  #encode: ((messages: readonly RaftMessage[]) => Uint8Array) | undefined;
+  #encode: StreamEncoder | undefined;
+  /** Memory for one write after the other. The socket refers to it until it has nothing left to write. */
+  #reused: Buffer | undefined;
   #heartbeat: Timer | undefined;
   #writtenBytes = 0;
   /** Bytes that the operating system had accepted when this number last grew, and the time of that. */
@@ -71,7 +76,7 @@ export class OutgoingStream {
   /** Sends messages in one write. Returns false and drops them if there is no reader or it is too far behind. */
   send(messages: readonly RaftMessage[]): boolean {
     if (!this.#socket || !this.#encode || this.#socket.writableLength > limits.unsent.max) return false;
-    const bytes = this.#encode(messages);
+    const bytes = this.#encode(messages, this.#allocate);
     this.#options.counters.sentBytes += bytes.length;
     this.#writtenBytes += bytes.length;
     this.#socket.write(bytes);
@@ -84,8 +89,15 @@ export class OutgoingStream {
     this.#heartbeat?.cancel();
     this.#socket = undefined;
     this.#encode = undefined;
+    this.#reused = undefined;
     socket?.destroy();
   }
+
+  readonly #allocate = (size: number): Uint8Array => {
+    if (size > reusedBytes || this.#socket?.writableLength !== 0) return Buffer.allocUnsafe(size);
+    this.#reused ??= Buffer.allocUnsafeSlow(reusedBytes);
+    return this.#reused.subarray(0, size);
+  };
 
   #scheduleHeartbeat(): void {
     this.#heartbeat = this.#options.clock.setTimer(linkHeartbeatMs, () => {

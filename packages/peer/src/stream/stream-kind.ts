@@ -10,14 +10,17 @@ export function streamPath(kind: StreamKind, readerId: string): string {
   return `/raft/stream/${kind}/${readerId}`;
 }
 
+/** Encodes messages into one array, which it gets from `allocate`. */
+export type StreamEncoder = (messages: readonly RaftMessage[], allocate?: (size: number) => Uint8Array) => Uint8Array;
+
 /**
  * Returns an encoder for a stream's format. Each connection needs its own, because an encoder may remember what it
  * wrote.
  */
-export function streamEncoder(kind: StreamKind): (messages: readonly RaftMessage[]) => Uint8Array {
+export function streamEncoder(kind: StreamKind): StreamEncoder {
   if (kind === 'message') return encodeMessages;
   const encoder = new AppendStreamEncoder();
-  return (messages) => encoder.encode(messages);
+  return (messages, allocate) => encoder.encode(messages, allocate);
 }
 
 /** Returns a decoder for a stream's format; each connection needs its own. */
