@@ -44,5 +44,5 @@ it.each([
   if (page !== undefined) page.referenced = false;
   for (let id = 18; id < 18 + (4 * mib) / pageSize; id++) writePage(cache, id);
   expect(cache.peek(7)).toBeUndefined();
-  expect(cache.spare.take() !== undefined).toBe(isUsedAgain);
+  expect(cache.spare.take(16 * pageSize) !== undefined).toBe(isUsedAgain);
 });

@@ -1,7 +1,7 @@
 /** Small values share chunks of this size, which saves a buffer per value. */
 const chunkBytes = 64 * 1024;
-/** Larger values get their own buffer. */
-const sharedBytesMax = 8 * 1024;
+/** Larger values get their own buffer, so that at most a quarter of a chunk stays unused among values of one size. */
+const sharedBytesMax = Math.floor(chunkBytes / 3);
 
 /**
  * When the cache is full, only one in this many values read from disk is kept. Values that are read often still get
@@ -31,6 +31,8 @@ export class ValueCache {
   /** By number, oldest first. */
   readonly #chunks = new Map<number, Chunk>();
   #chunksMade = 0;
+  /** All chunks with lower numbers have been dropped. */
+  #oldestNumber = 1;
   #keptBytes = 0;
   /** The chunk that takes small values, unless it has been dropped. */
   #open: Chunk | undefined;
@@ -102,9 +104,10 @@ export class ValueCache {
     const added: Chunk = { buffer, versions: 0 };
     this.#chunks.set(++this.#chunksMade, added);
     this.#keptBytes += length;
-    for (const [number, chunk] of this.#chunks) {
-      if (this.#keptBytes <= this.#bytesMax || chunk === added) break;
-      this.#drop(number, chunk);
+    // An iterator of the map would first step over all the entries that were deleted.
+    for (; this.#keptBytes > this.#bytesMax && this.#oldestNumber < this.#chunksMade; this.#oldestNumber++) {
+      const chunk = this.#chunks.get(this.#oldestNumber);
+      if (chunk !== undefined) this.#drop(this.#oldestNumber, chunk);
     }
     return added;
   }
