@@ -87,7 +87,7 @@ export class PeerSide {
       memoryOf: ({ socket }) => this.#sharing.requests.holdingOf((socket as unknown as PacedSocket).account),
     });
     this.#answer = (request, response) => {
-      const { socket } = request.socket as unknown as PacedSocket;
+      const paced = request.socket as unknown as PacedSocket;
       const [, path = '/', query = ''] = /^([^?]*)(.*)$/s.exec(request.url ?? '/') ?? [];
       const target = cleanTarget(path, query);
       if (target !== undefined) {
@@ -95,7 +95,10 @@ export class PeerSide {
         response.writeHead(status, headers).end(body);
         return;
       }
-      if (transport.isFromPeer(request)) this.#connections.recognise(socket);
+      if (transport.isFromPeer(request)) {
+        this.#connections.recognise(paced.socket);
+        paced.expectBody(Number(request.headers['content-length'] ?? 0));
+      }
       answer(request, response);
     };
   }

@@ -58,6 +58,15 @@ export class PacedSocket extends Duplex {
     return { bytesQueued: this.bytesQueued, bytesSent: this.bytesWritten };
   }
 
+  /**
+   * Announces that the request whose headers were just parsed has a body of this many bytes, without chunks. The parser
+   * has no work with them, so they need not be passed on in small pieces.
+   */
+  expectBody(bytes: number): void {
+    // The piece with the headers, and those that wait in this stream, may have some of the body.
+    this.#input.plainBytes = bytes - turnBytesMax - this.readableLength;
+  }
+
   setNoDelay(noDelay?: boolean): this {
     this.socket.setNoDelay(noDelay);
     return this;
@@ -126,6 +135,8 @@ export class PacedSocket extends Duplex {
 /** Passes on a socket's input in pieces. */
 class SocketInput implements Task {
   readonly account: Account;
+  /** At least this many of the next bytes are a plain body. */
+  plainBytes = 0;
   readonly #socket: Socket;
   readonly #turns: Turns;
   /** Passes on a piece, or null at the end. Returns false if the reader wants no more for now. */
@@ -165,7 +176,8 @@ class SocketInput implements Task {
   }
 
   step(): boolean {
-    const piece = this.#chunk.subarray(0, turnBytesMax);
+    const piece = this.#chunk.subarray(0, Math.max(turnBytesMax, this.plainBytes));
+    this.plainBytes = Math.max(0, this.plainBytes - piece.length);
     this.#chunk = this.#chunk.subarray(piece.length);
     if (piece.length > 0) this.#isWanted = this.#push(piece);
     if (this.#chunk.length > 0) return this.#isWanted;
