@@ -32,11 +32,13 @@ class Position {
 export class AppendStreamEncoder {
   readonly #position = new Position();
 
-  /**
-   * Encodes messages, each of them a MsgApp or a link heartbeat, into one array. It comes from `allocate`, and all of
-   * it is overwritten.
-   */
-  encode(messages: readonly RaftMessage[], allocate: (size: number) => Uint8Array = freshBytes): Uint8Array {
+  /** Encodes messages, each of them a MsgApp or a link heartbeat, into one array. */
+  encode(messages: readonly RaftMessage[]): Uint8Array {
+    return this.encodeInto(messages, freshBytes);
+  }
+
+  /** The same into an array from `allocate`, all of which is overwritten. */
+  encodeInto(messages: readonly RaftMessage[], allocate: (size: number) => Uint8Array): Uint8Array {
     const kinds: number[] = [];
     let size = 0;
     for (const message of messages) {

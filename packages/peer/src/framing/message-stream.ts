@@ -14,11 +14,16 @@ export function isLinkHeartbeat(message: RaftMessage): boolean {
 
 /**
  * Encodes messages for a `message` stream, each preceded by its length. They share one array, so that they are sent in
- * one write. It comes from `allocate`, and all of it is overwritten.
+ * one write.
  */
-export function encodeMessages(
+export function encodeMessages(messages: readonly RaftMessage[]): Uint8Array {
+  return encodeMessagesInto(messages, freshBytes);
+}
+
+/** The same into an array from `allocate`, all of which is overwritten. */
+export function encodeMessagesInto(
   messages: readonly RaftMessage[],
-  allocate: (size: number) => Uint8Array = freshBytes,
+  allocate: (size: number) => Uint8Array,
 ): Uint8Array {
   let size = 0;
   for (const message of messages) size += lengthBytes + RaftMessage.size(message);

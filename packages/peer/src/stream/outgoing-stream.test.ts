@@ -17,7 +17,9 @@ it.each(['msgapp', 'message'] as const)('%s: memory is used again only when the 
   const send = (index: number) => stream.send([append(1n, 2n, index)]);
   const finish = (index: number) => {
     const write = writes[index - 1];
-    expect(Uint8Array.from(write?.chunk ?? [])).toEqual(encode([append(1n, 2n, index)]));
+    expect(Uint8Array.from(write?.chunk ?? [])).toEqual(
+      encode([append(1n, 2n, index)], (size) => new Uint8Array(size)),
+    );
     write?.done();
   };
   send(1);
