@@ -56,7 +56,7 @@ export const backupMutants: readonly Mutant[] = [
   mutant(
     'backup-gauge-trusts-shipping',
     'the gauge is green while no base backup leads to the stored changes',
-    ['writer/backup-writer', 'if (audit?.isCovered) return unshippedMs', 'if (audit) return unshippedMs'],
+    ['writer/backup-writer', 'if (audit?.isCovered) {', 'if (audit) {'],
     days,
     'the gauge is true',
   ),
