@@ -20,7 +20,7 @@ export function createNode(id: bigint, booted: BootedMember, options: MemberOpti
     asyncStorageWrites: true,
     messageBytesMax: appendBytesMax,
     inflightMessagesMax: limits.appends.max,
-    inflightBytesMax: sharing.bytesMax(limits.appendBytes),
+    inflightBytesMax: Math.max(appendBytesMax, sharing.bytesMax(limits.appendBytes)),
     // Further ones wait at the member that received them.
     uncommittedBytesMax: sharing.bytesMax(limits.proposals),
     checkQuorum: true,

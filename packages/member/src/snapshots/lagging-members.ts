@@ -20,6 +20,8 @@ interface Lagging {
   /** When it was last reachable; monotonic milliseconds. */
   reachableMs: number;
   isSending: boolean;
+  /** Whether a database has reached it since it began to lag. */
+  hasDatabase: boolean;
 }
 
 /**
@@ -42,7 +44,23 @@ export class LaggingMembers {
   /** Called when this member starts sending a snapshot at `index` to another one. */
   sending(id: bigint, index: number): void {
     const nowMs = this.#clock.monotonicMs();
-    this.#lagging.set(id, { index, aliveMs: nowMs, reachableMs: nowMs, isSending: true });
+    const hasDatabase = this.hasDatabase(id);
+    this.#lagging.set(id, { index, aliveMs: nowMs, reachableMs: nowMs, isSending: true, hasDatabase });
+  }
+
+  /** Called when a member has received the whole database. It installs it afterwards. */
+  delivered(id: bigint): void {
+    const member = this.#lagging.get(id);
+    if (member) member.hasDatabase = true;
+  }
+
+  /** Whether a member has received a database and has not caught up since. */
+  hasDatabase(id: bigint): boolean {
+    return this.#lagging.get(id)?.hasDatabase ?? false;
+  }
+
+  get isEmpty(): boolean {
+    return this.#lagging.size === 0;
   }
 
   /** Called when sending has ended, successfully or not. */

@@ -1,5 +1,6 @@
-import { silentLogger } from '@quorate/ports';
-import { expect, it } from 'vitest';
+import { pause, silentLogger } from '@quorate/ports';
+import { Sharing } from '@quorate/sharing';
+import { expect, it, vi } from 'vitest';
 import { TestCluster, type TestMember } from '../testdata/test-cluster.ts';
 
 const value = 'v'.repeat(10_000);
@@ -53,4 +54,36 @@ it('one whose entries are gone from the disk gets the database', async () => {
   absent.crash();
   await write(200, value);
   expect(await wayOf(absent, 200, value)).toBe('database');
+});
+
+it.each([
+  ['more than the database', 60, 0],
+  ['more than the usual segments hold', 170, 0],
+  ['much, and the installation takes long', 60, 8000],
+])('one database is enough for a leader with little memory, if meanwhile it logs %s', async (_, count, installMs) => {
+  const cluster: TestCluster = new TestCluster(3, {
+    get sharing() {
+      return new Sharing({ clock: cluster.clock, processBytes: 3e6 });
+    },
+    failpoints: { hit: (name) => (name === 'raftBeforeApplySnap' ? pause(cluster.clock, installMs) : undefined) },
+  });
+  await cluster.start();
+  const { leader, network, clock } = cluster;
+  const [absent] = cluster.followers as [TestMember];
+  absent.crash();
+  for (let key = 0; key < 25; key++) await leader.put(`old-${key}`, value);
+  const deliver = network.deliverSnapshot.bind(network);
+  const transfer = Promise.withResolvers<void>();
+  const databases = vi.spyOn(network, 'deliverSnapshot');
+  databases.mockImplementation((...sent) => transfer.promise.then(() => deliver(...sent)));
+  // These entries leave the database as it is.
+  for (let entry = 0; entry < 60; entry++) await leader.delete(value);
+  await absent.start();
+  await clock.runUntil(() => databases.mock.calls.length > 0, 10_000);
+  for (let entry = 0; entry < count; entry++) await leader.delete(value);
+  await leader.put('last', 'there');
+  transfer.resolve();
+  await clock.runUntil(() => absent.peek('last') === 'there', 30_000);
+  expect(absent.peek('last')).toBe('there');
+  expect(databases).toHaveBeenCalledTimes(1);
 });

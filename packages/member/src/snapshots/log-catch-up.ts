@@ -15,6 +15,8 @@ const unacknowledgedBytesMax = 8 * 1024 * 1024;
 const pollMs = 10;
 /** An attempt ends after this many election timeouts without an acknowledgement. */
 const electionsMax = 3;
+/** How often a member is asked while it installs a database, during which it does not respond to appends. */
+const installProbesMax = 20;
 /** A member that this leader has not matched yet may have this many entries of an earlier one that were overwritten. */
 const overwrittenMax = 256;
 
@@ -59,6 +61,11 @@ export class LogCatchUp {
     if (reject && type === MessageType.MsgAppResp) this.#lastIndexes.set(from, rejectHint);
   }
 
+  /** Called when a member has received the whole database. */
+  delivered(id: bigint): void {
+    this.#options.lagging.delivered(id);
+  }
+
   /** Called when a leader's snapshot replaces the log up to an index. */
   replaced(index: number): void {
     this.#snapshotIndex = Math.max(this.#snapshotIndex, index);
@@ -72,13 +79,16 @@ export class LogCatchUp {
     const { disk, layout, logger, lagging, storage, state, walSegmentBytes = defaultSegmentBytes } = this.#options;
     const { to } = request;
     this.#requests.set(to, request);
-    const matchIndex = this.#matchIndex(request) ?? 0;
-    if (state.sizeBytes <= walSegmentBytes || this.#matchIndex(request) === undefined) return 'no';
+    let matchIndex = this.#matchIndex(request) ?? 0;
+    // Under the same load, a second database would be outdated on arrival like the first.
+    const bytesMax = lagging.hasDatabase(to) ? Number.POSITIVE_INFINITY : state.sizeBytes;
+    if (bytesMax <= walSegmentBytes || this.#matchIndex(request) === undefined) return 'no';
     lagging.sending(to, storage.firstIndex() - 1);
     try {
+      if (lagging.hasDatabase(to)) matchIndex = (await this.#installed(request)) ?? matchIndex;
       const lastIndex = matchIndex || (await this.#probe(request));
       const segments = lastIndex > this.#snapshotIndex ? await segmentsWith(disk, layout.walDirectory, lastIndex) : [];
-      if (segments[0] !== undefined && segments.length * walSegmentBytes < state.sizeBytes) {
+      if (segments[0] !== undefined && segments.length * walSegmentBytes < bytesMax) {
         const after =
           matchIndex || Math.max(lastIndex - overwrittenMax, segments[0].firstIndex, this.#snapshotIndex + 1);
         logger.info('sending entries from the log on disk instead of the database', {
@@ -94,6 +104,16 @@ export class LogCatchUp {
     }
     const reached = this.#matchIndex(request);
     return reached === undefined ? 'done' : reached > matchIndex ? 'partly' : 'no';
+  }
+
+  /** Waits until a member has installed or refused its database. Resolves with its match index. */
+  async #installed(request: RaftMessage): Promise<number | undefined> {
+    const { transport } = this.#options;
+    for (let probes = 0; probes < installProbesMax && this.#matchIndex(request) !== undefined; probes++) {
+      await this.#probe(request);
+      if (this.#lastIndexes.has(request.to) || transport.activeSinceMs(request.to) === undefined) break;
+    }
+    return this.#matchIndex(request);
   }
 
   /** Asks where the member's log ends, with an append that it rejects; 0 if it does not say. */

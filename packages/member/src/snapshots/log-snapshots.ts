@@ -6,6 +6,9 @@ import type { MemberState } from '../state/member-state.ts';
 import type { LaggingMembers } from './lagging-members.ts';
 import type { SnapshotExchange } from './snapshot-exchange.ts';
 
+/** Segments kept while a member lags, since the entries that it needs may not fit into memory: more than 512 MiB. */
+const laggingSegments = 10;
+
 export interface LogSnapshotsOptions {
   readonly storage: MemoryStorage;
   readonly wal: Wal;
@@ -112,7 +115,7 @@ export class LogSnapshots {
   }
 
   async #compact(index: number): Promise<void> {
-    const { storage, wal, logger, walSegmentsMax, exchange, snapshotFilesMax } = this.#options;
+    const { storage, wal, logger, walSegmentsMax, exchange, snapshotFilesMax, lagging } = this.#options;
     await exchange.purgeSnapFiles(snapshotFilesMax);
     const compactIndex = this.#compactableTo(index);
     if (compactIndex >= storage.firstIndex()) {
@@ -120,7 +123,7 @@ export class LogSnapshots {
       logger.info('compacted Raft logs', { 'compact-index': compactIndex });
     }
     wal.releaseTo(index);
-    if (walSegmentsMax > 0) await wal.purge(walSegmentsMax);
+    if (walSegmentsMax > 0) await wal.purge(Math.max(walSegmentsMax, lagging.isEmpty ? 0 : laggingSegments));
   }
 
   /** Returns the index up to which the log may be dropped after a snapshot at `index`. */
