@@ -65,7 +65,10 @@ it.each([
     get sharing() {
       return new Sharing({ clock: cluster.clock, processBytes: 3e6 });
     },
-    failpoints: { hit: (name) => (name === 'raftBeforeApplySnap' ? pause(cluster.clock, installMs) : undefined) },
+    failpoints: {
+      hit: (name) => (name === 'raftBeforeApplySnap' ? pause(cluster.clock, installMs) : undefined),
+      skips: () => false,
+    },
   });
   await cluster.start();
   const { leader, network, clock } = cluster;
