@@ -16,7 +16,11 @@ const entries = Object.values(exports).map((conditions) => conditions.default);
  */
 const optional = ['@quorate/server', '@quorate/tracing'];
 
+/** Third-party packages that have no CommonJS build either. */
+const onlyModules = ['cborg'];
+
 function isExternal(id) {
+  if (onlyModules.includes(id)) return false;
   return !id.startsWith('.') && !id.startsWith('/') && (!id.startsWith('@quorate/') || optional.includes(id));
 }
 

@@ -101,11 +101,11 @@ groups:
           description: They were deleted or damaged, the cluster was restored, or changes were compacted before they were stored. "quoratectl backup list" shows the gap.
 
       - alert: QuorateBackupFailing
-        expr: increase(quorate_backup_failures_total[20m]) > 0
-        for: 1h
+        expr: quorate_backup_failing == 1
+        for: 10m
         labels: { severity: warning }
         annotations:
-          summary: Some work on the backups of {{ $labels.instance }} has kept failing for an hour
+          summary: Some work on the backups of {{ $labels.instance }} keeps failing
           description: The log of this member names the job. Without base backups, restores get slower. Without expiry, the target fills up.
 
       - alert: QuorateBackupWindowShortened

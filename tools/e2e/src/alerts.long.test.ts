@@ -1,4 +1,5 @@
 import { execFileSync } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { mkdtemp, open, rename, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -156,7 +157,12 @@ describe(`alerts${remark}`, () => {
       // An alert must not fire for what an object store does now and then.
       await new Promise((resolve) => setTimeout(resolve, 30_000));
     };
-    const expected = ['QuorateBackupBehind', 'QuorateBackupNotRestorable', 'QuorateBackupUnverified'];
+    const expected = [
+      'QuorateBackupBehind',
+      'QuorateBackupFailing',
+      'QuorateBackupNotRestorable',
+      'QuorateBackupUnverified',
+    ];
     await expectAlerts(expected, [member], lose, () => rm(place, { recursive: true }));
   });
 
@@ -186,6 +192,26 @@ describe(`alerts${remark}`, () => {
       await rename(elsewhere, folder);
     };
     await expectAlerts(['QuorateBackupBeganAnew'], [member], lose, () => rm(place, { recursive: true }));
+  });
+
+  it.concurrent('backups that outgrow their size limit', async ({ expect }) => {
+    if (!canTest) return;
+    const folder = await mkdtemp(join(tmpdir(), 'quorate-backups-'));
+    await using member = await MemberProcess.single({ flags: [`--backup-to=${folder}`, '--backup-size-limit=4MiB'] });
+    const post = (path: string, body: object) =>
+      fetch(`${member.endpoint}/v3/kv/${path}`, { method: 'POST', body: JSON.stringify(body) }).then((response) =>
+        response.text(),
+      );
+    const evictions = async () =>
+      [...((await scrape(member)).get('quorate_backup_evictions_total')?.samples ?? [])][0]?.[1];
+    const outgrow = async () => {
+      for (let revision = 2; revision < 100; revision++) {
+        await post('put', { key: 'YQ==', value: randomBytes(250_000).toString('base64') });
+        await post('compaction', { revision, physical: true });
+      }
+      await expect.poll(evictions, { timeout: 90_000 }).toBeGreaterThan(0);
+    };
+    await expectAlerts(['QuorateBackupWindowShortened'], [member], outgrow, () => rm(folder, { recursive: true }));
   });
 
   it.concurrent('an audit log that cannot be written', async () => {

@@ -17,6 +17,11 @@ export function backupMetrics(backups: MemberBackups): MetricGroup {
         () => Math.floor((backups.status.copiedMs ?? 0) / 1000),
       ),
       counter('quorate_backup_failures_total', 'Backups that failed and were retried.', () => backups.status.failures),
+      gauge(
+        'quorate_backup_failing',
+        '1 while the last attempt to ship changes, take a base backup, list or expire has failed.',
+        () => Number(backups.status.problem !== undefined),
+      ),
       counter(
         'quorate_backup_restarts_total',
         'Times that backups began anew because earlier ones, or changes that they lacked, were gone or damaged.',
