@@ -47,9 +47,15 @@ export const stressMutants: readonly Mutant[] = [
         find: 'lagging.compactableTo(wanted)',
         replace: 'wanted',
       },
+      // Otherwise the entries come from the log on disk.
+      {
+        file: 'packages/member/src/snapshots/log-catch-up.ts',
+        find: 'bytesMax <= walSegmentBytes',
+        replace: 'true',
+      },
     ],
     scenario: {
-      seed: 3,
+      seed: 57,
       kinds: ['isolate', 'slow-disk'],
       settings: { members: 3, snapshotEntries: 20, catchUpEntries: 5, thinkMsMax: 20 },
       promises: ['one snapshot brings a member up'],
