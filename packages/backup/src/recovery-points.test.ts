@@ -61,6 +61,21 @@ describe('a recovery point', () => {
     expect(await cluster.restore({ revision: 21 })).toMatchObject({ content: cluster.content, hasExactState: true });
   });
 
+  it('is not in doubt because the member restarted before and after its revision', async () => {
+    const cluster = await LoggedCluster.create();
+    let writer = cluster.start();
+    await cluster.clock.advance(10 * second);
+    for (const name of ['first', 'second']) {
+      writer.stop();
+      if (name === 'first') cluster.setRole(name);
+      cluster.put(name, '');
+      cluster.restart();
+      writer = cluster.start();
+      await cluster.clock.advance(10 * second);
+    }
+    expect((await cluster.restore({ revision: 2 })).content).toEqual(['first=', 'authRoles/first']);
+  });
+
   it('says so if the roles of its revision were lost in a crash', async () => {
     const cluster = await LoggedCluster.create();
     const writer = cluster.start();

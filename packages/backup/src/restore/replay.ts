@@ -85,15 +85,19 @@ export async function replay(database: Database, options: ReplayOptions): Promis
       else if (!isOver) format1.apply(transaction, entry);
     }
   };
-  let gap: StateGap | undefined;
+  /** The last gaps that begin before the first position and before the last one. */
+  let [firstGap, lastGap]: (StateGap | undefined)[] = [];
   let [doneBytes, reached] = [0, copy.position];
   for (const segment of changes) {
     const { summary, blocks } = await reader.open(segment);
     for await (const block of blocks) await write((transaction) => applyBlock(transaction, block));
     await write((transaction) => state.endSegment(transaction, segment.end));
     const gaps = summary?.gaps.filter(({ start, end }) => isBefore(reached, end) && isBefore(start, last)) ?? [];
-    gap = gaps.findLast(({ start }) => isBefore(start, found.first)) ?? gap;
-    if (gaps.some((each) => !isBefore(each.start, found.first) && isWithin(last, each))) gap = gaps.at(-1);
+    for (const each of gaps) {
+      // One that is not closed goes on in the next.
+      if (isBefore(each.start, found.first) || firstGap?.isClosed === false) firstGap = each;
+      lastGap = each;
+    }
     reached = laterOf(reached, segment.end);
     doneBytes += segment.sizeBytes;
     onProgress(doneBytes, records.latest.byteLength);
@@ -103,7 +107,7 @@ export async function replay(database: Database, options: ReplayOptions): Promis
   }
 
   const isPolled = changes.some(({ kind }) => kind === 'polled');
-  const isInGap = gap !== undefined && isWithin(last, gap);
+  const isInGap = lastGap !== undefined && isWithin(last, lastGap);
   await write((transaction) => {
     if (format1 === undefined && (isInGap || isPolled)) addMissingLeases(transaction, records, state);
     if (compactRevision > 0) markCompacted(transaction, compactRevision);
@@ -115,7 +119,7 @@ export async function replay(database: Database, options: ReplayOptions): Promis
   });
   await database.flushed();
   // Within a gap, the first state of a revision is the one that ends the gap.
-  const first = gap !== undefined && !isInGap ? laterOf(found.first, gap.end) : found.first;
+  const first = firstGap !== undefined && !isWithin(last, firstGap) ? laterOf(found.first, firstGap.end) : found.first;
   return {
     states: [first, ...state.changedAt.filter((position) => isBefore(first, position))],
     hasExactState: !isInGap && (changes.at(-1) ?? copy).authRevision === copy.authRevision,

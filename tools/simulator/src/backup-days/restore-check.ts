@@ -59,8 +59,10 @@ export class RestoreCheck {
     return way === 1 ? this.#byRevision(promised, index, all) : this.#byTime(promised, index, all);
   }
 
-  async byPoint({ model, timeline }: Promised, index: number): Promise<Checked | undefined> {
-    const point = pointId({ timeline, revision: model.at(index).revision, step: index });
+  async byPoint({ model, timeline, window, last }: Promised, index: number): Promise<Checked | undefined> {
+    // A segment that was split ends with the records of an entry, at step 0.
+    const step = index === last && window.to.step === 0 ? 0 : index;
+    const point = pointId({ timeline, revision: model.at(index).revision, step });
     const found = await this.#restore({ point }, false);
     if (found !== undefined) this.#compare(found, index, point);
     return found;
