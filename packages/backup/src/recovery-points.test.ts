@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { readCatalogs } from './catalog/catalog.ts';
+import { type Catalog, readCatalogs } from './catalog/catalog.ts';
+import { expired } from './catalog/expired.ts';
 import { EncryptionKey } from './piece/encryption-key.ts';
 import { LoggedCluster } from './testdata/logged-cluster.ts';
 import { clusterId } from './testdata/small-cluster.ts';
@@ -177,6 +178,35 @@ describe('another cluster with the same id', () => {
     const bases = one.target.named('/bases/');
     await one.clock.advance(5 * minute);
     expect(one.target.named('/bases/')).toEqual(expect.arrayContaining(bases));
+  });
+
+  it('keeps the backups of one that has run for less time, although the clock jumps', async () => {
+    const old = await LoggedCluster.create();
+    const young = await LoggedCluster.create({ beside: old });
+    const keepMs = 10 * minute;
+    const writers = [young.start({ keepMs }), old.start({ keepMs })];
+    await young.write(10);
+    writers[0]?.stop();
+    await old.clock.advance(9 * minute);
+    const catalogs = await readCatalogs(old.target);
+    const [{ history }] = catalogs.toSorted((a, b) => b.changes.length - a.changes.length) as [Catalog];
+    // A third cluster has just begun, with the running time of a fourth that has run for a day.
+    const runMs = 24 * 60 * minute;
+    const own = {
+      ...catalogs[0],
+      history: { ...history, id: 'new' },
+      changes: [],
+      copies: catalogs[0]?.copies.map((copy) => ({ ...copy, parts: [], runMs })),
+    } as Catalog;
+    const retention = {
+      timelineId: 'new',
+      runMs,
+      wallMs: 0,
+      keepMs,
+      sizeBytesMax: Number.POSITIVE_INFINITY,
+      isInProgress: () => false,
+    };
+    expect(expired([own, ...catalogs], retention).names).toEqual([]);
   });
 
   it('does not answer for a time that this one has not stored', async () => {

@@ -41,12 +41,17 @@ export function expired(catalogs: readonly Catalog[], retention: Retention): Exp
   };
   const own = catalogs.find(({ history }) => history.id === retention.timelineId);
   const isReplaced = (catalog: Catalog) => catalog !== own && own !== undefined && own.copies.length > 0;
+  const ownObjects = [own?.copies ?? [], own?.changes ?? []].flat();
+  const ownSinceMs = ownObjects.reduce((least, { runMs }) => Math.min(least, runMs), retention.runMs);
   const ended: Catalog[] = [];
   for (const catalog of catalogs) {
     const newest = newestKnown(catalog);
+    // Writers of format 1 did not count their time. It ended where that of format 2 began.
+    const sinceNewestMs = retention.runMs - (isFormat1(catalog.history) ? 0 : newest.runMs);
+    // The count of another timeline may lag far behind. It is silent at most for as long as this one has been written.
+    const silentMs = catalog === own ? sinceNewestMs : Math.min(sinceNewestMs, retention.runMs - ownSinceMs);
     const isOlder = (keepMs: number, { runMs, atMs }: { runMs: number; atMs: number }): boolean => {
-      // Writers of format 1 did not count their time. It ended where that of format 2 began.
-      const ageMs = retention.runMs - runMs + (isFormat1(catalog.history) ? newest.runMs : 0);
+      const ageMs = newest.runMs - runMs + silentMs;
       return ageMs >= keepMs && (atMs <= retention.wallMs - keepMs || atMs > retention.wallMs + futureMsMax);
     };
     const keepMs = Math.max(retention.keepMs, catalog === own ? 0 : (catalog.copies.at(-1)?.keepMs ?? 0));
