@@ -1,3 +1,4 @@
+import { Sharing } from '@quorate/sharing';
 import { expect, it } from 'vitest';
 import { keysOf } from '../recover/key-changes.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
@@ -31,7 +32,12 @@ async function counted(): Promise<{ readonly cluster: SmallCluster; readonly tim
   return { cluster, times };
 }
 
-function momentsOf(cluster: SmallCluster, change: Partial<BackupTarget> = {}, requireSpace = () => {}) {
+function momentsOf(
+  cluster: SmallCluster,
+  change: Partial<BackupTarget> = {},
+  requireSpace = () => {},
+  sharing?: Sharing,
+) {
   const reads: string[] = [];
   const { target, clock, disk } = cluster;
   const counting: BackupTarget = {
@@ -48,7 +54,7 @@ function momentsOf(cluster: SmallCluster, change: Partial<BackupTarget> = {}, re
   };
   const compression = compressionNow;
   const options = { target: counting, clusterId, compression, disk, clock, folder: '/restored', requireSpace };
-  return { reads, moments: new PastMoments(options) };
+  return { reads, moments: new PastMoments({ ...options, ...(sharing && { sharing }) }) };
 }
 
 it('a recovery point stays open for further pages, and compacted ones can be read too', async () => {
@@ -98,4 +104,31 @@ it('a reader learns how far a slow restore is, and why it failed', async () => {
   await expect(read()).rejects.toThrow('no space');
   isFull = false;
   expect(await read()).toBe('n=10');
+});
+
+it('an open recovery point holds only its live keys, within the memory for clients', async () => {
+  const cluster = await SmallCluster.create();
+  const { clock } = cluster;
+  cluster.writer().start();
+  await clock.advance(5 * second);
+  for (let key = 0; key < 2000; key++) {
+    cluster.put(`short-lived-${key}`, '');
+    cluster.delete(`short-lived-${key}`);
+  }
+  cluster.put('n', '1');
+  await clock.advance(10 * second);
+  const sharing = new Sharing({ clock });
+  const { moments } = momentsOf(cluster, {}, undefined, sharing);
+  const read = async () => {
+    const reading = moments.read({}, async ({ store }) => [store.keyCount, store.compactRevision]);
+    reading.catch(() => {});
+    await clock.advance(second);
+    return reading;
+  };
+  expect(await read()).toEqual([1, cluster.store.revision]);
+  expect(sharing.clients.bytes).toBeGreaterThan(0);
+  await clock.advance(10 * 60 * second);
+  expect(sharing.clients.bytes).toBe(0);
+  sharing.clients.bytesMax = 1000;
+  await expect(read()).rejects.toThrow('too little free memory');
 });
