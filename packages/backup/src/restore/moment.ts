@@ -2,7 +2,15 @@ import { BackupError } from '../backup-error.ts';
 import { type Catalog, newestKnown, readCatalogs } from '../catalog/catalog.ts';
 import { isFormat1, shortIdOf } from '../catalog/names.ts';
 import { planPositions, type RestorePlan } from '../catalog/plan.ts';
-import { endOfRevision, isBefore, laterOf, type Position, parsePointId, pointId } from '../catalog/position.ts';
+import {
+  comparePositions,
+  endOfRevision,
+  isBefore,
+  laterOf,
+  type Position,
+  parsePointId,
+  pointId,
+} from '../catalog/position.ts';
 import {
   areOfDifferentClusters,
   currentTimelines,
@@ -141,7 +149,7 @@ async function atTime(
       : await pointsAt(catalog, new SegmentReader(target, format, catalog.history), atMs);
     for (const { position, isObserved, untimed } of points) {
       const list = isObserved ? observed : others;
-      const isKnown = list.some((each) => each.catalog === catalog && pointsAreEqual(each.last, position));
+      const isKnown = list.some((each) => each.catalog === catalog && comparePositions(each.last, position) === 0);
       if (!isKnown) list.push(...between(catalog, position, position).map((found) => ({ ...found, untimed })));
     }
   }
@@ -156,15 +164,11 @@ async function atTime(
       catalog.history.begunMs <= atMs &&
       atMs <= newestKnown(catalog).atMs + storedWithinMs,
   );
-  const before = (catalog: Catalog) => windowsOf(catalog).findLast((window) => window.atMs <= atMs)?.to;
-  return [
-    ...found,
-    ...rivals.flatMap((catalog) => [before(catalog) ?? []].flat().flatMap((to) => between(catalog, to, to))),
-  ];
-}
-
-function pointsAreEqual(a: Position, b: Position): boolean {
-  return a.revision === b.revision && a.step === b.step;
+  const ofRivals = rivals.flatMap((catalog) => {
+    const window = windowsOf(catalog).findLast((each) => each.atMs <= atMs);
+    return window === undefined ? [] : between(catalog, window.to, window.to);
+  });
+  return [...found, ...ofRivals];
 }
 
 /** Whoever asks for the newest state must not get an older one because something is missing. */
