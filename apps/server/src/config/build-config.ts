@@ -90,6 +90,7 @@ function clustering(values: FlagValues, given: ReadonlySet<FlagName>) {
     initialClusterToken: values['initial-cluster-token'],
     discovery: discoverySettings(values),
     forceNewCluster: values['force-new-cluster'],
+    autoReplace: values['auto-replace'],
     holdClusterVersion: values['hold-cluster-version'],
     strictReconfigCheck: values['strict-reconfig-check'],
     learnersMax: values['max-learners'],

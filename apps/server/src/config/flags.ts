@@ -62,6 +62,10 @@ const clustering = {
   ),
   'advertise-client-urls': flag.urls('http://localhost:2379', 'Client URLs to advertise.'),
   'strict-reconfig-check': flag.boolean(true, 'Reject membership changes that would lose the quorum.'),
+  'auto-replace': flag.boolean(
+    false,
+    'Let a member that has lost its data, or whose data differs from the majority, rejoin on its own. Not in etcd.',
+  ),
   'hold-cluster-version': flag.boolean(
     false,
     'Keep the cluster and storage version where etcd left them, so that the same etcd can take over again. Not in etcd.',
