@@ -31,7 +31,7 @@ function entryPointsOf(folder: string): readonly EntryPoint[] {
   if (manifest.private === true) return [];
   const packageName = manifest.name.replace('@quorate/', '');
   return Object.entries(manifest.exports ?? {}).flatMap(([path, { types }]) =>
-    types === undefined || path === './internal'
+    types === undefined || path.startsWith('./internal')
       ? []
       : [{ name: path.replace('.', packageName).replaceAll('/', '-'), folder, declarations: join(folder, types) }],
   );

@@ -1,4 +1,10 @@
-import { type Histogram, histogramOf, quantileBetween, readMetrics, type Sample } from './metrics-text.ts';
+import {
+  type Histogram,
+  histogramOf,
+  quantileBetween,
+  readMetrics,
+  type Sample,
+} from '@quorate/browsing/internal/checks';
 
 /** The values shown as charts. */
 export const chartNames = ['writes', 'reads', 'logSync', 'commit', 'peer', 'memory'] as const;

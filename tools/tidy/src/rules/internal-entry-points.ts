@@ -17,7 +17,7 @@ export function internalEntryPoints(repository: Repository): Finding[] {
   const findings = new Map<string, Finding>();
   const report = (path: string, problem: string) => findings.set(path + problem, { path, line: 0, problem });
   for (const path of repository.paths.filter((path) => /\.(ts|md)$/.test(path))) {
-    const imported = [...repository.text(path).matchAll(/(?:from |import\()'(@quorate\/[\w-]+)\/internal'/g)];
+    const imported = [...repository.text(path).matchAll(/(?:from |import\()'(@quorate\/[\w-]+)\/internal[/']/g)];
     if (imported.length > 0 && /^examples\/|\.md$/.test(path)) report(path, 'shows users an internal entry point');
     const [, folder] = /^((?:packages|apps)\/[^/]+)\/src\/.*\.ts$/.exec(path) ?? [];
     const isEntryPoint = path === `${folder}/src/internal.ts`;

@@ -1,3 +1,4 @@
+import { findingsOf } from '@quorate/browsing/internal/checks';
 import { useState } from 'preact/hooks';
 import { lostSinceMs } from '../gateway/connection.ts';
 import { formatBytes, formatCount, formatMs, formatTime } from '../parts/format.ts';
@@ -14,7 +15,6 @@ import {
   type MemberView,
   refreshCluster,
 } from './cluster-state.ts';
-import { findingsOf } from './findings.ts';
 import { Compact, Disarm } from './history-actions.tsx';
 import { measure, moments, recentValue } from './measurements.ts';
 import { MemberActions } from './member-actions.tsx';

@@ -1,8 +1,7 @@
 import { call } from '../gateway/call.ts';
 import { formatBytes, formatCount } from '../parts/format.ts';
 import { Confirm } from '../parts/parts.tsx';
-import { type Alarm, type ClusterView, refreshCluster } from './cluster-state.ts';
-import { nameOf } from './findings.ts';
+import { type Alarm, type ClusterView, nameOf, refreshCluster } from './cluster-state.ts';
 import { notice } from './notice.tsx';
 
 /** Asks up to which revision to delete the history, and deletes it. */

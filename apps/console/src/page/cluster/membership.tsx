@@ -1,8 +1,15 @@
 import { call } from '../gateway/call.ts';
 import { plural } from '../parts/format.ts';
 import { Confirm } from '../parts/parts.tsx';
-import { type ClusterView, leaderOf, type MemberView, quorumOf, refreshCluster, votersOf } from './cluster-state.ts';
-import { nameOf } from './findings.ts';
+import {
+  type ClusterView,
+  leaderOf,
+  type MemberView,
+  nameOf,
+  quorumOf,
+  refreshCluster,
+  votersOf,
+} from './cluster-state.ts';
 import { notice } from './notice.tsx';
 
 export interface MemberActionProps {

@@ -22,6 +22,8 @@ export interface Rights {
   readonly isAdmin: boolean;
   /** Whether the cluster has confirmed these rights. Otherwise the page offers everything, and the server decides. */
   readonly isKnown: boolean;
+  /** Whose rights they are, if authentication is on. */
+  readonly user?: string;
 }
 
 const everything: Rights = { readable: undefined, writable: undefined, isAdmin: true, isKnown: true };
@@ -57,10 +59,10 @@ async function readRights(signal: AbortSignal): Promise<Rights> {
   const name = await ownName(signal);
   if (name === undefined) return { ...everything, isKnown: false };
   const { roles: names } = await readUser(name, signal);
-  if (names.includes(rootRole)) return everything;
+  if (names.includes(rootRole)) return { ...everything, user: name };
   const roles = await Promise.all(names.map((role) => readRole(role, signal)));
   const readable = rangesOf(roles, 'READ');
-  return { readable, writable: inBoth(readable, rangesOf(roles, 'WRITE')), isAdmin: false, isKnown: true };
+  return { readable, writable: inBoth(readable, rangesOf(roles, 'WRITE')), isAdmin: false, isKnown: true, user: name };
 }
 
 async function isAuthEnabled(signal: AbortSignal): Promise<boolean> {

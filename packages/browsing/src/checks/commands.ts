@@ -1,8 +1,9 @@
-import type { MemberView } from './cluster-state.ts';
+import { type ClusterView, endpointOf, type MemberView } from './cluster-view.ts';
 
 /** A command of `quoratectl` for the cluster, or for the member with this endpoint. */
-export function quoratectl(command: string, endpoint: string | undefined): string {
-  return `quoratectl ${endpoint === undefined ? '' : `--endpoints ${quoted(endpoint)} `}${command}`;
+export function quoratectl(view: ClusterView, command: string, endpoint = endpointOf(view)): string {
+  const flags = [...(endpoint === undefined ? [] : ['--endpoints', endpoint]), ...(view.commandFlags ?? [])];
+  return ['quoratectl', ...flags.map(quoted), command].join(' ');
 }
 
 /** The command that starts a member after it was added to the cluster, to be run on its machine. */
@@ -34,6 +35,6 @@ function portOf(url = ''): number | undefined {
 }
 
 /** Quotes an argument for a shell, if necessary. Names of members can contain any character. */
-function quoted(text: string): string {
+export function quoted(text: string): string {
   return /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Alarm, MemberStatus, MemberView } from './cluster-state.ts';
+import type { Alarm, MemberStatus, MemberView } from './cluster-view.ts';
 import { findingsOf } from './findings.ts';
 
 const MiB = 1024 * 1024;

@@ -1,0 +1,10 @@
+import { session } from '../gateway/session.ts';
+import { ownRights } from '../users/own-rights.ts';
+
+/** The flags that a suggested command needs to log in. These commands need the role root. */
+export function commandFlags(): readonly string[] {
+  const rights = ownRights.peek();
+  const name = rights?.user ?? session.peek()?.name;
+  if (name === undefined) return [];
+  return ['--user', rights?.isAdmin === true ? name : 'root'];
+}

@@ -1,0 +1,90 @@
+/** A member from the cluster's member list, with its last status. */
+export interface MemberView {
+  /** In hexadecimal, as etcd's tools print it. */
+  readonly id: string;
+  /** Empty for a member that was added but has not been started yet. */
+  readonly name: string;
+  readonly clientUrls: readonly string[];
+  readonly peerUrls: readonly string[];
+  readonly isLearner: boolean;
+  readonly status: MemberStatus | undefined;
+  /** Why the member's status is missing. */
+  readonly error: string | undefined;
+  /** Its page of metrics, which `readMetrics` parses; `undefined` if it could not be read. */
+  readonly metrics?: string | undefined;
+}
+
+export interface MemberStatus {
+  readonly version: string;
+  /** Quorate's version and commit, such as `0.1.0 (1a2b3c4d)`; `undefined` for etcd. */
+  readonly build?: string | undefined;
+  /** In hexadecimal; `0` if the member knows of no leader. */
+  readonly leaderId: string;
+  readonly term: number;
+  readonly index: number;
+  readonly appliedIndex: number;
+  readonly revision: number;
+  readonly sizeBytes: number;
+  readonly usedBytes: number;
+  /** `undefined` before etcd 3.6. */
+  readonly quotaBytes: number | undefined;
+  /** Round-trip time to the member in milliseconds, including any member that forwards the call. */
+  readonly answeredMs: number;
+  /** What the member itself says is wrong. */
+  readonly errors?: readonly string[];
+}
+
+export interface Alarm {
+  readonly memberId: string;
+  readonly kind: string;
+}
+
+export interface ClusterView {
+  /** When it was read, in milliseconds since 1970. */
+  readonly timeMs: number;
+  readonly clusterId: string;
+  /** The member that listed the others. */
+  readonly servingId: string;
+  readonly members: readonly MemberView[];
+  readonly alarms: readonly Alarm[];
+  /** What could not be read. The checks that need it have not run. */
+  readonly gaps?: readonly Gap[];
+  /** The flags that suggested commands need to reach the cluster, such as `['--user', 'root']`. */
+  readonly commandFlags?: readonly string[];
+}
+
+/** Something that the checks need, but that could not be read. */
+export interface Gap {
+  /** Such as `the alarms`. */
+  readonly what: string;
+  readonly reason: string;
+  /** The member that was asked, if it matters. */
+  readonly memberId?: string;
+}
+
+/** The leader according to the member with the highest term. */
+export function leaderOf(members: readonly MemberView[]): MemberView | undefined {
+  const terms = members.flatMap(({ status }) => (status && status.leaderId !== '0' ? [status] : []));
+  const newest = terms.sort((a, b) => b.term - a.term)[0];
+  return newest && members.find(({ id }) => id === newest.leaderId);
+}
+
+/** The client URL of a member that responds, preferably of the one that listed the others. */
+export function endpointOf({ members, servingId }: ClusterView): string | undefined {
+  const responding = members.filter(({ status, clientUrls }) => status !== undefined && clientUrls.length > 0);
+  return (responding.find(({ id }) => id === servingId) ?? responding[0])?.clientUrls[0];
+}
+
+/** The members that vote, the others being learners. */
+export function votersOf(members: readonly MemberView[]): readonly MemberView[] {
+  return members.filter(({ isLearner }) => !isLearner);
+}
+
+/** How many voting members must agree on a write. */
+export function quorumOf(voterCount: number): number {
+  return Math.floor(voterCount / 2) + 1;
+}
+
+export function nameOf({ name, peerUrls }: MemberView): string {
+  return name === '' ? `the member for ${peerUrls.join(', ')}` : name;
+}

@@ -1,0 +1,72 @@
+import { alarmFindings } from './alarm-findings.ts';
+import { type ClusterView, nameOf } from './cluster-view.ts';
+import type { Finding } from './finding.ts';
+import { formatMs, plural } from './format.ts';
+import { quorumFindings } from './quorum-findings.ts';
+import { spaceFindings } from './space-findings.ts';
+
+/**
+ * How many entries a member may lag behind. Smaller differences can result from asking the members at different times.
+ */
+const lagMax = 5_000;
+
+/** Every write waits until the log is on disk. etcd recommends less than 10 ms. */
+const logSyncMsMax = 25;
+
+/**
+ * Finds problems of a cluster, the most severe first.
+ *
+ * @param logSyncMs how long a member's disk has recently taken to sync the log, in milliseconds; `undefined` if unknown
+ */
+export function findingsOf(view: ClusterView, logSyncMs: (memberId: string) => number | undefined): Finding[] {
+  const findings = [
+    ...quorumFindings(view),
+    ...alarmFindings(view),
+    ...spaceFindings(view),
+    ...versionFindings(view),
+    ...lagFindings(view),
+    ...diskFindings(view, logSyncMs),
+  ];
+  const order = { critical: 0, warning: 1, unchecked: 2, note: 3 };
+  return findings.sort((a, b) => order[a.level] - order[b.level]);
+}
+
+function versionFindings(view: ClusterView): Finding[] {
+  const findings: Finding[] = [];
+  const versions = new Set(view.members.flatMap(({ status }) => status?.version ?? []));
+  if (versions.size > 1) {
+    findings.push({
+      level: 'note',
+      text: `The members run different versions (${[...versions].sort().join(', ')}). That is fine during an upgrade; finish it soon.`,
+    });
+  }
+  const builds = new Set(view.members.flatMap(({ status }) => status?.build ?? []));
+  if (builds.size > 1) {
+    findings.push({
+      level: 'note',
+      text: `The members run different builds of Quorate: ${[...builds].sort().join(', ')}.`,
+    });
+  }
+  return findings;
+}
+
+function lagFindings({ members }: ClusterView): Finding[] {
+  const newest = Math.max(0, ...members.map(({ status }) => status?.index ?? 0));
+  return members.flatMap((member) => {
+    const lag = newest - (member.status?.appliedIndex ?? newest);
+    if (lag <= lagMax) return [];
+    return [{ level: 'warning', text: `${nameOf(member)} is ${plural(lag, 'entry', 'entries')} behind the others.` }];
+  });
+}
+
+function diskFindings({ members }: ClusterView, logSyncMs: (memberId: string) => number | undefined): Finding[] {
+  const slow = members.filter(({ id }) => (logSyncMs(id) ?? 0) > logSyncMsMax);
+  if (slow.length === 0) return [];
+  const times = slow.map((member) => `${formatMs(logSyncMs(member.id) ?? 0)} at ${nameOf(member)}`).join(', ');
+  return [
+    {
+      level: 'note',
+      text: `Slow disks delay writes: syncing the log takes up to ${times}. Below 10 ms is good. Put the members' data on dedicated disks.`,
+    },
+  ];
+}

@@ -1,0 +1,60 @@
+import { type ClusterView, leaderOf, type MemberView, nameOf, quorumOf, votersOf } from './cluster-view.ts';
+import { quoratectl, startCommand } from './commands.ts';
+import type { Finding } from './finding.ts';
+
+/** Whether enough members respond, and have a leader. */
+export function quorumFindings(view: ClusterView): Finding[] {
+  const { members } = view;
+  const voters = votersOf(members);
+  const silent = voters.filter((member) => member.status === undefined);
+  const quorum = quorumOf(voters.length);
+  const spare = voters.length - silent.length - quorum;
+  const names = silent.map(nameOf).join(' and ');
+  const findings: Finding[] = [];
+  if (spare < 0) {
+    findings.push({
+      level: 'critical',
+      text: `${names} ${silent.length === 1 ? 'is' : 'are'} not responding, and ${quorum} of ${voters.length} members are needed for writes. Start the missing members.`,
+    });
+  } else if (silent.length > 0) {
+    const outlook = spare === 0 ? 'If one more fails, writes will stop.' : `${spare} more may fail.`;
+    const text = `${names} ${silent.length === 1 ? 'is' : 'are'} not responding. ${outlook}`;
+    const wasStarted = silent.some(({ name }) => name !== '');
+    const advice = ' Start it again. If it is lost for good, remove it and add a new one.';
+    findings.push({ level: 'warning', text: wasStarted ? text + advice : text });
+  }
+  if (leaderOf(members) === undefined && spare >= 0) {
+    findings.push({
+      level: 'critical',
+      text: 'There is no leader, so nothing can be written. An election usually takes a few seconds. If this persists, check that the members can reach each other at their peer URLs.',
+      command: quoratectl(view, 'endpoint status --cluster -w table'),
+    });
+  }
+  if (voters.length === 1) {
+    findings.push({
+      level: 'note',
+      text: 'There is only one member: no other machine has a copy of the data, and the service is down whenever this member is.',
+    });
+  } else if (voters.length % 2 === 0) {
+    findings.push({
+      level: 'note',
+      text: `${voters.length} voting members tolerate no more failures than ${voters.length - 1} would. Use an odd number.`,
+    });
+  }
+  return [...findings, ...members.flatMap((member) => memberFindings(member, view))];
+}
+
+function memberFindings(member: MemberView, view: ClusterView): Finding[] {
+  const { status, isLearner } = member;
+  if (member.name === '') {
+    return [
+      {
+        level: 'warning',
+        text: `The ${isLearner ? 'learner' : 'member'} for ${member.peerUrls.join(', ')} was added, but never started. Start it on its machine with an empty data directory, or remove it.`,
+        command: startCommand(member.peerUrls, view.members),
+      },
+    ];
+  }
+  if (status !== undefined || !isLearner) return [];
+  return [{ level: 'warning', text: `The learner ${member.name} is not responding.` }];
+}

@@ -1,0 +1,18 @@
+/** The checks of the console and of `quoratectl doctor`. Unlike `internal`, this entry point loads no library. */
+export {
+  type Alarm,
+  type ClusterView,
+  endpointOf,
+  leaderOf,
+  type MemberStatus,
+  type MemberView,
+  nameOf,
+  quorumOf,
+  votersOf,
+} from './checks/cluster-view.ts';
+export { quoratectl, quoted } from './checks/commands.ts';
+export type { Finding } from './checks/finding.ts';
+export { findingsOf } from './checks/findings.ts';
+export { formatBytes, formatCount, formatDuration, formatMs, formatTime, hexId, plural } from './checks/format.ts';
+export { type Histogram, histogramOf, quantileBetween, readMetrics, type Sample } from './checks/metrics-text.ts';
+export { type ClusterSource, readCluster } from './checks/read-cluster.ts';
