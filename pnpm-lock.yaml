@@ -263,7 +263,7 @@ importers:
         specifier: workspace:^
         version: link:../kubernetes-objects
       '@quorate/mvcc-store':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../mvcc-store
       '@quorate/ports':
         specifier: workspace:^
@@ -713,7 +713,7 @@ importers:
         specifier: workspace:^
         version: link:../ports
       '@quorate/protocol':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../protocol
       '@quorate/sharing':
         specifier: workspace:^

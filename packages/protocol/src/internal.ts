@@ -1,2 +1,3 @@
+export { finishedCompactionKey, readCompactMarks, scheduledCompactionKey } from './compaction-marks.ts';
 export { keyAfter } from './key-after.ts';
 export { decodeText } from './wire/decode-text.ts';

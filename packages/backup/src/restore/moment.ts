@@ -18,6 +18,7 @@ import {
   type Span,
   timeText,
   unreachable,
+  type Window,
   windowsOf,
 } from '../catalog/spans.ts';
 import { format1PointAt, planFormat1 } from '../format-1/find-point.ts';
@@ -87,7 +88,7 @@ export async function findMomentIn(
   const catalogs = ofCluster.filter(({ history }) => timeline === undefined || shortIdOf(history) === timeline);
   const found =
     point !== undefined
-      ? catalogs.flatMap((catalog) => between(catalog, point, point))
+      ? catalogs.flatMap((catalog) => between(catalog, windowsOf(catalog), point, point))
       : revision !== undefined
         ? catalogs.flatMap((catalog) => atRevision(catalog, revision))
         : atMs !== undefined
@@ -115,9 +116,14 @@ function describe({ catalog, first, plan }: FoundMoment): string {
   return `${id} (cluster ${history.clusterId}, timeline begun ${timeText(history.begunMs)}, stored ${near})`;
 }
 
-/** The positions from `first` to `last`, if a window has them. */
-function between(catalog: Catalog, first: Position, last: Position): readonly FoundMoment[] {
-  const window = windowsOf(catalog).find(({ from, to }) => !isBefore(first, from) && !isBefore(to, last));
+/** The positions from `first` to `last`, if one of the timeline's windows has them. */
+function between(
+  catalog: Catalog,
+  windows: readonly Window[],
+  first: Position,
+  last: Position,
+): readonly FoundMoment[] {
+  const window = windows.find(({ from, to }) => !isBefore(first, from) && !isBefore(to, last));
   const plan = isFormat1(catalog.history)
     ? planFormat1(catalog, last.revision, last.step)
     : window && planPositions(window, first, last);
@@ -128,11 +134,12 @@ function between(catalog: Catalog, first: Position, last: Position): readonly Fo
 
 function atRevision(catalog: Catalog, revision: number): readonly FoundMoment[] {
   const begin = { revision, step: 0 };
-  if (isFormat1(catalog.history)) return between(catalog, begin, begin);
-  return windowsOf(catalog)
+  const windows = windowsOf(catalog);
+  if (isFormat1(catalog.history)) return between(catalog, windows, begin, begin);
+  return windows
     .filter(({ from, to }) => from.revision <= revision && revision <= to.revision)
     .flatMap(({ from, to }) =>
-      between(catalog, laterOf(from, begin), to.revision > revision ? endOfRevision(revision) : to),
+      between(catalog, windows, laterOf(from, begin), to.revision > revision ? endOfRevision(revision) : to),
     );
 }
 
@@ -144,13 +151,14 @@ async function atTime(
 ): Promise<readonly FoundMoment[]> {
   const [observed, others]: [FoundMoment[], FoundMoment[]] = [[], []];
   for (const catalog of catalogs) {
+    const windows = windowsOf(catalog);
     const points = isFormat1(catalog.history)
       ? await format1PointAt(catalog, new StoredMarks(target, format), atMs)
-      : await pointsAt(catalog, new SegmentReader(target, format, catalog.history), atMs);
+      : await pointsAt(windows, new SegmentReader(target, format, catalog.history), atMs);
     for (const { position, isObserved, untimed } of points) {
       const list = isObserved ? observed : others;
       const isKnown = list.some((each) => each.catalog === catalog && comparePositions(each.last, position) === 0);
-      if (!isKnown) list.push(...between(catalog, position, position).map((found) => ({ ...found, untimed })));
+      if (!isKnown) list.push(...between(catalog, windows, position, position).map((found) => ({ ...found, untimed })));
     }
   }
   const found = [...observed, ...others.filter(({ catalog }) => !observed.some((each) => each.catalog === catalog))];
@@ -166,7 +174,7 @@ async function atTime(
   );
   const ofRivals = rivals.flatMap((catalog) => {
     const window = windowsOf(catalog).findLast((each) => each.atMs <= atMs);
-    return window === undefined ? [] : between(catalog, window.to, window.to);
+    return window === undefined ? [] : between(catalog, [window], window.to, window.to);
   });
   return [...found, ...ofRivals];
 }
@@ -174,36 +182,37 @@ async function atTime(
 /** Whoever asks for the newest state must not get an older one because something is missing. */
 function newest(catalogs: readonly Catalog[]): readonly FoundMoment[] {
   const byCluster = Map.groupBy(catalogs, ({ history }) => history.clusterId);
+  const lastWindows = new Map(catalogs.map((catalog) => [catalog, windowsOf(catalog).at(-1)]));
   return [...byCluster.values()].flatMap((own) =>
     currentTimelines(own).flatMap((catalog, _, current) => {
-      const window = windowsOf(catalog).at(-1);
+      const window = lastWindows.get(catalog);
       const { end } = newestKnown(catalog);
       // A member that has lost its disk starts empty, with the same cluster id.
-      const fuller = own.find((each) => (windowsOf(each).at(-1)?.to.revision ?? 0) > end.revision);
-      if (current.length === 1 && fuller && catalog.copies[0]?.revision === 1) throw ambiguousNewest([catalog, fuller]);
-      if (window !== undefined && !isBefore(window.to, end)) return between(catalog, window.to, window.to);
-      if (current.length > 1) throw ambiguousNewest(current);
-      const [older] = [catalog, ...own].flatMap((each) =>
-        windowsOf(each)
-          .slice(-1)
-          .map((last) => ({ each, last })),
-      );
-      if (older === undefined) return [];
-      const { each, last } = older;
+      const fuller = own.find((each) => (lastWindows.get(each)?.to.revision ?? 0) > end.revision);
+      if (current.length === 1 && fuller && catalog.copies[0]?.revision === 1)
+        throw ambiguousNewest([catalog, fuller], lastWindows);
+      if (window !== undefined && !isBefore(window.to, end)) return between(catalog, [window], window.to, window.to);
+      if (current.length > 1) throw ambiguousNewest(current, lastWindows);
+      const older = [catalog, ...own].find((each) => lastWindows.get(each) !== undefined);
+      const last = older && lastWindows.get(older);
+      if (older === undefined || last === undefined) return [];
       throw new BackupError(
         'damaged',
         `the newest known write (revision ${end.revision}) cannot be restored, because a base backup or a segment is missing or damaged. ` +
-          `The newest recovery point is revision ${last.to.revision} of ${timeText(last.atMs)}: choose it with --point ${lastPointOf(each, last)}`,
+          `The newest recovery point is revision ${last.to.revision} of ${timeText(last.atMs)}: choose it with --point ${lastPointOf(older, last)}`,
       );
     }),
   );
 }
 
 /** One of several clusters has incomplete backups, or began empty. Its last point must not be the only advice. */
-function ambiguousNewest(current: readonly Catalog[]): BackupError {
+function ambiguousNewest(
+  current: readonly Catalog[],
+  lastWindows: ReadonlyMap<Catalog, Window | undefined>,
+): BackupError {
   const choices = current.map((catalog) => {
     const { history } = catalog;
-    const window = windowsOf(catalog).at(-1);
+    const window = lastWindows.get(catalog);
     const begun = `timeline begun ${timeText(history.begunMs)}`;
     if (window === undefined) return `nothing of ${shortIdOf(history)} can be restored (${begun})`;
     const lack = isBefore(window.to, newestKnown(catalog).end) ? ', later writes are missing or damaged' : '';

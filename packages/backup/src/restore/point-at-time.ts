@@ -1,6 +1,5 @@
-import type { Catalog } from '../catalog/catalog.ts';
 import { isBefore, type Position } from '../catalog/position.ts';
-import { clockSkewMsMax, type Span, type Window, windowsOf } from '../catalog/spans.ts';
+import { clockSkewMsMax, type Span, type Window } from '../catalog/spans.ts';
 import type { SegmentReader, TimeMark } from '../piece/segment.ts';
 import { lastMsOf } from '../writer/marks.ts';
 
@@ -18,9 +17,13 @@ export interface PointAtTime {
 }
 
 /** The positions of a timeline at a time. There are several if the clock was set back and showed that time again. */
-export async function pointsAt(catalog: Catalog, reader: SegmentReader, atMs: number): Promise<readonly PointAtTime[]> {
+export async function pointsAt(
+  windows: readonly Window[],
+  reader: SegmentReader,
+  atMs: number,
+): Promise<readonly PointAtTime[]> {
   const byEra = new Map<string, PointAtTime>();
-  for (const window of windowsOf(catalog)) {
+  for (const window of windows) {
     const before = byEra.size;
     for (const segment of window.changes.filter(({ fromMs, mostMs }) => fromMs <= atMs && atMs <= mostMs)) {
       const { marks = [] } = (await reader.open(segment)).summary ?? {};

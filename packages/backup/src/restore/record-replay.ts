@@ -1,5 +1,6 @@
 import type { WriteBucket } from '@quorate/bbolt';
-import { isTombstoneKey, KeyValue, mainOf, revisionKey, subOf } from '@quorate/protocol';
+import { keyOf } from '@quorate/mvcc-store/internal';
+import { isTombstoneKey, mainOf, revisionKey, subOf } from '@quorate/protocol';
 import { BackupError } from '../backup-error.ts';
 import { LatestRecords, type RecordId } from './latest-records.ts';
 
@@ -87,10 +88,4 @@ export class RecordReplay {
     // As in etcd, a deletion exactly at the compaction's revision stays.
     if (isTombstone && id.main < this.#compactRevision) keys.delete(record);
   }
-}
-
-/** The key in an encoded KeyValue. It comes first, and nearly all are shorter than 128 bytes. */
-function keyOf(kv: Uint8Array): Uint8Array {
-  const length = kv[1] ?? 0x80;
-  return kv[0] === 0x0a && length < 0x80 ? kv.subarray(2, 2 + length) : KeyValue.decode(kv).key;
 }

@@ -1,5 +1,7 @@
 import type { Database, WriteTransaction } from '@quorate/bbolt';
+import { keyText } from '@quorate/mvcc-store/internal';
 import { KeyValue, LeaseRecord, mainOf, revisionKey } from '@quorate/protocol';
+import { finishedCompactionKey, readCompactMarks, scheduledCompactionKey } from '@quorate/protocol/internal';
 import type { Pace } from '@quorate/sharing';
 import { BackupError, DamagedObjectError } from '../backup-error.ts';
 import { isFormat1 } from '../catalog/names.ts';
@@ -7,10 +9,9 @@ import { isBefore, laterOf, type Position } from '../catalog/position.ts';
 import { Format1StateReplay } from '../format-1/state-replay.ts';
 import { entryKind, readEntries } from '../piece/entry.ts';
 import type { SegmentReader, StateGap } from '../piece/segment.ts';
-import { markCompacted, scheduledCompactionOf } from './compaction-marks.ts';
 import type { FoundMoment } from './moment.ts';
 import { RecordReplay } from './record-replay.ts';
-import { StateReplay, textOf } from './state-replay.ts';
+import { StateReplay } from './state-replay.ts';
 
 /** Records are added in order, so that their pages can be filled. The number is etcd's. */
 const fillPercent = 0.9;
@@ -54,14 +55,10 @@ export async function replay(database: Database, options: ReplayOptions): Promis
     transaction.commit().catch(() => {});
     return result;
   };
-  const baseCompaction = await write(scheduledCompactionOf);
+  const { baseCompaction, baseRevision } = revisionsOfBase(database);
   // A base backup of a polled cluster, or of format 1, is a little newer than its name says.
   if (baseCompaction > last.revision)
     throw new DamagedObjectError(copy.parts[0] ?? '', 'was compacted while it was taken');
-  const baseRevision = await write((transaction) => {
-    const cursor = transaction.createBucketIfMissing('key').cursor();
-    return Math.max(1, baseCompaction, cursor.last() ? mainOf(cursor.key) : 0);
-  });
   if (baseRevision < copy.revision) {
     throw new DamagedObjectError(copy.parts[0] ?? '', `was taken from a member that had only revision ${baseRevision}`);
   }
@@ -129,6 +126,19 @@ export async function replay(database: Database, options: ReplayOptions): Promis
   };
 }
 
+/** The revision up to which a base backup is compacted, or was being compacted, and its newest revision. */
+function revisionsOfBase(database: Database): { readonly baseCompaction: number; readonly baseRevision: number } {
+  using transaction = database.beginRead();
+  const { scheduled: baseCompaction = 0 } = readCompactMarks(transaction);
+  const cursor = transaction.bucket('key')?.cursor();
+  return { baseCompaction, baseRevision: Math.max(1, baseCompaction, cursor?.last() ? mainOf(cursor.key) : 0) };
+}
+
+function markCompacted(transaction: WriteTransaction, revision: number): void {
+  const meta = transaction.createBucketIfMissing('meta');
+  for (const key of [scheduledCompactionKey, finishedCompactionKey]) meta.put(key, revisionKey(revision, 0));
+}
+
 /** Whether the state at a position after a gap's start is unknown. */
 function isWithin(position: Position, { end, isClosed }: StateGap): boolean {
   return isBefore(position, end) || !isClosed;
@@ -145,7 +155,7 @@ function addMissingLeases(transaction: WriteTransaction, { latest }: RecordRepla
     if (leases.get(key) !== undefined) continue;
     leases.put(
       key,
-      laterLeases.get(textOf(key)) ?? LeaseRecord.encode(LeaseRecord.create({ id, ttl: unseenLeaseSeconds })),
+      laterLeases.get(keyText(key)) ?? LeaseRecord.encode(LeaseRecord.create({ id, ttl: unseenLeaseSeconds })),
     );
   }
 }

@@ -1,4 +1,5 @@
 import type { WriteTransaction } from '@quorate/bbolt';
+import { keyBytes, keyText } from '@quorate/mvcc-store/internal';
 import { isBefore, laterOf, type Position } from '../catalog/position.ts';
 import { type Entry, entryKind, readNumber } from '../piece/entry.ts';
 
@@ -24,17 +25,17 @@ export class StateReplay {
   apply(transaction: WriteTransaction, { kind, key, value }: Entry): void {
     if (kind === entryKind.position || kind === entryKind.bucket) this.#removeUnlisted(transaction);
     if (kind === entryKind.position) this.#position = { revision: readNumber(key, 0), step: readNumber(key, 8) };
-    if (kind === entryKind.bucket) this.#bucket = textOf(key);
+    if (kind === entryKind.bucket) this.#bucket = keyText(key);
     if (!isBefore(this.#reached, this.#position) || kind === entryKind.position) return;
     if (isBefore(this.#last, this.#position)) {
-      if (kind === entryKind.put && this.#bucket === 'lease') this.laterLeases.set(textOf(key), new Uint8Array(value));
+      if (kind === entryKind.put && this.#bucket === 'lease') this.laterLeases.set(keyText(key), new Uint8Array(value));
       return;
     }
     const bucket = transaction.createBucketIfMissing(this.#bucket);
-    if (kind === entryKind.bucket && value[0] === 1) bucket.forEach((each) => void this.#unlisted.add(textOf(each)));
+    if (kind === entryKind.bucket && value[0] === 1) bucket.forEach((each) => void this.#unlisted.add(keyText(each)));
     if (kind === entryKind.delete && bucket.delete(key)) this.#noteChange();
     if (kind !== entryKind.put) return;
-    this.#unlisted.delete(textOf(key));
+    this.#unlisted.delete(keyText(key));
     const stored = bucket.get(key);
     if (stored !== undefined && Buffer.compare(stored, value) === 0) return;
     bucket.put(key, value);
@@ -49,7 +50,7 @@ export class StateReplay {
 
   #removeUnlisted(transaction: WriteTransaction): void {
     if (this.#unlisted.size === 0) return;
-    for (const key of this.#unlisted) transaction.bucket(this.#bucket)?.delete(Buffer.from(key, 'latin1'));
+    for (const key of this.#unlisted) transaction.bucket(this.#bucket)?.delete(keyBytes(key));
     this.#unlisted = new Set();
     this.#noteChange();
   }
@@ -58,8 +59,4 @@ export class StateReplay {
     const position = this.#position;
     if (position.revision === this.#last.revision && this.changedAt.at(-1) !== position) this.changedAt.push(position);
   }
-}
-
-export function textOf(bytes: Uint8Array): string {
-  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString('latin1');
 }

@@ -3,12 +3,12 @@ import { crc32 } from 'node:zlib';
 import type { Backend, Store } from '@quorate/mvcc-store';
 import type { Clock } from '@quorate/ports';
 import { mainOf } from '@quorate/protocol';
+import { scheduledCompactionKey } from '@quorate/protocol/internal';
 import { limits } from '@quorate/sharing';
 import { BackupError } from '../backup-error.ts';
 import type { Position } from '../catalog/position.ts';
 import type { EntryBlocks } from '../piece/entry.ts';
 import type { Compaction, LogStamp } from '../piece/segment.ts';
-import { scheduledCompaction } from '../restore/compaction-marks.ts';
 import type { BackupSource, SourceCopy, SourceView } from './backup-source.ts';
 import { DatabaseView } from './database-view.ts';
 import { RecentRecords } from './recent-records.ts';
@@ -196,7 +196,7 @@ export class DatabaseSource implements BackupSource {
       if (StateJournal.isState(bucket)) journal.add(this.#positionOfChange(), bucket, key, value);
     };
     backend.metaListener = (key, value) => {
-      if (Buffer.compare(key, scheduledCompaction) !== 0) return;
+      if (Buffer.compare(key, scheduledCompactionKey) !== 0) return;
       journal.addCompaction({ ...this.#positionOfChange(), compactRevision: mainOf(value) });
     };
     return { records, journal, isFollowing: () => backend.recordListener === recordListener };

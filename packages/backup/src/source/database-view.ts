@@ -1,10 +1,10 @@
 import type { ReadTransaction } from '@quorate/bbolt';
 import type { Store } from '@quorate/mvcc-store';
 import { mainOf, revisionKey } from '@quorate/protocol';
+import { readCompactMarks } from '@quorate/protocol/internal';
 import type { Pace, Slices } from '@quorate/sharing';
 import type { Position } from '../catalog/position.ts';
 import { type EntryBlocks, entryKind } from '../piece/entry.ts';
-import { scheduledCompactionOf } from '../restore/compaction-marks.ts';
 import type { SourceView } from './backup-source.ts';
 import type { RecentGroup, RecentRecords } from './recent-records.ts';
 import { addWholeState, sliceEntries } from './state-journal.ts';
@@ -57,7 +57,7 @@ export class DatabaseView implements SourceView {
       return Math.min(recent.to, this.revision);
     }
     const transaction = await this.begin();
-    if (scheduledCompactionOf(transaction) > after) return undefined;
+    if ((readCompactMarks(transaction).scheduled ?? 0) > after) return undefined;
     return this.#pace.run(this.#addRecords(transaction, entries, after));
   }
 

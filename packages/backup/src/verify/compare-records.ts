@@ -1,9 +1,9 @@
 import type { Cursor, Database, ReadTransaction } from '@quorate/bbolt';
 import type { Store } from '@quorate/mvcc-store';
 import { KeyValue, mainOf, revisionKey } from '@quorate/protocol';
+import { readCompactMarks } from '@quorate/protocol/internal';
 import type { Pace } from '@quorate/sharing';
 import { BackupError } from '../backup-error.ts';
-import { scheduledCompactionOf } from '../restore/compaction-marks.ts';
 import { sliceEntries } from '../source/state-journal.ts';
 
 /** Records compared with one view of the running store. While it is open, the database cannot use free space again. */
@@ -35,7 +35,7 @@ async function compareSome(
   from: Uint8Array,
   { store, revision, pace }: Comparison,
 ): Promise<Uint8Array | undefined> {
-  const compacted = Math.max(scheduledCompactionOf(copy), scheduledCompactionOf(live));
+  const compacted = Math.max(readCompactMarks(copy).scheduled ?? 0, readCompactMarks(live).scheduled ?? 0);
   const [saved, current] = [new Records(copy, from, revision), new Records(live, from, revision)];
   for (let count = 0; count < recordsPerView; count++) {
     const [savedKey, currentKey] = [saved.key, current.key];

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { Database } from '@quorate/bbolt';
 import type { Store } from '@quorate/mvcc-store';
+import { keyText } from '@quorate/mvcc-store/internal';
 import { type Clock, type Disk, type Logger, pause } from '@quorate/ports';
 import { BackupError } from '../backup-error.ts';
 import { type Catalog, readCatalogs } from '../catalog/catalog.ts';
@@ -11,7 +12,6 @@ import type { Compression } from '../piece/compression.ts';
 import type { EncryptionKey } from '../piece/encryption-key.ts';
 import { EntryBlocks, entryKind, readEntries } from '../piece/entry.ts';
 import { restorePoint } from '../restore/restore-backup.ts';
-import { textOf } from '../restore/state-replay.ts';
 import type { BackupSource } from '../source/backup-source.ts';
 import { addWholeState } from '../source/state-journal.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
@@ -168,7 +168,7 @@ function hashesOf(entries: EntryBlocks): ReadonlyMap<string, string> {
   for (const block of entries.finish()) {
     for (const { kind, key, value } of readEntries(block)) {
       if (kind === entryKind.bucket) hash = createHash('sha256');
-      if (kind === entryKind.bucket) hashes.set(textOf(key), hash);
+      if (kind === entryKind.bucket) hashes.set(keyText(key), hash);
       else hash.update(`${key.length} ${value.length} `).update(key).update(value);
     }
   }

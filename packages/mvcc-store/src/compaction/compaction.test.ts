@@ -1,8 +1,8 @@
 import { Database } from '@quorate/bbolt';
+import { readCompactMarks } from '@quorate/protocol/internal';
 import { beforeEach, expect, it } from 'vitest';
 import { keysOf, put, range, remove, show, txn } from '../testdata/requests.ts';
 import { openTestStore, settle, type TestStore } from '../testdata/test-store.ts';
-import { markScheduled, readCompactMarks } from './past-compactions.ts';
 
 let opened: TestStore;
 beforeEach(async () => {

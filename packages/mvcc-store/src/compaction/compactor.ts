@@ -1,10 +1,11 @@
 import { type Clock, type Failpoints, type Logger, pause } from '@quorate/ports';
+import { readCompactMarks } from '@quorate/protocol/internal';
 import { Gate, type Turns } from '@quorate/sharing';
 import type { StoreState } from '../state/store-state.ts';
 import type { CountingStoreCounters } from '../store/store-counters.ts';
 import { StoreError } from '../store-error.ts';
 import { KeptRevisions } from '../tree-index/kept-revisions.ts';
-import { CompactionHashes, markFinished, markScheduled, readCompactMarks } from './past-compactions.ts';
+import { CompactionHashes, markFinished, markScheduled } from './past-compactions.ts';
 import { RecordSweep } from './record-sweep.ts';
 
 /**

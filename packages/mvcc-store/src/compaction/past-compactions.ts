@@ -1,27 +1,7 @@
-import { mainOf, revisionKey } from '@quorate/protocol';
+import { revisionKey } from '@quorate/protocol';
+import { finishedCompactionKey, readCompactMarks, scheduledCompactionKey } from '@quorate/protocol/internal';
 import type { Backend } from '../backend/backend.ts';
 import type { HashKvResult } from '../result/results.ts';
-
-const scheduledKey = new TextEncoder().encode('scheduledCompactRev');
-const finishedKey = new TextEncoder().encode('finishedCompactRev');
-
-/**
- * The last compaction scheduled and the last one finished, as revisions. They differ if a crash interrupted a
- * compaction.
- */
-export interface CompactMarks {
-  readonly scheduled: number | undefined;
-  readonly finished: number | undefined;
-}
-
-export function readCompactMarks(backend: Backend): CompactMarks {
-  const scheduled = backend.get('meta', scheduledKey);
-  const finished = backend.get('meta', finishedKey);
-  return {
-    scheduled: scheduled === undefined ? undefined : mainOf(scheduled),
-    finished: finished === undefined ? undefined : mainOf(finished),
-  };
-}
 
 /** Whether a compaction is still removing records. */
 export function isCompacting(backend: Backend): boolean {
@@ -30,11 +10,11 @@ export function isCompacting(backend: Backend): boolean {
 }
 
 export function markScheduled(backend: Backend, revision: number): void {
-  backend.put('meta', scheduledKey, revisionKey(revision, 0));
+  backend.put('meta', scheduledCompactionKey, revisionKey(revision, 0));
 }
 
 export function markFinished(backend: Backend, revision: number): void {
-  backend.put('meta', finishedKey, revisionKey(revision, 0));
+  backend.put('meta', finishedCompactionKey, revisionKey(revision, 0));
 }
 
 /** Number of compactions whose hashes are kept. The number is etcd's. */

@@ -1,7 +1,7 @@
 import { silentLogger } from '@quorate/ports';
+import { readCompactMarks } from '@quorate/protocol/internal';
 import type { Turns } from '@quorate/sharing';
 import { Compactor } from '../compaction/compactor.ts';
-import { readCompactMarks } from '../compaction/past-compactions.ts';
 import type { RestoredKeys } from '../restore/restored-keys.ts';
 import { StoreState } from '../state/store-state.ts';
 import type { TreeIndex } from '../tree-index/tree-index.ts';

@@ -2,6 +2,7 @@ import { createHash, type Hash } from 'node:crypto';
 import type { ReadTransaction } from '@quorate/bbolt';
 import { crc32c } from '@quorate/crc32c';
 import { isTombstoneKey, KeyValue, LeaseRecord, mainOf } from '@quorate/protocol';
+import { readCompactMarks } from '@quorate/protocol/internal';
 
 /** Bytes hashed between two pauses: a few milliseconds of work. */
 const sliceBytes = 512 * 1024;
@@ -23,12 +24,8 @@ export const emptyFingerprint: string = fingerprintOf(undefined, { revision: 1, 
  * `pause` is awaited between slices of the work.
  */
 export async function dataFingerprint(transaction: ReadTransaction, pause: () => Promise<unknown>): Promise<string> {
-  const compacted = Math.max(
-    ...['scheduledCompactRev', 'finishedCompactRev'].map((name) => {
-      const value = transaction.get('meta', Buffer.from(name));
-      return value ? mainOf(value) : 0;
-    }),
-  );
+  const { scheduled = 0, finished = 0 } = readCompactMarks(transaction);
+  const compacted = Math.max(scheduled, finished);
   const cursor = transaction.bucket('key')?.cursor();
   const revision = Math.max(1, compacted, cursor?.last() ? mainOf(cursor.key) : 0);
   const keys = createHash('sha256');

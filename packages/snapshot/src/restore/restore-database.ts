@@ -1,6 +1,7 @@
 import { Database, type WriteTransaction } from '@quorate/bbolt';
 import { parentOf } from '@quorate/ports';
 import { ConfState, hexId, mainOf, revisionKey } from '@quorate/protocol';
+import { scheduledCompactionKey } from '@quorate/protocol/internal';
 import { encodeConfState } from '../cluster/conf-state-json.ts';
 import { encodeMember } from '../cluster/member-json.ts';
 import { writeAside } from '../database/files.ts';
@@ -79,7 +80,7 @@ function bumpRevision(transaction: WriteTransaction, by: number): void {
   const latest = cursor.last() ? mainOf(cursor.key) : 0;
   const bumped = revisionKey(latest + by, 0);
   keys.put(bumped, new Uint8Array(0));
-  transaction.createBucketIfMissing('meta').put(text('scheduledCompactRev'), bumped);
+  transaction.createBucketIfMissing('meta').put(scheduledCompactionKey, bumped);
 }
 
 function bigEndian64(value: number): Uint8Array {
