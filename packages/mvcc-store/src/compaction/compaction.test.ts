@@ -3,6 +3,7 @@ import { readCompactMarks } from '@quorate/protocol/internal';
 import { beforeEach, expect, it } from 'vitest';
 import { keysOf, put, range, remove, show, txn } from '../testdata/requests.ts';
 import { openTestStore, settle, type TestStore } from '../testdata/test-store.ts';
+import { markScheduled } from './past-compactions.ts';
 
 let opened: TestStore;
 beforeEach(async () => {
