@@ -97,6 +97,18 @@ it('many records are deleted in steps with pauses, in which writes continue', as
   expect(records(test)).toEqual(['101/0 key=99', '102/0 other=meanwhile']);
 });
 
+it('large values cause no more pauses than small ones', async () => {
+  const test = await openTestStore({ compactionBatchMax: 100, compactionPauseMs: 1_000 });
+  for (let i = 0; i < 150; i++) test.store.put(put('key', 'v'.repeat(100_000)));
+  let isDone = false;
+  void test.store.compact(151).done.then(() => {
+    isDone = true;
+  });
+  await test.clock.advance(1_500);
+  expect(isDone).toBe(true);
+  expect(records(test)).toHaveLength(1);
+});
+
 it('there are no pauses while keys are written as fast as records are deleted', async () => {
   const test = await openTestStore({ compactionBatchMax: 10, compactionPauseMs: 10 });
   for (let i = 0; i < 1_000; i++) test.store.put(put('key', `${i}`));

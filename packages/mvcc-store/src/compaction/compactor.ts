@@ -9,7 +9,7 @@ import { CompactionHashes, markFinished, markScheduled } from './past-compaction
 import { RecordSweep } from './record-sweep.ts';
 
 /**
- * A compaction pauses between steps only if it visits at least this many records per key put in the meantime. Otherwise
+ * A compaction pauses between batches only if it visits at least this many records per key put in the meantime. Otherwise
  * history would grow nearly as fast as it is removed, and the database would fill up.
  */
 const recordsPerPutMin = 4;
@@ -19,9 +19,9 @@ export interface CompactorOptions {
   readonly turns: Turns;
   readonly logger: Logger;
   readonly counters: CountingStoreCounters;
-  /** Records visited per step. */
+  /** Records visited per batch. */
   readonly batchMax: number;
-  /** Pause between steps in milliseconds. */
+  /** Least time from the start of a batch to that of the next, in milliseconds. */
   readonly pauseMs: number;
   readonly failpoints: Failpoints | undefined;
 }
@@ -65,7 +65,7 @@ export class Compactor {
   }
 
   async #run(revision: number, before: number, previousWasFinished: boolean): Promise<void> {
-    const { clock, turns, logger, pauseMs, counters, failpoints } = this.#options;
+    const { clock, turns, logger, batchMax, pauseMs, counters, failpoints } = this.#options;
     const state = this.#state;
     const startedMs = clock.monotonicMs();
     const pace = turns.pace({ requireWanted: () => this.#requireRunning() });
@@ -82,10 +82,16 @@ export class Compactor {
     counters.indexCompactions.observe(clock.monotonicMs() - indexedMs);
     const sweep = new RecordSweep(state, revision, before, kept);
     const putsBefore = counters.puts;
-    while (!this.#sweepBatch(sweep)) {
+    let batch = { end: batchMax, startedMs: clock.monotonicMs() };
+    // A batch of large values takes several steps.
+    while (!this.#step(sweep, batch.end - sweep.records)) {
       await failpoints?.hit('compactBeforeCommitBatch');
-      const isOutpaced = (counters.puts - putsBefore) * recordsPerPutMin > sweep.records;
-      if (!isOutpaced) await pause(clock, pauseMs);
+      if (sweep.records === batch.end) {
+        const isOutpaced = (counters.puts - putsBefore) * recordsPerPutMin > sweep.records;
+        const leftMs = batch.startedMs + pauseMs - clock.monotonicMs();
+        if (!isOutpaced && leftMs > 0) await pause(clock, leftMs);
+        batch = { end: batch.end + batchMax, startedMs: clock.monotonicMs() };
+      }
       await state.backend.room();
       await sweep.fetch();
       await pace.pause();
@@ -112,11 +118,11 @@ export class Compactor {
     });
   }
 
-  #sweepBatch(sweep: RecordSweep): boolean {
-    const { clock, batchMax, counters, failpoints } = this.#options;
+  #step(sweep: RecordSweep, recordsMax: number): boolean {
+    const { clock, counters, failpoints } = this.#options;
     const startedMs = clock.monotonicMs();
     failpoints?.passes?.('compactAfterAcquiredBatchTxLock');
-    const isDone = sweep.step(batchMax);
+    const isDone = sweep.step(recordsMax);
     counters.compactionBatches.observe(clock.monotonicMs() - startedMs);
     return isDone;
   }

@@ -36,9 +36,9 @@ export interface StoreOptions {
   readonly leases?: LeaseKeeper;
   /** Maximum size of the cache of latest values, in bytes. Default: 64 MiB. */
   readonly valueCacheBytesMax?: number;
-  /** Records visited per step of a compaction. Default: 1,000. */
+  /** Records visited per batch of a compaction. Default: 1,000. */
   readonly compactionBatchMax?: number;
-  /** Pause between the steps of a compaction, in milliseconds. Default: 10. */
+  /** Least time from one batch of a compaction to the next, in milliseconds. Default: 10. */
   readonly compactionPauseMs?: number;
   /** Keys deleted in one turn of the event loop. Default: 2,000. */
   readonly deletionBatchMax?: number;
