@@ -77,6 +77,7 @@ export const limits = {
   proxyEvents: memory(128, 10, 'latest events in a gRPC proxy, for clients that lag slightly'),
   proxyPausedWatches: places(64, 'watches of a gRPC proxy that nobody reads, each with up to 1 MiB waiting'),
 
+  append: bytes(1, 'entries in one message to a follower, as in etcd; a larger one is sent alone'),
   appends: places(512, 'messages with log entries that a follower has not acknowledged, as in etcd'),
   appendBytes: memory(64, 4, 'the same in bytes, so that a follower whose disk hangs is not flooded'),
   proposals: memory(256, 15, 'writes of all members that a leader has taken into the log and not applied'),

@@ -3,9 +3,6 @@ import { limits } from '@quorate/sharing';
 import type { MemberBootstrap, MemberOptions } from '../member-options.ts';
 import type { BootedMember } from './boot-member.ts';
 
-/** Bytes of entries in one append message, as in etcd. */
-const appendBytesMax = 1024 * 1024;
-
 /** Creates the raft node of a member from its files. */
 export function createNode(id: bigint, booted: BootedMember, options: MemberOptions): RawNode {
   const { heartbeatMs, electionMs, preVote, random } = options;
@@ -18,9 +15,9 @@ export function createNode(id: bigint, booted: BootedMember, options: MemberOpti
     random,
     appliedIndex: booted.state.consistentIndex.index,
     asyncStorageWrites: true,
-    messageBytesMax: appendBytesMax,
+    messageBytesMax: limits.append.max,
     inflightMessagesMax: limits.appends.max,
-    inflightBytesMax: Math.max(appendBytesMax, sharing.bytesMax(limits.appendBytes)),
+    inflightBytesMax: Math.max(limits.append.max, sharing.bytesMax(limits.appendBytes)),
     // Further ones wait at the member that received them.
     uncommittedBytesMax: sharing.bytesMax(limits.proposals),
     checkQuorum: true,

@@ -1,6 +1,7 @@
 import { type Clock, type Disk, type Logger, pause } from '@quorate/ports';
 import { type Entry, hexId, MessageType, type RaftMessage } from '@quorate/protocol';
 import { type MemoryStorage, newMessage, type RawNode } from '@quorate/raft';
+import { limits } from '@quorate/sharing';
 import { defaultSegmentBytes } from '@quorate/wal';
 import { committedEntries, segmentsWith } from '@quorate/wal/internal';
 import type { DataLayout } from '../boot/data-layout.ts';
@@ -8,9 +9,8 @@ import type { MemberState } from '../state/member-state.ts';
 import type { PeerTransport } from '../transport/peer-transport.ts';
 import type { LaggingMembers } from './lagging-members.ts';
 
-/** The entries of one append, and of all that the member has not acknowledged, in bytes. */
-const appendBytesMax = 512 * 1024;
-const unacknowledgedBytesMax = 8 * 1024 * 1024;
+/** The entries that the member has not acknowledged, in bytes. */
+const unacknowledgedBytesMax = 8 * limits.append.max;
 /** How often acknowledgements are looked for while nothing can be sent, in milliseconds. */
 const pollMs = 10;
 /** An attempt ends after this many election timeouts without an acknowledgement. */
@@ -189,11 +189,13 @@ async function* inAppends(
         previous = entry;
         continue;
       }
+      const last = entries.at(-1);
+      if (last !== undefined && bytes + entry.data.length > limits.append.max) {
+        yield { previous, entries, bytes };
+        [previous, entries, bytes] = [last, [], 0];
+      }
       entries.push(entry);
       bytes += entry.data.length;
-      if (bytes < appendBytesMax) continue;
-      yield { previous, entries, bytes };
-      [previous, entries, bytes] = [entry, [], 0];
     }
   }
   if (previous !== undefined && entries.length > 0) yield { previous, entries, bytes };
