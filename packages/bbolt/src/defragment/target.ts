@@ -7,11 +7,11 @@ import { Writer } from '../transaction/writer.ts';
 import type { BucketPath, DifferenceTarget } from './difference.ts';
 
 /**
- * Size in bytes at which a write transaction of the target is committed. Small commits block the event loop only
- * briefly.
+ * Size in bytes at which a write transaction of the target is committed. Each commit takes several turns of the event
+ * loop, which last milliseconds on a busy member, and blocks one of them for about half a millisecond.
  */
-const commitBytes = 256 * 1024;
-const commitsInFlightMax = 4;
+const commitBytes = 2 * 1024 * 1024;
+const commitsInFlightMax = 2;
 /** The target's cache while it is being filled. Only the right edge of its tree is read again. */
 const fillingCacheBytes = 16 * 1024 * 1024;
 /** As in etcd. Leaves a little room in each page for keys inserted later. */

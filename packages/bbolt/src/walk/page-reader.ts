@@ -4,8 +4,15 @@ import { branchFlag } from '../format/layout.ts';
 import { Page } from '../pages/page.ts';
 import type { PageCache } from '../pages/page-cache.ts';
 
-/** Bytes per read: few enough that the next read can run while these pages are processed. */
-const readBytesMax = 256 * 1024;
+/** Bytes per read: few enough that several threads share a fetch. */
+const readBytesMax = 1024 * 1024;
+/** Small reads share blocks of memory of this many bytes. */
+const blockBytesMin = 256 * 1024;
+/**
+ * Reads in progress at once. Each takes a turn of the event loop, which lasts milliseconds on a busy member, and after
+ * many updates hardly any two leaves are neighbours in the file.
+ */
+const readsMax = 64;
 /** Maximum gap of unneeded pages that is read along to save a call. */
 export const gapPagesMax = 16;
 
@@ -44,7 +51,7 @@ class ReadMemory {
         this.#free.findLastIndex(({ byteLength }) => byteLength >= bytes),
         1,
       );
-      const blockBytes = Math.ceil(bytes / readBytesMax) * readBytesMax;
+      const blockBytes = Math.ceil(bytes / blockBytesMin) * blockBytesMin;
       block = free && free.byteLength >= bytes ? free : Buffer.allocUnsafeSlow(blockBytes).buffer;
       this.#current.push(block);
       this.#usedBytes = 0;
@@ -71,15 +78,12 @@ export class PageReader {
   readonly #file: DiskFile | undefined;
   readonly #highWater: number;
   readonly #fromFile: boolean;
-  readonly #readsMax: number;
   readonly #memory = new ReadMemory();
+  /** How many pages of the file to read for a page of unknown length. A longer one needs a second read. */
+  #span = 1;
 
-  /**
-   * `fromFile`: read cached pages from the file too. All of them must already be written. `readsMax`: reads in progress
-   * at once while the disk is fast.
-   */
-  constructor(cache: PageCache, file: DiskFile | undefined, highWater: number, fromFile = false, readsMax = 2) {
-    this.#readsMax = readsMax;
+  /** `fromFile`: read cached pages from the file too. All of them must already be written. */
+  constructor(cache: PageCache, file: DiskFile | undefined, highWater: number, fromFile = false) {
     this.#cache = cache;
     this.#fromFile = fromFile;
     this.#file = file;
@@ -119,6 +123,7 @@ export class PageReader {
     await this.#forEach(large, async ({ id, length }) => void found.set(id, await this.#readLarge(id, length)));
     const pages = wanted.slice(0, count).map((id) => found.get(id) as Page | DatabaseError);
     this.#memory.endFetch(reads.length > 0 && pages.some((page) => page instanceof Page && page.isLeaf));
+    this.#span = likelySpan(pages);
     const pagesNext = pages.length < ids.length ? pages.length : this.batchPages + Math.ceil(this.batchPages / 4);
     this.batchPages = Math.min(fetchPagesMax, Math.max(1, pagesNext));
     return pages;
@@ -141,9 +146,10 @@ export class PageReader {
     const reads: Read[] = [];
     for (const id of missing.sort((left, right) => left - right)) {
       const last = reads.at(-1);
-      const bytes = (id + 1 - (last?.ids[0] ?? id)) * pageSize;
-      if (last === undefined || id - (last.ids.at(-1) as number) > gapPagesMax || bytes > readBytesMax) {
-        reads.push({ ids: [id], bytes: pageSize });
+      const end = Math.min(this.#highWater, id + this.#span);
+      const bytes = (end - (last?.ids[0] ?? id)) * pageSize;
+      if (last === undefined || id - (last.ids.at(-1) as number) >= this.#span + gapPagesMax || bytes > readBytesMax) {
+        reads.push({ ids: [id], bytes: (end - id) * pageSize });
       } else {
         last.ids.push(id);
         last.bytes = bytes;
@@ -159,7 +165,7 @@ export class PageReader {
       for (const item of rest) await read(item);
     };
     // On a slow disk, many reads would keep the log waiting for a thread.
-    const readers = Math.min(items.length, this.#file?.isSlow ? 1 : this.#readsMax);
+    const readers = Math.min(items.length, this.#file?.isSlow ? 1 : readsMax);
     const results = await Promise.allSettled(Array.from({ length: readers }, readRest));
     for (const result of results) if (result.status === 'rejected') throw result.reason;
   }
@@ -201,6 +207,14 @@ export class PageReader {
     }
     return page;
   }
+}
+
+/** A length that covers most of these pages. Reading that much of each wastes at most half. */
+function likelySpan(pages: readonly (Page | DatabaseError)[]): number {
+  const spans = pages.map((page) => (page instanceof Page ? page.span : 1));
+  const mean = spans.reduce((sum, span) => sum + span, 0) / Math.max(1, spans.length);
+  const span = Math.min(Math.max(...spans), Math.floor(2 * mean));
+  return span > 1 && span <= gapPagesMax ? span : 1;
 }
 
 function endsWithin(id: number): DatabaseError {

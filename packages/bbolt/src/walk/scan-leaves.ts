@@ -4,20 +4,10 @@ import type { PageStore } from '../storage/page-store.ts';
 import { circle, depthMax } from '../tree/tree.ts';
 import { PageReader } from './page-reader.ts';
 
-/** Pages per read: 256 KiB. Of pages with large values, the reader returns fewer. */
-const batchPages = 64;
-
-/**
- * Reads in progress at once. Each takes a turn of the event loop, which lasts milliseconds on a busy member, and after
- * many updates hardly any two leaves are neighbours in the file.
- */
-const readsMax = 64;
-
 /** The leaves under a page in order, several at a time, bypassing the cache. Throws `corrupt` or the disk's error. */
 export async function* scanLeaves(store: PageStore, highWater: number, root: Page): AsyncGenerator<readonly Page[]> {
   if (root.isLeaf) yield [root];
-  else
-    yield* readAhead(leavesUnder(store, new PageReader(store.cache, store.file, highWater, false, readsMax), root, 0));
+  else yield* readAhead(leavesUnder(store, new PageReader(store.cache, store.file, highWater), root, 0));
 }
 
 /** Requests the next item from the source while the caller processes the current one. */
@@ -45,7 +35,7 @@ async function* leavesUnder(
 ): AsyncGenerator<readonly Page[]> {
   if (depth > depthMax) throw circle(branch.id);
   for (let from = 0; from < branch.count; ) {
-    const to = Math.min(branch.count, from + batchPages, from + reader.batchPages);
+    const to = Math.min(branch.count, from + reader.batchPages);
     const ids = Array.from({ length: to - from }, (_, index) => branch.child(from + index));
     const pages = (await reader.fetch(ids)).map((page) => {
       if (!(page instanceof DatabaseError)) return page;
