@@ -134,3 +134,51 @@ it('a copy that ends early keeps its pages until its last read has ended', async
   disk.faults = undefined;
   await db.close();
 });
+
+async function filled(onDamage: (error: Error) => void): Promise<{ disk: SimulatedDisk; db: Database }> {
+  const disk = newDisk();
+  const db = await Database.open({ disk, path: 'd/db', onDamage });
+  const tx = db.beginWrite();
+  const bucket = tx.createBucketIfMissing('b');
+  for (let index = 1000; index < 2000; index++) bucket.put(toKey(`k${index}`), Buffer.alloc(10_000, `v${index}`));
+  await tx.commit();
+  return { disk, db };
+}
+
+it.each(['v1000', 'v1500', 'v1999'])('a copy that is checked while read ends early if %s is damaged', async (value) => {
+  const heard: Error[] = [];
+  const { disk, db } = await filled((error) => heard.push(error));
+  expect((await collect(await db.copy(undefined, { checksWhileRead: true }))).length).toBe(db.sizeBytes());
+  disk.flipBit('d/db', Buffer.from(disk.contents('d/db') as Uint8Array).indexOf(value.repeat(9)), 1);
+
+  const copy = await db.copy(undefined, { checksWhileRead: true });
+  let bytes = 0;
+  const read = async () => {
+    for await (const chunk of copy.chunks()) bytes += chunk.length;
+  };
+  await expect(read()).rejects.toMatchObject({ code: 'corrupt' });
+  expect(bytes).toBeLessThan(copy.sizeBytes);
+  expect(heard).toHaveLength(1);
+  expect(db.openReadTransactions).toBe(0);
+  await db.close();
+});
+
+it('a copy that is closed during its check does not take reused pages for damage', async () => {
+  const heard: Error[] = [];
+  const { disk, db } = await filled((error) => heard.push(error));
+  const copy = await db.copy(undefined, { checksWhileRead: true });
+  const chunks = copy.chunks();
+  const resumed = Promise.withResolvers<void>();
+  disk.hangs = ({ kind }) => (kind === 'read' ? resumed.promise : undefined);
+  await chunks.next();
+  copy.close();
+  for (let round = 0; round < 3; round++) {
+    const tx = db.beginWrite();
+    tx.createBucketIfMissing('c').put(toKey('k'), Buffer.alloc(round * 2000, 1));
+    await tx.commit();
+  }
+  resumed.resolve();
+  await expect(Array.fromAsync(chunks)).rejects.toThrow();
+  expect(heard).toEqual([]);
+  await db.close();
+});

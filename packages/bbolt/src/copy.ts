@@ -18,15 +18,23 @@ export interface DatabaseCopy {
   close(): void;
 }
 
+export interface CopyOptions {
+  /**
+   * Checks the pages while the chunks are read instead of before, so that the first chunk is ready at once. Damage then
+   * rejects the iteration before its last chunk. Only for receivers that discard an incomplete copy.
+   */
+  readonly checksWhileRead?: boolean;
+}
+
 /**
  * Copies what a reader sees, and closes the reader when done. Resolves when that commit is durable, and thus in the
  * file, and every page in the file has been checked. The copy contains the bytes as they are, so the check keeps damage
  * from spreading.
  */
-export async function openCopy(reader: Reader): Promise<DatabaseCopy> {
+export async function openCopy(reader: Reader, { checksWhileRead = false }: CopyOptions = {}): Promise<DatabaseCopy> {
   try {
     await reader.store.flushed();
-    await requireWhole(reader);
+    if (!checksWhileRead) await requireWhole(reader);
   } catch (error) {
     reader.close();
     throw error;
@@ -34,17 +42,20 @@ export async function openCopy(reader: Reader): Promise<DatabaseCopy> {
   return {
     sizeBytes: reader.sizeBytes,
     transactionId: reader.transactionId,
-    chunks: () => readChunks(reader),
+    chunks: () => readChunks(reader, !checksWhileRead),
     close: () => reader.close(),
   };
 }
 
-async function requireWhole({ store, meta }: Reader): Promise<void> {
+async function requireWhole(reader: Reader): Promise<void> {
+  const { store, meta } = reader;
   if (store.file === undefined) {
     return;
   }
   await walkTree(meta.root, {
     reader: new PageReader(store.cache, store.file, meta.highWater, true),
+    // The pages of a closed reader may have been reused, and would look damaged.
+    beforeBatch: () => reader.root.tree.requireOpen(),
     onProblem: (problem) => {
       const error = damagedFile(store.file?.path, problem);
       store.cache.onDamage?.(error);
@@ -53,16 +64,23 @@ async function requireWhole({ store, meta }: Reader): Promise<void> {
   });
 }
 
-async function* readChunks(reader: Reader): AsyncGenerator<Uint8Array> {
+async function* readChunks(reader: Reader, isChecked: boolean): AsyncGenerator<Uint8Array> {
   const { file, pageSize } = reader.store;
+  const check = isChecked ? Promise.resolve() : requireWhole(reader);
+  let hasFailed = false;
+  const checked = check.catch(() => {
+    hasFailed = true;
+  });
   let next: Promise<Uint8Array> | undefined;
   try {
     yield metaPages(reader);
     for (let at = 2 * pageSize; at < reader.sizeBytes; at += chunkBytes) {
+      const isLast = at + chunkBytes >= reader.sizeBytes;
       const chunk = await (next ?? readChunk(reader, at));
       next = undefined;
+      if (isLast || hasFailed) await check;
       // The next chunk is read from the file while the caller sends this one.
-      if (file !== undefined && at + chunkBytes < reader.sizeBytes) {
+      if (file !== undefined && !isLast) {
         next = readChunk(reader, at + chunkBytes);
         // A failure is reported when the caller asks for the chunk.
         next.catch(() => {});
@@ -73,6 +91,7 @@ async function* readChunks(reader: Reader): AsyncGenerator<Uint8Array> {
     // The file must not be closed, nor its pages reused, before.
     await next?.catch(() => {});
     reader.close();
+    await checked;
   }
 }
 

@@ -8,7 +8,7 @@ import type {
   OpenReport,
 } from './api/options.ts';
 import type { ReadTransaction, WriteTransaction } from './api/transaction.ts';
-import { type DatabaseCopy, openCopy } from './copy.ts';
+import { type CopyOptions, type DatabaseCopy, openCopy } from './copy.ts';
 import { DatabaseError } from './database-error.ts';
 import { type DefragmentHost, defragment } from './defragment/defragment.ts';
 import { pageSizeDefault } from './format/layout.ts';
@@ -163,14 +163,14 @@ export class Database {
    * A copy of the latest commit. Resolves once that commit is durable and its pages have been checked. Writes may
    * continue while the copy is read. `onClose` is called when reading it has ended.
    */
-  async copy(onClose?: () => void): Promise<DatabaseCopy> {
+  async copy(onClose?: () => void, options?: CopyOptions): Promise<DatabaseCopy> {
     this.#requireUsable();
     this.#openReadTransactions++;
     const reader = this.#beginReader(this.#store, () => {
       this.#openReadTransactions--;
       onClose?.();
     });
-    return openCopy(reader);
+    return openCopy(reader, options);
   }
 
   /**

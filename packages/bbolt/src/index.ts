@@ -9,7 +9,7 @@ export type {
   OpenReport,
 } from './api/options.ts';
 export type { Leaf, ReadTransaction, WriteTransaction } from './api/transaction.ts';
-export type { DatabaseCopy } from './copy.ts';
+export type { CopyOptions, DatabaseCopy } from './copy.ts';
 export { Database } from './database.ts';
 export { DatabaseError, type DatabaseErrorCode } from './database-error.ts';
 export { type CompactOptions, compact } from './defragment/compact.ts';

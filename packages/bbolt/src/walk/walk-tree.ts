@@ -35,6 +35,8 @@ export interface WalkOptions {
    * come in the order of their keys. They are valid only during the call.
    */
   readonly onLeaf?: (leaf: Page, bucket: string) => void;
+  /** Called before each batch of pages is checked. May throw to end the walk. */
+  readonly beforeBatch?: () => void;
   /** Awaited between batches. */
   readonly pace?: Pace;
 }
@@ -76,6 +78,7 @@ class Walk {
       while (batch.length > 0) {
         const visited = batch;
         const pages = await fetched;
+        this.#options.beforeBatch?.();
         this.#stack.push(...visited.slice(pages.length).reverse());
         for (let index = 0; index < pages.length; index++) {
           this.#visit(visited[index] as Expected, pages[index] as Page | DatabaseError);

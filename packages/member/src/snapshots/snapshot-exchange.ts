@@ -67,7 +67,8 @@ export class SnapshotExchange {
     lagging.sending(message.to, message.snapshot?.metadata.index ?? 0);
     try {
       const data = this.#membershipStore();
-      const { database: copy, index, term, confState } = await state.copy();
+      // A member discards a database that ends early, and so does etcd.
+      const { database: copy, index, term, confState } = await state.copy({ checksWhileRead: true });
       const metadata = { index, term, confState: confState ?? message.snapshot?.metadata.confState };
       if (!metadata.confState)
         throw new FatalMemberError('there is no cluster configuration to send with the database');

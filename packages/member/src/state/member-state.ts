@@ -1,5 +1,5 @@
 import { AuthStore, type SignedTokens, SimpleTokens } from '@quorate/auth';
-import { Database, type DatabaseCopy, type DefragmentResult } from '@quorate/bbolt';
+import { type CopyOptions, Database, type DatabaseCopy, type DefragmentResult } from '@quorate/bbolt';
 import { type Checkpoint, Lessor } from '@quorate/lease';
 import { Backend, RestoredKeys, Store, WatchHub } from '@quorate/mvcc-store';
 import type { ConfState } from '@quorate/protocol';
@@ -176,7 +176,7 @@ export class MemberState {
    * Copies the database as of the last applied entry, and returns it with that entry's index, term and configuration.
    * Resolves when this state is durable. Entries are still applied in the meantime.
    */
-  async copy(): Promise<StateCopy> {
+  async copy(options?: CopyOptions): Promise<StateCopy> {
     // A leader's snapshot may replace the database in the meantime.
     for (let wait = this.#backend.readyToCommit(); wait; wait = this.#backend.readyToCommit()) await wait;
     const { index, term, confState } = this.consistentIndex;
@@ -187,7 +187,7 @@ export class MemberState {
     const startedMs = clock.monotonicMs();
     const onClose = () => measures.databaseCopies.observe((clock.monotonicMs() - startedMs) / 1000);
     // In the same turn, so that no entry is applied between the commit and the copy.
-    const database = await this.#backend.database.copy(onClose);
+    const database = await this.#backend.database.copy(onClose, options);
     await flushed;
     return { database, index, term, confState };
   }

@@ -197,6 +197,19 @@ describe('a database that a leader sends', () => {
     }
   });
 
+  it('is discarded if a sync during the transfer fails, although the last one would succeed', async () => {
+    let syncs = 0;
+    disk.faults = ({ kind }) => (kind === 'sync' && ++syncs === 1 ? { kind: 'fail', code: 'io' } : undefined);
+    let syncsDuringTransfer = 0;
+    async function* chunks() {
+      yield new Uint8Array(35 * 1024 ** 2);
+      syncsDuringTransfer = syncs;
+    }
+    await expect(saveReceivedDatabase(disk, '/d', 42, chunks())).rejects.toMatchObject({ code: 'io' });
+    expect(syncsDuringTransfer).toBe(1);
+    expect(disk.paths()).toEqual(['/d/db']);
+  });
+
   it('is discarded if its size differs from the announced one', async () => {
     for (const size of [content.length - 1, content.length + 1]) {
       const saving = saveReceivedDatabase(disk, '/d', 40, inPieces(content, 10_000), size);

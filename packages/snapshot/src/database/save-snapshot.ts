@@ -4,6 +4,12 @@ import { SnapshotError } from '../snapshot-error.ts';
 import { chunkBytes, type SaveMeasures, writeAside } from './files.ts';
 import { hasTrailer } from './snapshot-blobs.ts';
 
+/**
+ * A received database is synced after this many bytes, so that the disk works during the transfer instead of after it,
+ * and the system does not hold gigabytes of unwritten pages.
+ */
+const syncBytes = 32 * chunkBytes;
+
 /** Called from time to time with the bytes done so far, and the total if it is known. */
 export type Progress = (doneBytes: number, totalBytes: number | undefined) => void;
 
@@ -53,13 +59,19 @@ export async function saveReceivedDatabase(
   return path;
 }
 
-/** Writes each block while the next one arrives. Resolves to the length of the file. */
+/** Writes each block while the next one arrives, and syncs meanwhile. Resolves to the length of the file. */
 async function writeBlocks(file: DiskFile, blocks: AsyncIterable<Uint8Array>): Promise<number> {
   let at = 0;
   let writing: Promise<unknown> = Promise.resolve();
+  let syncing: Promise<unknown> = Promise.resolve();
   try {
     for await (const block of blocks) {
       await writing;
+      if (at > 0 && at % syncBytes === 0) {
+        await syncing;
+        syncing = file.sync();
+        syncing.catch(() => {});
+      }
       writing = file.write(block, at);
       // A failure is reported by the `await` above or below, which may be reached only after some time.
       writing.catch(() => {});
@@ -67,8 +79,10 @@ async function writeBlocks(file: DiskFile, blocks: AsyncIterable<Uint8Array>): P
     }
   } finally {
     // The file must not be closed before.
-    await writing;
+    await Promise.allSettled([writing, syncing]);
   }
+  // The system reports a failed sync only once, so a later one does not make up for it.
+  await Promise.all([writing, syncing]);
   return at;
 }
 
