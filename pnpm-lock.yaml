@@ -31,7 +31,7 @@ importers:
         specifier: workspace:^
         version: link:../../packages/grpc-server
       '@quorate/protocol':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/protocol
     devDependencies:
       '@codemirror/commands':
@@ -238,7 +238,7 @@ importers:
         specifier: workspace:^
         version: link:../ports
       '@quorate/protocol':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../protocol
       '@quorate/sharing':
         specifier: workspace:^
@@ -362,7 +362,7 @@ importers:
         specifier: workspace:^
         version: link:../client-core
       '@quorate/protocol':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../protocol
     devDependencies:
       '@opentelemetry/api':
@@ -384,7 +384,7 @@ importers:
   packages/client-core:
     dependencies:
       '@quorate/protocol':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../protocol
 
   packages/crc32c:
@@ -481,7 +481,7 @@ importers:
         specifier: workspace:^
         version: link:../ports
       '@quorate/protocol':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../protocol
       '@quorate/sharing':
         specifier: workspace:^

@@ -1,3 +1,4 @@
+import { keyAfter } from '@quorate/protocol/internal';
 import { compareBytes, isOpenEnd } from '@quorate/protocol/key-order';
 
 type Bytes = Uint8Array<ArrayBuffer>;
@@ -16,7 +17,7 @@ export interface KeyRange {
 export function joinedRanges(granted: readonly KeyRange[]): readonly KeyRange[] | undefined {
   const ranges: KeyRange[] = [];
   const sorted = granted
-    .map(({ key, end }) => ({ key, end: end.length === 0 ? Uint8Array.of(...key, 0) : end }))
+    .map(({ key, end }) => ({ key, end: end.length === 0 ? keyAfter(key) : end }))
     .sort((a, b) => compareBytes(a.key, b.key));
   for (const range of sorted) {
     const last = ranges.at(-1);

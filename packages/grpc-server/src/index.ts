@@ -7,7 +7,7 @@ export { CallMetrics, type MethodMetrics } from './rpc/call-metrics.ts';
 export { streaming, unary } from './rpc/define-method.ts';
 export { HealthService } from './rpc/health-service.ts';
 export type { UnaryInterceptor } from './rpc/interceptors.ts';
-export type { AnyMethod, MessageDecoder, StreamingMethod, StreamReceiver, UnaryMethod } from './rpc/method.ts';
+export type { Answer, AnyMethod, MessageDecoder, StreamingMethod, StreamReceiver, UnaryMethod } from './rpc/method.ts';
 export type { CallOutcome, GrpcServerOptions, SlowCall } from './rpc/server-options.ts';
 export { isRpcError, RpcError } from './status/rpc-error.ts';
 export { StatusCode, statusCodeNames } from './status/status-code.ts';
@@ -18,7 +18,6 @@ export { GrpcServer, type ServerMetrics } from './transport/grpc-server.ts';
 export type { WatcherOptions, WatchSink, WatchSource } from '@quorate/protocol';
 export type { AuthBackend } from './etcd/auth/auth-backend.ts';
 export type {
-  Answer,
   ClusterBackend,
   DatabaseCopy,
   EtcdBackend,

@@ -1,8 +1,9 @@
 import { compareBytes, isOpenEnd, type KeyRange } from '@quorate/browsing';
+import { keyAfter } from '@quorate/protocol/internal';
 
 /** A range of one key. */
 export function onlyKey(key: Uint8Array<ArrayBuffer>): KeyRange {
-  return { key, end: Uint8Array.of(...key, 0) };
+  return { key, end: keyAfter(key) };
 }
 
 /** Whether all keys of a range are in another one. */

@@ -1,4 +1,5 @@
 import { compareBytes, isOpenEnd, type KeyRange, prefixEnd } from '@quorate/browsing';
+import { keyAfter } from '@quorate/protocol/internal';
 
 type Bytes = Uint8Array<ArrayBuffer>;
 
@@ -43,7 +44,7 @@ export async function* readInPages<Read extends Page>(
       const first = keyValues[0]?.key;
       const last = keyValues.at(-1)?.key;
       if (more && first !== undefined && last !== undefined) {
-        from = Uint8Array.of(...last, 0);
+        from = keyAfter(last);
         if (count > countedPagesMax * limit) sharedBytes = commonBytes(first, last) + 1;
       } else {
         from = near === end ? undefined : near;

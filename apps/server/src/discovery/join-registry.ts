@@ -1,5 +1,6 @@
 import { formatGoDuration } from '@quorate/go-duration';
 import type { Logger } from '@quorate/ports';
+import { exponentialBackoffMs } from '@quorate/protocol/internal';
 import { ConfigError } from '../config/config-error.ts';
 import { urlTexts } from '../config/etcd-url.ts';
 import { type InitialCluster, readInitialCluster } from '../config/initial-cluster.ts';
@@ -66,11 +67,12 @@ async function placesOf(registry: JoinedRegistry) {
 }
 
 async function withRetries<T>(reason: string, work: () => Promise<T>, logger: Logger, pause: Pause): Promise<T> {
-  for (let pauseMs = pauseMsMin; ; pauseMs = Math.min(2 * pauseMs, pauseMsMax)) {
+  for (let attempt = 1; ; attempt++) {
     try {
       return await work();
     } catch (error) {
       if (!isTemporary(error)) throw error;
+      const pauseMs = exponentialBackoffMs(attempt, pauseMsMin, pauseMsMax);
       const backoff = formatGoDuration(pauseMs);
       logger.warn('retry connecting to discovery service', { reason, backoff, error: error.message });
       await pause(pauseMs);

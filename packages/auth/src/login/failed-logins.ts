@@ -1,4 +1,5 @@
 import type { Clock } from '@quorate/ports';
+import { exponentialBackoffMs } from '@quorate/protocol/internal';
 import { limits } from '@quorate/sharing';
 
 /** Failures are forgotten if none follows within this time, in milliseconds: a quarter of an hour. */
@@ -70,7 +71,7 @@ export class FailedLogins {
 
   #paceMs(failures: number): number {
     const { freeFailures, paceMsMax } = this.#limits;
-    return failures < freeFailures ? 0 : Math.min(paceMsMax, firstPaceMs * 2 ** (failures - freeFailures));
+    return failures < freeFailures ? 0 : exponentialBackoffMs(failures - freeFailures + 1, firstPaceMs, paceMsMax);
   }
 
   #entry(key: string): Entry | undefined {

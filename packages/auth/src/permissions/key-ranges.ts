@@ -1,4 +1,5 @@
 import { isOpenEnd, type Permission } from '@quorate/protocol';
+import { keyAfter } from '@quorate/protocol/internal';
 import { ReversedRanges } from './reversed-ranges.ts';
 
 /** A range of keys from `start` up to but not including `end`. If `end` is undefined, it has no upper bound. */
@@ -68,7 +69,7 @@ export class KeyRanges {
 function rangeOf(key: Uint8Array, rangeEnd: Uint8Array): KeyRange {
   if (isOpenEnd(rangeEnd)) return { start: key, end: undefined };
   // The smallest key after `key` is `key` with a zero byte.
-  return { start: key, end: rangeEnd.length === 0 ? Buffer.concat([key, Uint8Array.of(0)]) : rangeEnd };
+  return { start: key, end: rangeEnd.length === 0 ? keyAfter(key) : rangeEnd };
 }
 
 function merge(ranges: readonly KeyRange[]): KeyRange[] {

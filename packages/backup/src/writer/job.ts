@@ -1,4 +1,5 @@
 import type { Clock, Logger } from '@quorate/ports';
+import { exponentialBackoffMs } from '@quorate/protocol/internal';
 import { BackupError } from '../backup-error.ts';
 
 const keyAdvice =
@@ -26,12 +27,11 @@ export class Job {
   running: Promise<void> | undefined;
   readonly #options: JobOptions;
   #notBeforeMs = 0;
-  #pauseMs: number;
+  #consecutiveFailures = 0;
   #isStopped = false;
 
   constructor(options: JobOptions) {
     this.#options = options;
-    this.#pauseMs = options.pauseMsMin;
   }
 
   get isReady(): boolean {
@@ -54,7 +54,7 @@ export class Job {
   /** The work that failed is no longer needed, so no run will show that the problem is over. */
   forgetProblem(): void {
     this.problem = undefined;
-    this.#pauseMs = this.#options.pauseMsMin;
+    this.#consecutiveFailures = 0;
   }
 
   /** From now on, failures are not reported: the database may be closed. */
@@ -69,7 +69,7 @@ export class Job {
       await work();
       if (this.problem !== undefined) logger.info('backups work again', fields);
       this.problem = undefined;
-      this.#pauseMs = pauseMsMin;
+      this.#consecutiveFailures = 0;
     } catch (error) {
       if (this.#isStopped) return;
       this.failures++;
@@ -77,8 +77,8 @@ export class Job {
       const advice = error instanceof BackupError && error.code === 'key' ? { 'what-to-do': keyAdvice } : {};
       if (problem !== this.problem) logger.warn('a backup failed and will be retried', { ...fields, error, ...advice });
       this.problem = problem;
-      this.#notBeforeMs = clock.monotonicMs() + this.#pauseMs;
-      this.#pauseMs = Math.min(2 * this.#pauseMs, pauseMsMax);
+      this.#consecutiveFailures++;
+      this.#notBeforeMs = clock.monotonicMs() + exponentialBackoffMs(this.#consecutiveFailures, pauseMsMin, pauseMsMax);
     }
   }
 }

@@ -1,3 +1,5 @@
+import { exponentialBackoffMs } from '@quorate/protocol/internal';
+
 /** How long a member is avoided after its first failure. The time doubles with each further failure. */
 const suspicionMsMin = 100;
 
@@ -31,8 +33,8 @@ export class MemberHealth {
 
   /** To be called when the member could not serve a request. */
   failed(nowMs: number): void {
-    this.#suspectUntilMs = nowMs + Math.min(suspicionMsMin * 2 ** this.#failures, suspicionMsMax);
-    this.#failures = Math.min(this.#failures + 1, 16);
+    this.#failures++;
+    this.#suspectUntilMs = nowMs + exponentialBackoffMs(this.#failures, suspicionMsMin, suspicionMsMax);
   }
 
   /** To be called when the member rejected a request because it is a learner. */

@@ -1,3 +1,5 @@
+import { exponentialBackoffMs } from '@quorate/protocol/internal';
+
 /** The first pause, the same as in the Go client. */
 const pauseMsMin = 25;
 
@@ -9,6 +11,6 @@ const jitterFraction = 0.2;
 
 /** Milliseconds to wait after `failures` consecutive failures (at least 1). */
 export function backoffMs(failures: number): number {
-  const pauseMs = Math.min(pauseMsMin * 2 ** Math.min(failures - 1, 10), pauseMsMax);
+  const pauseMs = exponentialBackoffMs(failures, pauseMsMin, pauseMsMax);
   return pauseMs * (1 + jitterFraction * (2 * Math.random() - 1));
 }

@@ -1,5 +1,6 @@
 import { isTransient } from '@quorate/client-core';
 import type { KeyValue, RangeResponse } from '@quorate/protocol';
+import { keyAfter } from '@quorate/protocol/internal';
 import { isEtcdError } from '../errors/etcd-error.ts';
 import { type KeyRange, type KeySelector, toKeyRange } from './key-range.ts';
 import type { KvCalls } from './kv-calls.ts';
@@ -95,7 +96,5 @@ function filtersByRevision({
 
 /** The part of a range after a key. */
 function after(key: Uint8Array, range: KeyRange): KeyRange {
-  const next = new Uint8Array(key.length + 1);
-  next.set(key);
-  return { key: next, rangeEnd: range.rangeEnd };
+  return { key: keyAfter(key), rangeEnd: range.rangeEnd };
 }

@@ -2,6 +2,7 @@ import { compareBytes, isOpenEnd } from '@quorate/browsing';
 import { type KeyRange, prefix } from '@quorate/client/raw';
 import { visibleText } from '@quorate/ports/internal';
 import { RangeRequest, services } from '@quorate/protocol';
+import { keyAfter } from '@quorate/protocol/internal';
 import type { CommandContext } from '../command-spec.ts';
 import type { Cluster } from '../connection/cluster.ts';
 import { readAllowed } from '../connection/read-allowed.ts';
@@ -45,7 +46,7 @@ async function findPage(
   const last = kvs.at(-1);
   if (!more || last === undefined) return undefined;
   const name = names.at(-1);
-  return name?.endsWith(separator) ? prefix(name).rangeEnd : Buffer.concat([last.key, Buffer.of(0)]);
+  return name?.endsWith(separator) ? prefix(name).rangeEnd : keyAfter(last.key);
 }
 
 /** The beginning of a key up to the first slash after `start`. */

@@ -31,9 +31,8 @@ import type {
   StatusResponse,
   TxnRequest,
 } from '@quorate/protocol';
-import type { EncodedMessage } from '../message/framing.ts';
 import type { Call, Responder } from '../rpc/call.ts';
-import type { UnaryHandler } from '../rpc/method.ts';
+import type { Answer, UnaryHandler } from '../rpc/method.ts';
 import type { AuthBackend } from './auth/auth-backend.ts';
 import type { WatchBackend } from './watch/watch-backend.ts';
 
@@ -80,9 +79,6 @@ export interface MemberView {
    */
   onLeaderLost(listener: () => void): () => void;
 }
-
-/** One encoded answer, returned directly or as a promise. */
-export type Answer = EncodedMessage | Promise<EncodedMessage>;
 
 /**
  * What a write returns: nothing if the answer goes to the responder, which saves busy methods a promise per call.

@@ -1,8 +1,6 @@
 import type { EncodedMessage } from '../message/framing.ts';
 import type { Call, UnaryCall } from './call.ts';
-import type { AnyMethod, UnaryMethod } from './method.ts';
-
-type Answer = EncodedMessage | Promise<EncodedMessage>;
+import type { Answer, AnyMethod, UnaryMethod } from './method.ts';
 
 /** Runs around the handler of a unary call. `next` runs the next interceptor, or the handler after the last one. */
 export type UnaryInterceptor = (request: unknown, call: Call, next: () => Answer) => Answer;

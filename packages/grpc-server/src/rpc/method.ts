@@ -11,6 +11,9 @@ export interface MessageEncoder<T> {
   encode(message: T): Uint8Array;
 }
 
+/** One encoded response, returned directly or as a promise. */
+export type Answer = EncodedMessage | Promise<EncodedMessage>;
+
 /**
  * Answers a unary call with the encoded response, returned directly or as a promise. Throws or rejects with an
  * `RpcError`; any other error becomes Unknown and keeps its text. A handler that returns nothing answers by calling

@@ -1,4 +1,5 @@
 import { isOpenEnd } from '@quorate/browsing';
+import { keyAfter } from '@quorate/protocol/internal';
 import { type Bytes, compareBytes, prefixEnd, startsWith } from '../gateway/bytes.ts';
 import { type KeyValue, range } from '../gateway/key-value.ts';
 
@@ -85,7 +86,7 @@ export async function listLevel(query: LevelQuery, signal: AbortSignal): Promise
     }
     if (cut !== undefined) from = within(prefixEnd(cut.prefix), query.end);
     else if (i < keyValues.length) from = (keyValues[i] as KeyValue).key;
-    else if (answer.more) from = after((keyValues.at(-1) as KeyValue).key);
+    else if (answer.more) from = keyAfter((keyValues.at(-1) as KeyValue).key);
     else from = undefined;
     if (cut !== undefined && from === undefined) {
       entries.push({ kind: 'folder', prefix: cut.prefix, count: cut.countFrom });
@@ -112,13 +113,6 @@ function folderOf(key: Bytes, { prefix, separator }: LevelQuery): Bytes | undefi
   if (separator === undefined) return undefined;
   const at = key.indexOf(separator, prefix.length + 1);
   return at < 0 ? undefined : key.slice(0, at + 1);
-}
-
-/** The next possible key. */
-function after(key: Bytes): Bytes {
-  const next = new Uint8Array(key.length + 1);
-  next.set(key);
-  return next;
 }
 
 /** Returns `undefined` at the end of the range. A single zero byte as `end` means no upper bound. */

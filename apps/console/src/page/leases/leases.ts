@@ -1,3 +1,4 @@
+import { keyAfter } from '@quorate/protocol/internal';
 import {
   type Bytes,
   compareBytes,
@@ -89,7 +90,7 @@ async function keysWithLeases({ key, end }: KeyRange, signal: AbortSignal): Prom
   // From version 3.7 on, etcd leaves out the leases of keys without values, except if it has to sort by value.
   const request = {
     key: toBase64(first.key),
-    range_end: toBase64(Uint8Array.of(...last.key, 0)),
+    range_end: toBase64(keyAfter(last.key)),
     keys_only: true,
     sort_order: 'ASCEND',
     sort_target: 'VALUE',

@@ -1,4 +1,5 @@
 import { isOpenEnd } from '@quorate/browsing';
+import { keyAfter } from '@quorate/protocol/internal';
 import { type Bytes, compareBytes, fromBase64, noBytes, prefixEnd } from '../gateway/bytes.ts';
 import { keyText } from '../gateway/visible-text.ts';
 
@@ -55,7 +56,7 @@ export function grantFor(
 
 /** Describes the keys of a permission in words, e.g. `everything below /app/`. */
 export function describeRange({ key, end }: Pick<Permission, 'key' | 'end'>): string {
-  if (end.length === 0 || compareBytes(end, Uint8Array.of(...key, 0)) === 0) return keyText(key);
+  if (end.length === 0 || compareBytes(end, keyAfter(key)) === 0) return keyText(key);
   const startsAtFirst = key.length === 0 || isOpenEnd(key);
   if (isOpenEnd(end)) return startsAtFirst ? 'all keys' : `${keyText(key)} and all behind it`;
   if (compareBytes(end, prefixEnd(key)) === 0) return `everything below ${keyText(key)}`;

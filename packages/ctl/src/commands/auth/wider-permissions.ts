@@ -7,6 +7,7 @@ import {
   PermissionTypeTable,
   services,
 } from '@quorate/protocol';
+import { keyAfter } from '@quorate/protocol/internal';
 import type { CommandContext } from '../../command-spec.ts';
 import type { Cluster } from '../../connection/cluster.ts';
 import { CtlError } from '../../ctl-error.ts';
@@ -61,6 +62,6 @@ function covers(outer: KeyRange, inner: KeyRange): boolean {
 
 /** The first key after a range; undefined if it has no upper bound. */
 function endOf({ key, rangeEnd }: KeyRange): Uint8Array | undefined {
-  if (rangeEnd.length === 0) return Buffer.concat([key, Uint8Array.of(0)]);
+  if (rangeEnd.length === 0) return keyAfter(key);
   return isOpenEnd(rangeEnd) ? undefined : rangeEnd;
 }

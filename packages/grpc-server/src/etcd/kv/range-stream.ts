@@ -1,4 +1,5 @@
 import { RangeRequest, SortOrder, SortTarget } from '@quorate/protocol';
+import { keyAfter } from '@quorate/protocol/internal';
 import { type EncodedMessage, isStreamed, joinMessage, type StreamedMessage } from '../../message/framing.ts';
 import type { StreamCall } from '../../rpc/call.ts';
 import { RpcError } from '../../status/rpc-error.ts';
@@ -45,7 +46,7 @@ export async function streamRange(
     if (!call.write(encodeRangePiece(page))) await call.drained();
     if (call.ended) return;
     pages.adaptTo(page);
-    const key = Buffer.concat([page.lastKey, Uint8Array.of(0)]);
+    const key = keyAfter(page.lastKey);
     // The member has already applied the pinned revision, so a linearizable read would add nothing.
     page = await pages.read({ ...request, key, revision, serializable: true }, sent);
   }

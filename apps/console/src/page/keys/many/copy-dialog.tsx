@@ -1,3 +1,4 @@
+import type { Entry } from '@quorate/browsing/internal';
 import { useState } from 'preact/hooks';
 import { onlyKey } from '../../../paging/key-ranges.ts';
 import type { KeyRange } from '../../../paging/read-in-pages.ts';
@@ -9,7 +10,6 @@ import { isPrefix } from '../../users/readable-ranges.ts';
 import { readPages } from '../read-pages.ts';
 import type { ManyDialogProps } from './delete-dialog.tsx';
 import { useOverview } from './use-overview.ts';
-import type { Entry } from './write-entries.ts';
 import { WriteStep } from './write-step.tsx';
 
 /** Copies keys to names with another beginning. */

@@ -1,3 +1,4 @@
+import { keyAfter } from '@quorate/protocol/internal';
 import type { KeyRange } from '../../../paging/read-in-pages.ts';
 import { toBase64 } from '../../gateway/bytes.ts';
 import { call } from '../../gateway/call.ts';
@@ -19,7 +20,7 @@ export async function deleteKeys(
     const first = keyValues[0]?.key;
     const last = keyValues.at(-1)?.key;
     if (first === undefined || last === undefined) continue;
-    const page = { key: toBase64(first), range_end: toBase64(Uint8Array.of(...last, 0)) };
+    const page = { key: toBase64(first), range_end: toBase64(keyAfter(last)) };
     const { succeeded } = await call<{ succeeded?: boolean }>('kv/txn', {
       compare: [{ ...page, target: 'MOD', result: 'LESS', mod_revision: String(revision + 1) }],
       success: [{ request_delete_range: page }],

@@ -1,7 +1,7 @@
+import type { Entry } from '@quorate/browsing/internal';
 import { useState } from 'preact/hooks';
 import { DialogActions } from '../../parts/dialog-actions.tsx';
 import { Dialog, Problem } from '../../parts/parts.tsx';
-import type { Entry } from './write-entries.ts';
 import { WriteStep } from './write-step.tsx';
 
 interface ImportDialogProps {

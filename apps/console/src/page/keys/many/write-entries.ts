@@ -1,13 +1,8 @@
-import { type Bytes, compareBytes, toBase64 } from '../../gateway/bytes.ts';
+import type { Entry } from '@quorate/browsing/internal';
+import { compareBytes, toBase64 } from '../../gateway/bytes.ts';
 import { call } from '../../gateway/call.ts';
 import { type HeaderJson, type KeyValue, type KeyValueJson, keyValueOf } from '../../gateway/key-value.ts';
 import { keyText } from '../../gateway/visible-text.ts';
-
-/** A key and the value that it should get. */
-export interface Entry {
-  readonly key: Bytes;
-  readonly value: Bytes;
-}
 
 /** An entry with what the store has in its place. */
 export interface PlannedWrite extends Entry {

@@ -1,3 +1,4 @@
+import type { Entry } from '@quorate/browsing/internal';
 import { useEffect, useState } from 'preact/hooks';
 import { keyText } from '../../gateway/visible-text.ts';
 import { DialogActions } from '../../parts/dialog-actions.tsx';
@@ -5,7 +6,7 @@ import { plural } from '../../parts/format.ts';
 import { writeRefusal } from '../../users/write-refusal.ts';
 import { JobProgress } from './job-progress.tsx';
 import { useJob } from './use-job.ts';
-import { type Entry, inBatches, isEqual, planWrites, writeEntries } from './write-entries.ts';
+import { inBatches, isEqual, planWrites, writeEntries } from './write-entries.ts';
 
 /** Number of keys whose names are shown. */
 const shownMax = 100;
