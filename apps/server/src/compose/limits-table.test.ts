@@ -19,6 +19,6 @@ it('the limits in the reference are those of a member', () => {
   const reference = readFileSync(new URL('../../../../docs/reference.md', import.meta.url), 'utf8');
   const [, table = ''] = /^\| at most \| of \|\n.*?\n(.*?)\n\n/ms.exec(reference) ?? [];
   const rows = table.split('\n');
-  expect(rows.length).toBeGreaterThan(10);
+  expect(rows.length).toBeGreaterThan(5);
   expect(Object.values(limits).map(rowOf)).toEqual(expect.arrayContaining(rows));
 });

@@ -8,8 +8,7 @@ import { flagSections } from './flags.ts';
 
 const introduction = `# Flags
 
-<!-- Written by apps/server/src/config/flags-page.test.ts, from the same source as --help. To renew it, run in apps/server:
-     ../../node_modules/.bin/vitest run -u flags-page -->
+<!-- Generated. To renew it, run in apps/server: vitest run flags-page -u -->
 
 The flags are those of etcd 3.7.1; their [names in 3.5 and 3.6](coming-from-etcd.md#on-the-same-data-directories) work too.
 They can also be set by [environment variables or in a
@@ -31,20 +30,35 @@ const pages: Partial<Record<string, string>> = {
 
 type FlagTable = Readonly<Record<string, FlagDefinition<unknown>>>;
 
+const subCommands: Readonly<Record<string, FlagTable>> = {
+  'quorate dev': devFlags,
+  'quorate gateway start': gatewayCommand.flags,
+  'quorate grpc-proxy start': proxyFlags,
+};
+
+/** A flag that has the same default and meaning in an earlier table is only named. */
+const earlierTables: Readonly<Record<string, FlagTable>> = {
+  'a member': Object.assign({}, ...Object.values(flagSections)),
+  'the gateway': gatewayCommand.flags,
+};
+
+function rowOf([name, { default: value, help }]: [string, FlagDefinition<unknown>]): string {
+  return `| \`--${name}\` | ${value === '' ? '' : `\`${value}\``} | ${help} |`;
+}
+
 function section([title, flags]: [string, FlagTable]): string {
-  const rows = Object.entries(flags).map(
-    ([name, { default: value, help }]) => `| \`--${name}\` | ${value === '' ? '' : `\`${value}\``} | ${help} |`,
-  );
-  const see = pages[title] === undefined ? [] : [`See ${pages[title]}.`, ''];
-  return [`## ${title}`, '', ...see, '| flag | default | meaning |', '| --- | --- | --- |', ...rows].join('\n');
+  const rows = new Map(Object.entries(flags).map((flag) => [flag[0], rowOf(flag)]));
+  const notes = pages[title] === undefined ? [] : [`See ${pages[title]}.`];
+  for (const [owner, table] of flags === proxyFlags ? Object.entries(earlierTables) : []) {
+    const shared = Object.entries(table).filter((flag) => rows.get(flag[0]) === rowOf(flag));
+    for (const [name] of shared) rows.delete(name);
+    notes.push(`These flags are the same as for ${owner}: ${shared.map(([name]) => `\`--${name}\``).join(', ')}.`);
+  }
+  const table = ['| flag | default | meaning |', '| --- | --- | --- |', ...rows.values()].join('\n');
+  return [`## ${title}`, ...notes, table].join('\n\n');
 }
 
 it('the page of all flags says what --help says', async () => {
-  const subCommands = {
-    'quorate dev': devFlags,
-    'quorate gateway start': gatewayCommand.flags,
-    'quorate grpc-proxy start': proxyFlags,
-  };
   const sections = Object.entries<FlagTable>({ ...flagSections, ...subCommands }).map(section);
   const page = `${[introduction, ...sections].join('\n\n')}\n`;
   await expect(page).toMatchFileSnapshot(fileURLToPath(new URL('../../../../docs/flags.md', import.meta.url)));
