@@ -121,6 +121,7 @@ export class Member {
       memberId: this.id,
       clusterId: this.clusterId,
       isStopped: () => this.#stopped || this.#hasFailed,
+      nextInstall: () => this.#parts.exchange.nextInstall,
       propose: (request, raw) => this.propose('clusterMemberAttrSet', request, raw),
     });
   }

@@ -16,6 +16,8 @@ export interface PublishOptions {
   readonly logger: Logger;
   readonly failpoints?: Failpoints | undefined;
   readonly isStopped: () => boolean;
+  /** Resolves when the member next installs a leader's database. */
+  readonly nextInstall: () => Promise<void>;
   readonly propose: (request: ClusterMemberAttrSetRequest, raw: Uint8Array) => Promise<unknown>;
 }
 
@@ -27,7 +29,9 @@ export async function publish(options: PublishOptions): Promise<boolean> {
   while (!isStopped()) {
     try {
       await failpoints?.hit('beforePublishing');
-      await propose(request, ClusterMemberAttrSetRequest.encode(request));
+      const applied = propose(request, ClusterMemberAttrSetRequest.encode(request)).then(() => true);
+      // If the database includes the entry, this member never applies it, and would wait for the timeout.
+      if (!(await Promise.race([applied, options.nextInstall()]))) continue;
       logger.info('published local member to cluster through raft', {
         'local-member-id': hexId(memberId),
         'cluster-id': hexId(clusterId),

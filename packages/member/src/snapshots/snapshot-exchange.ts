@@ -41,9 +41,15 @@ export class SnapshotExchange {
   readonly #receiving = new Set<number>();
   /** Snapshot indexes of the received databases that are being moved into place. */
   readonly #taken = new Set<number>();
+  #installed = Promise.withResolvers<void>();
 
   constructor(options: SnapshotExchangeOptions) {
     this.#options = options;
+  }
+
+  /** Resolves when the next database has been installed. */
+  get nextInstall(): Promise<void> {
+    return this.#installed.promise;
   }
 
   /** Writes the `.snap` file of a snapshot: the membership in the format that etcd up to 3.6 reads. */
@@ -149,6 +155,8 @@ export class SnapshotExchange {
     await purgeReceivedDatabases(disk, layout.snapDirectory, index + 1);
     this.#taken.delete(index);
     logger.info('applied snapshot', { 'incoming-leader-snapshot-index': index });
+    this.#installed.resolve();
+    this.#installed = Promise.withResolvers();
   }
 
   async #saveSnapFile(snapshot: RaftSnapshot): Promise<void> {

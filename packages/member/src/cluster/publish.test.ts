@@ -1,0 +1,27 @@
+import { pause, silentLogger } from '@quorate/ports';
+import { expect, it } from 'vitest';
+import { TestCluster, type TestMember } from '../testdata/test-cluster.ts';
+
+it('a member whose attributes arrive in the database of the leader does not wait for a timeout', async () => {
+  const lines: string[] = [];
+  const note = (message: string) => lines.push(message);
+  const logger = { ...silentLogger, info: note, warn: note };
+  const cluster = new TestCluster(3, { snapshotEntries: 10, catchUpEntries: 5, logger });
+  await cluster.start();
+  const [absent] = cluster.followers as [TestMember];
+  await absent.stop();
+  for (let key = 0; key < 30; key++) await cluster.leader.put(`key-${key}`, 'value');
+  // The first database is refused, so the second one has the entry that the member has proposed by then.
+  const { network, clock } = cluster;
+  const deliver = network.deliverSnapshot.bind(network);
+  network.deliverSnapshot = async (from, message, body) => {
+    network.deliverSnapshot = deliver;
+    await pause(clock, 500);
+    await deliver(from, { ...message, from: 99n }, body);
+  };
+  lines.length = 0;
+  await absent.start();
+  await clock.advance(3000);
+  expect(lines).toContain('applied snapshot');
+  expect(lines).toContain('published local member to cluster through raft');
+});
