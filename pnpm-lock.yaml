@@ -89,7 +89,7 @@ importers:
         specifier: workspace:^
         version: link:../../packages/grpc-server
       '@quorate/mvcc-store':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/mvcc-store
       '@quorate/node-ports':
         specifier: workspace:^
@@ -98,7 +98,7 @@ importers:
         specifier: workspace:*
         version: link:../../packages/ports
       '@quorate/protocol':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/protocol
       '@quorate/snapshot':
         specifier: workspace:^
@@ -558,13 +558,13 @@ importers:
         specifier: workspace:^
         version: link:../lease
       '@quorate/mvcc-store':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../mvcc-store
       '@quorate/ports':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../ports
       '@quorate/protocol':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../protocol
       '@quorate/raft':
         specifier: workspace:^

@@ -17,6 +17,7 @@ const answers = {
   'request-too-large': 'request-too-large',
   'too-many-requests': 'too-many-requests',
   'no-space': 'no-space',
+  'prefix-quota-exceeded': 'prefix-quota-exceeded',
   corrupt: 'corrupt',
   'member-id-exists': 'member-exists',
   'peer-url-exists': 'peer-url-exists',

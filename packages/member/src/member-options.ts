@@ -5,6 +5,7 @@ import type { ClusterMember } from '@quorate/snapshot';
 import type { RaftLogWriter } from './loop/raft-log-writer.ts';
 import type { MemberMeasures } from './member-measures.ts';
 import type { PeerTransport, RemoteMembers } from './transport/peer-transport.ts';
+import type { PrefixQuota } from './write-path/prefix-quotas.ts';
 
 /** How a member without a log starts. Ignored if there is a log. */
 export interface MemberBootstrap {
@@ -79,6 +80,8 @@ export interface MemberOptions {
    * `--quota-backend-bytes`, with its default filled in: maximum size of the database in bytes; Infinity for no limit.
    */
   readonly quotaBytes: number;
+  /** `--quota-prefix`: limits for the keys with a prefix, with their history. Default: none. */
+  readonly prefixQuotas?: readonly PrefixQuota[];
   /** `--snapshot-count`: entries between two snapshots of the log. */
   readonly snapshotEntries: number;
   /** `--snapshot-catchup-entries`: entries kept behind a snapshot for slow members. */

@@ -30,6 +30,7 @@ import type { PeerTransport } from './transport/peer-transport.ts';
 import { ClusterVersion } from './version/cluster-version.ts';
 import { EntrySupport } from './version/entry-support.ts';
 import { PendingWrites } from './write-path/pending-writes.ts';
+import { PrefixQuotas } from './write-path/prefix-quotas.ts';
 import { RequestIds } from './write-path/request-ids.ts';
 import { SpaceQuota } from './write-path/space-quota.ts';
 import { WritePath } from './write-path/write-path.ts';
@@ -51,6 +52,7 @@ export interface MemberParts {
   readonly transfer: LeaderTransfer;
   readonly admission: Admission;
   readonly quota: SpaceQuota;
+  readonly prefixQuotas: PrefixQuotas;
   readonly ids: RequestIds;
   readonly writes: WritePath;
   readonly reads: LinearizableReads;
@@ -115,6 +117,7 @@ export function memberParts(
 
   const permissions = new Permissions(auth, lessor);
   const quota = new SpaceQuota({ memberId, state, quotaBytes: options.quotaBytes, sharing: state.store.sharing });
+  const prefixQuotas = new PrefixQuotas(options.prefixQuotas ?? [], store, logger);
   const pending = new PendingWrites({
     clock,
     ids,
@@ -132,6 +135,7 @@ export function memberParts(
     permissions,
     barrier,
     quota,
+    prefixQuotas,
     state,
     support: new EntrySupport({ ...common, transport }),
     requestBytesMax: options.requestBytesMax,
@@ -241,6 +245,7 @@ export function memberParts(
     transfer,
     admission,
     quota,
+    prefixQuotas,
     ids,
     writes,
     reads,

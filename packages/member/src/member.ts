@@ -34,6 +34,7 @@ export class Member {
   readonly state: MemberState;
   readonly leadership: Leadership;
   readonly admission: Admission;
+  readonly prefixQuotas: MemberParts['prefixQuotas'];
   readonly leases: LeaseRequests;
   readonly membershipRequests: MembershipRequests;
   readonly version: ClusterVersion;
@@ -58,6 +59,7 @@ export class Member {
     this.state = parts.state;
     this.leadership = parts.leadership;
     this.admission = parts.admission;
+    this.prefixQuotas = parts.prefixQuotas;
     this.leases = parts.leases;
     this.membershipRequests = parts.membershipRequests;
     this.version = parts.version;

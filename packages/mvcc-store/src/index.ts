@@ -36,6 +36,7 @@ export { Store } from './store/store.ts';
 export type { StoreCounters } from './store/store-counters.ts';
 export type { StoreOptions } from './store/store-options.ts';
 export { StoreError, type StoreErrorCode } from './store-error.ts';
+export type { CountedUsage, UsageQuery } from './usage/count-usage.ts';
 
 // Watching keys.
 

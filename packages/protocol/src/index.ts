@@ -192,6 +192,7 @@ export {
   type WatchRequestRequestUnion,
   WatchResponse,
 } from './gen/rpc.ts';
+export { KeyUsage, PrefixQuotaUsage, UsageRequest, UsageResponse } from './gen/usage.ts';
 
 export {
   CampaignRequest,

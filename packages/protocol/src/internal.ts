@@ -1,4 +1,6 @@
 export { finishedCompactionKey, readCompactMarks, scheduledCompactionKey } from './compaction-marks.ts';
 export { exponentialBackoffMs } from './exponential-backoff.ts';
 export { keyAfter } from './key-after.ts';
+export { prefixLength, startsWith } from './prefix-length.ts';
+export { type SpaceAdvice, type SpaceUsage, spaceAdvice } from './space-advice.ts';
 export { decodeText } from './wire/decode-text.ts';

@@ -111,6 +111,7 @@ function memberSettings(config: ServerConfig) {
     electionTickAdvance: config.initialElectionTickAdvance,
     requestBytesMax: config.requestBytesMax,
     quotaBytes: config.quotaBackendBytes ?? Number.POSITIVE_INFINITY,
+    prefixQuotas: config.prefixQuotas ?? [],
     snapshotEntries: config.snapshotCount,
     catchUpEntries: config.snapshotCatchupEntries,
     walSegmentsMax: config.walFilesMax,

@@ -18,6 +18,7 @@ import { logMetrics } from '../metrics/log-metrics.ts';
 import { memberMetrics } from '../metrics/member-metrics.ts';
 import { MetricsHistory } from '../metrics/metrics-history.ts';
 import { peerMetrics } from '../metrics/peer-metrics.ts';
+import { prefixQuotaMetrics } from '../metrics/prefix-quota-metrics.ts';
 import { runtimeMetrics } from '../metrics/runtime-metrics.ts';
 import { scrapeMetrics } from '../metrics/scrape-metrics.ts';
 import { sharingMetrics } from '../metrics/sharing-metrics.ts';
@@ -27,8 +28,11 @@ import { memberMemoryBytes } from '../process/process-memory.ts';
 import type { RunningServer } from '../process/serve-until-signal.ts';
 import { MemberTls } from '../tls/member-tls.ts';
 import { MemberTracing } from '../tracing/member-tracing.ts';
+import { MemberUsage } from '../usage/member-usage.ts';
+import { usageMethod } from '../usage/usage-method.ts';
 import { autoCompactor } from './auto-compaction.ts';
 import { autoDefragmenter } from './auto-defragmentation.ts';
+import { CallIdentity } from './backend/call-identity.ts';
 import { createEtcdBackend } from './backend/etcd-backend.ts';
 import { buildMethod } from './build-method.ts';
 import { ClientSide } from './client-side.ts';
@@ -224,8 +228,11 @@ async function offerServices(
     clientCertAuth: config.clientTls.clientCertAuth,
     logger: log.named('compose/call-identity.ts'),
   });
+  const identity = new CallIdentity(member, config.clientTls.clientCertAuth, log.named('compose/call-identity.ts'));
+  const usage = new MemberUsage(member, clock);
   const services = clients.createServices(backend, tracing, [
     buildMethod(backend),
+    usageMethod(usage, member, backend, identity),
     ...(backups ? backupMethods(backups, backend) : []),
   ]);
   const health = new HealthCounts();
@@ -237,6 +244,7 @@ async function offerServices(
     clientMetrics(services, config.metrics === 'extensive'),
     healthMetrics(health),
     sharingMetrics(sharing),
+    prefixQuotaMetrics(member.prefixQuotas, false),
     logMetrics(log, auditLog),
     ...(backups ? [backupMetrics(backups)] : []),
     ...runtime.groups,
@@ -247,10 +255,12 @@ async function offerServices(
   const others = otherMembers(member, tls.clientDialer);
   await clients.listen(backend, endpoints, member.requestTimeoutMs, others, history.handle);
   if (config.console !== 'off') history.start();
+  usage.start();
   return {
     defragmenter,
     close() {
       history.stop();
+      usage.stop();
       runtime.stop();
       auditLog?.close();
     },

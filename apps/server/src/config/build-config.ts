@@ -7,6 +7,7 @@ import { parseFeatureGates } from './feature-gates.ts';
 import type { FlagName, FlagValues } from './flags.ts';
 import { type InitialCluster, readInitialCluster } from './initial-cluster.ts';
 import { parseLogLevel } from './log-level.ts';
+import { parsePrefixQuotas } from './prefix-quotas.ts';
 import {
   type AutoCompaction,
   type LogRotation,
@@ -130,6 +131,7 @@ function backend(values: FlagValues) {
   return {
     memoryLimitBytes: values['memory-limit'],
     quotaBackendBytes: quota < 0 ? undefined : quota || quotaBytesDefault,
+    prefixQuotas: parsePrefixQuotas(values['quota-prefix']),
     backendBatchIntervalMs: values['backend-batch-interval'] || backendBatchIntervalMsDefault,
     // With a negative limit, each operation is committed on its own.
     backendBatchLimit: Math.max(1, values['backend-batch-limit'] || backendBatchLimitDefault),

@@ -7,7 +7,7 @@ import { similarFlag } from './similar-name.ts';
 
 /** The parsed command line. */
 export interface CommandLine {
-  /** The values of the given flags as text; if a flag is repeated, the last one counts, but feature gates add up. */
+  /** The values of the given flags as text; if a flag is repeated, the last one counts, but some lists add up. */
   readonly given: ReadonlyMap<FlagName, string>;
   readonly former: readonly FormerSetting[];
   readonly configFile: string;
@@ -35,7 +35,7 @@ export function parseCommandLine(words: readonly string[]): CommandLine {
       if (kind) checkValue(name, kind, value);
       const old = formerFlags.get(name);
       if (old) former.set(name, { name, former: old, value, written: `--${name}`, advice });
-      else if (name === 'feature-gates' && given.has(name)) given.set(name, `${given.get(name)},${value}`);
+      else if (addsUp(name) && given.has(name)) given.set(name, `${given.get(name)},${value}`);
       else if (isFlagName(name)) given.set(name, value);
       else switches.set(name, value);
     },
@@ -49,6 +49,10 @@ export function parseCommandLine(words: readonly string[]): CommandLine {
     help: switches.get('help') === 'true' || switches.get('h') === 'true',
     stray: args[0],
   };
+}
+
+function addsUp(name: string): name is 'feature-gates' | 'quota-prefix' {
+  return name === 'feature-gates' || name === 'quota-prefix';
 }
 
 function kindOf(name: string): FlagKind<unknown> | undefined {

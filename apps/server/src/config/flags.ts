@@ -27,6 +27,10 @@ const member = {
     0,
     'Size limit of the database in bytes; 0 means 2 GiB, a negative number no limit.',
   ),
+  'quota-prefix': flag.list(
+    '',
+    'Size limit of the keys with a prefix and their history, such as /registry/events/=500MiB; may be repeated. Not in etcd.',
+  ),
   'backend-bbolt-freelist-type': flag.string('map', 'Has no effect: the files are valid for both map and array.'),
   'backend-batch-interval': flag.duration('0s', 'Maximum time between database commits; 0 means 100ms.'),
   'backend-batch-limit': flag.signed(0, 'Maximum number of operations between database commits; 0 means 10000.'),

@@ -130,6 +130,8 @@ export interface ServerConfig {
   readonly memoryLimitBytes?: number | undefined;
   /** Size limit of the database in bytes; undefined for no limit. */
   readonly quotaBackendBytes: number | undefined;
+  /** Limits for the keys with a prefix, with their history. */
+  readonly prefixQuotas?: readonly { readonly prefix: Uint8Array; readonly limitBytes: number }[];
   readonly backendBatchIntervalMs: number;
   readonly backendBatchLimit: number;
   /** Defragment the database at startup if that frees at least this much; 0: never. */

@@ -34,6 +34,11 @@ export class KeyRanges {
     this.#ranges = merge(this.#granted);
   }
 
+  /** In order, with a gap between any two. */
+  get all(): readonly KeyRange[] {
+    return this.#ranges;
+  }
+
   /**
    * Whether all keys of a range are in the set. `rangeEnd` is as in a RangeRequest: empty for a single key, one zero
    * byte for everything from the key on. For a range that ends before it starts, see `ReversedRanges`.

@@ -88,6 +88,19 @@ export class AuthStore {
   }
 
   /**
+   * The ranges of keys that a caller may read, in order; undefined if there is no restriction.
+   *
+   * @throws AuthError `user-empty`, `old-revision`
+   */
+  readableRanges(caller: Caller): KeyRanges['all'] | undefined {
+    if (!this.#records.isEnabled) return undefined;
+    if (caller.revision === 0) throw new AuthError('user-empty');
+    if (caller.revision < this.#records.revision) throw new AuthError('old-revision');
+    const user = this.#accessOf(caller.name);
+    return user?.isRoot ? undefined : (user?.read.all ?? []);
+  }
+
+  /**
    * Returns an error if a caller is not an administrator, otherwise undefined. As in etcd, the caller's revision may be
    * outdated.
    */

@@ -1,3 +1,4 @@
+import { serverErrors } from '@quorate/protocol';
 import { type EtcdErrorCode, serverErrorCodes } from './etcd-error-code.ts';
 
 /** The gRPC status with which a call ended. */
@@ -27,6 +28,7 @@ export function codeOfStatus({ code, details }: CallStatus): EtcdErrorCode {
   const known = knownTexts.get(details);
   if (known !== undefined) return known;
   if (code === 8 && /larger than/i.test(details)) return 'message-too-large';
+  if (details.startsWith(serverErrors['prefix-quota-exceeded'][1])) return 'prefix-quota-exceeded';
   return codesByStatus.get(code) ?? 'unknown';
 }
 

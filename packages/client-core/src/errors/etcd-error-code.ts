@@ -31,6 +31,8 @@ export type ClientErrorCode =
   | 'unimplemented'
   /** The message exceeds a size limit of the client or the server. */
   | 'message-too-large'
+  /** The write would exceed a `--quota-prefix` of the member, and was not stored. The message names the prefix. */
+  | 'prefix-quota-exceeded'
   /** Every endpoint answered with a revision older than one already seen. */
   | 'stale-read'
   /** A transaction ran into too many conflicts. */

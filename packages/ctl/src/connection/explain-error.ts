@@ -16,7 +16,9 @@ const hints: Readonly<Record<string, string>> = {
     'The user has no role with this permission. `tree` shows the keys that they may read, and `role grant-permission` adds more.',
   compacted: 'Older revisions were compacted: omit --rev, or use the revision that `endpoint status -w json` shows.',
   'no-space':
-    'If `alarm list` shows NOSPACE, the database has reached its quota: compact, defrag, then `alarm disarm`. Otherwise the member is short of memory (metric quorate_memory_is_short): delete keys and compact, or raise its --memory-limit.',
+    'If `alarm list` shows NOSPACE, the database has reached its quota: `usage` shows what fills it and what helps, then `alarm disarm`. Otherwise the member is short of memory (metric quorate_memory_is_short): delete keys and compact, or raise its --memory-limit.',
+  'prefix-quota-exceeded':
+    '`usage PREFIX` shows what fills it. Deleted keys take their space until the next compaction.',
   'request-too-large': requestTooLarge,
   'lease-not-found': 'It has expired or was revoked. `lease list` shows the active leases.',
   'not-leader': 'Ask the leader: `endpoint status --cluster` shows which member that is.',

@@ -70,6 +70,7 @@ const routes = {
   'backup/range': backup.Range,
   'backup/diff': backup.Diff,
   'backup/recover': backup.Recover,
+  'usage/status': services['quoratepb.Usage'].Status,
   'build/status': services['quoratepb.Build'].Status,
 } as const;
 

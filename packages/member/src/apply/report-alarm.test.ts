@@ -20,7 +20,8 @@ async function clusterWithLog() {
 
 it('an alarm is logged once when it is raised, with the commands that resolve it, and once when it is disarmed', async () => {
   const { cluster, lines, request } = await clusterWithLog();
-  await cluster.leader.put('k', 'v');
+  for (let i = 0; i < 10; i++) await cluster.leader.put('jobs/\x1b', 'v'.repeat(50_000));
+  await cluster.finish(cluster.leader.member.state.flush());
   for (const action of [AlarmAction.Activate, AlarmAction.Activate, AlarmAction.Deactivate, AlarmAction.Deactivate]) {
     await request(action, AlarmType.Nospace, 1n);
   }
@@ -29,12 +30,23 @@ it('an alarm is logged once when it is raised, with the commands that resolve it
       message: 'alarm raised',
       alarm: 'NOSPACE',
       from: '1',
+      cause:
+        'Most space is taken by jobs/ (49 KiB live and 440 KiB of history). The key jobs/\\x1b alone has 440 KiB of history.',
       'what-to-do': expect.stringMatching(
-        /^run etcdctl compaction --physical 2; etcdctl defrag --cluster; etcdctl alarm disarm \(/,
+        /^run etcdctl compaction --physical 11; etcdctl defrag --cluster; etcdctl alarm disarm \(/,
       ),
     },
     { message: 'alarm disarmed', alarm: 'NOSPACE', from: '1' },
   ]);
+});
+
+it('a full database without history gets no advice to compact now', async () => {
+  const { cluster, lines, request } = await clusterWithLog();
+  for (let i = 0; i < 10; i++) await cluster.leader.put(`blobs/${i}`, 'v'.repeat(50_000));
+  await cluster.finish(cluster.leader.member.state.flush());
+  await request(AlarmAction.Activate, AlarmType.Nospace, 1n);
+  expect(lines[0]?.cause).toBe('Most space is taken by blobs/ (489 KiB live).');
+  expect(lines[0]?.['what-to-do']).toMatch(/^delete keys .* then run etcdctl compaction --physical REVISION;/);
 });
 
 it('the advice for a corrupt member is to replace it', async () => {

@@ -1,6 +1,7 @@
 import type { Logger } from '@quorate/ports';
 import { type AlarmMember, AlarmType, AlarmTypeTable, hexId } from '@quorate/protocol';
 import type { MemberState } from '../state/member-state.ts';
+import { reportNoSpace } from './report-no-space.ts';
 
 /**
  * Logs that an alarm was raised, together with the commands that resolve it, or that it was disarmed. The messages are
@@ -13,20 +14,13 @@ export function reportAlarm(
 ): void {
   const fields = { alarm: AlarmTypeTable.names.get(alarm) ?? alarm, from: hexId(memberId) };
   if (change === 'disarmed') logger.info('alarm disarmed', fields);
-  else logger.warn('alarm raised', { ...fields, 'what-to-do': adviceOf(memberId, alarm, state) });
+  else if (alarm === AlarmType.Nospace)
+    reportNoSpace(state, (more) => logger.warn('alarm raised', { ...fields, ...more }));
+  else logger.warn('alarm raised', { ...fields, 'what-to-do': adviceOf(memberId, state) });
 }
 
-function adviceOf(memberId: bigint, alarm: AlarmType, state: MemberState): string {
-  if (alarm === AlarmType.Nospace) return makeSpace(state.store);
+function adviceOf(memberId: bigint, state: MemberState): string {
   return memberId === 0n ? restoreAll : replaceMember(memberId, state);
-}
-
-function makeSpace({ revision, compactRevision }: MemberState['store']): string {
-  const commands = ['etcdctl defrag --cluster', 'etcdctl alarm disarm'];
-  // Compacting to the same revision twice is an error.
-  if (revision > compactRevision) commands.unshift(`etcdctl compaction --physical ${revision}`);
-  // Joined with semicolons, because defragmenting fails while a member is down, and the alarm can be disarmed anyway.
-  return `run ${commands.join('; ')} (if that frees too little, delete keys first, or raise --quota-backend-bytes on every member)`;
 }
 
 function replaceMember(memberId: bigint, { membership }: MemberState): string {

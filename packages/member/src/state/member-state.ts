@@ -121,6 +121,7 @@ export class MemberState {
       logger: options.logger,
       leases: lessor,
       valueCacheBytesMax: sharing.bytesMax(limits.valueCache),
+      meteredPrefixes: options.prefixQuotas?.map(({ prefix }) => prefix) ?? [],
       ...(compactionBatchMax ? { compactionBatchMax } : {}),
       ...(failpoints ? { failpoints } : {}),
       ...(compactionPauseMs ? { compactionPauseMs } : {}),

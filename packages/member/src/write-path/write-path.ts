@@ -7,6 +7,7 @@ import type { AppliedResults } from '../entry/applied-results.ts';
 import { type LoggedRequests, type RequestKind, wrapRequest } from '../entry/request-envelope.ts';
 import { MemberError } from '../member-error.ts';
 import { Acceptance, type AcceptanceOptions } from './acceptance.ts';
+import type { PrefixQuotas } from './prefix-quotas.ts';
 import { ProposalQueue } from './proposal-queue.ts';
 import type { RequestIds } from './request-ids.ts';
 import type { Write, WriteListener } from './write.ts';
@@ -14,6 +15,7 @@ import type { Write, WriteListener } from './write.ts';
 export interface WritePathOptions extends Omit<AcceptanceOptions, 'proposeAlarm'> {
   readonly clock: Clock;
   readonly ids: RequestIds;
+  readonly prefixQuotas?: Pick<PrefixQuotas, 'admit'>;
   /** The largest encoded request, in bytes. */
   readonly requestBytesMax: number;
   /** Called when a write has been queued and `flush` is needed. */
@@ -127,13 +129,16 @@ export class WritePath {
     request: LoggedRequests[K],
     raw: Uint8Array,
     caller: Caller,
-    listener: WriteListener<AppliedResults[K]>,
+    given: WriteListener<AppliedResults[K]>,
     term?: number,
   ): void {
-    const { ids, requestBytesMax } = this.#options;
+    const { ids, requestBytesMax, prefixQuotas } = this.#options;
+    let listener = given;
     let reads: number;
     try {
       if (this.#isStopped) throw new MemberError('stopped');
+      // First, so that a write beyond the quota of its prefix raises no alarm.
+      listener = prefixQuotas?.admit(kind, request, given) ?? given;
       reads = this.#acceptance.requireRoom(kind, request, raw.length);
     } catch (error) {
       listener.failed(error);

@@ -34,6 +34,8 @@ import type { TreeIndex } from '../tree-index/tree-index.ts';
 import { checkTxn, decideTxn, readTxn, runTxn } from '../txn/apply-txn.ts';
 import { fetchCompared, fetchFor } from '../txn/stored-records.ts';
 import { requireFewReads } from '../txn/txn-reads.ts';
+import { type CountedUsage, countUsage, type UsageQuery } from '../usage/count-usage.ts';
+import { PrefixMeters } from '../usage/prefix-meters.ts';
 import { applyDeleteRange, applyPut, requireKeyToKeep, requireLease } from '../write/apply-write.ts';
 import { requireMemoryToDelete } from '../write/deletion-memory.ts';
 import { interruption } from '../write/interruption.ts';
@@ -80,7 +82,9 @@ export class Store {
     const { backend, clock, sharing = new Sharing({ clock }) } = options;
     const pace = sharing.turns.pace();
     const keys = restored ?? (await RestoredKeys.scan(backend, clock, pace));
-    return new Store(options, sharing, keys, await keys.buildIndex(clock, pace));
+    const index = await keys.buildIndex(clock, pace);
+    if (options.meteredPrefixes?.length) await pace.run(PrefixMeters.attach(index, options.meteredPrefixes));
+    return new Store(options, sharing, keys, index);
   }
 
   get backend(): Backend {
@@ -311,6 +315,31 @@ export class Store {
     return { done };
   }
 
+  /** Adds up what keys take in the database at the current revision, in slices. The time is charged to `account`. */
+  usage(
+    query: UsageQuery = {},
+    isAbandoned: () => boolean = neverAbandoned,
+    account?: Account,
+  ): CountedUsage | Promise<CountedUsage> {
+    const count = () => this.#countUsage(query);
+    return this.sharing.reads.run(count, account, () => this.#requireWanted(isAbandoned));
+  }
+
+  *#countUsage(query: UsageQuery): Slices<CountedUsage> {
+    const { index, pins, revision, compactRevision } = this.#state;
+    const release = pins.pin(Math.max(Math.min(query.growthSince ?? revision, revision), compactRevision));
+    try {
+      return yield* countUsage(index, revision, query);
+    } finally {
+      release();
+    }
+  }
+
+  /** What the keys with each of the `meteredPrefixes` take in the database, with their history. */
+  get meteredBytes(): readonly number[] {
+    return this.#state.index.meters?.bytes ?? [];
+  }
+
   /** Hash of all keys at a revision (0: the current one), in slices. Rejects with `compacted`, `future-revision`. */
   async hashKv(revision: number): Promise<HashKvResult> {
     const known = this.#compactor.hashes.of(revision);
@@ -345,6 +374,8 @@ export class Store {
     const pace = this.sharing.turns.pace();
     const keys = restored ?? (await RestoredKeys.scan(backend, this.#clock, pace));
     const index = await keys.buildIndex(this.#clock, pace);
+    const { meteredPrefixes } = this.#options;
+    if (meteredPrefixes?.length) await pace.run(PrefixMeters.attach(index, meteredPrefixes));
     const [oldState, oldCompactor] = [this.#state, this.#compactor];
     const options = { ...this.#options, backend };
     [this.#state, this.#compactor] = loadState(options, this.sharing.turns, this.#counters, keys, index);

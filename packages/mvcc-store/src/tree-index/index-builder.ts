@@ -70,7 +70,6 @@ export class IndexBuilder {
     this.#keys.seekKeyOf(later);
     this.#hints.delete(later);
     this.#keys.appendHistory(entry, later);
-    this.#keys.setValue(entry, 0, this.#keys.valueBytes(later));
     this.#keys.free(later);
   }
 }

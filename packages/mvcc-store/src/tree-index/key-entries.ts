@@ -18,16 +18,19 @@ const olderWord = 11;
 const keyBytesWord = 12;
 const keyWord = 13;
 
+/** Numbers for each older revision: main revision, packed sub revision, size of the encoded version. */
+const olderNumbers = 3;
+
 /** Up to this many numbers, a list of older revisions grows exactly, or the engine would reserve room for 16 more. */
-const exactGrowthMax = 8;
+const exactGrowthMax = 4 * olderNumbers;
 
 /** Initial size of the buffer for the sought key. */
 const soughtBytesMin = 256;
 
 /**
  * The index's data on each key: the revisions that wrote it. An entry is identified by a number. It holds the latest
- * revision. Older ones, which most keys do not have, are in a separate list of pairs: main revision, packed sub
- * revision. A tombstone ends a key's life (etcd's "generation"). Only the mark in the database's key makes a record a
+ * revision. Older ones, which most keys do not have, are in a separate list, each with the size of its
+ * record. A tombstone ends a key's life (etcd's "generation"). Only the mark in the database's key makes a record a
  * tombstone: a restore with an increased revision leaves an empty record, whose version is 0, that is none.
  *
  * To compare keys, set the sought key first ({@link seek}). Comparisons take four bytes at a time.
@@ -130,6 +133,15 @@ export class KeyEntries {
     const at = (entry & 0xfff) * 4;
     const start = (at + keyWord) * 4;
     return bytes.slice(start, start + (words[at + keyBytesWord] as number));
+  }
+
+  /** The memory that holds the key, from {@link keyStart} on. It is valid until the entry is freed. */
+  keyMemory(entry: number): Uint8Array {
+    return (this.#chunks[entry >>> 12] as Chunk).bytes;
+  }
+
+  keyStart(entry: number): number {
+    return ((entry & 0xfff) * 4 + keyWord) * 4;
   }
 
   keyBytes(entry: number): number {
@@ -247,7 +259,9 @@ export class KeyEntries {
     const double = (entry & 0xfff) * 2;
     const word = double * 2;
     const previous = words[word + packedWord] as number;
-    words[word + olderWord] = this.#addOlder(words[word + olderWord] as number, doubles[double] as number, previous);
+    const bytes = words[word + valueBytesWord] as number;
+    const older = words[word + olderWord] as number;
+    words[word + olderWord] = this.#addOlder(older, doubles[double] as number, previous, bytes);
     doubles[double] = main;
     doubles[double + createdDouble] = created;
     doubles[double + versionDouble] = version;
@@ -264,38 +278,44 @@ export class KeyEntries {
       const sub = this.subAt(later, position);
       if (this.isTombstoneAt(later, position)) this.delete(entry, main, sub);
       else this.write(entry, main, sub, this.created(later), this.version(later));
+      this.setValue(entry, 0, this.valueBytesAt(later, position));
     }
   }
 
   /** Number of revisions. */
   count(entry: number): number {
-    return this.#olderOf(entry).length / 2 + 1;
+    return this.#olderOf(entry).length / olderNumbers + 1;
   }
 
   /** Position of the newest revision whose main part is at most `revision`; -1 if all are later. */
   positionAt(entry: number, revision: number): number {
     const older = this.#olderOf(entry);
-    if (this.main(entry) <= revision) return older.length / 2;
+    if (this.main(entry) <= revision) return older.length / olderNumbers;
     let low = 0;
-    let high = older.length / 2;
+    let high = older.length / olderNumbers;
     while (low < high) {
       const middle = (low + high) >>> 1;
-      if ((older[middle * 2] as number) <= revision) low = middle + 1;
+      if ((older[middle * olderNumbers] as number) <= revision) low = middle + 1;
       else high = middle;
     }
     return low - 1;
   }
 
   mainAt(entry: number, position: number): number {
-    return this.#olderOf(entry)[position * 2] ?? this.main(entry);
+    return this.#olderOf(entry)[position * olderNumbers] ?? this.main(entry);
   }
 
   subAt(entry: number, position: number): number {
-    return (this.#olderOf(entry)[position * 2 + 1] ?? this.#word(entry, packedWord)) >>> 1;
+    return (this.#olderOf(entry)[position * olderNumbers + 1] ?? this.#word(entry, packedWord)) >>> 1;
   }
 
   isTombstoneAt(entry: number, position: number): boolean {
-    return ((this.#olderOf(entry)[position * 2 + 1] ?? this.#word(entry, packedWord)) & 1) === 1;
+    return ((this.#olderOf(entry)[position * olderNumbers + 1] ?? this.#word(entry, packedWord)) & 1) === 1;
+  }
+
+  /** Size of a version, encoded; without meaning for a tombstone. */
+  valueBytesAt(entry: number, position: number): number {
+    return this.#olderOf(entry)[position * olderNumbers + 2] ?? this.valueBytes(entry);
   }
 
   /** Whether the key exists at a revision. */
@@ -324,7 +344,7 @@ export class KeyEntries {
     if (from >= this.count(entry)) return false;
     if (from > 0) {
       const older = this.#word(entry, olderWord);
-      const rest = (this.#older[older] as number[]).slice(from * 2);
+      const rest = (this.#older[older] as number[]).slice(from * olderNumbers);
       if (rest.length > 0) {
         this.#older[older] = rest;
       } else {
@@ -429,15 +449,15 @@ export class KeyEntries {
   }
 
   /** Adds a revision to the list with this number, or to a new list if it is 0. Returns the list's number. */
-  #addOlder(number: number, main: number, packed: number): number {
+  #addOlder(number: number, main: number, packed: number, bytes: number): number {
     if (number === 0) {
       const added = this.#freeOlder.pop() ?? this.#older.length;
-      this.#older[added] = [main, packed];
+      this.#older[added] = [main, packed, bytes];
       return added;
     }
     const older = this.#older[number] as number[];
-    if (older.length < exactGrowthMax) this.#older[number] = [...older, main, packed];
-    else older.push(main, packed);
+    if (older.length < exactGrowthMax) this.#older[number] = [...older, main, packed, bytes];
+    else older.push(main, packed, bytes);
     return number;
   }
 

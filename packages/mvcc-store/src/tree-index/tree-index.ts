@@ -1,5 +1,6 @@
 import { assert } from '@quorate/ports';
 import { keyAfter } from '@quorate/protocol/internal';
+import type { PrefixMeters } from '../usage/prefix-meters.ts';
 import type { KeptRevisions } from './kept-revisions.ts';
 import { KeyEntries } from './key-entries.ts';
 import { KeyHints } from './key-hints.ts';
@@ -24,6 +25,8 @@ export interface KeyCount {
 export class TreeIndex {
   /** The entries' data. Only the index writes to it, except for the address of the value. */
   readonly entries: KeyEntries;
+  /** Keeps count of the sizes of some prefixes, if any are wanted. Whoever writes a version tells it. */
+  meters: PrefixMeters | undefined = undefined;
   readonly #tree: OrderedTree;
   readonly #hints: KeyHints;
 
@@ -112,10 +115,11 @@ export class TreeIndex {
    * there is at the beginning. The generator returns whether there were any.
    */
   *compact(revision: number, kept?: KeptRevisions): Generator<void, boolean> {
-    const { entries } = this;
+    const { entries, meters } = this;
     let keptAny = false;
     for (const slice of this.#slices()) {
       for (const entry of slice) {
+        meters?.subtract(entry);
         const hasVersions = entries.compact(entry, revision);
         if (hasVersions && entries.mainAt(entry, 0) <= revision) {
           keptAny = true;
@@ -124,6 +128,7 @@ export class TreeIndex {
         // A deletion at this very revision stays in the database for watchers, but no read needs it. A member that is
         // short of memory takes no writes, so there might never be a later revision to compact to.
         if (!hasVersions || (entries.isDeleted(entry) && entries.main(entry) <= revision)) this.#remove(entry);
+        else meters?.add(entry);
       }
       yield;
     }

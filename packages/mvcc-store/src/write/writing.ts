@@ -117,6 +117,7 @@ export class Writing {
       index.write(entry, main, sub, created, version);
     }
     entries.setValue(written, isCached ? values.allocatedAt : 0, kv.length);
+    index.meters?.addLatest(written);
     this.changes.push(new Put(bytes, kv, before));
     // Most stores have few leases or none, and a deleted key has no lease.
     if (lease !== 0n || (isAlive && this.#leases.hasKeys)) this.#moveToLease(keyText(bytes), lease);
@@ -139,6 +140,7 @@ export class Writing {
     backend.put('key', tombstoneKey(main, sub), encodeTombstone(bytes));
     this.#state.values.release(index.entries.valueAt(entry));
     index.delete(entry, main, sub);
+    index.meters?.addLatest(entry);
     this.changes.push(new Deletion(index.entries, entry, before));
     const lease = this.#leases.leaseOf(key);
     if (lease !== 0n) this.#leases.detach(lease, key);

@@ -109,6 +109,8 @@ export const serverErrors = {
     ResourceExhausted,
     'etcdserver: the deletion needs more memory than the member has for it; delete fewer keys at a time',
   ],
+  // Not ResourceExhausted, which proxies and the JSON gateway's clients take for a reason to try again.
+  'prefix-quota-exceeded': [FailedPrecondition, 'etcdserver: prefix quota exceeded'],
   // Go's error for an expired deadline.
   'context-deadline-exceeded': [DeadlineExceeded, 'context deadline exceeded'],
   'no-password-user': [Unknown, 'auth: authentication failed, password was given for no password user'],

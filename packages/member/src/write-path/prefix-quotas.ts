@@ -1,0 +1,148 @@
+import type { Store } from '@quorate/mvcc-store';
+import { recordOverheadBytes } from '@quorate/mvcc-store/internal';
+import type { Logger } from '@quorate/ports';
+import { keyText } from '@quorate/ports/internal';
+import type { PrefixQuotaUsage, PutRequest, RequestOp, TxnRequest } from '@quorate/protocol';
+import { startsWith } from '@quorate/protocol/internal';
+import type { RequestKind } from '../entry/request-envelope.ts';
+import { MemberError } from '../member-error.ts';
+import type { WriteListener } from './write.ts';
+
+/** From this share of a quota on, the member warns. */
+const warningShare = 0.8;
+
+/** What a version adds to key and value at most: tags, lengths, revisions and lease, and its place in a page. */
+const versionOverheadBytes = recordOverheadBytes + 50;
+
+/** A limit for the keys with a prefix, with their history. */
+export interface PrefixQuota {
+  readonly prefix: Uint8Array;
+  readonly limitBytes: number;
+}
+
+interface Account extends PrefixQuota {
+  /** What the writes that are on their way through the log may add. */
+  reservedBytes: number;
+  refusals: number;
+  /** What the log has said since the prefix was last below the warning share. */
+  isWarned: boolean;
+  isRefusalLogged: boolean;
+}
+
+/**
+ * Enforces `--quota-prefix`. Only the member that receives a write checks it, so members may have different quotas and
+ * still apply the same log.
+ */
+export class PrefixQuotas {
+  readonly #accounts: readonly Account[];
+  readonly #store: Pick<Store, 'meteredBytes'>;
+  readonly #logger: Logger;
+
+  /** The store meters the prefixes of `quotas`, in the same order. */
+  constructor(quotas: readonly PrefixQuota[], store: Pick<Store, 'meteredBytes'>, logger: Logger) {
+    const unused = { reservedBytes: 0, refusals: 0, isWarned: false, isRefusalLogged: false };
+    this.#accounts = quotas.map((quota) => ({ ...quota, ...unused }));
+    this.#store = store;
+    this.#logger = logger;
+  }
+
+  /** How full each prefix is, and how many writes it has refused. */
+  list(): (PrefixQuotaUsage & { readonly refusals: number })[] {
+    return this.#accounts.map(({ prefix, limitBytes, refusals }, at) => {
+      return { prefix, limitBytes, refusals, usedBytes: this.#usedBytes(at) };
+    });
+  }
+
+  /**
+   * Reserves room for a write. Returns the listener to use in place of the given one, which gives the room back.
+   *
+   * @throws MemberError `prefix-quota-exceeded`
+   */
+  admit<Result>(kind: RequestKind, request: unknown, listener: WriteListener<Result>): WriteListener<Result> {
+    if (this.#accounts.length === 0 || (kind !== 'put' && kind !== 'txn')) return listener;
+    let costs: number[] | undefined;
+    for (let at = 0; at < this.#accounts.length; at++) {
+      const { prefix, limitBytes, reservedBytes } = this.#accounts[at] as Account;
+      const cost = kind === 'put' ? putCost(prefix, request as PutRequest) : txnCost(prefix, request as TxnRequest);
+      if (cost === 0) continue;
+      if (this.#usedBytes(at) + reservedBytes + cost > limitBytes) throw this.#refuse(at);
+      costs ??= this.#accounts.map(() => 0);
+      costs[at] = cost;
+    }
+    return costs === undefined ? listener : this.#reserve(costs, listener);
+  }
+
+  /** Logs each prefix that has passed the warning share, once until it is below that again. */
+  warn(): void {
+    for (let at = 0; at < this.#accounts.length; at++) {
+      const account = this.#accounts[at] as Account;
+      const isHigh = this.#usedBytes(at) >= account.limitBytes * warningShare;
+      if (isHigh && !account.isWarned) this.#log('a prefix is near its quota', at);
+      if (!isHigh && account.isWarned) account.isRefusalLogged = false;
+      account.isWarned = isHigh;
+    }
+  }
+
+  #reserve<Result>(costs: readonly number[], listener: WriteListener<Result>): WriteListener<Result> {
+    this.#addReserved(costs, 1);
+    return {
+      applied: (result) => {
+        this.#addReserved(costs, -1);
+        this.warn();
+        listener.applied(result);
+      },
+      failed: (error) => {
+        this.#addReserved(costs, -1);
+        listener.failed(error);
+      },
+    };
+  }
+
+  #addReserved(costs: readonly number[], sign: 1 | -1): void {
+    for (let at = 0; at < costs.length; at++) {
+      (this.#accounts[at] as Account).reservedBytes += sign * (costs[at] as number);
+    }
+  }
+
+  #refuse(at: number): MemberError {
+    const account = this.#accounts[at] as Account;
+    account.refusals++;
+    if (!account.isRefusalLogged) this.#log('refused a write beyond the quota of a prefix', at);
+    account.isRefusalLogged = true;
+    const detail = `${keyText(account.prefix)} may take ${account.limitBytes} bytes with its history (--quota-prefix)`;
+    return new MemberError('prefix-quota-exceeded', { detail });
+  }
+
+  #log(message: string, at: number): void {
+    const { prefix, limitBytes } = this.#accounts[at] as Account;
+    this.#logger.warn(message, {
+      prefix: keyText(prefix),
+      'used-bytes': this.#usedBytes(at),
+      'quota-bytes': limitBytes,
+      'what-to-do':
+        'quoratectl usage PREFIX shows what fills it; compact, delete keys and then compact, or raise --quota-prefix',
+    });
+  }
+
+  #usedBytes(at: number): number {
+    return this.#store.meteredBytes[at] ?? 0;
+  }
+}
+
+function putCost(prefix: Uint8Array, { key, value }: PutRequest): number {
+  return startsWith(key, 0, key.length, prefix) ? versionOverheadBytes + key.length + value.length : 0;
+}
+
+/** Which branch runs is not known before the txn is applied, so the larger one counts. */
+function txnCost(prefix: Uint8Array, { success, failure }: TxnRequest): number {
+  return Math.max(branchCost(prefix, success), branchCost(prefix, failure));
+}
+
+function branchCost(prefix: Uint8Array, operations: readonly RequestOp[]): number {
+  let cost = 0;
+  for (const { request } of operations) {
+    if (request?.case === 'requestPut') cost += putCost(prefix, request.value);
+    else if (request?.case === 'requestTxn') cost += txnCost(prefix, request.value);
+  }
+  return cost;
+}

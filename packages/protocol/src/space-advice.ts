@@ -1,0 +1,71 @@
+import type { KeyUsage, UsageResponse } from './gen/usage.ts';
+
+/** A step that frees less than this share of the database is not worth advising. */
+const shareWorthwhile = 0.1;
+
+/** Above this share of the database, the keys that exist are a cause of their own. */
+const liveShareMax = 0.5;
+
+const prefixesNamed = 3;
+
+type Sizes = Pick<KeyUsage, 'name' | 'liveBytes' | 'historyBytes'>;
+
+/** The part of a response of `quoratepb.Usage` that the advice depends on. It must be about all keys. */
+export interface SpaceUsage extends Pick<UsageResponse, 'dbSize' | 'dbSizeInUse'> {
+  readonly total: (Sizes & { readonly prefixes: readonly Sizes[] }) | undefined;
+  readonly rewrittenKeys: readonly Sizes[];
+}
+
+/** What fills a database, and what helps. */
+export interface SpaceAdvice {
+  /** Names the largest prefixes, and a key whose history stands out. */
+  readonly cause: string;
+  /** Says what each step frees. */
+  readonly advice: string;
+  /** In the order in which they help. Deleting keys frees nothing until it is followed by the other two. */
+  readonly steps: readonly ('compact' | 'defragment' | 'delete')[];
+}
+
+/** Explains a full database in sentences. `show` turns keys and sizes into text. */
+export function spaceAdvice(
+  usage: SpaceUsage,
+  show: { readonly key: (key: Uint8Array) => string; readonly bytes: (bytes: number) => string },
+): SpaceAdvice {
+  const { liveBytes = 0, historyBytes = 0, prefixes = [] } = usage.total ?? {};
+  const storedBytes = liveBytes + historyBytes;
+  const freeBytes = usage.dbSize - usage.dbSizeInUse;
+  // Pages are never quite full, so the keys stand for all pages in use.
+  const shareOf = (bytes: number) => (bytes / storedBytes) * (usage.dbSizeInUse / usage.dbSize) || 0;
+
+  const describe = ({ name, liveBytes, historyBytes }: Sizes) => {
+    const history = historyBytes > 0 ? ` and ${show.bytes(historyBytes)} of history` : '';
+    return `${name.length > 0 ? show.key(name) : 'keys without a prefix'} (${show.bytes(liveBytes)} live${history})`;
+  };
+  const named = prefixes.length > 0 || usage.total === undefined ? prefixes.slice(0, prefixesNamed) : [usage.total];
+  const causes = storedBytes > 0 ? [`Most space is taken by ${named.map(describe).join(', ')}.`] : [];
+  const [rewritten] = usage.rewrittenKeys;
+  if (rewritten !== undefined && shareOf(rewritten.historyBytes) >= shareWorthwhile) {
+    causes.push(`The key ${show.key(rewritten.name)} alone has ${show.bytes(rewritten.historyBytes)} of history.`);
+  }
+
+  const steps: SpaceAdvice['steps'][number][] = [];
+  const advice: string[] = [];
+  if (shareOf(historyBytes) >= shareWorthwhile) {
+    steps.push('compact', 'defragment');
+    const shrinks = show.bytes(freeBytes + historyBytes);
+    advice.push(
+      `A compaction frees ${show.bytes(historyBytes)}, and a defragmentation after it returns ${shrinks} to the disk.`,
+    );
+  } else if (freeBytes >= usage.dbSize * shareWorthwhile) {
+    steps.push('defragment');
+    advice.push(`A defragmentation frees ${show.bytes(freeBytes)}. There is little history to compact.`);
+  } else {
+    advice.push('A compaction or a defragmentation frees little.');
+  }
+  if (steps.length === 0 || shareOf(liveBytes) > liveShareMax) {
+    const lead = steps.length === 0 ? 'Delete' : 'For more room, delete';
+    steps.push('delete');
+    advice.push(`${lead} keys and then compact, or raise --quota-backend-bytes on every member.`);
+  }
+  return { cause: causes.join(' '), advice: advice.join(' '), steps };
+}
