@@ -8,7 +8,7 @@ export { streaming, unary } from './rpc/define-method.ts';
 export { HealthService } from './rpc/health-service.ts';
 export type { UnaryInterceptor } from './rpc/interceptors.ts';
 export type { Answer, AnyMethod, MessageDecoder, StreamingMethod, StreamReceiver, UnaryMethod } from './rpc/method.ts';
-export type { CallOutcome, GrpcServerOptions, SlowCall } from './rpc/server-options.ts';
+export type { CallObserver, CallOutcome, GrpcServerOptions, SlowCall } from './rpc/server-options.ts';
 export { isRpcError, RpcError } from './status/rpc-error.ts';
 export { StatusCode, statusCodeNames } from './status/status-code.ts';
 export { GrpcServer, type ServerMetrics } from './transport/grpc-server.ts';

@@ -1,5 +1,14 @@
 export { finishedCompactionKey, readCompactMarks, scheduledCompactionKey } from './compaction-marks.ts';
 export { exponentialBackoffMs } from './exponential-backoff.ts';
+export type {
+  ActivityCaller,
+  ActivityClient,
+  ActivityLag,
+  ActivityLoad,
+  ActivityPrefix,
+  ActivitySlowRequest,
+  ActivityStatusResponse,
+} from './gen/activity.ts';
 export { keyAfter } from './key-after.ts';
 export { prefixLength, startsWith } from './prefix-length.ts';
 export { type SpaceAdvice, type SpaceUsage, spaceAdvice } from './space-advice.ts';

@@ -17,6 +17,8 @@ export class Account {
   dropped: { readonly bytes: number; readonly bytesMax: number } | undefined = undefined;
   /** Whether bytes wait for the client, and it read none of them between the last two checks. */
   isStalled = false;
+  /** Told about all time that the client uses, for statistics. */
+  meter: { addTime(ms: number): void } | undefined = undefined;
   #usedMs = 0;
   #sinceMs = 0;
 
@@ -41,5 +43,6 @@ export class Account {
       this.#usedMs = 0;
     }
     this.#usedMs += ms;
+    this.meter?.addTime(ms);
   }
 }

@@ -27,7 +27,7 @@ export function auditedBackend(backend: EtcdBackend, identify: Identify, log: Au
       compact: (request, raw, call) => auditor.follow(call, request, () => kv.compact(request, raw, call)),
     },
     watch: {
-      open: (sink) => watch.open(sink),
+      open: (sink, call) => watch.open(sink, call),
       permit: (range, call) => auditor.follow(call, range, () => watch.permit?.(range, call)),
     },
     lease: {

@@ -123,8 +123,8 @@ function tracedLeases(lease: LeaseBackend, step: TracedStep): LeaseBackend {
 function tracedWatches(watch: WatchBackend, calls: TracedCalls, clock: Clock): WatchBackend {
   return {
     permit: (range, call) => watch.permit?.(range, call),
-    open: (sink) => {
-      const source = watch.open(sink);
+    open: (sink, call) => {
+      const source = watch.open(sink, call);
       const { opening: traced } = calls;
       if (traced === undefined) return source;
       const spans = new Map<bigint, TraceSpan>();

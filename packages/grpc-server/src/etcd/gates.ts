@@ -15,6 +15,7 @@ const servedByLearners: ReadonlySet<string> = new Set([
   services['etcdserverpb.Maintenance'].Defragment.path,
   services['etcdserverpb.KV'].Range.path,
   services['quoratepb.Usage'].Status.path,
+  services['quoratepb.Activity'].Status.path,
   services['quoratepb.Build'].Status.path,
 ]);
 

@@ -66,6 +66,7 @@ const routes = {
   'election/leader': election.Leader,
   'election/resign': election.Resign,
   'election/observe': election.Observe,
+  'activity/status': services['quoratepb.Activity'].Status,
   'backup/status': backup.Status,
   'backup/range': backup.Range,
   'backup/diff': backup.Diff,

@@ -24,7 +24,7 @@ export abstract class ServerCall implements StreamCall, Expiring {
   #metadata: Metadata | undefined = undefined;
   #endListeners: (() => void)[] | undefined = undefined;
   #startedMs = 0;
-  /** The request of a unary call, once decoded. */
+  /** The request of a call that takes exactly one, once decoded. */
   decodedRequest: unknown = undefined;
   /** The handler of a unary call has started and not answered yet. It may outlive the call. */
   isHandling = false;
@@ -113,14 +113,16 @@ export abstract class ServerCall implements StreamCall, Expiring {
 
   write(message: EncodedMessage): boolean {
     if (this.#ended) return true;
-    this.#countSent(message);
+    const bytes = this.#countSent(message);
+    this.core.observer?.count(this, this.decodedRequest, 0, 0, bytes);
     return this.deliver(message);
   }
 
-  #countSent(message: EncodedMessage): void {
+  #countSent(message: EncodedMessage): number {
     const bytes = messageBytes(message);
     this.#responseBytes += bytes;
     this.core.metrics.sent(this.registered.slot, bytes);
+    return bytes;
   }
 
   /** Sends the single answer of a unary call and ends the call. */
@@ -200,6 +202,9 @@ export abstract class ServerCall implements StreamCall, Expiring {
     this.#deadlineSlot?.delete(this);
     const { core, registered } = this;
     core.metrics.handled(registered.slot, error?.code ?? StatusCode.OK);
+    if (registered.name.kind === 'unary') {
+      core.observer?.count(this, this.decodedRequest, 1, this.#requestBytes, this.#responseBytes);
+    }
     if (core.isTimed) this.#reportDuration(error, response);
     if (this.#endListeners !== undefined) for (const listener of this.#endListeners) listener();
   }

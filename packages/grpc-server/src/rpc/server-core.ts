@@ -18,6 +18,7 @@ export class ServerCore {
   readonly receiveBytesMax: number;
   readonly mapError: (error: unknown) => RpcError;
   readonly slowCalls: GrpcServerOptions['slowCalls'];
+  readonly observer: GrpcServerOptions['observer'];
   readonly onHandled: GrpcServerOptions['onHandled'];
   /** Whether calls measure their duration. */
   readonly isTimed: boolean;
@@ -31,6 +32,7 @@ export class ServerCore {
     this.mapError = options.mapError ?? toRpcError;
     this.metrics = new CallMetrics(options.timesCalls);
     this.slowCalls = options.slowCalls;
+    this.observer = options.observer;
     this.onHandled = options.onHandled;
     this.isTimed = options.timesCalls === true || options.slowCalls !== undefined || options.onHandled !== undefined;
     for (const method of options.methods) this.#register(withInterceptors(method, options.interceptors ?? []));

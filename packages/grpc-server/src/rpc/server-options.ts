@@ -33,6 +33,8 @@ export interface GrpcServerOptions {
    * read the clock.
    */
   readonly slowCalls?: { readonly limitMs: number; readonly report: (call: SlowCall) => void };
+  /** Told about the traffic of every call, for statistics. */
+  readonly observer?: CallObserver | undefined;
   /** Records a histogram of call durations for each method. */
   readonly timesCalls?: boolean;
   /**
@@ -44,6 +46,14 @@ export interface GrpcServerOptions {
   readonly interceptors?: readonly UnaryInterceptor[];
   /** @deprecated Use `slowCalls`, `timesCalls` or `GrpcServer.metrics`. Called with the outcome of every call. */
   readonly onHandled?: (outcome: CallOutcome) => void;
+}
+
+/**
+ * Called once when a unary call ends, and for every message of a stream. `request` is the decoded request, if the
+ * method takes exactly one.
+ */
+export interface CallObserver {
+  count(call: Call, request: unknown, requests: number, receivedBytes: number, sentBytes: number): void;
 }
 
 /** How a call ended. */

@@ -32,7 +32,10 @@ export class StreamPump {
         const raw = this.#source.next();
         if (raw === undefined) break;
         call.countReceived(raw.length);
-        const done = this.#receiver.message(decodeRequest(call.registered.definition.request, raw), raw);
+        const request = decodeRequest(call.registered.definition.request, raw);
+        if (call.method.kind === 'server_stream') call.decodedRequest = request;
+        call.core.observer?.count(call, call.decodedRequest, 1, raw.length, 0);
+        const done = this.#receiver.message(request, raw);
         if (done instanceof Promise) this.#waitFor(done);
       }
       if (this.#source.finished && !this.#busy && !this.#closed && !call.ended) {

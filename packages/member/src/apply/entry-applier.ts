@@ -149,6 +149,8 @@ export class EntryApplier {
       });
     }
     if (own) {
+      // Not charged: the scheduler has no say in when an entry is applied.
+      own.listener?.account?.meter?.addTime(tookMs);
       if (error) writes.failed(own, error);
       else writes.applied(own, result);
     }

@@ -1,9 +1,12 @@
 import type { Caller } from '@quorate/auth';
 import type { ConfChange } from '@quorate/protocol';
+import type { Account } from '@quorate/sharing';
 import type { LoggedRequests, RequestKind } from '../entry/request-envelope.ts';
 
 /** Receives the outcome of a write: one of the two methods is called, once. */
 export interface WriteListener<Result> {
+  /** The client for which it is written. Its meter gets the time that applying takes. */
+  readonly account?: Account | undefined;
   applied(result: Result): void;
   failed(error: unknown): void;
 }

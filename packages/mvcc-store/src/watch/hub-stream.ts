@@ -8,6 +8,8 @@ export interface StreamOwner {
   remove(watcher: Watcher): void;
   /** The revision up to which a watcher has received everything. */
   heardRevision(watcher: Watcher): number;
+  /** The store's current revision. */
+  revision(): number;
   catchUp(watcher: Watcher): void;
   closed(stream: HubStream): void;
 }
@@ -51,6 +53,18 @@ export class HubStream implements WatchSource, WatcherStream {
       revision = Math.min(revision ?? progress, progress);
     }
     return revision;
+  }
+
+  lag(): { watchers: number; key: string; revisions: number } {
+    let slowest: Watcher | undefined;
+    let revisions = 0;
+    for (const watcher of this.#watchers.values()) {
+      const behind = watcher.state === 'synced' ? 0 : this.#owner.revision() + 1 - watcher.nextRevision;
+      if (slowest !== undefined && behind <= revisions) continue;
+      slowest = watcher;
+      revisions = Math.max(0, behind);
+    }
+    return { watchers: this.#watchers.size, key: slowest?.start ?? '', revisions };
   }
 
   resume(): void {

@@ -75,6 +75,7 @@ export class WatchHub {
       add: (stream, options) => this.#add(stream, options),
       remove: (watcher) => this.#remove(watcher),
       heardRevision: (watcher) => this.#heardRevision(watcher),
+      revision: () => store.revision,
       catchUp: (watcher) => this.#catchUp(watcher),
       closed: (stream) => this.#streams.delete(stream),
     };

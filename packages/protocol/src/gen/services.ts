@@ -1,5 +1,6 @@
 // Written by tools/protogen from the services of proto/; change that and run it again.
 import type { MethodDescriptor } from '../codec.ts';
+import { ActivityStatusRequest, ActivityStatusResponse } from './activity.ts';
 import { BackupDiffRequest, BackupDiffResponse, BackupRangeRequest, BackupRangeResponse, BackupRecoverRequest, BackupRecoverResponse, BackupStatusRequest, BackupStatusResponse } from './backup.ts';
 import { BuildStatusRequest, BuildStatusResponse } from './build.ts';
 import { HealthCheckRequest, HealthCheckResponse, HealthListRequest, HealthListResponse } from './health.ts';
@@ -14,6 +15,17 @@ function method<Request, Response>(descriptor: MethodDescriptor<Request, Respons
 
 /** Every rpc, by service and method. */
 export const services = {
+  'quoratepb.Activity': {
+    Status: method({
+      path: '/quoratepb.Activity/Status',
+      service: 'quoratepb.Activity',
+      name: 'Status',
+      request: ActivityStatusRequest,
+      response: ActivityStatusResponse,
+      clientStreaming: false,
+      serverStreaming: false,
+    }),
+  },
   'quoratepb.Backup': {
     Status: method({
       path: '/quoratepb.Backup/Status',

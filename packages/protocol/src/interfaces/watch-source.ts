@@ -25,6 +25,8 @@ export interface WatchSource {
    * source that must first ask elsewhere also returns `undefined`, and later calls `progressed` on the sink.
    */
   progressRevision(watchId?: bigint): number | undefined;
+  /** For statistics: the number of watchers, the key of the slowest in Latin-1, and how far that one is behind. */
+  lag?(): { readonly watchers: number; readonly key: string; readonly revisions: number };
   /** The sink can take events again, after one of its methods returned false. */
   resume(): void;
   close(): void;

@@ -32,6 +32,7 @@ import {
   ResponseHeader,
   type TxnRequest,
 } from '@quorate/protocol';
+import type { Account } from '@quorate/sharing';
 import type { CallIdentity } from './call-identity.ts';
 import { ReadTimes } from './read-times.ts';
 
@@ -76,16 +77,16 @@ export class MemberKvBackend implements KvBackend {
   }
 
   put(request: PutRequest, raw: Uint8Array, call: Call, responder: Responder): void {
-    this.#write('put', request, raw, call, new WriteAnswer(this.#member, responder, encodePutResponse));
+    this.#write('put', request, raw, call, new WriteAnswer(this.#member, call, responder, encodePutResponse));
   }
 
   deleteRange(request: DeleteRangeRequest, raw: Uint8Array, call: Call, responder: Responder): void {
-    this.#write('deleteRange', request, raw, call, new WriteAnswer(this.#member, responder, deleteRangeAnswer));
+    this.#write('deleteRange', request, raw, call, new WriteAnswer(this.#member, call, responder, deleteRangeAnswer));
   }
 
   txn(request: TxnRequest, raw: Uint8Array, call: Call, responder: Responder): void {
     if (!isReadOnly(request)) {
-      this.#write('txn', request, raw, call, new WriteAnswer(this.#member, responder, txnAnswer));
+      this.#write('txn', request, raw, call, new WriteAnswer(this.#member, call, responder, txnAnswer));
       return;
     }
     const startedMs = this.#times.start();
@@ -239,11 +240,18 @@ export class MemberKvBackend implements KvBackend {
 
 /** Passes the result of a write to its client. */
 class WriteAnswer<Result> implements WriteListener<Result> {
+  readonly account: Account | undefined;
   readonly #member: Member;
   readonly #responder: Responder;
   readonly #encode: (header: AnswerHeader, result: Result) => EncodedMessage;
 
-  constructor(member: Member, responder: Responder, encode: (header: AnswerHeader, result: Result) => EncodedMessage) {
+  constructor(
+    member: Member,
+    call: Call,
+    responder: Responder,
+    encode: (header: AnswerHeader, result: Result) => EncodedMessage,
+  ) {
+    this.account = call.peer.account;
     this.#member = member;
     this.#responder = responder;
     this.#encode = encode;

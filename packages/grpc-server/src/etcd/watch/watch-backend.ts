@@ -1,5 +1,5 @@
 import type { WatchSink, WatchSource } from '@quorate/protocol';
-import type { Call } from '../../rpc/call.ts';
+import type { Call, StreamCall } from '../../rpc/call.ts';
 
 /**
  * Events for one gRPC watch stream. The service layer handles the protocol (ids, created and canceled responses,
@@ -8,9 +8,9 @@ import type { Call } from '../../rpc/call.ts';
 export interface WatchBackend {
   /**
    * Opens the store's side of a stream. The store may call `sink` from then on, but never from within a method of the
-   * returned source.
+   * returned source. `call` is the client's Watch call, if the stream serves one.
    */
-  open(sink: WatchSink): WatchSource;
+  open(sink: WatchSink, call?: StreamCall): WatchSource;
   /** Throws or rejects if the caller may not read every key in the range. Without this method, everybody may. */
   permit?(range: { readonly key: Uint8Array; readonly rangeEnd: Uint8Array }, call: Call): void | Promise<void>;
 }

@@ -81,7 +81,7 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
     this.#call = call;
     this.#options = options;
     this.#events = events;
-    this.#source = backend.open(this);
+    this.#source = backend.open(this, call);
     this.#permit = (range, caller) => backend.permit?.(range, caller);
     this.#progress = new ProgressTimer(options.watchProgressIntervalMs, () => this.#notifyProgress());
     call.onEnd(() => {
