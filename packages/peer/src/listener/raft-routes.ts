@@ -1,21 +1,15 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import type { Clock } from '@quorate/ports';
 import { hexId, type PeerHandler, parseHexId, RaftMessage } from '@quorate/protocol';
 import { messageBytesMax } from '../framing/message-stream.ts';
-import { type BodyMemory, bodyOf, readBody } from '../http/peer-answer.ts';
+import { type BodyMemory, readBody } from '../http/peer-answer.ts';
 import type { HttpPeerTransport } from '../http-peer-transport.ts';
 import { addresseeOf, announcedKinds, requireCompatible, senderOf, senderUrls } from '../identity/peer-identity.ts';
 import { isBetweenMembers, normalised } from '../peer-messages.ts';
+import { snapshotChunks } from '../snapshot/snapshot-chunks.ts';
 import { envelopeBytesMax, openEnvelope } from '../snapshot/snapshot-envelope.ts';
 import { PeerRequestError } from './peer-requests.ts';
 
 const badMessage = 'error unmarshalling raft message';
-
-/**
- * A database of which nothing arrives for this many milliseconds is given up. Its sender's machine may be gone, and the
- * same database is not accepted again while it is being received.
- */
-const silenceMsMax = 60_000;
 
 export interface RaftRoutesOptions {
   /** The time to answer probes with. */
@@ -81,13 +75,18 @@ export class RaftRoutes {
   async snapshot(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const handler = this.#admitSender(request);
     const bytesMax = this.#bytesMaxFor(request, envelopeBytesMax);
-    const body = whileHeard(request, this.#transport.clock);
-    const envelope = openEnvelope(body, bytesMax, this.#options.memoryOf?.(request));
-    const { message, database } = await envelope.catch((cause) => {
-      throw new PeerRequestError(400, cause instanceof Error ? cause.message : badMessage, { cause });
-    });
-    this.#check(message, handler);
-    await this.#receive(message, database, handler);
+    const body = snapshotChunks(request, this.#transport.clock);
+    try {
+      const envelope = openEnvelope(body, bytesMax, this.#options.memoryOf?.(request));
+      const { message, database } = await envelope.catch((cause) => {
+        throw new PeerRequestError(400, cause instanceof Error ? cause.message : badMessage, { cause });
+      });
+      this.#check(message, handler);
+      await this.#receive(message, database, handler);
+    } finally {
+      // Stops its timer if it was not read to its end.
+      void body.return(undefined);
+    }
     response.writeHead(204).end();
   }
 
@@ -158,22 +157,6 @@ export class RaftRoutes {
   #refuseRemoved(from: bigint, handler: PeerHandler): void {
     if (!handler.isRemoved(from)) return;
     throw new PeerRequestError(403, 'cannot process message from removed member', { asJson: true });
-  }
-}
-
-/** Yields a body until nothing has arrived for `silenceMsMax`. The time that the reader takes does not count. */
-async function* whileHeard(request: IncomingMessage, clock: Clock): AsyncGenerator<Uint8Array> {
-  const limitSilence = () =>
-    clock.setTimer(silenceMsMax, () => request.destroy(new Error(`nothing arrived for ${silenceMsMax / 1000} s`)));
-  let timer = limitSilence();
-  try {
-    for await (const chunk of bodyOf(request)) {
-      timer.cancel();
-      yield chunk;
-      timer = limitSilence();
-    }
-  } finally {
-    timer.cancel();
   }
 }
 
