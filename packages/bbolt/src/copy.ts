@@ -90,6 +90,7 @@ async function* readChunks(reader: Reader, isChecked: boolean): AsyncGenerator<U
   } finally {
     // The file must not be closed, nor its pages reused, before.
     await next?.catch(() => {});
+    // This also ends the check.
     reader.close();
     await checked;
   }
@@ -97,12 +98,9 @@ async function* readChunks(reader: Reader, isChecked: boolean): AsyncGenerator<U
 
 async function readChunk(reader: Reader, at: number): Promise<Uint8Array> {
   const { file, pageSize } = reader.store;
-  const chunk = new Uint8Array(Math.min(chunkBytes, reader.sizeBytes - at));
-  if (file === undefined) {
-    copyFromMemory(reader, chunk, at / pageSize);
-  } else {
-    await file.read(chunk, at);
-  }
+  const chunk = new Uint8Array(Buffer.allocUnsafeSlow(Math.min(chunkBytes, reader.sizeBytes - at)).buffer);
+  if (file !== undefined) return chunk.fill(0, await file.read(chunk, at));
+  copyFromMemory(reader, chunk.fill(0), at / pageSize);
   return chunk;
 }
 

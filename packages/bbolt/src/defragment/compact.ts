@@ -36,7 +36,7 @@ export async function compact(options: CompactOptions): Promise<DefragmentResult
     });
     try {
       await catchUp.follow(new Reader(store, () => undefined), new Turns(options.clock).pace());
-      await target.store.commits.flushed();
+      await target.flushed();
       await target.store.file?.sync();
       await target.store.close();
       await disk.syncDirectory(directoryOf(to));

@@ -278,3 +278,26 @@ it('whichever write of the copy finds the disk full, the error says so and the d
     await db.close();
   }
 });
+
+it('a large copy is synced in parts, and the failure of one of them leaves the database unchanged', async () => {
+  const disk = newDisk();
+  const db = await Database.open({ disk, path });
+  const tx = db.beginWrite();
+  for (let key = 0; key < 1000; key++) tx.createBucketIfMissing('b').put(toKey(`k${key}`), new Uint8Array(40_000));
+  await tx.commit();
+  let writtenBytes = 0;
+  let failedAtBytes = 0;
+  disk.faults = (operation) => {
+    if (!operation.path.endsWith(tempPath)) return undefined;
+    if (operation.kind === 'write') writtenBytes += operation.bytes;
+    if (operation.kind !== 'sync' || writtenBytes < 1e6 || failedAtBytes > 0) return undefined;
+    failedAtBytes = writtenBytes;
+    return { kind: 'fail', code: 'io' };
+  };
+  await expect(db.defragment({ clock: new HastyClock(), tempPath })).rejects.toMatchObject({
+    code: 'defragment-failed',
+  });
+  expect(failedAtBytes).toBeLessThan(36 * 1024 ** 2);
+  expect(disk.paths()).toEqual(['/d/db', '/d/other']);
+  await db.close();
+});

@@ -98,7 +98,7 @@ async function follow(host: DefragmentHost, catchUp: CatchUp, pace: Pace): Promi
     if (catchUp.transactionId !== host.store.latest.transactionId && !isLast) {
       await catchUp.follow(host.beginReader(), pace);
       // After the switch, a full disk would fail the database instead of the copy.
-      await catchUp.target.store.commits.flushed();
+      await catchUp.target.flushed();
       // Some file systems report a lack of space only now. Later rounds add little.
       if (round === 0) await catchUp.target.sync();
     } else if (!host.isWriting) {

@@ -12,17 +12,22 @@ import type { BucketPath, DifferenceTarget } from './difference.ts';
  */
 const commitBytes = 2 * 1024 * 1024;
 const commitsInFlightMax = 2;
+/** The file is synced after this many commits. One sync of all of it would hold up the log, which shares the disk. */
+const commitsPerSync = 16;
 /** The target's cache while it is being filled. Only the right edge of its tree is read again. */
 const fillingCacheBytes = 16 * 1024 * 1024;
 /** As in etcd. Leaves a little room in each page for keys inserted later. */
 const fillPercent = 0.9;
 
 /**
- * The database being filled: in memory, or in a new file that is not synced until it is about to replace the old one.
+ * The database being filled: in memory, or in a new file whose commits are not durable until it replaces the old one.
  */
 export class Target implements DifferenceTarget {
   readonly store: PageStore;
   #writer: Writer | undefined;
+  #commits = 0;
+  /** The latest sync beside the copying. Its failure is recorded in `store.commits.failure`. */
+  #syncing: Promise<void> | undefined;
   readonly #buckets = new Map<string, WritableBucket>();
 
   private constructor(store: PageStore) {
@@ -74,10 +79,20 @@ export class Target implements DifferenceTarget {
   /** Commits the changes so far. Resolves when there is room for another commit. */
   async commit(): Promise<void> {
     void this.commitNow();
+    if (++this.#commits % commitsPerSync === 0) {
+      await this.#syncing;
+      this.#syncing = this.sync().catch(() => undefined);
+    }
     await this.store.commits.below(commitsInFlightMax);
     if (this.store.commits.failure !== undefined) {
       throw this.store.commits.failure;
     }
+  }
+
+  /** Resolves when all commits are written and no sync is in progress. Rejects with `store.commits.failure`. */
+  async flushed(): Promise<void> {
+    await this.#syncing;
+    await this.store.commits.flushed();
   }
 
   /** Syncs what has been written. Rejects with `store.commits.failure`. */
@@ -111,7 +126,7 @@ export class Target implements DifferenceTarget {
   async discard(disk: Disk | undefined, path: string): Promise<void> {
     this.#writer?.rollback();
     if (this.store.file !== undefined) {
-      await this.store.commits.flushed().catch(() => undefined);
+      await this.flushed().catch(() => undefined);
       await this.store.file.close();
       await disk?.remove(path);
     }
