@@ -72,6 +72,8 @@ export interface MemberOptions {
   /** `--election-timeout`, in milliseconds; at least five heartbeats. */
   readonly electionMs: number;
   readonly preVote: boolean;
+  /** `--leader-priority`, from -1000 to 1000: a leader hands over to a steady voter with a higher one. 0 by default. */
+  readonly leaderPriority?: number;
   /** `--initial-election-tick-advance`: a lone member holds its first election at once. */
   readonly electionTickAdvance: boolean;
   /** `--max-request-bytes`: the largest encoded request in the log. */

@@ -15,6 +15,8 @@ import { MembershipRequests } from './cluster/membership-requests.ts';
 import { PeerDirectory } from './cluster/peer-directory.ts';
 import { LeaderTransfer } from './leadership/leader-transfer.ts';
 import { Leadership } from './leadership/leadership.ts';
+import { Succession } from './leadership/succession.ts';
+import { Successors } from './leadership/successors.ts';
 import { LeaseProposals } from './lease/lease-proposals.ts';
 import { LeaseRequests } from './lease/lease-requests.ts';
 import { RaftLoop } from './loop/raft-loop.ts';
@@ -29,8 +31,10 @@ import type { MemberState } from './state/member-state.ts';
 import type { PeerTransport } from './transport/peer-transport.ts';
 import { ClusterVersion } from './version/cluster-version.ts';
 import { EntrySupport } from './version/entry-support.ts';
+import { ForwardedProposals } from './write-path/forwarded-proposals.ts';
 import { PendingWrites } from './write-path/pending-writes.ts';
 import { PrefixQuotas } from './write-path/prefix-quotas.ts';
+import { ProposalFence } from './write-path/proposal-fence.ts';
 import { RequestIds } from './write-path/request-ids.ts';
 import { SpaceQuota } from './write-path/space-quota.ts';
 import { WritePath } from './write-path/write-path.ts';
@@ -50,11 +54,14 @@ export interface MemberParts {
   readonly peers: PeerDirectory;
   readonly leadership: Leadership;
   readonly transfer: LeaderTransfer;
+  readonly successors: Successors;
+  readonly succession: Succession;
   readonly admission: Admission;
   readonly quota: SpaceQuota;
   readonly prefixQuotas: PrefixQuotas;
   readonly ids: RequestIds;
   readonly writes: WritePath;
+  readonly forwarded: ForwardedProposals;
   readonly reads: LinearizableReads;
   readonly exchange: SnapshotExchange;
   readonly catchUp: LogCatchUp;
@@ -95,7 +102,10 @@ export function memberParts(
   });
   const schedule = () => loop.schedule();
   const leadership = new Leadership({ memberId, clock, logger, electionMs, term: () => loop.term });
-  const transfer = new LeaderTransfer({ ...common, node, leadership, transport, schedule });
+  const unappliedEntries = () => loop.committedIndex - consistentIndex.index;
+  const successors = new Successors({ clock, node, transport, electionMs });
+  const transfer = new LeaderTransfer({ ...common, node, leadership, successors, schedule });
+  const succession = new Succession({ ...common, node, storage, leadership, successors, transfer, unappliedEntries });
 
   const ids = new RequestIds(memberId, options.random);
   const reads = new LinearizableReads({
@@ -118,12 +128,17 @@ export function memberParts(
   const permissions = new Permissions(auth, lessor);
   const quota = new SpaceQuota({ memberId, state, quotaBytes: options.quotaBytes, sharing: state.store.sharing });
   const prefixQuotas = new PrefixQuotas(options.prefixQuotas ?? [], store, logger);
+  const fence: ProposalFence = new ProposalFence({
+    random: options.random,
+    pendingWrites: () => pending.list(),
+    applied: () => ({ term: consistentIndex.term, skippedIndex: applier.skippedIndex }),
+  });
   const pending = new PendingWrites({
     clock,
     ids,
     timeoutMs: requestTimeoutMs,
     bytesMax: sharing.bytesMax(limits.writes),
-    timeouts: new WriteTimeouts({ ...common, leadership, transport }),
+    timeouts: new WriteTimeouts({ ...common, leadership, transport, fence }),
     onAnswered: ({ kind }, succeeded, seconds) => {
       if (kind !== 'confChange') measures.requests.observe(kind, succeeded, seconds);
     },
@@ -131,6 +146,7 @@ export function memberParts(
   const writes = new WritePath({
     clock,
     ids,
+    fence,
     pending,
     permissions,
     barrier,
@@ -140,7 +156,7 @@ export function memberParts(
     support: new EntrySupport({ ...common, transport }),
     requestBytesMax: options.requestBytesMax,
     prioritisesLeaseRevoke: options.prioritisesLeaseRevoke,
-    unappliedEntries: () => loop.committedIndex - consistentIndex.index,
+    unappliedEntries,
     onQueued: schedule,
   });
   const callers = new Callers({ auth, tokens, appliedIndex: () => consistentIndex.index, barrier });
@@ -201,6 +217,8 @@ export function memberParts(
     // A leader has now applied all earlier entries, so it may renew and expire leases. Until then it may still have to
     // apply first entries of earlier terms.
     onTermBegun: (term) => {
+      // The next turn proposes again what the earlier leader has lost.
+      schedule();
       if (!leadership.isLeader || term !== loop.term) return;
       lessor.promote(electionMs);
       version.check();
@@ -243,11 +261,14 @@ export function memberParts(
     peers,
     leadership,
     transfer,
+    successors,
+    succession,
     admission,
     quota,
     prefixQuotas,
     ids,
     writes,
+    forwarded: new ForwardedProposals(options),
     reads,
     exchange,
     catchUp,

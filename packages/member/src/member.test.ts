@@ -255,17 +255,15 @@ describe('three members', () => {
     await expect(cluster.finish(leader.member.membershipRequests.promote(1n))).rejects.toThrow('etcdserver: no leader');
   });
 
-  it('soon answer a write that was lost with the leader', async () => {
+  it('soon propose a write again that was lost with the leader', async () => {
     const cluster = new TestCluster(3);
     await cluster.start();
     const [follower] = cluster.followers;
     cluster.leader.crash();
     const beganMs = cluster.clock.monotonicMs();
-    await expect(follower?.put('a', '1')).rejects.toThrow(
-      'etcdserver: request timed out, possibly due to previous leader failure',
-    );
+    expect(await follower?.put('a', '1')).toBe(2);
     expect(cluster.clock.monotonicMs() - beganMs).toBeLessThan(5000);
-    await follower?.put('a', '2');
+    expect(await follower?.put('a', '2')).toBe(3);
   });
 
   it('hand leadership over when the leader stops', async () => {

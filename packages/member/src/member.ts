@@ -95,6 +95,8 @@ export class Member {
         loop,
         exchange,
         catchUp,
+        forwarded: this.#parts.forwarded,
+        successors: this.#parts.successors,
         membership,
         isStopped: () => this.#stopped,
         isMember: (id) => peers.has(id),
@@ -211,7 +213,18 @@ export class Member {
 
   /** Transfers leadership to another voter, if there is one, which saves the cluster an election. */
   async handOver(): Promise<void> {
-    if (!this.#hasFailed) await this.#parts.transfer.toAnybody();
+    if (this.#hasFailed) return;
+    await this.#parts.transfer.toAnybody('the member stops');
+    // Forwards the proposals that waited for the transfer.
+    this.#parts.loop.turn();
+  }
+
+  /**
+   * Keeps this member from leading while another one can: it hands over now and whenever it is elected, and no leader
+   * hands over to it. `reason` is logged. Returns a function that withdraws the declaration.
+   */
+  declareUnfitToLead(reason: string): () => void {
+    return this.#parts.succession.declareUnfit(reason);
   }
 
   /** Transfers leadership if possible, fails pending requests, and closes the files. */
@@ -222,6 +235,7 @@ export class Member {
     const { version, leadership, loop, applier, writes, reads, transport, snapshots } = this.#parts;
     version.stop();
     leadership.stop();
+    this.#parts.succession.stop();
     await loop.stop();
     if (!this.#hasFailed) applier.finish();
     writes.stop();
@@ -239,6 +253,7 @@ export class Member {
   #halt(): void {
     this.#hasFailed = true;
     this.state.halt();
+    this.#parts.succession.stop();
     this.#parts.writes.stop();
     this.#parts.reads.stop();
   }

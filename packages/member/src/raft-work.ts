@@ -26,11 +26,14 @@ export class RaftWork implements RaftLoopDelegate {
 
   gather(node: RawNode): void {
     this.#parts.reads.flush();
+    this.#parts.forwarded.flush(node);
     this.#parts.writes.flush(node);
+    this.#parts.succession.observe();
   }
 
   send(messages: readonly RaftMessage[]): void {
     this.#heartbeats.sending(messages);
+    this.#parts.succession.sending(messages);
     this.#parts.transport.send(messages);
   }
 
@@ -54,6 +57,7 @@ export class RaftWork implements RaftLoopDelegate {
     const { leadership, state, reads, loop } = this.#parts;
     this.#heartbeats.reset();
     const { hasNewLeader, hasSteppedDown } = leadership.update(softState);
+    this.#parts.succession.leadershipChanged();
     if (hasSteppedDown) state.lessor.demote();
     if (!hasNewLeader) return;
     this.#options.onLeaderChanged?.(leadership.leaderId, leadership.isLeader);

@@ -9,7 +9,7 @@ const localThreadMin = 0xffff_ffff_ffff_fffen;
  */
 export function isBetweenMembers({ type, from, to, term, entries }: RaftMessage): boolean {
   if (isLocalKind(type) || from >= localThreadMin || to >= localThreadMin) return false;
-  // These are forwarded to the leader, belong to no term, and may return to the member that sent them.
+  // These are forwarded to the leader, need no term, and may return to the member that sent them.
   if (type === MessageType.MsgProp) return entries.length > 0;
   if (type === MessageType.MsgReadIndex) return true;
   return term > 0 && from !== to;

@@ -3,8 +3,12 @@ import type { RunningServer } from '../process/serve-until-signal.ts';
 import type { ClientSide } from './client-side.ts';
 import type { PeerSide } from './peer-side.ts';
 
-/** Time for unary calls to finish when the server stops, in milliseconds. */
-const shutdownGraceMs = 1000;
+/**
+ * Time for unary calls to finish when the server stops, in milliseconds: the default request timeout, which is enough to
+ * outlast a failover. Without a leader, there is little to wait for.
+ */
+const shutdownGraceMs = 7000;
+const leaderlessGraceMs = 1000;
 
 /** A running member, and the way to stop it. */
 export class MemberServer implements RunningServer {
@@ -38,9 +42,12 @@ export class MemberServer implements RunningServer {
 
   async #stop(): Promise<void> {
     this.#clients.health.setServing(false);
+    this.#member.declareUnfitToLead('the member stops');
+    const { leadership } = this.#member;
+    const graceMs = leadership.hasLeader || leadership.isElecting ? shutdownGraceMs : leaderlessGraceMs;
     // Leadership is transferred first, so that the cluster continues while this member finishes its clients' calls.
     await this.#member.handOver();
-    await this.#clients.shutdown(shutdownGraceMs);
+    await this.#clients.shutdown(graceMs);
     await this.#flush();
     await this.#member.stop();
     await this.#peers.close();

@@ -108,6 +108,7 @@ function memberSettings(config: ServerConfig) {
     heartbeatMs: config.heartbeatIntervalMs,
     electionMs: config.electionTimeoutMs,
     preVote: config.preVote,
+    leaderPriority: config.leaderPriority ?? 0,
     electionTickAdvance: config.initialElectionTickAdvance,
     requestBytesMax: config.requestBytesMax,
     quotaBytes: config.quotaBackendBytes ?? Number.POSITIVE_INFINITY,

@@ -117,6 +117,7 @@ function raft(values: FlagValues) {
     electionTicks: Math.floor(values['election-timeout'] / values['heartbeat-interval']),
     initialElectionTickAdvance: values['initial-election-tick-advance'],
     preVote: values['pre-vote'],
+    leaderPriority: values['leader-priority'],
     snapshotCount: values['snapshot-count'] || snapshotCountDefault,
     snapshotCatchupEntries: values['snapshot-catchup-entries'] || snapshotCatchupEntriesDefault,
     snapshotFilesMax: values['max-snapshots'],

@@ -129,6 +129,12 @@ export const flag = {
   signed: (value: number, help: string) => ({ kind: signedKind, default: String(value), help }),
   /** An integer of 0 or more. */
   unsigned: (value: number, help: string) => ({ kind: unsignedKind, default: String(value), help }),
+  /** An integer from `min` to `max`. */
+  bounded: (value: number, min: number, max: number, help: string) => ({
+    kind: integerKind(min, max, () => `it must be from ${min} to ${max}`),
+    default: String(value),
+    help,
+  }),
   uint32: (value: number, help: string) => ({ kind: uint32Kind, default: String(value), help }),
   /** A Go duration; the value is milliseconds. */
   duration: (value: string, help: string) => ({ kind: durationKind, default: value, help }),

@@ -74,6 +74,12 @@ const clustering = {
     false,
     'Keep the cluster and storage version where etcd left them, so that the same etcd can take over again. Not in etcd.',
   ),
+  'leader-priority': flag.bounded(
+    0,
+    -1000,
+    1000,
+    'From -1000 to 1000. A leader hands over to a voter with a higher priority that has been healthy for ten election timeouts. Not in etcd.',
+  ),
   'pre-vote': flag.boolean(
     true,
     'Check for a majority before an election, so that a member that rejoins does not depose the leader.',

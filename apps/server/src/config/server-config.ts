@@ -119,6 +119,7 @@ export interface ServerConfig {
   readonly electionTicks: number;
   readonly initialElectionTickAdvance: boolean;
   readonly preVote: boolean;
+  readonly leaderPriority?: number;
   readonly snapshotCount: number;
   readonly snapshotCatchupEntries: number;
   readonly snapshotFilesMax: number;

@@ -69,6 +69,8 @@ export interface MemberView {
   revision(): number;
   /** Whether this member knows a leader. */
   hasLeader(): boolean;
+  /** Whether the next leader is being elected right now. Calls that require a leader are then let in to wait for it. */
+  isElecting?(): boolean;
   /** A learner serves only Status, Snapshot, Defragment and serializable Range. */
   isLearner(): boolean;
   /** Whether the cluster version has been decided. Until then every call is refused as `not capable`. */

@@ -34,7 +34,7 @@ export function etcdGate(member: MemberView, versions: ClientVersions): CallGate
     const streaming = call.method.kind !== 'unary';
     versions.count(streaming ? 'stream' : 'unary', call.header('client-api-version'));
     if (call.header('hasleader') !== 'true') return;
-    if (!member.hasLeader()) throw etcdError('no-leader');
+    if (!member.hasLeader() && !member.isElecting?.()) throw etcdError('no-leader');
     if (streaming && isStream(call)) {
       guarded.add(call);
       call.onEnd(() => guarded.delete(call));

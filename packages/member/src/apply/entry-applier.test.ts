@@ -93,6 +93,7 @@ const waiting = (id: bigint, text = ''): Write => ({
   term: undefined,
   startedMs: 0,
   proposedTerm: 1,
+  proposedAfterIndex: 0,
   listener: undefined,
   request: PutRequest.create({ key: Buffer.from(text) }),
   data: put(id, text).data,

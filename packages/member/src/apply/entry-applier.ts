@@ -53,9 +53,18 @@ export class EntryApplier {
   #unfinished: { readonly entry: Entry; readonly startedMs: number } | undefined;
   /** When entries were last left for a later turn; undefined if none are left. */
   #pausedMs: number | undefined;
+  /** The last entry that was applied here. */
+  #lastIndex = 0;
+  #skippedIndex = 0;
 
   constructor(options: EntryApplierOptions) {
     this.#options = options;
+  }
+
+  /** The last entry that the state includes without having passed through here, as after a snapshot or a restart. */
+  get skippedIndex(): number {
+    const { index } = this.#options.state.consistentIndex;
+    return index === this.#lastIndex ? this.#skippedIndex : Math.max(index, this.#skippedIndex);
   }
 
   /**
@@ -76,6 +85,7 @@ export class EntryApplier {
     const { clock, state } = this.#options;
     const { consistentIndex } = state;
     const before = consistentIndex.index;
+    this.#skippedIndex = this.skippedIndex;
     for (const entry of entries) {
       if (entry.index <= consistentIndex.index) continue;
       if (consistentIndex.index > before && clock.monotonicMs() > untilMs) return false;
@@ -84,6 +94,7 @@ export class EntryApplier {
       // Set last, so that an entry that could not be applied is applied again after a restart.
       consistentIndex.index = entry.index;
       consistentIndex.term = entry.term;
+      this.#lastIndex = entry.index;
     }
     return true;
   }

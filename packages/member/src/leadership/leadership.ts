@@ -31,6 +31,9 @@ export class Leadership {
   #electedMs = 0;
   #lost: Timer | undefined;
   #changes = 0;
+  /** The term of the last known leader, and when it was lost. */
+  #leaderTerm = 0;
+  #lostMs = Number.NEGATIVE_INFINITY;
 
   constructor(options: LeadershipOptions) {
     this.#options = options;
@@ -44,6 +47,15 @@ export class Leadership {
 
   get hasLeader(): boolean {
     return this.#leaderId !== none;
+  }
+
+  /**
+   * Whether the leader has just been lost to an election, as in a transfer. The next one is then expected within
+   * milliseconds.
+   */
+  get isElecting(): boolean {
+    const { clock, electionMs, term } = this.#options;
+    return !this.hasLeader && term() > this.#leaderTerm && clock.monotonicMs() - this.#lostMs < electionMs;
   }
 
   get isLeader(): boolean {
@@ -76,6 +88,8 @@ export class Leadership {
     if (state.role !== this.#role) this.#tell(`became ${state.role}`);
     this.#leaderId = state.leaderId;
     this.#role = state.role;
+    if (this.hasLeader) this.#leaderTerm = this.#options.term();
+    else if (before !== none) this.#lostMs = this.#options.clock.monotonicMs();
     if (state.leaderId !== before) {
       this.#tellLeader(before);
       if (state.leaderId === none) this.#expectLeader();

@@ -1,7 +1,9 @@
-import type { PeerHandler, RaftMessage } from '@quorate/protocol';
+import { MessageType, type PeerHandler, type RaftMessage } from '@quorate/protocol';
 import type { RawNode } from '@quorate/raft';
 import type { Membership } from '../cluster/membership.ts';
+import type { Successors } from '../leadership/successors.ts';
 import type { RaftLoop } from '../loop/raft-loop.ts';
+import type { ForwardedProposals } from '../write-path/forwarded-proposals.ts';
 import type { LogCatchUp } from './log-catch-up.ts';
 import type { SnapshotExchange } from './snapshot-exchange.ts';
 
@@ -17,6 +19,8 @@ export interface PeerReceiverOptions {
   readonly loop: RaftLoop;
   readonly exchange: SnapshotExchange;
   readonly catchUp: LogCatchUp;
+  readonly forwarded: ForwardedProposals;
+  readonly successors: Successors;
   readonly membership: Membership;
   readonly isStopped: () => boolean;
   /** Whether this is a member of the cluster, as far as this one knows. */
@@ -36,6 +40,14 @@ export class PeerReceiver implements PeerHandler {
     const { isStopped, membership, loop } = this.#options;
     if (isStopped() || membership.isRemoved(message.from)) return;
     if (this.#isStranger(message.from) || !this.#canFollow(message.term)) return;
+    if (message.type === MessageType.MsgProp) {
+      if (!loop.isStopped) this.#options.forwarded.add(message);
+      loop.schedule();
+      return;
+    }
+    if (message.type === MessageType.MsgHeartbeatResp && this.#options.isMember(message.from)) {
+      this.#options.successors.heard(message);
+    }
     this.#options.catchUp.received(message);
     loop.receive(message);
   }

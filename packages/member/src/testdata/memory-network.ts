@@ -11,6 +11,8 @@ export class MemoryNetwork {
   readonly #cut = new Set<bigint>();
   /** The kinds of entries that members announce. One that is missing here has never connected. */
   readonly entryKinds = new Map<bigint, ReadonlySet<string> | 'etcd'>();
+  /** Sees each message that is sent, and returns true to keep it from being delivered. */
+  intercept: ((message: RaftMessage) => boolean) | undefined;
 
   constructor(clock: Clock) {
     this.#clock = clock;
@@ -54,7 +56,13 @@ export class MemoryNetwork {
     return this.#handlers.has(b) && !this.#cut.has(a) && !this.#cut.has(b);
   }
 
+  /** Delivers a message that was intercepted. */
+  release(message: RaftMessage): void {
+    this.#handlers.get(message.to)?.receive(RaftMessage.decode(RaftMessage.encode(message)));
+  }
+
   deliver(from: bigint, message: RaftMessage): void {
+    if (this.intercept?.(message)) return;
     if (!this.isConnected(from, message.to)) {
       this.#handlers.get(from)?.reportUnreachable(message.to);
       return;

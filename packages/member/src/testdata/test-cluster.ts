@@ -19,6 +19,9 @@ export class TestMember {
   readonly #cluster: TestCluster;
   #member: Member | undefined;
   end: MemberEnd | undefined;
+  leaderPriority = 0;
+  /** How often it has been started. Each process has random numbers of its own. */
+  starts = 0;
 
   constructor(cluster: TestCluster, id: bigint) {
     this.#cluster = cluster;
@@ -35,6 +38,7 @@ export class TestMember {
   }
 
   async start(): Promise<void> {
+    this.starts++;
     const opening = Member.open(this.#cluster.optionsOf(this), (end) => {
       this.end = end;
     });
@@ -153,11 +157,11 @@ export class TestCluster {
     return promise;
   }
 
-  optionsOf({ id, disk }: TestMember): MemberOptions {
+  optionsOf({ id, disk, leaderPriority, starts }: TestMember): MemberOptions {
     const isFounder = this.#founders.some((founder) => founder.id === id);
     return {
       clock: this.clock,
-      random: this.#random.fork(`member ${id}`),
+      random: this.#random.fork(starts > 1 ? `member ${id} ${starts}` : `member ${id}`),
       disk,
       logger: silentLogger,
       createTransport: () => this.network.transport(id),
@@ -181,6 +185,7 @@ export class TestCluster {
       heartbeatMs: 100,
       electionMs: 1000,
       preVote: true,
+      leaderPriority,
       electionTickAdvance: true,
       requestBytesMax: 1_572_864,
       quotaBytes: 2 ** 31,

@@ -36,6 +36,7 @@ function setUp() {
       reads: 0,
       term: undefined,
       proposedTerm: number,
+      proposedAfterIndex: 0,
       startedMs: clock.monotonicMs(),
       data: entryData(number, text),
       listener: {

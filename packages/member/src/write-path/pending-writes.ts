@@ -89,6 +89,11 @@ export class PendingWrites {
     if (this.#sweep === undefined) this.#sweepLater();
   }
 
+  /** All pending writes, oldest first. */
+  list(): Write[] {
+    return this.#writes.list();
+  }
+
   /** Returns the pending write whose entry has this data, if there is one. */
   find(data: Uint8Array): Write | undefined {
     if (this.#writes.size === 0) return undefined;

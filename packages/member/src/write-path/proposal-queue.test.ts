@@ -18,6 +18,7 @@ function write(text: string, term?: number): Write {
     term,
     startedMs: 0,
     proposedTerm: 0,
+    proposedAfterIndex: 0,
     listener,
     data: Buffer.from(text),
   };
@@ -35,7 +36,8 @@ function setUp() {
       proposed.push(...batch.map(String));
     },
   } as unknown as RawNode;
-  const queue = new ProposalQueue((late) => {
+  const fence = { settle: () => [], propose: (to: RawNode, batch: readonly Uint8Array[]) => to.proposeBatch(batch) };
+  const queue = new ProposalQueue(fence, (late) => {
     tooLate.push(String(late.data));
     late.listener = undefined;
   });

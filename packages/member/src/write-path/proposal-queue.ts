@@ -1,5 +1,6 @@
-import type { ConfChange } from '@quorate/protocol';
+import type { ConfChange, HardState } from '@quorate/protocol';
 import { type BasicStatus, none, RaftError, type RawNode } from '@quorate/raft';
+import type { ProposalFence } from './proposal-fence.ts';
 import type { Write } from './write.ts';
 
 /**
@@ -9,11 +10,12 @@ import type { Write } from './write.ts';
 const batchBytesMax = 1024 * 1024;
 
 /**
- * Writes waiting to be proposed: those of this turn, and those that raft could not accept because there is no leader or
- * leadership is being transferred. A write that has been answered in the meantime, for example with a timeout, is
- * dropped instead of being committed anyway.
+ * Writes waiting to be proposed: those of this turn, those that were lost with a leader, and those that raft could not
+ * accept because there is no leader or leadership is being transferred. A write that has been answered in the meantime,
+ * for example with a timeout, is dropped instead of being committed anyway.
  */
 export class ProposalQueue {
+  readonly #fence: Pick<ProposalFence, 'propose' | 'settle'>;
   readonly #onTooLate: (write: Write) => void;
   #queue: Write[] = [];
 
@@ -21,7 +23,8 @@ export class ProposalQueue {
    * `onTooLate` is called with each write that only the leader of a certain term may propose, if this member is no
    * longer that leader.
    */
-  constructor(onTooLate: (write: Write) => void) {
+  constructor(fence: Pick<ProposalFence, 'propose' | 'settle'>, onTooLate: (write: Write) => void) {
+    this.#fence = fence;
     this.#onTooLate = onTooLate;
   }
 
@@ -35,9 +38,11 @@ export class ProposalQueue {
 
   /** Proposes as many writes as raft accepts; the rest stay queued for the next turn. */
   flush(node: RawNode): void {
+    const lost = this.#fence.settle(node.term);
+    if (lost !== undefined && lost.length > 0) this.#queue = [...lost, ...this.#queue];
     if (this.#queue.length === 0) return;
     const status = node.basicStatus();
-    if (status.leaderId === none) {
+    if (status.leaderId === none || lost === undefined) {
       this.#forgetAnswered();
       return;
     }
@@ -46,7 +51,7 @@ export class ProposalQueue {
     const queue = this.#queue;
     let done = 0;
     try {
-      while (done < queue.length) done += proposeSome(node, queue, done, status.hardState.term);
+      while (done < queue.length) done += proposeSome(node, this.#fence, queue, done, status.hardState);
     } catch (error) {
       if (!(error instanceof RaftError) || error.code !== 'PROPOSAL_DROPPED') throw error;
     }
@@ -67,7 +72,13 @@ function isTooLate({ term }: Write, { role, hardState }: BasicStatus): boolean {
 }
 
 /** Proposes the next batch, or the next configuration change; returns the number of writes proposed. */
-function proposeSome(node: RawNode, queue: readonly Write[], from: number, term: number): number {
+function proposeSome(
+  node: RawNode,
+  fence: Pick<ProposalFence, 'propose'>,
+  queue: readonly Write[],
+  from: number,
+  { term, commit }: HardState,
+): number {
   const first = queue[from] as Write;
   if (first.kind === 'confChange') {
     node.proposeConfChange(first.request as ConfChange);
@@ -83,7 +94,11 @@ function proposeSome(node: RawNode, queue: readonly Write[], from: number, term:
     batch.push(data);
     bytes += data.length;
   }
-  node.proposeBatch(batch);
-  for (let at = from; at < to; at++) (queue[at] as Write).proposedTerm = term;
+  fence.propose(node, batch);
+  for (let at = from; at < to; at++) {
+    const write = queue[at] as Write;
+    write.proposedTerm = term;
+    write.proposedAfterIndex = commit;
+  }
   return to - from;
 }

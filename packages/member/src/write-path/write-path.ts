@@ -8,6 +8,7 @@ import { type LoggedRequests, type RequestKind, wrapRequest } from '../entry/req
 import { MemberError } from '../member-error.ts';
 import { Acceptance, type AcceptanceOptions } from './acceptance.ts';
 import type { PrefixQuotas } from './prefix-quotas.ts';
+import type { ProposalFence } from './proposal-fence.ts';
 import { ProposalQueue } from './proposal-queue.ts';
 import type { RequestIds } from './request-ids.ts';
 import type { Write, WriteListener } from './write.ts';
@@ -16,6 +17,7 @@ export interface WritePathOptions extends Omit<AcceptanceOptions, 'proposeAlarm'
   readonly clock: Clock;
   readonly ids: RequestIds;
   readonly prefixQuotas?: Pick<PrefixQuotas, 'admit'>;
+  readonly fence: ProposalFence;
   /** The largest encoded request, in bytes. */
   readonly requestBytesMax: number;
   /** Called when a write has been queued and `flush` is needed. */
@@ -47,7 +49,9 @@ export class WritePath {
       ...options,
       proposeAlarm: (request, raw) => this.propose('alarm', request, raw),
     });
-    this.#queue = new ProposalQueue((write) => options.pending.failed(write, new MemberError('not-leader')));
+    this.#queue = new ProposalQueue(options.fence, (write) =>
+      options.pending.failed(write, new MemberError('not-leader')),
+    );
   }
 
   /** Number of writes that have not been answered yet. */
@@ -162,7 +166,19 @@ export class WritePath {
   ): void {
     const { clock, pending, onQueued } = this.#options;
     const startedMs = clock.monotonicMs();
-    const write: Write = { number, kind, request, caller, data, reads, term, startedMs, proposedTerm: 0, listener };
+    const write: Write = {
+      number,
+      kind,
+      request,
+      caller,
+      data,
+      reads,
+      term,
+      startedMs,
+      proposedTerm: 0,
+      proposedAfterIndex: 0,
+      listener,
+    };
     pending.add(write);
     this.#queue.add(write);
     onQueued();

@@ -40,6 +40,11 @@ export class WriteRing {
     return this.get(this.#last);
   }
 
+  /** All writes, by their numbers. */
+  list(): Write[] {
+    return this.#slots.filter((write) => write !== undefined).sort((a, b) => a.number - b.number);
+  }
+
   /** Adds a write with a higher number than all before it. */
   add(write: Write): void {
     const { number } = write;

@@ -5,6 +5,7 @@ import { MemberError, type MemberErrorCode } from '../member-error.ts';
 import type { MemberMeasures } from '../member-measures.ts';
 import type { MemberState } from '../state/member-state.ts';
 import type { PeerTransport } from '../transport/peer-transport.ts';
+import type { ProposalFence } from './proposal-fence.ts';
 import type { Write } from './write.ts';
 
 export interface WriteTimeoutsOptions {
@@ -13,6 +14,7 @@ export interface WriteTimeoutsOptions {
   readonly state: MemberState;
   readonly leadership: Leadership;
   readonly transport: PeerTransport;
+  readonly fence: Pick<ProposalFence, 'isCertainlyLost'>;
   readonly electionMs: number;
   readonly measures: MemberMeasures;
 }
@@ -26,13 +28,14 @@ export class WriteTimeouts {
   }
 
   /**
-   * Whether a write was sent to an earlier leader and did not reach the log. Its entry would precede the new leader's
-   * first one, which has been applied. If the earlier leader is alive, it may still forward the write to the new one,
-   * so it gets an election timeout for that.
+   * Whether a write was sent to an earlier leader and will neither be answered nor proposed again: it may be in a
+   * snapshot, or it is a membership change. An earlier leader that is alive may still forward such a change to the new
+   * one, so it gets an election timeout for that.
    */
-  isLost({ proposedTerm, startedMs }: Write): boolean {
-    const { clock, electionMs, leadership, state } = this.#options;
-    const isOld = proposedTerm > 0 && proposedTerm < state.consistentIndex.term;
+  isLost(write: Write): boolean {
+    const { clock, electionMs, fence, leadership, state } = this.#options;
+    const { proposedTerm, startedMs } = write;
+    const isOld = proposedTerm > 0 && proposedTerm < state.consistentIndex.term && !fence.isCertainlyLost(write);
     return isOld && clock.monotonicMs() - Math.max(leadership.electedMs, startedMs) > electionMs;
   }
 

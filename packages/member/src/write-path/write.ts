@@ -26,8 +26,10 @@ export interface Write {
   readonly term: number | undefined;
   /** Monotonic milliseconds. */
   readonly startedMs: number;
-  /** The raft term in which it was proposed; 0 if raft has not accepted it yet. */
+  /** The raft term in which it was proposed; 0 if raft has not accepted it, or it was lost for certain. */
   proposedTerm: number;
+  /** The commit index when it was proposed. Its entry can only come after that. */
+  proposedAfterIndex: number;
   /** Undefined once the write has been answered. */
   listener: WriteListener<never> | undefined;
 }

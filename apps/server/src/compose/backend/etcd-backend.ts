@@ -47,6 +47,7 @@ function memberState(member: Member): MemberView {
     raftTerm: () => member.term,
     revision: () => member.state.store.revision,
     hasLeader: () => member.leadership.hasLeader,
+    isElecting: () => member.leadership.isElecting,
     isLearner: () => member.state.membership.get(member.id)?.isLearner ?? false,
     isCapable: () => member.state.clusterStore.clusterVersion !== undefined,
     onLeaderLost: (listener) => member.leadership.onLeaderLost(listener),

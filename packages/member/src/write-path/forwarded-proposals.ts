@@ -1,0 +1,96 @@
+import type { Clock } from '@quorate/ports';
+import type { RaftMessage } from '@quorate/protocol';
+import { RaftError, type RawNode } from '@quorate/raft';
+
+/** Bytes of proposals that may wait: about a second of a busy cluster's writes, which is what a transfer may take. */
+const waitingBytesMax = 16 * 1024 * 1024;
+
+/** Approximate memory of a waiting entry besides its data. */
+const entryOverheadBytes = 256;
+
+/** A message that so many later ones have overtaken cannot be told from a duplicate, and may be dropped. */
+const overtakenMax = 1024;
+
+/** Processes whose messages are remembered. No message stays in the network while members start this often. */
+const sendersMax = 256;
+
+interface Sender {
+  /** The highest message number that fell on each of `overtakenMax` slots. */
+  readonly seen: Float64Array;
+  heardMs: number;
+}
+
+export interface ForwardedProposalsOptions {
+  readonly clock: Clock;
+  readonly electionMs: number;
+}
+
+/**
+ * Proposals that other members have forwarded. Each reaches raft at most once. They wait while raft refuses them, as it
+ * does during a transfer of leadership: if the transfer fails, no new term tells their senders to propose them again.
+ * If it succeeds, raft drops those that carry a term, and forwards those of etcd and of earlier releases.
+ */
+export class ForwardedProposals {
+  readonly #options: ForwardedProposalsOptions;
+  readonly #senders = new Map<number, Sender>();
+  #waiting: { readonly message: RaftMessage; readonly arrivedMs: number }[] = [];
+
+  constructor(options: ForwardedProposalsOptions) {
+    this.#options = options;
+  }
+
+  add(message: RaftMessage): void {
+    const arrivedMs = this.#options.clock.monotonicMs();
+    if (!this.#isDuplicate(message, arrivedMs)) this.#waiting.push({ message, arrivedMs });
+  }
+
+  /** Hands raft as many proposals as it accepts. */
+  flush(node: RawNode): void {
+    const waiting = this.#waiting;
+    if (waiting.length === 0) return;
+    let done = 0;
+    try {
+      for (const { message } of waiting) {
+        node.step(message);
+        done++;
+      }
+      this.#waiting = [];
+    } catch (error) {
+      if (!(error instanceof RaftError)) throw error;
+      this.#keepFrom(done);
+    }
+  }
+
+  /** Raft gives up a transfer after one election timeout, so nothing has to wait for two. */
+  #keepFrom(from: number): void {
+    const { clock, electionMs } = this.#options;
+    const sinceMs = clock.monotonicMs() - 2 * electionMs;
+    let bytes = 0;
+    this.#waiting = this.#waiting.slice(from).filter(({ message, arrivedMs }) => {
+      if (arrivedMs < sinceMs) return false;
+      for (const { data } of message.entries) bytes += data.length + entryOverheadBytes;
+      return bytes <= waitingBytesMax;
+    });
+  }
+
+  /** See `ProposalFence.propose` for the numbers. etcd and earlier releases send none. */
+  #isDuplicate({ logTerm: id, index: number }: RaftMessage, nowMs: number): boolean {
+    if (number === 0) return false;
+    const sender = this.#senders.get(id) ?? this.#addSender(id);
+    sender.heardMs = nowMs;
+    const slot = number % overtakenMax;
+    if ((sender.seen[slot] as number) >= number) return true;
+    sender.seen[slot] = number;
+    return false;
+  }
+
+  #addSender(id: number): Sender {
+    if (this.#senders.size >= sendersMax) {
+      const [quietest] = [...this.#senders].reduce((a, b) => (b[1].heardMs < a[1].heardMs ? b : a));
+      this.#senders.delete(quietest);
+    }
+    const sender = { seen: new Float64Array(overtakenMax), heardMs: 0 };
+    this.#senders.set(id, sender);
+    return sender;
+  }
+}
