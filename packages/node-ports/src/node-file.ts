@@ -16,10 +16,14 @@ const arraysPerWriteMax = 1_024;
  */
 const slowReadMs = 0.05;
 const readsAveraged = 16;
-/** Longer reads take long even from the cache. */
-const pageBytesMax = 16 * 1024;
-/** After this time, it is worth trying whether the cache has the data. */
-const slowPeriodMs = 1_000;
+/** Long reads take a while even from the cache, which gives at least this many bytes in a millisecond. */
+const cachedBytesPerMs = 1024 * 1024;
+/**
+ * After a slow read, the next try whether the cache has the data follows this many times its duration later, so tries
+ * block for a hundredth of the time.
+ */
+const slowPeriodFactor = 100;
+const slowPeriodMsMax = 1_000;
 
 /** An open file on the machine. Everything except `readNow` runs in Node's thread pool. */
 export class NodeFile implements DiskFile {
@@ -71,18 +75,19 @@ export class NodeFile implements DiskFile {
         if (count === 0) break;
         done += count;
       }
-      if (target.length <= pageBytesMax) this.#noteSpeed(startedMs);
+      this.#noteSpeed(startedMs, done);
       return done;
     } catch (cause) {
       throw toDiskError(cause, 'read', this.path);
     }
   }
 
-  #noteSpeed(startedMs: number): void {
+  #noteSpeed(startedMs: number, bytes: number): void {
     const nowMs = performance.now();
-    const tookMs = Math.min(nowMs - startedMs, slowReadMs * 5);
+    const tookMs = Math.min(Math.max(0, nowMs - startedMs - bytes / cachedBytesPerMs), slowReadMs * 5);
     this.#readMs += (tookMs - this.#readMs) / readsAveraged;
-    if (tookMs > slowReadMs && this.#readMs > slowReadMs) this.#slowUntilMs = nowMs + slowPeriodMs;
+    if (tookMs <= slowReadMs || this.#readMs <= slowReadMs) return;
+    this.#slowUntilMs = nowMs + Math.min(slowPeriodMsMax, slowPeriodFactor * (nowMs - startedMs));
   }
 
   write(source: Uint8Array, position: number): Promise<void> {

@@ -35,9 +35,12 @@ export interface ReadBucket {
    * page that never changes, not even after the transaction ends, but they keep the whole page in memory. Do not modify
    * them, and copy what you want to keep.
    *
+   * With `isTransient`, the bytes are valid only until the next read of the database. That is much faster for reading
+   * many large values once, and leaves the cache to others.
+   *
    * @throws DatabaseError `transaction-closed`; `corrupt` if a page on the way is damaged; or the disk's own error.
    */
-  get(key: Uint8Array): Uint8Array | undefined;
+  get(key: Uint8Array, isTransient?: boolean): Uint8Array | undefined;
   /** A cursor without a position; move it with `first`, `last` or `seek`. */
   cursor(): Cursor;
   /**

@@ -19,9 +19,23 @@ const pageOverheadBytes = 500;
  */
 const unreadBytesMax = 4 * 1024 * 1024;
 
+/** Pages up to this many bytes are first read into a buffer that is used again. */
+const scratchBytes = 1024 * 1024;
+
+/** A page is read with one call if it is no longer than the leaf before it, and than this many bytes. */
+const guessBytesMax = 64 * 1024;
+
+/** A leaf with more records than this is cached even by a transient read, which will probably want the others too. */
+const transientRecordsMax = 8;
+
+function isLargeLeaf({ isLeaf, count }: Page): boolean {
+  return isLeaf && count <= transientRecordsMax;
+}
+
 /** Provides a tree with its pages. */
 export interface PageSource {
-  page(id: number): Page;
+  /** With `isTransient`, a leaf may be overwritten by the next call. */
+  page(id: number, isTransient?: boolean): Page;
 }
 
 /**
@@ -54,6 +68,11 @@ export class PageCache implements PageSource {
   #unread: (Page | undefined)[] = [];
   #oldestUnread = 0;
   #unreadBytes = 0;
+  #scratch: ArrayBuffer | undefined;
+  /** The leaf in `#scratch`, if it was read last and is still current. */
+  #transient: Page | undefined;
+  /** How many pages the last leaf that was read took. The next one probably takes as many. */
+  #leafSpan = 1;
 
   constructor(pageSize: number, file: DiskFile | undefined, bytesMax: number) {
     this.pageSize = pageSize;
@@ -75,14 +94,20 @@ export class PageCache implements PageSource {
   /**
    * The page with that id, read synchronously from the file if it is not cached. Throws `corrupt` or the disk's error.
    */
-  page(id: number): Page {
+  page(id: number, isTransient = false): Page {
     const page = this.#chunks[id >>> chunkBits]?.[id & chunkMask];
     if (page !== undefined) {
+      if (isTransient && isLargeLeaf(page)) return page;
       page.referenced = true;
       page.seen = true;
       return page;
     }
-    return this.#load(id);
+    if (!isTransient) return this.#keep(this.#read(id));
+    if (this.#transient?.id === id) return this.#transient;
+    const read = this.#read(id);
+    if (!isLargeLeaf(read) || !this.#isInScratch(read)) return this.#keep(read);
+    this.#transient = read;
+    return read;
   }
 
   /** The page if it is in memory. */
@@ -92,9 +117,14 @@ export class PageCache implements PageSource {
     return page;
   }
 
+  /** Like `peek`, for a caller that keeps no view of the page's bytes. */
+  peekTransient(id: number): Page | undefined {
+    return this.#chunks[id >>> chunkBits]?.[id & chunkMask];
+  }
+
   /** Like `page`, but does not add the page to the cache. For reading everything once. */
   readPast(id: number): Page {
-    return this.peek(id) ?? this.#read(id);
+    return this.peek(id) ?? this.#owning(this.#read(id));
   }
 
   /** Adds a page from a commit. It cannot be evicted until `written` is called. */
@@ -120,8 +150,15 @@ export class PageCache implements PageSource {
     this.#makeEvictable(page);
   }
 
+  /** Adds a page from the file that is evicted soon, unless somebody uses it for more than a transient read. */
+  addUnread(page: Page): void {
+    this.#insert(page);
+    this.written(page);
+  }
+
   /** Removes a page that has become free. */
   drop(id: number): void {
+    if (this.#transient?.id === id) this.#transient = undefined;
     const page = this.#chunks[id >>> chunkBits]?.[id & chunkMask];
     if (page !== undefined) {
       this.#remove(page);
@@ -132,7 +169,7 @@ export class PageCache implements PageSource {
     const page = this.#unread[this.#oldestUnread] as Page;
     this.#unread[this.#oldestUnread++] = undefined;
     this.#unreadBytes -= page.bytes.length;
-    if (!page.dropped && !page.referenced) {
+    if (!page.dropped && !(page.referenced && page.seen)) {
       this.#remove(page);
       if (!page.seen) this.spare.addUnseen(page.memory);
     }
@@ -184,13 +221,22 @@ export class PageCache implements PageSource {
     }
   }
 
-  #load(id: number): Page {
-    const page = this.#read(id);
+  #keep(read: Page): Page {
+    const page = this.#owning(read);
     this.add(page);
     return page;
   }
 
-  /** Reads a page from the file and reports damage to `onDamage`. */
+  /** The page in memory of its own. */
+  #owning(page: Page): Page {
+    return this.#isInScratch(page) ? new Page(page.bytes.slice(), page.span, 0) : page;
+  }
+
+  #isInScratch(page: Page): boolean {
+    return page.memory.buffer === this.#scratch;
+  }
+
+  /** Reads a page from the file, into `#scratch` if it fits, and reports damage to `onDamage`. */
   #read(id: number): Page {
     try {
       return this.#readFromFile(id);
@@ -207,18 +253,23 @@ export class PageCache implements PageSource {
         `page ${id} is referred to, but there are only pages 2 to ${this.highWater - 1}`,
       );
     }
-    let bytes = this.#readBytes(id, 1);
-    const overflow = new Uint32Array(bytes.buffer, 12, 1)[0] as number;
+    this.#transient = undefined;
+    this.#scratch ??= new ArrayBuffer(Math.max(scratchBytes, this.pageSize));
+    const scratch = this.#scratch;
+    const readBytes = this.#readInto(new Uint8Array(scratch, 0, this.#leafSpan * this.pageSize), id, 0, this.pageSize);
+    const overflow = new Uint32Array(scratch, 12, 1)[0] as number;
     if (id + overflow >= this.highWater) {
       throw damagedFile(
         this.#file.path,
         `page ${id} is damaged: ${overflow} overflow pages, of ${this.highWater} in all`,
       );
     }
-    if (overflow > 0) {
-      bytes = this.#readBytes(id, overflow + 1);
-    }
+    const length = (overflow + 1) * this.pageSize;
+    const fits = length <= scratch.byteLength;
+    const bytes = fits ? new Uint8Array(scratch, 0, length) : new Uint8Array(length);
+    if (readBytes < length) this.#readInto(bytes, id, fits ? readBytes : 0, length);
     const page = new Page(bytes, overflow + 1, 0);
+    if (page.isLeaf) this.#leafSpan = length <= guessBytesMax ? page.span : 1;
     try {
       page.validate(id, this.highWater);
     } catch (cause) {
@@ -227,15 +278,13 @@ export class PageCache implements PageSource {
     return page;
   }
 
-  #readBytes(id: number, span: number): Uint8Array<ArrayBuffer> {
-    const bytes = new Uint8Array(span * this.pageSize);
+  /** Fills `bytes`, which begin with page `id`, from an offset on. Returns how far, which is at least `endMin`. */
+  #readInto(bytes: Uint8Array, id: number, from: number, endMin: number): number {
     const file = this.#file as DiskFile;
-    const read = file.readNow(bytes, id * this.pageSize);
+    const end = from + file.readNow(from === 0 ? bytes : bytes.subarray(from), id * this.pageSize + from);
     if (file.isSlow) this.slowReads++;
-    if (read < bytes.length) {
-      throw damagedFile(file.path, `the file ends within page ${id}`);
-    }
-    return bytes;
+    if (end < endMin) throw damagedFile(file.path, `the file ends within page ${id}`);
+    return end;
   }
 
   #evict(): void {

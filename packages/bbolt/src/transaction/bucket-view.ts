@@ -14,8 +14,8 @@ export class BucketView implements ReadBucket {
     this.sequence = sequence;
   }
 
-  get(key: Uint8Array): Uint8Array | undefined {
-    return this.tree.get(key);
+  get(key: Uint8Array, isTransient?: boolean): Uint8Array | undefined {
+    return this.tree.get(key, isTransient);
   }
 
   cursor(): Cursor {

@@ -36,8 +36,8 @@ export class WritableBucket implements WriteBucket {
     this.#onChange = onChange;
   }
 
-  get(key: Uint8Array): Uint8Array | undefined {
-    return this.tree.get(key);
+  get(key: Uint8Array, isTransient?: boolean): Uint8Array | undefined {
+    return this.tree.get(key, isTransient);
   }
 
   put(key: Uint8Array, value: Uint8Array): void {

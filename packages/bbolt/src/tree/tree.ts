@@ -57,18 +57,18 @@ export class Tree {
   }
 
   /** The value of a key; undefined if there is none or the key is a bucket's name. */
-  get(key: Uint8Array): Uint8Array | undefined {
+  get(key: Uint8Array, isTransient = false): Uint8Array | undefined {
     this.requireOpen();
-    return this.getUnder(this.rootPage(), key);
+    return this.getUnder(this.rootPage(), key, isTransient);
   }
 
-  protected getUnder(from: Page, key: Uint8Array): Uint8Array | undefined {
+  protected getUnder(from: Page, key: Uint8Array, isTransient: boolean): Uint8Array | undefined {
     let page = from;
     for (let depth = 0; !page.isLeaf; depth++) {
       if (depth > depthMax) {
         throw circle(page.id);
       }
-      page = this.context.pages.page(page.child(page.childIndexFor(key)));
+      page = this.context.pages.page(page.child(page.childIndexFor(key)), isTransient);
     }
     const index = page.search(key);
     return index >= 0 && !page.isBucket(index) ? page.value(index) : undefined;

@@ -60,16 +60,16 @@ export class WritableTree extends Tree {
     return changed ?? this.context.pages.page(parent.childIds[index] as number);
   }
 
-  override get(key: Uint8Array): Uint8Array | undefined {
+  override get(key: Uint8Array, isTransient = false): Uint8Array | undefined {
     this.requireOpen();
     let node = this.root;
     if (node === undefined) {
-      return this.getUnder(this.rootPage(), key);
+      return this.getUnder(this.rootPage(), key, isTransient);
     }
     while (!node.isLeaf) {
       const child = this.childOf(node, node.childIndexFor(key));
       if (child instanceof Page) {
-        return this.getUnder(child, key);
+        return this.getUnder(child, key, isTransient);
       }
       node = child;
     }

@@ -3,6 +3,7 @@ import { Page } from '../pages/page.ts';
 import type { PageCache } from '../pages/page-cache.ts';
 import type { Reader } from '../transaction/reader.ts';
 import { gapPagesMax, PageReader } from './page-reader.ts';
+import { TransientPages } from './transient-pages.ts';
 
 /**
  * Reads under way at once. Each waits for its turn in Node's thread pool, so a few hide its delays. More would hold up
@@ -16,6 +17,9 @@ const readPagesMax = 64;
 /** Bytes of large pages that one fetch loads. More might push each other out of the cache before they are used. */
 const largeBytesMax = 4 * 1024 * 1024;
 
+/** Bytes of one read ahead. A write to the log may have to wait for it. */
+const readAheadBytes = 2 * 1024 * 1024;
+
 /** Trees are not as deep as this. It ends the search if pages are evicted as fast as they are loaded. */
 const levelsMax = 8;
 
@@ -25,6 +29,10 @@ export interface FetchOptions {
   readonly keys: readonly Uint8Array[];
   /** How many leaves to fetch from each key on. Default: 1. */
   readonly leaves?: number;
+  /** Whether the records are about to be read once, with `isTransient`. */
+  readonly isTransient?: boolean;
+  /** Whether much of the file will follow, in no order. The system is then made to read all of it in the background. */
+  readonly readsAhead?: boolean;
   /** Stands for the client that waits. Clients take turns. */
   readonly account?: unknown;
 }
@@ -32,9 +40,12 @@ export interface FetchOptions {
 /** Brings pages into the cache while everything else goes on. Whoever needs many takes turns with the others. */
 export class PageLoader {
   readonly #gate = new Gate({ sizeMax: 1 });
+  readonly #transient = new TransientPages();
+  #isReadingAhead = false;
 
   /** Fetches pages of a top-level bucket, and closes the reader. Returns undefined if all of them are in memory. */
   fetch(reader: Reader, bucket: string, options: FetchOptions): Promise<void> | undefined {
+    if (options.readsAhead) void this.#readAhead(reader);
     const root = reader.root.bucket(bucket)?.tree.rootId ?? 0;
     const missing = root === 0 ? [] : missingPages(reader.store.cache, root, options);
     if (missing.length > 0) return this.#fetchAll(reader, root, missing, options);
@@ -42,16 +53,26 @@ export class PageLoader {
     return undefined;
   }
 
+  /** Brings the file into the system's cache. In order, that takes a tenth of the time of reading its pages one by one. */
+  async #readAhead({ store: { file }, meta }: Reader): Promise<void> {
+    if (file === undefined || this.#isReadingAhead) return;
+    this.#isReadingAhead = true;
+    const dropped = new Uint8Array(readAheadBytes);
+    try {
+      for (let at = 0; at < meta.highWater * meta.pageSize; at += readAheadBytes) await file.read(dropped, at);
+    } catch {
+      // The file was closed, or whoever reads a page there gets the error.
+    } finally {
+      this.#isReadingAhead = false;
+    }
+  }
+
   async #fetchAll(reader: Reader, root: number, first: readonly number[], options: FetchOptions): Promise<void> {
     try {
       let missing = first;
       const allowance = { bytes: largeBytesMax };
       for (let level = 0; level < levelsMax && missing.length > 0 && allowance.bytes > 0; level++) {
-        const groups = neighbours(missing);
-        for (let from = 0; from < groups.length; from += readsMax) {
-          using _place = await this.#gate.enter(options.account);
-          await Promise.all(groups.slice(from, from + readsMax).map((ids) => load(reader, ids, allowance)));
-        }
+        await this.#load(reader, missing, options, allowance);
         missing = missingPages(reader.store.cache, root, options);
       }
     } catch {
@@ -60,13 +81,26 @@ export class PageLoader {
       reader.close();
     }
   }
+
+  async #load(reader: Reader, ids: readonly number[], options: FetchOptions, allowance: { bytes: number }) {
+    const groups = neighbours(ids);
+    if (options.isTransient && groups.length > ids.length / 4) {
+      using _place = await this.#gate.enter(options.account);
+      await this.#transient.load(reader, ids, allowance);
+      return;
+    }
+    for (let from = 0; from < groups.length; from += readsMax) {
+      using _place = await this.#gate.enter(options.account);
+      await Promise.all(groups.slice(from, from + readsMax).map((ids) => load(reader, ids, allowance)));
+    }
+  }
 }
 
 /** The pages on the way to these leaves that have to be loaded next, in the order of the file. */
 function missingPages(cache: PageCache, root: number, { keys, leaves = 1 }: FetchOptions): number[] {
   const missing = new Set<number>();
   const want = (id: number) => {
-    const page = cache.peek(id);
+    const page = cache.peekTransient(id);
     if (page === undefined) missing.add(id);
     return page;
   };

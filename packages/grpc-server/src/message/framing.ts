@@ -15,8 +15,11 @@ export interface StreamedMessage {
   readonly length: number;
   /** The message without its bulk, for logs. */
   readonly summary: Uint8Array;
-  /** The next chunk, in consecutive parts; undefined after the last one. Call it when the previous one was taken. */
-  read(): Promise<readonly Uint8Array[] | undefined>;
+  /**
+   * The next chunk, in consecutive parts; undefined after the last one. Call it when the previous one was taken. A
+   * caller that refers only to the last `heldBytes` of the earlier chunks may say so. The rest may then be overwritten.
+   */
+  read(heldBytes?: number): Promise<readonly Uint8Array[] | undefined>;
   /** Releases what the rest of the message holds. */
   close(): void;
 }

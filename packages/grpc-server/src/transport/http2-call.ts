@@ -264,7 +264,7 @@ export class Http2Call extends ServerCall implements StreamHandler<ServerStream>
   /** Never compressed, because the prefix states the length. gRPC lets the sender decide this for each message. */
   protected override async deliverStreamed(message: StreamedMessage): Promise<void> {
     let prefix = [prefixOf(message.length)];
-    for (let chunk = await message.read(); chunk && !this.ended; chunk = await message.read()) {
+    for (let chunk = await message.read(); chunk && !this.ended; chunk = await message.read(this.queuedBytes)) {
       if (!this.#send([...prefix, ...chunk])) await this.drained();
       prefix = [];
     }

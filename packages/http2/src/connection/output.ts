@@ -3,13 +3,13 @@ import type { Transport } from '../transport/transport.ts';
 import { TurnEnd } from './turn-end.ts';
 
 /**
- * No more data is added to a write of this size. Two frames keep the transport busy, and small answers do not wait
- * behind more.
+ * No more data is added to a write of this size. Each write costs a system call and, with TLS, a turn of the event
+ * loop. Small answers wait behind a millisecond of data at most, at a gigabit per second.
  */
-const writeBytesEnough = 32 * 1024;
+const writeBytesEnough = 112 * 1024;
 
 /** Consecutive writes before other connections get their turn. */
-const writesPerTurnMax = 16;
+const writesPerTurnMax = 4;
 
 /** Reusable buffers of one size, shared by all connections of the process. */
 class BufferPool {
@@ -39,20 +39,24 @@ class BufferPool {
 const tiny = new BufferPool(512, 16 * 1024);
 const small = new BufferPool(8 * 1024, 1024);
 
+const medium = new BufferPool(32 * 1024, 64);
+
 /** Room for a full write of data, including its last frame. */
-const large = new BufferPool(64 * 1024, 64);
+const large = new BufferPool(144 * 1024, 16);
 
 const nothing = Buffer.alloc(0);
 
 function acquire(bytesMin: number): Buffer {
   if (bytesMin <= tiny.bytes) return tiny.acquire();
   if (bytesMin <= small.bytes) return small.acquire();
+  if (bytesMin <= medium.bytes) return medium.acquire();
   return bytesMin <= large.bytes ? large.acquire() : Buffer.allocUnsafeSlow(bytesMin);
 }
 
 function release(buffer: Buffer): void {
   if (buffer.length === tiny.bytes) tiny.release(buffer);
   else if (buffer.length === small.bytes) small.release(buffer);
+  else if (buffer.length === medium.bytes) medium.release(buffer);
   else if (buffer.length === large.bytes) large.release(buffer);
 }
 

@@ -69,6 +69,11 @@ export class RangeCursor {
     }
   }
 
+  /** Roughly what this response and the later pages of its range take together. */
+  get bytesOfAllPages(): number {
+    return this.versions === 0 ? 0 : (this.bytes / this.versions) * (this.more ? this.count : this.versions);
+  }
+
   /** Whether all versions of the response have been read. */
   get isRead(): boolean {
     return this.#versionsRead === this.versions;
@@ -79,19 +84,17 @@ export class RangeCursor {
     return state.backend.isSlow && !this.isRead ? this.#fetch(state, this.#next, account, false) : undefined;
   }
 
-  /** The next versions, until the slice is full. */
-  read(state: StoreState, use: SliceUse): Uint8Array[] {
-    const kvs: Uint8Array[] = [];
-    if (this.isRead) return kvs;
+  /** Passes on the next versions, until the slice is full. Each is valid only until `copy` returns. */
+  read(state: StoreState, use: SliceUse, copy: (kv: Uint8Array) => void): void {
+    if (this.isRead) return;
     const next = this.#walk(state, this.#next, use, (entry) => {
       const kv = this.#read(state, entry, use);
       if (kv === undefined) return true;
-      kvs.push(kv);
+      copy(kv);
       return ++this.#versionsRead < this.versions;
     });
     if (next === undefined) assert(this.isRead, 'a range has as many keys as were measured at its revision');
     else this.#next = next;
-    return kvs;
   }
 
   /** Visits entries until the slice is full or the disk turns out to be slow. Returns where to continue. */
@@ -123,11 +126,11 @@ export class RangeCursor {
     return true;
   }
 
-  /** The version of a key that belongs in the response, if there is one. */
+  /** The version of a key that belongs in the response, if there is one. It is valid until the next read. */
   #read(state: StoreState, entry: number, use: SliceUse): Uint8Array | undefined {
     const isLatest = state.index.entries.main(entry) <= this.revision;
     if (isLatest && !this.#isLatestShown(state, entry)) return undefined;
-    const kv = readVersion(state, entry, this.revision, !this.#request.keysOnly);
+    const kv = readVersion(state, entry, this.revision, !this.#request.keysOnly, true);
     if (kv === undefined) return undefined;
     use.keys++;
     use.bytes += kv.length;
@@ -150,6 +153,7 @@ export class RangeCursor {
       bytesMax: sliceBytesMax,
       withLatest,
       account,
+      isTransient: true,
     });
   }
 }

@@ -239,22 +239,26 @@ export class RangeScan {
   }
 }
 
-/** The encoded KeyValue of a key at a revision; undefined if the key did not exist then. */
+/**
+ * The encoded KeyValue of a key at a revision; undefined if the key did not exist then. If `isTransient`, it is valid
+ * only until the next read.
+ */
 export function readVersion(
   state: StoreState,
   entry: number,
   revision: number,
   withValue: boolean,
+  isTransient = false,
 ): Uint8Array | undefined {
   const { entries } = state.index;
   if (entries.main(entry) <= revision) {
     if (entries.isDeleted(entry)) return undefined;
-    if (withValue) return state.readLatest(entry);
+    if (withValue) return state.readLatest(entry, isTransient);
     return encodeKeyOnly(entries.key(entry), entries.created(entry), entries.main(entry), entries.version(entry));
   }
   const position = entries.positionAt(entry, revision);
   if (position < 0 || entries.isTombstoneAt(entry, position)) return undefined;
-  const kv = state.readAt(entry, position);
+  const kv = state.readAt(entry, position, isTransient);
   if (withValue) return kv;
   const { createRevision, modRevision, version } = KeyValue.decode(kv);
   return encodeKeyOnly(entries.key(entry), createRevision, modRevision, version);

@@ -154,3 +154,53 @@ it.each([false, true])('a response continues in a database from the leader; comp
   if (isCompacted) await expect(readAll(opened, response)).rejects.toMatchObject({ code: 'compacted' });
   else expect((await readAll(opened, response)).equals(whole)).toBe(true);
 });
+
+it('chunks stay intact as long as their readers say that they hold them, and their memory is used again', async () => {
+  const opened = await filledStore();
+  const whole = expected(opened);
+  const blocks = new Set<ArrayBufferLike>();
+  let partsRead = 0;
+  const readHolding = async (heldBytes: number) => {
+    const response = await begin(opened, everything);
+    const copies: Buffer[] = [];
+    const held: Uint8Array[] = [];
+    const bytesHeld = () => held.reduce((bytes, { length }) => bytes + length, 0);
+    for (let chunk = await response.read(0); chunk; chunk = await response.read(bytesHeld())) {
+      for (const part of chunk) blocks.add(part.buffer);
+      partsRead += chunk.length;
+      held.push(...chunk);
+      while (bytesHeld() > heldBytes) copies.push(Buffer.from(held.shift() as Uint8Array));
+    }
+    return Buffer.concat([...copies, ...held]);
+  };
+  const results = await settle(opened.clock, Promise.all([0, 70_000, 700_000].map(readHolding)));
+  expect(results.map((result) => result.equals(whole))).toEqual([true, true, true]);
+  expect(blocks.size).toBeLessThan(partsRead / 2);
+});
+
+it.each([false, true])('values in the file are streamed intact while pages are reused; slow disk: %s', async (slow) => {
+  const disk = new SimulatedDisk();
+  await disk.makeDirectory('d');
+  const open = () => Database.open({ disk, path: 'd/db', cacheBytes: 8e6 });
+  const filled = await openTestStore({}, await open());
+  const sizes = [900, 3_000, 10_000, 10_500, 40_000];
+  const valueAt = (i: number) => `${i};`.repeat(300_000).slice(0, i === 77 ? 700_000 : sizes[i % sizes.length]);
+  for (let i = 0; i < 600; i++) filled.store.put(put(keyAt((i * 271) % 600), valueAt(i)));
+  const whole = expected(filled);
+  await settle(filled.clock, filled.store.close());
+  await settle(filled.clock, filled.store.backend.close());
+  await filled.database.close();
+  const opened = await openTestStore({}, await open());
+  disk.hasSlowReads = slow;
+  const response = await begin(opened, everything);
+  const parts: Uint8Array[] = [];
+  disk.slowReads = 0;
+  for (let chunk = await settle(opened.clock, response.read()); chunk; ) {
+    parts.push(...chunk);
+    opened.store.put(put('other', 'x'.repeat(20_000)));
+    await settle(opened.clock, opened.store.backend.forceCommit());
+    chunk = await settle(opened.clock, response.read());
+  }
+  expect(Buffer.concat(parts).equals(whole)).toBe(true);
+  expect(disk.slowReads).toBeLessThan(10);
+});

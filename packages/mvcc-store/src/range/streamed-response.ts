@@ -1,7 +1,6 @@
 import { assert, type Clock, type Timer } from '@quorate/ports';
 import { type Account, limits, type Sharing, type Slices } from '@quorate/sharing';
-import { allocateAnswer } from '../result/allocate-answer.ts';
-import { delimitedSize, writeDelimited } from '../result/delimited.ts';
+import { ChunkWriter } from '../result/chunk-writer.ts';
 import { type AnswerHeader, encodeRangeResponse, encodeTxnResponse, rangeFrame } from '../result/encode-response.ts';
 import { rangeKvsTag } from '../result/packed-versions.ts';
 import type { StreamedResult } from '../result/results.ts';
@@ -39,6 +38,7 @@ export class StreamedResponse implements StreamedResult {
   readonly #segments: (Uint8Array | RangeCursor)[];
   readonly #revision: number;
   readonly #chunks: ReturnType<Sharing['streams']['open']>;
+  readonly #writer = new ChunkWriter();
   #state: StoreState;
   #unpin: () => void;
   #unreadBytes: number;
@@ -101,7 +101,8 @@ export class StreamedResponse implements StreamedResult {
     this.#unpin = state.pins.pin(this.#revision, this.#onAwaited);
   }
 
-  async read(): Promise<readonly Uint8Array[] | undefined> {
+  async read(heldBytes?: number): Promise<readonly Uint8Array[] | undefined> {
+    this.#writer.reclaim(heldBytes);
     try {
       if (this.#unreadBytes === 0) {
         this.close();
@@ -123,15 +124,15 @@ export class StreamedResponse implements StreamedResult {
   }
 
   *#readChunk(): Slices<Uint8Array[]> {
-    const parts: Uint8Array[] = [];
     const use = { keys: 0, bytes: 0 };
     for (let segment = this.#segments.at(-1); segment && !isSliceFull(use); segment = this.#segments.at(-1)) {
       if (segment instanceof RangeCursor) {
-        parts.push(yield* this.#readVersions(segment, use));
+        yield* this.#readVersions(segment, use);
         if (!segment.isRead) break;
-      } else parts.push(segment);
+      } else this.#writer.write(segment);
       this.#segments.pop();
     }
+    const parts = this.#writer.takeChunk();
     for (const part of parts) this.#unreadBytes -= part.length;
     const isRead = this.#segments.every((segment) => segment instanceof Uint8Array && segment.length === 0);
     assert(isRead ? this.#unreadBytes === 0 : this.#unreadBytes >= 0, 'a response is as long as was measured');
@@ -139,16 +140,14 @@ export class StreamedResponse implements StreamedResult {
     return parts;
   }
 
-  *#readVersions(cursor: RangeCursor, use: SliceUse): Slices<Uint8Array> {
+  *#readVersions(cursor: RangeCursor, use: SliceUse): Slices<void> {
     const fetched = this.#failure ? undefined : cursor.fetch(this.#state, this.#context.account);
+    const { sharing, clock } = this.#context;
+    if (fetched) this.#state.readAheadFor(cursor.bytesOfAllPages, sharing.processBytes, clock.monotonicMs());
     // The database must stay open until its pages have arrived, even if the response ends meanwhile.
     if (fetched) yield fetched.finally(this.#state.pins.pin(this.#revision));
     if (this.#failure) throw this.#failure;
-    // A copy, because a view would keep its whole page in memory until the client has taken it.
-    const kvs = cursor.read(this.#state, use);
-    const fields = allocateAnswer(kvs.reduce((bytes, { length }) => bytes + delimitedSize(length), 0));
-    kvs.reduce((offset, kv) => writeDelimited(fields, offset, rangeKvsTag, kv), 0);
-    return fields;
+    cursor.read(this.#state, use, (kv) => this.#writer.writeField(rangeKvsTag, kv));
   }
 
   readonly #onAwaited = (isFinal: boolean): void => {

@@ -31,8 +31,10 @@ export interface StreamedResult {
   /**
    * The next chunk, in consecutive parts; undefined after the last one. Call it when the client has taken the previous
    * chunk. Rejects with `compacted`, `closed` or `corrupt`.
+   *
+   * A caller that refers only to the last `heldBytes` of the earlier chunks may say so. The rest is then overwritten.
    */
-  read(): Promise<readonly Uint8Array[] | undefined>;
+  read(heldBytes?: number): Promise<readonly Uint8Array[] | undefined>;
   /** Releases everything. Call it unless `read` has rejected or returned undefined. */
   close(): void;
 }

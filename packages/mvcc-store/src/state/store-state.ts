@@ -10,6 +10,12 @@ import { ValueCache } from './value-cache.ts';
 /** Leaves to fetch when records are read in order. They have about as many as are read in one go. */
 const leavesAhead = 100;
 
+/** Below this share of the file, reading only the pages of a range is faster than reading the file in order. */
+const readAheadShareMin = 1 / 6;
+
+/** The pages of one list share one pass over the file if they follow within this many milliseconds. */
+const readAheadEveryMs = 30_000;
+
 const scratchKey = new Uint8Array(revisionKeyBytes);
 
 interface VersionsWanted {
@@ -17,6 +23,7 @@ interface VersionsWanted {
   readonly bytesMax: number;
   readonly withLatest: boolean;
   readonly account: unknown;
+  readonly isTransient?: boolean;
 }
 
 /** All state that belongs to one database. A snapshot replaces both together. */
@@ -29,6 +36,7 @@ export class StoreState {
   revision = 1;
   /** The revision up to which history was removed; -1 if it never was. */
   compactRevision = -1;
+  #readAheadMs = Number.NEGATIVE_INFINITY;
 
   constructor(backend: Backend, index: TreeIndex, valueCacheBytesMax: number) {
     this.backend = backend;
@@ -36,10 +44,10 @@ export class StoreState {
     this.values = new ValueCache(valueCacheBytesMax);
   }
 
-  /** The encoded KeyValue of a key's latest version. */
-  readLatest(entry: number): Uint8Array {
+  /** The encoded KeyValue of a key's latest version. If `isTransient`, it is valid only until the next read. */
+  readLatest(entry: number, isTransient = false): Uint8Array {
     const { entries } = this.index;
-    return this.cachedLatest(entry) ?? this.#read(entry, entries.main(entry), entries.sub(entry));
+    return this.cachedLatest(entry) ?? this.#read(entry, entries.main(entry), entries.sub(entry), isTransient);
   }
 
   /** The same if it is in memory, otherwise undefined. */
@@ -77,10 +85,10 @@ export class StoreState {
   }
 
   /** The encoded KeyValue of the version at a position in the entry. The version must not be a tombstone. */
-  readAt(entry: number, position: number): Uint8Array {
+  readAt(entry: number, position: number, isTransient = false): Uint8Array {
     const { entries } = this.index;
-    if (position === entries.count(entry) - 1) return this.readLatest(entry);
-    return this.#read(entry, entries.mainAt(entry, position), entries.subAt(entry, position));
+    if (position === entries.count(entry) - 1) return this.readLatest(entry, isTransient);
+    return this.#read(entry, entries.mainAt(entry, position), entries.subAt(entry, position), isTransient);
   }
 
   /** The encoded KeyValue of a key at a revision; undefined if the key did not exist or the revision is compacted. */
@@ -101,7 +109,7 @@ export class StoreState {
     start: Uint8Array,
     end: Uint8Array | undefined,
     revision: number,
-    { keysMax, bytesMax, withLatest, account }: VersionsWanted,
+    { keysMax, bytesMax, withLatest, account, isTransient = false }: VersionsWanted,
   ): Promise<void> | undefined {
     const { entries } = this.index;
     const keys: Uint8Array[] = [];
@@ -115,7 +123,19 @@ export class StoreState {
       }
       return ++seen < keysMax && bytes <= bytesMax;
     });
-    return keys.length > 0 ? this.backend.fetch('key', { keys, account }) : undefined;
+    return keys.length > 0 ? this.backend.fetch('key', { keys, account, isTransient }) : undefined;
+  }
+
+  /**
+   * Call this when the disk is slow for a range of about `bytes`. Reads the whole file ahead if the range is a good part
+   * of it, and if the system can keep it in `memoryBytes`.
+   */
+  readAheadFor(bytes: number, memoryBytes: number, nowMs: number): void {
+    const fileBytes = this.backend.database.sizeBytes();
+    const isWorthIt = bytes >= fileBytes * readAheadShareMin && fileBytes <= memoryBytes / 2;
+    if (!isWorthIt || nowMs - this.#readAheadMs < readAheadEveryMs) return;
+    this.#readAheadMs = nowMs;
+    void this.backend.fetch('key', { keys: [], readsAhead: true });
   }
 
   /** If the disk is slow, brings the next records from this key on into memory. Returns undefined if they are there. */
@@ -131,9 +151,9 @@ export class StoreState {
     }
   }
 
-  #read(entry: number, main: number, sub: number): Uint8Array {
+  #read(entry: number, main: number, sub: number, isTransient = false): Uint8Array {
     writeRevisionKey(scratchKey, main, sub);
-    const kv = this.backend.get('key', scratchKey);
+    const kv = this.backend.bucket('key').get(scratchKey, isTransient);
     if (kv === undefined) {
       const shown = JSON.stringify(keyText(this.index.entries.key(entry)));
       throw new StoreError('corrupt', `revision ${main}/${sub} of the key ${shown} is not in it; ${recoveryAdvice}`);
