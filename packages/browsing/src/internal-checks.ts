@@ -1,4 +1,6 @@
 /** The checks of the console and of `quoratectl doctor`. Unlike `internal`, this entry point loads no library. */
+
+export { type ActivityTable, activitySummary, activityTables, type MemberActivity } from './activity-tables.ts';
 export {
   type Alarm,
   type ClusterView,

@@ -7,6 +7,8 @@ export interface CtlOutput {
   readonly isTerminal: boolean;
   /** Width of the terminal in characters. */
   readonly columns: number;
+  /** Height of the terminal in lines, if it is known. */
+  readonly rows?: number | undefined;
   write(data: string | Uint8Array): void;
   /** Resolves once everything written has been taken. Leave it out if `write` takes everything at once. */
   flushed?(): Promise<void>;

@@ -50,6 +50,11 @@ export class ProgramOutput {
     return this.#stream?.columns || columnsDefault;
   }
 
+  /** Height of the terminal in lines, if it is known. */
+  get rows(): number | undefined {
+    return this.#stream?.rows || undefined;
+  }
+
   write(data: string | Uint8Array): void {
     const stream = this.#stream;
     if (stream === undefined) {

@@ -61,7 +61,8 @@ type Identify = (call: Call) => Caller | Promise<Caller>;
 
 type Method = (request: object, call: Call) => unknown;
 
-class Auditor {
+/** Writes requests and their outcomes to an audit log. */
+export class Auditor {
   readonly #identify: Identify;
   readonly #log: AuditLog;
 

@@ -19,6 +19,7 @@ import {
 } from '@quorate/grpc-server';
 import type { Failpoints, Logger } from '@quorate/ports';
 import type { Sharing } from '@quorate/sharing';
+import type { Activity } from '../activity/activity.ts';
 import { type EtcdUrl, isSecure } from '../config/etcd-url.ts';
 import type { ServerConfig } from '../config/server-config.ts';
 import type { CountedServices } from '../metrics/client-metrics.ts';
@@ -58,7 +59,12 @@ export class ClientSide {
   }
 
   /** Creates a member's services and `more` methods, and returns them for their metrics. */
-  createServices(backend: EtcdBackend, tracing?: MemberTracing, more: readonly AnyMethod[] = []): CountedServices {
+  createServices(
+    backend: EtcdBackend,
+    activity: Activity,
+    tracing?: MemberTracing,
+    more: readonly AnyMethod[] = [],
+  ): CountedServices {
     const config = this.#config;
     const failpoints = this.#failpoints;
     const services = etcdServices(backend, {
@@ -86,7 +92,8 @@ export class ClientSide {
         clientIntervalMsMin: config.grpcKeepaliveMinTimeMs,
       },
       timesCalls: config.metrics === 'extensive',
-      slowCalls: this.#slowCalls(),
+      slowCalls: this.#slowCalls(activity),
+      observer: activity,
       onDisconnect: this.#listeners.onDisconnect,
     });
     this.#grpc = grpc;
@@ -95,12 +102,13 @@ export class ClientSide {
   }
 
   /** As in etcd, every unary call is logged at level debug, and slow ones as warnings. */
-  #slowCalls(): NonNullable<GrpcServerOptions['slowCalls']> {
+  #slowCalls(activity: Activity): NonNullable<GrpcServerOptions['slowCalls']> {
     const { warningUnaryRequestDurationMs: warnMs, log } = this.#config;
     return {
       limitMs: log.level === 'debug' ? -1 : warnMs,
       report: (slow) => {
         const level = slow.durationMs > warnMs ? 'warn' : 'debug';
+        if (level === 'warn') activity.addSlowCall(slow);
         const user = slow.call?.user;
         this.#logger[level]('request stats', { ...requestStats(slow), ...(user ? { user } : {}) });
       },

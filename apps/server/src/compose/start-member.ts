@@ -3,6 +3,8 @@ import { NodeClock } from '@quorate/node-ports';
 import type { Disk, Failpoints } from '@quorate/ports';
 import { etcdVersion, hexId } from '@quorate/protocol';
 import { Sharing } from '@quorate/sharing';
+import { Activity } from '../activity/activity.ts';
+import { activityMethod } from '../activity/activity-method.ts';
 import { AuditLog } from '../audit/audit-log.ts';
 import { backupMethods } from '../backup/backup-methods.ts';
 import { MemberBackups } from '../backup/member-backups.ts';
@@ -17,6 +19,7 @@ import { HealthCounts, healthMetrics } from '../metrics/health-metrics.ts';
 import { logMetrics } from '../metrics/log-metrics.ts';
 import { memberMetrics } from '../metrics/member-metrics.ts';
 import { MetricsHistory } from '../metrics/metrics-history.ts';
+import { nameMetrics } from '../metrics/name-metrics.ts';
 import { peerMetrics } from '../metrics/peer-metrics.ts';
 import { prefixQuotaMetrics } from '../metrics/prefix-quota-metrics.ts';
 import { runtimeMetrics } from '../metrics/runtime-metrics.ts';
@@ -218,7 +221,9 @@ async function offerServices(
       ? { onDefragmenting: (isUnderWay) => clients.health.setServing(!isUnderWay) }
       : {}),
   });
+  const activity = new Activity(clock);
   const backend = createEtcdBackend(member, {
+    activity,
     auditLog,
     tracing,
     clock,
@@ -230,7 +235,8 @@ async function offerServices(
   });
   const identity = new CallIdentity(member, config.clientTls.clientCertAuth, log.named('compose/call-identity.ts'));
   const usage = new MemberUsage(member, clock);
-  const services = clients.createServices(backend, tracing, [
+  const services = clients.createServices(backend, activity, tracing, [
+    activityMethod(activity, { name: config.name, member, backend, identity, auditLog }),
     buildMethod(backend),
     usageMethod(usage, member, backend, identity),
     ...(backups ? backupMethods(backups, backend) : []),
@@ -244,7 +250,8 @@ async function offerServices(
     clientMetrics(services, config.metrics === 'extensive'),
     healthMetrics(health),
     sharingMetrics(sharing),
-    prefixQuotaMetrics(member.prefixQuotas, false),
+    prefixQuotaMetrics(member.prefixQuotas, config.metricsNames === true),
+    ...(config.metricsNames ? [nameMetrics(activity, () => usage.topPrefixes())] : []),
     logMetrics(log, auditLog),
     ...(backups ? [backupMetrics(backups)] : []),
     ...runtime.groups,
@@ -256,11 +263,13 @@ async function offerServices(
   await clients.listen(backend, endpoints, member.requestTimeoutMs, others, history.handle);
   if (config.console !== 'off') history.start();
   usage.start();
+  activity.start();
   return {
     defragmenter,
     close() {
       history.stop();
       usage.stop();
+      activity.stop();
       runtime.stop();
       auditLog?.close();
     },

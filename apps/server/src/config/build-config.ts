@@ -50,6 +50,7 @@ export function buildConfig(values: FlagValues, given: ReadonlySet<FlagName>): S
     ...security(values),
     enablePprof: values['enable-pprof'],
     metrics: values.metrics === 'extensive' ? 'extensive' : 'basic',
+    metricsNames: values['metrics-names'],
     log: logSettings(values),
     tracing: values['enable-distributed-tracing']
       ? Object.freeze({

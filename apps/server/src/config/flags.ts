@@ -177,6 +177,10 @@ const auth = {
 const monitoring = {
   'enable-pprof': flag.boolean(false, 'Serve profiles under /debug/pprof.'),
   metrics: flag.string('basic', 'basic, or extensive, which adds histograms of call durations.'),
+  'metrics-names': flag.boolean(
+    false,
+    'Add metrics of the top users and key prefixes. Their names can then be read without a login. Not in etcd.',
+  ),
   'listen-metrics-urls': flag.urls('', 'Additional URLs that serve /metrics and /health.'),
 };
 

@@ -185,6 +185,8 @@ export interface ServerConfig {
 
   readonly enablePprof: boolean;
   readonly metrics: 'basic' | 'extensive';
+  /** `--metrics-names`: metrics may name users and key prefixes. */
+  readonly metricsNames?: boolean;
   readonly log: LogSettings;
   /** `--audit-log`; its size is always limited. */
   readonly auditLog: { readonly path: string; readonly rotation: LogRotation } | undefined;

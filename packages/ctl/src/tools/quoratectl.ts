@@ -10,6 +10,7 @@ import {
   snapshotSaveCommand,
   snapshotStatusCommand,
 } from '../commands/snapshot/snapshot-commands.ts';
+import { topCommand } from '../commands/top/top-command.ts';
 import { type BackupWorks, backupCommand } from './backup-commands.ts';
 import { clusterCommands, grouped, keyValueGroup, maintenanceGroup } from './cluster-commands.ts';
 import { completionCommands, helpCommand, optionsCommand, versionCommand } from './common-commands.ts';
@@ -54,6 +55,7 @@ export function quoratectl(works: ProgramWorks): Tool {
         ...grouped(
           maintenanceGroup,
           snapshotCommand([snapshotSaveCommand, snapshotStatusCommand, snapshotRestoreCommand]),
+          topCommand,
           hashKv,
           migrate,
           ...(works.backup === undefined ? [] : [{ ...backupCommand(works.backup), needsSubcommand: true }]),

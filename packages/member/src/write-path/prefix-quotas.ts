@@ -86,6 +86,7 @@ export class PrefixQuotas {
   #reserve<Result>(costs: readonly number[], listener: WriteListener<Result>): WriteListener<Result> {
     this.#addReserved(costs, 1);
     return {
+      account: listener.account,
       applied: (result) => {
         this.#addReserved(costs, -1);
         this.warn();

@@ -485,3 +485,17 @@ it('a step through history is short, also if there are many changes to a revisio
   expect(steps.length).toBeGreaterThan(2);
   expect(Math.max(...steps)).toBeLessThan(5_000);
 });
+
+it('a stream says how far its slowest watcher is behind', async () => {
+  const sink = { events: () => false, compacted() {}, failed() {} };
+  const source = hub.open(sink);
+  const options = { rangeEnd: new Uint8Array(0), startRevision: 0, withoutPuts: false, withoutDeletes: false };
+  for (const [id, key] of ['quiet', 'busy'].entries()) {
+    source.add({ ...options, watchId: BigInt(id), key: Buffer.from(key), prevKv: false });
+  }
+  for (const revisions of [0, 1, 2]) {
+    store.put(put('busy'));
+    await heard();
+    expect(source.lag?.()).toEqual({ watchers: 2, key: revisions === 0 ? 'quiet' : 'busy', revisions });
+  }
+});

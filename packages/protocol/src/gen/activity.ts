@@ -81,7 +81,10 @@ export interface ActivityStatusResponse {
   prefixes: ActivityPrefix[];
   /** The furthest behind first. */
   lagging: ActivityLag[];
-  /** The latest calls that took longer than --warning-unary-request-duration, newest first. They may be older than the window. */
+  /**
+   * The latest calls that took longer than --warning-unary-request-duration, newest first, and at most three of
+   * a kind. They may be older than the window.
+   */
   slowRequests: ActivitySlowRequest[];
 }
 
@@ -531,8 +534,8 @@ export interface ActivityClient {
   load: ActivityLoad | undefined;
   /** Connections that were active or have watches, including closed ones. An estimate if there are thousands. */
   connectionCount: number;
-  /** The busiest of them. */
-  connections: ActivityConnection[];
+  /** The busiest first. */
+  connections: ActivityConnections[];
 }
 
 export function readActivityClient(bytes: Uint8Array, start: number, end: number): ActivityClient {
@@ -570,7 +573,7 @@ export function readActivityClient(bytes: Uint8Array, start: number, end: number
         case 34: {
           const length = readLength(bytes, position, end);
           position = cursor.position;
-          message.connections.push(readActivityConnection(bytes, position, position + length));
+          message.connections.push(readActivityConnections(bytes, position, position + length));
           position += length;
           break;
         }
@@ -596,7 +599,7 @@ export function sizeActivityClient(message: ActivityClient): number {
     size += 1 + varintSize(message.connectionCount);
   }
   for (const item of message.connections) {
-    size += 1 + delimitedSize(sizeActivityConnection(item));
+    size += 1 + delimitedSize(sizeActivityConnections(item));
   }
   return size;
 }
@@ -613,7 +616,7 @@ export function writeActivityClient(message: ActivityClient, out: Uint8Array, of
     out[at++] = 24; at = writeVarint(out, at, message.connectionCount);
   }
   for (const item of message.connections) {
-    out[at++] = 34; at = writeVarint(out, at, sizeActivityConnection(item)); at = writeActivityConnection(item, out, at);
+    out[at++] = 34; at = writeVarint(out, at, sizeActivityConnections(item)); at = writeActivityConnections(item, out, at);
   }
   return at;
 }
@@ -627,7 +630,7 @@ export const ActivityClient: MessageCodec<ActivityClient> = {
     describeField(1, 'caller', 'caller', 'caller', 'message', { message: ActivityCaller }),
     describeField(2, 'load', 'load', 'load', 'message', { message: ActivityLoad }),
     describeField(3, 'connection_count', 'connectionCount', 'connectionCount', 'int64', { integer: 'counter' }),
-    describeField(4, 'connections', 'connections', 'connections', 'message', { repeated: true, message: ActivityConnection }),
+    describeField(4, 'connections', 'connections', 'connections', 'message', { repeated: true, message: ActivityConnections }),
     ];
     return fieldsOfActivityClient;
   },
@@ -644,13 +647,16 @@ export const ActivityClient: MessageCodec<ActivityClient> = {
   },
 };
 
-export interface ActivityConnection {
+/** The connections of a client that mainly do the same in the same prefix. */
+export interface ActivityConnections {
+  /** Of the busiest one. */
   address: string;
   load: ActivityLoad | undefined;
+  count: number;
 }
 
-export function readActivityConnection(bytes: Uint8Array, start: number, end: number): ActivityConnection {
-  const message: ActivityConnection = { address: '', load: undefined };
+export function readActivityConnections(bytes: Uint8Array, start: number, end: number): ActivityConnections {
+  const message: ActivityConnections = { address: '', load: undefined, count: 0 };
   let position = start;
   let tag = 0;
   try {
@@ -677,17 +683,21 @@ export function readActivityConnection(bytes: Uint8Array, start: number, end: nu
           position += length;
           break;
         }
+        case 24:
+          message.count = readInt64(bytes, position, end);
+          position = cursor.position;
+          break;
         default:
-          position = skipUnknown(ActivityConnection, bytes, position, end, tag);
+          position = skipUnknown(ActivityConnections, bytes, position, end, tag);
       }
     }
   } catch (error) {
-    throw located(error, ActivityConnection, tag);
+    throw located(error, ActivityConnections, tag);
   }
   return message;
 }
 
-export function sizeActivityConnection(message: ActivityConnection): number {
+export function sizeActivityConnections(message: ActivityConnections): number {
   let size = 0;
   if (message.address !== '') {
     size += 1 + delimitedSize(utf8Size(message.address));
@@ -695,10 +705,13 @@ export function sizeActivityConnection(message: ActivityConnection): number {
   if (message.load !== undefined) {
     size += 1 + delimitedSize(sizeActivityLoad(message.load));
   }
+  if (message.count !== 0) {
+    size += 1 + varintSize(message.count);
+  }
   return size;
 }
 
-export function writeActivityConnection(message: ActivityConnection, out: Uint8Array, offset: number): number {
+export function writeActivityConnections(message: ActivityConnections, out: Uint8Array, offset: number): number {
   let at = offset;
   if (message.address !== '') {
     out[at++] = 10; at = writeString(out, at, message.address);
@@ -706,30 +719,34 @@ export function writeActivityConnection(message: ActivityConnection, out: Uint8A
   if (message.load !== undefined) {
     out[at++] = 18; at = writeVarint(out, at, sizeActivityLoad(message.load)); at = writeActivityLoad(message.load, out, at);
   }
+  if (message.count !== 0) {
+    out[at++] = 24; at = writeVarint(out, at, message.count);
+  }
   return at;
 }
 
-let fieldsOfActivityConnection: readonly FieldDescriptor[] | undefined;
+let fieldsOfActivityConnections: readonly FieldDescriptor[] | undefined;
 
-export const ActivityConnection: MessageCodec<ActivityConnection> = {
-  typeName: 'quoratepb.ActivityConnection',
+export const ActivityConnections: MessageCodec<ActivityConnections> = {
+  typeName: 'quoratepb.ActivityConnections',
   get fields() {
-    fieldsOfActivityConnection ??= [
+    fieldsOfActivityConnections ??= [
     describeField(1, 'address', 'address', 'address', 'string'),
     describeField(2, 'load', 'load', 'load', 'message', { message: ActivityLoad }),
+    describeField(3, 'count', 'count', 'count', 'int64', { integer: 'counter' }),
     ];
-    return fieldsOfActivityConnection;
+    return fieldsOfActivityConnections;
   },
-  create: (init = {}) => ({ address: init.address ?? '', load: init.load }),
+  create: (init = {}) => ({ address: init.address ?? '', load: init.load, count: init.count ?? 0 }),
   decode(bytes, start = 0, end = bytes.length) {
     checkPart(bytes, start, end);
-    return readActivityConnection(bytes, start, end);
+    return readActivityConnections(bytes, start, end);
   },
-  size: sizeActivityConnection,
-  write: (message, out, offset) => checkRoom(out, writeActivityConnection(message, out, offset)),
+  size: sizeActivityConnections,
+  write: (message, out, offset) => checkRoom(out, writeActivityConnections(message, out, offset)),
   encode(message) {
-    const out = allocate(sizeActivityConnection(message));
-    return checkFull(out, writeActivityConnection(message, out, 0));
+    const out = allocate(sizeActivityConnections(message));
+    return checkFull(out, writeActivityConnections(message, out, 0));
   },
 };
 

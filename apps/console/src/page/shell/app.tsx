@@ -1,5 +1,6 @@
 import { useEffect, useRef } from 'preact/hooks';
 import { BackupsPage } from '../backups/backups-page.tsx';
+import { ClientsPage } from '../clients/clients-page.tsx';
 import { ClusterPage } from '../cluster/cluster-page.tsx';
 import { lostSinceMs } from '../gateway/connection.ts';
 import { endedLogin, needs, session } from '../gateway/session.ts';
@@ -18,6 +19,7 @@ const pages: Readonly<Record<PageName, { readonly title: string; readonly conten
     cluster: { title: 'Cluster', content: ClusterPage },
     keys: { title: 'Keys', content: KeysPage },
     live: { title: 'Live', content: LivePage },
+    clients: { title: 'Clients', content: ClientsPage },
     leases: { title: 'Leases', content: LeasesPage },
     users: { title: 'Users', content: UsersPage },
     backups: { title: 'Backups', content: BackupsPage },

@@ -1,6 +1,7 @@
 import type { EtcdBackend, MemberView } from '@quorate/grpc-server';
 import type { Member } from '@quorate/member';
 import type { Clock, Logger } from '@quorate/ports';
+import type { Activity } from '../../activity/activity.ts';
 import type { AuditLog } from '../../audit/audit-log.ts';
 import { auditedBackend } from '../../audit/audited-backend.ts';
 import type { MemberTracing } from '../../tracing/member-tracing.ts';
@@ -16,6 +17,7 @@ export interface EtcdBackendOptions extends MaintenanceOptions {
   /** `--client-cert-auth`: the common name of a client certificate is a user name. */
   readonly clientCertAuth: boolean;
   readonly logger: Logger;
+  readonly activity?: Activity | undefined;
   readonly auditLog?: AuditLog | undefined;
   readonly tracing?: MemberTracing | undefined;
 }
@@ -27,7 +29,11 @@ export function createEtcdBackend(member: Member, options: EtcdBackendOptions): 
     member: memberState(member),
     kv: new MemberKvBackend(member, identity, options.clock),
     watch: {
-      open: (sink) => member.state.watchHub.open(sink),
+      open: (sink, call) => {
+        const source = member.state.watchHub.open(sink);
+        if (call) options.activity?.addWatchStream(call, source);
+        return source;
+      },
       permit: ({ key, rangeEnd }, call) =>
         identity.as(call, (caller) => member.admission.permissions.requireRead(caller, key, rangeEnd)),
     },
