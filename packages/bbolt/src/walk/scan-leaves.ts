@@ -4,10 +4,18 @@ import type { PageStore } from '../storage/page-store.ts';
 import { circle, depthMax } from '../tree/tree.ts';
 import { PageReader } from './page-reader.ts';
 
-/** The leaves under a page in order, several at a time, bypassing the cache. Throws `corrupt` or the disk's error. */
-export async function* scanLeaves(store: PageStore, highWater: number, root: Page): AsyncGenerator<readonly Page[]> {
+/**
+ * The leaves under a page in order, from that of the key `start` on, several at a time, bypassing the cache. Throws
+ * `corrupt` or the disk's error.
+ */
+export async function* scanLeaves(
+  store: PageStore,
+  highWater: number,
+  root: Page,
+  start?: Uint8Array,
+): AsyncGenerator<readonly Page[]> {
   if (root.isLeaf) yield [root];
-  else yield* readAhead(leavesUnder(store, new PageReader(store.cache, store.file, highWater), root, 0));
+  else yield* readAhead(leavesUnder(store, new PageReader(store.cache, store.file, highWater), root, 0, start));
 }
 
 /** Requests the next item from the source while the caller processes the current one. */
@@ -32,9 +40,10 @@ async function* leavesUnder(
   reader: PageReader,
   branch: Page,
   depth: number,
+  start: Uint8Array | undefined,
 ): AsyncGenerator<readonly Page[]> {
   if (depth > depthMax) throw circle(branch.id);
-  for (let from = 0; from < branch.count; ) {
+  for (let from = start === undefined ? 0 : branch.childIndexFor(start); from < branch.count; ) {
     const to = Math.min(branch.count, from + reader.batchPages);
     const ids = Array.from({ length: to - from }, (_, index) => branch.child(from + index));
     const pages = (await reader.fetch(ids)).map((page) => {
@@ -46,6 +55,6 @@ async function* leavesUnder(
     from += pages.length;
     // All leaves of a tree are at the same depth.
     if (pages[0]?.isLeaf) yield pages;
-    else for (const page of pages) yield* leavesUnder(store, reader, page, depth + 1);
+    else for (const page of pages) yield* leavesUnder(store, reader, page, depth + 1, start);
   }
 }

@@ -109,6 +109,18 @@ it('large values cause no more pauses than small ones', async () => {
   expect(records(test)).toHaveLength(1);
 });
 
+it('a compaction that needs several read transactions visits each record once', async () => {
+  const test = await openTestStore();
+  const value = 'v'.repeat(250_000);
+  for (let i = 0; i < 300; i++) test.store.put(put(i < 280 && i % 40 === 0 ? 'again' : `key${i}`, value));
+  const { revision } = test.store;
+  const { hash } = await settle(test.clock, test.store.hashKv(revision));
+  await settle(test.clock, test.store.compact(revision).done);
+  expect(test.store.compactionHashes()[0]?.hash).toBe(hash);
+  expect(test.store.counters.compactedRecords).toBe(6);
+  expect(test.database.openReadTransactions).toBe(0);
+});
+
 it('there are no pauses while keys are written as fast as records are deleted', async () => {
   const test = await openTestStore({ compactionBatchMax: 10, compactionPauseMs: 10 });
   for (let i = 0; i < 1_000; i++) test.store.put(put('key', `${i}`));

@@ -1,6 +1,6 @@
 import { type Clock, type Failpoints, type Logger, pause } from '@quorate/ports';
 import { readCompactMarks } from '@quorate/protocol/internal';
-import { Gate, type Turns } from '@quorate/sharing';
+import { Gate, type Pace, type Turns } from '@quorate/sharing';
 import type { StoreState } from '../state/store-state.ts';
 import type { CountingStoreCounters } from '../store/store-counters.ts';
 import { StoreError } from '../store-error.ts';
@@ -65,7 +65,7 @@ export class Compactor {
   }
 
   async #run(revision: number, before: number, previousWasFinished: boolean): Promise<void> {
-    const { clock, turns, logger, batchMax, pauseMs, counters, failpoints } = this.#options;
+    const { clock, turns, logger, counters, failpoints } = this.#options;
     const state = this.#state;
     const startedMs = clock.monotonicMs();
     const pace = turns.pace({ requireWanted: () => this.#requireRunning() });
@@ -81,23 +81,7 @@ export class Compactor {
     await pace.run(state.index.compact(revision, kept));
     counters.indexCompactions.observe(clock.monotonicMs() - indexedMs);
     const sweep = new RecordSweep(state, revision, before, kept);
-    const putsBefore = counters.puts;
-    let batch = { end: batchMax, startedMs: clock.monotonicMs() };
-    // A batch of large values takes several steps.
-    while (!this.#step(sweep, batch.end - sweep.records)) {
-      await failpoints?.hit('compactBeforeCommitBatch');
-      if (sweep.records === batch.end) {
-        const isOutpaced = (counters.puts - putsBefore) * recordsPerPutMin > sweep.records;
-        const leftMs = batch.startedMs + pauseMs - clock.monotonicMs();
-        if (!isOutpaced && leftMs > 0) await pause(clock, leftMs);
-        batch = { end: batch.end + batchMax, startedMs: clock.monotonicMs() };
-      }
-      await state.backend.room();
-      await sweep.fetch();
-      await pace.pause();
-      await failpoints?.hit('compactAfterCommitBatch');
-      this.#requireRunning();
-    }
+    await this.#sweepAll(sweep, pace).finally(() => sweep.close());
     counters.compactedRecords += sweep.removed;
     await failpoints?.hit('compactBeforeSetFinishedCompact');
     this.#requireRunning();
@@ -118,13 +102,30 @@ export class Compactor {
     });
   }
 
-  #step(sweep: RecordSweep, recordsMax: number): boolean {
-    const { clock, counters, failpoints } = this.#options;
-    const startedMs = clock.monotonicMs();
-    failpoints?.passes?.('compactAfterAcquiredBatchTxLock');
-    const isDone = sweep.step(recordsMax);
-    counters.compactionBatches.observe(clock.monotonicMs() - startedMs);
-    return isDone;
+  /** A batch of large values takes several steps. */
+  async #sweepAll(sweep: RecordSweep, pace: Pace): Promise<void> {
+    const { clock, batchMax, pauseMs, counters, failpoints } = this.#options;
+    const putsBefore = counters.puts;
+    let batch = { end: batchMax, startedMs: clock.monotonicMs() };
+    for (;;) {
+      const isDone = await sweep.step(batch.end - sweep.records);
+      await this.#state.backend.room();
+      this.#requireRunning();
+      const startedMs = clock.monotonicMs();
+      failpoints?.passes?.('compactAfterAcquiredBatchTxLock');
+      sweep.remove();
+      counters.compactionBatches.observe(clock.monotonicMs() - startedMs);
+      if (isDone) return;
+      await failpoints?.hit('compactBeforeCommitBatch');
+      if (sweep.records === batch.end) {
+        const isOutpaced = (counters.puts - putsBefore) * recordsPerPutMin > sweep.records;
+        const leftMs = batch.startedMs + pauseMs - clock.monotonicMs();
+        if (!isOutpaced && leftMs > 0) await pause(clock, leftMs);
+        batch = { end: batch.end + batchMax, startedMs: clock.monotonicMs() };
+      }
+      await pace.pause();
+      await failpoints?.hit('compactAfterCommitBatch');
+    }
   }
 
   #requireRunning(): void {

@@ -1,3 +1,4 @@
+import type { Leaf } from '@quorate/bbolt';
 import { mainOf, revisionKey, subOf } from '@quorate/protocol';
 import { KvHasher } from '../hash/kv-hasher.ts';
 import type { StoreState } from '../state/store-state.ts';
@@ -8,15 +9,27 @@ import type { KeptRevisions } from '../tree-index/kept-revisions.ts';
  */
 const stepBytesMax = 2 * 1024 * 1024;
 
+/** Bytes read in one transaction. The pages that are freed meanwhile can be reused only after it. */
+const transactionBytesMax = 64 * 1024 * 1024;
+
 /**
  * Removes the records that a compaction does not keep, oldest first, and computes the compaction's hash along the way.
+ * It reads the file ahead, past the cache. All records up to its revision must be committed.
  */
 export class RecordSweep {
   readonly #state: StoreState;
   readonly #revision: number;
   readonly #kept: KeptRevisions;
   readonly #hasher: KvHasher;
-  #next: Uint8Array = revisionKey(0, 0);
+  readonly #batches = this.#scan();
+  /** Leaves that have been read, the next one last, and the position in that one. */
+  #leaves: Leaf[] = [];
+  #index = 0;
+  /** The revision of the last record visited. */
+  #main = -1;
+  #sub = 0;
+  #isAtEnd = false;
+  #superfluous: Uint8Array[] = [];
   #records = 0;
   #removed = 0;
 
@@ -47,35 +60,71 @@ export class RecordSweep {
     return this.#removed;
   }
 
-  /** Resolves when the disk has what `step` reads; undefined if it need not wait. */
-  fetch(): Promise<void> | undefined {
-    return this.#state.fetchRecords(this.#next);
+  /**
+   * Visits up to `recordsMax` records, and resolves when `remove` need not wait for the disk. Resolves with true if
+   * fewer were left: as in etcd, a full step is never the last.
+   */
+  async step(recordsMax: number): Promise<boolean> {
+    const { backend } = this.#state;
+    const end = this.#records + recordsMax;
+    for (let bytes = 0; !this.#isAtEnd && this.#records < end && bytes < stepBytesMax; ) {
+      const leaf = this.#leaves.at(-1);
+      if (leaf === undefined) {
+        const { done, value } = await this.#batches.next();
+        if (done) this.#isAtEnd = true;
+        else this.#leaves = value.toReversed();
+      } else if (this.#index < leaf.count) {
+        bytes += this.#visit(leaf, this.#index++);
+      } else {
+        this.#leaves.pop();
+        this.#index = 0;
+      }
+    }
+    if (backend.isSlow) await backend.fetch('key', { keys: this.#superfluous, leaves: 2 });
+    return this.#isAtEnd;
   }
 
-  /** Visits up to `recordsMax` records. Returns true if fewer were left: as in etcd, a full step is never the last. */
-  step(recordsMax: number): boolean {
-    const { backend } = this.#state;
-    const cursor = backend.bucket('key').cursor();
-    const superfluous: Uint8Array[] = [];
-    let records = 0;
-    let bytes = 0;
-    const { slowReads } = backend;
-    const isFull = () => records >= recordsMax || bytes >= stepBytesMax || backend.slowReads > slowReads;
-    for (let isThere = cursor.seek(this.#next); isThere && !isFull(); isThere = cursor.next()) {
-      const key = cursor.key;
-      const main = mainOf(key);
-      if (main > this.#revision) break;
-      const sub = subOf(key);
-      const kv = cursor.value as Uint8Array;
-      this.#hasher.add(key, kv);
-      if (!this.#kept.has(main, sub)) superfluous.push(key);
-      this.#next = revisionKey(main, sub + 1);
-      records++;
-      bytes += kv.length;
+  /** Removes those of the visited records that are not kept. */
+  remove(): void {
+    for (const key of this.#superfluous) this.#state.backend.delete('key', key);
+    this.#removed += this.#superfluous.length;
+    this.#superfluous = [];
+  }
+
+  /** Ends its transaction. */
+  async close(): Promise<void> {
+    await this.#batches.return();
+  }
+
+  /** Returns the bytes that it has hashed. */
+  #visit(leaf: Leaf, index: number): number {
+    const key = leaf.key(index);
+    const main = mainOf(key);
+    const sub = subOf(key);
+    this.#isAtEnd = main > this.#revision;
+    // A transaction begins with a whole leaf, which may have records that the one before it read.
+    if (this.#isAtEnd || main < this.#main || (main === this.#main && sub <= this.#sub)) return 0;
+    const kv = leaf.value(index);
+    this.#hasher.add(key, kv);
+    // A copy, because the leaf's memory is reused.
+    if (!this.#kept.has(main, sub)) this.#superfluous.push(key.slice());
+    this.#main = main;
+    this.#sub = sub;
+    this.#records++;
+    return kv.length;
+  }
+
+  async *#scan(): AsyncGenerator<readonly Leaf[], void> {
+    for (let bytes = transactionBytesMax; bytes >= transactionBytesMax; ) {
+      using transaction = this.#state.backend.database.beginRead();
+      const recordsBefore = this.#records;
+      bytes = 0;
+      for await (const leaves of transaction.scan('key', revisionKey(Math.max(0, this.#main), this.#sub))) {
+        yield leaves;
+        // Otherwise a single huge leaf would be read again and again.
+        if (this.#records > recordsBefore) for (const leaf of leaves) bytes += leaf.bytes.length;
+        if (bytes >= transactionBytesMax) break;
+      }
     }
-    for (const key of superfluous) backend.delete('key', key);
-    this.#records += records;
-    this.#removed += superfluous.length;
-    return !isFull();
   }
 }
