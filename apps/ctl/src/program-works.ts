@@ -8,6 +8,10 @@ export const programWorks: ProgramWorks = {
   hashKv: async () => (await import('./database/hash-kv.ts')).hashKv,
   migrate: async () => (await import('./database/migrate.ts')).migrate,
   console: async () => (await import('./console/console.ts')).serveConsole,
+  usage: async () => ({
+    openFile: (await import('./usage/open-usage-file.ts')).openUsageFile,
+    scan: (await import('./usage/scan-usage.ts')).scanUsage,
+  }),
   backup: {
     list: async () => (await import('./backup/list.ts')).listBackups,
     restore: async () => (await import('./backup/restore.ts')).restoreFromBackup,

@@ -18,3 +18,4 @@ export { findingsOf } from './checks/findings.ts';
 export { formatBytes, formatCount, formatDuration, formatMs, formatTime, hexId, plural } from './checks/format.ts';
 export { type Histogram, histogramOf, quantileBetween, readMetrics, type Sample } from './checks/metrics-text.ts';
 export { type ClusterSource, readCluster } from './checks/read-cluster.ts';
+export { type UsageRow, type UsageView, usageView } from './usage-view.ts';

@@ -8,6 +8,9 @@ const liveShareMax = 0.5;
 
 const prefixesNamed = 3;
 
+/** Longer names are cut. A key can have a megabyte. */
+const nameBytesMax = 200;
+
 type Sizes = Pick<KeyUsage, 'name' | 'liveBytes' | 'historyBytes'>;
 
 /** The part of a response of `quoratepb.Usage` that the advice depends on. It must be about all keys. */
@@ -37,15 +40,17 @@ export function spaceAdvice(
   // Pages are never quite full, so the keys stand for all pages in use.
   const shareOf = (bytes: number) => (bytes / storedBytes) * (usage.dbSizeInUse / usage.dbSize) || 0;
 
+  const nameOf = (name: Uint8Array) =>
+    show.key(name.subarray(0, nameBytesMax)) + (name.length > nameBytesMax ? '…' : '');
   const describe = ({ name, liveBytes, historyBytes }: Sizes) => {
     const history = historyBytes > 0 ? ` and ${show.bytes(historyBytes)} of history` : '';
-    return `${name.length > 0 ? show.key(name) : 'keys without a prefix'} (${show.bytes(liveBytes)} live${history})`;
+    return `${name.length > 0 ? nameOf(name) : 'keys without a prefix'} (${show.bytes(liveBytes)} live${history})`;
   };
   const named = prefixes.length > 0 || usage.total === undefined ? prefixes.slice(0, prefixesNamed) : [usage.total];
   const causes = storedBytes > 0 ? [`Most space is taken by ${named.map(describe).join(', ')}.`] : [];
   const [rewritten] = usage.rewrittenKeys;
   if (rewritten !== undefined && shareOf(rewritten.historyBytes) >= shareWorthwhile) {
-    causes.push(`The key ${show.key(rewritten.name)} alone has ${show.bytes(rewritten.historyBytes)} of history.`);
+    causes.push(`The key ${nameOf(rewritten.name)} alone has ${show.bytes(rewritten.historyBytes)} of history.`);
   }
 
   const steps: SpaceAdvice['steps'][number][] = [];
@@ -56,7 +61,7 @@ export function spaceAdvice(
     advice.push(
       `A compaction frees ${show.bytes(historyBytes)}, and a defragmentation after it returns ${shrinks} to the disk.`,
     );
-  } else if (freeBytes >= usage.dbSize * shareWorthwhile) {
+  } else if (freeBytes > usage.dbSize * shareWorthwhile) {
     steps.push('defragment');
     advice.push(`A defragmentation frees ${show.bytes(freeBytes)}. There is little history to compact.`);
   } else {

@@ -1,4 +1,4 @@
-import { type Connection, type EtcdError, isEtcdError } from '@quorate/client/raw';
+import { type Connection, type EtcdError, isEtcdError, prefix } from '@quorate/client/raw';
 import {
   type AnyMethod,
   type Call,
@@ -10,7 +10,7 @@ import {
   streaming,
   unary,
 } from '@quorate/grpc-server';
-import { type MethodDescriptor, methods } from '@quorate/protocol';
+import { type MethodDescriptor, methods, services, type UsageRequest } from '@quorate/protocol';
 
 /** Read-only methods. They are retried on failure, and are the only ones that a read-only console allows. */
 const reading = new Set([
@@ -58,8 +58,21 @@ function forwardUnary(method: MethodDescriptor, options: ClientGatewayOptions): 
       const { transport } = connect(tokenOf(call));
       return await transport.unary(method, request, kind, { signal: call.signal, endpoint, timeoutMs });
     } catch (error) {
-      throw toRpcError(error);
+      const mayScan = method.path === services['quoratepb.Usage'].Status.path && (request as UsageRequest).mayScan;
+      if (!mayScan || !isEtcdError(error) || error.code !== 'unimplemented') throw toRpcError(error);
+      return await scan(connect(tokenOf(call)), request as UsageRequest, call.signal);
     }
+  });
+}
+
+/** Answers `quoratepb.Usage` for an etcd. */
+async function scan(connection: Connection, request: UsageRequest, signal: AbortSignal): Promise<object> {
+  const [{ EtcdClient }, { scanUsage }] = await Promise.all([
+    import('@quorate/client'),
+    import('../usage/scan-usage.ts'),
+  ]);
+  return await scanUsage(new EtcdClient(connection), request, [prefix(request.prefix)], signal).catch((error) => {
+    throw toRpcError(error);
   });
 }
 

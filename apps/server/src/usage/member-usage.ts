@@ -46,10 +46,11 @@ export class MemberUsage {
     account?: Account,
   ): Promise<CountedUsage & { readonly growthMs: number }> {
     const { store } = this.#member.state;
-    // The sizes of compacted versions are gone.
-    const mark = this.#marks.find(({ revision }) => revision >= store.compactRevision);
+    // The sizes of compacted versions are gone, so the period begins no earlier than about the time of that revision.
+    const mark = this.#marks.findLast(({ revision }) => revision < store.compactRevision) ?? this.#marks[0];
+    const growthSince = mark && Math.max(mark.revision, store.compactRevision);
     const growthMs = mark === undefined ? 0 : Math.ceil(this.#clock.monotonicMs() - mark.atMs);
-    return { ...(await store.usage({ ...query, growthSince: mark?.revision }, isAbandoned, account)), growthMs };
+    return { ...(await store.usage({ ...query, growthSince }, isAbandoned, account)), growthMs };
   }
 
   /** The largest prefixes as last counted. If that is a while ago, counts them again in the background. */

@@ -11,6 +11,7 @@ import {
   snapshotStatusCommand,
 } from '../commands/snapshot/snapshot-commands.ts';
 import { topCommand } from '../commands/top/top-command.ts';
+import { type UsageCounters, usageCommand } from '../commands/usage/usage-command.ts';
 import { type BackupWorks, backupCommand } from './backup-commands.ts';
 import { clusterCommands, grouped, keyValueGroup, maintenanceGroup } from './cluster-commands.ts';
 import { completionCommands, helpCommand, optionsCommand, versionCommand } from './common-commands.ts';
@@ -30,6 +31,8 @@ export interface ProgramWorks extends DatabaseWorks {
   readonly console?: () => Promise<CommandRun>;
   /** The commands of `backup`. Without them, the tool has no such command. */
   readonly backup?: BackupWorks;
+  /** Without it, there is no command `usage`. */
+  readonly usage?: () => Promise<UsageCounters>;
 }
 
 /** The commands of both etcd tools. Commands and flags that those hide are shown here. */
@@ -56,6 +59,7 @@ export function quoratectl(works: ProgramWorks): Tool {
           maintenanceGroup,
           snapshotCommand([snapshotSaveCommand, snapshotStatusCommand, snapshotRestoreCommand]),
           topCommand,
+          ...(works.usage ? [usageCommand(works.usage)] : []),
           hashKv,
           migrate,
           ...(works.backup === undefined ? [] : [{ ...backupCommand(works.backup), needsSubcommand: true }]),

@@ -20,7 +20,7 @@ export interface PrefixQuota {
   readonly limitBytes: number;
 }
 
-interface Account extends PrefixQuota {
+interface WatchedQuota extends PrefixQuota {
   /** What the writes that are on their way through the log may add. */
   reservedBytes: number;
   refusals: number;
@@ -34,21 +34,21 @@ interface Account extends PrefixQuota {
  * still apply the same log.
  */
 export class PrefixQuotas {
-  readonly #accounts: readonly Account[];
+  readonly #quotas: readonly WatchedQuota[];
   readonly #store: Pick<Store, 'meteredBytes'>;
   readonly #logger: Logger;
 
   /** The store meters the prefixes of `quotas`, in the same order. */
   constructor(quotas: readonly PrefixQuota[], store: Pick<Store, 'meteredBytes'>, logger: Logger) {
     const unused = { reservedBytes: 0, refusals: 0, isWarned: false, isRefusalLogged: false };
-    this.#accounts = quotas.map((quota) => ({ ...quota, ...unused }));
+    this.#quotas = quotas.map((quota) => ({ ...quota, ...unused }));
     this.#store = store;
     this.#logger = logger;
   }
 
   /** How full each prefix is, and how many writes it has refused. */
   list(): (PrefixQuotaUsage & { readonly refusals: number })[] {
-    return this.#accounts.map(({ prefix, limitBytes, refusals }, at) => {
+    return this.#quotas.map(({ prefix, limitBytes, refusals }, at) => {
       return { prefix, limitBytes, refusals, usedBytes: this.#usedBytes(at) };
     });
   }
@@ -59,14 +59,14 @@ export class PrefixQuotas {
    * @throws MemberError `prefix-quota-exceeded`
    */
   admit<Result>(kind: RequestKind, request: unknown, listener: WriteListener<Result>): WriteListener<Result> {
-    if (this.#accounts.length === 0 || (kind !== 'put' && kind !== 'txn')) return listener;
+    if (this.#quotas.length === 0 || (kind !== 'put' && kind !== 'txn')) return listener;
     let costs: number[] | undefined;
-    for (let at = 0; at < this.#accounts.length; at++) {
-      const { prefix, limitBytes, reservedBytes } = this.#accounts[at] as Account;
+    for (let at = 0; at < this.#quotas.length; at++) {
+      const { prefix, limitBytes, reservedBytes } = this.#quotas[at] as WatchedQuota;
       const cost = kind === 'put' ? putCost(prefix, request as PutRequest) : txnCost(prefix, request as TxnRequest);
       if (cost === 0) continue;
       if (this.#usedBytes(at) + reservedBytes + cost > limitBytes) throw this.#refuse(at);
-      costs ??= this.#accounts.map(() => 0);
+      costs ??= this.#quotas.map(() => 0);
       costs[at] = cost;
     }
     return costs === undefined ? listener : this.#reserve(costs, listener);
@@ -74,12 +74,12 @@ export class PrefixQuotas {
 
   /** Logs each prefix that has passed the warning share, once until it is below that again. */
   warn(): void {
-    for (let at = 0; at < this.#accounts.length; at++) {
-      const account = this.#accounts[at] as Account;
-      const isHigh = this.#usedBytes(at) >= account.limitBytes * warningShare;
-      if (isHigh && !account.isWarned) this.#log('a prefix is near its quota', at);
-      if (!isHigh && account.isWarned) account.isRefusalLogged = false;
-      account.isWarned = isHigh;
+    for (let at = 0; at < this.#quotas.length; at++) {
+      const quota = this.#quotas[at] as WatchedQuota;
+      const isHigh = this.#usedBytes(at) >= quota.limitBytes * warningShare;
+      if (isHigh && !quota.isWarned) this.#log('a prefix is near its quota', at);
+      if (!isHigh && quota.isWarned) quota.isRefusalLogged = false;
+      quota.isWarned = isHigh;
     }
   }
 
@@ -101,21 +101,21 @@ export class PrefixQuotas {
 
   #addReserved(costs: readonly number[], sign: 1 | -1): void {
     for (let at = 0; at < costs.length; at++) {
-      (this.#accounts[at] as Account).reservedBytes += sign * (costs[at] as number);
+      (this.#quotas[at] as WatchedQuota).reservedBytes += sign * (costs[at] as number);
     }
   }
 
   #refuse(at: number): MemberError {
-    const account = this.#accounts[at] as Account;
-    account.refusals++;
-    if (!account.isRefusalLogged) this.#log('refused a write beyond the quota of a prefix', at);
-    account.isRefusalLogged = true;
-    const detail = `${keyText(account.prefix)} may take ${account.limitBytes} bytes with its history (--quota-prefix)`;
+    const quota = this.#quotas[at] as WatchedQuota;
+    quota.refusals++;
+    if (!quota.isRefusalLogged) this.#log('refused a write beyond the quota of a prefix', at);
+    quota.isRefusalLogged = true;
+    const detail = `${keyText(quota.prefix)} may take ${quota.limitBytes} bytes with its history (--quota-prefix)`;
     return new MemberError('prefix-quota-exceeded', { detail });
   }
 
   #log(message: string, at: number): void {
-    const { prefix, limitBytes } = this.#accounts[at] as Account;
+    const { prefix, limitBytes } = this.#quotas[at] as WatchedQuota;
     this.#logger.warn(message, {
       prefix: keyText(prefix),
       'used-bytes': this.#usedBytes(at),

@@ -20,10 +20,12 @@ export interface UsageRequest {
   separator: Uint8Array;
   /** Counts nothing: returns only the quotas, the revisions and the size of the database. */
   quotasOnly: boolean;
+  /** Lets `quoratectl console` answer for an etcd, by reading all its keys and their history. Members ignore it. */
+  mayScan: boolean;
 }
 
 export function readUsageRequest(bytes: Uint8Array, start: number, end: number): UsageRequest {
-  const message: UsageRequest = { prefix: emptyBytes, limit: 0, separator: emptyBytes, quotasOnly: false };
+  const message: UsageRequest = { prefix: emptyBytes, limit: 0, separator: emptyBytes, quotasOnly: false, mayScan: false };
   const { buffer, byteOffset } = bytes;
   let position = start;
   let tag = 0;
@@ -59,6 +61,10 @@ export function readUsageRequest(bytes: Uint8Array, start: number, end: number):
           message.quotasOnly = readBool(bytes, position, end);
           position = cursor.position;
           break;
+        case 40:
+          message.mayScan = readBool(bytes, position, end);
+          position = cursor.position;
+          break;
         default:
           position = skipUnknown(UsageRequest, bytes, position, end, tag);
       }
@@ -83,6 +89,9 @@ export function sizeUsageRequest(message: UsageRequest): number {
   if (message.quotasOnly) {
     size += 2;
   }
+  if (message.mayScan) {
+    size += 2;
+  }
   return size;
 }
 
@@ -100,6 +109,9 @@ export function writeUsageRequest(message: UsageRequest, out: Uint8Array, offset
   if (message.quotasOnly) {
     out[at++] = 32; out[at++] = message.quotasOnly ? 1 : 0;
   }
+  if (message.mayScan) {
+    out[at++] = 40; out[at++] = message.mayScan ? 1 : 0;
+  }
   return at;
 }
 
@@ -113,10 +125,11 @@ export const UsageRequest: MessageCodec<UsageRequest> = {
     describeField(2, 'limit', 'limit', 'limit', 'int64', { integer: 'counter' }),
     describeField(3, 'separator', 'separator', 'separator', 'bytes'),
     describeField(4, 'quotas_only', 'quotasOnly', 'quotasOnly', 'bool'),
+    describeField(5, 'may_scan', 'mayScan', 'mayScan', 'bool'),
     ];
     return fieldsOfUsageRequest;
   },
-  create: (init = {}) => ({ prefix: init.prefix ?? emptyBytes, limit: init.limit ?? 0, separator: init.separator ?? emptyBytes, quotasOnly: init.quotasOnly ?? false }),
+  create: (init = {}) => ({ prefix: init.prefix ?? emptyBytes, limit: init.limit ?? 0, separator: init.separator ?? emptyBytes, quotasOnly: init.quotasOnly ?? false, mayScan: init.mayScan ?? false }),
   decode(bytes, start = 0, end = bytes.length) {
     checkPart(bytes, start, end);
     return readUsageRequest(bytes, start, end);

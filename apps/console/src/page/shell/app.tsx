@@ -7,6 +7,7 @@ import { endedLogin, needs, session } from '../gateway/session.ts';
 import { KeysPage } from '../keys/keys-page.tsx';
 import { LeasesPage } from '../leases/leases-page.tsx';
 import { LivePage } from '../live/live-page.tsx';
+import { UsagePage } from '../usage/usage-page.tsx';
 import { ownRights, useOwnRights } from '../users/own-rights.ts';
 import { UsersPage } from '../users/users-page.tsx';
 import { mayEdit } from './access.ts';
@@ -18,6 +19,7 @@ const pages: Readonly<Record<PageName, { readonly title: string; readonly conten
   {
     cluster: { title: 'Cluster', content: ClusterPage },
     keys: { title: 'Keys', content: KeysPage },
+    usage: { title: 'Usage', content: UsagePage },
     live: { title: 'Live', content: LivePage },
     clients: { title: 'Clients', content: ClientsPage },
     leases: { title: 'Leases', content: LeasesPage },

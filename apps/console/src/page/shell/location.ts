@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 import type { Bytes } from '../gateway/bytes.ts';
 
-export const pageNames = ['cluster', 'keys', 'live', 'clients', 'leases', 'users', 'backups'] as const;
+export const pageNames = ['cluster', 'keys', 'usage', 'live', 'clients', 'leases', 'users', 'backups'] as const;
 export type PageName = (typeof pageNames)[number];
 
 /** The page and parameters in the address. The part after `#` is never sent to the server. */

@@ -1,0 +1,98 @@
+import { join } from 'node:path';
+import { EtcdClient, prefix } from '@quorate/client';
+import { expect, it } from 'vitest';
+import { MemberProcess } from './harness.ts';
+import { runTool } from './run-tool.ts';
+
+const widget = JSON.stringify({
+  apiVersion: 'a.io/v1',
+  kind: 'Widget',
+  metadata: { uid: '1', managedFields: [{ manager: 'operator\x1b[2J', time: '2026-01-01T00:00:00Z' }] },
+});
+
+async function run(member: MemberProcess, ...words: string[]) {
+  const { code, stdout, stderr } = await runTool('ours', 'quoratectl', ['--endpoints', member.endpoint, ...words]);
+  return { code, stdout: stdout.toString(), stderr };
+}
+
+async function counts(member: MemberProcess, ...words: string[]): Promise<unknown> {
+  const { stdout, stderr } = await run(member, 'usage', '-w', 'json', ...words);
+  expect(stdout, stderr).not.toBe('');
+  const json = JSON.parse(stdout, (name, value) => (name === 'growthBytes' ? undefined : value));
+  const { total, largestKeys, rewrittenKeys, revision, compactRevision, isPartial } = json;
+  return { total, largestKeys, rewrittenKeys, revision, compactRevision, isPartial };
+}
+
+/** One culprit of each kind, on both sides of a compaction. etcd sends history in batches of 1,000 revisions. */
+async function plant({ endpoint }: MemberProcess): Promise<void> {
+  await using client = new EtcdClient({ endpoints: endpoint });
+  await client.kv.put('blobs/large', 'x'.repeat(300_000));
+  await client.kv.put('gone', 'x');
+  await client.kv.put(Uint8Array.of(0x1b, 0xff, 0x0a, 0x2f, 0x78), 'x');
+  await client.kv.compact((await client.kv.delete('gone')).revision, { physical: true });
+  await client.kv.put('/registry/a.io/widgets/shop/one', widget);
+  for (let i = 0; i < 10; i++) await client.kv.put('jobs/state', 'x'.repeat(50_000));
+  await Promise.all(Array.from({ length: 1_500 }, () => client.kv.put('many/same', 'x')));
+  await client.kv.delete('many/same');
+  await client.kv.put('plain', 'x');
+}
+
+async function addReader({ endpoint }: MemberProcess): Promise<void> {
+  const commands = [
+    'user add root:secret',
+    'user grant-role root root',
+    'user add ann:secret',
+    'role add reader',
+    'role grant-permission reader read jobs/ --prefix',
+    'role grant-permission reader read plain',
+    'role grant-permission reader write blobs/ --prefix',
+    'user grant-role ann reader',
+    'auth enable',
+  ];
+  for (const command of commands) await runTool('ours', 'quoratectl', ['--endpoints', endpoint, ...command.split(' ')]);
+}
+
+it('a member, its snapshot and etcd give the same counts, and a user sees only readable keys', async () => {
+  await using ours = await MemberProcess.single({
+    kind: 'quorate',
+    flags: ['--bcrypt-cost=4', '--quota-prefix=jobs/=600KiB', '--quota-prefix=blobs/=1MiB'],
+  });
+  await using etcd = await MemberProcess.single({ kind: 'etcd', flags: ['--bcrypt-cost=4'] });
+  await Promise.all([plant(ours), plant(etcd)]);
+
+  const { stdout } = await run(ours, 'usage');
+  expect(stdout).toMatch(/PREFIX\n +1 +48\.9 KiB +440 KiB +\+489 KiB {2}jobs\/\n +1 +293 KiB .* blobs\/\n/);
+  expect(stdout).toContain('Warning: jobs/ takes 489 KiB, 81 % of its quota of 600 KiB.');
+  expect(stdout).toContain('  /registry/a.io/widgets/shop/  (Widget by operator\\x1b[2J)\n');
+  expect(stdout).toContain('  \\x1b\\xff\\x0a/\n');
+
+  const expected = await counts(ours);
+  expect(await counts(etcd)).toEqual(expected);
+  expect(await counts(etcd, 'jobs/')).toEqual(await counts(ours, 'jobs/'));
+  for (const member of [ours, etcd]) {
+    const file = join(member.folder, 'snapshot.db');
+    await run(member, 'snapshot', 'save', file);
+    expect(await counts(member, '--file', file)).toEqual(expected);
+  }
+
+  await Promise.all([addReader(ours), addReader(etcd)]);
+  const seen = await counts(ours, '--user=ann:secret');
+  expect(seen).toMatchObject({ isPartial: true, total: { keys: 2 } });
+  expect(await counts(etcd, '--user=ann:secret')).toEqual(seen);
+  expect((await run(ours, 'usage', '--user=ann:secret')).stdout).not.toContain('blobs');
+  expect(await run(ours, 'usage')).toMatchObject({ code: 1, stdout: '' });
+}, 120_000);
+
+it('a write beyond the quota of its prefix fails at once, and the error says so', async () => {
+  await using member = await MemberProcess.single({ kind: 'quorate', flags: ['--quota-prefix=events/=1KiB'] });
+  await using client = new EtcdClient({ endpoints: member.endpoint });
+  await client.kv.put('events/1', 'x'.repeat(800));
+  const refusal = { code: 'prefix-quota-exceeded', mayHaveExecuted: false };
+  await expect(client.kv.put('events/2', 'x'.repeat(800))).rejects.toMatchObject(refusal);
+  await member.log.waitFor('a prefix is near its quota');
+  const metrics = await (await fetch(`${member.endpoint}/metrics`)).text();
+  expect(metrics).toContain('quorate_prefix_quota_refusals_total{prefix="#1"} 1\n');
+  expect(metrics).not.toContain('events/');
+  await client.kv.compact((await client.kv.delete(prefix('events/'))).revision, { physical: true });
+  await client.kv.put('events/2', 'x'.repeat(800));
+});

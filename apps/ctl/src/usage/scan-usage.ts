@@ -1,0 +1,74 @@
+import { CompactedError, type EtcdClient } from '@quorate/client';
+import type { KeyRange } from '@quorate/client/raw';
+import type { UsageCounters } from '@quorate/ctl';
+import { IndexBuilder } from '@quorate/mvcc-store/internal';
+import { KeyValue } from '@quorate/protocol';
+import { finish, usageOfIndex } from './usage-of-index.ts';
+
+/** How often to ask whether all changes have arrived. Servers look for past changes every 100 ms. */
+const progressIntervalMs = 100;
+
+/** The first attempt finds the revision of the last compaction. Each further compaction ends another one. */
+const attemptsMax = 4;
+
+/** Keys per request. etcd holds a whole page in memory, and values can have a megabyte. */
+const pageSize = 500;
+
+/**
+ * Counts through etcd's API: reads the keys as they were at the last compaction, and watches all changes since. Only
+ * keys and sizes are kept.
+ */
+export const scanUsage: UsageCounters['scan'] = async (client, request, ranges, signal) => {
+  let compactRevision = 0;
+  for (let attempt = 1; ; attempt++) {
+    const builder = new IndexBuilder();
+    try {
+      const { revision } = await client.kv.range(ranges[0] as KeyRange, { countOnly: true, signal });
+      for (const range of ranges) await readRange(client, range, compactRevision, revision, builder, signal);
+      const usage = usageOfIndex(finish(builder.build()), revision, request);
+      // Some versions of etcd tell their size only to administrators.
+      const status = await client.maintenance.status({ signal }).catch(() => undefined);
+      const { dbSize = 0, dbSizeInUse = 0, dbSizeQuota = 0 } = status ?? {};
+      return { ...usage, compactRevision, dbSize, dbSizeInUse, dbSizeQuota };
+    } catch (error) {
+      if (!(error instanceof CompactedError) || attempt === attemptsMax) throw error;
+      // A watch is told the revision. A range is not, so the next attempt has to ask again.
+      compactRevision = error.compactRevision > compactRevision ? error.compactRevision : 0;
+    }
+  }
+};
+
+async function readRange(
+  client: EtcdClient,
+  range: KeyRange,
+  compactRevision: number,
+  latest: number,
+  builder: IndexBuilder,
+  signal: AbortSignal,
+): Promise<void> {
+  const add = (key: Uint8Array, revision: number, kv: KeyValue | undefined) => {
+    const { createRevision = 0, version = 0 } = kv ?? {};
+    builder.add(key, 0, key.length, revision, 0, kv === undefined, createRevision, version, kv ? KeyValue.size(kv) : 0);
+  };
+  if (compactRevision > 0) {
+    for await (const { kvs } of client.kv.pages(range, { revision: compactRevision, pageSize, signal })) {
+      for (const kv of kvs) add(kv.key, kv.modRevision, kv);
+    }
+  }
+  if (compactRevision >= latest) return;
+  // From the compaction's own revision, or one to the next revision would go unnoticed.
+  const watcher = client.watch(range, { startRevision: Math.max(compactRevision, 1), fragment: true, signal });
+  // The last change may be to another key. The server answers this only once it has sent all past changes.
+  const asking = setInterval(() => void watcher.progress().catch(() => undefined), progressIntervalMs);
+  try {
+    for await (const { events, revision } of watcher.batches()) {
+      for (const event of events) {
+        if (event.revision > compactRevision)
+          add(event.key, event.revision, event.type === 'put' ? event.kv : undefined);
+      }
+      if (revision >= latest) break;
+    }
+  } finally {
+    clearInterval(asking);
+  }
+}

@@ -1,0 +1,50 @@
+import type { EtcdClient } from '@quorate/client';
+import type { KeyRange } from '@quorate/client/raw';
+import type { UsageRequest, UsageResponse } from '@quorate/protocol';
+import { intFlag, stringFlag } from '../../arguments/flag-spec.ts';
+import type { CommandSpec } from '../../command-spec.ts';
+
+/** Counts where no member does it. The program provides this, because this package does not depend on the database. */
+export interface UsageCounters {
+  /** Opens a snapshot or a database for reading. */
+  openFile(path: string): Promise<
+    AsyncDisposable & {
+      usage(request: UsageRequest): UsageResponse;
+      value(key: Uint8Array): Uint8Array | undefined;
+    }
+  >;
+  /** Reads the keys in `ranges` from a cluster, with their history. */
+  scan(
+    client: EtcdClient,
+    request: UsageRequest,
+    ranges: readonly KeyRange[],
+    signal: AbortSignal,
+  ): Promise<UsageResponse>;
+}
+
+export function usageCommand(loadCounters: () => Promise<UsageCounters>): CommandSpec {
+  return {
+    name: 'usage',
+    parameters: '[prefix]',
+    short: 'Shows which prefixes and keys take up the space in the database',
+    long: [
+      'Shows which prefixes and keys take up the space in the database, with their history, largest first.',
+      'etcd does not count this itself, so all its keys and their history are read. For a large one, use a snapshot:',
+      '',
+      '$ usage',
+      '$ usage /registry/pods/',
+      '$ usage --file snapshot.db',
+    ].join('\n'),
+    flags: [
+      stringFlag('file', '', 'Count in this snapshot, or in a data directory that is not in use, instead of a cluster'),
+      intFlag('limit', 10, 'Show this many prefixes and keys, at most 100'),
+      stringFlag('separator', '/', 'The character that separates the levels in a key'),
+    ],
+    completes: ['keys'],
+    formats: ['json', 'simple', 'yaml'],
+    load: async () => {
+      const { usage } = await import('./usage.ts');
+      return (context) => usage(context, loadCounters);
+    },
+  };
+}
