@@ -75,10 +75,10 @@ export class ProxyMethods {
       this.#authEnable(),
     ];
     const paths = new Set(own.map(({ path }) => path));
-    // Answers about clients and backups would have keys outside of a namespace.
+    // Answers about clients, backups and usage would have keys outside of a namespace.
     const left = [
       'grpc.health.v1.Health',
-      ...(this.#options.space === undefined ? [] : ['quoratepb.Activity', 'quoratepb.Backup']),
+      ...(this.#options.space === undefined ? [] : ['quoratepb.Activity', 'quoratepb.Backup', 'quoratepb.Usage']),
     ];
     const others = [...methods.values()].filter(({ path, service }) => !paths.has(path) && !left.includes(service));
     return [...own, ...others.map((descriptor) => this.#forwarder.method(descriptor))];
