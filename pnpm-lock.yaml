@@ -156,7 +156,7 @@ importers:
         specifier: workspace:^
         version: link:../../packages/lease
       '@quorate/member':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/member
       '@quorate/mvcc-store':
         specifier: workspace:^

@@ -57,6 +57,9 @@ export class FatalMemberError extends Error {
   readonly code = 'fatal';
 }
 
+/** The log lacks something that it must have had. */
+export class IncompleteLogError extends FatalMemberError {}
+
 /** Advice for a log and a database that do not belong together. The database alone is enough to start a new cluster. */
 export const mismatchAdvice = `${recoveryAdvice} (\`--skip-hash-check\` takes the database file itself for a snapshot)`;
 

@@ -23,6 +23,8 @@ import { RaftLoop } from './loop/raft-loop.ts';
 import type { MemberEnd } from './member-end.ts';
 import { type MemberOptions, requestTimeoutMsOf } from './member-options.ts';
 import { contextBytes, LinearizableReads } from './read/linearizable-reads.ts';
+import { Replacements } from './replacement/replacements.ts';
+import { SelfPromotion } from './replacement/self-promotion.ts';
 import { LaggingMembers } from './snapshots/lagging-members.ts';
 import { LogCatchUp } from './snapshots/log-catch-up.ts';
 import { LogSnapshots } from './snapshots/log-snapshots.ts';
@@ -72,6 +74,8 @@ export interface MemberParts {
   readonly leases: LeaseRequests;
   readonly leaseProposals: LeaseProposals;
   readonly membershipRequests: MembershipRequests;
+  readonly replacements: Replacements;
+  readonly selfPromotion: SelfPromotion;
 }
 
 /** Puts a member together from its open files. Each part gets those that it uses. Nothing runs yet. */
@@ -250,6 +254,19 @@ export function memberParts(
     leadership,
     propose: (change) => writes.proposeConfChange(change),
   });
+  const replacements = new Replacements({
+    ...common,
+    barrier,
+    propose: (change) => writes.proposeConfChange(change),
+    isReachable: (id) => transport.activeSinceMs(id) !== undefined,
+    countConnected: (members) => membershipRequests.countConnected(members),
+  });
+  const selfPromotion = new SelfPromotion({
+    ...common,
+    barrier,
+    propose: (change) => writes.proposeConfChange(change),
+    isHealthy: () => loop.logStalledMs < electionMs,
+  });
   const admission = new Admission(callers, permissions, logins, barrier);
   return {
     memberId,
@@ -279,5 +296,7 @@ export function memberParts(
     leases,
     leaseProposals,
     membershipRequests,
+    replacements,
+    selfPromotion,
   };
 }

@@ -19,6 +19,7 @@ import { type MemberOptions, requestTimeoutMsOf } from './member-options.ts';
 import { type MemberParts, memberParts } from './member-parts.ts';
 import { type MemberStatus, memberStatus } from './member-status.ts';
 import { RaftWork } from './raft-work.ts';
+import type { Replacements } from './replacement/replacements.ts';
 import { PeerReceiver } from './snapshots/peer-receiver.ts';
 import type { MemberState } from './state/member-state.ts';
 import type { ClusterVersion } from './version/cluster-version.ts';
@@ -37,6 +38,7 @@ export class Member {
   readonly prefixQuotas: MemberParts['prefixQuotas'];
   readonly leases: LeaseRequests;
   readonly membershipRequests: MembershipRequests;
+  readonly replacements: Replacements;
   readonly version: ClusterVersion;
   readonly measures: MemberMeasures;
   /** Reports slow requests that do not go through the log: reads. */
@@ -62,6 +64,7 @@ export class Member {
     this.prefixQuotas = parts.prefixQuotas;
     this.leases = parts.leases;
     this.membershipRequests = parts.membershipRequests;
+    this.replacements = parts.replacements;
     this.version = parts.version;
     this.measures = options.measures;
     this.slowApplies = parts.slowApplies;
@@ -110,6 +113,7 @@ export class Member {
     const directory = this.#booted.layout.memberDirectory;
     const fail = (error: unknown) => this.#onEnd({ kind: 'failed', error: explained(error, directory) });
     loop.start(new RaftWork(this.#options, this.#parts, fail));
+    this.#parts.selfPromotion.start();
     if (electionTickAdvance && isOnlyVoter(this.id, node, bootstrap)) {
       // The first entries of a founder add the founder itself, and it cannot campaign until they are applied.
       loop.turn();
@@ -236,6 +240,7 @@ export class Member {
     version.stop();
     leadership.stop();
     this.#parts.succession.stop();
+    this.#parts.selfPromotion.stop();
     await loop.stop();
     if (!this.#hasFailed) applier.finish();
     writes.stop();

@@ -1,4 +1,5 @@
 import { type ClusterMember, clusterMember, decodeMembers, type MemberBootstrap } from '@quorate/member';
+import { hasRun, type InitialSettings, isMarkedForPromotion } from '@quorate/member/internal';
 import { PeerClient, type PeerHttp } from '@quorate/peer';
 import type { Logger } from '@quorate/ports';
 import { hexId } from '@quorate/protocol';
@@ -19,44 +20,65 @@ const founderTimeoutMs = 1000;
  * an error that says what does not match.
  */
 export async function bootstrapOf(given: ServerConfig, http: PeerHttp, logger: Logger): Promise<MemberBootstrap> {
+  const config = await withFounders(given, logger);
+  if (config.initialClusterState === 'existing') return joining(config, http, logger);
+  return foundingUnlessRunning(founding(config), http);
+}
+
+/** What the flags and discovery say, for a member that decides by itself how it starts. */
+export async function initialSettingsOf(given: ServerConfig, logger: Logger): Promise<InitialSettings> {
+  const config = await withFounders(given, logger);
+  return { ...urlsOf(config), founding: config.initialClusterState === 'new' ? founding(config) : undefined };
+}
+
+async function withFounders(given: ServerConfig, logger: Logger): Promise<ServerConfig> {
   const config = await findFounders(given, logger);
   await verifyBootstrap(config, resolveHost);
-  if (config.initialClusterState === 'existing') return joining(config, http, logger);
-  const bootstrap = founding(config);
-  await requireFirstStart(bootstrap, http);
-  return bootstrap;
+  return config;
+}
+
+function urlsOf({ initialCluster, name: own }: ServerConfig): Omit<InitialSettings, 'founding'> {
+  const others = [...initialCluster].filter(([name]) => name !== own);
+  return {
+    ownUrls: (initialCluster.get(own) ?? []).map((url) => url.text),
+    otherUrls: others.map(([, urls]) => urls.map((url) => url.text)),
+  };
 }
 
 /**
- * Refuses to found a cluster that is already running. A founder that lost its data would have forgotten its votes and
- * the entries it acknowledged, so the others could lose writes. Founders that do not respond have no say, because in a
- * new cluster most of them are not running yet.
+ * Does not found a cluster that is already running. A founder that lost its data would have forgotten its votes and
+ * the entries it acknowledged, so the others could lose writes. Once it has been replaced, it joins as its successor.
+ * Founders that do not respond have no say, because in a new cluster most of them are not running yet.
  */
-async function requireFirstStart({ memberId, members }: MemberBootstrap, http: PeerHttp): Promise<void> {
+async function foundingUnlessRunning(bootstrap: MemberBootstrap, http: PeerHttp): Promise<MemberBootstrap> {
+  const { memberId, clusterId, members: founders } = bootstrap;
   const client = new PeerClient(http);
-  const ownUrls = members.find(({ id }) => id === memberId)?.peerUrls ?? [];
-  const others = members.filter(({ id }) => id !== memberId);
+  const ownUrls = founders.find(({ id }) => id === memberId)?.peerUrls ?? [];
+  const others = founders.filter(({ id }) => id !== memberId);
   const views = await Promise.allSettled(others.map(({ peerUrls }) => client.members(peerUrls, founderTimeoutMs)));
-  const known = views.flatMap((view) => (view.status === 'fulfilled' ? decodeMembers(view.value.members) : []));
-  for (const member of known) {
-    if (member.id === memberId) requireNeverStarted(member);
-    else if (!hasStarted(member) && member.peerUrls.some((url) => ownUrls.includes(url))) {
+  let identity = bootstrap;
+  for (const { value: view } of views.filter((each) => each.status === 'fulfilled')) {
+    const members = decodeMembers(view.members);
+    const self = members.find(({ id, peerUrls }) => id === memberId || peerUrls.some((url) => ownUrls.includes(url)));
+    if (!self && view.clusterId === clusterId && members.some(hasRun)) {
+      throw new Error('this member was removed from the running cluster; add it again with "member add"');
+    }
+    if (!self) continue;
+    if (self.id === memberId || view.clusterId === clusterId || isMarkedForPromotion(self.id)) {
+      requireNeverStarted(self);
+      if (self.id !== memberId) identity = { ...view, state: 'existing', memberId: self.id, members };
+    } else if (!hasRun(self)) {
       throw new Error('this member was added to a running cluster; start it with --initial-cluster-state=existing');
     }
   }
-}
-
-/** Members publish their client URLs when they join. */
-function hasStarted({ clientUrls }: ClusterMember): boolean {
-  return clientUrls.length > 0;
+  return identity;
 }
 
 function requireNeverStarted(member: ClusterMember): void {
-  if (!hasStarted(member)) return;
-  const id = hexId(member.id);
+  if (!hasRun(member)) return;
   throw new Error(
-    `member ${id} has already been bootstrapped, but its data directory is empty; use the right directory, or ` +
-      `replace the member: "member remove ${id}", "member add", then start it with --initial-cluster-state=existing`,
+    `member ${hexId(member.id)} has already been bootstrapped, but its data directory is empty; use the right ` +
+      `directory, or run "quoratectl member replace ${member.name}" and start it again`,
   );
 }
 
@@ -88,15 +110,11 @@ function founding(config: ServerConfig): MemberBootstrap {
 }
 
 async function joining(config: ServerConfig, http: PeerHttp, logger: Logger): Promise<MemberBootstrap> {
-  const own = [...(config.initialCluster.get(config.name) ?? [])].map((url) => url.text);
-  const others = [...config.initialCluster].filter(([name]) => name !== config.name);
-  const { clusterId, members, fingerprint } = await existingCluster(
-    others.map(([, urls]) => urls.map((url) => url.text)),
-    http,
-    logger,
-  );
-  requireSameMembers(config, members);
+  const { ownUrls: own, otherUrls } = urlsOf(config);
+  const { clusterId, members, fingerprint } = await existingCluster(otherUrls, http, logger);
   const self = members.find((member) => member.peerUrls.some((url) => own.includes(url)));
+  // A successor starts with the flags of the member that it replaces, and the cluster may have changed since.
+  if (!self || !isMarkedForPromotion(self.id)) requireSameMembers(config, members);
   if (!self) {
     throw new Error(
       `the running cluster has no member with the peer URLs ${own.join(',')}; add this one first with "member add"`,

@@ -1,4 +1,11 @@
-import { announcedEntryKinds, Member, type MemberEnd, MemberMeasures, type MemberOptions } from '@quorate/member';
+import {
+  announcedEntryKinds,
+  Member,
+  type MemberBootstrap,
+  type MemberEnd,
+  MemberMeasures,
+  type MemberOptions,
+} from '@quorate/member';
 import { NodeDisk, NodeRandom } from '@quorate/node-ports';
 import { HttpPeerTransport, PeerHttp, type PeerIdentity } from '@quorate/peer';
 import type { Clock, Disk, Failpoints } from '@quorate/ports';
@@ -9,6 +16,7 @@ import { authOptions } from '../auth/token-settings.ts';
 import type { ServerConfig } from '../config/server-config.ts';
 import { defragmentAtStart } from '../defragmentation/defragment-at-start.ts';
 import type { RootLogger } from '../logging/root-logger.ts';
+import { openWithAutoReplace } from '../replacement/auto-replace.ts';
 import type { MemberTls } from '../tls/member-tls.ts';
 import type { MemberTracing } from '../tracing/member-tracing.ts';
 import { bootstrapOf, bootstrapOfRestart } from './bootstrap.ts';
@@ -62,7 +70,7 @@ async function openBehind(
 ): Promise<OpenedMember> {
   const { clock, sharing, log, tls, tracing, failpoints, onEnd, disk = new NodeDisk() } = surroundings;
   const logger = log.named('compose/open-member.ts');
-  const isRestart = await hasWal(disk, config.walDir);
+  let isRestart = await hasWal(disk, config.walDir);
   reportStart(config, isRestart, logger);
   await peerSide.listen(config.listenPeerUrls, tls.peerListener, config.socketReusePort);
   const { peerDialer } = tls;
@@ -73,7 +81,7 @@ async function openBehind(
   });
   let transport: HttpPeerTransport | undefined;
   const measures = new MemberMeasures();
-  const options: MemberOptions = {
+  const options: Omit<MemberOptions, 'bootstrap'> = {
     ...memberSettings(config),
     clock,
     disk,
@@ -86,12 +94,18 @@ async function openBehind(
       return tracing?.transport(transport) ?? transport;
     },
     remote: remoteMembers(http, () => transport?.peerCount ?? 1),
-    bootstrap: isRestart ? bootstrapOfRestart(config, logger) : await bootstrapOf(config, http, logger),
     auth: await authOptions(config, log.named('auth/auth-options.ts')),
     ...(tracing ? { wrapLog: tracing.log(measures) } : {}),
     ...(failpoints ? { failpoints } : {}),
   };
-  const member = await Member.open({ ...options, sharing }, onEnd);
+  const open = (bootstrap: MemberBootstrap | undefined) => {
+    isRestart = bootstrap === undefined;
+    return Member.open({ ...options, sharing, bootstrap: bootstrap ?? bootstrapOfRestart(config, logger) }, onEnd);
+  };
+  const member =
+    config.autoReplace && !config.forceNewCluster
+      ? await openWithAutoReplace(config, { clock, disk, logger, http, peerSide }, open)
+      : await open(isRestart ? undefined : await bootstrapOf(config, http, logger));
   await defragmentAtStart(member, config, clock, log.named('defragmentation/defragment-at-start.ts'));
   if (!transport) throw new Error('the member did not create its transport');
   return { member, isRestart, transport, peerSide, http };

@@ -35,8 +35,9 @@ export class PeerSide {
   readonly #logger: Logger;
   readonly #connections: PeerConnections;
   readonly #sharing: Sharing;
+  #startText: string | undefined;
   #answer: RequestListener = (_request, response) => {
-    response.writeHead(503).end('the member is starting\n');
+    response.writeHead(503).end(`${this.#startText ?? 'the member is starting'}\n`);
   };
 
   constructor(logger: Logger, sharing: Sharing) {
@@ -74,6 +75,11 @@ export class PeerSide {
       }
       this.#logger.info('serving peer traffic', { address: url.text });
     }
+  }
+
+  /** Sets what peers are told until `serve` is called; undefined for the usual text. */
+  explainStart(text: string | undefined): void {
+    this.#startText = text;
   }
 
   /** Starts to answer peers' requests. `requestBytesMax` is the size of the largest client request. */

@@ -29,6 +29,7 @@ import { storageMetrics } from '../metrics/storage-metrics.ts';
 import { MemoryWatch } from '../process/memory-watch.ts';
 import { memberMemoryBytes } from '../process/process-memory.ts';
 import type { RunningServer } from '../process/serve-until-signal.ts';
+import { answerReplaceRequest } from '../replacement/replace-request.ts';
 import { MemberTls } from '../tls/member-tls.ts';
 import { MemberTracing } from '../tracing/member-tracing.ts';
 import { MemberUsage } from '../usage/member-usage.ts';
@@ -142,11 +143,14 @@ export async function serveMember(
   for (const work of upkeep) work.start();
   peerSide.serve(
     transport,
-    peerRequests(
-      member,
-      () => JSON.stringify({ ...versionsOf(member), etcdserver: member.version.offeredVersion }),
-      failpoints,
-    ),
+    {
+      ...peerRequests(
+        member,
+        () => JSON.stringify({ ...versionsOf(member), etcdserver: member.version.offeredVersion }),
+        failpoints,
+      ),
+      replace: (lost, request) => answerReplaceRequest(member, config.autoReplace === true, lost, request),
+    },
     config.requestBytesMax,
   );
   void announce(member, origin, clients, log)

@@ -4,6 +4,7 @@ import type { CommandRun, CommandSpec, Tool } from '../command-spec.ts';
 import { diffCommand } from '../commands/diff/diff-command.ts';
 import { endpointVersionCommand } from '../commands/endpoint/endpoint-commands.ts';
 import { delWithDryRun, keysCommands } from '../commands/keys/keys-commands.ts';
+import { memberWithReplace } from '../commands/member/member-commands.ts';
 import {
   snapshotCommand,
   snapshotRestoreCommand,
@@ -50,6 +51,7 @@ export function quoratectl(works: ProgramWorks): Tool {
       subcommands: [
         ...clusterCommands.map((command) => {
           if (command.name === 'defrag') return defragBoth(command, works);
+          if (command.name === 'member') return memberWithReplace(command);
           if (command.name === 'endpoint')
             return { ...command, subcommands: [...(command.subcommands ?? []), endpointVersionCommand] };
           return command.name === 'del' ? delWithDryRun(command) : command;

@@ -16,6 +16,7 @@ import type {
   LeaseRevokeResponse,
   LeaseTimeToLiveRequest,
   LeaseTimeToLiveResponse,
+  Member,
   MemberAddRequest,
   MemberAddResponse,
   MemberListRequest,
@@ -124,6 +125,8 @@ export interface ClusterBackend {
   memberUpdate(request: MemberUpdateRequest, call: Call): Promise<MemberUpdateResponse>;
   memberList(request: MemberListRequest, call: Call): Promise<MemberListResponse>;
   memberPromote(request: MemberPromoteRequest, call: Call): Promise<MemberPromoteResponse>;
+  /** `quoratepb.Members/Replace`, with well-formed peer URLs. */
+  memberReplace?(request: Member, call: Call): Promise<MemberAddResponse>;
 }
 
 export interface MaintenanceBackend {

@@ -34,6 +34,7 @@ const routes = {
   'cluster/member/update': cluster.MemberUpdate,
   'cluster/member/list': cluster.MemberList,
   'cluster/member/promote': cluster.MemberPromote,
+  'cluster/member/replace': services['quoratepb.Members'].Replace,
   'maintenance/alarm': maintenance.Alarm,
   'maintenance/status': maintenance.Status,
   'maintenance/defragment': maintenance.Defragment,

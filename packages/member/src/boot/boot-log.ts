@@ -3,7 +3,7 @@ import type { ConfState, Entry, HardState, WalSnapshot } from '@quorate/protocol
 import type { FoundingLog } from '@quorate/snapshot';
 import { decodeLogIdentity, emptyFingerprint, encodeLogIdentity, type LogIdentity } from '@quorate/snapshot/internal';
 import { type FlushReport, validSnapshotRecords, Wal, type WalRepair } from '@quorate/wal';
-import { FatalMemberError } from '../member-error.ts';
+import { IncompleteLogError } from '../member-error.ts';
 
 /** The log at the start of a member. */
 export interface BootedLog {
@@ -66,7 +66,7 @@ export async function openBootLog(
   const { nodeId, clusterId, fingerprint } = decodeLogIdentity(opened.metadata);
   if (nodeId === 0n || clusterId === 0n) {
     await opened.wal.close();
-    throw new FatalMemberError(
+    throw new IncompleteLogError(
       `the log in ${place.directory} does not say which member it belongs to; move the data directory away, then remove the member and add it again`,
     );
   }

@@ -8,7 +8,7 @@ import { findReceivedDatabase, foundingLog, purgeReceivedDatabases } from '@quor
 import { emptyFingerprint, isFingerprint } from '@quorate/snapshot/internal';
 import { hasWal } from '@quorate/wal';
 import { addPublishedFromFiles } from '../apply/published-attributes.ts';
-import { FatalMemberError, mismatchAdvice } from '../member-error.ts';
+import { FatalMemberError, IncompleteLogError, mismatchAdvice } from '../member-error.ts';
 import type { MemberOptions } from '../member-options.ts';
 import { ConsistentIndex } from '../state/consistent-index.ts';
 import { MemberState, type StateDelegate } from '../state/member-state.ts';
@@ -180,7 +180,7 @@ async function agree(
     );
   }
   if (consistentIndex.index > lastIndex) {
-    throw new FatalMemberError(
+    throw new IncompleteLogError(
       `${layout.databasePath} stands at entry ${consistentIndex.index}, but the log in ${layout.walDirectory} ends at ` +
         `${lastIndex}: they do not belong together, or the log lost its end; ${mismatchAdvice}`,
     );

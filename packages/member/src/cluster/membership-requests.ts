@@ -53,22 +53,18 @@ export class MembershipRequests {
       // The new member counts as not connected. A single member may always add another one, or no cluster could ever
       // grow.
       const voters = membership.voters();
-      if (voters.length > 1 && this.#connected(voters) < quorumOf(voters.length + 1)) {
+      if (voters.length > 1 && this.countConnected(voters) < quorumOf(voters.length + 1)) {
         throw this.#refusal('add', 'unhealthy');
       }
     }
-    return propose({
-      type: member.isLearner ? ConfChangeType.ConfChangeAddLearnerNode : ConfChangeType.ConfChangeAddNode,
-      nodeId: member.id,
-      context: new TextEncoder().encode(encodeConfigChangeContext({ member, isPromote: false })),
-    });
+    return propose(additionOf(member));
   }
 
   /** Removes a member permanently; resolves with the remaining ones. */
   async remove(id: bigint): Promise<readonly ClusterMember[]> {
     const { propose } = this.#options;
     this.#checkRemoval(id);
-    return propose({ type: ConfChangeType.ConfChangeRemoveNode, nodeId: id, context: new Uint8Array(0) });
+    return propose(removalOf(id));
   }
 
   /** Changes a member's peer URLs; resolves with all members. */
@@ -132,12 +128,7 @@ export class MembershipRequests {
     if (strictReconfigCheck && !membership.isReadyFor('promote')) {
       throw this.#refusal('promote', 'not-enough-started-members');
     }
-    const member = clusterMember({ id, peerUrls: [] });
-    return propose({
-      type: ConfChangeType.ConfChangeAddNode,
-      nodeId: id,
-      context: new TextEncoder().encode(encodeConfigChangeContext({ member, isPromote: true })),
-    });
+    return propose(promotionOf(id));
   }
 
   #checkRemoval(id: bigint): void {
@@ -147,11 +138,11 @@ export class MembershipRequests {
     // A member that is down may always be removed, because that makes a quorum easier to reach.
     if (id !== memberId && transport.activeSinceMs(id) === undefined) return;
     const voters = membership.voters();
-    if (this.#connected(voters) - 1 < quorumOf(voters.length - 1)) throw this.#refusal('remove', 'unhealthy');
+    if (this.countConnected(voters) - 1 < quorumOf(voters.length - 1)) throw this.#refusal('remove', 'unhealthy');
   }
 
   /** How many of the members, including this one, have been connected for long enough. */
-  #connected(members: readonly ClusterMember[]): number {
+  countConnected(members: readonly ClusterMember[]): number {
     const { memberId, transport, clock } = this.#options;
     const nowMs = clock.monotonicMs();
     return members.filter(({ id }) => {
@@ -178,6 +169,27 @@ const refusals = {
   unhealthy: 'local member has not been connected to enough members for 5s, the change could cost the quorum',
 } as const;
 
-function quorumOf(voters: number): number {
+export function quorumOf(voters: number): number {
   return Math.floor(voters / 2) + 1;
+}
+
+export function additionOf(member: ClusterMember): Omit<ConfChange, 'id'> {
+  return {
+    type: member.isLearner ? ConfChangeType.ConfChangeAddLearnerNode : ConfChangeType.ConfChangeAddNode,
+    nodeId: member.id,
+    context: new TextEncoder().encode(encodeConfigChangeContext({ member, isPromote: false })),
+  };
+}
+
+export function removalOf(id: bigint): Omit<ConfChange, 'id'> {
+  return { type: ConfChangeType.ConfChangeRemoveNode, nodeId: id, context: new Uint8Array(0) };
+}
+
+export function promotionOf(id: bigint): Omit<ConfChange, 'id'> {
+  const member = clusterMember({ id, peerUrls: [] });
+  return {
+    type: ConfChangeType.ConfChangeAddNode,
+    nodeId: id,
+    context: new TextEncoder().encode(encodeConfigChangeContext({ member, isPromote: true })),
+  };
 }

@@ -114,6 +114,17 @@ export class PeerClient {
     return textOf(await this.#ask(urls, request, timeoutMs));
   }
 
+  /** Resolves when the member has applied all that a quorum has committed. etcd does that before it answers here. */
+  async catchUp(urls: readonly string[], timeoutMs: number): Promise<void> {
+    await this.#ask(urls, { path: '/downgrade/enabled', method: 'GET', headers: {} }, timeoutMs);
+  }
+
+  /** Asks to replace this member, given as JSON, because it has lost its data. etcd answers with the status 404. */
+  async replace(urls: readonly string[], member: string, timeoutMs: number): Promise<void> {
+    const body = new TextEncoder().encode(member);
+    await this.#ask(urls, { path: '/members/replace', method: 'POST', headers: {}, body }, timeoutMs);
+  }
+
   /** Gets the member's hash of its keys at a revision. */
   async hashKv(urls: readonly string[], clusterId: bigint, revision: number, timeoutMs: number): Promise<HashAnswer> {
     const body = new TextEncoder().encode(JSON.stringify({ revision }));

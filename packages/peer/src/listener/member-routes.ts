@@ -13,6 +13,9 @@ import { PeerRequestError, type PeerRequests } from './peer-requests.ts';
 /** Maximum size of a lease request, in bytes; it contains one or two ids. */
 const leaseRequestBytesMax = 64 * 1024;
 
+/** Maximum size of a member as JSON, in bytes: hundreds of URLs. */
+const memberBytesMax = 64 * 1024;
+
 const hashRequestBytesMax = 4096;
 
 /** Encodes a hash like Go's JSON encoder: without zero values, and with 64-bit integers as numbers. */
@@ -61,6 +64,12 @@ export class MemberRoutes {
     const members = await this.#requests.promote(BigInt(id), request.headers.authorization);
     response.setHeader('Content-Type', 'application/json');
     response.writeHead(200).end(`${members}\n`);
+  }
+
+  async replace(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    if (!this.#requests.replace) throw new PeerRequestError(404, '404 page not found');
+    await this.#requests.replace(new TextDecoder().decode(await readBody(request, memberBytesMax)), request);
+    response.writeHead(204).end();
   }
 
   async hashKv(request: IncomingMessage, response: ServerResponse): Promise<void> {

@@ -60,6 +60,8 @@ function findRoute(raft: RaftRoutes, member: MemberRoutes, request: IncomingMess
       return { method: 'GET', route: (_req, res) => member.members(res) };
     case '/members/promote':
       return { method: 'POST', route: (req, res) => member.promote(req, res, third) };
+    case '/members/replace':
+      return { method: 'POST', route: (req, res) => member.replace(req, res) };
     case '/members/hashkv':
       return { method: 'GET', route: (req, res) => member.hashKv(req, res) };
     case '/leases':

@@ -1,3 +1,4 @@
+import type { IncomingMessage } from 'node:http';
 import type {
   HashKVRequest,
   HashKVResponse,
@@ -21,6 +22,8 @@ export interface PeerRequests {
    * one.
    */
   promote(id: bigint, authorization: string | undefined): Promise<string>;
+  /** Replaces the member, given as JSON, if the request proves that it comes from that member. */
+  replace?(member: string, request: IncomingMessage): Promise<void>;
   hashKv(request: HashKVRequest): Promise<HashKVResponse>;
   /** Resolves with undefined if there is no such lease. */
   renewLease(request: LeaseKeepAliveRequest): Promise<LeaseKeepAliveResponse | undefined>;

@@ -1,5 +1,6 @@
 import type { Call, ClusterBackend } from '@quorate/grpc-server';
 import { type ClusterMember, clusterMember, type Member } from '@quorate/member';
+import { markedForPromotion } from '@quorate/member/internal';
 import {
   type MemberAddRequest,
   MemberAddResponse,
@@ -36,13 +37,18 @@ export class MemberClusterBackend implements ClusterBackend {
 
   async memberAdd({ peerUrls, isLearner }: MemberAddRequest, call: Call): Promise<MemberAddResponse> {
     await this.#requireAdministrator(call);
-    const added = clusterMember({
-      id: memberIdFromPeerUrls(peerUrls, '', Math.floor(this.#nowMs() / 1000)),
-      peerUrls,
-      isLearner,
-    });
-    const members = await this.#member.membershipRequests.add(added);
-    return MemberAddResponse.create({ member: messageOf(added), members: members.map(messageOf) });
+    return this.#add(clusterMember({ id: this.#newId(peerUrls), peerUrls, isLearner }));
+  }
+
+  async memberReplace({ id, name, peerUrls, isLearner }: MemberMessage, call: Call): Promise<MemberAddResponse> {
+    await this.#requireAdministrator(call);
+    if (id === 0n) {
+      const marked = markedForPromotion(this.#newId(peerUrls));
+      return this.#add(clusterMember({ id: marked, name, peerUrls, isLearner: true }));
+    }
+    const { replacements, state } = this.#member;
+    const successor = await replacements.replace(clusterMember({ id, name, peerUrls, isLearner }));
+    return MemberAddResponse.create({ member: messageOf(successor), members: state.membership.list().map(messageOf) });
   }
 
   async memberRemove({ id }: MemberRemoveRequest, call: Call): Promise<MemberRemoveResponse> {
@@ -68,6 +74,15 @@ export class MemberClusterBackend implements ClusterBackend {
     // The leader checks the caller's permissions itself.
     const members = await this.#member.membershipRequests.promote(id, tokenOf(call));
     return MemberPromoteResponse.create({ members: members.map(messageOf) });
+  }
+
+  #newId(peerUrls: readonly string[]): bigint {
+    return memberIdFromPeerUrls(peerUrls, '', Math.floor(this.#nowMs() / 1000));
+  }
+
+  async #add(added: ClusterMember): Promise<MemberAddResponse> {
+    const members = await this.#member.membershipRequests.add(added);
+    return MemberAddResponse.create({ member: messageOf(added), members: members.map(messageOf) });
   }
 
   async #requireAdministrator(call: Call): Promise<void> {

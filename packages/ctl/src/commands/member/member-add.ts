@@ -22,9 +22,13 @@ export async function memberAdd(context: CommandContext): Promise<void> {
     }
   }
   const isLearner = flags.bool('learner');
+  const promotes = flags.has('promote') && flags.bool('promote');
+  if (promotes && !isLearner) throw badArguments('--promote needs --learner');
   using cluster = await Cluster.connect(context);
   const method = services['etcdserverpb.Cluster'].MemberAdd;
-  const response = await cluster.write(method, MemberAddRequest.create({ peerUrls, isLearner }));
+  const response = promotes
+    ? await addToPromote(cluster, peerUrls)
+    : await cluster.write(method, MemberAddRequest.create({ peerUrls, isLearner }));
   const id = hexId(response.member?.id ?? 0n).padStart(16);
   const clusterId = hexId(response.header?.clusterId ?? 0n).padStart(16);
   const answer = messageAnswer(MemberAddResponse, response, {
@@ -34,6 +38,23 @@ export async function memberAdd(context: CommandContext): Promise<void> {
   if (flags.string('write-out') === 'simple') {
     writeText(io.stdout, `\n${startSettings(name, response.member, response.members).join('\n')}\n`);
   }
+}
+
+async function addToPromote(cluster: Cluster, peerUrls: string[]): Promise<MemberAddResponse> {
+  const { Replace } = services['quoratepb.Members'];
+  return cluster.write(Replace, Replace.request.create({ peerUrls })).catch((error) => {
+    if (!isUnimplemented(error)) throw error;
+    throw new CtlError(
+      exitCode.error,
+      'nothing was added: this endpoint runs etcd or an earlier release, which has no --promote',
+      'Choose another member with --endpoints, or leave out --promote and run "member promote" later.',
+    );
+  });
+}
+
+/** Whether the server does not have the method that was called. */
+export function isUnimplemented(error: unknown): boolean {
+  return error instanceof CtlError && error.message.includes('code = Unimplemented');
 }
 
 /** The environment variables to start the new member with. */

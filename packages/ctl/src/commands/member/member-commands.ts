@@ -63,3 +63,25 @@ export const memberCommands: readonly CommandSpec[] = [
     load: async () => (await import('./move-leader.ts')).moveLeader,
   },
 ];
+
+/** `member` with what etcdctl does not have. */
+export function memberWithReplace(member: CommandSpec): CommandSpec {
+  const promote = boolFlag('promote', 'let the learner promote itself once it has kept up with the leader for 10s');
+  const replace: CommandSpec = {
+    name: 'replace',
+    parameters: '<memberName> [options]',
+    completes: ['members'],
+    short: 'Replaces a member that has lost its data',
+    long: [
+      'Removes a member that is not running, and adds a learner in its place. Start that with the same flags and an',
+      'empty data directory: it catches up and promotes itself. If the command is interrupted, run it again.',
+      '',
+    ].join('\n'),
+    flags: [stringFlag('peer-urls', '', 'comma separated peer URLs, if they change or the member was removed already')],
+    load: async () => (await import('./member-replace.ts')).memberReplace,
+  };
+  const subcommands = (member.subcommands ?? []).map((command) =>
+    command.name === 'add' ? { ...command, flags: [...(command.flags ?? []), promote] } : command,
+  );
+  return { ...member, subcommands: [...subcommands, replace] };
+}

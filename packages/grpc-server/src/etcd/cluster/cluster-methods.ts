@@ -8,9 +8,15 @@ import { fillClusterHeader } from '../response-header.ts';
 
 const service = services['etcdserverpb.Cluster'];
 
-/** etcdserverpb.Cluster. */
+/** etcdserverpb.Cluster and quoratepb.Members. */
 export function clusterMethods({ member, cluster }: EtcdBackend): AnyMethod[] {
+  const replace = unary(services['quoratepb.Members'].Replace, async (request, _raw, call) => {
+    if (!cluster.memberReplace) throw etcdError('not-capable');
+    checkPeerUrls(request.peerUrls);
+    return fillClusterHeader(member, await cluster.memberReplace(request, call));
+  });
   return [
+    ...('memberReplace' in cluster ? [replace] : []),
     unary(service.MemberAdd, async (request, _raw, call) => {
       checkPeerUrls(request.peerUrls);
       return fillClusterHeader(member, await cluster.memberAdd(request, call));

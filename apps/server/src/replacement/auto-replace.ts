@@ -1,0 +1,72 @@
+import { decodeMembers, encodeMember, type MemberBootstrap } from '@quorate/member';
+import { type ClusterView, openOrRejoin, type RejoinOptions, type RejoinPeers } from '@quorate/member/internal';
+import { PeerClient, PeerError, type PeerHttp } from '@quorate/peer';
+import { initialSettingsOf } from '../compose/bootstrap.ts';
+import type { PeerSide } from '../compose/peer-side.ts';
+import type { ServerConfig } from '../config/server-config.ts';
+import { MountEvidence } from './mount-evidence.ts';
+import { refusalStatus } from './replace-request.ts';
+
+/** Time limit for asking a member for its view, in milliseconds. */
+const viewTimeoutMs = 2000;
+
+/** Time limit for a request that needs a quorum, in milliseconds: longer than the other member's own by default. */
+const quorumTimeoutMs = 8000;
+
+/** What a founder without data answers to its peers, with the status 503. */
+const foundingText = 'the member waits for the other founders';
+
+interface Surroundings extends Pick<RejoinOptions, 'clock' | 'disk' | 'logger'> {
+  readonly http: PeerHttp;
+  readonly peerSide: PeerSide;
+}
+
+/** Opens a member that replaces itself if it has lost its log. `open` gets undefined if the log is there. */
+export async function openWithAutoReplace<Opened>(
+  config: ServerConfig,
+  { http, peerSide, ...ports }: Surroundings,
+  open: (bootstrap: MemberBootstrap | undefined) => Promise<Opened>,
+): Promise<Opened> {
+  const evidence = new MountEvidence();
+  const walDirectory = config.dedicatedWalDir.replace(/\/+$/, '');
+  const opened = await openOrRejoin(
+    {
+      ...ports,
+      dataDirectory: config.dataDir,
+      walDirectory,
+      peers: rejoinPeers(new PeerClient(http)),
+      initialSettings: () => initialSettingsOf(config, ports.logger),
+      isMounted: (directory) => evidence.isMounted(directory),
+      onFounding: (isFounding) => peerSide.explainStart(isFounding ? foundingText : undefined),
+    },
+    open,
+  );
+  await evidence.record(config.dataDir);
+  if (walDirectory !== '') await evidence.record(walDirectory);
+  return opened;
+}
+
+function rejoinPeers(client: PeerClient): RejoinPeers {
+  const view = async (urls: readonly string[]): Promise<ClusterView> => {
+    const { members, ...cluster } = await client.members(urls, viewTimeoutMs);
+    return { ...cluster, members: decodeMembers(members) };
+  };
+  return {
+    view: (urls) =>
+      view(urls).catch((error) => {
+        if (error instanceof PeerError && error.message.includes(foundingText)) return 'founding';
+        throw error;
+      }),
+    confirmedView: (urls) => client.catchUp(urls, quorumTimeoutMs).then(() => view(urls)),
+    replace: (urls, lost) =>
+      client.replace(urls, encodeMember(lost), quorumTimeoutMs).then(
+        () => undefined,
+        (error) => {
+          const { status, message } = error as PeerError;
+          if (status === 404) return { isFinal: true, reason: 'another member runs etcd or an earlier release' };
+          if (status !== refusalStatus.final && status !== refusalStatus.notYet) throw error;
+          return { isFinal: status === refusalStatus.final, reason: message.trim() };
+        },
+      ),
+  };
+}

@@ -1,0 +1,50 @@
+import type { X509Certificate } from 'node:crypto';
+import type { IncomingMessage } from 'node:http';
+import { TLSSocket } from 'node:tls';
+import { listsHost } from '@quorate/certificates';
+import { commonNameOf, type PacedSocket } from '@quorate/grpc-server';
+import { type ClusterMember, decodeMember, type Member, MemberError } from '@quorate/member';
+import { refusalOf } from '@quorate/member/internal';
+import { PeerRequestError } from '@quorate/peer';
+import { parseEtcdUrl } from '../config/etcd-url.ts';
+
+/** The statuses of a `ReplacementRefusal`. After any other error, the member that asks tries the next one. */
+export const refusalStatus = { final: 403, notYet: 409 } as const;
+
+/** Answers a member that has lost its data and asks to be replaced. `body` is that member as JSON. */
+export async function answerReplaceRequest(
+  member: Member,
+  isAllowed: boolean,
+  body: string,
+  request: IncomingMessage,
+): Promise<void> {
+  if (!isAllowed) throw new PeerRequestError(refusalStatus.final, 'another member runs without --auto-replace');
+  const { socket } = request.socket as unknown as PacedSocket;
+  const certificate = socket instanceof TLSSocket && socket.authorized ? socket.getPeerX509Certificate() : undefined;
+  if (!certificate) {
+    const reason = 'it needs a peer certificate that the others verify (--peer-trusted-ca-file)';
+    throw new PeerRequestError(refusalStatus.final, reason);
+  }
+  const claimed = decodeMember(body);
+  await member.linearizableBarrier();
+  const lost = { ...(member.state.membership.get(claimed.id) ?? claimed), isLearner: claimed.isLearner };
+  if (!identifies(certificate, lost)) {
+    const reason = `its peer certificate is neither valid for ${lost.peerUrls.join(' and ')} nor named ${lost.name}`;
+    throw new PeerRequestError(refusalStatus.final, reason);
+  }
+  try {
+    await member.replacements.replace(lost);
+  } catch (cause) {
+    const refusal = cause instanceof MemberError ? refusalOf(cause) : undefined;
+    if (!refusal) throw cause;
+    throw new PeerRequestError(refusalStatus[refusal.isFinal ? 'final' : 'notYet'], refusal.reason, { cause });
+  }
+}
+
+function identifies(certificate: X509Certificate, { name, peerUrls }: ClusterMember): boolean {
+  // This also throws on a URL that would stop members that run etcd.
+  const hosts = peerUrls.map((url) => parseEtcdUrl(url).host);
+  if (hosts.length === 0) return false;
+  const isNamed = name !== '' && commonNameOf(certificate.toLegacyObject()) === name;
+  return isNamed || hosts.every((host) => listsHost(certificate, host));
+}

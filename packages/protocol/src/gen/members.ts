@@ -1,0 +1,2 @@
+// Written by tools/protogen from proto/members.proto; change that and run it again.
+
