@@ -1,5 +1,5 @@
 import type { Browser, Page } from 'playwright-core';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { accessibilityProblems, hasBrowser, openConsole, startBrowser } from './browser/browser.ts';
 import { gateway, put } from './browser/gateway.ts';
 import { Cluster } from './process/cluster.ts';
@@ -73,6 +73,27 @@ describe.runIf(hasBrowser)('the console of a cluster that changes or fails', () 
     await page.getByText('m4 was removed from the cluster.').waitFor();
     await rowOf(page, 'm4').waitFor({ state: 'detached' });
     expect(complaints).toEqual([]);
+  });
+
+  it('replaces a member that has lost its disk', async () => {
+    await using window = await openConsole(browser, endpoint, 'cluster');
+    const { page } = window;
+    const lost = cluster.members[2] as MemberProcess;
+    await lost.stop('SIGKILL');
+    await lost.wipe();
+    await rowOf(page, 'm3').getByRole('button', { name: 'Replace' }).click();
+    const confirm = page.getByRole('dialog').getByRole('button', { name: 'Replace' });
+    // The cluster refuses until the others have been connected for five seconds.
+    await vi.waitFor(
+      async () => {
+        if (await confirm.isVisible()) await confirm.click({ timeout: 1000 });
+        await page.getByText('m3 was replaced, and waits to be started').waitFor({ timeout: 1000 });
+      },
+      { timeout: 60_000 },
+    );
+    lost.restart();
+    await lost.log.waitFor('promoting it', 60_000);
+    await rowOf(page, 'm3').getByRole('button', { name: 'Make leader' }).waitFor();
   });
 
   it('deletes the history, and says when a member has been defragmented', async () => {

@@ -20,7 +20,7 @@ export function quorumFindings(view: ClusterView): Finding[] {
     const outlook = spare === 0 ? 'If one more fails, writes will stop.' : `${spare} more may fail.`;
     const text = `${names} ${silent.length === 1 ? 'is' : 'are'} not responding. ${outlook}`;
     const wasStarted = silent.some(({ name }) => name !== '');
-    const advice = ' Start it again. If it is lost for good, remove it and add a new one.';
+    const advice = ' Start it again. If its data is lost, replace it.';
     findings.push({ level: 'warning', text: wasStarted ? text + advice : text });
   }
   if (leaderOf(members) === undefined && spare >= 0) {
@@ -56,5 +56,9 @@ function memberFindings(member: MemberView, view: ClusterView): Finding[] {
     ];
   }
   if (status !== undefined || !isLearner) return [];
+  if (member.clientUrls.length === 0) {
+    const text = `${member.name} was replaced, and waits to be started with its usual flags and an empty data directory.`;
+    return [{ level: 'warning', text }];
+  }
   return [{ level: 'warning', text: `The learner ${member.name} is not responding.` }];
 }

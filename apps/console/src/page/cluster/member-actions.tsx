@@ -2,13 +2,14 @@ import { useState } from 'preact/hooks';
 import { mayAdminister, ownRights } from '../users/own-rights.ts';
 import { type ClusterView, leaderOf, type MemberView } from './cluster-state.ts';
 import { Defragment } from './defragment.tsx';
-import { type MemberActionProps, MoveLeader, PromoteMember, RemoveMember } from './membership.tsx';
+import { type MemberActionProps, MoveLeader, PromoteMember, RemoveMember, ReplaceMember } from './membership.tsx';
 import { saveSnapshot, snapshotProgress } from './snapshot.ts';
 
 const questions = {
   lead: { label: 'Make leader', Dialog: MoveLeader },
   promote: { label: 'Promote', Dialog: PromoteMember },
   defragment: { label: 'Defragment', Dialog: Defragment },
+  replace: { label: 'Replace', Dialog: ReplaceMember },
   remove: { label: 'Remove', Dialog: RemoveMember },
 } as const;
 
@@ -18,7 +19,8 @@ type QuestionName = keyof typeof questions;
 function changesFor(member: MemberView, view: ClusterView): readonly QuestionName[] {
   const isLeader = leaderOf(view.members)?.id === member.id;
   const canRemove = view.members.length > 1;
-  if (member.status === undefined) return canRemove ? ['remove'] : [];
+  if (member.status === undefined)
+    return !canRemove ? [] : member.clientUrls.length > 0 ? ['replace', 'remove'] : ['remove'];
   return [
     ...(member.isLearner ? (['promote'] as const) : isLeader ? [] : (['lead'] as const)),
     'defragment',

@@ -1,4 +1,4 @@
-import { call } from '../gateway/call.ts';
+import { call, GatewayError } from '../gateway/call.ts';
 import { plural } from '../parts/format.ts';
 import { Confirm } from '../parts/parts.tsx';
 import {
@@ -85,6 +85,29 @@ export function RemoveMember({ member, view, onClose }: MemberActionProps) {
         </p>
       )}
       {id === view.servingId && <p class="finding warning">This page comes from {name}, and ends with it.</p>}
+    </Confirm>
+  );
+}
+
+/** gRPC's code for a method that the server does not have. */
+const unimplemented = 12;
+
+export function ReplaceMember({ member, onClose }: MemberActionProps) {
+  const { id, name, peerUrls, isLearner } = member;
+  const replace = async () => {
+    await call('cluster/member/replace', { ID: decimal(id), name, peerURLs: peerUrls, isLearner }).catch((error) => {
+      if (!(error instanceof GatewayError && error.code === unimplemented)) throw error;
+      throw new Error(`This server cannot do it in one step. Run quoratectl member replace ${id}.`);
+    });
+    notice.value = `${name} was replaced. Start it with its usual flags and an empty data directory.`;
+    await refreshCluster();
+  };
+  return (
+    <Confirm title={`Replace ${name}?`} action="Replace" isDangerous onClose={onClose} onConfirm={replace}>
+      <p>
+        Do this if its disk is lost or its log is damaged. It cannot return with its old data directory. A learner with
+        the same name and peer URLs takes its place{!isLearner && ', and gets a vote once it has caught up'}.
+      </p>
     </Confirm>
   );
 }

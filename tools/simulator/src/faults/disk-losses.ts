@@ -1,0 +1,131 @@
+import { hasRun } from '@quorate/member/internal';
+import type { SeededRandom } from '@quorate/simulated-ports';
+import type { AutoReplace } from '../cluster/auto-replace.ts';
+import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
+import type { SimulatedMember } from '../cluster/simulated-member.ts';
+import type { FaultKind } from './fault-plan.ts';
+
+/** Faults that take another member's data or vote away, which together with a lost disk could be a majority. */
+export const otherLosses: readonly FaultKind[] = ['flipped-bits', 'replace-member'];
+
+/** The log lines around the steps of a replacement. */
+const steps = /replacing a lost|removed member|added member|no usable data|files aside|published local|promot/;
+
+/** More would use up the number of times that a member sets its files aside. */
+const damagesMax = 3;
+
+const lookMs = 1_000;
+
+/**
+ * Empties disks, damages logs and leaves disks unmounted, and crashes members in the steps of the replacements that
+ * follow. A majority always keeps its data. No operator helps.
+ */
+export class DiskLosses {
+  readonly counts = new Map<string, number>();
+  readonly #cluster: SimulatedCluster;
+  readonly #auto: AutoReplace;
+  readonly #random: SeededRandom;
+  readonly #founders: readonly SimulatedMember[];
+  readonly #damaged: SimulatedMember[] = [];
+  #isHealed = false;
+
+  constructor(cluster: SimulatedCluster, auto: AutoReplace) {
+    this.#cluster = cluster;
+    this.#auto = auto;
+    this.#random = cluster.random.fork('disk losses');
+    this.#founders = [...cluster.members];
+    auto.onLine = (machine, message) => {
+      if (auto.check.lostIds.size > 0 && steps.test(message) && this.#random.below(6) === 0) this.#interrupt(machine);
+    };
+  }
+
+  /** Whether every founder's machine runs a voter. */
+  get isWhole(): boolean {
+    return this.#founders.every((machine) => !this.#isLost(machine) && machine.isRunning);
+  }
+
+  start(): void {
+    this.#cluster.clock.setTimer(3 * lookMs, () => this.#look());
+  }
+
+  heal(): void {
+    this.#isHealed = true;
+    for (const { trouble } of this.#founders) trouble.operationsToPowerCut = undefined;
+  }
+
+  #look(): void {
+    if (this.#isHealed) return;
+    this.#cluster.clock.setTimer(lookMs, () => this.#look());
+    const machine = this.#founders[this.#random.below(this.#founders.length)];
+    if (!machine || this.#random.below(2) === 0 || !this.#mayLose(machine)) return;
+    const choice = this.#random.below(5);
+    machine.crash('some', 'something happens to its disk');
+    if (choice === 0) {
+      this.#unmount(machine);
+      return;
+    }
+    this.#auto.check.lostIds.add(machine.id);
+    if (choice <= 2 || this.#damaged.filter((each) => each === machine).length >= damagesMax) {
+      this.#change(machine, 'lost-disk', () => machine.disk.removeTree('/data'));
+    } else {
+      this.#damaged.push(machine);
+      if (choice === 3) this.#change(machine, 'lost-log', () => machine.disk.removeTree('/data/member/wal'));
+      else this.#change(machine, 'damaged-log', async () => this.#damageLog(machine));
+    }
+    if (this.#random.below(2) === 0) machine.trouble.operationsToPowerCut = 1 + this.#random.below(30);
+  }
+
+  /** A successor may lose its disk too, but only once the others know that it has run. */
+  #mayLose(machine: SimulatedMember): boolean {
+    const others = this.#founders.filter((each) => each !== machine && this.#isLost(each));
+    const self = machine.member?.state.membership.get(machine.id);
+    return self !== undefined && hasRun(self) && machine.disk.powered && 2 * (others.length + 1) < this.#founders.length;
+  }
+
+  #isLost(machine: SimulatedMember): boolean {
+    const { id } = machine;
+    const isVoter = this.#cluster.running.some(({ member }) => member?.state.membership.get(id)?.isLearner === false);
+    return !isVoter || this.#auto.check.lostIds.has(id) || this.#auto.unmounted.has(machine);
+  }
+
+  #damageLog({ disk }: SimulatedMember): void {
+    const segments = disk.paths().filter((path) => /^\/data\/member\/wal\/.*\.wal$/.test(path));
+    // Damage further into the last segment could look like a write that was torn.
+    const at = this.#random.below(segments.length);
+    const from = at === segments.length - 1 ? 24 : this.#random.below(4096);
+    for (let position = from; position < from + 16; position++) disk.flipBit(segments[at] ?? '', position, 3);
+  }
+
+  #unmount(machine: SimulatedMember): void {
+    const { disk } = machine;
+    this.#auto.unmounted.add(machine);
+    this.#change(machine, 'unmounted-disk', () => disk.rename('/data', '/unmounted'));
+    const mount = () => {
+      if (!disk.powered) return void this.#cluster.clock.setTimer(1, mount);
+      machine.crash('all', 'its disk is back');
+      this.#auto.unmounted.delete(machine);
+      disk.faults = undefined;
+      this.#change(machine, 'mounted-disk', () =>
+        Promise.all([disk.removeTree('/data'), disk.rename('/unmounted', '/data')]),
+      );
+    };
+    this.#cluster.clock.setTimer(1_000 + this.#random.below(8_000), mount);
+  }
+
+  /** An operation on a simulated disk takes effect when it is called. */
+  #change({ name, disk }: SimulatedMember, kind: string, change: () => Promise<unknown>): void {
+    this.#cluster.trace.tell('fault', () => `${kind} at ${name}`);
+    this.counts.set(kind, (this.counts.get(kind) ?? 0) + 1);
+    change().catch(() => {});
+    disk.settle();
+  }
+
+  /** Crashes the member that takes a step, the leader or the one that returns, within the next milliseconds. */
+  #interrupt(acting: SimulatedMember): void {
+    const choices = [acting, acting, this.#cluster.leader, this.#founders.find((each) => this.#isLost(each))];
+    const victim = choices[this.#random.below(choices.length)];
+    this.#cluster.clock.setTimer(this.#random.below(4), () => {
+      if (!this.#isHealed) victim?.crash('some', 'in the middle of a replacement');
+    });
+  }
+}
