@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'no
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { findRealEtcd } from '@quorate/real-etcd';
-import { describe, it, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { Authority, clientCertificates, tlsFlags } from './cluster/certificates.ts';
 import { ClusterView } from './cluster/cluster-view.ts';
 import { WriteLoad } from './load/write-load.ts';
@@ -42,17 +42,15 @@ function secured(authority: Authority, ...flags: string[]): MemberOptions {
   return { scheme: 'https', peerScheme: 'https', flags: [...tlsFlags(authority.issue('member')), ...flags] };
 }
 
-describe.concurrent('with --auto-replace and mutual TLS', { timeout: 300_000 }, () => {
-  it('a leader that lost its disk and a member with a damaged log come back, and no write is lost', async ({
-    expect,
-  }) => {
+describe('with --auto-replace and mutual TLS', { timeout: 300_000 }, () => {
+  it('a leader that lost its disk and a member with a damaged log come back, and no write is lost', async () => {
     using authority = new Authority();
     const certificates = clientCertificates(authority.issue('client'));
     const options = secured(authority, '--auto-replace');
     await using cluster = await Cluster.start([options, options, options]);
-    const [empty, damaged, staying] = cluster.members as Three;
     using view = new ClusterView(certificates);
-    await view.moveLeader(cluster.members, empty);
+    const { member: empty } = await view.leader(cluster.members);
+    const [damaged, staying] = cluster.members.filter((each) => each !== empty) as [MemberProcess, MemberProcess];
     const oldIds = [await idOf(view, empty), await idOf(view, damaged)];
     await using load = new WriteLoad({ endpoints: cluster.endpoints, perSecond: 100, certificates });
     await load.more(100);
@@ -81,9 +79,7 @@ describe.concurrent('with --auto-replace and mutual TLS', { timeout: 300_000 }, 
     cluster.assertCleanLogs();
   });
 
-  it('nobody is removed for a disk that may be unmounted, or on the word of another certificate', async ({
-    expect,
-  }) => {
+  it('nobody is removed for a disk that may be unmounted, or on the word of another certificate', async () => {
     using authority = new Authority();
     const options = secured(authority, '--auto-replace', '--peer-skip-client-san-verification');
     await using cluster = await Cluster.start([options, options, options]);
@@ -103,7 +99,7 @@ describe.concurrent('with --auto-replace and mutual TLS', { timeout: 300_000 }, 
     for (const other of others) expect(other.log.raw.join()).not.toContain('removed member');
   });
 
-  it.runIf('path' in etcd)('a member comes back under a leader that runs etcd', async ({ expect }) => {
+  it.runIf('path' in etcd)('a member comes back under a leader that runs etcd', async () => {
     using authority = new Authority();
     const certificates = clientCertificates(authority.issue('client'));
     const ours = secured(authority, '--auto-replace');
@@ -123,8 +119,8 @@ describe.concurrent('with --auto-replace and mutual TLS', { timeout: 300_000 }, 
   });
 });
 
-describe.concurrent('quoratectl', { timeout: 300_000 }, () => {
-  it('member replace lets a member start empty with its usual flags', async ({ expect }) => {
+describe('quoratectl', { timeout: 300_000 }, () => {
+  it('member replace lets a member start empty with its usual flags', async () => {
     // Without TLS, the flag is not enough.
     await using cluster = await Cluster.start([{ flags: ['--auto-replace'] }, { flags: ['--auto-replace'] }, {}]);
     const [asked, , lost] = cluster.members as Three;
@@ -152,7 +148,7 @@ describe.concurrent('quoratectl', { timeout: 300_000 }, () => {
     await lost.ready();
   });
 
-  it('member add --learner --promote gives a vote to that learner only', async ({ expect }) => {
+  it('member add --learner --promote gives a vote to that learner only', async () => {
     const flags = ['--max-learners=2'];
     await using first = await MemberProcess.single({ flags });
     await using plain = await MemberProcess.prepare({ name: 'm2', flags });
@@ -167,7 +163,7 @@ describe.concurrent('quoratectl', { timeout: 300_000 }, () => {
     expect((await view.status(plain)).isLearner).toBe(true);
   });
 
-  it.runIf('path' in etcd)('member replace uses the calls of etcd where that is the server', async ({ expect }) => {
+  it.runIf('path' in etcd)('member replace uses the calls of etcd where that is the server', async () => {
     const theirs: MemberOptions = { kind: 'etcd', program: 'path' in etcd ? [etcd.path] : [] };
     await using cluster = await Cluster.start([theirs, theirs, {}]);
     const [asked, , lost] = cluster.members as Three;

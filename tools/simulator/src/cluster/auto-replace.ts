@@ -6,7 +6,7 @@ import { ReplacementCheck } from '../checks/replacement-check.ts';
 import { arrivals } from './link-weather.ts';
 import type { Life } from './member-life.ts';
 import type { SimulatedCluster } from './simulated-cluster.ts';
-import type { SimulatedMember } from './simulated-member.ts';
+import type { OpenMember, SimulatedMember } from './simulated-member.ts';
 
 /** How long a member without data waits for an answer, in milliseconds. */
 const callMsMax = 3_000;
@@ -29,12 +29,7 @@ export class AutoReplace {
     this.check = new ReplacementCheck(cluster);
   }
 
-  async open(
-    machine: SimulatedMember,
-    life: Life,
-    options: MemberOptions,
-    open: (options: MemberOptions) => Promise<Member>,
-  ): Promise<Member> {
+  async open(machine: SimulatedMember, life: Life, options: MemberOptions, open: OpenMember): Promise<Member> {
     const founding = this.#flags.get(machine) ?? options.bootstrap;
     if (founding.state !== 'new') return open(options);
     this.#flags.set(machine, founding);

@@ -50,6 +50,7 @@ export class SimulatedCluster implements MachineHost {
   readonly members: SimulatedMember[] = [];
   /** Undefined if the cluster is not backed up. */
   readonly backups: Backups | undefined;
+  autoReplace: MachineHost['autoReplace'];
   readonly #safety: RaftSafety;
   readonly #snapshots: SnapshotCheck;
   /** The information about the cluster that a member gets when it starts without a log. */

@@ -17,6 +17,8 @@ export class ConnectionLost extends Error {
   override readonly name = 'ConnectionLost';
 }
 
+export type OpenMember = (options: MemberOptions) => Promise<Member>;
+
 /** What a machine needs from the cluster that it belongs to. */
 export interface MachineHost {
   readonly clock: VirtualClock;
@@ -26,6 +28,10 @@ export interface MachineHost {
   readonly trace: Trace;
   readonly violations: Violations;
   readonly network: SimulatedNetwork;
+  /** Decides with which identity a member opens its files, if it may replace itself. */
+  readonly autoReplace:
+    | { open(machine: SimulatedMember, life: Life, options: MemberOptions, open: OpenMember): Promise<Member> }
+    | undefined;
   optionsOf(machine: SimulatedMember, life: Life): MemberOptions;
   /** Called when a member has opened its files. */
   opened(machine: SimulatedMember, life: Life, member: Member): void;
@@ -34,7 +40,8 @@ export interface MachineHost {
 
 /** A machine of the cluster: a disk that survives crashes, clocks, and a process that may or may not be running. */
 export class SimulatedMember {
-  readonly id: bigint;
+  /** It changes when the member replaces itself. */
+  id: bigint;
   readonly name: string;
   readonly url: string;
   readonly disk: SimulatedDisk;
@@ -107,7 +114,8 @@ export class SimulatedMember {
     this.#cluster.trace.tell(this.name, () => `starts (life ${life.number})`);
     const options = this.#cluster.optionsOf(this, life);
     clock.nextTurn(() => {
-      Member.open(options, (end) => this.#ended(life, end)).then(
+      const open: OpenMember = (given) => Member.open(given, (end) => this.#ended(life, end));
+      (this.#cluster.autoReplace?.open(this, life, options, open) ?? open(options)).then(
         (member) => this.#opened(life, member),
         (error) => this.#refused(life, error),
       );

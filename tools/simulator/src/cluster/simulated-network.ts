@@ -83,6 +83,10 @@ export class SimulatedNetwork {
     };
   }
 
+  isBlocked(from: bigint, to: bigint): boolean {
+    return Boolean(this.#blocks.get(`${from}>${to}`));
+  }
+
   /** Whether messages currently get from one member to the other. A paused process still receives them. */
   reaches(from: bigint, to: bigint): boolean {
     return this.#endpoints.has(from) && this.#endpoints.has(to) && !this.#blocks.get(`${from}>${to}`);

@@ -1,18 +1,25 @@
 import { hasRun } from '@quorate/member/internal';
 import type { SeededRandom } from '@quorate/simulated-ports';
-import type { AutoReplace } from '../cluster/auto-replace.ts';
+import { AutoReplace } from '../cluster/auto-replace.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { SimulatedMember } from '../cluster/simulated-member.ts';
+import { passTime } from '../run/pass-time.ts';
 import type { FaultKind } from './fault-plan.ts';
 
 /** Faults that take another member's data or vote away, which together with a lost disk could be a majority. */
 export const otherLosses: readonly FaultKind[] = ['flipped-bits', 'replace-member'];
 
 /** The log lines around the steps of a replacement. */
-const steps = /replacing a lost|removed member|added member|no usable data|files aside|published local|promot/;
+const steps = /replacing a lost|removed member|added member|no usable data|files aside|promot/;
 
 /** More would use up the number of times that a member sets its files aside. */
 const damagesMax = 3;
+
+/** How long two replacements may take once all faults have ended, in simulated milliseconds. */
+const recoveryMsMax = 90_000;
+
+/** Crashes after each loss, at most. */
+const interruptionsMax = 4;
 
 const lookMs = 1_000;
 
@@ -27,37 +34,50 @@ export class DiskLosses {
   readonly #random: SeededRandom;
   readonly #founders: readonly SimulatedMember[];
   readonly #damaged: SimulatedMember[] = [];
-  #isHealed = false;
+  #lossesLeft: number;
+  #interruptionsLeft = 0;
+  #lastFaultMs = 0;
 
-  constructor(cluster: SimulatedCluster, auto: AutoReplace) {
+  constructor(cluster: SimulatedCluster) {
+    const auto = new AutoReplace(cluster);
+    cluster.autoReplace = auto;
     this.#cluster = cluster;
     this.#auto = auto;
     this.#random = cluster.random.fork('disk losses');
+    this.#lossesLeft = cluster.settings.diskLosses;
     this.#founders = [...cluster.members];
     auto.onLine = (machine, message) => {
-      if (auto.check.lostIds.size > 0 && steps.test(message) && this.#random.below(6) === 0) this.#interrupt(machine);
+      if (this.#interruptionsLeft > 0 && steps.test(message) && this.#random.below(4) === 0) this.#interrupt(machine);
     };
-  }
-
-  /** Whether every founder's machine runs a voter. */
-  get isWhole(): boolean {
-    return this.#founders.every((machine) => !this.#isLost(machine) && machine.isRunning);
   }
 
   start(): void {
     this.#cluster.clock.setTimer(3 * lookMs, () => this.#look());
   }
 
-  heal(): void {
-    this.#isHealed = true;
+  /** Causes the remaining losses, and waits until every founder's machine runs a voter. */
+  async finish(): Promise<void> {
+    const { clock, violations } = this.#cluster;
+    const calmSinceMs = clock.monotonicMs();
+    for (; !violations.first; await passTime(clock, 100, violations)) {
+      const names = this.#founders.filter((machine) => this.#isLost(machine)).map(({ name }) => name);
+      if (names.length === 0 && this.#lossesLeft === 0) break;
+      if (clock.monotonicMs() > Math.max(calmSinceMs, this.#lastFaultMs) + recoveryMsMax) {
+        violations.add('whole again without an operator', `no vote for ${names}`);
+      }
+    }
+    this.#interruptionsLeft = 0;
     for (const { trouble } of this.#founders) trouble.operationsToPowerCut = undefined;
   }
 
   #look(): void {
-    if (this.#isHealed) return;
+    if (this.#lossesLeft === 0) return;
     this.#cluster.clock.setTimer(lookMs, () => this.#look());
     const machine = this.#founders[this.#random.below(this.#founders.length)];
     if (!machine || this.#random.below(2) === 0 || !this.#mayLose(machine)) return;
+    this.#lossesLeft--;
+    this.#interruptionsLeft = interruptionsMax;
+    this.#lastFaultMs = this.#cluster.clock.monotonicMs();
     const choice = this.#random.below(5);
     machine.crash('some', 'something happens to its disk');
     if (choice === 0) {
@@ -79,7 +99,9 @@ export class DiskLosses {
   #mayLose(machine: SimulatedMember): boolean {
     const others = this.#founders.filter((each) => each !== machine && this.#isLost(each));
     const self = machine.member?.state.membership.get(machine.id);
-    return self !== undefined && hasRun(self) && machine.disk.powered && 2 * (others.length + 1) < this.#founders.length;
+    return (
+      self !== undefined && hasRun(self) && machine.disk.powered && 2 * (others.length + 1) < this.#founders.length
+    );
   }
 
   #isLost(machine: SimulatedMember): boolean {
@@ -124,8 +146,8 @@ export class DiskLosses {
   #interrupt(acting: SimulatedMember): void {
     const choices = [acting, acting, this.#cluster.leader, this.#founders.find((each) => this.#isLost(each))];
     const victim = choices[this.#random.below(choices.length)];
-    this.#cluster.clock.setTimer(this.#random.below(4), () => {
-      if (!this.#isHealed) victim?.crash('some', 'in the middle of a replacement');
-    });
+    this.#interruptionsLeft--;
+    this.#lastFaultMs = this.#cluster.clock.monotonicMs();
+    this.#cluster.clock.setTimer(this.#random.below(4), () => victim?.crash('some', 'in the middle of a replacement'));
   }
 }

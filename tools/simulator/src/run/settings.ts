@@ -26,6 +26,8 @@ export interface Settings {
   readonly txnClients: number;
   /** The number of users whose permissions an administrator keeps changing. If it is 0, authentication stays off. */
   readonly users: number;
+  /** How often a member loses its disk or log, and replaces itself. The run lasts until all that has happened. */
+  readonly diskLosses: number;
   /** 1 if the cluster backs itself up continuously, which changes when databases are committed. */
   readonly backups: number;
   /** If above 0, the run is of another kind: so many days of backups, without raft. No other setting applies to it. */
@@ -73,6 +75,7 @@ export function settingsOf(random: SeededRandom): Settings {
     leaseTtlSecondsMax: pick(random, [8, 20, 40]),
     leaseCheckpointSeconds: pick(random, [1, 3, 300]),
     users: pick(random, [0, 0, 1, 3]),
+    diskLosses: 0,
     backups: 0,
     backupDays: 0,
   };

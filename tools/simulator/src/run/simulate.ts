@@ -15,6 +15,7 @@ import { type Violation, Violations } from '../checks/violation.ts';
 import { makeClients } from '../clients/make-clients.ts';
 import { Observed } from '../clients/observed.ts';
 import { SimulatedCluster } from '../cluster/simulated-cluster.ts';
+import { DiskLosses, otherLosses } from '../faults/disk-losses.ts';
 import { FaultInjector } from '../faults/fault-injector.ts';
 import { type FaultKind, type PlannedFault, planFaults } from '../faults/fault-plan.ts';
 import { Operator } from '../faults/operator.ts';
@@ -58,7 +59,8 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
   const settings = { ...settingsOf(random.fork('settings')), ...options.settings };
   if (settings.backupDays > 0) return simulateBackupDays(random, settings, listener);
   const drawn = planFaults(random.fork('plan'), settings.faultsMs, kinds);
-  const plan = drawn.filter(({ number }) => !faults || faults.includes(number));
+  const possible = drawn.filter(({ kind }) => settings.diskLosses === 0 || !otherLosses.includes(kind));
+  const plan = possible.filter(({ number }) => !faults || faults.includes(number));
   const clock = new VirtualClock();
   const violations = new Violations();
   const trace = new Trace(clock, listener);
@@ -76,6 +78,7 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
   const observed = new Observed();
   const operator = new Operator(cluster);
   const injector = new FaultInjector(cluster, operator);
+  const losses = settings.diskLosses > 0 ? new DiskLosses(cluster) : undefined;
   const clients = makeClients(cluster, observed, settings);
   trace.tell('run', () => `seed ${seed}: ${JSON.stringify(settings)}`);
   const onStray = (error: unknown) => violations.addError('no stray rejection', error);
@@ -84,10 +87,12 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
   try {
     await checkSharing(random.fork('sharing'));
     injector.start(plan);
+    losses?.start();
     for (const client of clients.all) client.start();
     await passTime(clock, settings.faultsMs, violations);
     trace.tell('run', () => 'faults end');
     injector.heal();
+    await losses?.finish();
     if (cluster.backups) cluster.backups.isUnreliable = false;
     await checkHealed({ clock, cluster, operator, clients, observed, history, violations });
     if (cluster.backups && !violations.first) {
@@ -124,7 +129,7 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
     acknowledged: observed.acknowledged,
     terms: safety.terms,
     undecidedHistories,
-    faultCounts: injector.counts,
+    faultCounts: new Map([...injector.counts, ...(losses?.counts ?? [])]),
   };
 }
 
