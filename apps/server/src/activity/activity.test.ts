@@ -112,6 +112,20 @@ it('finds a client that connects for each request among any number of clients an
   expect([text(prefixes[0]?.prefix), prefixes[0]?.reads]).toEqual(['jobs/', 2500]);
 });
 
+it('estimates prefixes from a sample when requests are many, and still counts clients and large responses exactly', () => {
+  const client = connect('h:1');
+  for (let i = 0; i < 40_000; i++) client.put(i % 4 === 0 ? 'rare/a' : 'frequent/a');
+  client.list('large/', 'large0', 1e9);
+  const { clients, prefixes } = report();
+  expect(clients[0]?.load).toMatchObject({ requests: 40_001, receivedBytes: 4_000_020 });
+  const rounded = prefixes.map(({ prefix, reads, writes }) => [text(prefix), reads, Math.round(writes / 2500) * 2500]);
+  expect(rounded).toEqual([
+    ['large/', 1, 0],
+    ['frequent/', 0, 30_000],
+    ['rare/', 0, 10_000],
+  ]);
+});
+
 it('lists a lagging watch, although its client does nothing, until its stream ends', () => {
   let end = () => {};
   const onEnd = (listener: () => void) => {

@@ -3,12 +3,21 @@ import type { Clock, Timer } from '@quorate/ports';
 import type { WatchSource } from '@quorate/protocol';
 import { type ActivityCaller, type ActivitySlowRequest, prefixLength } from '@quorate/protocol/internal';
 import { ClientTable, type MeteredConnection } from './client-table.ts';
-import { Load } from './load.ts';
+import { Load, weightOf } from './load.ts';
 import { PrefixTable } from './prefix-table.ts';
 import { noKey, RequestKeys } from './request-keys.ts';
 
 /** Reports cover the current period and the one before: long enough to be steady, short enough to follow a change. */
 export const periodMs = 5000;
+
+/**
+ * Reading its key adds 3 % to the cost of a small put. So after this many messages in a period, only a sample is read,
+ * and stands for the rest. Large messages, and the first ones of each connection, are always read.
+ */
+const exactMessages = 2048;
+const exactMessagesOfConnection = 2;
+const exactBytesMin = 32 * 1024;
+const sampleRate = 16;
 
 /** Slow requests that are remembered: a screenful. */
 const slowRequestsMax = 20;
@@ -28,6 +37,7 @@ const waitingPaths: ReadonlySet<string> = new Set(['/v3lockpb.Lock/Lock', '/v3el
 /** The counts of some seconds. */
 export class Period {
   startedMs = 0;
+  messages = 0;
   clients: ClientTable = new ClientTable();
   readonly prefixes: PrefixTable = new PrefixTable();
   /** One level further down. Apart, so that their number cannot displace the outer ones. */
@@ -46,6 +56,8 @@ export class Activity implements CallObserver {
   onPeriod: ((period: Period) => void) | undefined = undefined;
   readonly #clock: Clock;
   readonly #keys = new RequestKeys();
+  /** The state of a linear congruential generator. */
+  #random = 1;
   #timer: Timer | undefined;
 
   constructor(clock: Clock) {
@@ -70,14 +82,36 @@ export class Activity implements CallObserver {
   }
 
   count(call: Call, request: unknown, requests: number, receivedBytes: number, sentBytes: number): void {
+    const load = this.meterOf(call)?.currentLoad();
+    const bytes = receivedBytes + sentBytes;
+    const isAmongFirst = load !== undefined && load.messages < exactMessagesOfConnection;
+    load?.count(requests, receivedBytes, sentBytes);
+    if (++this.current.messages <= exactMessages || bytes >= exactBytesMin || isAmongFirst) {
+      this.#countKeys(call, request, load, requests, receivedBytes, sentBytes);
+      return;
+    }
+    // At random, because every sixteenth request could always be the same step of a client's loop.
+    this.#random = (Math.imul(this.#random, 1664525) + 1013904223) & 0x3fffffff;
+    if (this.#random >= 0x40000000 / sampleRate) return;
+    this.#countKeys(call, request, load, sampleRate * requests, sampleRate * receivedBytes, sampleRate * sentBytes);
+  }
+
+  #countKeys(
+    call: Call,
+    request: unknown,
+    load: Load | undefined,
+    requests: number,
+    received: number,
+    sent: number,
+  ): void {
     const keys = this.#keys.read(call.method, request);
-    this.meterOf(call)?.currentLoad().count(keys, requests, receivedBytes, sentBytes);
+    load?.countSubject(keys, weightOf(requests, received + sent));
     if (keys.access === undefined) return;
     const { key, prefixLength: outer } = keys;
     const isWrite = keys.access === 'write';
-    this.current.prefixes.count(key, outer, isWrite, requests, receivedBytes, sentBytes);
+    this.current.prefixes.count(key, outer, isWrite, requests, received, sent);
     const inner = outer === 0 ? 0 : prefixLength(key, 0, keys.length, outer);
-    if (inner > 0) this.current.innerPrefixes.count(key, inner, isWrite, requests, receivedBytes, sentBytes);
+    if (inner > 0) this.current.innerPrefixes.count(key, inner, isWrite, requests, received, sent);
     // The key is a view into the whole request.
     keys.key = noKey;
   }
@@ -132,6 +166,7 @@ export class Activity implements CallObserver {
     this.current = next;
     this.periodNumber++;
     next.startedMs = this.#clock.monotonicMs();
+    next.messages = 0;
     next.clients = new ClientTable();
     next.prefixes.clear();
     next.innerPrefixes.clear();

@@ -18,6 +18,8 @@ type Subject = Pick<RequestKeys, 'operation' | 'key' | 'length' | 'prefixLength'
 
 /** What a connection or a client did. */
 export class Load {
+  /** Unary calls, and messages of streams in either direction. */
+  messages = 0;
   requests = 0;
   receivedBytes = 0;
   sentBytes = 0;
@@ -42,11 +44,15 @@ export class Load {
     return `${operation} ${String.fromCharCode(...key.subarray(0, prefixLength))}`;
   }
 
-  count(subject: Subject, requests: number, receivedBytes: number, sentBytes: number): void {
+  count(requests: number, receivedBytes: number, sentBytes: number): void {
+    this.messages++;
     this.requests += requests;
     this.receivedBytes += receivedBytes;
     this.sentBytes += sentBytes;
-    this.#vote(subject, weightOf(requests, receivedBytes + sentBytes), false);
+  }
+
+  countSubject(subject: Subject, weight: number): void {
+    this.#vote(subject, weight, false);
   }
 
   add(other: Load): void {

@@ -751,8 +751,8 @@ export const ActivityConnections: MessageCodec<ActivityConnections> = {
 };
 
 /**
- * Reads and writes of keys, without watches. A transaction counts for its first write, or else its first key. With
- * thousands of busy prefixes, the counts are lower bounds.
+ * Reads and writes of keys, without watches. A transaction counts for its first write, or else its first key. Above
+ * 400 requests a second, small ones are estimated from a sample. With thousands of busy prefixes, counts may be too low.
  */
 export interface ActivityPrefix {
   /** Empty for keys without a prefix, and for ranges across prefixes. */
