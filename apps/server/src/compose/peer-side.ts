@@ -24,9 +24,6 @@ const headersTimeoutMs = 30_000;
 /** Time that a peer has to start its TLS handshake, and again to finish it, in milliseconds. */
 const handshakeTimeoutMs = 10_000;
 
-/** Size of the entries in an append in bytes, unless a single entry is larger. */
-const appendBytes = 1024 * 1024;
-
 /** The peer listeners. They are bound before the member exists that answers their requests. */
 export class PeerSide {
   readonly #http: Server;
@@ -89,7 +86,7 @@ export class PeerSide {
       requests,
       logger: this.#logger,
       now: () => new Date(),
-      strangerBytesMax: requestBytesMax + appendBytes,
+      strangerBytesMax: requestBytesMax + limits.append.max,
       memoryOf: ({ socket }) => this.#sharing.requests.holdingOf((socket as unknown as PacedSocket).account),
     });
     this.#answer = (request, response) => {
