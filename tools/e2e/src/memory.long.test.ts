@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { connect } from 'node:http2';
-import { RangeRequest, SortTarget } from '@quorate/protocol';
+import { DeleteRangeRequest } from '@quorate/protocol';
 import { expect, it } from 'vitest';
 import { KvClient } from './client/kv-client.ts';
 import { MemberProcess } from './process/member-process.ts';
@@ -12,7 +12,7 @@ function peakMebibytes({ pid }: MemberProcess): number {
 }
 
 it.runIf(process.platform === 'linux')(
-  'the smallest member lists 110 MB, refuses only to sort it, and goes on taking writes',
+  'the smallest member lists 110 MB, refuses only to sort it by value, and goes on taking writes',
   async () => {
     await using member = await MemberProcess.single({ flags: ['--memory-limit=200MiB'] });
     const clients = Array.from({ length: 2 }, () => new KvClient(member.endpoint));
@@ -26,9 +26,10 @@ it.runIf(process.platform === 'linux')(
     const lists = async () => {
       expect((await lister.range('k')).size).toBe(110);
       expect(await viaGateway('k1', 'k2')).toHaveProperty('kvs.length', 55);
+      expect(await viaGateway('k', 'l', { sort_target: 'MOD', limit: 100 })).toHaveProperty('kvs.length', 100);
       for (let round = 0; round < 5; round++) {
         const message = expect.stringContaining('needs more memory than the member has for it');
-        expect(await viaGateway('k', 'l', { sort_target: 'MOD' })).toMatchObject({ code: 8, message });
+        expect(await viaGateway('k', 'l', { sort_target: 'VALUE' })).toMatchObject({ code: 8, message });
       }
     };
     const writes = async () => {
@@ -90,12 +91,12 @@ it('the log names the user of a client that is disconnected because it reads not
   await call('auth/user/grant', { user: 'root', role: 'root' });
   await call('auth/enable', {});
   const { token } = await call('auth/authenticate', { name: 'root', password: 'secret' });
-  // A sorted range is held in memory.
-  const sorted = { key: Buffer.from('k'), rangeEnd: Buffer.from('l'), sortTarget: SortTarget.Mod };
-  const request = RangeRequest.encode(RangeRequest.create(sorted));
+  // The response to a write is held in memory.
+  const deletion = { key: Buffer.from('k'), rangeEnd: Buffer.from('l'), prevKv: true };
+  const request = DeleteRangeRequest.encode(DeleteRangeRequest.create(deletion));
   const session = connect(member.endpoint).on('error', () => {});
   session
-    .request({ ':method': 'POST', ':path': '/etcdserverpb.KV/Range', 'content-type': 'application/grpc', token })
+    .request({ ':method': 'POST', ':path': '/etcdserverpb.KV/DeleteRange', 'content-type': 'application/grpc', token })
     .on('error', () => {})
     .end(Uint8Array.of(0, 0, 0, 0, request.length, ...request));
   await expect

@@ -4,8 +4,8 @@ import { expect, it } from 'vitest';
 import type { StoreState } from '../state/store-state.ts';
 import { remove } from '../testdata/requests.ts';
 import { requireSendableDeletion } from './answer-size.ts';
-import { scanInSlices } from './range.ts';
 import type { RangeScan } from './range-scan.ts';
+import { scanInSlices } from './scan-in-slices.ts';
 
 const gibibyte = 2 ** 30;
 const tooLarge = expect.objectContaining({ code: 'answer-too-large' });

@@ -17,6 +17,11 @@ export function isInKeyOrder({ sortTarget, sortOrder }: RangeRequest): boolean {
   return sortTarget === SortTarget.Key && sortOrder !== SortOrder.Descend;
 }
 
+/** Whether a large response is streamed. Sorted keys without values are not, because sorting holds all of them. */
+export function isStreamable(request: RangeRequest): boolean {
+  return isInKeyOrder(request) || !request.keysOnly;
+}
+
 /** Whether the response is anything other than the range's keys in order. */
 export function isReordered(request: RangeRequest): boolean {
   return !isInKeyOrder(request) || hasFilters(request);

@@ -20,6 +20,9 @@ export const looksPerRead = 10;
 /** Sorted versions that are put into the answer per slice. */
 const sortedPerSlice = 1_000;
 
+/** Called with each version of a sorted response in order, and with their number. */
+export type TakeSorted = (kv: Uint8Array, versions: number) => void;
+
 /**
  * Reads a range at one revision, in as many steps as the caller likes. In key order, reading stops one key past the
  * limit, which shows whether there are more. Other orders and filters read the whole range first, as etcd does.
@@ -53,14 +56,15 @@ export class RangeScan {
 
   /**
    * `currentRevision` is the revision in the response header, and the one to read if the request's revision is 0.
+   * `isPinned`: the caller has kept that revision from being removed, although it may have been compacted since.
    *
    * @throws StoreError `compacted`, `future-revision`, `invalid-sort-option`
    */
-  constructor(state: StoreState, request: RangeRequest, currentRevision: number) {
+  constructor(state: StoreState, request: RangeRequest, currentRevision: number, isPinned = false) {
     requireKnownOrder(request);
     this.revision = request.revision <= 0 ? currentRevision : request.revision;
     if (this.revision > currentRevision) throw new StoreError('future-revision');
-    if (this.revision < state.compactRevision) throw new StoreError('compacted');
+    if (this.revision < state.compactRevision && !isPinned) throw new StoreError('compacted');
     this.#state = state;
     this.request = request;
     this.currentRevision = currentRevision;
@@ -193,7 +197,7 @@ export class RangeScan {
   }
 
   /** Sorts in slices; the generator returns the result. With `packs`, encodes long ones for the answer. */
-  *resultInSlices(packs = false): Generator<void, RangeResult> {
+  *resultInSlices(packs = false, take?: TakeSorted): Generator<void, RangeResult> {
     if (this.#found) return this.#found;
     const { limit } = this.request;
     const sortable = this.#sortable;
@@ -206,8 +210,10 @@ export class RangeScan {
       const shown = more ? limit : found;
       const positions = yield* sortable.sorted(shown);
       for (let index = 0; index < shown; index++) {
-        this.#kvs.push(sortable.at(positions[index] as number));
-        if ((index + 1) % sortedPerSlice !== 0) continue;
+        const kv = sortable.at(positions[index] as number);
+        if (take) take(kv, shown);
+        else this.#kvs.push(kv);
+        if ((index + 1) % (take ? sliceKeysMax : sortedPerSlice) !== 0) continue;
         if (packs && this.isAnswer) this.#packAll();
         yield;
       }

@@ -2,24 +2,16 @@ import type { RangeRequest } from '@quorate/protocol';
 import type { Account, HeldBytes, Reads, Slices } from '@quorate/sharing';
 import type { RangeResult } from '../result/results.ts';
 import type { StoreState } from '../state/store-state.ts';
-import { hold, requireSendable } from './answer-size.ts';
-import { hasFilters, isInKeyOrder, isReordered } from './range-order.ts';
+import { hasFilters, isReordered, isStreamable } from './range-order.ts';
 import { RangeScan, requireKnownOrder, sliceBytesMax, sliceKeysMax } from './range-scan.ts';
+import { scanUpTo } from './scan-in-slices.ts';
 import { type StreamContext, StreamedResponse } from './streamed-response.ts';
 
-/** Ranges in key order that read more bytes than this are streamed, if their caller can send a stream. */
+/** Ranges that read more bytes than this are streamed, if their caller can send a stream. */
 export const heldBytesMax: number = sliceBytesMax;
 
 /** Up to this many keys are sorted without a pause. */
 const sortedAtOnceMax = 100;
-
-/** What becomes of the result of a long range. */
-export interface ResultUse {
-  /** Whether to encode it for the answer as it is read, so that it does not keep the database's pages in memory. */
-  readonly packs: boolean;
-  /** Whether the answer will be a second copy of it. */
-  readonly isCopied: boolean;
-}
 
 /** Reads a whole range synchronously. */
 export function rangeNow(state: StoreState, request: RangeRequest, currentRevision: number): RangeResult {
@@ -58,57 +50,16 @@ export function rangeInSlices<Result>(
   return result instanceof Promise ? result.finally(state.pins.pin(scan.revision)) : result;
 }
 
-/**
- * Reads a range in slices; the generator returns the result.
- *
- * @throws StoreError `answer-too-large`, `answer-beyond-memory`
- */
-export function* scanInSlices(scan: RangeScan, held: HeldBytes, use: ResultUse): Slices<RangeResult> {
-  return (yield* scanUpTo(Number.POSITIVE_INFINITY, scan, held, use)) as RangeResult;
-}
-
-/** The same, but a large range in key order is only measured. */
+/** Reads a range in slices, or only measures it if it is large. */
 export function* scanOrStream(
   state: StoreState,
   scan: RangeScan,
   held: HeldBytes,
   context: StreamContext,
 ): Slices<RangeResult | StreamedResponse> {
-  const bytesMax = isInKeyOrder(scan.request) ? heldBytesMax : Number.POSITIVE_INFINITY;
+  const bytesMax = isStreamable(scan.request) ? heldBytesMax : Number.POSITIVE_INFINITY;
   const result = yield* scanUpTo(bytesMax, scan, held, { packs: true, isCopied: false });
-  return result ?? (yield* StreamedResponse.measure(state, [scan], context, scan.currentRevision));
-}
-
-/** Like {@link scanInSlices}, but gives up and returns undefined once the range is expected to exceed `bytesMax`. */
-export function* scanUpTo(
-  bytesMax: number,
-  scan: RangeScan,
-  held: HeldBytes,
-  { packs, isCopied }: ResultUse,
-): Slices<RangeResult | undefined> {
-  let countedBytes = 0;
-  const copies = scan.isAnswer && (scan.isSorted || isCopied) ? 2 : 1;
-  for (let isRead = false, isFirst = true; ; isFirst = false) {
-    if (Number.isFinite(bytesMax) && scan.mayExceed(bytesMax)) {
-      scan.discard();
-      return undefined;
-    }
-    hold(held, copies * (scan.bytesRead - countedBytes));
-    countedBytes = scan.bytesRead;
-    if (isRead) break;
-    if (!isFirst) {
-      if (packs) scan.pack();
-      yield;
-    }
-    for (let wait = held.room(); wait; wait = held.room()) yield wait;
-    const fetched = scan.fetch(sliceKeysMax, held.account);
-    if (fetched) yield fetched;
-    isRead = scan.step(sliceKeysMax, sliceBytesMax);
-    if (scan.isAnswer) requireSendable(scan.bytesRead);
-  }
-  const result = yield* scan.resultInSlices(packs);
-  if (!scan.isAnswer) requireSendable(result.kvs.reduce((bytes, kv) => bytes + kv.length, 0));
-  return result;
+  return result ?? (yield* StreamedResponse.measure(state, [scan], context, held, scan.currentRevision));
 }
 
 /** Whether the request reads the current value of one key, as most do. */

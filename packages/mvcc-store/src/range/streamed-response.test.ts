@@ -60,6 +60,12 @@ it.each<[string, Partial<RangeRequest>]>([
   ['explicit key order', { sortOrder: SortOrder.Ascend, limit: 900 }],
   ['filters', { minModRevision: 200, maxCreateRevision: 1100, limit: 800, revision: keys + 20 }],
   ['filters that nothing passes', { minModRevision: 1e6 }],
+  ['descending keys', { sortOrder: SortOrder.Descend }],
+  ['the newest few', { sortTarget: SortTarget.Mod, sortOrder: SortOrder.Descend, limit: 3 }],
+  ['equal versions', { sortTarget: SortTarget.Version, sortOrder: SortOrder.Ascend, limit: 1000 }],
+  ['a sort target without an order', { sortTarget: SortTarget.Mod, limit: 900 }],
+  ['sorted, filtered and past', { sortTarget: SortTarget.Create, minModRevision: 200, revision: keys + 20 }],
+  ['sorted by value', { sortTarget: SortTarget.Value, sortOrder: SortOrder.Descend, revision: 600 }],
 ])('a streamed range has the bytes of a held one, whatever is written meanwhile: %s', async (_, options) => {
   const opened = await filledStore();
   let round = 0;
@@ -81,11 +87,31 @@ it('so has a txn that only reads', async () => {
   expect((await readAll(opened, response, () => change(opened, 0))).equals(whole)).toBe(true);
 });
 
-it('a small range is returned at once, and a sorted one is held', async () => {
+it('a small range is returned at once, and sorting by value holds all values', async () => {
   const opened = await filledStore();
   expect(opened.store.rangeStreamed(range(keyAt(1), keyAt(9)), header)).toHaveProperty('kvs.length', 8);
-  await expect(begin(opened, { ...everything, sortTarget: SortTarget.Mod })).rejects.toThrow('needs more memory');
+  for (let i = 0; i < 5; i++) opened.store.put(put(keyAt(i), 'v'.repeat(300_000)));
+  await expect(begin(opened, { ...everything, sortTarget: SortTarget.Value })).rejects.toThrow('needs more memory');
   expect(opened.store.sharing.clients.bytes).toBe(0);
+});
+
+it('sorted ranges in a txn outlast a compaction, and their order counts as memory of the client', async () => {
+  const opened = await filledStore();
+  const { store, clock } = opened;
+  const newest = { ...everything, sortTarget: SortTarget.Mod, sortOrder: SortOrder.Descend };
+  const request = txn(
+    [],
+    [everything, newest, { ...newest, countOnly: true }, { ...newest, rangeEnd: new Uint8Array() }],
+  );
+  const whole = encodeTxnResponse(header, store.txn(request));
+  const begun = begin(opened, request);
+  change(opened, 0);
+  const { done } = store.compact(store.revision);
+  const response = await begun;
+  expect(store.sharing.clients.bytes).toBe(16 * keys);
+  expect((await readAll(opened, response)).equals(whole)).toBe(true);
+  expect(store.sharing.clients.bytes).toBe(0);
+  await settle(clock, done);
 });
 
 it('a compaction waits for a client that reads, and a defragmentation does not disturb it', async () => {

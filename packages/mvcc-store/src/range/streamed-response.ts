@@ -1,5 +1,5 @@
 import { assert, type Clock, type Timer } from '@quorate/ports';
-import { type Account, limits, type Sharing, type Slices } from '@quorate/sharing';
+import { type Account, type HeldBytes, type Holding, limits, type Sharing, type Slices } from '@quorate/sharing';
 import { ChunkWriter } from '../result/chunk-writer.ts';
 import { type AnswerHeader, encodeRangeResponse, encodeTxnResponse, rangeFrame } from '../result/encode-response.ts';
 import { rangeKvsTag } from '../result/packed-versions.ts';
@@ -8,7 +8,11 @@ import type { StoreState } from '../state/store-state.ts';
 import { StoreError } from '../store-error.ts';
 import { requireSendable } from './answer-size.ts';
 import { isSliceFull, RangeCursor, type SliceUse } from './range-cursor.ts';
+import { isInKeyOrder } from './range-order.ts';
 import { type RangeScan, sliceBytesMax } from './range-scan.ts';
+import { SortedCursor } from './sorted-cursor.ts';
+
+type Cursor = RangeCursor | SortedCursor;
 
 /** Interval between checks of a response that a compaction waits for, in milliseconds. */
 const checkMs = 1000;
@@ -24,7 +28,7 @@ export interface StreamContext {
 }
 
 /**
- * A response to ranges in key order whose length is known, and whose bytes are read as its client takes them.
+ * A response to ranges whose length is known, and whose bytes are read as its client takes them.
  *
  * Until the last chunk is read, it pins its revision. It holds no page and no transaction, so only a compaction beyond
  * that revision has to wait. If the client stalls meanwhile, or takes too long, the response fails with `compacted`.
@@ -35,10 +39,12 @@ export class StreamedResponse implements StreamedResult {
   readonly versions: readonly number[];
   readonly #context: StreamContext;
   /** What is left to read, the next one last. */
-  readonly #segments: (Uint8Array | RangeCursor)[];
+  readonly #segments: (Uint8Array | Cursor)[];
   readonly #revision: number;
   readonly #chunks: ReturnType<Sharing['streams']['open']>;
   readonly #writer = new ChunkWriter();
+  /** Counts the order of sorted ranges. */
+  readonly #holding: Holding;
   #state: StoreState;
   #unpin: () => void;
   #unreadBytes: number;
@@ -51,24 +57,25 @@ export class StreamedResponse implements StreamedResult {
    * Measures the response to one range, or to the ranges of a txn if `succeeded` is given. The caller pins their
    * revisions until then.
    *
-   * @throws StoreError `answer-too-large`
+   * @throws StoreError `answer-too-large`, `answer-beyond-memory`
    */
   static *measure(
     state: StoreState,
     scans: readonly RangeScan[],
     context: StreamContext,
+    held: HeldBytes,
     revision: number,
     succeeded?: boolean,
   ): Slices<StreamedResponse> {
     const { header, account } = context;
     const isTxn = succeeded !== undefined;
     const txnStart = isTxn ? encodeTxnResponse(header, { revision, succeeded, responses: [] }) : undefined;
-    const segments: (Uint8Array | RangeCursor)[] = txnStart ? [txnStart] : [];
+    const segments: (Uint8Array | Cursor)[] = txnStart ? [txnStart] : [];
     const use = { keys: 0, bytes: 0 };
     let summary = txnStart;
     for (const scan of scans) {
-      const cursor = new RangeCursor(scan.request, scan.revision);
-      yield* cursor.measure(state, account, use);
+      const cursor = new (isInKeyOrder(scan.request) ? RangeCursor : SortedCursor)(scan.request, scan.revision);
+      yield* cursor instanceof RangeCursor ? cursor.measure(state, account, use) : cursor.measure(state, held);
       const result = { kvs: [], more: cursor.more, count: cursor.count, revision };
       const { start, end } = rangeFrame(isTxn ? undefined : header, result, cursor.bytes);
       segments.push(start, cursor, end);
@@ -80,12 +87,12 @@ export class StreamedResponse implements StreamedResult {
 
   private constructor(
     state: StoreState,
-    segments: (Uint8Array | RangeCursor)[],
+    segments: (Uint8Array | Cursor)[],
     summary: Uint8Array,
     context: StreamContext,
   ) {
-    const cursors = segments.filter((segment) => segment instanceof RangeCursor);
-    this.length = segments.reduce((sum, each) => sum + (each instanceof RangeCursor ? each.bytes : each.length), 0);
+    const cursors = segments.filter((segment): segment is Cursor => !(segment instanceof Uint8Array));
+    this.length = segments.reduce((sum, each) => sum + (each instanceof Uint8Array ? each.length : each.bytes), 0);
     requireSendable(this.length);
     this.summary = summary;
     this.versions = cursors.map(({ versions }) => versions);
@@ -99,6 +106,8 @@ export class StreamedResponse implements StreamedResult {
     this.#idleSinceMs = context.clock.monotonicMs();
     this.#state = state;
     this.#unpin = state.pins.pin(this.#revision, this.#onAwaited);
+    this.#holding = context.sharing.answers.holdingOf(context.account);
+    for (const cursor of cursors) if (cursor instanceof SortedCursor) this.#holding.add(cursor.heldBytes);
   }
 
   async read(heldBytes?: number): Promise<readonly Uint8Array[] | undefined> {
@@ -121,15 +130,17 @@ export class StreamedResponse implements StreamedResult {
   close(): void {
     this.#end('closed');
     this.#chunks.close();
+    this.#holding.release();
   }
 
   *#readChunk(): Slices<Uint8Array[]> {
     const use = { keys: 0, bytes: 0 };
     for (let segment = this.#segments.at(-1); segment && !isSliceFull(use); segment = this.#segments.at(-1)) {
-      if (segment instanceof RangeCursor) {
+      if (segment instanceof Uint8Array) this.#writer.write(segment);
+      else {
         yield* this.#readVersions(segment, use);
         if (!segment.isRead) break;
-      } else this.#writer.write(segment);
+      }
       this.#segments.pop();
     }
     const parts = this.#writer.takeChunk();
@@ -140,7 +151,7 @@ export class StreamedResponse implements StreamedResult {
     return parts;
   }
 
-  *#readVersions(cursor: RangeCursor, use: SliceUse): Slices<void> {
+  *#readVersions(cursor: Cursor, use: SliceUse): Slices<void> {
     const fetched = this.#failure ? undefined : cursor.fetch(this.#state, this.#context.account);
     const { sharing, clock } = this.#context;
     if (fetched) this.#state.readAheadFor(cursor.bytesOfAllPages, sharing.processBytes, clock.monotonicMs());

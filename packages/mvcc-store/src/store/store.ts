@@ -15,7 +15,8 @@ import { type DatabaseHash, hashDatabase } from '../hash/hash-database.ts';
 import { hashKv } from '../hash/hash-kv.ts';
 import { HashQueue } from '../hash/hash-queue.ts';
 import { requireSendableDeletion } from '../range/answer-size.ts';
-import { rangeInSlices, rangeNow, scanInSlices, scanOrStream } from '../range/range.ts';
+import { rangeInSlices, rangeNow, scanOrStream } from '../range/range.ts';
+import { scanInSlices } from '../range/scan-in-slices.ts';
 import type { StreamContext } from '../range/streamed-response.ts';
 import { RestoredKeys } from '../restore/restored-keys.ts';
 import type { AnswerHeader } from '../result/encode-response.ts';
@@ -141,7 +142,7 @@ export class Store {
   }
 
   /**
-   * Like {@link rangeSliced} with `packs`. But a large range in key order, of any size, is only measured: the result is
+   * Like {@link rangeSliced} with `packs`. But a large range, of any size, is only measured: the result is
    * then the encoded response, which the caller reads in chunks and must close.
    */
   rangeStreamed(
@@ -228,7 +229,7 @@ export class Store {
     return this.sharing.reads.run(read, account, requireWanted);
   }
 
-  /** The same with a large response as in {@link rangeStreamed}, if all ranges are in key order. */
+  /** The same with a large response as in {@link rangeStreamed}. */
   readTxnStreamed(
     request: TxnRequest,
     header: AnswerHeader,

@@ -2,9 +2,10 @@ import { assert } from '@quorate/ports';
 import type { RangeRequest, RequestOp, TxnRequest } from '@quorate/protocol';
 import type { HeldBytes, Slices } from '@quorate/sharing';
 import { requireSendable } from '../range/answer-size.ts';
-import { heldBytesMax, scanUpTo } from '../range/range.ts';
-import { isInKeyOrder } from '../range/range-order.ts';
+import { heldBytesMax } from '../range/range.ts';
+import { isStreamable } from '../range/range-order.ts';
 import { RangeScan, requireKnownOrder, sliceBytesMax, sliceKeysMax } from '../range/range-scan.ts';
+import { scanUpTo } from '../range/scan-in-slices.ts';
 import { type StreamContext, StreamedResponse } from '../range/streamed-response.ts';
 import type { OperationResult, TxnResult } from '../result/results.ts';
 import type { StoreState } from '../state/store-state.ts';
@@ -67,7 +68,7 @@ function checkRangeRevision(state: StoreState, { revision }: RangeRequest): void
 /**
  * Runs a txn that only reads, in slices; the generator returns the result. Everything comes from the revision at which
  * the comparisons were evaluated, whatever is written or compacted in the meantime. With `stream`, a large
- * response is only measured if all its ranges are in key order.
+ * response is only measured.
  */
 export function* readTxn(
   state: StoreState,
@@ -83,7 +84,7 @@ export function* readTxn(
   });
   const release = state.pins.pin(scans.reduce((oldest, scan) => Math.min(oldest, scan.revision), revision));
   try {
-    const mayStream = stream !== undefined && scans.every(({ request }) => isInKeyOrder(request));
+    const mayStream = stream !== undefined && scans.every(({ request }) => isStreamable(request));
     const responses: OperationResult[] = [];
     let bytes = 0;
     const slice = { keys: 0, bytes: 0 };
@@ -96,7 +97,7 @@ export function* readTxn(
       const bytesMax = mayStream ? heldBytesMax - bytes : Number.POSITIVE_INFINITY;
       const value = yield* scanUpTo(bytesMax, scan, held, { packs, isCopied: !packs });
       if (value === undefined) {
-        return yield* StreamedResponse.measure(state, scans, stream as StreamContext, revision, succeeded);
+        return yield* StreamedResponse.measure(state, scans, stream as StreamContext, held, revision, succeeded);
       }
       slice.keys += scan.keysRead;
       slice.bytes += scan.bytesRead;

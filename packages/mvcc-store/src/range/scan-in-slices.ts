@@ -1,0 +1,55 @@
+import type { HeldBytes, Slices } from '@quorate/sharing';
+import type { RangeResult } from '../result/results.ts';
+import { hold, requireSendable } from './answer-size.ts';
+import { type RangeScan, sliceBytesMax, sliceKeysMax, type TakeSorted } from './range-scan.ts';
+
+/** What becomes of the result of a long range. */
+export interface ResultUse {
+  /** Whether to encode it for the answer as it is read, so that it does not keep the database's pages in memory. */
+  readonly packs: boolean;
+  /** Whether the answer will be a second copy of it. */
+  readonly isCopied: boolean;
+  /** Gets the versions of a sorted range, which the result then lacks. */
+  readonly take?: TakeSorted;
+}
+
+/**
+ * Reads a range in slices; the generator returns the result.
+ *
+ * @throws StoreError `answer-too-large`, `answer-beyond-memory`
+ */
+export function* scanInSlices(scan: RangeScan, held: HeldBytes, use: ResultUse): Slices<RangeResult> {
+  return (yield* scanUpTo(Number.POSITIVE_INFINITY, scan, held, use)) as RangeResult;
+}
+
+/** Like {@link scanInSlices}, but gives up and returns undefined once the range is expected to exceed `bytesMax`. */
+export function* scanUpTo(
+  bytesMax: number,
+  scan: RangeScan,
+  held: HeldBytes,
+  { packs, isCopied, take }: ResultUse,
+): Slices<RangeResult | undefined> {
+  let countedBytes = 0;
+  const copies = scan.isAnswer && (scan.isSorted || isCopied) ? 2 : 1;
+  for (let isRead = false, isFirst = true; ; isFirst = false) {
+    if (Number.isFinite(bytesMax) && scan.mayExceed(bytesMax)) {
+      scan.discard();
+      return undefined;
+    }
+    hold(held, copies * (scan.bytesRead - countedBytes));
+    countedBytes = scan.bytesRead;
+    if (isRead) break;
+    if (!isFirst) {
+      if (packs) scan.pack();
+      yield;
+    }
+    for (let wait = held.room(); wait; wait = held.room()) yield wait;
+    const fetched = scan.fetch(sliceKeysMax, held.account);
+    if (fetched) yield fetched;
+    isRead = scan.step(sliceKeysMax, sliceBytesMax);
+    if (scan.isAnswer) requireSendable(scan.bytesRead);
+  }
+  const result = yield* scan.resultInSlices(packs, take);
+  if (!scan.isAnswer) requireSendable(result.kvs.reduce((bytes, kv) => bytes + kv.length, 0));
+  return result;
+}
