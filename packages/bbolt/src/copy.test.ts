@@ -178,7 +178,7 @@ it('a copy that is closed during its check does not take reused pages for damage
     await tx.commit();
   }
   resumed.resolve();
-  await expect(Array.fromAsync(chunks)).rejects.toThrow();
+  await expect(collect({ ...copy, chunks: () => chunks })).rejects.toThrow(/transaction/);
   expect(heard).toEqual([]);
   await db.close();
 });
