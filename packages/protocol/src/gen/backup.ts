@@ -97,7 +97,7 @@ export interface BackupStatusResponse {
   verifiedMs: number;
   /** The revision that was checked. */
   verifiedRevision: number;
-  /** Why the last backup or check of the answering member failed; empty if it succeeded. */
+  /** Why the last backup or check of this member failed; empty if it succeeded. */
   problem: string;
 }
 
@@ -343,7 +343,7 @@ export const BackupSpan: MessageCodec<BackupSpan> = {
   },
 };
 
-/** A moment to read: a revision or a time. */
+/** A recovery point: a revision or a time. */
 export interface BackupMoment {
   /** Milliseconds since the Unix epoch. */
   atMs: number;
@@ -428,7 +428,7 @@ export const BackupMoment: MessageCodec<BackupMoment> = {
   },
 };
 
-/** The member is still restoring the moment. Ask again in a second. */
+/** The member is still restoring the recovery point. Ask again in a second. */
 export interface BackupOpening {
   doneBytes: number;
   totalBytes: number;
@@ -646,7 +646,7 @@ export interface BackupRangeResponse {
   header: ResponseHeader | undefined;
   /** Without it, the other fields are valid. */
   opening: BackupOpening | undefined;
-  /** The revision of the moment. Name it for the next page. */
+  /** The revision of the recovery point. Pass it for the next page. */
   revision: number;
   /** In the order of their keys. */
   kvs: KeyValue[];
@@ -1043,7 +1043,7 @@ export const BackupDiffResponse: MessageCodec<BackupDiffResponse> = {
 
 export interface BackupChange {
   key: Uint8Array;
-  /** The key at the moment; absent if it was created since. */
+  /** The key at the recovery point; absent if it was created since. */
   before: KeyValue | undefined;
   /** The current key; absent if it was deleted since. */
   after: KeyValue | undefined;

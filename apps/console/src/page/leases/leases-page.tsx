@@ -63,7 +63,7 @@ function QueueView({ queue }: { readonly queue: Queue }) {
     <div class="queue">
       <h3 class="mono">{keyText(queue.name)}</h3>
       <ol>
-        {queue.places.map(({ keyValue, lease, value }, index) => (
+        {queue.participants.map(({ keyValue, lease, value }, index) => (
           <li key={lease.id}>
             <span class={`badge ${index === 0 ? 'accent' : ''}`}>{index === 0 ? 'Holder' : 'Waiting'}</span>
             <a class="mono" href={addressOf('keys', { key: keyToAddress(keyValue.key) })}>

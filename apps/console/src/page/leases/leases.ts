@@ -110,13 +110,13 @@ async function readLeases(ids: readonly string[], read: (id: string) => Promise<
   return found.filter(({ leftSeconds }) => leftSeconds >= 0).sort((a, b) => (BigInt(a.id) < BigInt(b.id) ? -1 : 1));
 }
 
-/** A lock or an election. The first place holds it, and the others wait in order. */
+/** A lock or an election. The first participant holds it, and the others wait in order. */
 export interface Queue {
   readonly name: Bytes;
-  readonly places: readonly Place[];
+  readonly participants: readonly Participant[];
 }
 
-export interface Place {
+export interface Participant {
   readonly keyValue: KeyValue;
   readonly lease: Lease;
   /** The value that a candidate proclaims; empty for locks. */
@@ -143,14 +143,14 @@ export async function queuesOf(leases: readonly Lease[], signal: AbortSignal): P
     [...names.values()].map(async ({ name, leases: owners }) => {
       const prefix = joinBytes(name, utf8('/'));
       const { keyValues } = await range(prefix, { end: prefixEnd(prefix), limit: 100 }, { signal });
-      const places = keyValues.flatMap((keyValue) => {
+      const participants = keyValues.flatMap((keyValue) => {
         const lease = owners.get(keyText(keyValue.key));
         return lease === undefined
           ? []
           : [{ keyValue, lease, value: visibleText(textOf(keyValue.value) ?? '').slice(0, 100) }];
       });
-      return { name, places: places.sort((a, b) => a.keyValue.createRevision - b.keyValue.createRevision) };
+      return { name, participants: participants.sort((a, b) => a.keyValue.createRevision - b.keyValue.createRevision) };
     }),
   );
-  return queues.filter(({ places }) => places.length > 0).sort((a, b) => compareBytes(a.name, b.name));
+  return queues.filter(({ participants }) => participants.length > 0).sort((a, b) => compareBytes(a.name, b.name));
 }
