@@ -6,6 +6,7 @@ import type { RaftLoopDelegate } from './loop/raft-loop.ts';
 import type { MemberOptions } from './member-options.ts';
 import type { MemberParts } from './member-parts.ts';
 import { contextOf } from './read/linearizable-reads.ts';
+import { WatcherPrecedence } from './write-path/watcher-precedence.ts';
 
 /** Does the work that raft gives a member: passes each piece to the part that it concerns. */
 export class RaftWork implements RaftLoopDelegate {
@@ -13,6 +14,7 @@ export class RaftWork implements RaftLoopDelegate {
   readonly #parts: MemberParts;
   readonly #heartbeats: HeartbeatWatch;
   readonly #records: EntryRecords;
+  readonly #precedence: WatcherPrecedence;
   /** The member cannot continue. */
   readonly fail: (error: unknown) => void;
 
@@ -21,13 +23,18 @@ export class RaftWork implements RaftLoopDelegate {
     this.#parts = parts;
     this.#heartbeats = new HeartbeatWatch(options);
     this.#records = new EntryRecords(parts.state);
+    this.#precedence = new WatcherPrecedence(
+      options.clock,
+      () => parts.state.watchHub.promptLagMs,
+      () => parts.loop.schedule(),
+    );
     this.fail = fail;
   }
 
   gather(node: RawNode): void {
     this.#parts.reads.flush();
     this.#parts.forwarded.flush(node);
-    this.#parts.writes.flush(node);
+    if (!this.#precedence.holdsWrites()) this.#parts.writes.flush(node);
     this.#parts.succession.observe();
   }
 

@@ -92,13 +92,13 @@ export class StoreState {
   }
 
   /** The encoded KeyValue of a key at a revision; undefined if the key did not exist or the revision is compacted. */
-  readKeyAt(key: string, revision: number): Uint8Array | undefined {
+  readKeyAt(key: string, revision: number, isTransient = false): Uint8Array | undefined {
     if (revision < this.compactRevision) return undefined;
     const entry = this.index.find(keyBytes(key));
     if (entry === 0) return undefined;
     const position = this.index.entries.positionAt(entry, revision);
     const isMissing = position < 0 || this.index.entries.isTombstoneAt(entry, position);
-    return isMissing ? undefined : this.readAt(entry, position);
+    return isMissing ? undefined : this.readAt(entry, position, isTransient);
   }
 
   /**

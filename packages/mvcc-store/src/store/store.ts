@@ -394,9 +394,12 @@ export class Store {
     return addTo(this.#restoreListeners, listener);
   }
 
-  /** The encoded KeyValue of a key at a revision; undefined if the key did not exist or the revision is compacted. */
-  keyAt(key: string, revision: number): Uint8Array | undefined {
-    return this.#state.readKeyAt(key, revision);
+  /**
+   * The encoded KeyValue of a key at a revision; undefined if the key did not exist or the revision is compacted. If
+   * `isTransient`, it is valid only until the next read.
+   */
+  keyAt(key: string, revision: number, isTransient = false): Uint8Array | undefined {
+    return this.#state.readKeyAt(key, revision, isTransient);
   }
 
   /**

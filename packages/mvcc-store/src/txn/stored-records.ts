@@ -44,7 +44,9 @@ class StoredRecords {
   }
 
   fetch(): Promise<void> | undefined {
-    return this.#keys.length > 0 ? this.#state.backend.fetch('key', { keys: this.#keys }) : undefined;
+    return this.#keys.length > 0
+      ? this.#state.backend.fetch('key', { keys: this.#keys, isTransient: true })
+      : undefined;
   }
 
   addOperation({ request }: RequestOp): void {

@@ -44,7 +44,7 @@ export class HistorySection {
   constructor(store: Store, watchers: readonly Watcher[]) {
     this.#store = store;
     this.#bytesMax = store.sharing.bytesMax(limits.history);
-    this.#keyAt = (key, revision) => store.keyAt(key, revision);
+    this.#keyAt = (key, revision) => store.keyAt(key, revision, true);
     this.watchers = watchers;
     if (watchers.every(({ isExact }) => isExact)) this.#keys = new KeyFilter();
     let first = Number.POSITIVE_INFINITY;

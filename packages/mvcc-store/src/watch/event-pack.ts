@@ -120,7 +120,8 @@ export class EventPack {
       if (last.length - this.#used >= bytes) return last;
       this.#parts[this.#parts.length - 1] = last.subarray(0, this.#used);
     }
-    const part = new Uint8Array(Math.max(bytes, Math.min(2 * this.#byteLength, partBytesMax)));
+    const length = Math.max(bytes, Math.min(2 * this.#byteLength, partBytesMax));
+    const part = new Uint8Array(Buffer.allocUnsafeSlow(length).buffer);
     this.#parts.push(part);
     this.#used = 0;
     return part;

@@ -1,5 +1,6 @@
 import { assert } from '@quorate/ports';
 import type { WatcherOptions, WatchSink, WatchSource } from '@quorate/protocol';
+import { ReadingSpeed } from './reading-speed.ts';
 import type { Watcher, WatcherStream } from './watcher.ts';
 
 /** The part of the hub that a stream uses. */
@@ -10,6 +11,7 @@ export interface StreamOwner {
   heardRevision(watcher: Watcher): number;
   /** The store's current revision. */
   revision(): number;
+  nowMs(): number;
   catchUp(watcher: Watcher): void;
   closed(stream: HubStream): void;
 }
@@ -19,6 +21,7 @@ export class HubStream implements WatchSource, WatcherStream {
   readonly sink: WatchSink;
   /** Whether the sink accepts no events until `resume`. */
   isPaused = false;
+  readonly speed = new ReadingSpeed();
   readonly #owner: StreamOwner;
   readonly #watchers = new Map<bigint, Watcher>();
   /** Watchers that missed events while the stream was paused. */
@@ -67,9 +70,15 @@ export class HubStream implements WatchSource, WatcherStream {
     return { watchers: this.#watchers.size, key: slowest?.start ?? '', revisions };
   }
 
+  pause(bytes: number): void {
+    this.isPaused = true;
+    this.speed.paused(bytes, this.#owner.nowMs());
+  }
+
   resume(): void {
     if (!this.isPaused) return;
     this.isPaused = false;
+    this.speed.resumed(this.#owner.nowMs());
     for (const watcher of this.#stalled) this.#owner.catchUp(watcher);
     this.#stalled.clear();
   }

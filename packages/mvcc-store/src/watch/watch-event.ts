@@ -1,6 +1,6 @@
 import { KeyValue } from '@quorate/protocol';
 
-/** Looks up the version that a key had at a revision. */
+/** Looks up the version that a key had at a revision. It is valid only until the next read of the database. */
 export type KeyAt = (key: string, revision: number) => Uint8Array | undefined;
 
 /** A change as its watchers see it. The previous version is looked up at most once. */

@@ -50,6 +50,8 @@ export class WatchHub {
   readonly #streams = new Set<HubStream>();
   readonly #synced = new WatcherIndex();
   readonly #behind = new Set<Watcher>();
+  /** Watchers that have fallen behind although their clients have been reading promptly. */
+  readonly #promptBehind = new Set<Watcher>();
   readonly #dirty = new Set<WatcherSet>();
   #watcherCount = 0;
   #syncedCount = 0;
@@ -70,12 +72,13 @@ export class WatchHub {
     this.#store = store;
     this.#clock = clock;
     this.#seenRevision = store.revision;
-    this.#keyAt = (key, revision) => this.#store.keyAt(key, revision);
+    this.#keyAt = (key, revision) => this.#store.keyAt(key, revision, true);
     this.#owner = {
       add: (stream, options) => this.#add(stream, options),
       remove: (watcher) => this.#remove(watcher),
       heardRevision: (watcher) => this.#heardRevision(watcher),
       revision: () => store.revision,
+      nowMs: () => clock.monotonicMs(),
       catchUp: (watcher) => this.#catchUp(watcher),
       closed: (stream) => this.#streams.delete(stream),
     };
@@ -98,6 +101,16 @@ export class WatchHub {
   /** Whether watchers that are up to date want the versions that changes replace. */
   get wantsPrevious(): boolean {
     return this.#previousCount > 0;
+  }
+
+  /** For how many milliseconds a watcher has been behind although its client reads promptly; 0 if there is none. */
+  get promptLagMs(): number {
+    for (const watcher of this.#promptBehind) {
+      const nowMs = this.#clock.monotonicMs();
+      if (watcher.stream.speed.isPrompt(nowMs)) return nowMs - (watcher.fellBehindMs ?? nowMs);
+      this.#promptBehind.delete(watcher);
+    }
+    return 0;
   }
 
   /** Opens a stream. The sink is never called from within a method of the source. */
@@ -125,6 +138,8 @@ export class WatchHub {
           watcher.nextRevision = lastRevision + 1;
         } else {
           watcher.nextRevision = Math.max(watcher.nextRevision, firstRevision);
+          watcher.fellBehindMs = this.#clock.monotonicMs();
+          this.#promptBehind.add(watcher);
           this.#leaveSynced(watcher);
           watcher.stream.stall(watcher);
         }
@@ -152,11 +167,14 @@ export class WatchHub {
   #remove(watcher: Watcher): void {
     if (watcher.state === 'synced') this.#leaveSynced(watcher);
     this.#behind.delete(watcher);
+    this.#promptBehind.delete(watcher);
     this.#watcherCount--;
   }
 
   #joinSynced(watcher: Watcher): void {
     watcher.state = 'synced';
+    watcher.fellBehindMs = undefined;
+    this.#promptBehind.delete(watcher);
     this.#synced.add(watcher);
     this.#syncedCount++;
     if (watcher.prevKv) this.#previousCount++;
@@ -232,6 +250,7 @@ export class WatchHub {
     }
     watcher.state = 'behind';
     this.#behind.add(watcher);
+    if (watcher.fellBehindMs !== undefined) this.#promptBehind.add(watcher);
     void this.#catchUpAll();
   }
 

@@ -1,6 +1,7 @@
 import type { WatcherOptions, WatchSink } from '@quorate/protocol';
 import { keyText, rangeEndOf } from '../tree-index/key-text.ts';
 import { type Delivery, EventPack } from './event-pack.ts';
+import type { ReadingSpeed } from './reading-speed.ts';
 import type { KeyAt, WatchEvent } from './watch-event.ts';
 
 // The bits of `Watcher.variant`.
@@ -24,7 +25,10 @@ export type WatcherState = 'synced' | 'behind' | 'stalled';
 export interface WatcherStream {
   readonly sink: WatchSink;
   /** Whether the sink accepts no events until it resumes. */
-  isPaused: boolean;
+  readonly isPaused: boolean;
+  readonly speed: ReadingSpeed;
+  /** The sink accepts no more after a delivery of this many bytes. */
+  pause(bytes: number): void;
   /** Sets a watcher aside until the stream resumes. */
   stall(watcher: Watcher): void;
   /** Removes a watcher that has been cancelled. */
@@ -46,6 +50,8 @@ export class Watcher {
   /** The first revision it has not received. */
   nextRevision: number;
   state: WatcherState = 'behind';
+  /** When it missed events after it had been synced; undefined if it is synced again, or never was. */
+  fellBehindMs: number | undefined = undefined;
   /** The set of synced watchers that contains it, and its position in that set. */
   set: WatcherSet | undefined = undefined;
   place = 0;
@@ -168,6 +174,6 @@ export function deliver(set: WatcherSet, watcher: Watcher, revision?: number): O
     sink.packedEvents === undefined
       ? sink.events(watcher.id, at, delivery.unpacked)
       : sink.packedEvents(watcher.id, at, delivery);
-  if (!takesMore) stream.isPaused = true;
+  if (!takesMore) stream.pause(delivery.byteLength);
   return 'heard';
 }
