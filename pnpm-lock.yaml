@@ -129,7 +129,7 @@ importers:
         specifier: workspace:^
         version: link:../../packages/bbolt
       '@quorate/certificates':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/certificates
       '@quorate/client-core':
         specifier: workspace:^
@@ -399,7 +399,7 @@ importers:
         specifier: workspace:*
         version: link:../browsing
       '@quorate/certificates':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../certificates
       '@quorate/client':
         specifier: workspace:^
@@ -884,6 +884,9 @@ importers:
       '@quorate/bbolt':
         specifier: workspace:*
         version: link:../../packages/bbolt
+      '@quorate/certificates':
+        specifier: workspace:*
+        version: link:../../packages/certificates
       '@quorate/client':
         specifier: workspace:*
         version: link:../../packages/client

@@ -76,7 +76,28 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: The database of {{ $labels.instance }} has reached {{ $value | humanizePercentage }} of its quota
-          description: At 100 % nothing can be written. Compact, defragment, or raise --quota-backend-bytes.
+          description: At 100 % nothing can be written. "quoratectl doctor" says what fills it, and what helps.
+
+      - alert: QuoratePrefixQuotaLow
+        expr: quorate_prefix_quota_used_bytes / quorate_prefix_quota_bytes >= 0.8
+        labels: { severity: warning }
+        annotations:
+          summary: A prefix on {{ $labels.instance }} has reached {{ $value | humanizePercentage }} of its quota
+          description: At 100 % its writes are rejected. "quoratectl doctor" names it. Compact, delete keys, or raise --quota-prefix.
+
+      - alert: QuorateCertificateExpiring
+        expr: quorate_certificate_remaining_seconds < 28 * 86400 >= 2 * 86400
+        labels: { severity: warning }
+        annotations:
+          summary: A {{ $labels.use }} certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}
+          description: '"quoratectl doctor" and the log of the member name it. Members reload replaced files without a restart.'
+
+      - alert: QuorateCertificateRunningOut
+        expr: quorate_certificate_remaining_seconds < 2 * 86400
+        labels: { severity: critical }
+        annotations:
+          summary: A {{ $labels.use }} certificate of {{ $labels.instance }} has expired, or will within two days
+          description: Connections that depend on it are then refused. "quoratectl doctor" and the log of the member name it.
 
       - alert: QuorateAlarm
         expr: max by (job, server_id, alarm_type) (etcd_debugging_server_alarms) == 1

@@ -1,10 +1,13 @@
 /** The checks of the console and of `quoratectl doctor`. Unlike `internal`, this entry point loads no library. */
 
 export { type ActivityTable, activitySummary, activityTables, type MemberActivity } from './activity-tables.ts';
+export { type ClusterSource, isUnknownMethod } from './checks/cluster-source.ts';
 export {
   type Alarm,
+  type Certificate,
   type ClusterView,
   endpointOf,
+  type Gap,
   leaderOf,
   type MemberStatus,
   type MemberView,
@@ -17,5 +20,5 @@ export type { Finding } from './checks/finding.ts';
 export { findingsOf } from './checks/findings.ts';
 export { formatBytes, formatCount, formatDuration, formatMs, formatTime, hexId, plural } from './checks/format.ts';
 export { type Histogram, histogramOf, quantileBetween, readMetrics, type Sample } from './checks/metrics-text.ts';
-export { type ClusterSource, readCluster } from './checks/read-cluster.ts';
+export { readCluster } from './checks/read-cluster.ts';
 export { type UsageRow, type UsageView, usageView } from './usage-view.ts';

@@ -8,3 +8,9 @@ export {
   NoAnswerError,
   UpstreamCall,
 } from './client/upstream-call.ts';
+
+// For `quoratectl doctor`, whose checks read the gateway's JSON.
+
+export { fromJson } from './gateway/json-reader.ts';
+export { toJson } from './gateway/json-writer.ts';
+export { gatewayMethod } from './gateway/routes.ts';

@@ -5,8 +5,8 @@ import { reflection } from './testing/reflection.ts';
 const all = [...methods.values()];
 
 it('every rpc is there as the .proto files have it', () => {
-  expect(Object.keys(services)).toHaveLength(14);
-  expect(all).toHaveLength(60);
+  expect(Object.keys(services)).toHaveLength(15);
+  expect(all).toHaveLength(62);
   for (const method of all) {
     const declared = reflection.lookupService(method.service).methods[method.name];
     declared?.resolve();

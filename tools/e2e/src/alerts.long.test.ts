@@ -14,6 +14,7 @@ import { scrape } from './metrics/scrape.ts';
 import { PeerNetwork } from './network/peer-network.ts';
 import { Cluster } from './process/cluster.ts';
 import { MemberProcess } from './process/member-process.ts';
+import { TlsFiles } from './process/tls-files.ts';
 
 const alerts = [...readFileSync(rulesFile, 'utf8').matchAll(/- alert: (\w+)/g)].map(([, name = '']) => name);
 
@@ -139,6 +140,30 @@ describe(`alerts${remark}`, () => {
       }
     };
     await expectAlerts(['QuorateSpaceLow', 'QuorateAlarm'], [member], fill, async () => {});
+  });
+
+  it.concurrent('a prefix that is nearly full', async () => {
+    if (!canTest) return;
+    await using member = await MemberProcess.single({ flags: ['--quota-prefix=a=1MiB'] });
+    const body = JSON.stringify({ key: 'YQ==', value: Buffer.alloc(900_000).toString('base64') });
+    const fill = () => fetch(`${member.endpoint}/v3/kv/put`, { method: 'POST', body });
+    await expectAlerts(['QuoratePrefixQuotaLow'], [member], fill, async () => {});
+  });
+
+  it.concurrent('certificates that are replaced with ones that expire soon', async () => {
+    if (!canTest) return;
+    using files = new TlsFiles();
+    await using member = await MemberProcess.single({ peerScheme: 'https', flags: files.memberFlags('peer', 365) });
+    const replace = async () => {
+      files.issue('peer', 5);
+      files.trustAlso(TlsFiles.authority('old', 1).certificate);
+    };
+    await expectAlerts(
+      ['QuorateCertificateExpiring', 'QuorateCertificateRunningOut'],
+      [member],
+      replace,
+      async () => {},
+    );
   });
 
   it.concurrent('a place for backups that is gone', async () => {

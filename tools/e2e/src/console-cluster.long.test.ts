@@ -127,7 +127,7 @@ describe.runIf(hasBrowser)('the console of a cluster that changes or fails', () 
       .toMatch(/"rows":\[\[.*\],\[/);
     await using window = await openConsole(browser, endpoint, 'cluster');
     const { page } = window;
-    await expect.poll(() => page.locator('.chart path[d*="L"]').count(), { timeout: 20_000 }).toBeGreaterThan(0);
+    await expect.poll(() => page.locator('.chart .line[d*="L"]').count(), { timeout: 20_000 }).toBeGreaterThan(0);
   });
 
   it('cuts off no action at 768 pixels', async () => {

@@ -7,11 +7,11 @@ import {
 } from '@quorate/browsing/internal/checks';
 
 /** The values shown as charts. */
-export const chartNames = ['writes', 'reads', 'logSync', 'commit', 'peer', 'memory'] as const;
+export const chartNames = ['writes', 'reads', 'logSync', 'commit', 'peer', 'memory', 'database'] as const;
 export type ChartName = (typeof chartNames)[number];
 
 /**
- * A member's values over a short time: operations per second, latencies (99th percentile) in milliseconds, memory in
+ * A member's values over a short time: operations per second, latencies (99th percentile) in milliseconds, sizes in
  * bytes. A latency is missing if nothing was measured.
  */
 export type Measurement = Readonly<Partial<Record<ChartName, number>>>;
@@ -21,11 +21,12 @@ const logSync = 'etcd_disk_wal_fsync_duration_seconds';
 const commit = 'etcd_disk_backend_commit_duration_seconds';
 const peer = 'etcd_network_peer_round_trip_time_seconds';
 const memory = 'process_resident_memory_bytes';
+const database = 'etcd_mvcc_db_total_size_in_bytes';
 
 /** The metrics that measurements are made from. */
-export const measuredMetrics: ReadonlySet<string> = new Set([calls, logSync, commit, peer, memory]);
+export const measuredMetrics: ReadonlySet<string> = new Set([calls, logSync, commit, peer, memory, database]);
 
-const sampleNames = new Set([calls, ...[logSync, commit, peer].map((name) => `${name}_bucket`), memory]);
+const sampleNames = new Set([calls, ...[logSync, commit, peer].map((name) => `${name}_bucket`), memory, database]);
 
 /** The state of a member's counters at one moment. */
 export interface Reading {
@@ -37,6 +38,7 @@ export interface Reading {
   readonly commit: Histogram;
   readonly peer: Histogram;
   readonly memory: number | undefined;
+  readonly database: number | undefined;
 }
 
 /** Reads the counters from a page of metrics. */
@@ -51,6 +53,7 @@ export function readingOf(metricsText: string, timeMs: number): Reading {
     commit: histogramOf(found.get(`${commit}_bucket`)),
     peer: histogramOf(found.get(`${peer}_bucket`)),
     memory: found.get(memory)?.[0]?.value,
+    database: found.get(database)?.[0]?.value,
   };
 }
 
@@ -73,5 +76,6 @@ export function measurementBetween(before: Reading, after: Reading): Measurement
     ...latency('commit'),
     ...latency('peer'),
     ...(after.memory !== undefined && { memory: after.memory }),
+    ...(after.database !== undefined && { database: after.database }),
   };
 }

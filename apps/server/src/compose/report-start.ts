@@ -49,7 +49,7 @@ export function startFields(config: ServerConfig, memberInitialized: boolean): L
     'host-whitelist': [...(config.hostWhitelist ?? ['*'])],
     'initial-cluster': formatInitialCluster(config.initialCluster),
     'initial-cluster-state': config.initialClusterState,
-    'initial-cluster-token': config.initialClusterToken,
+    'initial-cluster-token': '…',
     'quota-backend-bytes': config.quotaBackendBytes ?? -1,
     'max-request-bytes': config.requestBytesMax,
     'max-concurrent-streams': config.concurrentStreamsMax,
@@ -71,14 +71,14 @@ export function startFields(config: ServerConfig, memberInitialized: boolean): L
   };
 }
 
-/** Passwords are omitted. */
+/** Passwords are omitted, and so is the token: whoever has it can register as a founder. */
 function discoveryFields({ discovery }: ServerConfig): LogFields {
   if (discovery?.by === 'dns') {
     return { 'discovery-srv': discovery.domain, 'discovery-srv-name': discovery.serviceName };
   }
   const service = discovery?.service;
   return {
-    'discovery-token': service?.token ?? '',
+    'discovery-token': service === undefined ? '' : '…',
     'discovery-endpoints': service?.endpoints.join(',') ?? '',
     ...(service && {
       'discovery-dial-timeout': formatGoDuration(service.dialTimeoutMs),

@@ -14,6 +14,7 @@ import type { RootLogger } from '../logging/root-logger.ts';
 import { RotatingFile } from '../logging/rotating-file.ts';
 import { absentMetrics } from '../metrics/absent-metrics.ts';
 import { backupMetrics } from '../metrics/backup-metrics.ts';
+import { certificateMetrics } from '../metrics/certificate-metrics.ts';
 import { clientMetrics } from '../metrics/client-metrics.ts';
 import { HealthCounts, healthMetrics } from '../metrics/health-metrics.ts';
 import { logMetrics } from '../metrics/log-metrics.ts';
@@ -51,6 +52,7 @@ import { reportExposure } from './report-exposure.ts';
 import { reportQuorum } from './report-quorum.ts';
 import { reportRenaming, reportRestoredPeerUrl } from './report-renaming.ts';
 import { SameOrigin } from './same-origin.ts';
+import { supportMethods } from './support-methods.ts';
 
 /**
  * Exit status after the disk failed or an invariant was violated. Service managers should not simply restart the
@@ -243,6 +245,7 @@ async function offerServices(
     activityMethod(activity, { name: config.name, member, backend, identity, auditLog }),
     buildMethod(backend),
     usageMethod(usage, member, backend, identity),
+    ...supportMethods(backend, { config, member, identity, tls, log }),
     ...(backups ? backupMethods(backups, backend) : []),
   ]);
   const health = new HealthCounts();
@@ -253,6 +256,7 @@ async function offerServices(
     peerMetrics(transport),
     clientMetrics(services, config.metrics === 'extensive'),
     healthMetrics(health),
+    certificateMetrics(() => tls.certificates(), config.metricsNames === true),
     sharingMetrics(sharing),
     prefixQuotaMetrics(member.prefixQuotas, config.metricsNames === true),
     ...(config.metricsNames ? [nameMetrics(activity, () => usage.topPrefixes())] : []),

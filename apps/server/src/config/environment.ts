@@ -19,7 +19,7 @@ const otherVariables = new Set(['ETCD_CONFIG_FILE', 'ETCD_UNSUPPORTED_ARCH', 'ET
  */
 function isLiteral(name: FlagName, text: string): boolean {
   if (name === 'data-dir' || name === 'wal-dir') return existsSync(text);
-  return isSecret(name) || name === 'initial-cluster-token';
+  return isSecret(name) && name !== 'discovery-token';
 }
 
 /** The name of a flag's environment variable. */

@@ -2,7 +2,7 @@ import { withoutSecrets } from '../logging/without-secrets.ts';
 
 /** Whether a flag's value must not appear in the log. Flags that we do not have count too. */
 export function isSecret(flagName: string): boolean {
-  return /password|secret|^discovery-user$/i.test(flagName);
+  return /password|secret|(cluster|discovery)-token|^discovery(-user)?$/i.test(flagName);
 }
 
 /** This process's command line without passwords, for the log and for `/debug`, which anyone may read. */

@@ -35,7 +35,7 @@ async function withDiscoveryService(
   }
   const { name, initialAdvertisePeerUrls } = config;
   const { token, endpoints } = service;
-  const place = { 'discovery-token': token, 'discovery-endpoints': endpoints };
+  const place = { 'discovery-endpoints': endpoints };
   logger.info('Bootstrapping cluster using v3 discovery.', place);
   // Loaded on demand, because only this way of founding a cluster needs to call another one.
   const [{ ServiceConnection }, { Registry, RegistryError }, { joinRegistry }] = await Promise.all([

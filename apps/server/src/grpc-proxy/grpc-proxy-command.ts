@@ -6,6 +6,7 @@ import { ClientListeners } from '../compose/client-listeners.ts';
 import { ConfigError } from '../config/config-error.ts';
 import { type EtcdUrl, EtcdUrlError, parseEtcdUrl } from '../config/etcd-url.ts';
 import type { RootLogger } from '../logging/root-logger.ts';
+import { certificateMetrics } from '../metrics/certificate-metrics.ts';
 import { clientMetrics } from '../metrics/client-metrics.ts';
 import { runtimeMetrics } from '../metrics/runtime-metrics.ts';
 import { scrapeMetrics } from '../metrics/scrape-metrics.ts';
@@ -14,6 +15,7 @@ import type { RunningServer } from '../process/serve-until-signal.ts';
 import { discoverEndpoints } from '../sub-command/discover-endpoints.ts';
 import type { SubCommand } from '../sub-command/sub-command.ts';
 import type { ClientTls } from '../tls/client-tls.ts';
+import { ExpiryWarnings } from '../tls/expiry-warnings.ts';
 import { TlsSetupError } from '../tls/tls-error.ts';
 import type { Upstream } from '../upstream/upstream.ts';
 import { ClusterView } from './cluster-view.ts';
@@ -100,7 +102,10 @@ async function startProxy(values: ProxyValues, log: RootLogger): Promise<Running
   );
   const runtime = runtimeMetrics();
   const { watchMeasures } = methods;
+  const certificates = () => [...(toClients?.certificates() ?? []), ...(toMembers?.certificates() ?? [])];
+  const expiryWarnings = new ExpiryWarnings(certificates, log.named('tls/expiry-warnings.ts'));
   const metrics = scrapeMetrics([
+    certificateMetrics(certificates, false),
     ...runtime.groups,
     proxyMetrics(methods),
     clientMetrics({ metrics: () => grpc.metrics(), clientVersions, watchMeasures }, false),
@@ -137,6 +142,7 @@ async function startProxy(values: ProxyValues, log: RootLogger): Promise<Running
       await Promise.all([registration?.stop(), methods.leasing?.stop()]);
       await listeners.shutdown(grpc, graceMs);
       toClients?.close();
+      expiryWarnings.close();
       methods.hub.close();
       runtime.stop();
       itself.close();

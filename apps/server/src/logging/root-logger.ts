@@ -4,6 +4,7 @@ import { GapRecorder } from './gap-recorder.ts';
 import type { LogOutput } from './line-writer.ts';
 import { formatConsole, formatJson, type Level, type LogEntry, levelOrder } from './log-line.ts';
 import { openLogOutput } from './open-log-output.ts';
+import { RecentLines } from './recent-lines.ts';
 import { withoutSecrets } from './without-secrets.ts';
 
 /** The log of the process. Every part of the server gets its own `Logger` from it. */
@@ -19,6 +20,8 @@ export interface RootLogger {
   enabled(level: Level): boolean;
   /** The number of lines that the outputs have not taken, for example because a disk is full. */
   lostLines?(): number;
+  /** The last lines as JSON, oldest first, without secrets and the names of keys. */
+  recentLines?(): string;
   /** Closes the log files. Later lines are lost. */
   close(): void;
 }
@@ -96,10 +99,13 @@ export interface EntrySink {
 /** Creates a log that passes on entries from a minimum level. */
 export function createEntryLog(lowestLevel: Level, sink: EntrySink): RootLogger {
   const lowest = levelOrder[lowestLevel];
+  const recent = new RecentLines();
 
   function write(level: Level, caller: string, message: string, fields: LogFields | undefined): void {
     if (levelOrder[level] < lowest) return;
-    sink.write({ level, timeMicroseconds: sink.now(), caller, message, fields });
+    const entry = { level, timeMicroseconds: sink.now(), caller, message, fields };
+    recent.add(entry);
+    sink.write(entry);
   }
 
   return {
@@ -114,6 +120,7 @@ export function createEntryLog(lowestLevel: Level, sink: EntrySink): RootLogger 
     },
     fatal: (caller, message, fields) => write('fatal', caller, message, fields),
     enabled: (level) => levelOrder[level] >= lowest,
+    recentLines: () => recent.text(),
     close: () => sink.close(),
   };
 }

@@ -1,7 +1,10 @@
 import { expect, it } from 'vitest';
+import { startFields } from '../compose/report-start.ts';
 import { readConfig } from '../config/read-config.ts';
 import { visibleArguments } from '../config/visible-arguments.ts';
+import { visibleSettings } from '../config/visible-settings.ts';
 import { createLog } from './root-logger.ts';
+import { withoutSecrets } from './without-secrets.ts';
 
 const key = '-----BEGIN EC PRIVATE KEY-----\nhunter2+/\nhunter2=\n-----END EC PRIVATE KEY-----\n';
 
@@ -30,9 +33,27 @@ it.each([
   [['--backup-to', 's3://b?endpoint=https%3A%2F%2FKEY%3Ahunter2%40a'], {}, 'KEY%3A…%40a'],
   [['--backup-to=s3://b?secretAccessKey=hunter2&region=r'], {}, 'secretAccessKey=…&region=r'],
   [['--backup-to=s3://b/team@site?endpoint=http://a:1/x@y'], {}, 's3://b/team@site?endpoint=http://a:1/x@y'],
+  [['--initial-cluster-token', 'hunter2'], {}, '--initial-cluster-token,…'],
+  [['--discovery-token=hunter2', '--discovery-endpoints=a:1'], {}, '--discovery-token=…'],
+  [['--discovery=https://discovery.example/hunter2'], {}, '--discovery=…'],
+  [[], { ETCD_INITIAL_CLUSTER_TOKEN: 'hunter2' }, 'ETCD_INITIAL_CLUSTER_TOKEN'],
+  [[], { ETCD_DISCOVERY_ENDPOINTS: 'a:1', ETCD_DISCOVERY_TOKEN: 'hunter2' }, 'ETCD_DISCOVERY_TOKEN'],
   [['start', '--root-password=hunter2'], {}, '--root-password=…'],
 ])('%j and %j show no secret', async (words, environment, shown) => {
   const text = await printed(words, environment);
   expect(text).toContain(shown);
   expect(text).not.toContain('hunter2');
+});
+
+it('the settings, the first log line and the keys of the discovery service show no token', async () => {
+  const secrets = ['initial-cluster-token', 'discovery-token', 'discovery-user', 'discovery-password'];
+  const words = [...secrets.map((name) => `--${name}=hunter2`), '--discovery-endpoints=a:1'];
+  const plan = await readConfig({ words, environment: {}, readFile: () => '', versionText: () => '' });
+  if (!('config' in plan)) throw new Error(JSON.stringify(plan));
+  expect(visibleSettings(plan.config)).toContain('a:1');
+  expect(visibleSettings(plan.config)).not.toContain('hunter2');
+  expect(startFields(plan.config, false)).toMatchObject({ 'initial-cluster-token': '…', 'discovery-token': '…' });
+  expect(withoutSecrets('/_etcd/registry/a/hunter2/members/1 /_etcd/registry/hunter2/_config/size')).toBe(
+    '/_etcd/registry/…/members/1 /_etcd/registry/…/_config/size',
+  );
 });

@@ -13,6 +13,9 @@ const secretParameter = /([?&][\w-]{0,32}(?:secret|password|token)[\w-]{0,32}=)[
 /** The body of a private key that was given in place of a file's name. Its line breaks may be escaped. */
 const privateKey = /(-----BEGIN [A-Z ]*PRIVATE KEY-----)(?:[\w+/= ]|\\[nr]|\r?\n(?!$))*/g;
 
+/** The token in a key of the discovery service. */
+const discoveryToken = /(\/_etcd\/registry\/)[^"\n]{1,256}?(\/members\/|\/_config\/)/g;
+
 /** Hides secrets that can be part of any setting, and so of any message about one. JSON stays valid. */
 export function withoutSecrets(text: string): string {
   return text
@@ -20,5 +23,6 @@ export function withoutSecrets(text: string): string {
     .replace(urlPasswordWithSlash, '$1…@')
     .replace(escapedUrlPassword, '$1…%40')
     .replace(secretParameter, '$1…')
+    .replace(discoveryToken, '$1…$2')
     .replace(privateKey, '$1…');
 }

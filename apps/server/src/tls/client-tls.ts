@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import type { PeerCertificate } from 'node:tls';
 import { checkServerName, type TlsConnectOptions } from '@quorate/certificates';
 import type { Logger } from '@quorate/ports';
-import type { TlsSources } from './tls-material.ts';
+import type { TlsSources, UsedCertificate } from './tls-material.ts';
 import { type CertificatePolicy, policyProblem } from './verify-peer-certificate.ts';
 import { WatchedMaterial } from './watched-material.ts';
 
@@ -50,6 +50,11 @@ export class ClientTls {
     if (problem !== undefined || policy === undefined) return problem;
     const refused = policyProblem(new X509Certificate(certificate.raw), policy);
     return refused === undefined ? undefined : new Error(refused);
+  }
+
+  /** The certificates of the files in effect. */
+  certificates(): readonly UsedCertificate[] {
+    return this.#material.current.certificates;
   }
 
   /** Checks the files for changes at once. */

@@ -15,7 +15,8 @@ import {
   verifyChain,
 } from '@quorate/certificates';
 import type { Logger } from '@quorate/ports';
-import type { TlsSources } from './tls-material.ts';
+import type { ClientCertificates } from './client-certificates.ts';
+import type { TlsSources, UsedCertificate } from './tls-material.ts';
 import { type CertificatePolicy, type Resolver, verifyPeerCertificate } from './verify-peer-certificate.ts';
 import { WatchedMaterial } from './watched-material.ts';
 
@@ -36,6 +37,8 @@ export interface ServerTlsSettings {
    */
   readonly clientCertAuth: boolean;
   readonly alpnProtocols: readonly string[];
+  /** Remembers the certificates of the clients that are accepted. */
+  readonly clients?: ClientCertificates | undefined;
 }
 
 const systemResolver: Resolver = {
@@ -109,14 +112,23 @@ export class ServerTls {
   async #problemOf(socket: TLSSocket): Promise<Error | undefined> {
     const { authorities, revoked } = this.#material.current;
     const presented = presentedCertificates(socket);
+    let chain: ReturnType<typeof verifyChain>;
     try {
-      verifyChain(presented, authorities(), 'client');
+      chain = verifyChain(presented, authorities(), 'client');
     } catch (error) {
       return error instanceof Error ? error : new Error(String(error));
     }
-    const { policy } = this.#settings;
+    const { policy, clients } = this.#settings;
     const refusal = await verifyPeerCertificate(presented, socket.remoteAddress ?? '', policy, revoked, this.#resolver);
-    return refusal === undefined ? undefined : new Error(refusal);
+    if (refusal !== undefined) return new Error(refusal);
+    // The last one is in the file of authorities.
+    for (const { certificate } of chain.slice(0, -1)) clients?.add(certificate, socket);
+    return undefined;
+  }
+
+  /** The certificates of the files in effect, and those of clients. */
+  certificates(): readonly UsedCertificate[] {
+    return [...this.#material.current.certificates, ...(this.#settings.clients?.list() ?? [])];
   }
 
   #requestsCertificates(): boolean {

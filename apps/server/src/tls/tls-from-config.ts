@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import type { Logger } from '@quorate/ports';
 import type { EtcdUrl } from '../config/etcd-url.ts';
 import type { ServerConfig, TransportSecurity } from '../config/server-config.ts';
+import { ClientCertificates } from './client-certificates.ts';
 import { ClientTls } from './client-tls.ts';
 import { type KeyPairFiles, selfSignedFiles } from './self-signed.ts';
 import { ServerTls } from './server-tls.ts';
@@ -31,7 +32,7 @@ export function clientListenerTls(config: TlsConfig, log: Logger): ServerTls | u
   if (files === undefined) return undefined;
   // Clients may come from anywhere. Only between members do the names in a certificate belong to an address.
   const tls = { ...config.clientTls, skipClientSanVerification: true };
-  return listenerTls(config, tls, files, ['h2', 'http/1.1'], log);
+  return listenerTls(config, tls, files, ['h2', 'http/1.1'], log, new ClientCertificates());
 }
 
 /** Like `clientListenerTls`, for the peer listeners (`--peer-auto-tls`). */
@@ -103,6 +104,7 @@ function listenerTls(
   files: KeyPairFiles,
   alpnProtocols: readonly string[],
   log: Logger,
+  clients?: ClientCertificates,
 ): ServerTls {
   if (tls.allowedCommonNames.length > 0 && tls.allowedHostnames.length > 0) {
     throw new TlsSetupError(
@@ -127,6 +129,7 @@ function listenerTls(
       },
       clientCertAuth: tls.clientCertAuth,
       alpnProtocols,
+      clients,
     },
     log,
   );

@@ -2,6 +2,7 @@ import { createHash, createPrivateKey, X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { createSecureContext, type SecureContextOptions } from 'node:tls';
 import { type Authorities, authoritiesIn } from '@quorate/certificates';
+import { type Expiry, expiriesIn } from '@quorate/certificates/internal';
 import type { TlsVersion } from '../config/server-config.ts';
 import { opensslCiphers } from './cipher-suites.ts';
 import { parseRevocationList, type RevokedSerials } from './revocation-list.ts';
@@ -17,6 +18,14 @@ export interface TlsSources extends KeyPairFiles {
   readonly maxVersion: TlsVersion;
 }
 
+/** A certificate that a process depends on. */
+export interface UsedCertificate extends Expiry {
+  /** `server` and `peer` are its own, with their chains. `client` is one that a client has presented. */
+  readonly use: 'server' | 'peer' | 'ca' | 'peer-ca' | 'client';
+  /** The file that it was read from, or the address of the client. */
+  readonly source: string;
+}
+
 /** The contents of the files at one time. */
 export interface TlsMaterial {
   readonly context: SecureContextOptions;
@@ -25,6 +34,8 @@ export interface TlsMaterial {
   readonly revoked: RevokedSerials;
   /** When the certificate expires; undefined without one. */
   readonly validTo: Date | undefined;
+  /** Those that the operator must renew, as `server` and `ca`. */
+  readonly certificates: readonly UsedCertificate[];
   /** Changes whenever one of the files changes. */
   readonly fingerprint: string;
 }
@@ -67,8 +78,16 @@ export function loadTlsMaterial(sources: TlsSources): TlsMaterial {
     authorities: () => given ?? authoritiesIn(undefined),
     revoked,
     validTo: cert && new Date(new X509Certificate(cert).validTo),
+    certificates: [
+      ...usedIn(sources.renew === undefined ? cert : undefined, 'server', sources.certFile),
+      ...usedIn(ca, 'ca', sources.trustedCaFile),
+    ],
     fingerprint: fingerprint.digest('hex'),
   };
+}
+
+function usedIn(pem: Buffer | undefined, use: UsedCertificate['use'], source: string): UsedCertificate[] {
+  return pem === undefined ? [] : expiriesIn(pem).map((expiry) => ({ ...expiry, use, source }));
 }
 
 function authoritiesOf(ca: Buffer, path: string): Authorities {

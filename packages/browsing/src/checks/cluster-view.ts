@@ -1,3 +1,5 @@
+import { readMetrics } from './metrics-text.ts';
+
 /** A member from the cluster's member list, with its last status. */
 export interface MemberView {
   /** In hexadecimal, as etcd's tools print it. */
@@ -12,6 +14,43 @@ export interface MemberView {
   readonly error: string | undefined;
   /** Its page of metrics, which `readMetrics` parses; `undefined` if it could not be read. */
   readonly metrics?: string | undefined;
+  /** Whether it responds, but does not show its status to this user. */
+  readonly isRefusing?: boolean;
+  readonly certificates?: readonly Certificate[] | undefined;
+  readonly prefixQuotas?: readonly PrefixQuota[] | undefined;
+}
+
+/** A limit set with `--quota-prefix`. */
+export interface PrefixQuota {
+  /** As it is shown. */
+  readonly prefix: string;
+  readonly usedBytes: number;
+  readonly limitBytes: number;
+}
+
+/** What fills the fullest database, in sentences, and the steps that help. */
+export interface SpaceReport {
+  readonly cause: string;
+  readonly advice: string;
+  readonly steps: readonly ('compact' | 'defragment' | 'delete')[];
+}
+
+/** A certificate that a member depends on. */
+export interface Certificate {
+  /** `server`, `peer`, `ca`, `peer-ca` or `client`. */
+  readonly use: string;
+  /** Empty if this user may not know it. */
+  readonly subject: string;
+  readonly fingerprint: string;
+  /** In milliseconds since 1970. */
+  readonly notAfterMs: number;
+  /** The file or the address where it was found. */
+  readonly source: string;
+}
+
+/** A report, with the time and the sizes of the database when its keys were counted. */
+export interface CountedSpace extends SpaceReport, Pick<MemberStatus, 'sizeBytes' | 'usedBytes'> {
+  readonly timeMs: number;
 }
 
 export interface MemberStatus {
@@ -26,7 +65,7 @@ export interface MemberStatus {
   readonly revision: number;
   readonly sizeBytes: number;
   readonly usedBytes: number;
-  /** `undefined` before etcd 3.6. */
+  /** `undefined` if it is not known. */
   readonly quotaBytes: number | undefined;
   /** Round-trip time to the member in milliseconds, including any member that forwards the call. */
   readonly answeredMs: number;
@@ -47,6 +86,10 @@ export interface ClusterView {
   readonly servingId: string;
   readonly members: readonly MemberView[];
   readonly alarms: readonly Alarm[];
+  /** Only while space is short, and not for etcd. */
+  readonly space?: CountedSpace | undefined;
+  /** Whether the cluster has just committed an entry, which proves that it has a quorum. */
+  readonly hasCommitted?: boolean;
   /** What could not be read. The checks that need it have not run. */
   readonly gaps?: readonly Gap[];
   /** The flags that suggested commands need to reach the cluster, such as `['--user', 'root']`. */
@@ -87,4 +130,14 @@ export function quorumOf(voterCount: number): number {
 
 export function nameOf({ name, peerUrls }: MemberView): string {
   return name === '' ? `the member for ${peerUrls.join(', ')}` : name;
+}
+
+/** Lists names for a sentence: `m1, m2 and m3`. */
+export function namesOf(members: readonly MemberView[]): string {
+  return new Intl.ListFormat('en-GB').format(members.map(nameOf));
+}
+
+/** The value of a metric without labels; `undefined` if it is not known. */
+export function metricOf({ metrics = '' }: MemberView, name: string): number | undefined {
+  return readMetrics(metrics, new Set([name])).get(name)?.[0]?.value;
 }

@@ -7,6 +7,6 @@ export interface Finding {
   readonly text: string;
   /** A shell command that helps. */
   readonly command?: string;
-  /** The alarm that was raised, if that is the problem. */
+  /** The alarm that was raised, if that is the problem; one of them, if several members have raised it. */
   readonly alarm?: Alarm;
 }

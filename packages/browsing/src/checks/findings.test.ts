@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Alarm, MemberStatus, MemberView } from './cluster-view.ts';
+import type { Alarm, Certificate, ClusterView, MemberStatus, MemberView } from './cluster-view.ts';
 import { findingsOf } from './findings.ts';
 
 const MiB = 1024 * 1024;
@@ -66,7 +66,11 @@ it('different builds of one version are worth a note', () => {
 
 it('alarms come first, with the commands that resolve them', () => {
   const alarms = [{ memberId: '2', kind: 'NOSPACE' }];
-  const members = [member(1, { version: '3.6.0' }), member(2), member(3)];
+  const members = [
+    member(1, { version: '3.6.0' }),
+    member(2, { sizeBytes: 2048 * MiB, usedBytes: 2048 * MiB }),
+    member(3),
+  ];
   const view = { timeMs: 0, clusterId: 'c', servingId: '1', members, alarms };
   const [first, second] = findingsOf(view, () => undefined);
   expect(first?.text).toContain('The database of m2 has reached its quota');
@@ -86,10 +90,13 @@ it('low space, lag and slow disks are reported', () => {
   const full = member(2, { ...ahead, sizeBytes: 1900 * MiB, usedBytes: 1900 * MiB });
   const late = member(3, { index: 20_000, appliedIndex: 100 });
   expect(textsOf([wasteful, full, late]).map((text) => text.slice(0, 40))).toEqual([
-    'warning: m2 uses 93 % of its quota of 2.',
+    'warning: The database of m2 has reached ',
     'warning: m3 is 19,900 entries behind the',
-    'note: 450 MiB of the 500 MiB database of',
   ]);
+  expect(textsOf([wasteful, member(2, ahead), member(3, ahead)])).toEqual([
+    expect.stringMatching(/^note: 450 MiB of the 500 MiB/),
+  ]);
+  expect(textsOf([member(1), member(2), member(3)], [], 700)[0]).toMatch(/^warning: Slow disks/);
   expect(textsOf([member(1), member(2), member(3)], [], 80)[0]).toContain(
     'takes up to 80 ms at m1, 80 ms at m2, 80 ms at m3.',
   );
@@ -127,4 +134,66 @@ it('names of members cannot add commands to the suggested ones', () => {
   const view = { timeMs: 0, clusterId: 'c', servingId: '1', members: [odd, added], alarms: [] };
   const command = findingsOf(view, () => undefined).find(({ text }) => text.includes('never started'))?.command ?? '';
   expect(command).not.toContain('reboot; ');
+});
+
+function shown(members: readonly MemberView[], more: Partial<ClusterView> = {}): string[] {
+  const view = { timeMs: 0, clusterId: 'c', servingId: '1', members, alarms: [], ...more };
+  return findingsOf(view, () => undefined).map(({ level, text, command = '' }) => `${level}: ${text} $ ${command}`);
+}
+
+const three = (status: Partial<MemberStatus> = {}, more: Partial<MemberView> = {}) =>
+  [1, 2, 3].map((id) => ({ ...member(id, status), ...more }));
+const like = (...patterns: RegExp[]) => patterns.map((pattern) => expect.stringMatching(pattern));
+
+it('a lack of space is one finding, which advises a compaction only if there is history', () => {
+  const full = { sizeBytes: 1900 * MiB, usedBytes: 1900 * MiB };
+  const alarms = ['1', '2', '3'].map((memberId) => ({ memberId, kind: 'NOSPACE' }));
+  expect(shown(three(full))).toEqual(
+    like(/^warning: The database of m1, m2 and m3 has reached 93 %.*compaction --physical 50/),
+  );
+  expect(shown(three(full), { alarms })).toEqual(like(/^critical: .*compaction.*defrag.*disarm$/));
+  const recently = { metrics: 'etcd_debugging_mvcc_db_compaction_last 1000\n' };
+  expect(shown(three(full, recently), { timeMs: 1_060_000 })).toEqual(like(/compacted 1 min ago. Delete keys/));
+  const compacted = { metrics: 'etcd_debugging_mvcc_compact_revision 50\n' };
+  expect(shown(three(full, compacted))).toEqual(like(/of 0 revisions. Delete keys.*\$ \S+ \S+ \S+ usage$/));
+  expect(shown(three({ ...full, usedBytes: MiB }, compacted))).toEqual(
+    like(/frees 1.9 GiB. \$ \S+ \S+ \S+ defrag --cluster$/),
+  );
+  expect(shown(three(), { alarms, commandFlags: ['--user', 'a b'] })).toEqual(
+    like(/\$ \S+ \S+ \S+ --user 'a b' alarm disarm$/),
+  );
+});
+
+it('what could not be read is neither well nor a failed member', () => {
+  const gaps = ['1', '2', '3'].map((memberId) => ({ what: 'the status', reason: 'permission denied', memberId }));
+  expect(shown(three({}, { status: undefined, isRefusing: true }), { gaps })).toEqual(
+    like(/^unchecked: Could not read the status of m1, m2 and m3: permission denied. Log in/),
+  );
+  const noAlarms = { gaps: [{ what: 'the alarms', reason: 'timed out' }] };
+  expect(shown(three(), noAlarms)).toEqual(like(/^unchecked: Could not read the alarms/));
+  expect(shown([member(1), silent(2), silent(3)], noAlarms)).toEqual(like(/^critical/));
+  expect(shown([member(1), silent(2), silent(3)], { hasCommitted: true })).toEqual(
+    like(/^warning: m2 and m3 cannot be reached from here/),
+  );
+});
+
+it('a certificate is one finding, however many members and files have it', () => {
+  const certificate = (use: string, subject: string, days: number): Certificate => ({
+    use,
+    subject,
+    fingerprint: subject,
+    source: `${use}.crt`,
+    notAfterMs: days * 86_400_000,
+  });
+  const having = (...certificates: Certificate[]) => shown(three({}, { certificates }));
+  expect(having(certificate('server', 'a', 29))).toEqual([]);
+  expect(having(...['server', 'peer', 'client'].map((use) => certificate(use, 'a', 5)))).toEqual(
+    like(
+      /^warning: The server and peer certificate "a" of m1, m2 and m3 \(server.crt, peer.crt\) expires on 1970-01-06, in 5 d/,
+    ),
+  );
+  expect(having(certificate('ca', 'old', -1))).toEqual(like(/^critical: .*expired on 1969-12-31, 1 d ago/));
+  expect(having(certificate('ca', 'old', -1), certificate('ca', 'new', 900))).toEqual(like(/^warning: .*or remove it/));
+  const clients = having(...[...'abcdefgh'].map((name) => certificate('client', name, 5)));
+  expect(clients.slice(5)).toEqual(like(/3 more client certificates expire within 28 d/));
 });

@@ -1,7 +1,10 @@
 import { alarmFindings } from './alarm-findings.ts';
+import { backupFindings } from './backup-findings.ts';
+import { certificateFindings } from './certificate-findings.ts';
 import { type ClusterView, nameOf } from './cluster-view.ts';
 import type { Finding } from './finding.ts';
 import { formatMs, plural } from './format.ts';
+import { gapFindings } from './gap-findings.ts';
 import { quorumFindings } from './quorum-findings.ts';
 import { spaceFindings } from './space-findings.ts';
 
@@ -13,16 +16,26 @@ const lagMax = 5_000;
 /** Every write waits until the log is on disk. etcd recommends less than 10 ms. */
 const logSyncMsMax = 25;
 
+/** From here on, a slow disk causes timeouts and elections. The alert has the same limit. */
+const logSyncMsHarmful = 500;
+
 /**
  * Finds problems of a cluster, the most severe first.
  *
  * @param logSyncMs how long a member's disk has recently taken to sync the log, in milliseconds; `undefined` if unknown
  */
 export function findingsOf(view: ClusterView, logSyncMs: (memberId: string) => number | undefined): Finding[] {
+  const quorum = quorumFindings(view);
+  // Without a quorum, the alarms cannot be listed, but the members' statuses have them.
+  const isDown = quorum.some(({ level }) => level === 'critical');
+  const gaps = (view.gaps ?? []).filter(({ what }) => !(isDown && what === 'the alarms'));
   const findings = [
-    ...quorumFindings(view),
+    ...quorum,
     ...alarmFindings(view),
     ...spaceFindings(view),
+    ...certificateFindings(view),
+    ...backupFindings(view),
+    ...gapFindings({ ...view, gaps }),
     ...versionFindings(view),
     ...lagFindings(view),
     ...diskFindings(view, logSyncMs),
@@ -54,8 +67,10 @@ function lagFindings({ members }: ClusterView): Finding[] {
   const newest = Math.max(0, ...members.map(({ status }) => status?.index ?? 0));
   return members.flatMap((member) => {
     const lag = newest - (member.status?.appliedIndex ?? newest);
-    if (lag <= lagMax) return [];
-    return [{ level: 'warning', text: `${nameOf(member)} is ${plural(lag, 'entry', 'entries')} behind the others.` }];
+    // A member without a leader is reported as such.
+    if (lag <= lagMax || member.status?.leaderId === '0') return [];
+    const text = `${nameOf(member)} is ${plural(lag, 'entry', 'entries')} behind the others. If it does not catch up, check its disk and its network.`;
+    return [{ level: 'warning', text }];
   });
 }
 
@@ -65,7 +80,7 @@ function diskFindings({ members }: ClusterView, logSyncMs: (memberId: string) =>
   const times = slow.map((member) => `${formatMs(logSyncMs(member.id) ?? 0)} at ${nameOf(member)}`).join(', ');
   return [
     {
-      level: 'note',
+      level: slow.some(({ id }) => (logSyncMs(id) ?? 0) > logSyncMsHarmful) ? 'warning' : 'note',
       text: `Slow disks delay writes: syncing the log takes up to ${times}. Below 10 ms is good. Put the members' data on dedicated disks.`,
     },
   ];

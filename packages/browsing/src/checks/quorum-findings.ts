@@ -1,4 +1,4 @@
-import { type ClusterView, leaderOf, type MemberView, nameOf, quorumOf, votersOf } from './cluster-view.ts';
+import { type ClusterView, leaderOf, type MemberView, namesOf, quorumOf, votersOf } from './cluster-view.ts';
 import { quoratectl, startCommand } from './commands.ts';
 import type { Finding } from './finding.ts';
 
@@ -6,28 +6,39 @@ import type { Finding } from './finding.ts';
 export function quorumFindings(view: ClusterView): Finding[] {
   const { members } = view;
   const voters = votersOf(members);
-  const silent = voters.filter((member) => member.status === undefined);
+  const silent = voters.filter((member) => member.status === undefined && !member.isRefusing);
   const quorum = quorumOf(voters.length);
   const spare = voters.length - silent.length - quorum;
-  const names = silent.map(nameOf).join(' and ');
+  const names = namesOf(silent);
   const findings: Finding[] = [];
-  if (spare < 0) {
+  if (spare < 0 && view.hasCommitted) {
+    findings.push({
+      level: 'warning',
+      text: `${names} cannot be reached from here, although the cluster has a quorum. Check the client URLs that the members advertise, and the way to them.`,
+    });
+  } else if (spare < 0) {
     findings.push({
       level: 'critical',
       text: `${names} ${silent.length === 1 ? 'is' : 'are'} not responding, and ${quorum} of ${voters.length} members are needed for writes. Start the missing members.`,
     });
-  } else if (silent.length > 0) {
+  } else if (silent.length > 0 && silent.some(({ name }) => name !== '')) {
+    // A member that was never started has a finding of its own.
     const outlook = spare === 0 ? 'If one more fails, writes will stop.' : `${spare} more may fail.`;
     const text = `${names} ${silent.length === 1 ? 'is' : 'are'} not responding. ${outlook}`;
-    const wasStarted = silent.some(({ name }) => name !== '');
     const advice = ' Start it again. If its data is lost, replace it.';
-    findings.push({ level: 'warning', text: wasStarted ? text + advice : text });
+    findings.push({ level: 'warning', text: text + advice });
   }
-  if (leaderOf(members) === undefined && spare >= 0) {
+  const leaderless = members.filter(({ status }) => status?.leaderId === '0');
+  if (leaderOf(members) === undefined && leaderless.length > 0 && spare >= 0) {
     findings.push({
       level: 'critical',
       text: 'There is no leader, so nothing can be written. An election usually takes a few seconds. If this persists, check that the members can reach each other at their peer URLs.',
       command: quoratectl(view, 'endpoint status --cluster -w table'),
+    });
+  } else if (leaderOf(members) !== undefined && leaderless.length > 0) {
+    findings.push({
+      level: 'warning',
+      text: `${namesOf(leaderless)} ${leaderless.length === 1 ? 'responds, but knows' : 'respond, but know'} of no leader, so requests there fail. Check that the members can reach each other at their peer URLs.`,
     });
   }
   if (voters.length === 1) {
@@ -50,15 +61,15 @@ function memberFindings(member: MemberView, view: ClusterView): Finding[] {
     return [
       {
         level: 'warning',
-        text: `The ${isLearner ? 'learner' : 'member'} for ${member.peerUrls.join(', ')} was added, but never started. Start it on its machine with an empty data directory, or remove it.`,
+        text: `The ${isLearner ? 'learner' : 'member'} for ${member.peerUrls.join(', ')} was added, but never started.${isLearner ? '' : ' It counts as a failed member.'} Start it on its machine with an empty data directory, or remove it.`,
         command: startCommand(member.peerUrls, view.members),
       },
     ];
   }
-  if (status !== undefined || !isLearner) return [];
+  if (status !== undefined || member.isRefusing || !isLearner) return [];
   if (member.clientUrls.length === 0) {
     const text = `${member.name} was replaced, and waits to be started with its usual flags and an empty data directory.`;
     return [{ level: 'warning', text }];
   }
-  return [{ level: 'warning', text: `The learner ${member.name} is not responding.` }];
+  return [{ level: 'warning', text: `The learner ${member.name} is not responding. Start it again, or remove it.` }];
 }

@@ -1,13 +1,15 @@
-import type { Alarm, ClusterView, Gap, MemberStatus, MemberView } from './cluster-view.ts';
+import { type ClusterSource, isUnknownMethod } from './cluster-source.ts';
+import {
+  type Alarm,
+  type Certificate,
+  type ClusterView,
+  type Gap,
+  type MemberStatus,
+  type MemberView,
+  metricOf,
+} from './cluster-view.ts';
 import { hexId } from './format.ts';
-
-/** A way to the members, which are named by their ids in hexadecimal. Errors have gRPC's status as `code`. */
-export interface ClusterSource {
-  /** Calls a method of the JSON gateway by its path below `/v3/`. Without an id, any member answers. */
-  call<Answer>(path: string, request: object, memberId?: string): Promise<Answer>;
-  /** Fetches a page such as `metrics`. */
-  fetchText(path: string, memberId: string): Promise<string>;
-}
+import { readPrefixQuotas, readSpace } from './read-space.ts';
 
 interface HeaderJson {
   readonly cluster_id?: string;
@@ -36,23 +38,30 @@ interface StatusJson {
   readonly errors?: readonly string[];
 }
 
-/** Reads what the checks need from every member. Rejects only if no member lists the others. */
-export async function readCluster(source: ClusterSource): Promise<ClusterView> {
+/**
+ * Reads what the checks need from every member. Rejects only if no member lists the others.
+ *
+ * @param earlier the last result, so that keys are not counted again and again
+ */
+export async function readCluster(source: ClusterSource, earlier?: ClusterView): Promise<ClusterView> {
   const gaps: Gap[] = [];
   const list = await source.call<{ header: HeaderJson; members?: readonly MemberJson[] }>('cluster/member/list', {});
   const [alarms, members] = await Promise.all([
     alarmsOf(source).catch(noteGap(gaps, 'the alarms')),
     Promise.all((list.members ?? []).map((member) => viewOf(source, member, gaps))),
   ]);
-  return {
+  const view = {
     timeMs: Date.now(),
     clusterId: hexId(list.header.cluster_id ?? '0'),
     servingId: hexId(list.header.member_id ?? '0'),
     // Members that were never started have no name, and come last.
     members: members.sort((a, b) => Number(a.name === '') - Number(b.name === '') || a.name.localeCompare(b.name)),
-    alarms: alarms ?? [],
+    alarms: alarms ?? alarmsInStatus(members),
+    // Alarms are listed through the log.
+    hasCommitted: alarms !== undefined,
     gaps,
   };
+  return { ...view, space: await readSpace(source, view, earlier?.space) };
 }
 
 /** A handler for `catch` that records what is missing. */
@@ -66,14 +75,57 @@ async function alarmsOf(source: ClusterSource): Promise<Alarm[]> {
   return alarms.map(({ memberID = '0', alarm = 'NONE' }) => ({ memberId: hexId(memberID), kind: alarm }));
 }
 
+/** Members know the alarms without a quorum too. */
+function alarmsInStatus(members: readonly MemberView[]): Alarm[] {
+  const errors = new Set(members.flatMap(({ status }) => status?.errors?.map((error) => error.trim()) ?? []));
+  return [...errors].flatMap((error) => {
+    const [, id, kind] = /^memberID:(\d+)\s+alarm:(\w+)/.exec(error) ?? [];
+    return id === undefined || kind === undefined ? [] : [{ memberId: hexId(id), kind }];
+  });
+}
+
 async function viewOf(source: ClusterSource, member: MemberJson, gaps: Gap[]): Promise<MemberView> {
   const id = hexId(member.ID ?? '0');
   const { name = '', clientURLs: clientUrls = [], peerURLs: peerUrls = [], isLearner = false } = member;
   const listed = { id, name, clientUrls, peerUrls, isLearner };
   const status = await statusOf(source, id).catch((error: Error) => error);
-  if (status instanceof Error) return { ...listed, status: undefined, error: status.message };
-  const metrics = await source.fetchText('metrics', id).catch(noteGap(gaps, 'the metrics', id));
-  return { ...listed, status, error: undefined, metrics };
+  if (status instanceof Error) {
+    const isRefusing = /permission denied|user name is empty/.test(status.message);
+    if (isRefusing) noteGap(gaps, 'the status', id)(status);
+    return { ...listed, status: undefined, error: status.message, isRefusing };
+  }
+  const responding = { ...listed, status, error: undefined };
+  const [metrics, certificates, prefixQuotas] = await Promise.all([
+    source.fetchText('metrics', id).catch(noteGap(gaps, 'the metrics', id)),
+    certificatesOf(source, responding).catch(noteGap(gaps, 'the certificates', id)),
+    readPrefixQuotas(source, responding).catch(noteGap(gaps, 'the quotas of prefixes', id)),
+  ]);
+  // Before 3.6, the status lacks the quota.
+  const quotaBytes = status.quotaBytes || metricOf({ ...responding, metrics }, 'etcd_server_quota_backend_bytes');
+  return { ...responding, status: { ...status, quotaBytes }, metrics, certificates, prefixQuotas };
+}
+
+async function certificatesOf(source: ClusterSource, member: MemberView): Promise<readonly Certificate[]> {
+  if (member.status?.build !== undefined) {
+    type Json = Partial<Record<'use' | 'subject' | 'fingerprint' | 'not_after_ms' | 'source', string>>;
+    try {
+      const answer = await source.call<{ certificates?: readonly Json[] }>('support/certificates', {}, member.id);
+      return (answer.certificates ?? []).map(
+        ({ use = '', subject = '', fingerprint = '', source = '', not_after_ms }) => ({
+          use,
+          subject,
+          fingerprint,
+          source,
+          notAfterMs: Number(not_after_ms ?? 0),
+        }),
+      );
+    } catch (error) {
+      if (!isUnknownMethod(error as Error)) throw error;
+    }
+  }
+  if (![...member.clientUrls, ...member.peerUrls].some((url) => /^(https|unixs):/.test(url))) return [];
+  if (source.presentedCertificates === undefined) throw new Error('only "quoratectl doctor" can read those of etcd');
+  return source.presentedCertificates(member);
 }
 
 async function statusOf(source: ClusterSource, id: string): Promise<MemberStatus> {

@@ -1,53 +1,116 @@
-import { type ClusterView, type MemberView, nameOf } from './cluster-view.ts';
-import { quoratectl } from './commands.ts';
+import { type ClusterView, type MemberView, metricOf, namesOf, type SpaceReport } from './cluster-view.ts';
+import { quoratectl, quoted } from './commands.ts';
 import type { Finding } from './finding.ts';
-import { formatBytes } from './format.ts';
+import { formatBytes, formatDuration, plural } from './format.ts';
 
-/** Above this share of the quota, writes will soon be rejected. */
+/** Above this share of a quota, writes will soon be rejected. */
 const quotaShareMax = 0.8;
 
 /** Defragmenting is worthwhile if at least half of the database, and at least this many bytes, are free. */
 const freeBytesWorthwhile = 100 * 1024 * 1024;
 
-/** Whether the databases are full, or nearly so. */
+/** When space is short, it is worthwhile if this share is free. */
+const freeShareWorthwhile = 0.1;
+
+/** For this long after a compaction, in seconds, another is not advised. Kubernetes compacts twice as often. */
+const recentSecondsMax = 600;
+
+/** Whether space is short. The members have the same keys, so there is one finding for all of them. */
 export function spaceFindings(view: ClusterView): Finding[] {
-  const alarms = view.alarms.filter(({ kind }) => kind === 'NOSPACE');
-  const full = alarms.map((alarm): Finding => {
-    const member = view.members.find(({ id }) => id === alarm.memberId);
-    const name = member === undefined ? alarm.memberId : nameOf(member);
-    const revision = member?.status?.revision ?? 0;
-    return {
-      level: 'critical',
-      text: `The database of ${name} has reached its quota, so all writes are rejected. Compact the history, defragment, then disarm the alarm.`,
-      command: [`compaction --physical ${revision}`, 'defrag --cluster', 'alarm disarm']
-        .map((each) => quoratectl(view, each))
-        .join('; '),
-      alarm,
-    };
-  });
-  return [...full, ...view.members.flatMap((member) => memberFindings(member, view))];
+  const fullest = shortOfSpace(view);
+  return [...(fullest === undefined ? wasteFindings(view) : [shortFinding(view, fullest)]), ...prefixFindings(view)];
 }
 
-function memberFindings(member: MemberView, view: ClusterView): Finding[] {
-  const { status, clientUrls } = member;
-  if (status === undefined) return [];
-  const findings: Finding[] = [];
-  const endpoint = clientUrls[0];
-  const { sizeBytes, usedBytes, quotaBytes } = status;
-  const free = sizeBytes - usedBytes;
-  if (free > freeBytesWorthwhile && free > sizeBytes / 2) {
-    findings.push({
+/** The member with the least room, if a database is nearly full or the alarm is raised. */
+export function shortOfSpace({ members, alarms }: ClusterView): MemberView | undefined {
+  const [fullest] = members.toSorted((a, b) => shareOf(b) - shareOf(a));
+  const isShort = alarms.some(({ kind }) => kind === 'NOSPACE') || (fullest && shareOf(fullest) > quotaShareMax);
+  return isShort ? fullest : undefined;
+}
+
+/** The quota limits the file, with its free pages. */
+function shareOf({ status }: MemberView): number {
+  return status?.quotaBytes !== undefined && status.quotaBytes > 0 ? status.sizeBytes / status.quotaBytes : 0;
+}
+
+function shortFinding(view: ClusterView, fullest: MemberView): Finding {
+  const alarm = view.alarms.find(({ kind }) => kind === 'NOSPACE');
+  const share = shareOf(fullest);
+  if (alarm !== undefined && share > 0 && share <= quotaShareMax) {
+    const text = `All writes are rejected, because a database had reached its quota. The fullest has only ${percent(share)} of it now, so disarm the alarm.`;
+    return { level: 'critical', text, command: quoratectl(view, 'alarm disarm'), alarm };
+  }
+  const { cause, advice, steps } = view.space ?? guessedReport(fullest, view.timeMs);
+  const commands = [
+    ...(steps.includes('compact') ? [`compaction --physical ${fullest.status?.revision ?? 0}`] : []),
+    ...(steps.includes('defragment') ? ['defrag --cluster', ...(alarm ? ['alarm disarm'] : [])] : ['usage']),
+  ];
+  const command = commands.map((each) => quoratectl(view, each)).join('; ');
+  const isAffected = (member: MemberView) =>
+    shareOf(member) > quotaShareMax ||
+    view.alarms.some(({ kind, memberId }) => kind === 'NOSPACE' && memberId === member.id);
+  const names = namesOf(view.members.filter(isAffected)) || 'a member';
+  const quota = share > 0 ? `quota of ${formatBytes(fullest.status?.quotaBytes ?? 0)}` : 'quota';
+  const state = alarm
+    ? `The database of ${names} has reached its ${quota}, so all writes are rejected.`
+    : `The database of ${names} has reached ${percent(share)} of its ${quota}. At 100 %, writes are rejected.`;
+  const text = [state, cause, advice, alarm ? 'Then disarm the alarm.' : ''].filter((each) => each !== '').join(' ');
+  return alarm ? { level: 'critical', text, command, alarm } : { level: 'warning', text, command };
+}
+
+/** Advice for a member that does not say what fills it. */
+function guessedReport(member: MemberView, nowMs: number): SpaceReport {
+  const { sizeBytes = 0, usedBytes = 0, revision = 0 } = member.status ?? {};
+  const freeBytes = sizeBytes - usedBytes;
+  const revisions = revision - Math.max(0, metricOf(member, 'etcd_debugging_mvcc_compact_revision') ?? 0);
+  const agoSeconds = nowMs / 1000 - (metricOf(member, 'etcd_debugging_mvcc_db_compaction_last') || Number.NaN);
+  const isCompacted = revisions <= 0 || agoSeconds < recentSecondsMax;
+  const history = `It has the history of ${plural(Math.max(0, revisions), 'revision')}`;
+  const cause =
+    agoSeconds < recentSecondsMax ? `${history}, and was compacted ${formatDuration(agoSeconds)} ago.` : `${history}.`;
+  const otherwise = 'keys and then compact, or raise --quota-backend-bytes on every member.';
+  if (!isCompacted && freeBytes < sizeBytes / 2) {
+    const advice = `Compact and defragment. If that frees too little, delete ${otherwise}`;
+    return { cause, advice, steps: ['compact', 'defragment'] };
+  }
+  if (freeBytes > sizeBytes * freeShareWorthwhile) {
+    return { cause: '', advice: `A defragmentation frees ${formatBytes(freeBytes)}.`, steps: ['defragment'] };
+  }
+  return { cause, advice: `Delete ${otherwise}`, steps: ['delete'] };
+}
+
+function wasteFindings(view: ClusterView): Finding[] {
+  const freeOf = ({ status }: MemberView) => (status === undefined ? 0 : status.sizeBytes - status.usedBytes);
+  const wasteful = view.members.filter(
+    (member) => freeOf(member) > Math.max(freeBytesWorthwhile, (member.status?.sizeBytes ?? 0) / 2),
+  );
+  const [first, second] = wasteful;
+  if (first?.status === undefined) return [];
+  return [
+    {
       level: 'note',
-      text: `${formatBytes(free)} of the ${formatBytes(sizeBytes)} database of ${nameOf(member)} are free space. Defragment it to free them.`,
-      command: quoratectl(view, 'defrag', endpoint),
-    });
-  }
-  if (quotaBytes !== undefined && quotaBytes > 0 && usedBytes > quotaBytes * quotaShareMax) {
-    findings.push({
-      level: 'warning',
-      text: `${nameOf(member)} uses ${Math.round((usedBytes / quotaBytes) * 100)} % of its quota of ${formatBytes(quotaBytes)}. At 100 %, writes are rejected. Compact old revisions, or raise --quota-backend-bytes.`,
-      command: quoratectl(view, `compaction ${status.revision}`, endpoint),
-    });
-  }
-  return findings;
+      text: `${formatBytes(freeOf(first))} of the ${formatBytes(first.status.sizeBytes)} database of ${namesOf(wasteful)} are free space. Defragment it to free them.`,
+      command: second ? quoratectl(view, 'defrag --cluster') : quoratectl(view, 'defrag', first.clientUrls[0]),
+    },
+  ];
+}
+
+/** One finding for each prefix that is near its `--quota-prefix`, with the figures of the strictest member. */
+function prefixFindings(view: ClusterView): Finding[] {
+  const near = view.members
+    .flatMap(({ prefixQuotas = [] }) => prefixQuotas)
+    .map((quota) => ({ ...quota, share: quota.usedBytes / quota.limitBytes }))
+    .filter(({ share }) => share >= quotaShareMax)
+    .sort((a, b) => b.share - a.share);
+  return near
+    .filter(({ prefix }, at) => near.findIndex((other) => other.prefix === prefix) === at)
+    .map(({ prefix, share, limitBytes }) => ({
+      level: share >= 1 ? 'critical' : 'warning',
+      text: `The keys below ${prefix} and their history take ${percent(share)} of their quota of ${formatBytes(limitBytes)}. Writes that would exceed it are rejected. Compact, delete keys and then compact, or raise --quota-prefix.`,
+      command: quoratectl(view, `usage ${prefix.startsWith('-') ? '-- ' : ''}${quoted(prefix)}`),
+    }));
+}
+
+function percent(share: number): string {
+  return `${Math.round(share * 100)} %`;
 }

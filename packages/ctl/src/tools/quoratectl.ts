@@ -2,6 +2,7 @@ import { boolFlag, stringFlag } from '../arguments/flag-spec.ts';
 import { clusterCommand } from '../clusters/cluster-command.ts';
 import type { CommandRun, CommandSpec, Tool } from '../command-spec.ts';
 import { diffCommand } from '../commands/diff/diff-command.ts';
+import { doctorCommand } from '../commands/doctor/doctor-command.ts';
 import { endpointVersionCommand } from '../commands/endpoint/endpoint-commands.ts';
 import { delWithDryRun, keysCommands } from '../commands/keys/keys-commands.ts';
 import { memberWithReplace } from '../commands/member/member-commands.ts';
@@ -62,6 +63,7 @@ export function quoratectl(works: ProgramWorks): Tool {
           snapshotCommand([snapshotSaveCommand, snapshotStatusCommand, snapshotRestoreCommand]),
           topCommand,
           ...(works.usage ? [usageCommand(works.usage)] : []),
+          doctorCommand,
           hashKv,
           migrate,
           ...(works.backup === undefined ? [] : [{ ...backupCommand(works.backup), needsSubcommand: true }]),

@@ -17,6 +17,8 @@ const servedByLearners: ReadonlySet<string> = new Set([
   services['quoratepb.Usage'].Status.path,
   services['quoratepb.Activity'].Status.path,
   services['quoratepb.Build'].Status.path,
+  services['quoratepb.Support'].Certificates.path,
+  services['quoratepb.Support'].Report.path,
 ]);
 
 /**

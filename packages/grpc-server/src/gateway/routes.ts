@@ -74,6 +74,8 @@ const routes = {
   'backup/recover': backup.Recover,
   'usage/status': services['quoratepb.Usage'].Status,
   'build/status': services['quoratepb.Build'].Status,
+  'support/certificates': services['quoratepb.Support'].Certificates,
+  'support/report': services['quoratepb.Support'].Report,
 } as const;
 
 const byPath = new Map<string, MethodDescriptor>(Object.entries(routes) as [string, MethodDescriptor][]);

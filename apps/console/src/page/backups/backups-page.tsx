@@ -1,4 +1,6 @@
+import { quoted } from '@quorate/browsing/internal/checks';
 import { useState } from 'preact/hooks';
+import { commandFlags } from '../cluster/command-flags.ts';
 import { memberList } from '../gateway/members.ts';
 import { formatDuration } from '../parts/format.ts';
 import { Command, Empty, Loading, Problem } from '../parts/parts.tsx';
@@ -79,16 +81,16 @@ function SwitchOn() {
       </p>
       <Command>quorate --backup-to file:///mnt/backups</Command>
       <p>The members of etcd cannot do that. This command backs them up from any machine:</p>
-      <Command>{`quoratectl backup run --endpoints ${endpoint()} --to file:///mnt/backups`}</Command>
+      <Command>{`quoratectl backup run ${connectionFlags()} --to file:///mnt/backups`}</Command>
     </section>
   );
 }
 
-/** A client URL for commands, preferably of the member that serves the page. */
-function endpoint(): string {
+/** The flags of a command for this cluster, preferably for the member that serves the page. */
+function connectionFlags(): string {
   const { header, members = [] } = memberList.value ?? {};
   const serving = members.find(({ ID }) => ID === header?.member_id) ?? members[0];
-  return serving?.clientURLs?.[0] ?? 'http://127.0.0.1:2379';
+  return ['--endpoints', serving?.clientURLs?.[0] ?? 'http://127.0.0.1:2379', ...commandFlags()].map(quoted).join(' ');
 }
 
 function Health({ status: { to, spans, verifiedMs, problem } }: { readonly status: BackupStatus }) {
@@ -108,7 +110,7 @@ function Health({ status: { to, spans, verifiedMs, problem } }: { readonly statu
         <span>
           Backed up to <span class="mono">{to}</span>. {checked}
         </span>
-        {isOld && <Command>{`quoratectl --endpoints ${endpoint()} backup verify`}</Command>}
+        {isOld && <Command>{`quoratectl ${connectionFlags()} backup verify`}</Command>}
       </div>
     </section>
   );

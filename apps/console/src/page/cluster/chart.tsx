@@ -2,6 +2,7 @@ import { useState } from 'preact/hooks';
 import type { ChartName } from '../../measurements/measurement.ts';
 import { historyIntervalMs } from '../../measurements/measurement-history.ts';
 import { formatTime } from '../parts/format.ts';
+import { axisTop } from './axis-top.ts';
 import type { Moment } from './moments.ts';
 
 export interface ChartProps {
@@ -11,28 +12,25 @@ export interface ChartProps {
   /** Ids and names of the members. Their order determines the colours. */
   readonly members: readonly { readonly id: string; readonly name: string }[];
   readonly format: (value: number) => string;
+  /** The step between the units of the values: 1024 for bytes. */
+  readonly unit?: number;
 }
 
-/** Avoids a division by zero if all values are zero. */
-const lowest = 1e-9;
-
 const width = 300;
-const height = 64;
+const height = 80;
 /** Minimum time span of a chart in milliseconds, so that the first values do not jump around. */
 const spanMsMin = 60_000;
 
 /**
- * Shows one line per member. The newest values are next to the title. Pointing at the chart shows
+ * Shows one line per member. The newest values are in the legend. Pointing at the chart shows
  * earlier ones.
  */
-export function Chart({ title, name, moments, members, format }: ChartProps) {
+export function Chart({ title, name, moments, members, format, unit }: ChartProps) {
   const [pointedAt, setPointedAt] = useState<number>();
   const lastMs = moments.at(-1)?.timeMs ?? 0;
   const spanMs = Math.max(spanMsMin, lastMs - (moments[0]?.timeMs ?? 0));
-  const top = Math.max(
-    ...moments.flatMap(({ points }) => members.map(({ id }) => points.get(id)?.[name] ?? 0)),
-    lowest,
-  );
+  const values = moments.flatMap(({ points }) => members.map(({ id }) => points.get(id)?.[name] ?? 0));
+  const top = axisTop(Math.max(0, ...values), unit);
   const x = (timeMs: number) => width - ((lastMs - timeMs) / spanMs) * width;
   const shown = pointedAt === undefined ? moments.at(-1) : moments[pointedAt];
   const pointAt = (event: PointerEvent) => {
@@ -45,28 +43,36 @@ export function Chart({ title, name, moments, members, format }: ChartProps) {
     <figure class="chart">
       <figcaption>
         <h3>{title}</h3>
-        <span class="muted">
-          {pointedAt !== undefined && shown
-            ? formatTime(new Date(shown.timeMs))
-            : top > lowest && `up to ${format(top)}`}
-        </span>
+        {pointedAt !== undefined && shown && <span class="muted">{formatTime(new Date(shown.timeMs))}</span>}
       </figcaption>
-      <svg
-        viewBox={`0 0 ${width} ${height}`}
-        preserveAspectRatio="none"
-        aria-hidden="true"
-        onPointerMove={pointAt}
-        onPointerLeave={() => setPointedAt(undefined)}
-      >
-        {members.map(({ id }, index) => (
-          <path
-            key={id}
-            class={`line line-${index % 5}`}
-            d={pathOf(moments, id, name, x, (value) => height - 2 - (value / top) * (height - 6))}
-          />
-        ))}
-        {pointedAt !== undefined && shown && <path class="cursor" d={`M${x(shown.timeMs)} 0V${height}`} />}
-      </svg>
+      <div class="plot">
+        <div class="axis values">
+          {[top, top / 2, 0].map((value) => (
+            <span key={value}>{value === 0 ? '0' : format(value).replace('.0', '')}</span>
+          ))}
+        </div>
+        <svg
+          viewBox={`0 0 ${width} ${height}`}
+          preserveAspectRatio="none"
+          aria-hidden="true"
+          onPointerMove={pointAt}
+          onPointerLeave={() => setPointedAt(undefined)}
+        >
+          <path class="grid" d={`M0 0H${width}M0 ${height / 2}H${width}`} />
+          {members.map(({ id }, index) => (
+            <path
+              key={id}
+              class={`line line-${index % 5}`}
+              d={pathOf(moments, id, name, x, (value) => height - (value / top) * height)}
+            />
+          ))}
+          {pointedAt !== undefined && shown && <path class="cursor" d={`M${x(shown.timeMs)} 0V${height}`} />}
+        </svg>
+        <div class="axis times">
+          {moments.length > 0 &&
+            [1, 0.5, 0].map((share) => <span key={share}>{timeText(lastMs - share * spanMs, spanMs)}</span>)}
+        </div>
+      </div>
       <ul class="legend">
         {members.map(({ id, name: memberName }, index) => {
           const value = shown?.points.get(id)?.[name];
@@ -80,6 +86,11 @@ export function Chart({ title, name, moments, members, format }: ChartProps) {
       </ul>
     </figure>
   );
+}
+
+/** Seconds matter only while the chart is short. */
+function timeText(timeMs: number, spanMs: number): string {
+  return formatTime(new Date(timeMs)).slice(0, spanMs < 5 * spanMsMin ? 8 : 5);
 }
 
 /** Members measure at their own times, so a single missing value is no gap yet. In milliseconds. */

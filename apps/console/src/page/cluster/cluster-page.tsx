@@ -29,7 +29,7 @@ const measureMs = 4_000;
 export function ClusterPage() {
   const view = cluster.value;
   useInterval((signal) => refreshCluster(signal), refreshMs);
-  useInterval((signal) => measure(cluster.value?.members ?? [], signal), measureMs);
+  useInterval((signal) => cluster.value && measure(cluster.value, signal), measureMs);
   // The shell already says so, and what to do.
   const isLost = lostSinceMs.value !== undefined;
   if (view === undefined) {
@@ -226,7 +226,8 @@ const charts = [
   { name: 'logSync', title: 'Log sync, 99th percentile', format: formatMs },
   { name: 'commit', title: 'Database commit, 99th percentile', format: formatMs },
   { name: 'peer', title: 'Between members, 99th percentile', format: formatMs },
-  { name: 'memory', title: 'Memory', format: formatBytes },
+  { name: 'database', title: 'Database size', format: formatBytes, unit: 1024 },
+  { name: 'memory', title: 'Memory', format: formatBytes, unit: 1024 },
 ] as const;
 
 const spans = [
@@ -239,7 +240,6 @@ function Charts({ view }: { readonly view: ClusterView }) {
   const [spanMs, setSpanMs] = useState<number>(3_600_000);
   const lastMs = moments.value.at(-1)?.timeMs ?? 0;
   const shown = moments.value.filter(({ timeMs }) => lastMs - timeMs <= spanMs);
-  const [first] = shown;
   const started = view.members.filter(({ name }) => name !== '');
   return (
     <section>
@@ -252,7 +252,6 @@ function Charts({ view }: { readonly view: ClusterView }) {
             </button>
           ))}
         </fieldset>
-        {first && <span class="muted">since {formatTime(new Date(first.timeMs))}</span>}
       </div>
       <div class="charts">
         {charts

@@ -3,6 +3,7 @@ import { type ClusterSource, type ClusterView, readCluster } from '@quorate/brow
 import { type CallOptions, call, fetchText } from '../gateway/call.ts';
 import { listMembers } from '../gateway/members.ts';
 import { noteRevision } from '../gateway/revision-clock.ts';
+import { keyText } from '../gateway/visible-text.ts';
 import { commandFlags } from './command-flags.ts';
 
 export {
@@ -28,7 +29,7 @@ const statusTimeoutMs = 4_000;
 /** Requests the status of every member. */
 export async function refreshCluster(signal?: AbortSignal): Promise<void> {
   try {
-    const view = await readCluster(gatewaySource({ signal, timeoutMs: statusTimeoutMs }));
+    const view = await readCluster(gatewaySource({ signal, timeoutMs: statusTimeoutMs }), cluster.peek());
     if (signal?.aborted) return;
     for (const { status } of view.members) if (status) noteRevision(status.revision);
     cluster.value = { ...view, commandFlags: commandFlags() };
@@ -45,6 +46,7 @@ function gatewaySource(options: CallOptions): ClusterSource {
       path === 'cluster/member/list'
         ? (listMembers(options) as Promise<Answer>)
         : call<Answer>(path, request, { ...options, member }),
+    keyText,
     fetchText: (path, member) => fetchText(path, { ...options, member }),
   };
 }

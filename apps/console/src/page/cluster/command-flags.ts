@@ -3,8 +3,8 @@ import { ownRights } from '../users/own-rights.ts';
 
 /** The flags that a suggested command needs to log in. These commands need the role root. */
 export function commandFlags(): readonly string[] {
-  const rights = ownRights.peek();
-  const name = rights?.user ?? session.peek()?.name;
+  const rights = ownRights.value;
+  const name = rights?.user ?? session.value?.name;
   if (name === undefined) return [];
   return ['--user', rights?.isAdmin === true ? name : 'root'];
 }

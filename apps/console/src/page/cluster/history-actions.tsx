@@ -39,8 +39,12 @@ export function Disarm({ alarm, view, onClose }: DisarmProps) {
   const member = view.members.find(({ id }) => id === memberId);
   const { sizeBytes = 0, quotaBytes = 0 } = member?.status ?? {};
   const disarm = async () => {
-    const request = { action: 'DEACTIVATE', memberID: BigInt(`0x${memberId}`).toString(), alarm: kind };
-    await call('maintenance/alarm', request);
+    // A lack of space is one problem, however many members have raised the alarm.
+    const same = kind === 'NOSPACE' ? view.alarms.filter((each) => each.kind === kind) : [alarm];
+    for (const each of same) {
+      const request = { action: 'DEACTIVATE', memberID: BigInt(`0x${each.memberId}`).toString(), alarm: kind };
+      await call('maintenance/alarm', request);
+    }
     await refreshCluster();
     notice.value = `The alarm ${kind} was cleared.`;
   };

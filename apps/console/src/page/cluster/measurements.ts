@@ -9,7 +9,7 @@ import {
 } from '../../measurements/measurement.ts';
 import type { HistoryAnswer } from '../../measurements/measurement-history.ts';
 import { fetchText } from '../gateway/call.ts';
-import type { MemberView } from './cluster-state.ts';
+import type { ClusterView, MemberView } from './cluster-state.ts';
 import { type Moment, thinned, withPast } from './moments.ts';
 
 /** The measurements of the last hours, oldest first. */
@@ -22,25 +22,22 @@ const missedMsMin = 60_000;
 
 let measuredMs = 0;
 
-/** Reads the metrics of all reachable members, and records the change since the last time. */
-export async function measure(members: readonly MemberView[], signal: AbortSignal): Promise<void> {
+/** Records how the metrics of all reachable members have changed since the last time. */
+export async function measure({ members, timeMs }: ClusterView, signal: AbortSignal): Promise<void> {
   const reachable = members.filter(({ status }) => status !== undefined);
   if (reachable.length === 0) return;
   const points = new Map<string, Measurement>();
   const hasMissed = Date.now() - measuredMs > missedMsMin;
   if (hasMissed) readings.clear();
   const past = hasMissed ? await readPast(reachable, signal) : [];
-  await Promise.all(
-    reachable.map(async ({ id }) => {
-      const last = readings.get(id);
-      readings.delete(id);
-      const text = await fetchText('metrics', { member: id, signal, timeoutMs: 4_000 }).catch(() => undefined);
-      if (text === undefined) return;
-      const reading = readingOf(text, performance.now());
-      readings.set(id, reading);
-      if (last !== undefined) points.set(id, measurementBetween(last, reading));
-    }),
-  );
+  for (const { id, metrics } of reachable) {
+    const last = readings.get(id);
+    readings.delete(id);
+    if (metrics === undefined) continue;
+    const reading = readingOf(metrics, timeMs);
+    readings.set(id, reading);
+    if (last !== undefined && timeMs > last.timeMs) points.set(id, measurementBetween(last, reading));
+  }
   if (signal.aborted) return;
   measuredMs = Date.now();
   // The first reading of a member says nothing yet.

@@ -1,0 +1,18 @@
+import type { Certificate, MemberView } from './cluster-view.ts';
+
+/** A way to the members, which are named by their ids in hexadecimal. */
+export interface ClusterSource {
+  /** Calls a method of the JSON gateway by its path below `/v3/`. Without an id, any member answers. */
+  call<Answer>(path: string, request: object, memberId?: string): Promise<Answer>;
+  /** Fetches a page such as `metrics`. */
+  fetchText(path: string, memberId: string): Promise<string>;
+  /** Turns a key into text that shows every byte. */
+  keyText(key: Uint8Array): string;
+  /** The certificates that a member presents to connections. etcd has no other way to tell. */
+  presentedCertificates?(member: MemberView): Promise<readonly Certificate[]>;
+}
+
+/** Whether a call failed because the member is an etcd, or an older Quorate. */
+export function isUnknownMethod({ message }: Error): boolean {
+  return /Unimplemented|unknown (service|method)|^404 |^Not Found/.test(message);
+}

@@ -1,0 +1,1 @@
+export { type Expiry, expiriesIn, expiryOf } from './expiry.ts';

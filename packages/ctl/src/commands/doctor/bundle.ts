@@ -1,0 +1,66 @@
+import { gzipSync } from 'node:zlib';
+import {
+  type ClusterSource,
+  type Finding,
+  isUnknownMethod,
+  type MemberView,
+  nameOf,
+} from '@quorate/browsing/internal/checks';
+
+/** Text files by their paths in the bundle. */
+export type Files = readonly (readonly [path: string, text: string])[];
+
+/** Collects what a member can tell. `findings` say what it could have told, but did not. */
+export async function memberFiles(
+  source: ClusterSource,
+  member: MemberView,
+): Promise<{ files: Files; findings: Finding[] }> {
+  const { metrics, prefixQuotas: _, ...state } = member;
+  const files: [string, string][] = [['status.json', `${JSON.stringify(state, null, 2)}\n`]];
+  const findings: Finding[] = [];
+  if (metrics !== undefined) files.push(['metrics.txt', metrics]);
+  const lacks = `The bundle lacks the settings and the log of ${nameOf(member)}`;
+  if (member.status !== undefined) {
+    try {
+      const report = await source.call<{ settings?: string; log?: string }>('support/report', {}, member.id);
+      files.push(['settings.json', `${report.settings}\n`], ['log.jsonl', report.log ?? '']);
+      files.push(['metrics-history.json', await source.fetchText('metrics/history', member.id)]);
+    } catch (error) {
+      findings.push(
+        isUnknownMethod(error as Error)
+          ? { level: 'note', text: `${lacks}, which does not offer them.` }
+          : { level: 'unchecked', text: `${lacks}: ${(error as Error).message}. They need the role root.` },
+      );
+    }
+  }
+  // A member's name can be any text, so its id names the folder.
+  return { files: files.map(([name, text]) => [`${member.id}/${name}`, text]), findings };
+}
+
+const blockBytes = 512;
+
+/** Packs files into a folder of a compressed archive (POSIX ustar). Their paths are short, and ASCII. */
+export function tarGzip(folder: string, files: Files, time: Date): Uint8Array {
+  const blocks = files.flatMap(([path, text]) => {
+    const content = Buffer.from(text);
+    const header = Buffer.alloc(blockBytes);
+    const octal = (value: number, digits: number) => `${value.toString(8).padStart(digits, '0')}\0`;
+    header.write(`${folder}/${path}`);
+    // Mode, owner, group, size, time, the checksum as spaces, and the type of a regular file.
+    const owner = octal(0, 7);
+    header.write(
+      `${octal(0o600, 7)}${owner}${owner}${octal(content.length, 11)}${octal(Math.floor(time.getTime() / 1000), 11)}        0`,
+      100,
+    );
+    header.write('ustar\x0000', 257);
+    header.write(
+      octal(
+        header.reduce((sum, byte) => sum + byte, 0),
+        6,
+      ),
+      148,
+    );
+    return [header, content, Buffer.alloc((blockBytes - (content.length % blockBytes)) % blockBytes)];
+  });
+  return gzipSync(Buffer.concat([...blocks, Buffer.alloc(2 * blockBytes)]));
+}

@@ -1,0 +1,72 @@
+import { writeFile } from 'node:fs/promises';
+import type { ClusterSource } from '@quorate/browsing/internal/checks';
+import type { ClientOptions } from '@quorate/client/raw';
+import type { CommandContext } from '../../command-spec.ts';
+import { Cluster } from '../../connection/cluster.ts';
+import { connectionSettings } from '../../connection/connection-settings.ts';
+import { badArguments, CtlError, exitCode } from '../../ctl-error.ts';
+import { outputFormat, print } from '../../printing/print.ts';
+import { tell } from '../../printing/tell.ts';
+import { systemReason } from '../../text/system-reason.ts';
+import { type Files, memberFiles, tarGzip } from './bundle.ts';
+import { type Examination, examine } from './examine.ts';
+import { MemberSource } from './member-source.ts';
+import { reportJson, reportText, verdictOf } from './report.ts';
+
+const exitCodes = {
+  ok: exitCode.ok,
+  unchecked: exitCode.badConnection,
+  warning: exitCode.error,
+  critical: exitCode.error,
+};
+
+/** `doctor` */
+export async function doctor(context: CommandContext): Promise<number> {
+  const path = context.flags.string('bundle');
+  if (context.args.length > 0) throw badArguments('doctor takes no arguments', 'Name a bundle with --bundle FILE.');
+  if (/\.(zip|json|tar|txt)$/i.test(path))
+    throw badArguments('a bundle is a .tar.gz file', 'Choose a name that says so.');
+  const settings = await connectionSettings(context);
+  outputFormat(context);
+  using cluster = new Cluster(context, settings);
+  const source = new MemberSource(context, cluster, settings);
+  const examined = await examine(source, commandFlags(context, settings));
+  const { examination, files } = path === '' ? { examination: examined, files: [] } : await collect(source, examined);
+  if (context.io.interrupted.aborted) throw new CtlError(exitCode.interrupted, 'context canceled');
+  await print(context, { simple: (out) => out.put(reportText(examination)), json: () => reportJson(examination) });
+  if (path !== '') {
+    await writeFile(path, tarGzip('quorate-bundle', files, new Date()), { mode: 0o600 }).catch((error) => {
+      throw new CtlError(exitCode.inputOutput, `cannot write ${path}: ${systemReason(error)}`);
+    });
+    tell(
+      context,
+      `Wrote ${path}. It has no values and no secrets, but it names addresses, users, files and large keys.`,
+      [],
+    );
+  }
+  return exitCodes[verdictOf(examination)];
+}
+
+async function collect(
+  source: ClusterSource,
+  { view, findings }: Examination,
+): Promise<{ examination: Examination; files: Files }> {
+  const members = await Promise.all((view?.members ?? []).map((member) => memberFiles(source, member)));
+  const examination = { view, findings: [...findings, ...members.flatMap((member) => member.findings)] };
+  const own: Files = [
+    ['doctor.txt', reportText(examination)],
+    ['doctor.json', `${JSON.stringify(reportJson(examination), null, 2)}\n`],
+  ];
+  return { examination, files: [...own, ...members.flatMap(({ files }) => files)] };
+}
+
+/** What suggested commands need to connect as this one did. They ask for the password. */
+function commandFlags({ flags }: CommandContext, { credentials }: ClientOptions): string[] {
+  return [
+    ...['cacert', 'cert', 'key'].flatMap((name) =>
+      flags.string(name) === '' ? [] : [`--${name}`, flags.string(name)],
+    ),
+    ...(flags.bool('insecure-skip-tls-verify') ? ['--insecure-skip-tls-verify'] : []),
+    ...(credentials !== undefined && 'username' in credentials ? ['--user', credentials.username] : []),
+  ];
+}

@@ -1,0 +1,83 @@
+import type { Certificate, ClusterSource, MemberView } from '@quorate/browsing/internal/checks';
+import type { ClientOptions } from '@quorate/client/raw';
+import { fromJson, gatewayMethod, toJson } from '@quorate/grpc-server/internal';
+import { keyText } from '@quorate/ports/internal';
+import { hexId, type MemberListResponse, services } from '@quorate/protocol';
+import type { CommandContext } from '../../command-spec.ts';
+import type { Cluster } from '../../connection/cluster.ts';
+import { fetchPage } from '../../connection/fetch-page.ts';
+import { CtlError, exitCode } from '../../ctl-error.ts';
+import { visibleCertificates } from './visible-certificates.ts';
+
+const { MemberList } = services['etcdserverpb.Cluster'];
+const { Status } = services['etcdserverpb.Maintenance'];
+
+/** Gives the checks the gateway's JSON over gRPC, which works even where the gateway is off. */
+export class MemberSource implements ClusterSource {
+  readonly keyText = keyText;
+  readonly #context: CommandContext;
+  readonly #cluster: Cluster;
+  readonly #settings: ClientOptions;
+  /** The members of the given endpoints, by id. What members advertise may not be reachable from here. */
+  readonly #given = new Map<string, string>();
+  readonly #asked: Promise<unknown>;
+  #members: MemberListResponse['members'] = [];
+
+  constructor(context: CommandContext, cluster: Cluster, settings: ClientOptions) {
+    this.#context = context;
+    this.#cluster = cluster;
+    this.#settings = settings;
+    this.#asked = Promise.allSettled(
+      cluster.endpoints.map(async (endpoint) => {
+        const { header } = await cluster.read(Status, Status.request.create(), { endpoint });
+        this.#given.set(hexId(header?.memberId ?? 0n), endpoint);
+      }),
+    );
+  }
+
+  async call<Answer>(path: string, request: object, memberId?: string): Promise<Answer> {
+    const method = gatewayMethod(`/v3/${path}`);
+    if (method === undefined) throw new Error(`the gateway has no method ${path}`);
+    const endpoint = memberId === undefined ? undefined : await this.#endpointOf(memberId);
+    try {
+      const response = await this.#cluster.read(method, fromJson(method.request, request), { endpoint });
+      if (method.path === MemberList.path) this.#members = (response as MemberListResponse).members;
+      return toJson(method.response, response) as Answer;
+    } catch (error) {
+      throw withCause(error, endpoint);
+    }
+  }
+
+  async fetchText(path: string, memberId: string): Promise<string> {
+    return fetchPage(await this.#endpointOf(memberId), `/${path}`, this.#settings.tls, this.#signal());
+  }
+
+  async presentedCertificates({ id, peerUrls }: MemberView): Promise<readonly Certificate[]> {
+    const urls = { client: await this.#endpointOf(id), peer: peerUrls[0] };
+    return visibleCertificates(urls, this.#settings.tls, this.#signal());
+  }
+
+  async #endpointOf(memberId: string): Promise<string> {
+    const advertised = this.#members.find(({ id }) => hexId(id) === memberId)?.clientUrls ?? [];
+    const same = advertised.find((url) => this.#cluster.endpoints.includes(url));
+    if (same !== undefined) return same;
+    if (!this.#given.has(memberId)) await this.#asked;
+    const endpoint = this.#given.get(memberId) ?? advertised[0];
+    if (endpoint === undefined) throw new Error('it advertises no client URL');
+    return endpoint;
+  }
+
+  #signal(): AbortSignal {
+    const { flags, io } = this.#context;
+    return AbortSignal.any([io.interrupted, AbortSignal.timeout(Math.ceil(flags.milliseconds('command-timeout')))]);
+  }
+}
+
+/** The message of a call without a response says nothing, but its hint has the cause. */
+function withCause(error: unknown, endpoint: string | undefined): unknown {
+  if (!(error instanceof CtlError) || error.message !== 'context deadline exceeded') return error;
+  const isSilence = error.hint === undefined || / in time\./.test(error.hint);
+  const cause =
+    isSilence && endpoint !== undefined ? `no response from ${endpoint} within --command-timeout` : error.hint;
+  return new CtlError(exitCode.badConnection, cause ?? error.message);
+}

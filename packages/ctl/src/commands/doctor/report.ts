@@ -1,0 +1,71 @@
+import {
+  type Finding,
+  formatBytes,
+  leaderOf,
+  type MemberView,
+  nameOf,
+  plural,
+} from '@quorate/browsing/internal/checks';
+import { visibleText } from '@quorate/ports/internal';
+import type { GoJson } from '../../format/go-json.ts';
+import type { Examination } from './examine.ts';
+
+/** The most severe level among the findings; `ok` if there are only notes. */
+export function verdictOf({ findings }: Examination): Exclude<Finding['level'], 'note'> | 'ok' {
+  const levels = ['critical', 'warning', 'unchecked'] as const;
+  return levels.find((level) => findings.some((finding) => finding.level === level)) ?? 'ok';
+}
+
+/** The members, the findings with their commands, and a verdict. */
+export function reportText(examination: Examination): string {
+  const { view, findings } = examination;
+  const members = view?.members ?? [];
+  const paragraphs = [
+    members.map((member) => `${nameOf(member)}: ${stateOf(member, members)}`),
+    ...findings.map(({ level, text, command }) => [
+      `${level.toUpperCase()}: ${text}`,
+      ...(command ? [`  ${command}`] : []),
+    ]),
+    [summaryOf(findings)],
+  ];
+  // Names can contain line breaks, and must not pose as findings.
+  const shown = (line: string) => `${visibleText(line.replaceAll('\n', ' '))}\n`;
+  return paragraphs
+    .filter((lines) => lines.length > 0)
+    .map((lines) => lines.map(shown).join(''))
+    .join('\n');
+}
+
+export function reportJson(examination: Examination): GoJson {
+  const members = examination.view?.members ?? [];
+  return {
+    status: verdictOf(examination),
+    findings: examination.findings.map(({ level, text, command }) => ({ level, text, ...(command && { command }) })),
+    members: members.map((member) => ({
+      id: member.id,
+      name: member.name,
+      ...(member.status
+        ? { role: roleOf(member, members), version: member.status.version }
+        : { error: member.error ?? '' }),
+    })),
+  };
+}
+
+function stateOf(member: MemberView, members: readonly MemberView[]): string {
+  const { status, error = '' } = member;
+  if (status === undefined) return error;
+  const program = status.build === undefined ? `etcd ${status.version}` : `Quorate ${status.build}`;
+  return `${roleOf(member, members)}, ${program}, database of ${formatBytes(status.sizeBytes)}`;
+}
+
+function roleOf(member: MemberView, members: readonly MemberView[]): string {
+  return member === leaderOf(members) ? 'leader' : member.isLearner ? 'learner' : 'follower';
+}
+
+function summaryOf(findings: readonly Finding[]): string {
+  const problems = findings.filter(({ level }) => level === 'critical' || level === 'warning').length;
+  const isComplete = findings.every(({ level }) => level !== 'unchecked');
+  if (problems > 0)
+    return `Found ${plural(problems, 'problem')}${isComplete ? '' : ', and not every check could run'}.`;
+  return isComplete ? 'Found no problems.' : 'Not every check could run.';
+}

@@ -1,0 +1,54 @@
+import { once } from 'node:events';
+import { connect } from 'node:tls';
+import type { Certificate } from '@quorate/browsing/internal/checks';
+import { allowShortKeys, presentedCertificates } from '@quorate/certificates';
+import { expiriesIn, expiryOf } from '@quorate/certificates/internal';
+import { parseEndpoint, type TlsOptions } from '@quorate/client/raw';
+import { placeOf } from '@quorate/client-core';
+
+/**
+ * The certificates that can be seen from outside a member: those that it presents at its URLs, and those that this
+ * command was given. Rejects if a URL cannot be reached.
+ */
+export async function visibleCertificates(
+  urls: { readonly client: string; readonly peer: string | undefined },
+  tls: TlsOptions | undefined,
+  signal: AbortSignal,
+): Promise<Certificate[]> {
+  const given = (pem: Uint8Array | string | undefined, use: string, source: string) =>
+    expiriesIn(pem ?? '').map((expiry) => ({ ...expiry, use, source }));
+  const presented = await Promise.all([
+    presentedAt(urls.client, 'server', tls, signal),
+    urls.peer === undefined ? [] : presentedAt(urls.peer, 'peer', tls, signal),
+  ]);
+  return [...presented.flat(), ...given(tls?.ca, 'ca', '--cacert'), ...given(tls?.cert, 'client', '--cert')];
+}
+
+async function presentedAt(
+  url: string,
+  use: string,
+  tls: TlsOptions | undefined,
+  signal: AbortSignal,
+): Promise<Certificate[]> {
+  const address = parseEndpoint(url, tls !== undefined);
+  if (!address.secure || url.startsWith('http:')) return [];
+  const socket = connect({
+    ...placeOf(address),
+    servername: address.ip === undefined ? address.host : '',
+    ciphers: allowShortKeys(),
+    cert: tls?.cert && Buffer.from(tls.cert),
+    key: tls?.key && Buffer.from(tls.key),
+    // Nothing is sent, and an expired certificate is what we are looking for.
+    rejectUnauthorized: false,
+  });
+  // The server may refuse us after the handshake.
+  socket.on('error', () => undefined);
+  try {
+    await once(socket, 'secureConnect', { signal });
+    return presentedCertificates(socket).map((each) => ({ ...expiryOf(each), use, source: url }));
+  } catch (error) {
+    throw new Error(`${url}: ${signal.aborted ? 'no response' : (error as Error).message}`, { cause: error });
+  } finally {
+    socket.destroy();
+  }
+}

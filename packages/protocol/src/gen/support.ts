@@ -1,0 +1,454 @@
+// Written by tools/protogen from proto/support.proto; change that and run it again.
+import type { FieldDescriptor, MessageCodec } from '../codec.ts';
+import { allocate } from '../wire/allocate.ts';
+import { delimitedSize } from '../wire/bytes.ts';
+import { cursor } from '../wire/cursor.ts';
+import { describeField } from '../wire/describe.ts';
+import { checkFull, checkPart, checkRoom, located, skipUnknown } from '../wire/message.ts';
+import { readInt64 } from '../wire/read-integer.ts';
+import { readLength, readTag } from '../wire/read-varint.ts';
+import { readString, utf8Size, writeString } from '../wire/text.ts';
+import { varintSize, writeVarint } from '../wire/write-varint.ts';
+import { ResponseHeader, readResponseHeader, sizeResponseHeader, writeResponseHeader } from './rpc.ts';
+
+export interface SupportCertificatesRequest {}
+
+export function readSupportCertificatesRequest(bytes: Uint8Array, start: number, end: number): SupportCertificatesRequest {
+  const message: SupportCertificatesRequest = {};
+  let position = start;
+  let tag = 0;
+  try {
+    while (position < end) {
+      tag = bytes[position] as number;
+      if (tag < 0x80) {
+        position++;
+      } else {
+        tag = readTag(bytes, position, end);
+        position = cursor.position;
+      }
+      switch (tag) {
+        default:
+          position = skipUnknown(SupportCertificatesRequest, bytes, position, end, tag);
+      }
+    }
+  } catch (error) {
+    throw located(error, SupportCertificatesRequest, tag);
+  }
+  return message;
+}
+
+export function sizeSupportCertificatesRequest(_message: SupportCertificatesRequest): number {
+  return 0;
+}
+
+export function writeSupportCertificatesRequest(_message: SupportCertificatesRequest, _out: Uint8Array, offset: number): number {
+  return offset;
+}
+
+let fieldsOfSupportCertificatesRequest: readonly FieldDescriptor[] | undefined;
+
+export const SupportCertificatesRequest: MessageCodec<SupportCertificatesRequest> = {
+  typeName: 'quoratepb.SupportCertificatesRequest',
+  get fields() {
+    fieldsOfSupportCertificatesRequest ??= [];
+    return fieldsOfSupportCertificatesRequest;
+  },
+  create: () => ({}),
+  decode(bytes, start = 0, end = bytes.length) {
+    checkPart(bytes, start, end);
+    return readSupportCertificatesRequest(bytes, start, end);
+  },
+  size: sizeSupportCertificatesRequest,
+  write: (message, out, offset) => checkRoom(out, writeSupportCertificatesRequest(message, out, offset)),
+  encode(message) {
+    const out = allocate(sizeSupportCertificatesRequest(message));
+    return checkFull(out, writeSupportCertificatesRequest(message, out, 0));
+  },
+};
+
+export interface SupportCertificatesResponse {
+  header: ResponseHeader | undefined;
+  /** The one that expires first comes first. */
+  certificates: SupportCertificate[];
+}
+
+export function readSupportCertificatesResponse(bytes: Uint8Array, start: number, end: number): SupportCertificatesResponse {
+  const message: SupportCertificatesResponse = { header: undefined, certificates: [] };
+  let position = start;
+  let tag = 0;
+  try {
+    while (position < end) {
+      tag = bytes[position] as number;
+      if (tag < 0x80) {
+        position++;
+      } else {
+        tag = readTag(bytes, position, end);
+        position = cursor.position;
+      }
+      switch (tag) {
+        case 10: {
+          const length = readLength(bytes, position, end);
+          position = cursor.position;
+          message.header = readResponseHeader(bytes, position, position + length, message.header);
+          position += length;
+          break;
+        }
+        case 18: {
+          const length = readLength(bytes, position, end);
+          position = cursor.position;
+          message.certificates.push(readSupportCertificate(bytes, position, position + length));
+          position += length;
+          break;
+        }
+        default:
+          position = skipUnknown(SupportCertificatesResponse, bytes, position, end, tag);
+      }
+    }
+  } catch (error) {
+    throw located(error, SupportCertificatesResponse, tag);
+  }
+  return message;
+}
+
+export function sizeSupportCertificatesResponse(message: SupportCertificatesResponse): number {
+  let size = 0;
+  if (message.header !== undefined) {
+    size += 1 + delimitedSize(sizeResponseHeader(message.header));
+  }
+  for (const item of message.certificates) {
+    size += 1 + delimitedSize(sizeSupportCertificate(item));
+  }
+  return size;
+}
+
+export function writeSupportCertificatesResponse(message: SupportCertificatesResponse, out: Uint8Array, offset: number): number {
+  let at = offset;
+  if (message.header !== undefined) {
+    out[at++] = 10; at = writeVarint(out, at, sizeResponseHeader(message.header)); at = writeResponseHeader(message.header, out, at);
+  }
+  for (const item of message.certificates) {
+    out[at++] = 18; at = writeVarint(out, at, sizeSupportCertificate(item)); at = writeSupportCertificate(item, out, at);
+  }
+  return at;
+}
+
+let fieldsOfSupportCertificatesResponse: readonly FieldDescriptor[] | undefined;
+
+export const SupportCertificatesResponse: MessageCodec<SupportCertificatesResponse> = {
+  typeName: 'quoratepb.SupportCertificatesResponse',
+  get fields() {
+    fieldsOfSupportCertificatesResponse ??= [
+    describeField(1, 'header', 'header', 'header', 'message', { message: ResponseHeader }),
+    describeField(2, 'certificates', 'certificates', 'certificates', 'message', { repeated: true, message: SupportCertificate }),
+    ];
+    return fieldsOfSupportCertificatesResponse;
+  },
+  create: (init = {}) => ({ header: init.header, certificates: init.certificates ?? [] }),
+  decode(bytes, start = 0, end = bytes.length) {
+    checkPart(bytes, start, end);
+    return readSupportCertificatesResponse(bytes, start, end);
+  },
+  size: sizeSupportCertificatesResponse,
+  write: (message, out, offset) => checkRoom(out, writeSupportCertificatesResponse(message, out, offset)),
+  encode(message) {
+    const out = allocate(sizeSupportCertificatesResponse(message));
+    return checkFull(out, writeSupportCertificatesResponse(message, out, 0));
+  },
+};
+
+export interface SupportCertificate {
+  /** server, peer, ca, peer-ca, or client for one that a client has presented. */
+  use: string;
+  /** Such as "O=example, CN=m1". */
+  subject: string;
+  /** The SHA-256 hash of the certificate. */
+  fingerprint: string;
+  /** When it expires, in milliseconds since the Unix epoch. */
+  notAfterMs: number;
+  /** The file that it was read from, or the address of the client. */
+  source: string;
+}
+
+export function readSupportCertificate(bytes: Uint8Array, start: number, end: number): SupportCertificate {
+  const message: SupportCertificate = { use: '', subject: '', fingerprint: '', notAfterMs: 0, source: '' };
+  let position = start;
+  let tag = 0;
+  try {
+    while (position < end) {
+      tag = bytes[position] as number;
+      if (tag < 0x80) {
+        position++;
+      } else {
+        tag = readTag(bytes, position, end);
+        position = cursor.position;
+      }
+      switch (tag) {
+        case 10: {
+          const length = readLength(bytes, position, end);
+          position = cursor.position;
+          message.use = readString(bytes, position, length);
+          position += length;
+          break;
+        }
+        case 18: {
+          const length = readLength(bytes, position, end);
+          position = cursor.position;
+          message.subject = readString(bytes, position, length);
+          position += length;
+          break;
+        }
+        case 26: {
+          const length = readLength(bytes, position, end);
+          position = cursor.position;
+          message.fingerprint = readString(bytes, position, length);
+          position += length;
+          break;
+        }
+        case 32:
+          message.notAfterMs = readInt64(bytes, position, end);
+          position = cursor.position;
+          break;
+        case 42: {
+          const length = readLength(bytes, position, end);
+          position = cursor.position;
+          message.source = readString(bytes, position, length);
+          position += length;
+          break;
+        }
+        default:
+          position = skipUnknown(SupportCertificate, bytes, position, end, tag);
+      }
+    }
+  } catch (error) {
+    throw located(error, SupportCertificate, tag);
+  }
+  return message;
+}
+
+export function sizeSupportCertificate(message: SupportCertificate): number {
+  let size = 0;
+  if (message.use !== '') {
+    size += 1 + delimitedSize(utf8Size(message.use));
+  }
+  if (message.subject !== '') {
+    size += 1 + delimitedSize(utf8Size(message.subject));
+  }
+  if (message.fingerprint !== '') {
+    size += 1 + delimitedSize(utf8Size(message.fingerprint));
+  }
+  if (message.notAfterMs !== 0) {
+    size += 1 + varintSize(message.notAfterMs);
+  }
+  if (message.source !== '') {
+    size += 1 + delimitedSize(utf8Size(message.source));
+  }
+  return size;
+}
+
+export function writeSupportCertificate(message: SupportCertificate, out: Uint8Array, offset: number): number {
+  let at = offset;
+  if (message.use !== '') {
+    out[at++] = 10; at = writeString(out, at, message.use);
+  }
+  if (message.subject !== '') {
+    out[at++] = 18; at = writeString(out, at, message.subject);
+  }
+  if (message.fingerprint !== '') {
+    out[at++] = 26; at = writeString(out, at, message.fingerprint);
+  }
+  if (message.notAfterMs !== 0) {
+    out[at++] = 32; at = writeVarint(out, at, message.notAfterMs);
+  }
+  if (message.source !== '') {
+    out[at++] = 42; at = writeString(out, at, message.source);
+  }
+  return at;
+}
+
+let fieldsOfSupportCertificate: readonly FieldDescriptor[] | undefined;
+
+export const SupportCertificate: MessageCodec<SupportCertificate> = {
+  typeName: 'quoratepb.SupportCertificate',
+  get fields() {
+    fieldsOfSupportCertificate ??= [
+    describeField(1, 'use', 'use', 'use', 'string'),
+    describeField(2, 'subject', 'subject', 'subject', 'string'),
+    describeField(3, 'fingerprint', 'fingerprint', 'fingerprint', 'string'),
+    describeField(4, 'not_after_ms', 'notAfterMs', 'notAfterMs', 'int64', { integer: 'counter' }),
+    describeField(5, 'source', 'source', 'source', 'string'),
+    ];
+    return fieldsOfSupportCertificate;
+  },
+  create: (init = {}) => ({ use: init.use ?? '', subject: init.subject ?? '', fingerprint: init.fingerprint ?? '', notAfterMs: init.notAfterMs ?? 0, source: init.source ?? '' }),
+  decode(bytes, start = 0, end = bytes.length) {
+    checkPart(bytes, start, end);
+    return readSupportCertificate(bytes, start, end);
+  },
+  size: sizeSupportCertificate,
+  write: (message, out, offset) => checkRoom(out, writeSupportCertificate(message, out, offset)),
+  encode(message) {
+    const out = allocate(sizeSupportCertificate(message));
+    return checkFull(out, writeSupportCertificate(message, out, 0));
+  },
+};
+
+export interface SupportReportRequest {}
+
+export function readSupportReportRequest(bytes: Uint8Array, start: number, end: number): SupportReportRequest {
+  const message: SupportReportRequest = {};
+  let position = start;
+  let tag = 0;
+  try {
+    while (position < end) {
+      tag = bytes[position] as number;
+      if (tag < 0x80) {
+        position++;
+      } else {
+        tag = readTag(bytes, position, end);
+        position = cursor.position;
+      }
+      switch (tag) {
+        default:
+          position = skipUnknown(SupportReportRequest, bytes, position, end, tag);
+      }
+    }
+  } catch (error) {
+    throw located(error, SupportReportRequest, tag);
+  }
+  return message;
+}
+
+export function sizeSupportReportRequest(_message: SupportReportRequest): number {
+  return 0;
+}
+
+export function writeSupportReportRequest(_message: SupportReportRequest, _out: Uint8Array, offset: number): number {
+  return offset;
+}
+
+let fieldsOfSupportReportRequest: readonly FieldDescriptor[] | undefined;
+
+export const SupportReportRequest: MessageCodec<SupportReportRequest> = {
+  typeName: 'quoratepb.SupportReportRequest',
+  get fields() {
+    fieldsOfSupportReportRequest ??= [];
+    return fieldsOfSupportReportRequest;
+  },
+  create: () => ({}),
+  decode(bytes, start = 0, end = bytes.length) {
+    checkPart(bytes, start, end);
+    return readSupportReportRequest(bytes, start, end);
+  },
+  size: sizeSupportReportRequest,
+  write: (message, out, offset) => checkRoom(out, writeSupportReportRequest(message, out, offset)),
+  encode(message) {
+    const out = allocate(sizeSupportReportRequest(message));
+    return checkFull(out, writeSupportReportRequest(message, out, 0));
+  },
+};
+
+export interface SupportReportResponse {
+  header: ResponseHeader | undefined;
+  /** The settings in effect, as JSON whose form may change with any release. */
+  settings: string;
+  /** Lines of JSON, oldest first. */
+  log: string;
+}
+
+export function readSupportReportResponse(bytes: Uint8Array, start: number, end: number): SupportReportResponse {
+  const message: SupportReportResponse = { header: undefined, settings: '', log: '' };
+  let position = start;
+  let tag = 0;
+  try {
+    while (position < end) {
+      tag = bytes[position] as number;
+      if (tag < 0x80) {
+        position++;
+      } else {
+        tag = readTag(bytes, position, end);
+        position = cursor.position;
+      }
+      switch (tag) {
+        case 10: {
+          const length = readLength(bytes, position, end);
+          position = cursor.position;
+          message.header = readResponseHeader(bytes, position, position + length, message.header);
+          position += length;
+          break;
+        }
+        case 18: {
+          const length = readLength(bytes, position, end);
+          position = cursor.position;
+          message.settings = readString(bytes, position, length);
+          position += length;
+          break;
+        }
+        case 26: {
+          const length = readLength(bytes, position, end);
+          position = cursor.position;
+          message.log = readString(bytes, position, length);
+          position += length;
+          break;
+        }
+        default:
+          position = skipUnknown(SupportReportResponse, bytes, position, end, tag);
+      }
+    }
+  } catch (error) {
+    throw located(error, SupportReportResponse, tag);
+  }
+  return message;
+}
+
+export function sizeSupportReportResponse(message: SupportReportResponse): number {
+  let size = 0;
+  if (message.header !== undefined) {
+    size += 1 + delimitedSize(sizeResponseHeader(message.header));
+  }
+  if (message.settings !== '') {
+    size += 1 + delimitedSize(utf8Size(message.settings));
+  }
+  if (message.log !== '') {
+    size += 1 + delimitedSize(utf8Size(message.log));
+  }
+  return size;
+}
+
+export function writeSupportReportResponse(message: SupportReportResponse, out: Uint8Array, offset: number): number {
+  let at = offset;
+  if (message.header !== undefined) {
+    out[at++] = 10; at = writeVarint(out, at, sizeResponseHeader(message.header)); at = writeResponseHeader(message.header, out, at);
+  }
+  if (message.settings !== '') {
+    out[at++] = 18; at = writeString(out, at, message.settings);
+  }
+  if (message.log !== '') {
+    out[at++] = 26; at = writeString(out, at, message.log);
+  }
+  return at;
+}
+
+let fieldsOfSupportReportResponse: readonly FieldDescriptor[] | undefined;
+
+export const SupportReportResponse: MessageCodec<SupportReportResponse> = {
+  typeName: 'quoratepb.SupportReportResponse',
+  get fields() {
+    fieldsOfSupportReportResponse ??= [
+    describeField(1, 'header', 'header', 'header', 'message', { message: ResponseHeader }),
+    describeField(2, 'settings', 'settings', 'settings', 'string'),
+    describeField(3, 'log', 'log', 'log', 'string'),
+    ];
+    return fieldsOfSupportReportResponse;
+  },
+  create: (init = {}) => ({ header: init.header, settings: init.settings ?? '', log: init.log ?? '' }),
+  decode(bytes, start = 0, end = bytes.length) {
+    checkPart(bytes, start, end);
+    return readSupportReportResponse(bytes, start, end);
+  },
+  size: sizeSupportReportResponse,
+  write: (message, out, offset) => checkRoom(out, writeSupportReportResponse(message, out, offset)),
+  encode(message) {
+    const out = allocate(sizeSupportReportResponse(message));
+    return checkFull(out, writeSupportReportResponse(message, out, 0));
+  },
+};
