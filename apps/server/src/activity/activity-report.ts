@@ -108,7 +108,9 @@ function clientIn(clients: Map<string, Client>, { id, caller }: ReturnType<typeo
 function addConnection(client: Client, address: string, load: Load): void {
   client.load.add(load);
   client.connectionCount++;
-  const { kind, cost } = load;
+  const { cost } = load;
+  // Otherwise, the lag would be shown beside the address of a connection that keeps up.
+  const kind = `${load.lagRevisions > 0} ${load.kind}`;
   const similar = client.byKind.get(kind) ?? { load: new Load(), count: 0, address, costMax: cost };
   client.byKind.set(kind, similar);
   similar.load.add(load);

@@ -1,0 +1,21 @@
+import { nobody } from '@quorate/auth';
+import { PutRequest } from '@quorate/protocol';
+import { Account } from '@quorate/sharing';
+import { expect, it, vi } from 'vitest';
+import { TestCluster } from './testdata/test-cluster.ts';
+
+it("tells the meter of a write's account how long applying took", async () => {
+  const cluster = new TestCluster(1);
+  await cluster.start();
+  const [only] = cluster.members;
+  if (!only) throw new Error('no member');
+  const account = new Account();
+  account.meter = { addTime: vi.fn() };
+  const listener = { account, applied: vi.fn(), failed: vi.fn() };
+  const request = PutRequest.create({ key: Buffer.from('k') });
+  only.member.write('put', request, PutRequest.encode(request), nobody, listener);
+  await cluster.clock.advance(100);
+  expect(listener.applied).toHaveBeenCalledOnce();
+  expect(account.meter.addTime).toHaveBeenCalledExactlyOnceWith(expect.any(Number));
+  await only.stop();
+});
