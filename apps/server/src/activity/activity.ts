@@ -22,7 +22,7 @@ const sampleRate = 16;
 /** Slow requests that are remembered: a screenful. */
 const slowRequestsMax = 20;
 
-/** Of these, how many may have the same operation and prefix. A slow list must not vanish behind all that it delayed. */
+/** Those with the same operation and prefix. A slow list must not vanish behind all the writes that it delayed. */
 const slowRequestsOfKindMax = 3;
 
 /** Users that are remembered for one connection, such as a proxy's. */

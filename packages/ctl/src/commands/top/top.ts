@@ -1,4 +1,5 @@
 import { setTimeout } from 'node:timers/promises';
+import { hostTimerMsMax } from '@quorate/ports';
 import { keyText } from '@quorate/ports/internal';
 import { hexId, services } from '@quorate/protocol';
 import type { ActivityStatusResponse } from '@quorate/protocol/internal';
@@ -87,7 +88,7 @@ async function showLive(
     for (let sample = first; !ended.aborted; ) {
       const lines = topLines(sample, { columns: stdout.columns, rows: stdout.rows ?? rowsDefault });
       stdout.write(`\x1b[H\x1b[J${lines.map(({ text, style }) => `${styles[style]}${text}\x1b[m`).join('\r\n')}`);
-      await setTimeout(intervalMs, undefined, { signal: ended });
+      await setTimeout(Math.min(intervalMs, hostTimerMsMax), undefined, { signal: ended });
       sample = await take(ended);
     }
   } catch (error) {
