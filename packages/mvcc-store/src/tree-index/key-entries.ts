@@ -19,7 +19,7 @@ const keyBytesWord = 12;
 const keyWord = 13;
 
 /** Numbers for each older revision: main revision, packed sub revision, size of the encoded version. */
-const olderNumbers = 3;
+export const olderNumbers = 3;
 
 /** Up to this many numbers, a list of older revisions grows exactly, or the engine would reserve room for 16 more. */
 const exactGrowthMax = 4 * olderNumbers;
@@ -311,6 +311,11 @@ export class KeyEntries {
 
   isTombstoneAt(entry: number, position: number): boolean {
     return ((this.#olderOf(entry)[position * olderNumbers + 1] ?? this.#word(entry, packedWord)) & 1) === 1;
+  }
+
+  /** All revisions but the latest, oldest first, with {@link olderNumbers} for each. */
+  olderVersions(entry: number): readonly number[] {
+    return this.#olderOf(entry);
   }
 
   /** Size of a version, encoded; without meaning for a tombstone. */

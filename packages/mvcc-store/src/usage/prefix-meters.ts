@@ -21,8 +21,8 @@ export class PrefixMeters {
     const meters = new PrefixMeters(index.entries, prefixes);
     for (const prefix of prefixes) {
       let bytes = 0;
-      yield* visitInSlices(index, spanOfPrefix(prefix), (entry) => {
-        bytes += storedBytes(index.entries, entry);
+      yield* visitInSlices(index, spanOfPrefix(prefix), (slice) => {
+        for (const entry of slice) bytes += storedBytes(index.entries, entry);
       });
       meters.bytes.push(bytes);
     }

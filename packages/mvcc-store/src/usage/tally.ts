@@ -1,9 +1,9 @@
 import { KeyUsage } from '@quorate/protocol';
 
 /** The largest few of any number of keys or prefixes. Of equal ones, the first stay. */
-export class Largest {
+export class Largest<Item> {
   /** Largest first. */
-  readonly items: KeyUsage[] = [];
+  readonly items: Item[] = [];
   readonly #sizes: number[] = [];
   readonly #lengthMax: number;
   #sizeToBeat = 0;
@@ -17,13 +17,25 @@ export class Largest {
     return size > this.#sizeToBeat;
   }
 
-  add(size: number, item: KeyUsage): void {
-    const at = this.#sizes.findLastIndex((other) => other >= size) + 1;
-    this.#sizes.splice(at, 0, size);
-    this.items.splice(at, 0, item);
-    if (this.items.length < this.#lengthMax) return;
-    this.items.length = this.#sizes.length = this.#lengthMax;
-    this.#sizeToBeat = this.#sizes.at(-1) as number;
+  /** Returns the item that has to go, if there is one. */
+  add(size: number, item: Item): Item | undefined {
+    const { items } = this;
+    const sizes = this.#sizes;
+    let at = items.length;
+    for (; at > 0 && (sizes[at - 1] as number) < size; at--) {
+      items[at] = items[at - 1] as Item;
+      sizes[at] = sizes[at - 1] as number;
+    }
+    items[at] = item;
+    sizes[at] = size;
+    if (items.length >= this.#lengthMax) this.#sizeToBeat = sizes[this.#lengthMax - 1] as number;
+    return items.length > this.#lengthMax ? items.pop() : undefined;
+  }
+
+  /** Removes and returns the smallest. */
+  pop(): Item | undefined {
+    this.#sizeToBeat = 0;
+    return this.items.pop();
   }
 }
 

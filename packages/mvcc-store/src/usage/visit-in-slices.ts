@@ -1,8 +1,10 @@
 import { isOpenEnd, prefixEnd } from '@quorate/protocol';
+import { keyAfter } from '@quorate/protocol/internal';
 import type { TreeIndex } from '../tree-index/tree-index.ts';
 
-/** Versions per slice, which then takes about a millisecond. */
-const sliceVersionsMax = 4_000;
+/** A slice takes less than a millisecond, and its entries fit in the processor's cache. */
+const sliceKeysMax = 1_000;
+const sliceVersionsMax = 20_000;
 
 /** The keys from `start` up to `end`; undefined means to the last. */
 export interface KeySpan {
@@ -15,23 +17,27 @@ export function spanOfPrefix(prefix: Uint8Array): KeySpan {
   return { start: prefix, end: isOpenEnd(end) ? undefined : end };
 }
 
-/** Calls `visit` for each entry of a span in order, including deleted keys. The index may change between slices. */
-export function* visitInSlices(index: TreeIndex, span: KeySpan, visit: (entry: number) => void): Generator<void, void> {
+/**
+ * Calls `visit` with the entries of a span in order, including deleted keys, a slice at a time. The index may change
+ * between slices. Collecting the entries first loads them from memory side by side, which is much faster.
+ */
+export function* visitInSlices(
+  index: TreeIndex,
+  span: KeySpan,
+  visit: (slice: readonly number[]) => void,
+): Generator<void, void> {
   const { entries } = index;
-  let next: Uint8Array | undefined = span.start;
-  while (next !== undefined) {
-    const start: Uint8Array = next;
+  for (let start = span.start; ; yield) {
+    const slice: number[] = [];
+    index.visit(start, span.end, (entry) => slice.push(entry) < sliceKeysMax);
+    const isFull = slice.length === sliceKeysMax;
     let versions = 0;
-    next = undefined;
-    index.visit(start, span.end, (entry) => {
-      if (versions >= sliceVersionsMax) {
-        next = entries.key(entry);
-        return false;
-      }
-      versions += entries.count(entry);
-      visit(entry);
-      return true;
-    });
-    if (next !== undefined) yield;
+    let length = 0;
+    while (length < slice.length && versions < sliceVersionsMax) versions += entries.count(slice[length++] as number);
+    const hasMore = isFull || length < slice.length;
+    slice.length = length;
+    visit(slice);
+    if (!hasMore) return;
+    start = keyAfter(entries.key(slice.at(-1) as number));
   }
 }
