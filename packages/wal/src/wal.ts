@@ -17,12 +17,11 @@ export const defaultSegmentBytes = 64_000_000;
 const defaultPendingBytesMax = 1024 * 1024 * 1024;
 
 /**
- * How long a commit index waits to be written together with the next entries, in milliseconds. Under load these follow
- * within one or two, which saves a write per request. If the process is killed within this time, it learns the index
- * from its cluster again. Keep it short: `--force-new-cluster` has no cluster to ask, and drops all entries beyond the
- * index in the log.
+ * How long a commit index waits to be written together with the next entries, in milliseconds. Written by itself, it
+ * costs a write, and the next entries then need a separate sync. If the process is killed within this time, it learns
+ * the index from its cluster again.
  */
-const heldCommitMsMax = 5;
+const heldCommitMsMax = 100;
 
 /** Options of both `Wal.create` and `Wal.open`. */
 export interface WalOptions {
@@ -119,7 +118,7 @@ export class Wal {
    * has changed), synced. An entry at an existing index replaces that entry and all after it.
    *
    * If only the commit index has changed, the call resolves with the previous append. With a clock, the index is
-   * written together with the next append, or by itself after a few milliseconds.
+   * written together with the next append, or by itself after a tenth of a second.
    */
   append(hardState: HardState | undefined, entries: readonly Entry[]): Promise<void> {
     const refused = this.#refusal();

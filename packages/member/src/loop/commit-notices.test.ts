@@ -13,15 +13,24 @@ async function setUp() {
   const clock = new VirtualClock();
   const late: RaftMessage[] = [];
   const notices = new CommitNotices(clock, (messages) => late.push(...messages));
-  notices.filter([append(2n, 0)]);
-  await clock.advance(1);
-  notices.filter([append(2n, 0)]);
+  for (let count = 0; count < 5; count++) {
+    await clock.advance(1);
+    notices.filter([append(2n, 0)]);
+  }
   return { clock, late, notices };
 }
 
 it('the first commit index after a pause is sent immediately', async () => {
   const { clock, notices } = await setUp();
   await clock.advance(100);
+  notices.filter([append(2n, 1)]);
+  expect(notices.filter([notice(2n, 2)])).toHaveLength(1);
+});
+
+it('so is one after two appends that are close by chance', async () => {
+  const { clock, notices } = await setUp();
+  await clock.advance(100);
+  notices.filter([append(2n, 1)]);
   notices.filter([append(2n, 1)]);
   expect(notices.filter([notice(2n, 2)])).toHaveLength(1);
 });

@@ -1,7 +1,8 @@
 import type { Clock, Timer } from '@quorate/ports';
 import { MessageType, type RaftMessage } from '@quorate/protocol';
 
-/** If the last two appends were at most this many milliseconds apart, the next one is expected just as soon. */
+/** If this many appends in a row followed each other within `cadenceMsMax`, the next one is expected just as soon. */
+const closeAppendsMin = 4;
 const cadenceMsMax = 2;
 
 /** The longest delay of a commit notice, in milliseconds. */
@@ -19,7 +20,7 @@ export class CommitNotices {
   readonly #held = new Map<bigint, RaftMessage>();
   #timer: Timer | undefined;
   #lastEntriesMs = Number.NEGATIVE_INFINITY;
-  #gapMs = Number.POSITIVE_INFINITY;
+  #closeAppends = 0;
 
   /** `send` gets the notices that no append has replaced in time. */
   constructor(clock: Clock, send: (messages: readonly RaftMessage[]) => void) {
@@ -30,7 +31,7 @@ export class CommitNotices {
   /** Returns the messages to send now, including the notices that must precede them. */
   filter(messages: readonly RaftMessage[]): readonly RaftMessage[] {
     if (messages.some(hasEntries)) this.#measureGap();
-    const mayWait = this.#gapMs <= cadenceMsMax;
+    const mayWait = this.#closeAppends >= closeAppendsMin;
     if (!mayWait && this.#held.size === 0) return messages;
     const now: RaftMessage[] = [];
     for (const message of messages) {
@@ -65,7 +66,7 @@ export class CommitNotices {
 
   #measureGap(): void {
     const nowMs = this.#clock.monotonicMs();
-    this.#gapMs = nowMs - this.#lastEntriesMs;
+    this.#closeAppends = nowMs - this.#lastEntriesMs <= cadenceMsMax ? this.#closeAppends + 1 : 0;
     this.#lastEntriesMs = nowMs;
   }
 
