@@ -53,7 +53,9 @@ export class PageLoader {
     return undefined;
   }
 
-  /** Brings the file into the system's cache. In order, that takes a tenth of the time of reading its pages one by one. */
+  /**
+   * Brings the file into the system's cache. In order, that takes a tenth of the time of reading its pages one by one.
+   */
   async #readAhead({ store: { file }, meta }: Reader): Promise<void> {
     if (file === undefined || this.#isReadingAhead) return;
     this.#isReadingAhead = true;

@@ -127,8 +127,8 @@ export class StoreState {
   }
 
   /**
-   * Call this when the disk is slow for a range of about `bytes`. Reads the whole file ahead if the range is a good part
-   * of it, and if the system can keep it in `memoryBytes`.
+   * Call this when the disk is slow for a range of about `bytes`. Reads the whole file ahead if the range is a good
+   * part of it, and if the system can keep it in `memoryBytes`.
    */
   readAheadFor(bytes: number, memoryBytes: number, nowMs: number): void {
     const fileBytes = this.backend.database.sizeBytes();
