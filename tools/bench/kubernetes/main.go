@@ -89,8 +89,8 @@ func measure(c *cluster, name string, phase func()) {
 func main() {
 	flag.Parse()
 	for _, name := range strings.Split(*phases, ",") {
-		if !slices.Contains(strings.Split(allPhases, ","), name) {
-			fmt.Fprintf(os.Stderr, "no phase %q; there are %s\n", name, allPhases)
+		if !slices.Contains(strings.Split(allPhases+",rolling", ","), name) {
+			fmt.Fprintf(os.Stderr, "no phase %q; there are %s and rolling\n", name, allPhases)
 			os.Exit(2)
 		}
 	}
@@ -200,11 +200,14 @@ func run(c *cluster, start func(*member, string)) {
 		},
 		"failover": func() {
 			leader, _ := c.roles()
-			leader.kill()
-			time.Sleep(10 * time.Second)
-			start(leader, "existing")
-			back(leader)
+			c.survive(leader, func() {
+				leader.kill()
+				time.Sleep(10 * time.Second)
+				start(leader, "existing")
+				back(leader)
+			})
 		},
+		"rolling":     func() { c.roll(start, back) },
 		"most-pods":   func() { crowded(pod, 128) },
 		"most-leases": func() { crowded(lease, 512) },
 	}

@@ -9,6 +9,8 @@ export interface Life {
   /** In true milliseconds. */
   readonly startedMs: number;
   member: Member | undefined;
+  /** Takes the place of `member` once it accepts no more calls. It still finishes those that it has. */
+  stopping?: Member;
   endpoint: NetworkProcess | undefined;
   /** Calls waiting for an answer from this process. They are notified if it dies. */
   readonly callers: Set<(error: Error) => void>;

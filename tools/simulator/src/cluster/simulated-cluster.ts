@@ -12,6 +12,7 @@ import { describeMessage } from '@quorate/raft';
 import type { SeededRandom, VirtualClock } from '@quorate/simulated-ports';
 import type { AgreedHistory } from '../checks/agreed-history.ts';
 import { watchedLogger } from '../checks/flood-check.ts';
+import { OnceCheck } from '../checks/once-check.ts';
 import type { RaftSafety } from '../checks/raft-safety.ts';
 import { SnapshotCheck } from '../checks/snapshot-check.ts';
 import type { Violations } from '../checks/violation.ts';
@@ -53,6 +54,7 @@ export class SimulatedCluster implements MachineHost {
   autoReplace: MachineHost['autoReplace'];
   readonly #safety: RaftSafety;
   readonly #snapshots: SnapshotCheck;
+  readonly #once: OnceCheck;
   /** The information about the cluster that a member gets when it starts without a log. */
   readonly #bootstraps = new Map<bigint, MemberOptions['bootstrap']>();
   #nextId = 1n;
@@ -66,6 +68,7 @@ export class SimulatedCluster implements MachineHost {
     this.violations = parts.violations;
     this.history = parts.history;
     this.#safety = parts.safety;
+    this.#once = new OnceCheck(parts.violations);
     this.backups = parts.settings.backups > 0 ? new Backups(parts.clock, parts.random.fork('backups')) : undefined;
     this.#snapshots = new SnapshotCheck(parts.clock, parts.violations, parts.settings.catchUpEntries);
     this.network = new SimulatedNetwork(parts.clock, parts.random.fork('network'), (message, fate) => {
@@ -92,6 +95,7 @@ export class SimulatedCluster implements MachineHost {
       offsetMs: random.below(1_000_000),
       wallOffsetMs: random.below(200_000) - 100_000,
     };
+    if (this.settings.priorities > 0) member.priority = random.below(5) - 2;
     this.members.push(member);
     return member;
   }
@@ -142,6 +146,7 @@ export class SimulatedCluster implements MachineHost {
     let next = store.revision + 1;
     store.onRestore(() => {
       next = store.revision + 1;
+      machine.snapshotsInstalled++;
       this.#snapshots.installed(machine.id, consistentIndex.index);
       this.trace.tell(name, () => `replaces its database with a leader's, at revision ${store.revision}`);
     });
@@ -173,7 +178,9 @@ export class SimulatedCluster implements MachineHost {
         if (machine.isOld && announcedEntryKinds.includes(kind)) {
           this.violations.add('members get only entries that they can apply', `${machine.name} gets ${kind}`);
         }
-        if (life.member) this.history.requestApplied(kind, life.member.state.store.revision);
+        const member = life.member ?? life.stopping;
+        if (member) this.history.requestApplied(kind, member.state.store.revision);
+        if (member && !life.clock.isDead) this.#once.applied(member, kind);
         if (life.member && !life.clock.isDead) this.backups?.applied(life.member);
       },
       onLeaderChanged: (leaderId, isLeader) => {
@@ -190,6 +197,7 @@ export class SimulatedCluster implements MachineHost {
       heartbeatMs: settings.heartbeatMs,
       electionMs: settings.electionMs,
       preVote: settings.preVote,
+      leaderPriority: machine.priority,
       electionTickAdvance: true,
       requestBytesMax: 1_572_864,
       quotaBytes: settings.quotaBytes,

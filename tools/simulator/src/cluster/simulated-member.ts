@@ -55,6 +55,10 @@ export class SimulatedMember {
   isDamaged = false;
   /** Whether it runs an old version, which announces no newer kinds of entries and cannot apply them. */
   isOld = false;
+  /** Its `--leader-priority`. */
+  priority = 0;
+  /** How often its database was replaced by a leader's. */
+  snapshotsInstalled = 0;
   /** How many faults currently prevent it from starting. */
   heldDown = 0;
   readonly #cluster: MachineHost;
@@ -129,6 +133,12 @@ export class SimulatedMember {
     this.#cluster.trace.tell(this.name, () => `crashes: ${why} (unsynced data: ${survival})`);
     this.#end(life);
     this.disk.crash(survival, this.#cluster.random.fork(`crash ${this.name} ${life.number}`));
+  }
+
+  /** Ends the process as SIGTERM does. */
+  stop(): void {
+    const life = this.#life;
+    if (life?.member) this.#stopEmbedded(life, life.member);
   }
 
   /** Causes a disk problem after which the process may end by itself. */
@@ -223,6 +233,7 @@ export class SimulatedMember {
   /** The member is part of a larger process, which stops it and later starts a new one. */
   #stopEmbedded(life: Life, member: Member): void {
     life.member = undefined;
+    life.stopping = member;
     this.#cluster.trace.tell(this.name, () => 'is stopped by the process that it is part of');
     this.#cluster.clock.setTimer(stopMsMax, () => this.#endProcess(life));
     const stopped = () => {

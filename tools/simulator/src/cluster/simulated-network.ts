@@ -31,6 +31,8 @@ const callMsMax = 1500;
 /** Carries messages between members as bytes. They may arrive late, twice, out of order, or not at all. */
 export class SimulatedNetwork {
   weather: Weather = fairWeather;
+  /** Replaces the weather for forwarded proposals. */
+  proposalWeather: Weather | undefined;
   /** Called once, when a member has started to receive a snapshot. */
   onSnapshotArriving: ((receiver: bigint) => void) | undefined;
   readonly #clock: VirtualClock;
@@ -105,9 +107,10 @@ export class SimulatedNetwork {
       if (this.#random.below(2) === 0) this.#clock.setTimer(1, () => this.#tellUnreachable(from, to));
       return;
     }
-    // A stream never repeats a message, and etcd relies on that for proposals forwarded by followers: a repeated one
-    // would be applied twice.
-    const times = arrivals(this.weather, this.#random, message.type !== MessageType.MsgProp);
+    // A stream never repeats a message. Proposals without a number, which are membership changes, rely on that.
+    const isProposal = message.type === MessageType.MsgProp;
+    const weather = (isProposal && this.proposalWeather) || this.weather;
+    const times = arrivals(weather, this.#random, !isProposal || message.index > 0);
     this.#wiretap(message, times.length > 0 ? 'sent' : 'lost');
     if (times.length === 0) return;
     const bytes = RaftMessage.encode(message);

@@ -22,6 +22,8 @@ const slowReadsMax = 100;
 /** How often to look for processes that have ended and restart them, in milliseconds. */
 const superviseMs = 300;
 
+const lateProposals: Weather = { ...fairWeather, duplicatePerMille: 300, latePerMille: 400, lateMsMax: 3_000 };
+
 /** Injects a plan's faults into a cluster, and heals it afterwards. */
 export class FaultInjector {
   /** How many faults of each kind occurred. */
@@ -105,6 +107,14 @@ export class FaultInjector {
     switch (kind) {
       case 'kill':
         return this.#takeDown([machine], () => machine.crash('all', 'it is killed'));
+      case 'stop':
+        return this.#takeDown([machine], () => machine.stop());
+      case 'late-proposals':
+        this.#cluster.network.proposalWeather = lateProposals;
+        this.#cluster.clock.setTimer(random.below(300), () => void this.#operator.moveLeader());
+        return () => {
+          this.#cluster.network.proposalWeather = undefined;
+        };
       case 'power-cut':
         return this.#takeDown([machine], () =>
           machine.crash(random.below(2) === 0 ? 'some' : 'none', 'the power goes'),

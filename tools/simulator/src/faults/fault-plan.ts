@@ -40,6 +40,10 @@ export const faultKinds = [
   'backlog',
   /** Runs an old version for a while, and clients ask for what it cannot apply: the others refuse. */
   'old-member',
+  /** Hands over leadership and closes its files, as after SIGTERM. */
+  'stop',
+  /** Forwarded proposals are delayed by seconds and duplicated, while leadership moves. */
+  'late-proposals',
 ] as const;
 
 export type FaultKind = (typeof faultKinds)[number];
@@ -54,6 +58,8 @@ export interface PlannedFault {
   readonly atMs: number;
   readonly lastsMs: number;
 }
+
+const laterKinds: ReadonlySet<FaultKind> = new Set(['old-member', 'stop', 'late-proposals']);
 
 /** How long the cluster gets to start before the first fault. */
 const firstMs = 3_000;
@@ -83,7 +89,7 @@ export function planFaults(
 ): PlannedFault[] {
   // Its own random numbers, so that the recorded seeds still find the bugs that they are known for.
   const upgrades = random.fork('upgrades');
-  const drawnKinds = faultKinds.filter((kind) => (kind === 'old-member' ? upgrades : random).below(2) === 0);
+  const drawnKinds = faultKinds.filter((kind) => (laterKinds.has(kind) ? upgrades : random).below(2) === 0);
   const kinds = only ?? drawnKinds;
   const drawn = kinds.flatMap((kind) => Array.from({ length: weights[kind] ?? 10 }, () => kind));
   if (drawn.length === 0) return [];

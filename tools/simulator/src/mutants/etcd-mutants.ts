@@ -370,19 +370,6 @@ export const etcdMutants: readonly Mutant[] = [
     scenario: { seed: 2, kinds: undefined, settings: undefined, promises: ['watch: ordered and unique'] },
   },
   {
-    name: 'proposal-arrives-twice',
-    bug: 'a forwarded write is sent again and takes effect twice',
-    known: 'Jepsen, jetcd 0.8.2 (retries)',
-    edits: [
-      {
-        file: 'tools/simulator/src/cluster/simulated-network.ts',
-        find: 'arrivals(this.weather, this.#random, message.type !== MessageType.MsgProp)',
-        replace: 'arrivals(this.weather, this.#random, true)',
-      },
-    ],
-    scenario: { seed: 1, kinds: ['bad-weather'], settings: undefined, promises: ['linearizable'] },
-  },
-  {
     name: 'permissions-before-a-snapshot',
     bug: 'a member keeps its old permissions after it installs a snapshot, and accepts different writes than the others',
     known: 'etcd #14571',

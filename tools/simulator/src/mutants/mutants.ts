@@ -1,5 +1,6 @@
 import { backupMutants } from './backup-mutants.ts';
 import { etcdMutants } from './etcd-mutants.ts';
+import { failoverMutants } from './failover-mutants.ts';
 import type { Mutant } from './mutant.ts';
 import { otherMutants } from './other-mutants.ts';
 import { sharingMutants } from './sharing-mutants.ts';
@@ -10,6 +11,7 @@ export const mutants: readonly Mutant[] = [
   ...etcdMutants,
   ...otherMutants,
   ...stressMutants,
+  ...failoverMutants,
   ...sharingMutants,
   ...backupMutants,
 ];

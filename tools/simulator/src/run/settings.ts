@@ -28,6 +28,10 @@ export interface Settings {
   readonly users: number;
   /** How often a member loses its disk or log, and replaces itself. The run lasts until all that has happened. */
   readonly diskLosses: number;
+  /** 1 if the members have different leader priorities. */
+  readonly priorities: number;
+  /** If above 0, so many rounds of `FailoverDrills` replace the faults. They need `users` to be 0. */
+  readonly drills: number;
   /** 1 if the cluster backs itself up continuously, which changes when databases are committed. */
   readonly backups: number;
   /** If above 0, the run is of another kind: so many days of backups, without raft. No other setting applies to it. */
@@ -76,6 +80,8 @@ export function settingsOf(random: SeededRandom): Settings {
     leaseCheckpointSeconds: pick(random, [1, 3, 300]),
     users: pick(random, [0, 0, 1, 3]),
     diskLosses: 0,
+    priorities: pick(random.fork('priorities'), [0, 0, 1]),
+    drills: 0,
     backups: 0,
     backupDays: 0,
   };

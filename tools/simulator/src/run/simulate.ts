@@ -16,6 +16,7 @@ import { makeClients } from '../clients/make-clients.ts';
 import { Observed } from '../clients/observed.ts';
 import { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import { DiskLosses, otherLosses } from '../faults/disk-losses.ts';
+import { FailoverDrills } from '../faults/failover-drills.ts';
 import { FaultInjector } from '../faults/fault-injector.ts';
 import { type FaultKind, type PlannedFault, planFaults } from '../faults/fault-plan.ts';
 import { Operator } from '../faults/operator.ts';
@@ -58,7 +59,7 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
   const random = new SeededRandom(seed);
   const settings = { ...settingsOf(random.fork('settings')), ...options.settings };
   if (settings.backupDays > 0) return simulateBackupDays(random, settings, listener);
-  const drawn = planFaults(random.fork('plan'), settings.faultsMs, kinds);
+  const drawn = settings.drills > 0 ? [] : planFaults(random.fork('plan'), settings.faultsMs, kinds);
   const possible = drawn.filter(({ kind }) => settings.diskLosses === 0 || !otherLosses.includes(kind));
   const plan = possible.filter(({ number }) => !faults || faults.includes(number));
   const clock = new VirtualClock();
@@ -89,7 +90,8 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
     injector.start(plan);
     losses?.start();
     for (const client of clients.all) client.start();
-    await passTime(clock, settings.faultsMs, violations);
+    if (settings.drills > 0) await new FailoverDrills(cluster).run(settings.drills);
+    else await passTime(clock, settings.faultsMs, violations);
     trace.tell('run', () => 'faults end');
     injector.heal();
     await losses?.finish();
