@@ -18,6 +18,7 @@ import {
   withMemberRouting,
 } from '@quorate/grpc-server';
 import type { Failpoints, Logger } from '@quorate/ports';
+import { services as definitions } from '@quorate/protocol';
 import type { Sharing } from '@quorate/sharing';
 import type { Activity } from '../activity/activity.ts';
 import { type EtcdUrl, isSecure } from '../config/etcd-url.ts';
@@ -86,6 +87,7 @@ export class ClientSide {
       methods: tracing?.methods(methods) ?? methods,
       receiveBytesMax: config.requestBytesMax + GRPC_OVERHEAD_BYTES,
       concurrentStreamsMax: config.concurrentStreamsMax,
+      shortStreams: [definitions['etcdserverpb.KV'].RangeStream.path],
       keepalive: {
         intervalMs: config.grpcKeepaliveIntervalMs,
         timeoutMs: config.grpcKeepaliveTimeoutMs,

@@ -5,7 +5,8 @@ import type { PeerSide } from './peer-side.ts';
 
 /**
  * Time for unary calls to finish when the server stops, in milliseconds: the default request timeout, which is enough to
- * outlast a failover. Without a leader, there is little to wait for.
+ * outlast a failover. If there has been no leader for that long, there is
+ * little to wait for.
  */
 const shutdownGraceMs = 7000;
 const leaderlessGraceMs = 1000;
@@ -43,8 +44,7 @@ export class MemberServer implements RunningServer {
   async #stop(): Promise<void> {
     this.#clients.health.setServing(false);
     this.#member.declareUnfitToLead('the member stops');
-    const { leadership } = this.#member;
-    const graceMs = leadership.hasLeader || leadership.isElecting ? shutdownGraceMs : leaderlessGraceMs;
+    const graceMs = this.#member.leadership.leaderlessMs < shutdownGraceMs ? shutdownGraceMs : leaderlessGraceMs;
     // Leadership is transferred first, so that the cluster continues while this member finishes its clients' calls.
     await this.#member.handOver();
     await this.#clients.shutdown(graceMs);

@@ -41,6 +41,12 @@ it('a request that requires a leader is rejected without one', async () => {
   await expect(client.open(Watch, { hasleader: 'true' }).next()).rejects.toMatchObject(noLeader);
 });
 
+it('a request that requires a leader is let in while the next one is being elected', async () => {
+  const client = new LocalClient();
+  Object.assign(client.backend.state, { leader: false, electing: true });
+  await expect(client.call(Range, { key }, { hasleader: 'true' })).resolves.toBeDefined();
+});
+
 it('streams that require a leader end when it is lost, others continue', async () => {
   const client = new LocalClient();
   const insisting = client.open(Watch, { hasleader: 'true' });

@@ -26,6 +26,8 @@ export interface GrpcServerOptions {
   /** Streams that one connection may have open at once. 20,000 is the default and the maximum; 0 means the same. */
   readonly concurrentStreamsMax?: number;
   readonly keepalive?: KeepaliveOptions;
+  /** Paths of streaming methods whose calls soon end by themselves. A server that stops lets them finish. */
+  readonly shortStreams?: readonly string[];
   /** How clients share time and memory. Pass the same one to everything that serves them. Default: one of its own. */
   readonly sharing?: Sharing;
   /**

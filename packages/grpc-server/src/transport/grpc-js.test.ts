@@ -180,3 +180,21 @@ it('stopping finishes unary calls, ends streams, and rejects new calls', async (
   await stopped;
   expect(server.grpc.metrics().openConnections).toBe(0);
 });
+
+it('stopping lets streams finish that end by themselves', async () => {
+  const path = '/test.Echo/Chat';
+  await using server = await TestServer.start({
+    address,
+    grpc: { methods: echoMethods(new EchoLog()), shortStreams: [path] },
+  });
+  using client = new GrpcJsClient(target);
+  const chat = client.chat(path).on('error', () => {});
+  const ended = new Promise((resolve) => chat.on('status', resolve));
+  chat.on('data', () => {});
+  chat.write(bytes('hello'));
+  await new Promise((resolve) => chat.once('data', resolve));
+  const stopped = server.grpc.shutdown(60_000);
+  chat.end();
+  expect(await ended).toMatchObject({ code: status.OK });
+  await stopped;
+});

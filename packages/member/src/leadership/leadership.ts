@@ -49,13 +49,18 @@ export class Leadership {
     return this.#leaderId !== none;
   }
 
+  /** For how long this member has known no leader, in milliseconds; infinite if it never has. */
+  get leaderlessMs(): number {
+    return this.hasLeader ? 0 : this.#options.clock.monotonicMs() - this.#lostMs;
+  }
+
   /**
    * Whether the leader has just been lost to an election, as in a transfer. The next one is then expected within
    * milliseconds.
    */
   get isElecting(): boolean {
-    const { clock, electionMs, term } = this.#options;
-    return !this.hasLeader && term() > this.#leaderTerm && clock.monotonicMs() - this.#lostMs < electionMs;
+    const { electionMs, term } = this.#options;
+    return !this.hasLeader && term() > this.#leaderTerm && this.leaderlessMs < electionMs;
   }
 
   get isLeader(): boolean {

@@ -39,7 +39,7 @@ export class FakeBackend implements EtcdBackend {
   readonly store = new FakeStore();
   readonly watch = new FakeWatch(this.store);
   /** Tests change this to see how the services react. */
-  readonly state = { learner: false, leader: true, capable: true, term: 2 };
+  readonly state = { learner: false, leader: true, electing: false, capable: true, term: 2 };
   readonly leaderLostListeners = new Set<() => void>();
   readonly members: Member[] = [
     { id: 0xabcn, name: 'default', peerUrls: ['http://127.0.0.1:2380'], clientUrls: [], isLearner: false },
@@ -55,6 +55,7 @@ export class FakeBackend implements EtcdBackend {
     raftTerm: () => this.state.term,
     revision: () => this.store.revision,
     hasLeader: () => this.state.leader,
+    isElecting: () => this.state.electing,
     isLearner: () => this.state.learner,
     isCapable: () => this.state.capable,
     onLeaderLost: (listener) => {
