@@ -109,7 +109,16 @@ export function memberParts(
   const unappliedEntries = () => loop.committedIndex - consistentIndex.index;
   const successors = new Successors({ clock, node, transport, electionMs });
   const transfer = new LeaderTransfer({ ...common, node, leadership, successors, schedule });
-  const succession = new Succession({ ...common, node, storage, leadership, successors, transfer, unappliedEntries });
+  const succession = new Succession({
+    ...common,
+    node,
+    storage,
+    loop,
+    leadership,
+    successors,
+    transfer,
+    unappliedEntries,
+  });
 
   const ids = new RequestIds(memberId, options.random);
   const reads = new LinearizableReads({

@@ -1,4 +1,4 @@
-import { MessageType } from '@quorate/protocol';
+import { MessageType, PutRequest } from '@quorate/protocol';
 import { expect, it } from 'vitest';
 import { TestCluster, type TestMember } from '../testdata/test-cluster.ts';
 import { decodeStanding, encodeStanding, slow, unfit } from './standing.ts';
@@ -41,6 +41,20 @@ it.each([
   expect(await writeFor(15)).toBeLessThanOrEqual(1);
   expect(leaders).toContain(cluster.leader.id);
   expect(await writeFor(30)).toBe(0);
+});
+
+it('a preferred member takes over under constant writes, although it is always a few entries behind', async () => {
+  const { cluster, first, second, slowDown } = await setUp();
+  await second.stop();
+  second.leaderPriority = 9;
+  await second.start();
+  slowDown(second, () => 200);
+  const request = PutRequest.create({ key: Buffer.from('a') });
+  for (let beat = 0; beat < 300 && !second.member.leadership.isLeader; beat++) {
+    first.member.propose('put', request, PutRequest.encode(request)).catch(() => {});
+    await cluster.clock.advance(50);
+  }
+  expect(second.member.leadership.isLeader).toBe(true);
 });
 
 it('a preferred member that keeps failing gets leadership ever more rarely', async () => {

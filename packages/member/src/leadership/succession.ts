@@ -1,6 +1,7 @@
 import type { Clock, Logger, Timer } from '@quorate/ports';
 import { MessageType, type RaftMessage } from '@quorate/protocol';
 import type { MemoryStorage, RawNode } from '@quorate/raft';
+import type { RaftLoop } from '../loop/raft-loop.ts';
 import { Backoff } from './backoff.ts';
 import { DiskLag } from './disk-lag.ts';
 import type { LeaderTransfer } from './leader-transfer.ts';
@@ -30,6 +31,7 @@ export interface SuccessionOptions {
   readonly logger: Logger;
   readonly node: Pick<RawNode, 'basicStatus'>;
   readonly storage: Pick<MemoryStorage, 'lastIndex'>;
+  readonly loop: Pick<RaftLoop, 'logStalledMs'>;
   readonly leadership: Leadership;
   readonly successors: Successors;
   readonly transfer: LeaderTransfer;
@@ -74,7 +76,8 @@ export class Succession {
   sending(messages: readonly RaftMessage[]): void {
     for (const message of messages) {
       if (message.type !== MessageType.MsgHeartbeatResp) continue;
-      const isBusy = this.#options.unappliedEntries() > unappliedEntriesMax;
+      const { unappliedEntries, loop, electionMs } = this.#options;
+      const isBusy = unappliedEntries() > unappliedEntriesMax || loop.logStalledMs > electionMs;
       message.rejectHint = encodeStanding(isBusy ? Math.min(slow, this.#standing()) : this.#standing());
     }
   }

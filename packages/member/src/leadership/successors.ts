@@ -29,8 +29,9 @@ interface Report {
 export class Successors {
   readonly #options: SuccessorsOptions;
   readonly #reports = new Map<bigint, Report>();
-  /** The commit index at the last `review`. */
+  /** The commit index at the last `review`, and at the one before. A follower that lacks the earlier one is behind. */
   #reviewedIndex = 0;
+  #dueIndex = 0;
 
   constructor(options: SuccessorsOptions) {
     this.#options = options;
@@ -46,20 +47,22 @@ export class Successors {
     else this.#reports.set(from, { standing, steadySinceMs: nowMs, heardMs: nowMs });
   }
 
-  /** Call it once an election timeout. A follower is behind if it lacks what was committed at the previous call. */
+  /** Checks which followers keep up. Call it once an election timeout. */
   review(): void {
     const { progress, hardState } = this.#options.node.status();
+    this.#dueIndex = this.#reviewedIndex;
+    this.#reviewedIndex = hardState.commit;
     for (const { id, matchIndex } of progress) {
       const report = this.#reports.get(id);
-      if (report && matchIndex < this.#reviewedIndex) report.steadySinceMs = this.#options.clock.monotonicMs();
+      if (report && matchIndex < this.#dueIndex) report.steadySinceMs = this.#options.clock.monotonicMs();
     }
-    this.#reviewedIndex = hardState.commit;
   }
 
   /** Forgets everything, because the leader has changed. */
   reset(): void {
     this.#reports.clear();
     this.#reviewedIndex = 0;
+    this.#dueIndex = 0;
   }
 
   isUnfit(id: bigint): boolean {
@@ -78,7 +81,7 @@ export class Successors {
       const activeSinceMs = transport.activeSinceMs(id);
       if (id === status.id || isLearner || activeSinceMs === undefined || this.isUnfit(id)) return [];
       const report = this.#reports.get(id);
-      const keepsUp = report && nowMs - report.heardMs < electionMs / 2 && matchIndex >= this.#reviewedIndex;
+      const keepsUp = report && nowMs - report.heardMs < electionMs / 2 && matchIndex >= this.#dueIndex;
       const steadyMs = keepsUp ? nowMs - report.steadySinceMs : undefined;
       return [{ id, standing: report?.standing ?? 0, steadyMs, matchIndex, activeSinceMs }];
     });

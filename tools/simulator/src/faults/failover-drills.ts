@@ -30,6 +30,7 @@ export class FailoverDrills {
       await this.#drill((leader) => leader.stop());
       await this.#drill((leader) => leader.crash('all', 'it is killed in a drill'));
       await this.#drill((leader) => this.#moveFrom(leader));
+      await this.#missOwnWrite();
     }
     await this.#slowDisk();
   }
@@ -45,8 +46,29 @@ export class FailoverDrills {
     await writes.end();
   }
 
-  #moveFrom(leader: SimulatedMember): void {
-    const others = this.#cluster.running.filter((other) => other !== leader);
+  /** A follower forwards a write, and hears nothing more until the next leader has to send it a snapshot. */
+  async #missOwnWrite(): Promise<void> {
+    const leader = await this.#settle();
+    const { clock, network, running, violations } = this.#cluster;
+    const deaf = running.find((machine) => machine !== leader);
+    if (!leader || !deaf) return;
+    const unblock = running.map(({ id }) => network.block(id, deaf.id));
+    const own = this.#put(deaf, 0);
+    await passTime(clock, 20, violations);
+    this.#moveFrom(leader, deaf);
+    const writes = this.#write(calmMs / 4, deaf, 1000);
+    await passTime(clock, 2000, violations);
+    for (const open of unblock) open();
+    await writes.end();
+    let isAnswered = false;
+    void own.then(() => {
+      isAnswered = true;
+    });
+    await this.#until('every request ends', () => isAnswered);
+  }
+
+  #moveFrom(leader: SimulatedMember, except?: SimulatedMember): void {
+    const others = this.#cluster.running.filter((other) => other !== leader && other !== except);
     const target = others[this.#random.below(others.length)];
     if (target) leader.call((member) => member.moveLeader(target.id)).catch((error) => this.#failed(leader, error));
   }
@@ -84,7 +106,7 @@ export class FailoverDrills {
   }
 
   /** Writes at all members but one, until `end` is called. That resolves once all writes are answered. */
-  #write(everyMs: number, except?: SimulatedMember): { end(): Promise<void> } {
+  #write(everyMs: number, except?: SimulatedMember, valueBytes = 0): { end(): Promise<void> } {
     const { clock, running } = this.#cluster;
     let underWay = 0;
     const beat = () => {
@@ -92,7 +114,7 @@ export class FailoverDrills {
       for (const machine of running) {
         if (machine === except) continue;
         underWay++;
-        void this.#put(machine).then(() => underWay--);
+        void this.#put(machine, valueBytes).then(() => underWay--);
       }
     };
     let timer = clock.setTimer(0, beat);
@@ -104,14 +126,15 @@ export class FailoverDrills {
     };
   }
 
-  async #put(machine: SimulatedMember): Promise<void> {
-    const value = `${++this.#written}`;
+  async #put(machine: SimulatedMember, valueBytes: number): Promise<void> {
+    const value = `${++this.#written}`.padEnd(valueBytes);
     const request = PutRequest.create({ key: Buffer.from('drill'), value: Buffer.from(value) });
     const { history, violations } = this.#cluster;
     const installs = machine.snapshotsInstalled;
     try {
       const { revision } = await machine.call((member) => member.propose('put', request, PutRequest.encode(request)));
-      if (history.keyAt('drill', revision)?.value !== value) violations.add('no write is lost', `${value} is missing`);
+      if (history.keyAt('drill', revision)?.value !== value)
+        violations.add('no write is lost', `${value.trim()} is missing`);
     } catch (error) {
       // A member cannot know whether a snapshot includes its write.
       if (machine.snapshotsInstalled === installs) this.#failed(machine, error);

@@ -6,11 +6,11 @@ const succession = 'packages/member/src/leadership/succession.ts';
 const known = 'our own review';
 
 const busy = { ...fewClients, keyClients: 4, thinkMsMax: 50 };
-const twice = ['at most once'];
-const lateProposals: Scenario = { seed: 1, kinds: ['late-proposals'], settings: busy, promises: twice };
+const lateProposals: Scenario = { seed: 1, kinds: ['late-proposals'], settings: busy, promises: ['at most once'] };
 
 function drills(promise: string): Scenario {
-  const settings = { ...fewClients, electionMs: 500, thinkMsMax: 500, priorities: 1, drills: 1 };
+  const shortLog = { snapshotEntries: 50, catchUpEntries: 5, walSegmentBytes: 8192 };
+  const settings = { ...fewClients, ...shortLog, electionMs: 500, thinkMsMax: 500, priorities: 1, drills: 1 };
   return { seed: 1, kinds: undefined, settings, promises: [promise] };
 }
 
@@ -45,12 +45,7 @@ export const failoverMutants: readonly Mutant[] = [
     bug: 'a write is proposed again although a snapshot included it',
     known,
     edits: [{ file: fence, find: ' && skippedIndex <= proposedAfterIndex', replace: '' }],
-    scenario: {
-      seed: 1,
-      kinds: ['one-way', 'move-leader'],
-      settings: { ...busy, snapshotEntries: 20, catchUpEntries: 5, walSegmentBytes: 8192 },
-      promises: twice,
-    },
+    scenario: drills('at most once'),
   },
   {
     name: 'never-proposes-again',
