@@ -178,5 +178,10 @@ describe.concurrent('quoratectl doctor', () => {
       1,
       like(/^critical: All writes are rejected.* --user root alarm disarm$/),
     ]);
+
+    await cluster.members[1]?.stop('SIGKILL');
+    await expect
+      .poll(() => doctor(member, root, '--command-timeout=2s'), patience)
+      .toEqual([1, like(/^critical: There is no leader at .* nobody can log in/)]);
   });
 });

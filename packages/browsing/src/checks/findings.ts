@@ -26,8 +26,10 @@ const logSyncMsHarmful = 500;
  */
 export function findingsOf(view: ClusterView, logSyncMs: (memberId: string) => number | undefined): Finding[] {
   const quorum = quorumFindings(view);
-  // Without a quorum, the alarms cannot be listed, but the members' statuses have them.
-  const isDown = quorum.some(({ level }) => level === 'critical');
+  // Without a leader, the alarms cannot be listed, but the members' statuses have them.
+  const isDown =
+    quorum.some(({ level }) => level === 'critical') ||
+    view.members.some(({ id, status }) => id === view.servingId && status?.leaderId === '0');
   const gaps = (view.gaps ?? []).filter(({ what }) => !(isDown && what === 'the alarms'));
   const findings = [
     ...quorum,

@@ -106,7 +106,7 @@ function prefixFindings(view: ClusterView): Finding[] {
     .filter(({ prefix }, at) => near.findIndex((other) => other.prefix === prefix) === at)
     .map(({ prefix, share, limitBytes }) => ({
       level: share >= 1 ? 'critical' : 'warning',
-      text: `The keys below ${prefix} and their history take ${percent(share)} of their quota of ${formatBytes(limitBytes)}. Writes that would exceed it are rejected. Compact, delete keys and then compact, or raise --quota-prefix.`,
+      text: `The keys below ${prefix} and their history take ${percent(share)} of their quota of ${formatBytes(limitBytes)}. Writes that would exceed it are rejected. See what fills it: history needs a compaction, and other keys a deletion first. Or raise --quota-prefix.`,
       command: quoratectl(view, `usage ${prefix.startsWith('-') ? '-- ' : ''}${quoted(prefix)}`),
     }));
 }

@@ -1,6 +1,7 @@
 import { findingsOf } from '@quorate/browsing/internal/checks';
 import { useState } from 'preact/hooks';
 import { lostSinceMs } from '../gateway/connection.ts';
+import { visibleText } from '../gateway/visible-text.ts';
 import { formatBytes, formatCount, formatMs, formatTime } from '../parts/format.ts';
 import { CardTable, Command, Loading, Problem } from '../parts/parts.tsx';
 import { useInterval } from '../shell/use-interval.ts';
@@ -76,7 +77,7 @@ function Findings({ view }: { readonly view: ClusterView }) {
       )}
       {findings.map(({ level, text, command, alarm }) => (
         <div key={text} class={`finding ${level}`}>
-          <span>{text}</span>
+          <span>{visibleText(text)}</span>
           {command && <Command>{command}</Command>}
           {alarm && mayAdminister() && (
             <button type="button" onClick={() => setCleared(alarm)}>

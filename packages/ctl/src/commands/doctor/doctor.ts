@@ -49,13 +49,14 @@ export async function doctor(context: CommandContext): Promise<number> {
 
 async function collect(
   source: ClusterSource,
-  { view, findings }: Examination,
+  { view, findings, metrics = [] }: Examination,
 ): Promise<{ examination: Examination; files: Files }> {
   const members = await Promise.all((view?.members ?? []).map((member) => memberFiles(source, member)));
   const examination = { view, findings: [...findings, ...members.flatMap((member) => member.findings)] };
   const own: Files = [
     ['doctor.txt', reportText(examination)],
     ['doctor.json', `${JSON.stringify(reportJson(examination), null, 2)}\n`],
+    ...metrics.map(({ text }, at) => [`metrics-${at + 1}.txt`, text] as const),
   ];
   return { examination, files: [...own, ...members.flatMap(({ files }) => files)] };
 }

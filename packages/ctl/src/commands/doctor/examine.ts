@@ -8,6 +8,7 @@ import {
   readCluster,
   readMetrics,
 } from '@quorate/browsing/internal/checks';
+import type { EndpointMetrics, MemberSource } from './member-source.ts';
 
 /** How many entries are committed to time the disks. The median does not count a single spike. */
 const timedEntries = 3;
@@ -19,18 +20,14 @@ export interface Examination {
   /** `undefined` if no member has listed the others. */
   readonly view: ClusterView | undefined;
   readonly findings: readonly Finding[];
+  /** Without a view, the metrics of the given endpoints, as far as they respond. */
+  readonly metrics?: readonly EndpointMetrics[];
 }
 
 /** Runs the console's checks once. */
-export async function examine(source: ClusterSource, commandFlags: readonly string[]): Promise<Examination> {
+export async function examine(source: MemberSource, commandFlags: readonly string[]): Promise<Examination> {
   const read = await readCluster(source).catch((error: Error) => error);
-  if (read instanceof Error) {
-    const hint = 'hint' in read && read.hint !== undefined ? `. ${read.hint}` : '';
-    return {
-      view: undefined,
-      findings: [{ level: 'unchecked', text: `Nothing could be checked: ${read.message}${hint}` }],
-    };
-  }
+  if (read instanceof Error) return withoutMembers(source, read);
   const view = { ...read, commandFlags };
   const logSyncMs = await timeDisks(source, view);
   const findings = findingsOf(view, (id) => logSyncMs.get(id));
@@ -42,6 +39,21 @@ export async function examine(source: ClusterSource, commandFlags: readonly stri
     findings.push({ level: 'note', text });
   }
   return { view, findings };
+}
+
+/** Logging in with a password needs a quorum. The metrics do not, and say whether it is missing. */
+async function withoutMembers(source: MemberSource, error: Error): Promise<Examination> {
+  const metrics = await source.givenMetrics();
+  const leaderless = metrics.filter(({ text }) => /^etcd_server_has_leader 0$/m.test(text));
+  const hint = 'hint' in error && error.hint !== undefined ? `. ${error.hint}` : '';
+  const finding: Finding =
+    leaderless.length > 0
+      ? {
+          level: 'critical',
+          text: `There is no leader at ${leaderless.map(({ endpoint }) => endpoint).join(', ')}, so nothing can be written there, and nobody can log in with a password. Start the missing members, and check that they can reach each other at their peer URLs. Nothing else could be checked.`,
+        }
+      : { level: 'unchecked', text: `Nothing could be checked: ${error.message}${hint}` };
+  return { view: undefined, findings: [finding], metrics };
 }
 
 /** How long each member takes to sync its log, in milliseconds. An idle cluster needs entries for that. */

@@ -12,6 +12,12 @@ import { visibleCertificates } from './visible-certificates.ts';
 const { MemberList } = services['etcdserverpb.Cluster'];
 const { Status } = services['etcdserverpb.Maintenance'];
 
+/** The page of metrics at an endpoint. */
+export interface EndpointMetrics {
+  readonly endpoint: string;
+  readonly text: string;
+}
+
 /** Gives the checks the gateway's JSON over gRPC, which works even where the gateway is off. */
 export class MemberSource implements ClusterSource {
   readonly keyText = keyText;
@@ -50,6 +56,17 @@ export class MemberSource implements ClusterSource {
 
   async fetchText(path: string, memberId: string): Promise<string> {
     return fetchPage(await this.#endpointOf(memberId), `/${path}`, this.#settings.tls, this.#signal());
+  }
+
+  /** The metrics of those of the given endpoints that respond. */
+  async givenMetrics(): Promise<EndpointMetrics[]> {
+    const pages = this.#cluster.endpoints.map((endpoint) =>
+      fetchPage(endpoint, '/metrics', this.#settings.tls, this.#signal()).then(
+        (text) => [{ endpoint, text }],
+        () => [],
+      ),
+    );
+    return (await Promise.all(pages)).flat();
   }
 
   async presentedCertificates({ id, peerUrls }: MemberView): Promise<readonly Certificate[]> {
