@@ -152,6 +152,7 @@ it('a lack of space is one finding, which advises a compaction only if there is 
     like(/^warning: The database of m1, m2 and m3 has reached 93 %.*compaction --physical 50/),
   );
   expect(shown(three(full), { alarms })).toEqual(like(/^critical: .*compaction.*defrag.*disarm$/));
+  expect(shown(three({ ...full, sizeBytes: 2049 * MiB }))).toEqual(like(/^critical: .*all writes are rejected/));
   const recently = { metrics: 'etcd_debugging_mvcc_db_compaction_last 1000\n' };
   expect(shown(three(full, recently), { timeMs: 1_060_000 })).toEqual(like(/compacted 1 min ago. Delete keys/));
   const compacted = { metrics: 'etcd_debugging_mvcc_compact_revision 50\n' };
@@ -196,4 +197,9 @@ it('a certificate is one finding, however many members and files have it', () =>
   expect(having(certificate('ca', 'old', -1), certificate('ca', 'new', 900))).toEqual(like(/^warning: .*or remove it/));
   const clients = having(...[...'abcdefgh'].map((name) => certificate('client', name, 5)));
   expect(clients.slice(5)).toEqual(like(/3 more client certificates expire within 28 d/));
+});
+
+it('members that reject writes for lack of memory are reported', () => {
+  expect(shown(three({}, { metrics: 'quorate_memory_is_short 0\n' }))).toEqual([]);
+  expect(shown(three({}, { metrics: 'quorate_memory_is_short 1\n' }))).toEqual(like(/^critical: .*almost all memory/));
 });

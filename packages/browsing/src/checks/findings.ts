@@ -1,7 +1,8 @@
 import { alarmFindings } from './alarm-findings.ts';
 import { backupFindings } from './backup-findings.ts';
 import { certificateFindings } from './certificate-findings.ts';
-import { type ClusterView, nameOf } from './cluster-view.ts';
+import { type ClusterView, metricOf, nameOf, namesOf } from './cluster-view.ts';
+import { quoratectl } from './commands.ts';
 import type { Finding } from './finding.ts';
 import { formatMs, plural } from './format.ts';
 import { gapFindings } from './gap-findings.ts';
@@ -35,6 +36,7 @@ export function findingsOf(view: ClusterView, logSyncMs: (memberId: string) => n
     ...quorum,
     ...alarmFindings(view),
     ...spaceFindings(view),
+    ...memoryFindings(view),
     ...certificateFindings(view),
     ...backupFindings(view),
     ...gapFindings({ ...view, gaps }),
@@ -44,6 +46,13 @@ export function findingsOf(view: ClusterView, logSyncMs: (memberId: string) => n
   ];
   const order = { critical: 0, warning: 1, unchecked: 2, note: 3 };
   return findings.sort((a, b) => order[a.level] - order[b.level]);
+}
+
+function memoryFindings(view: ClusterView): Finding[] {
+  const short = view.members.filter((member) => metricOf(member, 'quorate_memory_is_short') === 1);
+  if (short.length === 0) return [];
+  const text = `Writes are rejected at ${namesOf(short)}, where the data takes almost all memory. Delete keys and then compact, or add memory and raise --memory-limit.`;
+  return [{ level: 'critical', text, command: quoratectl(view, 'usage') }];
 }
 
 function versionFindings(view: ClusterView): Finding[] {

@@ -40,10 +40,12 @@ function shortFinding(view: ClusterView, fullest: MemberView): Finding {
     const text = `All writes are rejected, because a database had reached its quota. The fullest has only ${percent(share)} of it now, so disarm the alarm.`;
     return { level: 'critical', text, command: quoratectl(view, 'alarm disarm'), alarm };
   }
+  // The next write raises the alarm.
+  const isFull = alarm !== undefined || share >= 1;
   const { cause, advice, steps } = view.space ?? guessedReport(fullest, view.timeMs);
   const commands = [
     ...(steps.includes('compact') ? [`compaction --physical ${fullest.status?.revision ?? 0}`] : []),
-    ...(steps.includes('defragment') ? ['defrag --cluster', ...(alarm ? ['alarm disarm'] : [])] : ['usage']),
+    ...(steps.includes('defragment') ? ['defrag --cluster', ...(isFull ? ['alarm disarm'] : [])] : ['usage']),
   ];
   const command = commands.map((each) => quoratectl(view, each)).join('; ');
   const isAffected = (member: MemberView) =>
@@ -51,11 +53,11 @@ function shortFinding(view: ClusterView, fullest: MemberView): Finding {
     view.alarms.some(({ kind, memberId }) => kind === 'NOSPACE' && memberId === member.id);
   const names = namesOf(view.members.filter(isAffected)) || 'a member';
   const quota = share > 0 ? `quota of ${formatBytes(fullest.status?.quotaBytes ?? 0)}` : 'quota';
-  const state = alarm
+  const state = isFull
     ? `The database of ${names} has reached its ${quota}, so all writes are rejected.`
     : `The database of ${names} has reached ${percent(share)} of its ${quota}. At 100 %, writes are rejected.`;
-  const text = [state, cause, advice, alarm ? 'Then disarm the alarm.' : ''].filter((each) => each !== '').join(' ');
-  return alarm ? { level: 'critical', text, command, alarm } : { level: 'warning', text, command };
+  const text = [state, cause, advice, isFull ? 'Then disarm the alarm.' : ''].filter((each) => each !== '').join(' ');
+  return { level: isFull ? 'critical' : 'warning', text, command, ...(alarm && { alarm }) };
 }
 
 /** Advice for a member that does not say what fills it. */

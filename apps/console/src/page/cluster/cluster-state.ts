@@ -26,16 +26,22 @@ export const clusterError = signal<Error | undefined>(undefined);
 /** A member that does not answer within this time is shown as unreachable. */
 const statusTimeoutMs = 4_000;
 
+/** Refreshes are numbered, because a slow one must not replace the result of a later one. */
+let lastStarted = 0;
+let lastShown = 0;
+
 /** Requests the status of every member. */
 export async function refreshCluster(signal?: AbortSignal): Promise<void> {
+  const number = ++lastStarted;
   try {
     const view = await readCluster(gatewaySource({ signal, timeoutMs: statusTimeoutMs }), cluster.peek());
-    if (signal?.aborted) return;
+    if (signal?.aborted || number < lastShown) return;
+    lastShown = number;
     for (const { status } of view.members) if (status) noteRevision(status.revision);
     cluster.value = { ...view, commandFlags: commandFlags() };
     clusterError.value = undefined;
   } catch (error) {
-    if (!signal?.aborted) clusterError.value = error as Error;
+    if (!signal?.aborted && number > lastShown) clusterError.value = error as Error;
   }
 }
 

@@ -1,3 +1,4 @@
+import { quoratectl } from '@quorate/browsing/internal/checks';
 import { call, GatewayError } from '../gateway/call.ts';
 import { plural } from '../parts/format.ts';
 import { Confirm } from '../parts/parts.tsx';
@@ -92,12 +93,12 @@ export function RemoveMember({ member, view, onClose }: MemberActionProps) {
 /** gRPC's code for a method that the server does not have. */
 const unimplemented = 12;
 
-export function ReplaceMember({ member, onClose }: MemberActionProps) {
+export function ReplaceMember({ member, view, onClose }: MemberActionProps) {
   const { id, name, peerUrls, isLearner } = member;
   const replace = async () => {
     await call('cluster/member/replace', { ID: decimal(id), name, peerURLs: peerUrls, isLearner }).catch((error) => {
       if (!(error instanceof GatewayError && error.code === unimplemented)) throw error;
-      throw new Error(`This server cannot do it in one step. Run quoratectl member replace ${id}.`);
+      throw new Error(`This server cannot do it in one step. Run: ${quoratectl(view, `member replace ${id}`)}`);
     });
     notice.value = `${name} was replaced. Start it with its usual flags and an empty data directory.`;
     await refreshCluster();
