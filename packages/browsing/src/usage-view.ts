@@ -52,7 +52,12 @@ export async function usageView(usage: UsageResponse, { keyText, readObject }: U
   const objects = new Map<string, ReturnType<typeof readObject>>();
   const objectAt = (key: Uint8Array) => {
     const text = keyText(key);
-    if (kubernetesKey.test(text) && !objects.has(text)) objects.set(text, readObject(key));
+    // The sizes are worth showing even if a value cannot be read.
+    if (kubernetesKey.test(text) && !objects.has(text))
+      objects.set(
+        text,
+        readObject(key).catch(() => undefined),
+      );
     return objects.get(text);
   };
   const withWriter = async (row: Omit<UsageRow, 'writer'>, keys = row.usage.sampleKeys): Promise<UsageRow> => {

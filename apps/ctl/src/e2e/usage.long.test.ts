@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { EtcdClient, prefix } from '@quorate/client';
 import { expect, it } from 'vitest';
-import { MemberProcess } from './harness.ts';
+import { MemberProcess, ProxyProcess } from './harness.ts';
 import { runTool } from './run-tool.ts';
 
 const widget = JSON.stringify({
@@ -10,12 +10,12 @@ const widget = JSON.stringify({
   metadata: { uid: '1', managedFields: [{ manager: 'operator\x1b[2J', time: '2026-01-01T00:00:00Z' }] },
 });
 
-async function run(member: MemberProcess, ...words: string[]) {
+async function run(member: Pick<MemberProcess, 'endpoint'>, ...words: string[]) {
   const { code, stdout, stderr } = await runTool('ours', 'quoratectl', ['--endpoints', member.endpoint, ...words]);
   return { code, stdout: stdout.toString(), stderr };
 }
 
-async function counts(member: MemberProcess, ...words: string[]): Promise<unknown> {
+async function counts(member: Pick<MemberProcess, 'endpoint'>, ...words: string[]): Promise<unknown> {
   const { stdout, stderr } = await run(member, 'usage', '-w', 'json', ...words);
   expect(stdout, stderr).not.toBe('');
   const json = JSON.parse(stdout, (name, value) => (name === 'growthBytes' ? undefined : value));
@@ -74,6 +74,10 @@ it('a member, its snapshot and etcd give the same counts, and a user sees only r
     await run(member, 'snapshot', 'save', file);
     expect(await counts(member, '--file', file)).toEqual(expected);
   }
+  const { dbSize, dbSizeInUse } = JSON.parse(
+    (await run(etcd, 'usage', '-w=json', '--file', join(etcd.folder, 'snapshot.db'))).stdout,
+  );
+  expect(dbSizeInUse).toBeLessThan(dbSize);
 
   await Promise.all([addReader(ours), addReader(etcd)]);
   const seen = await counts(ours, '--user=ann:secret');
@@ -82,6 +86,13 @@ it('a member, its snapshot and etcd give the same counts, and a user sees only r
   expect((await run(ours, 'usage', '--user=ann:secret')).stdout).not.toContain('blobs');
   expect(await run(ours, 'usage')).toMatchObject({ code: 1, stdout: '' });
 }, 120_000);
+
+it('through a proxy, counts only the keys in its namespace', async () => {
+  await using member = await MemberProcess.single({ kind: 'quorate' });
+  await using proxy = await ProxyProcess.start('grpc-proxy', [`--endpoints=${member.endpoint}`, '--namespace=team/']);
+  await Promise.all([run(member, 'put', 'team/own/key', 'x'), run(member, 'put', 'other/key', 'x')]);
+  expect(await counts(proxy)).toMatchObject({ total: { keys: 1, prefixes: [{ name: 'own/' }] } });
+});
 
 it('a write beyond the quota of its prefix fails at once, and the error says so', async () => {
   await using member = await MemberProcess.single({ kind: 'quorate', flags: ['--quota-prefix=events/=1KiB'] });

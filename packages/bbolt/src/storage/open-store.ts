@@ -93,7 +93,7 @@ async function findFreePages(
   scan: OpeningScan | undefined,
 ): Promise<void> {
   if (meta.freelist !== undefined) await readFreelist(store, meta, meta.freelist);
-  const mustWalk = meta.freelist === undefined && !readOnly;
+  const mustWalk = meta.freelist === undefined && (!readOnly || scan !== undefined);
   store.knowsFreePages = mustWalk || meta.freelist !== undefined;
   if (!mustWalk && scan === undefined) return;
   const reached = await walkTree(meta.root, {

@@ -67,8 +67,12 @@ export function UsagePage() {
       {error && !needsScan && <Problem error={error} onRetry={reload} />}
       {isLoading && view === undefined && <Loading what="the sizes" />}
       {view && (
-        <div aria-busy={isLoading}>
-          <p>{view.summary.join(' ')}</p>
+        <div class="usage-report" aria-busy={isLoading}>
+          <div>
+            {view.summary.map((sentence) => (
+              <p key={sentence}>{sentence}</p>
+            ))}
+          </div>
           {view.isPartial && <p class="muted">Only keys that you may read are counted.</p>}
           {view.advice !== undefined && <p class="finding warning">{view.advice}</p>}
           {view.quotas.map(({ text, isNearlyFull }) => (
