@@ -106,6 +106,21 @@ groups:
           summary: Alarm {{ $labels.alarm_type }} for member {{ $labels.server_id }}
           description: 'NOSPACE: make room, then "etcdctl alarm disarm". CORRUPT: the data of this member differ from the others’; replace it.'
 
+      - alert: QuorateDatabaseDamaged
+        expr: quorate_database_damaged == 1
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: The database of {{ $labels.instance }} is damaged
+          description: The member has not repaired itself, and may not survive a restart. Its log says why.
+
+      - alert: QuorateDatabaseRepaired
+        expr: quorate_database_repairs > 0
+        labels: { severity: warning }
+        annotations:
+          summary: '{{ $labels.instance }} has replaced its damaged database within the last 24 hours'
+          description: Check its disk and memory, then delete member/snap/db.damaged.
+
       - alert: QuorateBackupBehind
         expr: quorate_backup_missing_seconds > 30
         for: 2m

@@ -18,6 +18,7 @@ import { Reader } from './transaction/reader.ts';
 import { Writer } from './transaction/writer.ts';
 import { checkDatabase } from './walk/check.ts';
 import { type FetchOptions, PageLoader } from './walk/page-loader.ts';
+import { scrub } from './walk/scrub.ts';
 
 /** A bbolt database in a file or in memory, with one writer and any number of readers. Each reader sees a snapshot. */
 export class Database {
@@ -181,6 +182,18 @@ export class Database {
   async *check(options: CheckOptions = {}): AsyncGenerator<string, void> {
     this.#requireUsable();
     yield* checkDatabase(this.#beginReader(this.#store), options);
+  }
+
+  /**
+   * Reads every page of the top-level buckets from the file and checks it, one step for each iteration. Yields the
+   * bytes that a step has read. The caller may wait as long as it likes between steps. Throws DatabaseError `corrupt`,
+   * `closed`, or the disk's error.
+   */
+  scrub(): AsyncGenerator<number, void> {
+    return scrub(() => {
+      this.#requireUsable();
+      return this.#beginReader(this.#store);
+    });
   }
 
   /**

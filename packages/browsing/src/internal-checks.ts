@@ -16,6 +16,7 @@ export {
   votersOf,
 } from './checks/cluster-view.ts';
 export { quoratectl, quoted } from './checks/commands.ts';
+export { damageOf } from './checks/damage-findings.ts';
 export type { Finding } from './checks/finding.ts';
 export { findingsOf } from './checks/findings.ts';
 export { formatBytes, formatCount, formatDuration, formatMs, formatTime, hexId, plural } from './checks/format.ts';

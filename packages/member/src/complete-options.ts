@@ -16,5 +16,7 @@ const withoutPasswords: AuthOptions = {
 };
 
 export function completeOptions(given: GivenMemberOptions): MemberOptions {
-  return { ...given, auth: given.auth ?? withoutPasswords, measures: given.measures ?? new MemberMeasures() };
+  // A repair opens the member again, which would force another new cluster.
+  const repair = given.forceNewCluster ? undefined : given.repair;
+  return { ...given, repair, auth: given.auth ?? withoutPasswords, measures: given.measures ?? new MemberMeasures() };
 }

@@ -2,6 +2,8 @@
 
 export type { Credentials } from './admission/callers.ts';
 export type { GivenMemberOptions } from './complete-options.ts';
+export type { Damage } from './damage/database-damage.ts';
+export type { DatabaseRequest, RepairOptions } from './damage/repair-options.ts';
 export type { AppliedResults } from './entry/applied-results.ts';
 export type { LoggedRequests, RequestKind } from './entry/request-envelope.ts';
 export type { LeaseTimeToLive } from './lease/lease-requests.ts';

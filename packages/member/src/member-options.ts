@@ -2,6 +2,7 @@ import type { Passwords, SignedTokens } from '@quorate/auth';
 import type { Clock, Disk, Failpoints, Logger, Random } from '@quorate/ports';
 import type { Sharing } from '@quorate/sharing';
 import type { ClusterMember } from '@quorate/snapshot';
+import type { RepairOptions } from './damage/repair-options.ts';
 import type { RaftLogWriter } from './loop/raft-log-writer.ts';
 import type { MemberMeasures } from './member-measures.ts';
 import type { PeerTransport, RemoteMembers } from './transport/peer-transport.ts';
@@ -66,6 +67,13 @@ export interface MemberOptions {
   readonly bootstrap: MemberBootstrap;
   /** `--force-new-cluster`: continue as the only member of the cluster. */
   readonly forceNewCluster?: boolean;
+  /**
+   * `--auto-repair`: how a damaged database is replaced with that of another member. By default it is not, and
+   * never with `forceNewCluster`.
+   */
+  readonly repair?: RepairOptions | undefined;
+  /** How fast the database is read in the background to find damage. By default it is not. */
+  readonly scrubBytesPerSecond?: number | undefined;
 
   /** `--heartbeat-interval`: one tick of raft, in milliseconds. */
   readonly heartbeatMs: number;

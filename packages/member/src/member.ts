@@ -1,13 +1,18 @@
 import type { Caller } from '@quorate/auth';
-import { EntryType } from '@quorate/protocol';
+import { EntryType, type SnapshotBody } from '@quorate/protocol';
 import type { RawNode } from '@quorate/raft';
 import type { Admission } from './admission/admission.ts';
 import type { SlowApplies } from './apply/slow-applies.ts';
-import { type BootedMember, bootMember } from './boot/boot-member.ts';
+import type { BootedMember } from './boot/boot-member.ts';
 import { isOnlyVoter } from './boot/create-node.ts';
 import type { MembershipRequests } from './cluster/membership-requests.ts';
 import { publish } from './cluster/publish.ts';
 import { completeOptions, type GivenMemberOptions } from './complete-options.ts';
+import { bootRepairing } from './damage/boot-repairing.ts';
+import { DamageResponse } from './damage/damage-response.ts';
+import { giveDatabase } from './damage/give-database.ts';
+import { RepairHistory } from './damage/repair-history.ts';
+import type { DatabaseRequest } from './damage/repair-options.ts';
 import type { AppliedResults } from './entry/applied-results.ts';
 import type { LoggedRequests, RequestKind } from './entry/request-envelope.ts';
 import type { Leadership } from './leadership/leadership.ts';
@@ -47,10 +52,12 @@ export class Member {
   readonly #booted: BootedMember;
   readonly #parts: MemberParts;
   readonly #onEnd: (end: MemberEnd) => void;
+  readonly #repairs: RepairHistory;
+  readonly #damageResponse: DamageResponse;
   #stopped = false;
   #hasFailed = false;
 
-  private constructor(options: MemberOptions, booted: BootedMember, ends: MemberEnds) {
+  private constructor(options: MemberOptions, booted: BootedMember, repairs: RepairHistory, ends: MemberEnds) {
     const parts = memberParts(options, booted, ends.tell);
     this.#options = options;
     this.#booted = booted;
@@ -68,6 +75,14 @@ export class Member {
     this.version = parts.version;
     this.measures = options.measures;
     this.slowApplies = parts.slowApplies;
+    this.#repairs = repairs;
+    this.#damageResponse = new DamageResponse(options, {
+      booted,
+      history: repairs,
+      snapshots: parts.snapshots,
+      declareUnfit: (reason) => this.declareUnfitToLead(reason),
+      onEnd: ends.tell,
+    });
     ends.attach({
       failed: () => this.#halt(),
       expired: (leaseIds) => parts.leases.expired(leaseIds),
@@ -83,8 +98,12 @@ export class Member {
    */
   static async open(given: GivenMemberOptions, onEnd: (end: MemberEnd) => void): Promise<Member> {
     const options = completeOptions(given);
-    const ends = new MemberEnds(onEnd);
-    return new Member(options, await bootMember(options, ends), ends);
+    const ends = new MemberEnds(onEnd, options.repair !== undefined);
+    const booted = await bootRepairing(options, ends);
+    const repairs = new RepairHistory(options, booted.layout);
+    // Only the count would be missing. A repair reads the file again.
+    if (options.repair) await repairs.load().catch(() => {});
+    return new Member(options, booted, repairs, ends);
   }
 
   /** Starts to take part in the cluster. */
@@ -110,6 +129,7 @@ export class Member {
     const members = membership.list();
     peers.replace(members.length > 0 ? members : bootstrap.members);
     version.start();
+    this.#damageResponse.start();
     const directory = this.#booted.layout.memberDirectory;
     const fail = (error: unknown) => this.#onEnd({ kind: 'failed', error: explained(error, directory) });
     loop.start(new RaftWork(this.#options, this.#parts, fail));
@@ -181,6 +201,21 @@ export class Member {
     return entry?.type === EntryType.EntryNormal ? entry.data : new Uint8Array(0);
   }
 
+  /** How often the member has replaced its damaged database in the last 24 hours. */
+  get recentRepairs(): number {
+    return this.#repairs.count;
+  }
+
+  /** Copies the database for a member that repairs its own. Rejects if this one's is damaged or too old. */
+  databaseFor(request: Pick<DatabaseRequest, 'memberId' | 'indexMin'>): Promise<SnapshotBody> {
+    return giveDatabase(this.id, this.state, request);
+  }
+
+  /** Whether the member has failed, possibly in the middle of an entry. */
+  get hasFailed(): boolean {
+    return this.#hasFailed;
+  }
+
   /** Returns a request id that is unique in the cluster. */
   nextRequestId(): bigint {
     return this.#parts.ids.nextId();
@@ -237,6 +272,7 @@ export class Member {
     await this.handOver();
     this.#stopped = true;
     const { version, leadership, loop, applier, writes, reads, transport, snapshots } = this.#parts;
+    const repairStopped = this.#damageResponse.stop();
     version.stop();
     leadership.stop();
     this.#parts.succession.stop();
@@ -247,6 +283,7 @@ export class Member {
     reads.stop();
     await transport.stop();
     await snapshots.idle();
+    await repairStopped;
     await this.#booted.log.wal.close();
     await this.state.close();
   }

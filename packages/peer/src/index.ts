@@ -1,5 +1,6 @@
 // Requests to other members, and answers to theirs.
 
+export type { DatabaseDownload } from './client/database-download.ts';
 export { type HashAnswer, PeerClient, type RemoteCluster } from './client/peer-client.ts';
 export { type ClientTls, PeerHttp, type PeerHttpOptions } from './http/peer-request.ts';
 export { HttpPeerTransport, type HttpPeerTransportOptions } from './http-peer-transport.ts';

@@ -1,4 +1,5 @@
 export { finishedCompactionKey, readCompactMarks, scheduledCompactionKey } from './compaction-marks.ts';
+export { databaseDamagedPrefix } from './errors/damage-status.ts';
 export { exponentialBackoffMs } from './exponential-backoff.ts';
 export type {
   ActivityCaller,

@@ -1,3 +1,6 @@
 export { decodeLogIdentity, encodeLogIdentity, isFingerprint, type LogIdentity } from './cluster/log-identity.ts';
+export { readFile, writeDurably } from './database/files.ts';
+export { trailerBytes } from './database/snapshot-blobs.ts';
 export { emptyFingerprint, revisionOfFingerprint } from './restore/data-fingerprint.ts';
 export { consumeRestoreMarker } from './restore/restore-marker.ts';
+export { decodePeerUrls } from './snap-file/membership-store.ts';

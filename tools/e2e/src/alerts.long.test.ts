@@ -9,6 +9,7 @@ import { freePort } from '@quorate/real-etcd';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Recording, rulesFile } from './alerts/recording.ts';
 import { ClusterView } from './cluster/cluster-view.ts';
+import { damageColdValue, putColdValue } from './damage/cold-value.ts';
 import { WriteLoad } from './load/write-load.ts';
 import { scrape } from './metrics/scrape.ts';
 import { PeerNetwork } from './network/peer-network.ts';
@@ -164,6 +165,32 @@ describe(`alerts${remark}`, () => {
       replace,
       async () => {},
     );
+  });
+
+  it.concurrent('a database that is damaged', async () => {
+    if (!canTest) return;
+    await using member = await MemberProcess.single();
+    await using client = new EtcdClient({ endpoints: member.endpoint });
+    await putColdValue((key, value) => client.kv.put(key, value));
+    const damage = async () => {
+      await damageColdValue(member);
+      await member.log.waitFor('the database is damaged', 120_000);
+    };
+    await expectAlerts(['QuorateDatabaseDamaged'], [member], damage, async () => {});
+  });
+
+  it.concurrent('a database that was repaired', async () => {
+    if (!canTest) return;
+    await using pair = await Cluster.start([{}, {}]);
+    const [member] = pair.members as [MemberProcess];
+    await using client = new EtcdClient({ endpoints: member.endpoint });
+    await putColdValue((key, value) => client.kv.put(key, value));
+    const repair = async () => {
+      const from = member.log.raw.length;
+      await damageColdValue(member);
+      await member.log.waitFor('ready to serve client requests', 120_000, from);
+    };
+    await expectAlerts(['QuorateDatabaseRepaired'], [member], repair, async () => {});
   });
 
   it.concurrent('a place for backups that is gone', async () => {

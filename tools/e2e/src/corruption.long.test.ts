@@ -1,8 +1,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { Database } from '@quorate/bbolt';
-import { NodeDisk } from '@quorate/node-ports';
 import { describe, expect, it } from 'vitest';
+import { stopAndChange } from './damage/stop-and-change.ts';
 import { Etcdctl } from './etcdctl/etcdctl.ts';
 import { Cluster } from './process/cluster.ts';
 import { type MemberOptions, MemberProcess } from './process/member-process.ts';
@@ -35,23 +34,6 @@ const mixed = [
   ['etcd', 'quorate', 'etcd'],
   ['quorate', 'etcd', 'quorate'],
 ] as const;
-
-/** Stops a member that is up to date, and changes the value of its latest record. All checksums stay valid. */
-async function stopAndChange(member: MemberProcess): Promise<void> {
-  expect(await new Etcdctl('3.5', [member.endpoint]).output(['get', 'k'])).not.toBe('');
-  await member.stop();
-  const db = await Database.open({ disk: new NodeDisk(), path: join(member.dataDir, 'member/snap/db') });
-  const tx = db.beginWrite();
-  const bucket = tx.createBucketIfMissing('key');
-  const cursor = bucket.cursor();
-  cursor.last();
-  const [key, value] = [cursor.key.slice(), (cursor.value as Uint8Array).slice()];
-  // Without a lease, a record ends with its value.
-  value[value.length - 1] = (value.at(-1) as number) ^ 1;
-  bucket.put(key, value);
-  await tx.commit();
-  await db.close();
-}
 
 async function answerOf(url: string): Promise<{ readonly status: number; readonly text: string }> {
   const response = await fetch(url);

@@ -71,8 +71,8 @@ export class MemberBackups {
     void reportNewFolder(url, dataDir, log.named('backup/report-new-folder.ts')).catch(() => undefined);
     const key = await readKeyFile('--backup-key-file', keyFile);
     const clusterId = hex16(member.clusterId);
-    const { store } = member.state;
-    const source = new DatabaseSource({ clusterId, store, log: member });
+    const { store, damage } = member.state;
+    const source = new DatabaseSource({ clusterId, store, log: member, requireIntact: () => damage.requireNone() });
     const writer = new BackupWriter({
       target,
       clock,
@@ -82,7 +82,8 @@ export class MemberBackups {
       random: new NodeRandom(),
       logger: log.named('backup/backup-writer.ts'),
       source,
-      isResponsible: () => member.leadership.isLeader,
+      // Unless its keys differ from the others', a damaged member still has the right changes, or fails to read them.
+      isResponsible: () => member.leadership.isLeader && !damage.found?.trustedIds,
       memory: { disk, path: `${dataDir}/backup-place` },
     });
     const restoring = { target, clusterId, key, disk, clock, source, requireSpace: spaceCheck(dataDir) };
@@ -92,7 +93,7 @@ export class MemberBackups {
       store,
       everyMs: verifyEveryMs,
       logger: log.named('backup/backup-verifier.ts'),
-      isResponsible: () => verifies(member, isReachable),
+      isResponsible: () => !damage.found && verifies(member, isReachable),
     });
     const moments = new PastMoments({ ...restoring, sharing: store.sharing, folder: `${dataDir}/restored-moment` });
     return new MemberBackups({

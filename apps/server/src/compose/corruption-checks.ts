@@ -20,6 +20,7 @@ export function corruptionChecks(
     clock,
     logger,
     hashOf: (urls, revision, timeoutMs = hashTimeoutMs) => client.hashKv(urls, member.clusterId, revision, timeoutMs),
+    repairsDivergence: config.autoReplace === true && config.autoRepair !== false && !config.forceNewCluster,
     ...(corruptCheckTimeMs > 0 ? { periodicMs: corruptCheckTimeMs } : {}),
     ...(featureGates.CompactHashCheck ? { compactionMs: compactHashCheckTimeMs } : {}),
   });

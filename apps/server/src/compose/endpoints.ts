@@ -29,6 +29,7 @@ export function endpointsBackend(
       if (!serializable) await member.linearizableBarrier();
       await member.state.store.rangeSliced(probe);
     },
+    damage: () => member.state.damage.found?.problem,
     metrics: metricsText,
     debugVars: () => ({
       cmdline: visibleArguments(),

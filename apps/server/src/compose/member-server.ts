@@ -49,8 +49,11 @@ export class MemberServer implements RunningServer {
     await this.#member.handOver();
     await this.#clients.shutdown(graceMs);
     await this.#flush();
-    await this.#member.stop();
-    await this.#peers.close();
-    await this.#release();
+    try {
+      await this.#member.stop();
+    } finally {
+      await this.#peers.close();
+      await this.#release();
+    }
   }
 }

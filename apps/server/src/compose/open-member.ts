@@ -1,5 +1,6 @@
 import {
   announcedEntryKinds,
+  type Damage,
   Member,
   type MemberBootstrap,
   type MemberEnd,
@@ -16,6 +17,7 @@ import { authOptions } from '../auth/token-settings.ts';
 import type { ServerConfig } from '../config/server-config.ts';
 import { defragmentAtStart } from '../defragmentation/defragment-at-start.ts';
 import type { RootLogger } from '../logging/root-logger.ts';
+import { repairOptions, scrubBytesPerSecond } from '../repair/repair-options.ts';
 import { openWithAutoReplace } from '../replacement/auto-replace.ts';
 import type { MemberTls } from '../tls/member-tls.ts';
 import type { MemberTracing } from '../tracing/member-tracing.ts';
@@ -36,6 +38,8 @@ export interface MemberEnvironment {
   /** The disk for its files; the machine's disk by default. */
   readonly disk?: Disk | undefined;
   readonly failpoints?: Failpoints | undefined;
+  /** Why the member is opened again. */
+  readonly damage?: Damage | undefined;
   /** Called when the member cannot continue or was removed. */
   readonly onEnd: (end: MemberEnd) => void;
 }
@@ -94,6 +98,8 @@ async function openBehind(
       return tracing?.transport(transport) ?? transport;
     },
     remote: remoteMembers(http, () => transport?.peerCount ?? 1),
+    repair: repairOptions(config, { http, tls: tls.clientDialer, damage: surroundings.damage }),
+    scrubBytesPerSecond,
     auth: await authOptions(config, log.named('auth/auth-options.ts')),
     ...(tracing ? { wrapLog: tracing.log(measures) } : {}),
     ...(failpoints ? { failpoints } : {}),

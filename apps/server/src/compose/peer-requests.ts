@@ -58,6 +58,7 @@ export function peerRequests(member: Member, version: () => string, failpoints?:
       const answer = { header: header(revision), id: request.id, ttl: remainingTtl, grantedTtl, keys: [...keys] };
       return LeaseInternalResponse.create({ leaseTimeToLiveResponse: LeaseTimeToLiveResponse.create(answer) });
     },
+    database: (request) => member.databaseFor(request),
     downgradeEnabled: async () => {
       await member.linearizableBarrier();
       return state.clusterStore.downgrade.enabled;

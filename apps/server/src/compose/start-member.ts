@@ -1,4 +1,4 @@
-import type { CorruptionChecks, Member, MemberEnd } from '@quorate/member';
+import type { CorruptionChecks, Damage, Member, MemberEnd } from '@quorate/member';
 import { NodeClock } from '@quorate/node-ports';
 import type { Disk, Failpoints } from '@quorate/ports';
 import { etcdVersion, hexId } from '@quorate/protocol';
@@ -30,6 +30,7 @@ import { storageMetrics } from '../metrics/storage-metrics.ts';
 import { MemoryWatch } from '../process/memory-watch.ts';
 import { memberMemoryBytes } from '../process/process-memory.ts';
 import type { RunningServer } from '../process/serve-until-signal.ts';
+import { restartAfterDamage } from '../repair/restart-after-damage.ts';
 import { answerReplaceRequest } from '../replacement/replace-request.ts';
 import { MemberTls } from '../tls/member-tls.ts';
 import { MemberTracing } from '../tracing/member-tracing.ts';
@@ -77,10 +78,19 @@ export interface MemberHost {
  * Starts a member as configured: opens it, starts its services, and joins the cluster. Resolves as soon as the member
  * can be stopped, even if it is still waiting for a quorum.
  */
-export async function serveMember(
+export function serveMember(config: ServerConfig, log: RootLogger, host: MemberHost = {}): Promise<RunningServer> {
+  return restartAfterDamage({
+    serve: (onEnd, damage) => serveOnce(config, log, { ...host, onEnd }, damage),
+    onEnd: (server, end) => (host.onEnd ? host.onEnd(end) : endProcess(server, end, log)),
+    logger: log.named('repair/restart-after-damage.ts'),
+  });
+}
+
+async function serveOnce(
   config: ServerConfig,
   log: RootLogger,
-  host: MemberHost = {},
+  host: MemberHost,
+  damage: Damage | undefined,
 ): Promise<RunningServer> {
   const { disk, failpoints } = host;
   const clock = new NodeClock();
@@ -92,7 +102,7 @@ export async function serveMember(
   const clients = new ClientSide(config, tls.clientListener, sharing, log.named('compose/client-side.ts'), failpoints);
   const ended = Promise.withResolvers<MemberEnd>();
   const memory = new MemoryWatch({ sharing, clock, logger: log.named('process/memory-watch.ts') });
-  const surroundings = { clock, sharing, log, tls, tracing, disk, failpoints, onEnd: ended.resolve };
+  const surroundings = { clock, sharing, log, tls, tracing, disk, failpoints, damage, onEnd: ended.resolve };
 
   const { listenClientUrls, listenClientHttpUrls, listenMetricsUrls } = config;
   await requireFreePorts([...listenClientUrls, ...listenClientHttpUrls, ...listenMetricsUrls], config.socketReusePort);
@@ -114,7 +124,7 @@ export async function serveMember(
   let hasFailed = false;
   const server = new MemberServer(member, clients, peerSide, ready.promise, {
     // A member that has failed may be in the middle of an entry.
-    flush: async () => (hasFailed ? undefined : backups?.flush()),
+    flush: async () => (hasFailed || member.hasFailed ? undefined : backups?.flush()),
     async release() {
       for (const work of upkeep) work.stop();
       services.close();
@@ -125,7 +135,7 @@ export async function serveMember(
   ended.promise.then(({ kind }) => {
     hasFailed = kind === 'failed';
   });
-  ended.promise.then((end) => (host.onEnd ? host.onEnd(end) : endProcess(server, end, log)));
+  ended.promise.then(host.onEnd);
   log.named(caller).info('starting local etcd server', {
     'local-member-id': hexId(member.id),
     'cluster-id': hexId(member.clusterId),
@@ -312,7 +322,8 @@ async function announce(member: Member, origin: SameOrigin, clients: ClientSide,
   // A member that was removed or stopped while waiting never serves clients.
   if (!(await member.publish())) return new Promise(() => {});
   await member.version.decided();
-  if (!origin.confirm()) return new Promise(() => {});
+  // Nor does one whose keys differ from those of the others. It starts again once it has fetched theirs.
+  if (!origin.confirm() || member.state.damage.found?.trustedIds) return new Promise(() => {});
   log.named(caller).info('ready to serve client requests');
   clients.serve();
 }

@@ -92,6 +92,7 @@ function clustering(values: FlagValues, given: ReadonlySet<FlagName>) {
     initialClusterToken: values['initial-cluster-token'],
     discovery: discoverySettings(values),
     forceNewCluster: values['force-new-cluster'],
+    autoRepair: values['auto-repair'],
     autoReplace: values['auto-replace'],
     holdClusterVersion: values['hold-cluster-version'],
     strictReconfigCheck: values['strict-reconfig-check'],

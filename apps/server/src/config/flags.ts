@@ -66,6 +66,7 @@ const clustering = {
   ),
   'advertise-client-urls': flag.urls('http://localhost:2379', 'Client URLs to advertise.'),
   'strict-reconfig-check': flag.boolean(true, 'Reject membership changes that would lose the quorum.'),
+  'auto-repair': flag.boolean(true, "Replace a damaged database with another member's. Not in etcd."),
   'auto-replace': flag.boolean(
     false,
     'Let a member that has lost its data, or whose data differs from the majority, rejoin on its own. Not in etcd.',

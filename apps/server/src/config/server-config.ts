@@ -108,6 +108,7 @@ export interface ServerConfig {
   readonly initialClusterToken: string;
   readonly discovery: DiscoverySettings | undefined;
   readonly forceNewCluster: boolean;
+  readonly autoRepair?: boolean;
   readonly autoReplace?: boolean;
   readonly holdClusterVersion?: boolean;
   readonly strictReconfigCheck: boolean;

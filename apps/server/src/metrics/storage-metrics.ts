@@ -3,7 +3,8 @@ import { counter, gauge, histogram } from './metric-family.ts';
 import type { MetricGroup } from './metric-registry.ts';
 
 /** Metrics of the log, the database, and its keys, revisions and watchers. */
-export function storageMetrics({ measures, state }: Member): MetricGroup {
+export function storageMetrics(member: Member): MetricGroup {
+  const { measures, state } = member;
   const { store } = state;
   const { counters } = store;
   let watches = state.watchHub.counts;
@@ -46,6 +47,8 @@ export function storageMetrics({ measures, state }: Member): MetricGroup {
         'Time to defragment the database.',
         measures.defragmentations,
       ),
+      gauge('quorate_database_damaged', '1 if the database is damaged.', () => (state.damage.found ? 1 : 0)),
+      gauge('quorate_database_repairs', 'Repairs of the database in the last 24 hours.', () => member.recentRepairs),
       gauge('etcd_disk_defrag_inflight', 'Defragmentations in progress.', () => measures.defragmentationsUnderWay),
       gauge(
         'quorate_defrag_last_freed_bytes',

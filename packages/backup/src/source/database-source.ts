@@ -41,6 +41,8 @@ export interface DatabaseSourceOptions {
   readonly clock?: Clock;
   /** Required if several members take turns in writing. Without it, steps are counted from the time of the start. */
   readonly log?: AppliedLog;
+  /** Throws if the database is known to be damaged, so that no base backup is taken of it. */
+  readonly requireIntact?: () => void;
 }
 
 /** Backs up a member beside its normal work: the newest changes as they are made, and others from its database. */
@@ -48,6 +50,7 @@ export class DatabaseSource implements BackupSource {
   readonly clusterId: string;
   readonly #store: Store;
   readonly #log: AppliedLog | undefined;
+  readonly #requireIntact: (() => void) | undefined;
   #countedStep: number;
   #followed: { readonly records: RecentRecords; readonly journal: StateJournal; isFollowing(): boolean };
   /** The newest record's revision, and the index that was applied before its entry. */
@@ -58,6 +61,7 @@ export class DatabaseSource implements BackupSource {
     this.clusterId = options.clusterId;
     this.#store = options.store;
     this.#log = options.log;
+    this.#requireIntact = options.requireIntact;
     this.#countedStep = Math.trunc(options.clock?.wallMs() ?? Date.now());
     this.#followed = this.#follow();
     this.#store.onRestore(() => {
@@ -137,6 +141,7 @@ export class DatabaseSource implements BackupSource {
 
   copy(): Promise<SourceCopy> {
     return this.#atCommit(async (backend) => {
+      this.#requireIntact?.();
       const { revision, step } = this;
       const { database } = backend;
       // A failed commit stops the member, and fails the copy too.

@@ -1,3 +1,4 @@
+import { databaseDamagedPrefix } from '@quorate/protocol/internal';
 import { expect, it } from 'vitest';
 import type { Alarm, Certificate, ClusterView, MemberStatus, MemberView } from './cluster-view.ts';
 import { findingsOf } from './findings.ts';
@@ -42,6 +43,12 @@ function textsOf(members: readonly MemberView[], alarms: readonly Alarm[] = [], 
 
 it('nothing is reported while three members respond', () => {
   expect(textsOf([member(1), member(2), member(3)])).toEqual([]);
+});
+
+it('a damaged database is critical, although no alarm is raised', () => {
+  expect(textsOf([member(1), member(2, { errors: [`${databaseDamagedPrefix}db: page 7`] }), member(3)])).toEqual([
+    expect.stringMatching(/^critical: The database of m2 is damaged \(db: page 7\)/),
+  ]);
 });
 
 it('missing members are reported with the consequences', () => {

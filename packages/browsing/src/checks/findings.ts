@@ -3,6 +3,7 @@ import { backupFindings } from './backup-findings.ts';
 import { certificateFindings } from './certificate-findings.ts';
 import { type ClusterView, metricOf, nameOf, namesOf } from './cluster-view.ts';
 import { quoratectl } from './commands.ts';
+import { damageFindings } from './damage-findings.ts';
 import type { Finding } from './finding.ts';
 import { formatMs, plural } from './format.ts';
 import { gapFindings } from './gap-findings.ts';
@@ -35,6 +36,7 @@ export function findingsOf(view: ClusterView, logSyncMs: (memberId: string) => n
   const findings = [
     ...quorum,
     ...alarmFindings(view),
+    ...damageFindings(view),
     ...spaceFindings(view),
     ...memoryFindings(view),
     ...certificateFindings(view),

@@ -1,5 +1,6 @@
 import { hostTimerMsMax } from '@quorate/ports';
 import { AlarmType } from '@quorate/protocol';
+import { databaseDamagedPrefix } from '@quorate/protocol/internal';
 import type { EtcdBackend } from '../etcd/backend.ts';
 import { type HttpHandler, methodNotAllowed, plainText } from '../http/http-message.ts';
 import type { HttpRouter } from '../http/http-router.ts';
@@ -22,7 +23,7 @@ export function routeChecks(
   const serializableRead: Check = (signal) => endpoints.probeRead(true, signal);
   const livez: Checks = new Map([['serializable_read', serializableRead]]);
   const readyz: Checks = new Map<string, Check>([
-    ['data_corruption', async () => failOnCorruption(backend)],
+    ['data_corruption', async () => failOnCorruption(backend, endpoints)],
     ['serializable_read', serializableRead],
     ['linearizable_read', (signal) => endpoints.probeRead(false, signal)],
     ['non_learner', async () => failOnLearner(backend)],
@@ -71,7 +72,9 @@ async function failureOf(check: Check, signal: AbortSignal): Promise<string | un
   }
 }
 
-function failOnCorruption(backend: EtcdBackend): void {
+function failOnCorruption(backend: EtcdBackend, endpoints: EndpointsBackend): void {
+  const damage = endpoints.damage?.();
+  if (damage !== undefined) throw new Error(`${databaseDamagedPrefix}${damage}`);
   if (backend.maintenance.alarms().some(({ alarm }) => alarm === AlarmType.Corrupt)) {
     throw new Error('alarm activated: CORRUPT');
   }

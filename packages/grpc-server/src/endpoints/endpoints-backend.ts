@@ -7,6 +7,8 @@ export interface EndpointsBackend {
   version(): { readonly etcdserver: string; readonly etcdcluster: string; readonly storage: string };
   /** Reads through the store as `/health` does: key "" with limit 1, keys only. Rejects when the read fails. */
   probeRead(serializable: boolean, signal: AbortSignal): Promise<void>;
+  /** What is wrong with the member's own database; undefined if no damage is known. */
+  damage?(): string | undefined;
   /** The Prometheus text of `/metrics`. */
   metrics(): string | Promise<string>;
   /** Variables of `/debug/vars` by name; each is written as JSON. */

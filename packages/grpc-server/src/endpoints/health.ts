@@ -16,6 +16,8 @@ export function healthHandler(backend: EtcdBackend, endpoints: EndpointsBackend,
     const reason =
       alarmReason(backend, new Set(request.query.getAll('exclude'))) ??
       (serializable || backend.member.hasLeader() ? undefined : 'RAFT NO LEADER') ??
+      // Liveness probes ask with `serializable`, and a member with a damaged database may not survive a restart.
+      (serializable || endpoints.damage?.() === undefined ? undefined : 'DATABASE DAMAGED') ??
       (await readReason(
         endpoints,
         serializable,

@@ -4,7 +4,7 @@ import { type Disk, makeDurableDirectory, parentOf } from '@quorate/ports';
 import type { ConfState, Entry, HardState } from '@quorate/protocol';
 import { MemoryStorage } from '@quorate/raft';
 import { bytesAllowed, limits } from '@quorate/sharing';
-import { findReceivedDatabase, foundingLog, purgeReceivedDatabases } from '@quorate/snapshot';
+import { type ClusterMember, findReceivedDatabase, foundingLog, purgeReceivedDatabases } from '@quorate/snapshot';
 import { emptyFingerprint, isFingerprint } from '@quorate/snapshot/internal';
 import { hasWal } from '@quorate/wal';
 import { addPublishedFromFiles } from '../apply/published-attributes.ts';
@@ -19,6 +19,17 @@ import { completeOldRestore, requireLogOfRestore, requireSameHistory } from './m
 
 /** etcd's message for a log that refers to a missing database. Runbooks and alerts search for this text. */
 const noSnapshotDatabase = "failed to find database snapshot file (snap: snapshot file doesn't exist)";
+
+/** The log is there, but the database that it builds on is missing, empty, or has lost its latest commit. */
+export class LostDatabaseError extends FatalMemberError {
+  /** The message without its advice. */
+  readonly problem: string;
+
+  constructor(problem: string, advice: string) {
+    super(`${problem}${advice}`);
+    this.problem = problem;
+  }
+}
 
 /** A member's open files, checked against each other. */
 export interface BootedMember {
@@ -95,7 +106,8 @@ async function createLog(options: MemberOptions, layout: DataLayout): Promise<Bo
   return createBootLog(logPlace(options, layout), identity, firstEntries(options, memberId));
 }
 
-async function openLog(options: MemberOptions, layout: DataLayout): Promise<BootedLog> {
+/** Opens and locks the log of a member that has run before. */
+export async function openLog(options: MemberOptions, layout: DataLayout): Promise<BootedLog> {
   const log = await openBootLog(logPlace(options, layout), (memberId) => firstEntries(options, memberId));
   if (log.repaired) {
     options.logger.warn('truncated an incomplete record at the end of the log, as left behind by a crash', {
@@ -139,9 +151,10 @@ async function requireDatabase(disk: Disk, layout: DataLayout): Promise<void> {
     await file.close();
     if (sizeBytes > 0) return;
   }
-  throw new FatalMemberError(
+  throw new LostDatabaseError(
     `${noSnapshotDatabase}: ${path} is missing or empty, and the log in ${layout.walDirectory} does not reach back to ` +
-      `the beginning: put the file back, or, ${mismatchAdvice}`,
+      'the beginning',
+    `: put the file back, or, ${mismatchAdvice}`,
   );
 }
 
@@ -174,10 +187,13 @@ async function agree(
   const { consistentIndex } = state;
   const lastIndex = log.snapshot.index + log.entries.length;
   if (consistentIndex.index < log.snapshot.index) {
-    throw new FatalMemberError(
+    const problem =
       `${noSnapshotDatabase}: ${layout.databasePath} stands at entry ${consistentIndex.index}, but the log begins ` +
-        `after ${log.snapshot.index}: the entries in between are lost; ${mismatchAdvice}`,
-    );
+      `after ${log.snapshot.index}: the entries in between are lost`;
+    // An intact database that is too old was put there by somebody, perhaps by a restore.
+    const isLost = consistentIndex.index === 0 || state.backend.database.openReport.damagedMeta !== undefined;
+    const advice = `; ${mismatchAdvice}`;
+    throw isLost ? new LostDatabaseError(problem, advice) : new FatalMemberError(`${problem}${advice}`);
   }
   if (consistentIndex.index > lastIndex) {
     throw new IncompleteLogError(
@@ -240,8 +256,12 @@ export function knownConfiguration(
 ): ConfState | undefined {
   const { confState, index } = consistentIndex;
   if (index <= log.snapshot.index || confState === undefined) return log.snapshot.confState ?? confState;
+  return configurationOf(confState, membership.list());
+}
+
+/** The configuration of a database that has applied entries, from the stored one and from its members. */
+export function configurationOf(confState: ConfState, members: readonly ClusterMember[]): ConfState {
   const isJoint = confState.votersOutgoing.length > 0 || confState.learnersNext.length > 0;
-  const members = membership.list();
   if (isJoint || members.length === 0) return confState;
   const voters = members.filter(({ isLearner }) => !isLearner).map(({ id }) => id);
   const learners = members.filter(({ isLearner }) => isLearner).map(({ id }) => id);

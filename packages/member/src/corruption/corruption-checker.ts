@@ -6,7 +6,7 @@ import { FatalMemberError } from '../member-error.ts';
 import { judgeCompaction, type MemberHash, type PeerHash, type Suspicion, suspectsOf } from './hash-comparison.ts';
 
 /** Time for a hash while nobody waits for it, in milliseconds: enough for 30 GB on a busy member. */
-const backgroundHashMsMax = 600_000;
+export const backgroundHashMsMax = 600_000;
 
 export interface CorruptionCheckerOptions {
   readonly memberId: bigint;
@@ -18,6 +18,8 @@ export interface CorruptionCheckerOptions {
   readonly confirm: () => Promise<void>;
   /** Raises the CORRUPT alarm through the log, for one member or, with id 0, for the whole cluster. */
   readonly raiseAlarm: (memberId: bigint) => void;
+  /** Returns true if a majority agrees on another hash than this member's, and this member will repair itself. */
+  readonly repairIfOutvoted?: (own: HashKvResult, peers: readonly PeerHash[]) => boolean;
 }
 
 /** Compares the members' keys by their hashes (HashKV). Also works with etcd members. */
@@ -55,6 +57,7 @@ export class CorruptionChecker {
         'remote-peer-hash': answer?.hash,
       });
     }
+    if (this.#options.repairIfOutvoted?.(own, peers)) return true;
     if (differing.length > 0) {
       const ids = differing.map((peer) => hexId(peer.memberId));
       throw new FatalMemberError(
@@ -97,7 +100,7 @@ export class CorruptionChecker {
   async checkPeriodically(): Promise<void> {
     const { store, logger, memberId, confirm } = this.#options;
     const before = await store.hashKv(0);
-    const peers = await this.#askPeers(before.hashRevision);
+    const peers = await this.askPeers(before.hashRevision);
     await confirm();
     const after = await store.hashKv(0);
     const suspects = suspectsOf(memberId, before, after, peers);
@@ -112,7 +115,7 @@ export class CorruptionChecker {
     const { store, logger, memberId, raiseAlarm } = this.#options;
     for (const own of store.compactionHashes()) {
       if (own.hashRevision <= this.#compared) break;
-      const peers = await this.#askPeers(own.hashRevision);
+      const peers = await this.askPeers(own.hashRevision);
       if (peers.length === 0) return;
       const { suspects, compared } = judgeCompaction(memberId, own, peers);
       for (const suspicion of suspects) {
@@ -135,7 +138,7 @@ export class CorruptionChecker {
     const { store, logger, memberId } = this.#options;
     // For the revision of a compaction, members that ran it would answer with the hash from before it.
     const asked = store.revision === store.compactRevision ? 0 : store.revision;
-    const [own, answers] = await Promise.all([store.hashKv(asked), this.#askPeers(asked, timeoutMs)]);
+    const [own, answers] = await Promise.all([store.hashKv(asked), this.askPeers(asked, timeoutMs)]);
     const peers = answers.map((peer): PeerHash => {
       const error = peer.answer ? whyIncomparable(own, peer.answer, asked) : peer.error;
       if (error === undefined) return peer;
@@ -163,7 +166,8 @@ export class CorruptionChecker {
     });
   }
 
-  #askPeers(revision: number, timeoutMs?: number): Promise<PeerHash[]> {
+  /** Gets the hashes of all other members at a revision. */
+  askPeers(revision: number, timeoutMs?: number): Promise<PeerHash[]> {
     const { membership, memberId, hashOf } = this.#options;
     const others = membership.list().filter(({ id }) => id !== memberId);
     return Promise.all(

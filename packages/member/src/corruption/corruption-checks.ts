@@ -1,7 +1,8 @@
 import type { Clock, Logger } from '@quorate/ports';
 import { AlarmAction, AlarmRequest, AlarmType } from '@quorate/protocol';
 import type { Member } from '../member.ts';
-import { CorruptionChecker } from './corruption-checker.ts';
+import { backgroundHashMsMax, CorruptionChecker } from './corruption-checker.ts';
+import { DivergenceCheck } from './divergence-check.ts';
 import type { MemberHash } from './hash-comparison.ts';
 import { RepeatedCheck } from './repeated-check.ts';
 
@@ -10,6 +11,9 @@ const initialPauseMs = 5_000;
 
 /** Attempts to finish the initial check. Each makes all members read their whole database. */
 const initialAttemptsMax = 10;
+
+/** How often a member that repairs itself looks for a reason to compare its keys, in milliseconds. */
+const divergenceMs = 2_000;
 
 export interface CorruptionChecksOptions {
   readonly clock: Clock;
@@ -26,6 +30,11 @@ export interface CorruptionChecksOptions {
   readonly periodicMs?: number;
   /** `--compact-hash-check-time`, with the gate CompactHashCheck: the same for the hashes recorded by compactions. */
   readonly compactionMs?: number;
+  /**
+   * `--auto-replace`: if this member's keys differ from those of a majority that agrees, its database counts as
+   * damaged. The member needs the option `repair`.
+   */
+  readonly repairsDivergence?: boolean;
 }
 
 /** Compares the members' data: on request before this member starts, and regularly while it leads. */
@@ -41,6 +50,8 @@ export class CorruptionChecks {
     this.#member = member;
     this.#clock = clock;
     this.#logger = logger;
+    const askPeers = (revision: number) => this.#checker.askPeers(revision, backgroundHashMsMax);
+    const divergence = options.repairsDivergence ? new DivergenceCheck({ member, clock, logger, askPeers }) : undefined;
     this.#checker = new CorruptionChecker({
       memberId: member.id,
       store: member.state.store,
@@ -49,7 +60,12 @@ export class CorruptionChecks {
       logger,
       confirm: () => member.linearizableBarrier(),
       raiseAlarm: (memberId) => this.#raiseAlarm(memberId),
+      repairIfOutvoted: (own, peers) => divergence?.reportIfOutvoted(own, peers, own.hashRevision) ?? false,
     });
+    if (divergence) {
+      const check = () => divergence.check();
+      this.#repeated.push(new RepeatedCheck({ clock, logger, intervalMs: divergenceMs, isDue: () => true, check }));
+    }
     const isDue = () => member.leadership.isLeader;
     const repeat = (intervalMs: number | undefined, check: () => Promise<void>) => {
       if (intervalMs !== undefined) this.#repeated.push(new RepeatedCheck({ clock, logger, intervalMs, isDue, check }));

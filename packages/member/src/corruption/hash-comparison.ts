@@ -95,3 +95,21 @@ export function judgeCompaction(
     .flatMap(([hash, members]) => members.map((memberId) => ({ memberId, reason, hash, expected: agreed })));
   return { suspects, compared };
 }
+
+/** The voters that agree on another hash than `own` after the same compaction, if they are a majority of all voters. */
+export function votersAgainst(
+  own: Omit<MemberHash, 'revision'>,
+  peers: readonly PeerHash[],
+  voters: readonly { readonly id: bigint }[],
+): bigint[] | undefined {
+  const differing = peers.filter(
+    ({ memberId, answer }) =>
+      answer?.compactRevision === own.compactRevision &&
+      answer.hash !== own.hash &&
+      voters.some(({ id }) => id === memberId),
+  );
+  return differing
+    .map(({ answer }) => differing.filter((other) => other.answer?.hash === answer?.hash))
+    .find((same) => same.length > voters.length / 2)
+    ?.map(({ memberId }) => memberId);
+}

@@ -59,6 +59,8 @@ export class LogSnapshots {
     if (this.#running) return;
     const bytes = storage.bytesAfter(this.#snapshotIndex) - storage.bytesAfter(index);
     if (index - this.#snapshotIndex <= snapshotEntries && bytes <= this.#bytesMax(limits.logBetweenSnapshots)) return;
+    // The database that replaces a damaged one must reach the log, so the log must not move on while it is fetched.
+    if (this.#options.state.damage.found && bytes <= this.#bytesMax(limits.retainedLogForSnapshot)) return;
     void this.#start();
   }
 

@@ -6,6 +6,7 @@ import type { ConfState } from '@quorate/protocol';
 import { limits, Sharing } from '@quorate/sharing';
 import { ClusterStore } from '../cluster/cluster-store.ts';
 import { Membership } from '../cluster/membership.ts';
+import { DatabaseDamage, problemIn } from '../damage/database-damage.ts';
 import type { MemberOptions } from '../member-options.ts';
 import { AlarmRegistry } from './alarm-registry.ts';
 import { ConsistentIndex } from './consistent-index.ts';
@@ -45,8 +46,10 @@ export class MemberState {
   readonly tokens: SimpleTokens | SignedTokens;
   readonly store: Store;
   readonly watchHub: WatchHub;
+  readonly damage: DatabaseDamage;
   readonly #options: MemberOptions;
   readonly #delegate: StateDelegate;
+  readonly #onMissingRecord = (error: Error) => this.damage.report({ kind: 'content', problem: problemIn(error) });
   #backend: Backend;
   /** Resolves when the switch to another database is complete; undefined if none is in progress. */
   #replaced: Promise<void> | undefined;
@@ -58,7 +61,7 @@ export class MemberState {
   private constructor(
     options: MemberOptions,
     delegate: StateDelegate,
-    parts: { backend: Backend; consistentIndex: ConsistentIndex; lessor: Lessor; store: Store },
+    parts: { backend: Backend; consistentIndex: ConsistentIndex; lessor: Lessor; store: Store; damage: DatabaseDamage },
   ) {
     this.#options = options;
     this.#delegate = delegate;
@@ -66,6 +69,8 @@ export class MemberState {
     this.consistentIndex = parts.consistentIndex;
     this.lessor = parts.lessor;
     this.store = parts.store;
+    this.damage = parts.damage;
+    parts.backend.damageListener = this.#onMissingRecord;
     const { tokens, passwords } = options.auth;
     this.tokens =
       'simpleTtlMs' in tokens ? new SimpleTokens(options.clock, options.random, tokens.simpleTtlMs) : tokens;
@@ -90,13 +95,15 @@ export class MemberState {
   /** Opens the database at `path` and loads what the member keeps in memory. */
   static async open(path: string, options: MemberOptions, delegate: StateDelegate): Promise<MemberState> {
     const restored = new RestoredKeys();
-    const database = await openDatabase(path, options, restored);
-    return closedOnError(database, () => MemberState.#read(database, restored, options, delegate));
+    const damage = new DatabaseDamage(options.logger);
+    const database = await openDatabase(path, options, restored, damage);
+    return closedOnError(database, () => MemberState.#read(database, restored, damage, options, delegate));
   }
 
   static async #read(
     database: Database,
     restored: RestoredKeys,
+    damage: DatabaseDamage,
     options: MemberOptions,
     delegate: StateDelegate,
   ): Promise<MemberState> {
@@ -129,7 +136,7 @@ export class MemberState {
     };
     const store = await Store.open({ ...storeOptions, sharing }, restored);
     try {
-      return new MemberState(options, delegate, { backend, consistentIndex, lessor, store });
+      return new MemberState(options, delegate, { backend, consistentIndex, lessor, store, damage });
     } catch (error) {
       // For example, the database of a cluster at a newer version must stay unchanged.
       backend.halt();
@@ -175,9 +182,10 @@ export class MemberState {
 
   /**
    * Copies the database as of the last applied entry, and returns it with that entry's index, term and configuration.
-   * Resolves when this state is durable. Entries are still applied in the meantime.
+   * Resolves when this state is durable. Entries are still applied in the meantime. Rejects if the database is damaged.
    */
   async copy(options?: CopyOptions): Promise<StateCopy> {
+    this.damage.requireNone();
     // A leader's snapshot may replace the database in the meantime.
     for (let wait = this.#backend.readyToCommit(); wait; wait = this.#backend.readyToCommit()) await wait;
     const { index, term, confState } = this.consistentIndex;
@@ -241,7 +249,7 @@ export class MemberState {
   async #switchTo(path: string): Promise<void> {
     const old = this.#backend;
     const keys = new RestoredKeys();
-    const database = await openDatabase(path, this.#options, keys);
+    const database = await openDatabase(path, this.#options, keys, this.damage);
     const restored = new ConsistentIndex();
     const backend = await closedOnError(database, async () => {
       await this.#options.failpoints?.hit('applyAfterOpenSnapshot');
@@ -252,6 +260,7 @@ export class MemberState {
     this.#replacedIndex = this.consistentIndex.index;
     Object.assign(this.consistentIndex, { index: restored.index, term: restored.term, confState: restored.confState });
     this.#backend = backend;
+    backend.damageListener = this.#onMissingRecord;
     this.lessor.restore(backend);
     this.auth.restore(backend);
     await this.store.restore(backend, keys);
@@ -260,6 +269,7 @@ export class MemberState {
     // Closed last, because reads continue on the old database until the store has switched.
     old.abandon();
     await old.database.close();
+    this.damage.clear();
   }
 
   /** Discards all uncommitted changes after a failure. They are still in the log. */
@@ -299,12 +309,16 @@ async function closedOnError<T>(database: Database, action: () => Promise<T>): P
   }
 }
 
-function openDatabase(path: string, options: MemberOptions, scan: RestoredKeys): Promise<Database> {
+function openDatabase(
+  path: string,
+  options: MemberOptions,
+  scan: RestoredKeys,
+  damage: DatabaseDamage,
+): Promise<Database> {
   const databaseOptions = {
     disk: options.disk,
     path,
-    onDamage: ({ message }: { readonly message: string }) =>
-      options.logger.error('the database is damaged', { error: message }),
+    onDamage: (error: Error) => damage.report({ kind: 'pages', problem: problemIn(error) }),
     commitMeasures: {
       clock: options.clock,
       rebalances: options.measures.commitRebalances,

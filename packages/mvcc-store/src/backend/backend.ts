@@ -68,6 +68,8 @@ export class Backend {
   readonly database: Database;
   /** Follows what is stored besides keys: leases, users, alarms, members. */
   stateListener: StateListener | undefined;
+  /** Called when a record that the index names is missing, although its page is intact. */
+  damageListener: ((error: Error) => void) | undefined;
   /** Called with each record of a key as it is written: the record's key and value. It must not change them. */
   recordListener: ((key: Uint8Array, value: Uint8Array) => void) | undefined;
   /** Called with each value that is written to the bucket `meta`, such as the revision of a compaction. */

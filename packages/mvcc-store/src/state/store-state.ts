@@ -156,7 +156,10 @@ export class StoreState {
     const kv = this.backend.bucket('key').get(scratchKey, isTransient);
     if (kv === undefined) {
       const shown = JSON.stringify(keyText(this.index.entries.key(entry)));
-      throw new StoreError('corrupt', `revision ${main}/${sub} of the key ${shown} is not in it; ${recoveryAdvice}`);
+      const problem = `revision ${main}/${sub} of the key ${shown} is not in it; ${recoveryAdvice}`;
+      const error = new StoreError('corrupt', problem);
+      this.backend.damageListener?.(error);
+      throw error;
     }
     return kv;
   }

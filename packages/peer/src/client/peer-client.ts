@@ -10,6 +10,7 @@ import { ask, type PeerAnswer, textOf } from '../http/peer-answer.ts';
 import type { PeerHttp, PeerRequest } from '../http/peer-request.ts';
 import { announcedFingerprint, fingerprintHeader } from '../identity/peer-identity.ts';
 import { PeerError } from '../peer-error.ts';
+import { type DatabaseDownload, downloadDatabase } from './database-download.ts';
 
 /** Maximum size of an answer in bytes, far above what a member says about itself or its cluster. */
 const answerBytesMax = 1024 * 1024;
@@ -143,6 +144,11 @@ export class PeerClient {
       hashRevision: answer.hash_revision ?? 0,
       revision: answer.header?.revision ?? 0,
     };
+  }
+
+  /** Yields the member's database, followed by its SHA-256. Throws a PeerError with the status 404 if it runs etcd. */
+  database(download: DatabaseDownload): AsyncGenerator<Uint8Array> {
+    return downloadDatabase(this.#http, download);
   }
 
   async #ask(

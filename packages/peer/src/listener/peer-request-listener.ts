@@ -2,6 +2,7 @@ import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http
 import { type Clock, type Logger, RepeatedWarning } from '@quorate/ports';
 import type { HttpPeerTransport } from '../http-peer-transport.ts';
 import { fingerprintHeader, requireSameData } from '../identity/peer-identity.ts';
+import { sendDatabase } from './database-route.ts';
 import { MemberRoutes } from './member-routes.ts';
 import { PeerRequestError, type PeerRequests } from './peer-requests.ts';
 import { clusterHeader, RaftRoutes, type RaftRoutesOptions } from './raft-routes.ts';
@@ -37,16 +38,21 @@ export function peerRequestListener(options: PeerListenerOptions): RequestListen
   return (request, response) => {
     const [name, value] = clusterHeader(options.transport);
     response.setHeader(name, value).setHeaders(fingerprint);
-    void answer(findRoute(raft, member, request), request, response, options.transport, refusals);
+    void answer(findRoute(raft, member, options, request), request, response, options.transport, refusals);
   };
 }
 
-function findRoute(raft: RaftRoutes, member: MemberRoutes, request: IncomingMessage): RouteEntry | undefined {
+function findRoute(
+  raft: RaftRoutes,
+  member: MemberRoutes,
+  options: PeerListenerOptions,
+  request: IncomingMessage,
+): RouteEntry | undefined {
   // No URL parser, because it would throw on malformed URLs from unknown senders.
   const [pathname = ''] = (request.url ?? '').split('?');
   const [, , , third = '', fourth = ''] = pathname.split('/');
   switch (
-    pathname.replace(/^\/raft\/stream\/.*/, '/raft/stream').replace(/^\/members\/promote\/.*/, '/members/promote')
+    pathname.replace(/^\/raft\/stream\/.*/, '/raft/stream').replace(/^(\/members\/(?:promote|database))\/.*/, '$1')
   ) {
     case '/raft':
       return { method: 'POST', route: (req, res) => raft.message(req, res) };
@@ -62,6 +68,8 @@ function findRoute(raft: RaftRoutes, member: MemberRoutes, request: IncomingMess
       return { method: 'POST', route: (req, res) => member.promote(req, res, third) };
     case '/members/replace':
       return { method: 'POST', route: (req, res) => member.replace(req, res) };
+    case '/members/database':
+      return { method: 'GET', route: (req, res) => sendDatabase(options, req, res, third) };
     case '/members/hashkv':
       return { method: 'GET', route: (req, res) => member.hashKv(req, res) };
     case '/leases':

@@ -6,6 +6,7 @@ import type {
   LeaseInternalResponse,
   LeaseKeepAliveRequest,
   LeaseKeepAliveResponse,
+  SnapshotBody,
 } from '@quorate/protocol';
 
 /**
@@ -31,6 +32,8 @@ export interface PeerRequests {
   leaseTimeToLive(request: LeaseInternalRequest): Promise<LeaseInternalResponse | undefined>;
   /** Whether a downgrade of the cluster is in progress. */
   downgradeEnabled(): Promise<boolean>;
+  /** The database and its SHA-256, for a member that repairs its own. It must include the entry `indexMin`. */
+  database?(request: { readonly memberId: bigint; readonly indexMin: number }): Promise<SnapshotBody>;
 }
 
 /**

@@ -6,7 +6,7 @@ import type { Clock, Timer } from '@quorate/ports';
  * A database of which nothing arrives for this many milliseconds is given up. Its sender's machine may be gone, and the
  * same database is not accepted again while it is being received.
  */
-const silenceMsMax = 60_000;
+export const silenceMsMax = 60_000;
 
 /** Chunks that wait for the disk before the connection is paused. Each has at most 64 KiB. */
 const chunksMax = 64;

@@ -85,6 +85,11 @@ export function decodeAttributesJson(text: string): PublishedAttributes {
   return { name: document?.name ?? '', clientUrls: document?.clientURLs ?? [] };
 }
 
+/** Decodes the peer URLs in the output of `encodeRaftAttributesJson`. Throws `ClusterJsonError`. */
+export function decodePeerUrlsJson(text: string): readonly string[] {
+  return (parse(text) as MemberDocument | null)?.peerURLs ?? [];
+}
+
 function raftAttributeFields({ peerUrls, isLearner }: ClusterMember): string[] {
   return [`"peerURLs":${goJsonStrings(peerUrls)}`, ...(isLearner ? ['"isLearner":true'] : [])];
 }

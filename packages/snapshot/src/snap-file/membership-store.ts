@@ -2,6 +2,7 @@ import { hexId } from '@quorate/protocol';
 import { type ClusterMember, clusterMember } from '../cluster/cluster-member.ts';
 import {
   decodeAttributesJson,
+  decodePeerUrlsJson,
   encodeAttributesJson,
   encodeRaftAttributesJson,
   goJsonString,
@@ -67,14 +68,23 @@ interface StoredNode {
  * `ClusterJsonError` or a SyntaxError.
  */
 export function decodePublishedAttributes(content: Uint8Array): Map<bigint, PublishedAttributes> {
-  const published = new Map<bigint, PublishedAttributes>();
-  if (content.length === 0) return published;
+  return decodeOfMembers(content, 'attributes', decodeAttributesJson);
+}
+
+/** The same for the members' peer URLs. */
+export function decodePeerUrls(content: Uint8Array): Map<bigint, readonly string[]> {
+  return decodeOfMembers(content, 'raftAttributes', decodePeerUrlsJson);
+}
+
+function decodeOfMembers<T>(content: Uint8Array, leaf: string, decode: (text: string) => T): Map<bigint, T> {
+  const decoded = new Map<bigint, T>();
+  if (content.length === 0) return decoded;
   const { Root } = JSON.parse(new TextDecoder().decode(content)) as { readonly Root?: StoredNode };
   for (const [id, { Children }] of Object.entries(Root?.Children?.['0']?.Children?.members?.Children ?? {})) {
-    const attributes = Children?.attributes?.Value;
-    if (attributes) published.set(BigInt(`0x${id}`), decodeAttributesJson(attributes));
+    const text = Children?.[leaf]?.Value;
+    if (text) decoded.set(BigInt(`0x${id}`), decode(text));
   }
-  return published;
+  return decoded;
 }
 
 interface StoreNode {

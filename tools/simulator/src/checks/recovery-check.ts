@@ -31,6 +31,7 @@ export async function checkRecoveries(cluster: SimulatedCluster): Promise<void> 
   const {
     onApplied: _onApplied,
     onLeaderChanged: _onLeaderChanged,
+    repair: _repair,
     ...usual
   } = cluster.optionsOf(running, running.life);
   const onCopyOf = ({ disk: original }: SimulatedMember) => {

@@ -1,4 +1,4 @@
-import type { Member } from '@quorate/member';
+import type { Damage, Member } from '@quorate/member';
 import type { ProcessClock } from './process-clock.ts';
 import type { NetworkProcess } from './simulated-network.ts';
 
@@ -16,4 +16,6 @@ export interface Life {
   readonly callers: Set<(error: Error) => void>;
   /** Whether its disk has had a fault during this run, so that the process may end by itself. */
   hadDiskFault: boolean;
+  /** Why the member has ended before, if it is started again in the same process. */
+  readonly damage?: Damage | undefined;
 }

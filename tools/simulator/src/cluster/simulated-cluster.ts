@@ -20,6 +20,7 @@ import type { Settings } from '../run/settings.ts';
 import type { Trace } from '../trace/trace.ts';
 import { Backups } from './backups.ts';
 import type { Life } from './member-life.ts';
+import { Repairs } from './repairs.ts';
 import { type MachineHost, SimulatedMember } from './simulated-member.ts';
 import { SimulatedNetwork } from './simulated-network.ts';
 import { simulatedPasswords } from './simulated-passwords.ts';
@@ -52,6 +53,8 @@ export class SimulatedCluster implements MachineHost {
   /** Undefined if the cluster is not backed up. */
   readonly backups: Backups | undefined;
   autoReplace: MachineHost['autoReplace'];
+  /** Undefined if members do not repair their databases. */
+  readonly repairs: Repairs | undefined;
   readonly #safety: RaftSafety;
   readonly #snapshots: SnapshotCheck;
   readonly #once: OnceCheck;
@@ -70,6 +73,7 @@ export class SimulatedCluster implements MachineHost {
     this.#safety = parts.safety;
     this.#once = new OnceCheck(parts.violations);
     this.backups = parts.settings.backups > 0 ? new Backups(parts.clock, parts.random.fork('backups')) : undefined;
+    this.repairs = parts.settings.repairs > 0 ? new Repairs(this) : undefined;
     this.#snapshots = new SnapshotCheck(parts.clock, parts.violations, parts.settings.catchUpEntries);
     this.network = new SimulatedNetwork(parts.clock, parts.random.fork('network'), (message, fate) => {
       this.#safety.see(message);
@@ -215,6 +219,7 @@ export class SimulatedCluster implements MachineHost {
       deletionBatchMax: Math.ceil(settings.compactionBatchMax / 5),
       compactionPauseMs: 10,
       leaseCheckpointSeconds: settings.leaseCheckpointSeconds,
+      ...this.repairs?.optionsOf(machine, life),
     };
   }
 

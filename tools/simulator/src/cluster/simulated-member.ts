@@ -1,4 +1,4 @@
-import { Member, type MemberEnd, type MemberOptions } from '@quorate/member';
+import { type Damage, Member, type MemberEnd, type MemberOptions } from '@quorate/member';
 import type { Clock } from '@quorate/ports';
 import { type SeededRandom, SimulatedDisk, type Survival, type VirtualClock } from '@quorate/simulated-ports';
 import type { Violations } from '../checks/violation.ts';
@@ -53,6 +53,8 @@ export class SimulatedMember {
   isLeaving = false;
   /** Whether bits in its files were flipped, so that it may refuse to start. */
   isDamaged = false;
+  /** Whether pages of its database were damaged, which it must repair by itself. */
+  hasDamagedPages = false;
   /** Whether it runs an old version, which announces no newer kinds of entries and cannot apply them. */
   isOld = false;
   /** Its `--leader-priority`. */
@@ -101,7 +103,7 @@ export class SimulatedMember {
   }
 
   /** Starts the process. It either joins the cluster after some time, or refuses to start. */
-  start(): void {
+  start(damage?: Damage): void {
     if (this.isGone || this.#life || this.heldDown > 0) return;
     const clock = new ProcessClock(this.#cluster.clock, this.skew);
     const life: Life = {
@@ -111,6 +113,7 @@ export class SimulatedMember {
       member: undefined,
       endpoint: undefined,
       callers: new Set(),
+      damage,
       hadDiskFault: this.trouble.isFull || this.trouble.syncsFail || this.trouble.readsFail,
     };
     this.#life = life;
@@ -210,12 +213,17 @@ export class SimulatedMember {
     this.#end(life);
     this.disk.crash('all');
     if (this.isDamaged) this.isGone = true;
+    else if (this.hasDamagedPages && String(error).includes('no other member has sent its own')) return;
     else if (!life.hadDiskFault) this.#cluster.violations.addError('a member starts again', error);
   }
 
   #ended(life: Life, end: MemberEnd): void {
     if (this.#life !== life) return;
-    this.#cluster.trace.tell(this.name, () => `ends: ${end.kind === 'failed' ? String(end.error) : 'removed'}`);
+    this.#cluster.trace.tell(this.name, () => `ends: ${end.kind === 'removed' ? 'removed' : String(end.error)}`);
+    if (end.kind === 'damaged' && life.member) {
+      this.#stopEmbedded(life, life.member, () => this.start(end.damage));
+      return;
+    }
     if (end.kind === 'failed' && life.member && life.number % 2 === 0) this.#stopEmbedded(life, life.member);
     else this.#endProcess(life);
     if (end.kind === 'removed') {
@@ -231,13 +239,15 @@ export class SimulatedMember {
   }
 
   /** The member is part of a larger process, which stops it and later starts a new one. */
-  #stopEmbedded(life: Life, member: Member): void {
+  #stopEmbedded(life: Life, member: Member, onStopped?: () => void): void {
     life.member = undefined;
     life.stopping = member;
     this.#cluster.trace.tell(this.name, () => 'is stopped by the process that it is part of');
     this.#cluster.clock.setTimer(stopMsMax, () => this.#endProcess(life));
     const stopped = () => {
-      if (this.#life === life) this.#end(life);
+      if (this.#life !== life) return;
+      this.#end(life);
+      onStopped?.();
     };
     life.clock.nextTurn(() => void member.stop().then(stopped, stopped));
   }

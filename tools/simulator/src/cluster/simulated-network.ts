@@ -94,6 +94,11 @@ export class SimulatedNetwork {
     return this.#endpoints.has(from) && this.#endpoints.has(to) && !this.#blocks.get(`${from}>${to}`);
   }
 
+  /** Whether no fault blocks either direction. The members need not be running. */
+  isOpen(a: bigint, b: bigint): boolean {
+    return !this.#blocks.get(`${a}>${b}`) && !this.#blocks.get(`${b}>${a}`);
+  }
+
   /** Since when both directions have been open, in true milliseconds. Undefined if either is blocked. */
   connectedSinceMs(a: bigint, b: bigint): number | undefined {
     if (!this.reaches(a, b) || !this.reaches(b, a)) return undefined;

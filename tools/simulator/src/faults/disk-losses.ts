@@ -7,7 +7,7 @@ import { passTime } from '../run/pass-time.ts';
 import type { FaultKind } from './fault-plan.ts';
 
 /** Faults that take another member's data or vote away, which together with a lost disk could be a majority. */
-export const otherLosses: readonly FaultKind[] = ['flipped-bits', 'replace-member'];
+export const otherLosses: readonly FaultKind[] = ['flipped-bits', 'damaged-pages', 'replace-member'];
 
 /** The log lines around the steps of a replacement. */
 const steps = /replacing a lost|removed member|added member|no usable data|files aside|promot/;

@@ -6,7 +6,7 @@ import { fairWeather, type Weather } from '../cluster/link-weather.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { SimulatedMember } from '../cluster/simulated-member.ts';
 import { describeFault, type FaultKind, type PlannedFault } from './fault-plan.ts';
-import { flipBits } from './flip-bits.ts';
+import { flipBits, flipDatabaseBits } from './flip-bits.ts';
 import { OldMembers } from './old-member.ts';
 import type { Operator } from './operator.ts';
 
@@ -77,7 +77,9 @@ export class FaultInjector {
   #damaged(): SimulatedMember | undefined {
     // While no member is running, nothing can confirm that it was removed.
     const mayBeMember = (id: bigint) => this.#cluster.running.length === 0 || this.#isInCluster(id);
-    return this.#cluster.members.find(({ isDamaged, isGone, id }) => isDamaged && (!isGone || mayBeMember(id)));
+    return this.#cluster.members.find(
+      ({ isDamaged, hasDamagedPages, isGone, id }) => (isDamaged || hasDamagedPages) && (!isGone || mayBeMember(id)),
+    );
   }
 
   #isInCluster(id: bigint): boolean {
@@ -178,6 +180,8 @@ export class FaultInjector {
         return this.#restartWithBacklog(machine);
       case 'flipped-bits':
         return this.#flip(machine, random);
+      case 'damaged-pages':
+        return this.#damagePages(machine, random);
       case 'replace-member':
         if (this.#operator.isBusy) return undefined;
         // Operators can lose a cluster by removing a healthy member while another may be lost, so the damaged one goes
@@ -329,6 +333,22 @@ export class FaultInjector {
       network.onSnapshotArriving = undefined;
       paused?.resume();
     };
+  }
+
+  /** Damages the database of the same member again and again, for the reason given below. */
+  #damagePages(drawn: SimulatedMember, random: SeededRandom): (() => void) | undefined {
+    const { members, repairs } = this.#cluster;
+    const known = members.find(({ hasDamagedPages }) => hasDamagedPages);
+    const machine = known ?? drawn;
+    if (!repairs || this.#operator.isBusy || members.some(({ isGone }) => isGone) || (this.#hasFlipped && !known)) {
+      return undefined;
+    }
+    this.#hasFlipped = true;
+    machine.hasDamagedPages = true;
+    const crash = () => machine.crash('some', 'pages of its database are damaged');
+    const end = random.below(3) === 0 ? this.#takeDown([machine], crash) : () => {};
+    flipDatabaseBits(machine.disk, random);
+    return end;
   }
 
   /** Damages at most one member per run, since a cluster's guarantees hold only while a minority is damaged. */

@@ -44,6 +44,8 @@ export const faultKinds = [
   'stop',
   /** Forwarded proposals are delayed by seconds and duplicated, while leadership moves. */
   'late-proposals',
+  /** In the database of a running or a crashed member, which repairs it. Only with the setting `repairs`. */
+  'damaged-pages',
 ] as const;
 
 export type FaultKind = (typeof faultKinds)[number];
@@ -76,6 +78,7 @@ const weights: Partial<Record<FaultKind, number>> = {
   'failing-read': 4,
   backlog: 2,
   'old-member': 6,
+  'damaged-pages': 30,
 };
 
 /**
@@ -86,10 +89,13 @@ export function planFaults(
   random: SeededRandom,
   durationMs: number,
   only: readonly FaultKind[] | undefined = undefined,
+  hasRepairs = false,
 ): PlannedFault[] {
   // Its own random numbers, so that the recorded seeds still find the bugs that they are known for.
   const upgrades = random.fork('upgrades');
-  const drawnKinds = faultKinds.filter((kind) => (laterKinds.has(kind) ? upgrades : random).below(2) === 0);
+  const drawnKinds = faultKinds.filter((kind) =>
+    kind === 'damaged-pages' ? hasRepairs : (laterKinds.has(kind) ? upgrades : random).below(2) === 0,
+  );
   const kinds = only ?? drawnKinds;
   const drawn = kinds.flatMap((kind) => Array.from({ length: weights[kind] ?? 10 }, () => kind));
   if (drawn.length === 0) return [];

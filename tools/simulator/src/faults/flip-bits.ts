@@ -20,3 +20,18 @@ export function flipBits(disk: SimulatedDisk, random: SeededRandom): boolean {
   }
   return true;
 }
+
+/** The two meta pages are left alone, because damage there looks like a commit torn by a power cut. */
+const metaBytes = 2 * 4096;
+
+/** Flips bits in the database and in one that was fetched to replace it, often enough to hit pages in use. */
+export function flipDatabaseBits(disk: SimulatedDisk, random: SeededRandom): void {
+  for (const path of disk.paths().filter((each) => /\/snap\/db(\.fetched)?$/.test(each))) {
+    const bytes = disk.contents(path) ?? new Uint8Array(0);
+    // The file grows in steps.
+    const usedBytes = bytes.findLastIndex((byte) => byte !== 0) - metaBytes;
+    for (let flips = 1 + random.below(8); usedBytes > 0 && flips > 0; flips--) {
+      disk.flipBit(path, metaBytes + random.below(usedBytes), random.below(8));
+    }
+  }
+}

@@ -21,6 +21,9 @@ const leasesEndMsMax = 30_000;
 /** How long compactions and database commits may take to finish, in milliseconds. */
 const settleMs = 3_000;
 
+/** Time for the rest of one pass of the scrub and all of the next, in milliseconds. */
+const scrubMsMax = 20_000;
+
 export interface HealedRun {
   readonly clock: VirtualClock;
   readonly cluster: SimulatedCluster;
@@ -38,6 +41,7 @@ export interface HealedRun {
 export async function checkHealed(run: HealedRun): Promise<void> {
   const { clients, cluster } = run;
   await until(run, 'live again', recoveryMsMax, () => cluster.leader !== undefined && allRun(run));
+  await checkRepaired(run);
   // Clients continue for a while on the healed cluster, and must be served.
   const before = run.observed.acknowledged;
   await until(run, 'clients are served again', recoveryMsMax, () => run.observed.acknowledged >= before + 20);
@@ -62,6 +66,17 @@ export async function checkHealed(run: HealedRun): Promise<void> {
   await until(run, 'every compaction ends', recoveryMsMax, () => hasCompacted(run));
   if (!run.violations.first) await checkHashes(run);
   checkUsers(run);
+}
+
+/** Checks that all damage to databases is found and repaired, and that no member is lost over it. */
+async function checkRepaired(run: HealedRun): Promise<void> {
+  const { clock, cluster, violations } = run;
+  if (!cluster.repairs) return;
+  const areWhole = () => allRun(run) && cluster.running.every(({ member }) => !member?.state.damage.found);
+  await until(run, 'whole again without an operator', 3 * recoveryMsMax, areWhole);
+  await passTime(clock, scrubMsMax, violations);
+  await until(run, 'whole again without an operator', recoveryMsMax, areWhole);
+  cluster.repairs.areOver = true;
 }
 
 /**

@@ -34,6 +34,8 @@ export interface Settings {
   readonly drills: number;
   /** 1 if the cluster backs itself up continuously, which changes when databases are committed. */
   readonly backups: number;
+  /** 1 if pages of databases are damaged, and members must find and repair that by themselves. */
+  readonly repairs: number;
   /** If above 0, the run is of another kind: so many days of backups, without raft. No other setting applies to it. */
   readonly backupDays: number;
   /** A client's longest pause between two requests, in milliseconds. */
@@ -83,6 +85,7 @@ export function settingsOf(random: SeededRandom): Settings {
     priorities: pick(random.fork('priorities'), [0, 0, 1]),
     drills: 0,
     backups: 0,
+    repairs: 0,
     backupDays: 0,
   };
 }

@@ -59,7 +59,8 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
   const random = new SeededRandom(seed);
   const settings = { ...settingsOf(random.fork('settings')), ...options.settings };
   if (settings.backupDays > 0) return simulateBackupDays(random, settings, listener);
-  const drawn = settings.drills > 0 ? [] : planFaults(random.fork('plan'), settings.faultsMs, kinds);
+  const drawn =
+    settings.drills > 0 ? [] : planFaults(random.fork('plan'), settings.faultsMs, kinds, settings.repairs > 0);
   const possible = drawn.filter(({ kind }) => settings.diskLosses === 0 || !otherLosses.includes(kind));
   const plan = possible.filter(({ number }) => !faults || faults.includes(number));
   const clock = new VirtualClock();
@@ -96,6 +97,7 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
     injector.heal();
     await losses?.finish();
     if (cluster.backups) cluster.backups.isUnreliable = false;
+    if (cluster.repairs) cluster.repairs.isUnreliable = false;
     await checkHealed({ clock, cluster, operator, clients, observed, history, violations });
     if (cluster.backups && !violations.first) {
       // The longest pause after a failure, and the time in which changes are stored.

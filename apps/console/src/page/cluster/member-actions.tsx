@@ -1,3 +1,4 @@
+import { damageOf } from '@quorate/browsing/internal/checks';
 import { useState } from 'preact/hooks';
 import { mayAdminister, ownRights } from '../users/own-rights.ts';
 import { type ClusterView, leaderOf, type MemberView } from './cluster-state.ts';
@@ -22,7 +23,7 @@ function changesFor(member: MemberView, view: ClusterView): readonly QuestionNam
   if (member.status === undefined)
     return !canRemove ? [] : member.clientUrls.length > 0 ? ['replace', 'remove'] : ['remove'];
   return [
-    ...(member.isLearner ? (['promote'] as const) : isLeader ? [] : (['lead'] as const)),
+    ...(member.isLearner ? (['promote'] as const) : isLeader || damageOf(member) ? [] : (['lead'] as const)),
     'defragment',
     ...(canRemove ? (['remove'] as const) : []),
   ];
@@ -42,7 +43,7 @@ export function MemberActions({
   };
   return (
     <div class="row-actions">
-      {member.status && ownRights.value?.isAdmin && (
+      {member.status && !damageOf(member) && ownRights.value?.isAdmin && (
         <button type="button" class="quiet" onClick={save} disabled={snapshotProgress.value !== undefined}>
           Snapshot
         </button>

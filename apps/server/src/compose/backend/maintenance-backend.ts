@@ -21,6 +21,7 @@ import {
   StatusResponse,
   serverErrors,
 } from '@quorate/protocol';
+import { databaseDamagedPrefix } from '@quorate/protocol/internal';
 import type { Place, Sharing } from '@quorate/sharing';
 import type { Defragmenter } from '../../defragmentation/defragmenter.ts';
 import type { CallIdentity } from './call-identity.ts';
@@ -59,6 +60,7 @@ export class MemberMaintenanceBackend implements MaintenanceBackend {
     const errors = this.alarms().map(
       ({ memberId, alarm }) => `memberID:${memberId} alarm:${AlarmTypeTable.names.get(alarm) ?? alarm}`,
     );
+    if (state.damage.found) errors.push(`${databaseDamagedPrefix}${state.damage.found.problem}`);
     return StatusResponse.create({
       header: ResponseHeader.create({ revision: state.store.revision }),
       version: etcdVersion,

@@ -1,5 +1,6 @@
 import { formatGoDuration } from '@quorate/go-duration';
 import { AlarmAction, AlarmRequest, AlarmTypeTable, RangeRequest, services } from '@quorate/protocol';
+import { databaseDamagedPrefix } from '@quorate/protocol/internal';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster, chosenEndpoints } from '../../connection/cluster.ts';
 import { alreadySaid, CtlError, exitCode } from '../../ctl-error.ts';
@@ -47,8 +48,19 @@ async function checkEndpoint(cluster: Cluster, endpoint: string): Promise<Health
     // healthy.
     if (error.message !== 'etcdserver: permission denied') return done(false, error.message, error.hint);
   }
-  const alarms = await alarmsOf(cluster, endpoint);
-  return alarms === '' ? done(true) : done(false, alarms);
+  const problem = (await alarmsOf(cluster, endpoint)) || (await damageOf(cluster, endpoint));
+  return problem === '' ? done(true) : done(false, problem);
+}
+
+/** Empty if the member reports no damage, or does not tell this user its status. */
+async function damageOf(cluster: Cluster, endpoint: string): Promise<string> {
+  try {
+    const { errors } = await cluster.read(services['etcdserverpb.Maintenance'].Status, {}, { endpoint });
+    return errors.find((text) => text.startsWith(databaseDamagedPrefix)) ?? '';
+  } catch (error) {
+    if (!(error instanceof CtlError)) throw error;
+    return '';
+  }
 }
 
 async function alarmsOf(cluster: Cluster, endpoint: string): Promise<string> {

@@ -1,0 +1,103 @@
+import type { SimulatedDisk } from '@quorate/simulated-ports';
+import { expect, it } from 'vitest';
+import {
+  coldValue,
+  damageColdValue,
+  databasePath,
+  filesOf,
+  RepairingCluster,
+  stoppedFollower,
+} from '../testdata/repairing-cluster.ts';
+import type { TestMember } from '../testdata/test-cluster.ts';
+
+it('keeps its vote, and entries that the source lacks, so no acknowledged write is lost', async () => {
+  const cluster = await RepairingCluster.started(3);
+  const { leader } = cluster;
+  const [victim, lagging] = cluster.followers as [TestMember, TestMember];
+  cluster.network.isolate(lagging.id);
+  await leader.put('acknowledged', 'by two');
+  const { term, vote } = victim.member.raftStatus().hardState;
+  leader.crash();
+  await victim.stop();
+  damageColdValue(victim);
+  await victim.start();
+  expect(victim.peek('cold')).toBe(coldValue);
+  expect(victim.member.raftStatus().hardState).toMatchObject({ term, vote });
+  cluster.network.heal();
+  await cluster.clock.advance(5000);
+  expect(await lagging.get('acknowledged')).toBe('by two');
+});
+
+it('refuses a database from before the beginning of its log, names the restore, and changes nothing', async () => {
+  const cluster = await RepairingCluster.started(3, { snapshotEntries: 5 });
+  cluster.repair = { restoreCommand: 'quoratectl backup restore --from here' };
+  const { leader } = cluster;
+  const [victim, lagging] = cluster.followers as [TestMember, TestMember];
+  cluster.network.isolate(lagging.id);
+  for (let at = 0; at < 20; at++) await leader.put('hot', `${at}`);
+  await victim.stop();
+  cluster.silent.add(leader.id);
+  damageColdValue(victim);
+  const before = filesOf(victim.disk);
+  await expect(victim.start()).rejects.toThrow(
+    /page \d+ .*is damaged.*it has applied only.*backup restore --from here/,
+  );
+  expect([...filesOf(victim.disk).keys()]).toEqual([...before.keys()]);
+  expect(Buffer.compare(victim.disk.contents(databasePath) as Uint8Array, before.get(databasePath) as Uint8Array)).toBe(
+    0,
+  );
+});
+
+it('takes no database that is damaged too, or cut short', async () => {
+  const cluster = await RepairingCluster.started(3);
+  const victim = await stoppedFollower(cluster);
+  const source = cluster.leader.member;
+  cluster.repair = {
+    async *fetchDatabase(_urls, request) {
+      const body = await source.databaseFor(request);
+      for await (const chunk of body.chunks) yield chunk.length === 32 ? chunk.subarray(1) : chunk;
+      body.close();
+    },
+  };
+  damageColdValue(victim);
+  await expect(victim.start()).rejects.toThrow('does not match its hash');
+  cluster.repair = {};
+  for (const other of cluster.running) damageColdValue(other);
+  await expect(victim.start()).rejects.toThrow(/no other member has sent its own.*damaged/);
+});
+
+it.each([
+  ['is missing', (disk: SimulatedDisk) => disk.remove(databasePath)],
+  ['is empty', (disk: SimulatedDisk) => disk.place(databasePath, new Uint8Array(0))],
+  [
+    'is cut short',
+    (disk: SimulatedDisk) => disk.place(databasePath, disk.contents(databasePath)?.slice(0, 20_000) as Uint8Array),
+  ],
+  ['is not a database', (disk: SimulatedDisk) => disk.place(databasePath, new Uint8Array(100_000).fill(7))],
+])('repairs a database that %s', async (_name, damage) => {
+  const cluster = await RepairingCluster.started(3, { snapshotEntries: 5 });
+  const victim = await stoppedFollower(cluster);
+  await damage(victim.disk);
+  await victim.start();
+  expect(await victim.get('cold')).toBe(coldValue);
+});
+
+it('does not repair without the option, on a disk that is not mounted, or with a log that has lost its end', async () => {
+  const cluster = await RepairingCluster.started(3, { snapshotEntries: 5 });
+  const victim = await stoppedFollower(cluster);
+  const old = filesOf(victim.disk);
+  await victim.start();
+  await victim.put('later', '1');
+  await victim.stop();
+  damageColdValue(victim);
+  cluster.repair = undefined;
+  await expect(victim.start()).rejects.toThrow(/page \d+ .*is damaged.*remove this member/);
+
+  cluster.repair = {};
+  await victim.disk.removeTree('/data/member/wal');
+  for (const [path, content] of old) if (path.includes('/wal/')) victim.disk.place(path, content);
+  await expect(victim.start()).rejects.toThrow('the log lost its end');
+
+  await victim.disk.removeTree('/data/member/snap');
+  await expect(victim.start()).rejects.toThrow(/is missing or empty.*put the file back/);
+});

@@ -1,0 +1,72 @@
+import { DatabaseError } from '@quorate/bbolt';
+import { StoreError } from '@quorate/mvcc-store';
+import { type Logger, recoveryAdvice } from '@quorate/ports';
+import { RequestError } from '@quorate/protocol';
+
+/** What is wrong with a member's database. */
+export interface Damage {
+  /** `pages`: reading the file shows it. `content`: the pages are intact, but what they hold is wrong. */
+  readonly kind: 'pages' | 'content';
+  /** One line that names the place. */
+  readonly problem: string;
+  /** The only members that are known to have the right data, if there is a doubt. */
+  readonly trustedIds?: readonly bigint[];
+}
+
+/** Remembers that the database is damaged, from the first finding until it is known to be intact again. */
+export class DatabaseDamage {
+  /** How often damage was reported, repetitions included. */
+  reports = 0;
+  readonly #logger: Logger;
+  readonly #listeners: (() => void)[] = [];
+  #found: Damage | undefined;
+
+  constructor(logger: Logger) {
+    this.#logger = logger;
+  }
+
+  /** Undefined while no damage is known. */
+  get found(): Damage | undefined {
+    return this.#found;
+  }
+
+  /** Calls `listener` when the database turns out to be damaged, and when it is intact again. */
+  onChange(listener: () => void): void {
+    this.#listeners.push(listener);
+  }
+
+  report(damage: Damage): void {
+    this.reports++;
+    const before = this.#found;
+    // Wrong content counts for more, because no scrub can show that it is gone.
+    if (before?.kind === 'content' || before?.kind === damage.kind) return;
+    this.#found = damage;
+    this.#logger.error('the database is damaged', { error: `${damage.problem}; ${recoveryAdvice}` });
+    if (before === undefined) for (const listener of this.#listeners) listener();
+  }
+
+  clear(): void {
+    if (this.#found === undefined) return;
+    this.#found = undefined;
+    this.#logger.info('the database is intact again');
+    for (const listener of this.#listeners) listener();
+  }
+
+  /** Throws if the database must not be passed on. */
+  requireNone(): void {
+    if (this.#found) throw new RequestError('corrupt', 'store-damaged', this.#found.problem);
+  }
+}
+
+/** The damage that an error or one of its causes tells of; undefined if it is about something else. */
+export function damageIn(error: unknown): Damage | undefined {
+  if (!(error instanceof Error)) return undefined;
+  if (error instanceof StoreError && error.code === 'corrupt') return { kind: 'content', problem: problemIn(error) };
+  const isOfPages = error instanceof DatabaseError && (error.code === 'corrupt' || error.code === 'not-a-database');
+  return isOfPages ? { kind: 'pages', problem: problemIn(error) } : damageIn(error.cause);
+}
+
+/** An error's message without the general advice. */
+export function problemIn(error: unknown): string {
+  return (error instanceof Error ? error.message : String(error)).replace(`; ${recoveryAdvice}`, '');
+}

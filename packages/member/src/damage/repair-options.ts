@@ -1,0 +1,28 @@
+import type { Damage } from './database-damage.ts';
+
+/** A member's request for the database of another one. */
+export interface DatabaseRequest {
+  readonly memberId: bigint;
+  readonly clusterId: bigint;
+  /** Of the data that the member's log begins with, if that is known. */
+  readonly fingerprint: string | undefined;
+  /** A database that has not reached this entry is of no use. */
+  readonly indexMin: number;
+}
+
+/** How a member replaces its damaged database with that of another member. */
+export interface RepairOptions {
+  /**
+   * Yields the database of the member with these peer URLs, followed by its SHA-256. Throws if that member refuses or
+   * stays silent, and soon after `signal` is aborted.
+   */
+  fetchDatabase(urls: readonly string[], request: DatabaseRequest, signal: AbortSignal): AsyncIterable<Uint8Array>;
+  /** Why the member is opened again, after an end of the kind `damaged`. */
+  readonly damage?: Damage | undefined;
+  /** The peer URLs of other members, in case the member's own files name none that responds. */
+  readonly knownPeerUrls?: readonly (readonly string[])[];
+  /** Repairs within 24 hours; 3 by default. A disk that keeps damaging data needs an operator. */
+  readonly repairsMax?: number;
+  /** The command that restores the cluster from its backups, for the error if no member can help. */
+  readonly restoreCommand?: string | undefined;
+}

@@ -1,0 +1,50 @@
+import { type Clock, DiskError, type Timer } from '@quorate/ports';
+import type { MemberState } from '../state/member-state.ts';
+import { damageIn, problemIn } from './database-damage.ts';
+
+/** Pause before each pass, in milliseconds, so that a small database is not read all the time. */
+const restMs = 10_000;
+
+/** Reads the whole database again and again, slowly, so that damage is found before a client or a restart finds it. */
+export class Scrubber {
+  readonly #state: MemberState;
+  readonly #clock: Clock;
+  readonly #bytesPerSecond: number;
+  #timer: Timer | undefined;
+  #isStopped = false;
+
+  constructor(state: MemberState, clock: Clock, bytesPerSecond: number) {
+    this.#state = state;
+    this.#clock = clock;
+    this.#bytesPerSecond = bytesPerSecond;
+  }
+
+  start(): void {
+    if (!this.#isStopped) this.#timer = this.#clock.setTimer(restMs, () => void this.#pass().then(() => this.start()));
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    this.#timer?.cancel();
+  }
+
+  async #pass(): Promise<void> {
+    const { damage, backend } = this.#state;
+    const { reports } = damage;
+    // A leader's snapshot may replace the database.
+    const isWanted = () => !this.#isStopped && backend === this.#state.backend;
+    try {
+      for await (const bytes of backend.database.scrub()) {
+        if (!isWanted()) return;
+        await new Promise<void>((resolve) => {
+          this.#timer = this.#clock.setTimer((1000 * bytes) / this.#bytesPerSecond, resolve);
+        });
+      }
+      // A compaction may have freed the page, or the disk may work again.
+      if (isWanted() && damage.reports === reports && damage.found?.kind === 'pages') damage.clear();
+    } catch (error) {
+      const isUnreadable = error instanceof DiskError && error.code === 'io';
+      if (isWanted() && (isUnreadable || damageIn(error))) damage.report({ kind: 'pages', problem: problemIn(error) });
+    }
+  }
+}

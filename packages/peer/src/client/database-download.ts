@@ -1,0 +1,57 @@
+import { readAnswer, textOf } from '../http/peer-answer.ts';
+import type { PeerHttp } from '../http/peer-request.ts';
+import { type PeerIdentity, requestHeaders, requireSameData } from '../identity/peer-identity.ts';
+import { PeerError } from '../peer-error.ts';
+import { snapshotChunks } from '../snapshot/snapshot-chunks.ts';
+
+/** Time until the member must have begun to respond, in milliseconds. It commits its database first. */
+const answerTimeoutMs = 15_000;
+
+const refusalBytesMax = 64 * 1024;
+
+export interface DatabaseDownload {
+  readonly urls: readonly string[];
+  readonly identity: PeerIdentity;
+  /** The member refuses if it has not applied this entry. */
+  readonly indexMin: number;
+  readonly signal: AbortSignal;
+}
+
+/**
+ * Yields another member's database, followed by its SHA-256. Throws a PeerError, which has the status 404 if the member
+ * runs etcd or an old release.
+ */
+export async function* downloadDatabase(http: PeerHttp, download: DatabaseDownload): AsyncGenerator<Uint8Array> {
+  const response = await firstResponse(http, download);
+  try {
+    const { statusCode: status = 0, headers } = response;
+    if (status !== 200) {
+      const refusal = await readAnswer(response, http.clock, { bytesMax: refusalBytesMax, timeoutMs: answerTimeoutMs });
+      throw new PeerError('status', textOf(refusal), { status });
+    }
+    requireSameData(headers, download.identity);
+    yield* snapshotChunks(response, http.clock);
+  } finally {
+    response.destroy();
+  }
+}
+
+async function firstResponse(http: PeerHttp, { urls, identity, indexMin, signal }: DatabaseDownload) {
+  const path = `/members/database/${indexMin}`;
+  let last: unknown = new PeerError('unreachable', 'the member has no URL');
+  for (const baseUrl of urls) {
+    try {
+      return await http.send({
+        baseUrl,
+        path,
+        method: 'GET',
+        headers: requestHeaders(identity),
+        signal,
+        answerTimeoutMs,
+      });
+    } catch (error) {
+      last = error;
+    }
+  }
+  throw last;
+}

@@ -1,0 +1,45 @@
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import { pipeline } from 'node:stream/promises';
+import type { Clock } from '@quorate/ports';
+import type { HttpPeerTransport } from '../http-peer-transport.ts';
+import { requireCompatible, senderOf } from '../identity/peer-identity.ts';
+import { silenceMsMax } from '../snapshot/snapshot-chunks.ts';
+import { PeerRequestError, type PeerRequests } from './peer-requests.ts';
+
+/** GET /members/database/INDEX: sends the database to a member that repairs its own. etcd has no such route. */
+export async function sendDatabase(
+  { transport, requests }: { readonly transport: HttpPeerTransport; readonly requests: PeerRequests },
+  request: IncomingMessage,
+  response: ServerResponse,
+  index: string,
+): Promise<void> {
+  if (!requests.database || !/^\d{1,15}$/.test(index)) throw new PeerRequestError(404, '404 page not found');
+  try {
+    requireCompatible(request.headers, transport.identity);
+  } catch (cause) {
+    throw new PeerRequestError(412, (cause as Error).message, { cause });
+  }
+  const memberId = senderOf(request.headers);
+  if (memberId === undefined) throw new PeerRequestError(412, 'the sender did not identify itself');
+  const body = await requests.database({ memberId, indexMin: Number(index) }).catch((cause: Error) => {
+    throw new PeerRequestError(503, cause.message, { cause });
+  });
+  try {
+    response.writeHead(200, { 'Content-Type': 'application/octet-stream', 'Content-Length': body.sizeBytes });
+    await pipeline(whileRead(body.chunks, response, transport.clock), response);
+  } finally {
+    body.close();
+  }
+}
+
+/** Gives up on a receiver that stops reading, because the database grows as long as its copy is open. */
+async function* whileRead(chunks: AsyncIterable<Uint8Array>, response: ServerResponse, clock: Clock) {
+  for await (const chunk of chunks) {
+    const timer = clock.setTimer(silenceMsMax, () => response.destroy());
+    try {
+      yield chunk;
+    } finally {
+      timer.cancel();
+    }
+  }
+}
