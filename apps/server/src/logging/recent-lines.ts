@@ -1,13 +1,13 @@
 import { formatJson, type LogEntry } from './log-line.ts';
 import { withoutSecrets } from './without-secrets.ts';
 
-/** How many lines of information are kept, and as many warnings and errors, so that one kind cannot push out the other. */
+/** How many lines of information are kept, and how many warnings. Neither kind can push out the other. */
 const linesMax = 300;
 
 /** Longer lines lose their fields. With `linesMax`, this stays below the 4 MiB that gRPC clients accept. */
 const lineLengthMax = 4_096;
 
-/** Fields that quote a request or a key. A report leaves the operator's hands, and the name of a key can be a secret. */
+/** Fields that quote a request or a key. A report goes to others, and the name of a key can be a secret. */
 const quotingFields = /^(request( content)?|key|range[-_ ]end)$/;
 
 /** The last lines of the log, for a support report. */

@@ -1,6 +1,7 @@
 import type { Certificate, ClusterSource, MemberView } from '@quorate/browsing/internal/checks';
 import type { ClientOptions } from '@quorate/client/raw';
 import { fromJson, gatewayMethod, toJson } from '@quorate/grpc-server/internal';
+import { hostTimerMsMax } from '@quorate/ports';
 import { keyText } from '@quorate/ports/internal';
 import { hexId, type MemberListResponse, services } from '@quorate/protocol';
 import type { CommandContext } from '../../command-spec.ts';
@@ -86,7 +87,8 @@ export class MemberSource implements ClusterSource {
 
   #signal(): AbortSignal {
     const { flags, io } = this.#context;
-    return AbortSignal.any([io.interrupted, AbortSignal.timeout(Math.ceil(flags.milliseconds('command-timeout')))]);
+    const timeoutMs = Math.max(0, Math.ceil(flags.milliseconds('command-timeout')));
+    return AbortSignal.any([io.interrupted, AbortSignal.timeout(Math.min(timeoutMs, hostTimerMsMax))]);
   }
 }
 
