@@ -159,6 +159,7 @@ spec:
             - --initial-advertise-peer-urls=https://$(POD_NAME).quorate-peers.default.svc:2380
             - --listen-client-urls=https://0.0.0.0:2379
             - --advertise-client-urls=https://$(POD_NAME).quorate-peers.default.svc:2379
+            - --auto-replace
             # Probes and Prometheus have no certificate; there are no keys or values to be had here.
             - --listen-metrics-urls=http://0.0.0.0:2381
             - --cert-file=/etc/quorate/member/tls.crt

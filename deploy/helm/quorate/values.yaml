@@ -9,11 +9,12 @@ image:
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 
-# Whether a pod with an empty volume founds a cluster ("new") or joins one ("existing"). By default it joins once
-# members of this release are ready.
+# Whether pods with empty volumes may found a cluster ("new") or only join one ("existing"). By default they only join
+# once members of this release are ready.
 clusterState: ""
 
-# Any server flags, without the leading dashes. They override the chart's own flags.
+# Any server flags, without the leading dashes. They override the chart's own, such as auto-replace, with which a pod
+# that has lost its volume rejoins by itself.
 flags:
   auto-compaction-retention: 1h
 

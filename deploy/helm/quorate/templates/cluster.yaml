@@ -108,6 +108,7 @@ spec:
             - --initial-advertise-peer-urls={{ $scheme }}://$(POD_NAME).{{ include "quorate.podDomain" . }}:2380
             - --listen-client-urls={{ $scheme }}://0.0.0.0:2379
             - --advertise-client-urls={{ $scheme }}://$(POD_NAME).{{ include "quorate.podDomain" . }}:2379
+            - --auto-replace
             # Probes and Prometheus have no certificate; there are no keys or values to be had here.
             - --listen-metrics-urls=http://0.0.0.0:2381
             {{- if ne .Values.tls.mode "none" }}

@@ -120,18 +120,12 @@ const steps: Record<string, () => Promise<void>> = {
   },
 
   async 'a lost volume'() {
-    await loseVolume('quorate-1');
-    await until('the refusal to start without data', async () => {
-      const log = await kubectl('logs quorate-1');
-      if (!log.includes('has already been bootstrapped')) throw new Error('not refused yet');
-    });
-    await upgrade();
     const id = await memberId('quorate-1');
-    await until('member remove', () => quoratectl('quorate-0', `member remove ${id}`));
     await loseVolume('quorate-1');
-    await until('member add', () =>
-      quoratectl('quorate-0', `member add quorate-1 --peer-urls=${peerUrl('quorate-1')}`),
-    );
+    await until('a vote for the successor', async () => {
+      const list = await quoratectl('quorate-0', 'member list');
+      if (list.includes(id) || !/ quorate-1, .*false$/m.test(list)) throw new Error(list);
+    });
     await rolledOut();
     await healthy();
   },

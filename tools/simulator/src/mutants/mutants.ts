@@ -3,6 +3,7 @@ import { etcdMutants } from './etcd-mutants.ts';
 import { failoverMutants } from './failover-mutants.ts';
 import type { Mutant } from './mutant.ts';
 import { otherMutants } from './other-mutants.ts';
+import { replacementMutants } from './replacement-mutants.ts';
 import { sharingMutants } from './sharing-mutants.ts';
 import { stressMutants } from './stress-mutants.ts';
 
@@ -14,4 +15,5 @@ export const mutants: readonly Mutant[] = [
   ...failoverMutants,
   ...sharingMutants,
   ...backupMutants,
+  ...replacementMutants,
 ];

@@ -84,7 +84,7 @@ async function checkRepaired(run: HealedRun): Promise<void> {
  * large as all the data.
  */
 function hasNoReceivedDatabase({ cluster }: HealedRun): boolean {
-  return cluster.running.every(({ disk }) => !disk.paths().some((path) => path.endsWith('.snap.db')));
+  return cluster.running.every(({ disk }) => !disk.paths().some((path) => /^\/data\/member\/.*\.snap\.db$/.test(path)));
 }
 
 /** After all leases have ended, checks that their keys are gone too. */

@@ -1,0 +1,124 @@
+import { silentLogger } from '@quorate/ports';
+import { SeededRandom, SimulatedDisk, VirtualClock } from '@quorate/simulated-ports';
+import { type ClusterMember, clusterMember } from '@quorate/snapshot';
+import { WalError } from '@quorate/wal';
+import { expect, it } from 'vitest';
+import type { MemberBootstrap } from '../member-options.ts';
+import { openOrRejoin } from './open-or-rejoin.ts';
+import type { RejoinOptions } from './rejoin-options.ts';
+import { successorOf } from './successor.ts';
+
+const segment = '/log/wal/0000000000000000-0000000000000000.wal';
+const member = (id: bigint) => clusterMember({ id, name: `m${id}`, peerUrls: [`m${id}`], clientUrls: ['client'] });
+const founders = [member(1n), member(2n), member(3n)];
+
+/** Member 3, with its log on another disk than its database. The log holds nothing but the member's id. */
+function machine() {
+  const [clock, disk] = [new VirtualClock(), new SimulatedDisk()];
+  const cluster = { clusterId: 9n, members: founders as readonly ClusterMember[] };
+  const founding: MemberBootstrap = { state: 'new', memberId: 3n, ...cluster };
+  const options: RejoinOptions = {
+    clock,
+    disk,
+    logger: silentLogger,
+    dataDirectory: '/data',
+    walDirectory: '/log/wal',
+    initialSettings: async () => ({ ownUrls: ['m3'], otherUrls: [['m1'], ['m2']], founding }),
+    isMounted: async () => true,
+    onFounding() {},
+    peers: {
+      view: async () => cluster,
+      confirmedView: async () => cluster,
+      replace: async (_urls, lost) => {
+        // The first request ends after the removal.
+        const others = cluster.members.filter(({ id }) => id !== lost.id);
+        cluster.members = others.length < cluster.members.length ? others : [...others, successorOf(lost)];
+        return undefined;
+      },
+    },
+  };
+  const open = async (bootstrap: MemberBootstrap | undefined) => {
+    if (bootstrap) disk.place(segment, Buffer.from(`${bootstrap.memberId}`));
+    const id = Buffer.from(disk.contents(segment) ?? []).toString();
+    if (id === 'damaged') throw new WalError('corrupt', segment, 'the log is damaged');
+    return id;
+  };
+  const start = async (changes: Partial<RejoinOptions> = {}) => {
+    let outcome = 'waits';
+    const end = (result: unknown) => {
+      outcome = String(result);
+    };
+    openOrRejoin({ ...options, ...changes }, open).then(end, end);
+    await clock.advance(5_000);
+    return outcome;
+  };
+  disk.place('/data/lost+found/file', new Uint8Array(0));
+  const damage = () => {
+    disk.place(segment, Buffer.from('damaged'));
+    disk.place('/data/member/snap/db', Buffer.from('database'));
+  };
+  return { disk, cluster, peers: options.peers, start, damage };
+}
+
+it('a member with a damaged log comes back once and keeps its files, wherever the power fails', async () => {
+  for (let cut = 1, isCut = true; isCut; cut++) {
+    const { disk, cluster, start, damage } = machine();
+    damage();
+    disk.faults = ({ number }) => (number === cut ? { kind: 'power-cut-after' } : undefined);
+    await start();
+    isCut = !disk.powered;
+    disk.crash('some', new SeededRandom(cut));
+    const successor = successorOf(member(3n));
+    expect(await start(), `operation ${cut}`).toBe(`${successor.id}`);
+    expect(cluster.members).toEqual([member(1n), member(2n), successor]);
+    expect(disk.paths()).toContain('/data/member.damaged-1/snap/db');
+    expect(disk.paths()).toContain(segment.replace('wal/', 'wal.damaged-1/'));
+    expect(disk.paths()).not.toContain('/data/replacing');
+  }
+});
+
+it('leaves damaged files alone while the others are no quorum', async () => {
+  const { disk, peers, start, damage } = machine();
+  damage();
+  const before = disk.paths();
+  expect(await start({ peers: { ...peers, confirmedView: () => Promise.reject(new Error('no leader')) } })).toBe(
+    'waits',
+  );
+  expect(disk.paths()).toEqual(before);
+});
+
+it('founds a cluster only if all other founders say that they have no data either', async () => {
+  const { peers, start } = machine();
+  const view = (silent: string) => async (urls: readonly string[]) =>
+    urls.includes(silent) ? Promise.reject(new Error('down')) : ('founding' as const);
+  expect(await start({ peers: { ...peers, view: view('m2') } })).toBe('waits');
+  expect(await start({ peers: { ...peers, view: view('none') } })).toBe('3');
+});
+
+it('does not take the id of a successor from a member that may lag behind', async () => {
+  const { cluster, peers, start } = machine();
+  cluster.members = [member(1n), member(2n), successorOf(member(3n))];
+  expect(await start({ peers: { ...peers, confirmedView: () => Promise.reject(new Error('no leader')) } })).toBe(
+    'waits',
+  );
+});
+
+it.each(['/data', '/log/wal'])('is not replaced if the disk for %s may be missing', async (missing) => {
+  const { cluster, start } = machine();
+  expect(await start({ isMounted: async (path) => path !== missing })).toContain(`the disk for ${missing} is mounted`);
+  expect(cluster.members).toEqual(founders);
+});
+
+it('does not undo its removal by an operator', async () => {
+  const { cluster, start } = machine();
+  cluster.members = [member(1n), member(2n)];
+  expect(await start()).toContain('the cluster has no member with the peer URLs m3');
+});
+
+it('gives up on a disk that has damaged its log three times before', async () => {
+  const { disk, cluster, start, damage } = machine();
+  damage();
+  disk.place('/data/member.damaged-3/snap/db', new Uint8Array(0));
+  expect(await start()).toContain('set aside 3 times before');
+  expect(cluster.members).toEqual(founders);
+});

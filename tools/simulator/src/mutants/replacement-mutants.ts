@@ -1,0 +1,89 @@
+import { fewClients, type Mutant, type Scenario } from './mutant.ts';
+
+const folder = 'packages/member/src/replacement';
+
+function losses(promises: readonly string[], kinds: Scenario['kinds'] = ['compact']): Scenario {
+  return { seed: 1, kinds, settings: { ...fewClients, thinkMsMax: 500, diskLosses: 3 }, promises };
+}
+
+/** Bugs of members that replace themselves. */
+export const replacementMutants: readonly Mutant[] = [
+  {
+    name: 'empty-member-founds-again',
+    bug: 'a member that lost its disk starts under its old id if it cannot reach the others',
+    known: 'tigerbeetle#2767',
+    edits: [
+      {
+        file: `${folder}/open-or-rejoin.ts`,
+        find: "answer === 'founding' ||",
+        replace: "typeof answer !== 'object' ||",
+      },
+    ],
+    scenario: losses(['a member that lost its log gets a new id'], ['isolate']),
+  },
+  {
+    name: 'unmounted-disk-counts-as-empty',
+    bug: 'a member whose disk is not mounted has itself replaced',
+    known: "a check of Gardener's",
+    edits: [
+      {
+        file: `${folder}/open-or-rejoin.ts`,
+        find: 'await this.#requireDisks();',
+        replace: '',
+      },
+    ],
+    scenario: losses(['only a member that lost its log is replaced']),
+  },
+  {
+    name: 'replacement-ends-at-removal',
+    bug: 'a replacement cannot be continued after a crash between the removal and the addition',
+    known: 'our own review',
+    edits: [
+      {
+        file: `${folder}/replacements.ts`,
+        find: ' || membership.isRemoved(lost.id);',
+        replace: ';',
+      },
+    ],
+    scenario: losses(['a member starts again']),
+  },
+  {
+    name: 'replacement-forgets-its-note',
+    bug: 'a member that crashes after its removal no longer knows that it asked for it',
+    known: 'our own review',
+    edits: [
+      {
+        file: `${folder}/open-or-rejoin.ts`,
+        find: 'this.#note = await this.#files.readNote();',
+        replace: '',
+      },
+    ],
+    scenario: losses(['a member starts again']),
+  },
+  {
+    name: 'learner-votes-at-once',
+    bug: 'a learner promotes itself as soon as it has reached the leader once',
+    known: "a rule of Consul's",
+    edits: [
+      {
+        file: `${folder}/self-promotion.ts`,
+        find: 'nowMs - sinceMs < steadyMs || ',
+        replace: '',
+      },
+    ],
+    scenario: losses(['a learner keeps up before it votes']),
+  },
+  {
+    name: 'successor-stays-a-learner',
+    bug: 'the successor of a successor that lost its disk as a learner never gets a vote',
+    known: 'our own review',
+    edits: [
+      {
+        file: `${folder}/successor.ts`,
+        find: '!isLearner || isMarkedForPromotion(lostId)',
+        replace: '!isLearner',
+      },
+    ],
+    scenario: losses(['whole again without an operator']),
+  },
+];
