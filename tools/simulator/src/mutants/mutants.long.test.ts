@@ -25,6 +25,7 @@ const quickNames: ReadonlySet<string> = new Set([
   'proposal-arrives-twice',
   'proposal-without-term',
   'read-without-quorum',
+  'replacement-forgets-its-note',
   'txn-reads-what-is-compacted',
   'watch-from-zero-tells-the-past',
   'watch-loses-when-slow',

@@ -24,6 +24,11 @@ it.each(seeds)('seed %i violates no guarantee', async (seed) => {
   await digestOf(seed);
 });
 
+it.each(seeds)('with seed %i, members that lose their disks come back without an operator', async (seed) => {
+  const { violation } = await simulate({ seed, settings: { diskLosses: 3 } });
+  expect(violation, `npm run simulate -- --seed ${seed} --with diskLosses=3 --trace`).toBeUndefined();
+});
+
 it('a seed gives the same run, event by event, and another seed gives another', { timeout: 300_000 }, async () => {
   const first = await digestOf(11);
   expect(await digestOf(11)).toBe(first);
