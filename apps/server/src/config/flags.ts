@@ -237,7 +237,7 @@ const tuning = {
     'Interval between comparisons of compaction hashes. Needs the gate CompactHashCheck.',
   ),
   'compaction-batch-limit': flag.signed(0, 'Revisions that a compaction deletes in one batch; 0 means 1000.'),
-  'compaction-sleep-interval': flag.duration('0s', 'Pause between the batches of a compaction; 0 means 10ms.'),
+  'compaction-sleep-interval': flag.duration('0s', 'Least time per batch of a compaction; 0 means 10ms.'),
   'watch-progress-notify-interval': flag.duration('0s', 'Interval between watch progress notifications; 0 means 10m.'),
   'warning-apply-duration': flag.duration('100ms', 'Log requests that take longer than this to apply.'),
   'bootstrap-defrag-threshold-megabytes': flag.unsigned(
