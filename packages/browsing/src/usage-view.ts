@@ -1,5 +1,5 @@
 import type { KeyUsage, UsageResponse } from '@quorate/protocol';
-import { spaceAdvice } from '@quorate/protocol/internal';
+import { spaceAdvice } from '@quorate/protocol/internal/space-advice';
 import { formatBytes, formatCount, formatDuration, plural } from './checks/format.ts';
 
 /** From this share of a quota on, the view gives advice. */

@@ -10,6 +10,7 @@ export { connectionSettings } from './connection/connection-settings.ts';
 export { explainError } from './connection/explain-error.ts';
 export { longCall } from './connection/long-call.ts';
 export { ownName } from './connection/own-name.ts';
+export { pastChanges } from './connection/past-changes.ts';
 export { badArguments, CtlError, exitCode } from './ctl-error.ts';
 export { field } from './printing/message-answer.ts';
 export { type Answer, print } from './printing/print.ts';

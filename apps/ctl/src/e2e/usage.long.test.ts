@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { EtcdClient, prefix } from '@quorate/client';
+import { findRealEtcd } from '@quorate/real-etcd';
 import { expect, it } from 'vitest';
 import { MemberProcess, ProxyProcess } from './harness.ts';
 import { runTool } from './run-tool.ts';
@@ -86,6 +87,21 @@ it('a member, its snapshot and etcd give the same counts, and a user sees only r
   expect((await run(ours, 'usage', '--user=ann:secret')).stdout).not.toContain('blobs');
   expect(await run(ours, 'usage')).toMatchObject({ code: 1, stdout: '' });
 }, 120_000);
+
+const oldEtcd = findRealEtcd('etcd', '3.4').path;
+
+it.runIf(oldEtcd)('gets all history from an etcd that reports progress too early', async () => {
+  await using etcd = await MemberProcess.prepare({
+    kind: 'etcd',
+    program: [oldEtcd as string],
+    flags: ['--logger=zap'],
+  });
+  etcd.start([etcd]);
+  await etcd.log.waitFor('serving client traffic insecurely', 30_000);
+  await plant(etcd);
+  expect(await counts(etcd, 'many/')).toMatchObject({ total: { versions: 1_501 } });
+  expect((await run(etcd, 'history', 'many/same')).stdout).toMatch(/version 1500\nx\nrevision \d+: deleted\n$/);
+});
 
 it('through a proxy, counts only the keys in its namespace', async () => {
   await using member = await MemberProcess.single({ kind: 'quorate' });

@@ -1,12 +1,10 @@
 import { CompactedError, type EtcdClient } from '@quorate/client';
 import type { KeyRange } from '@quorate/client/raw';
 import type { UsageCounters } from '@quorate/ctl';
+import { pastChanges } from '@quorate/ctl/extend';
 import { IndexBuilder } from '@quorate/mvcc-store/internal';
 import { KeyValue } from '@quorate/protocol';
 import { finish, usageOfIndex } from './usage-of-index.ts';
-
-/** How often to ask whether all changes have arrived. Servers look for past changes every 100 ms. */
-const progressIntervalMs = 100;
 
 /** The first attempt finds the revision of the last compaction. Each further compaction ends another one. */
 const attemptsMax = 4;
@@ -57,18 +55,9 @@ async function readRange(
   }
   if (compactRevision >= latest) return;
   // From the compaction's own revision, or one to the next revision would go unnoticed.
-  const watcher = client.watch(range, { startRevision: Math.max(compactRevision, 1), fragment: true, signal });
-  // The last change may be to another key. The server answers this only once it has sent all past changes.
-  const asking = setInterval(() => void watcher.progress().catch(() => undefined), progressIntervalMs);
-  try {
-    for await (const { events, revision } of watcher.batches()) {
-      for (const event of events) {
-        if (event.revision > compactRevision)
-          add(event.key, event.revision, event.type === 'put' ? event.kv : undefined);
-      }
-      if (revision >= latest) break;
+  for await (const events of pastChanges(client, range, Math.max(compactRevision, 1), latest, signal)) {
+    for (const event of events) {
+      if (event.revision > compactRevision) add(event.key, event.revision, event.type === 'put' ? event.kv : undefined);
     }
-  } finally {
-    clearInterval(asking);
   }
 }

@@ -3,6 +3,7 @@ import { Event, type KeyValue } from '@quorate/protocol';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { explainError } from '../../connection/explain-error.ts';
+import { pastChanges } from '../../connection/past-changes.ts';
 import { badArguments } from '../../ctl-error.ts';
 import type { CtlIo } from '../../ctl-io.ts';
 import { messageJson } from '../../format/message-json.ts';
@@ -11,9 +12,6 @@ import { type Answer, print } from '../../printing/print.ts';
 import type { OutputPart } from '../../printing/text-writer.ts';
 import { ElapsedTime } from '../../progress/elapsed-time.ts';
 import { eventOf } from '../watch/follow-watch.ts';
-
-/** How often to ask whether all changes have arrived. Servers look for past changes every 100 ms. */
-const progressIntervalMs = 50;
 
 /** `history <key>`: prints the changes of a key, oldest first. */
 export async function history(context: CommandContext): Promise<void> {
@@ -63,17 +61,7 @@ async function changesFrom(
   signal: AbortSignal,
 ): Promise<readonly WatchEvent[]> {
   const changes: WatchEvent[] = [];
-  const watcher = client.watch(key, { startRevision, signal });
-  // The key may not have changed for long. The server only answers this once it has sent all past changes.
-  const asking = setInterval(() => void watcher.progress().catch(() => undefined), progressIntervalMs);
-  try {
-    for await (const { events, revision } of watcher.batches()) {
-      changes.push(...events.filter((event) => event.revision <= latest));
-      if (revision >= latest) break;
-    }
-  } finally {
-    clearInterval(asking);
-  }
+  for await (const events of pastChanges(client, key, startRevision, latest, signal)) changes.push(...events);
   return changes;
 }
 
