@@ -1,5 +1,6 @@
 import { Database } from '@quorate/bbolt';
 import { readCompactMarks } from '@quorate/protocol/internal';
+import { SimulatedDisk } from '@quorate/simulated-ports';
 import { beforeEach, expect, it } from 'vitest';
 import { keysOf, put, range, remove, show, txn } from '../testdata/requests.ts';
 import { openTestStore, settle, type TestStore } from '../testdata/test-store.ts';
@@ -251,4 +252,22 @@ it('every full step is followed by a pause, as in etcd', async () => {
   const startedMs = opened.clock.monotonicMs();
   await compact(opened, 7);
   expect(opened.clock.monotonicMs() - startedMs).toBeGreaterThanOrEqual(600);
+});
+
+it('a compaction of large values does not run far ahead of a disk that hangs', async () => {
+  const disk = new SimulatedDisk();
+  await disk.makeDirectory('d');
+  const test = await openTestStore({}, await Database.open({ disk, path: 'd/db' }));
+  for (let i = 0; i < 300; i++) test.store.put(put('key', 'v'.repeat(100_000)));
+  await settle(test.clock, test.store.backend.forceCommit());
+  const recovered = Promise.withResolvers<void>();
+  let syncs = 0;
+  // The first commit, with its two syncs, schedules the compaction.
+  disk.hangs = ({ kind }) => (kind === 'sync' && ++syncs > 2 ? recovered.promise : undefined);
+  const { done } = test.store.compact(test.store.revision);
+  await test.clock.advance(1_000);
+  expect(records(test).length).toBeGreaterThan(100);
+  recovered.resolve();
+  await settle(test.clock, done);
+  expect(records(test)).toHaveLength(1);
 });

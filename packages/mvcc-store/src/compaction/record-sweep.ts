@@ -9,6 +9,12 @@ import type { KeptRevisions } from '../tree-index/kept-revisions.ts';
  */
 const stepBytesMax = 2 * 1024 * 1024;
 
+/**
+ * Removing a record keeps its whole leaf in memory until a commit is durable. So a commit is due after this many bytes
+ * of such leaves, and the sweep waits for the one before it, which also leaves the disk time for the log.
+ */
+const thinnedBytesMax = 8 * 1024 * 1024;
+
 /** Bytes read in one transaction. The pages that are freed meanwhile can be reused only after it. */
 const transactionBytesMax = 64 * 1024 * 1024;
 
@@ -30,6 +36,10 @@ export class RecordSweep {
   #sub = 0;
   #isAtEnd = false;
   #superfluous: Uint8Array[] = [];
+  /** The last leaf with such a record, and the bytes of all of them since the last commit. */
+  #thinned: Leaf | undefined;
+  #thinnedBytes = 0;
+  #committed: Promise<void> | undefined;
   #records = 0;
   #removed = 0;
 
@@ -66,6 +76,12 @@ export class RecordSweep {
    */
   async step(recordsMax: number): Promise<boolean> {
     const { backend } = this.#state;
+    if (this.#thinnedBytes >= thinnedBytesMax) {
+      await this.#committed;
+      // A failure stops the member, and fails the compaction's last commit.
+      this.#committed = backend.forceCommit().catch(() => {});
+      this.#thinnedBytes = 0;
+    }
     const end = this.#records + recordsMax;
     for (let bytes = 0; !this.#isAtEnd && this.#records < end && bytes < stepBytesMax; ) {
       const leaf = this.#leaves.at(-1);
@@ -106,8 +122,12 @@ export class RecordSweep {
     if (this.#isAtEnd || main < this.#main || (main === this.#main && sub <= this.#sub)) return 0;
     const kv = leaf.value(index);
     this.#hasher.add(key, kv);
-    // A copy, because the leaf's memory is reused.
-    if (!this.#kept.has(main, sub)) this.#superfluous.push(key.slice());
+    if (!this.#kept.has(main, sub)) {
+      // A copy, because the leaf's memory is reused.
+      this.#superfluous.push(key.slice());
+      if (leaf !== this.#thinned) this.#thinnedBytes += leaf.bytes.length;
+      this.#thinned = leaf;
+    }
     this.#main = main;
     this.#sub = sub;
     this.#records++;
