@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { EtcdClient, prefix } from '@quorate/client';
-import { findRealEtcd } from '@quorate/real-etcd';
+import { findRealEtcd, realEtcdProgram } from '@quorate/real-etcd';
 import { expect, it } from 'vitest';
 import { MemberProcess, ProxyProcess } from './harness.ts';
 import { runTool } from './run-tool.ts';
@@ -88,12 +88,12 @@ it('a member, its snapshot and etcd give the same counts, and a user sees only r
   expect(await run(ours, 'usage')).toMatchObject({ code: 1, stdout: '' });
 }, 120_000);
 
-const oldEtcd = findRealEtcd('etcd', '3.4').path;
+const oldEtcd = findRealEtcd('etcd', '3.4');
 
-it.runIf(oldEtcd)('gets all history from an etcd that reports progress too early', async () => {
+it.runIf('path' in oldEtcd)('gets all history from an etcd that reports progress too early', async () => {
   await using etcd = await MemberProcess.prepare({
     kind: 'etcd',
-    program: [oldEtcd as string],
+    program: [realEtcdProgram('etcd', '3.4')],
     flags: ['--logger=zap'],
   });
   etcd.start([etcd]);
@@ -116,7 +116,7 @@ it('a write beyond the quota of its prefix fails at once, and the error says so'
   await client.kv.put('events/1', 'x'.repeat(800));
   const refusal = { code: 'prefix-quota-exceeded', mayHaveExecuted: false };
   await expect(client.kv.put('events/2', 'x'.repeat(800))).rejects.toMatchObject(refusal);
-  await member.log.waitFor('a prefix is near its quota');
+  await member.log.waitFor('a prefix is near its quota', 30_000);
   const metrics = await (await fetch(`${member.endpoint}/metrics`)).text();
   expect(metrics).toContain('quorate_prefix_quota_refusals_total{prefix="#1"} 1\n');
   expect(metrics).not.toContain('events/');

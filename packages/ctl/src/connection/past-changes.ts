@@ -12,6 +12,7 @@ const progressIntervalMs = 50;
  */
 const silenceMsMin = 1_000;
 const silenceMsPerRevision = 0.1;
+const silenceMsMax = 60_000;
 
 /**
  * Yields the changes from revision `first` up to `last`, in batches.
@@ -36,7 +37,7 @@ export async function* pastChanges(
   const isAsking = !reportsProgressEarly(status?.version ?? '');
   const timer = isAsking
     ? setInterval(() => void watcher.progress().catch(() => undefined), progressIntervalMs)
-    : setTimeout(end, silenceMsMin + (last - first) * silenceMsPerRevision);
+    : setTimeout(end, Math.min(silenceMsMin + (last - first) * silenceMsPerRevision, silenceMsMax));
   try {
     for await (const { events, revision } of watcher.batches()) {
       yield events.filter((event) => event.revision <= last);

@@ -1,10 +1,11 @@
 import { silentLogger } from '@quorate/ports';
 import { readCompactMarks } from '@quorate/protocol/internal';
-import type { Turns } from '@quorate/sharing';
+import type { Pace, Turns } from '@quorate/sharing';
 import { Compactor } from '../compaction/compactor.ts';
 import type { RestoredKeys } from '../restore/restored-keys.ts';
 import { StoreState } from '../state/store-state.ts';
 import type { TreeIndex } from '../tree-index/tree-index.ts';
+import { PrefixMeters } from '../usage/prefix-meters.ts';
 import type { CountingStoreCounters } from './store-counters.ts';
 import {
   compactionBatchMaxDefault,
@@ -13,6 +14,13 @@ import {
   type StoreOptions,
   valueCacheBytesMaxDefault,
 } from './store-options.ts';
+
+/** Builds the index of a database whose records have been read, with the meters that `options` asks for. */
+export async function loadIndex(options: StoreOptions, restored: RestoredKeys, pace: Pace): Promise<TreeIndex> {
+  const index = await restored.buildIndex(options.clock, pace);
+  if (options.meteredPrefixes?.length) await pace.run(PrefixMeters.attach(index, options.meteredPrefixes));
+  return index;
+}
 
 /** Builds the state of the database in `options`, attaches its keys to leases, and resumes its compaction. */
 export function loadState(

@@ -1,4 +1,3 @@
-import type { Clock } from '@quorate/ports';
 import {
   type DeleteRangeRequest,
   type PutRequest,
@@ -11,9 +10,8 @@ import { type Account, allAtOnce, type HeldBytes, Sharing, type Slices } from '@
 import type { Backend } from '../backend/backend.ts';
 import type { Compactor } from '../compaction/compactor.ts';
 import type { CompactionHash } from '../compaction/past-compactions.ts';
-import { type DatabaseHash, hashDatabase } from '../hash/hash-database.ts';
-import { hashKv } from '../hash/hash-kv.ts';
-import { HashQueue } from '../hash/hash-queue.ts';
+import type { DatabaseHash } from '../hash/hash-database.ts';
+import { StoreHashes } from '../hash/store-hashes.ts';
 import { requireSendableDeletion } from '../range/answer-size.ts';
 import { rangeInSlices, rangeNow, scanOrStream } from '../range/range.ts';
 import { scanInSlices } from '../range/scan-in-slices.ts';
@@ -35,13 +33,13 @@ import type { TreeIndex } from '../tree-index/tree-index.ts';
 import { checkTxn, decideTxn, readTxn, runTxn } from '../txn/apply-txn.ts';
 import { fetchCompared, fetchFor } from '../txn/stored-records.ts';
 import { requireFewReads } from '../txn/txn-reads.ts';
-import { type CountedUsage, countUsage, type UsageQuery } from '../usage/count-usage.ts';
-import { PrefixMeters } from '../usage/prefix-meters.ts';
+import { type CountedUsage, countLatestUsage, type UsageQuery } from '../usage/count-usage.ts';
 import { applyDeleteRange, applyPut, requireKeyToKeep, requireLease } from '../write/apply-write.ts';
 import { requireMemoryToDelete } from '../write/deletion-memory.ts';
 import { interruption } from '../write/interruption.ts';
 import { type ChangeListener, Writing } from '../write/writing.ts';
-import { loadState } from './load-state.ts';
+import { Listeners } from './listeners.ts';
+import { loadIndex, loadState } from './load-state.ts';
 import { CountingStoreCounters, type StoreCounters } from './store-counters.ts';
 import { deletionBatchMaxDefault, type LeaseKeeper, noLeases, type StoreOptions } from './store-options.ts';
 
@@ -56,23 +54,24 @@ export class Store {
   /** What the store shares with the rest of the member. */
   readonly sharing: Sharing;
   readonly #options: StoreOptions;
-  readonly #clock: Clock;
   readonly #leases: LeaseKeeper;
   readonly #counters = new CountingStoreCounters();
-  readonly #changeListeners: ChangeListener[] = [];
-  readonly #restoreListeners: (() => void)[] = [];
-  readonly #revisionHashes = new HashQueue<HashKvResult>();
-  readonly #databaseHashes = new HashQueue<DatabaseHash>();
+  readonly #changeListeners = new Listeners<ChangeListener>();
+  readonly #restoreListeners = new Listeners<() => void>();
+  readonly #hashes: StoreHashes;
   #state: StoreState;
   #compactor: Compactor;
   #isClosed = false;
 
   private constructor(options: StoreOptions, sharing: Sharing, restored: RestoredKeys, index: TreeIndex) {
     this.#options = options;
-    this.#clock = options.clock;
     this.sharing = sharing;
     this.#leases = options.leases ?? noLeases;
     [this.#state, this.#compactor] = loadState(options, sharing.turns, this.#counters, restored, index);
+    this.#hashes = new StoreHashes(options.clock, sharing.turns, this.#counters, () => {
+      this.#requireWanted();
+      return this.#state;
+    });
   }
 
   /**
@@ -83,9 +82,7 @@ export class Store {
     const { backend, clock, sharing = new Sharing({ clock }) } = options;
     const pace = sharing.turns.pace();
     const keys = restored ?? (await RestoredKeys.scan(backend, clock, pace));
-    const index = await keys.buildIndex(clock, pace);
-    if (options.meteredPrefixes?.length) await pace.run(PrefixMeters.attach(index, options.meteredPrefixes));
-    return new Store(options, sharing, keys, index);
+    return new Store(options, sharing, keys, await loadIndex(options, keys, pace));
   }
 
   get backend(): Backend {
@@ -160,7 +157,7 @@ export class Store {
 
   #streamContext(header: AnswerHeader, account: Account): StreamContext {
     const currentState = () => (this.#isClosed ? undefined : this.#state);
-    return { header, account, sharing: this.sharing, clock: this.#clock, currentState };
+    return { header, account, sharing: this.sharing, clock: this.#options.clock, currentState };
   }
 
   /** @throws StoreError `lease-not-found`, `key-not-found` (ignore_value or ignore_lease for a missing key) */
@@ -317,23 +314,9 @@ export class Store {
   }
 
   /** Adds up what keys take in the database at the current revision, in slices. The time is charged to `account`. */
-  usage(
-    query: UsageQuery = {},
-    isAbandoned: () => boolean = neverAbandoned,
-    account?: Account,
-  ): CountedUsage | Promise<CountedUsage> {
-    const count = () => this.#countUsage(query);
-    return this.sharing.reads.run(count, account, () => this.#requireWanted(isAbandoned));
-  }
-
-  *#countUsage(query: UsageQuery): Slices<CountedUsage> {
-    const { index, pins, revision, compactRevision } = this.#state;
-    const release = pins.pin(Math.max(Math.min(query.growthSince ?? revision, revision), compactRevision));
-    try {
-      return yield* countUsage(index, revision, query);
-    } finally {
-      release();
-    }
+  usage(query: UsageQuery = {}, isAbandoned?: () => boolean, account?: Account): CountedUsage | Promise<CountedUsage> {
+    const requireWanted = () => this.#requireWanted(isAbandoned);
+    return this.sharing.reads.run(() => countLatestUsage(this.#state, query), account, requireWanted);
   }
 
   /** What the keys with each of the `meteredPrefixes` take in the database, with their history. */
@@ -345,11 +328,7 @@ export class Store {
   async hashKv(revision: number): Promise<HashKvResult> {
     const known = this.#compactor.hashes.of(revision);
     if (known !== undefined) return { ...known, revision: this.#state.revision };
-    return this.#revisionHashes.run(revision, () => {
-      this.#requireWanted();
-      const pace = this.sharing.turns.pace();
-      return this.#counters.revisionHashes.time(this.#clock, () => hashKv(this.#state, pace, revision));
-    });
+    return this.#hashes.ofRevision(revision);
   }
 
   /** Hashes computed by the latest compactions, newest first, for comparing members. */
@@ -359,11 +338,7 @@ export class Store {
 
   /** CRC-32C of the whole database as etcd's Hash call computes it, in slices. */
   hash(): Promise<DatabaseHash> {
-    return this.#databaseHashes.run(0, async () => {
-      this.#requireWanted();
-      const pace = this.sharing.turns.pace();
-      return this.#counters.hashes.time(this.#clock, () => hashDatabase(this.#state, pace));
-    });
+    return this.#hashes.ofDatabase();
   }
 
   /**
@@ -373,25 +348,23 @@ export class Store {
    */
   async restore(backend: Backend, restored?: RestoredKeys): Promise<void> {
     const pace = this.sharing.turns.pace();
-    const keys = restored ?? (await RestoredKeys.scan(backend, this.#clock, pace));
-    const index = await keys.buildIndex(this.#clock, pace);
-    const { meteredPrefixes } = this.#options;
-    if (meteredPrefixes?.length) await pace.run(PrefixMeters.attach(index, meteredPrefixes));
+    const keys = restored ?? (await RestoredKeys.scan(backend, this.#options.clock, pace));
+    const index = await loadIndex(this.#options, keys, pace);
     const [oldState, oldCompactor] = [this.#state, this.#compactor];
     const options = { ...this.#options, backend };
     [this.#state, this.#compactor] = loadState(options, this.sharing.turns, this.#counters, keys, index);
-    for (const listener of this.#restoreListeners) listener();
+    for (const listener of this.#restoreListeners.all) listener();
     await Promise.all([oldCompactor.stop(), oldState.pins.noneBelow(Number.POSITIVE_INFINITY)]);
   }
 
   /** Adds a listener for changes. The returned function removes it. */
   onChange(listener: ChangeListener): () => void {
-    return addTo(this.#changeListeners, listener);
+    return this.#changeListeners.add(listener);
   }
 
   /** Adds a listener that is called after a switch to another database. The returned function removes it. */
   onRestore(listener: () => void): () => void {
-    return addTo(this.#restoreListeners, listener);
+    return this.#restoreListeners.add(listener);
   }
 
   /**
@@ -468,16 +441,8 @@ export class Store {
     failpoints?.passes?.('beforeWritebackBuf');
     this.#state.revision = revision;
     failpoints?.passes?.('afterWritebackBuf');
-    for (const listener of this.#changeListeners) listener(revision, changes);
+    for (const listener of this.#changeListeners.all) listener(revision, changes);
   }
 }
 
 const neverAbandoned = () => false;
-
-function addTo<T>(listeners: T[], listener: T): () => void {
-  listeners.push(listener);
-  return () => {
-    const index = listeners.indexOf(listener);
-    if (index >= 0) listeners.splice(index, 1);
-  };
-}

@@ -1,4 +1,5 @@
 import { bigEndian, difference, hashWord, headOf, wordAt } from './key-words.ts';
+import { OlderRevisions, olderNumbers } from './older-revisions.ts';
 import { type Chunk, RecordMemory } from './record-memory.ts';
 
 /**
@@ -18,12 +19,6 @@ const olderWord = 11;
 const keyBytesWord = 12;
 const keyWord = 13;
 
-/** Numbers for each older revision: main revision, packed sub revision, size of the encoded version. */
-export const olderNumbers = 3;
-
-/** Up to this many numbers, a list of older revisions grows exactly, or the engine would reserve room for 16 more. */
-const exactGrowthMax = 4 * olderNumbers;
-
 /** Initial size of the buffer for the sought key. */
 const soughtBytesMin = 256;
 
@@ -39,8 +34,7 @@ export class KeyEntries {
   readonly #memory = new RecordMemory();
   readonly #chunks = this.#memory.chunks as Chunk[];
   /** Lists of older revisions, by the number in an entry's `older` field. 0 means none. */
-  readonly #older: number[][] = [[]];
-  readonly #freeOlder: number[] = [];
+  readonly #older = new OlderRevisions();
   #sought = new Int32Array(soughtBytesMin / 4);
   #soughtBytes = 0;
   #soughtHash = 0;
@@ -122,8 +116,7 @@ export class KeyEntries {
   }
 
   free(entry: number): void {
-    const older = this.#word(entry, olderWord);
-    if (older !== 0) this.#dropOlder(older);
+    this.#older.free(this.#word(entry, olderWord));
     this.#memory.free(entry);
   }
 
@@ -261,7 +254,7 @@ export class KeyEntries {
     const previous = words[word + packedWord] as number;
     const bytes = words[word + valueBytesWord] as number;
     const older = words[word + olderWord] as number;
-    words[word + olderWord] = this.#addOlder(older, doubles[double] as number, previous, bytes);
+    words[word + olderWord] = this.#older.add(older, doubles[double] as number, previous, bytes);
     doubles[double] = main;
     doubles[double + createdDouble] = created;
     doubles[double + versionDouble] = version;
@@ -284,12 +277,12 @@ export class KeyEntries {
 
   /** Number of revisions. */
   count(entry: number): number {
-    return this.#olderOf(entry).length / olderNumbers + 1;
+    return this.olderVersions(entry).length / olderNumbers + 1;
   }
 
   /** Position of the newest revision whose main part is at most `revision`; -1 if all are later. */
   positionAt(entry: number, revision: number): number {
-    const older = this.#olderOf(entry);
+    const older = this.olderVersions(entry);
     if (this.main(entry) <= revision) return older.length / olderNumbers;
     let low = 0;
     let high = older.length / olderNumbers;
@@ -302,25 +295,25 @@ export class KeyEntries {
   }
 
   mainAt(entry: number, position: number): number {
-    return this.#olderOf(entry)[position * olderNumbers] ?? this.main(entry);
+    return this.olderVersions(entry)[position * olderNumbers] ?? this.main(entry);
   }
 
   subAt(entry: number, position: number): number {
-    return (this.#olderOf(entry)[position * olderNumbers + 1] ?? this.#word(entry, packedWord)) >>> 1;
+    return (this.olderVersions(entry)[position * olderNumbers + 1] ?? this.#word(entry, packedWord)) >>> 1;
   }
 
   isTombstoneAt(entry: number, position: number): boolean {
-    return ((this.#olderOf(entry)[position * olderNumbers + 1] ?? this.#word(entry, packedWord)) & 1) === 1;
+    return ((this.olderVersions(entry)[position * olderNumbers + 1] ?? this.#word(entry, packedWord)) & 1) === 1;
   }
 
   /** All revisions but the latest, oldest first, with {@link olderNumbers} for each. */
   olderVersions(entry: number): readonly number[] {
-    return this.#olderOf(entry);
+    return this.#older.at(this.#word(entry, olderWord));
   }
 
   /** Size of a version, encoded; without meaning for a tombstone. */
   valueBytesAt(entry: number, position: number): number {
-    return this.#olderOf(entry)[position * olderNumbers + 2] ?? this.valueBytes(entry);
+    return this.olderVersions(entry)[position * olderNumbers + 2] ?? this.valueBytes(entry);
   }
 
   /** Whether the key exists at a revision. */
@@ -348,14 +341,8 @@ export class KeyEntries {
     const from = isGone ? position + 1 : position;
     if (from >= this.count(entry)) return false;
     if (from > 0) {
-      const older = this.#word(entry, olderWord);
-      const rest = (this.#older[older] as number[]).slice(from * olderNumbers);
-      if (rest.length > 0) {
-        this.#older[older] = rest;
-      } else {
-        this.#dropOlder(older);
-        (this.#chunks[entry >>> 12] as Chunk).words[(entry & 0xfff) * 4 + olderWord] = 0;
-      }
+      const older = this.#older.remove(this.#word(entry, olderWord), from);
+      (this.#chunks[entry >>> 12] as Chunk).words[(entry & 0xfff) * 4 + olderWord] = older;
     }
     return true;
   }
@@ -447,27 +434,5 @@ export class KeyEntries {
 
   #double(entry: number, double: number): number {
     return (this.#chunks[entry >>> 12] as Chunk).doubles[(entry & 0xfff) * 2 + double] as number;
-  }
-
-  #olderOf(entry: number): readonly number[] {
-    return this.#older[this.#word(entry, olderWord)] as number[];
-  }
-
-  /** Adds a revision to the list with this number, or to a new list if it is 0. Returns the list's number. */
-  #addOlder(number: number, main: number, packed: number, bytes: number): number {
-    if (number === 0) {
-      const added = this.#freeOlder.pop() ?? this.#older.length;
-      this.#older[added] = [main, packed, bytes];
-      return added;
-    }
-    const older = this.#older[number] as number[];
-    if (older.length < exactGrowthMax) this.#older[number] = [...older, main, packed, bytes];
-    else older.push(main, packed, bytes);
-    return number;
-  }
-
-  #dropOlder(number: number): void {
-    this.#older[number] = this.#older[0] as number[];
-    this.#freeOlder.push(number);
   }
 }

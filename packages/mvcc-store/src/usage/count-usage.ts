@@ -1,5 +1,7 @@
 import { emptyBytes, type KeyUsage } from '@quorate/protocol';
-import { type KeyEntries, olderNumbers } from '../tree-index/key-entries.ts';
+import type { StoreState } from '../state/store-state.ts';
+import type { KeyEntries } from '../tree-index/key-entries.ts';
+import { olderNumbers } from '../tree-index/older-revisions.ts';
 import type { TreeIndex } from '../tree-index/tree-index.ts';
 import { PrefixLevels } from './prefix-levels.ts';
 import { recordOverheadBytes, storedBytesAt } from './stored-bytes.ts';
@@ -62,6 +64,17 @@ export function* countUsage(index: TreeIndex, revision: number, query: UsageQuer
   const wanted = spanOfPrefix(prefix);
   for (const span of within) yield* visitInSlices(index, overlapOf(wanted, span), count);
   return { revision, total: levels.finish(), largestKeys: largest.items, rewrittenKeys: rewritten.items };
+}
+
+/** The same at the current revision of a store. Compactions wait for it. */
+export function* countLatestUsage(state: StoreState, query: UsageQuery): Generator<void, CountedUsage> {
+  const { index, pins, revision, compactRevision } = state;
+  const release = pins.pin(Math.max(Math.min(query.growthSince ?? revision, revision), compactRevision));
+  try {
+    return yield* countUsage(index, revision, query);
+  } finally {
+    release();
+  }
 }
 
 /** Sets `key` to what one key takes at a revision. It runs a million times, so it reads each number once. */

@@ -56,7 +56,12 @@ function usageJson(response: UsageResponse, view: UsageView): GoJson {
   };
   return {
     revision: header?.revision ?? 0,
-    ...{ compactRevision, dbSize, dbSizeInUse, dbSizeQuota, growthMs, isPartial },
+    compactRevision,
+    dbSize,
+    dbSizeInUse,
+    dbSizeQuota,
+    growthMs,
+    isPartial,
     total: json(response.total ?? KeyUsage.create()),
     largestKeys: response.largestKeys.map(json),
     rewrittenKeys: response.rewrittenKeys.map(json),
