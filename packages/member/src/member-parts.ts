@@ -274,7 +274,7 @@ export function memberParts(
     ...common,
     barrier,
     propose: (change) => writes.proposeConfChange(change),
-    isHealthy: () => loop.logStalledMs < electionMs,
+    isHealthy: () => loop.logStalledMs < electionMs && state.damage.found === undefined,
   });
   const admission = new Admission(callers, permissions, logins, barrier);
   return {
