@@ -66,7 +66,7 @@ describe('on Kubernetes', () => {
 
   const isRoot = process.getuid?.() === 0;
   it(
-    `the pods form a cluster, come back on other addresses, and take in two more${isRoot ? '' : ' (SKIPPED: needs root)'}`,
+    `the pods form a cluster, come back on other addresses, take in two more, and outlive a volume${isRoot ? '' : ' (SKIPPED: needs root)'}`,
     async () => {
       if (!isRoot) return;
       using authority = new Authority();
@@ -107,6 +107,11 @@ describe('on Kubernetes', () => {
         await isReady(each);
       }
       expect((await fifth.exec(['quoratectl', 'member', 'list'])).match(/started/g)).toHaveLength(5);
+
+      await third.stop('SIGKILL');
+      third.start('127.77.0.33', 'a new one');
+      await isReady(third);
+      expect(await third.exec(['quoratectl', 'get', 'greeting', '--print-value-only'])).toBe('hello\n');
     },
     clusterMsMax,
   );

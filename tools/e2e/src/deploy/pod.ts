@@ -50,14 +50,15 @@ export class Pod implements AsyncDisposable {
   }
 
   /** Starts the container. As in Kubernetes, the address may change with every start. */
-  start(address: string): void {
+  start(address: string, volume: 'its own' | 'a new one' = 'its own'): void {
     this.#address = address;
     this.#network.setAddress(this.host, address);
     const data = join(this.#network.folder, this.name);
     mkdirSync(data, { recursive: true });
     const { args } = this.#container();
     const words = args.map((arg: string) => this.#here(arg).replace('/var/lib/quorate', data));
-    this.#child = this.#spawn([inRepository('bin/quorate'), ...words]);
+    const mount = volume === 'a new one' ? ['sh', '-c', 'mount -t tmpfs volume "$0" && exec "$@"', data] : [];
+    this.#child = this.#spawn([...mount, inRepository('bin/quorate'), ...words]);
     this.#child.stderr?.setEncoding('utf8').on('data', (text: string) => {
       this.log += text;
     });
