@@ -271,3 +271,16 @@ it('a compaction of large values does not run far ahead of a disk that hangs', a
   await settle(test.clock, done);
   expect(records(test)).toHaveLength(1);
 });
+
+it('a compaction that rewrites every page hardly grows the file', async () => {
+  const disk = new SimulatedDisk();
+  await disk.makeDirectory('d');
+  const test = await openTestStore({ compactionPauseMs: 100 }, await Database.open({ disk, path: 'd/db' }));
+  const value = 'v'.repeat(900);
+  for (let i = 0; i < 20_000; i++) test.store.put(put(`key${i >> 1}`, value));
+  await settle(test.clock, test.store.backend.forceCommit());
+  const bytesBefore = test.database.sizeBytes();
+  await compact(test, test.store.revision);
+  expect(test.store.counters.compactedRecords).toBe(10_000);
+  expect(test.database.sizeBytes()).toBeLessThan(1.2 * bytesBefore);
+});

@@ -9,10 +9,13 @@ import { CompactionHashes, markFinished, markScheduled } from './past-compaction
 import { RecordSweep } from './record-sweep.ts';
 
 /**
- * A compaction pauses between batches only if it visits at least this many records per key put in the meantime. Otherwise
- * history would grow nearly as fast as it is removed, and the database would fill up.
+ * A compaction pauses between batches only if it visits at least this many records per key put in the meantime.
+ * Otherwise history would grow nearly as fast as it is removed, and the database would fill up.
  */
 const recordsPerPutMin = 4;
+
+/** A sweep keeps one transaction for about this many milliseconds at most, since no page can be reused meanwhile. */
+const transactionMsMax = 500;
 
 export interface CompactorOptions {
   readonly clock: Clock;
@@ -81,7 +84,7 @@ export class Compactor {
     await pace.run(state.index.compact(revision, kept));
     counters.indexCompactions.observe(clock.monotonicMs() - indexedMs);
     const sweep = new RecordSweep(state, revision, before, kept);
-    await this.#sweepAll(sweep, pace).finally(() => sweep.close());
+    await this.#sweepAll(sweep, pace).finally(() => sweep.release());
     counters.compactedRecords += sweep.removed;
     await failpoints?.hit('compactBeforeSetFinishedCompact');
     this.#requireRunning();
@@ -107,6 +110,7 @@ export class Compactor {
     const { clock, batchMax, pauseMs, counters, failpoints } = this.#options;
     const putsBefore = counters.puts;
     let batch = { end: batchMax, startedMs: clock.monotonicMs() };
+    let releasedMs = batch.startedMs;
     for (;;) {
       const isDone = await sweep.step(batch.end - sweep.records);
       await this.#state.backend.room();
@@ -120,6 +124,10 @@ export class Compactor {
       if (sweep.records === batch.end) {
         const isOutpaced = (counters.puts - putsBefore) * recordsPerPutMin > sweep.records;
         const leftMs = batch.startedMs + pauseMs - clock.monotonicMs();
+        if (batch.startedMs + pauseMs - releasedMs > transactionMsMax) {
+          await sweep.release();
+          releasedMs = batch.startedMs + pauseMs;
+        }
         if (!isOutpaced && leftMs > 0) await pause(clock, leftMs);
         batch = { end: batch.end + batchMax, startedMs: clock.monotonicMs() };
       }

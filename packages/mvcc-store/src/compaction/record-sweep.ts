@@ -15,8 +15,12 @@ const stepBytesMax = 2 * 1024 * 1024;
  */
 const thinnedBytesMax = 8 * 1024 * 1024;
 
-/** Bytes read in one transaction. The pages that are freed meanwhile can be reused only after it. */
-const transactionBytesMax = 64 * 1024 * 1024;
+/**
+ * One transaction reads this share of the file, or at least this many bytes. The file may grow by as much, because the
+ * pages that are freed meanwhile can be reused only after it.
+ */
+const transactionShare = 1 / 64;
+const transactionBytesMin = 1024 * 1024;
 
 /**
  * Removes the records that a compaction does not keep, oldest first, and computes the compaction's hash along the way.
@@ -27,7 +31,7 @@ export class RecordSweep {
   readonly #revision: number;
   readonly #kept: KeptRevisions;
   readonly #hasher: KvHasher;
-  readonly #batches = this.#scan();
+  #batches = this.#scan();
   /** Leaves that have been read, the next one last, and the position in that one. */
   #leaves: Leaf[] = [];
   #index = 0;
@@ -107,9 +111,12 @@ export class RecordSweep {
     this.#superfluous = [];
   }
 
-  /** Ends its transaction. */
-  async close(): Promise<void> {
+  /** Ends its transaction. A later step begins another one. */
+  async release(): Promise<void> {
     await this.#batches.return();
+    this.#batches = this.#scan();
+    this.#leaves = [];
+    this.#index = 0;
   }
 
   /** Returns the bytes that it has hashed. */
@@ -135,8 +142,10 @@ export class RecordSweep {
   }
 
   async *#scan(): AsyncGenerator<readonly Leaf[], void> {
+    const { database } = this.#state.backend;
+    const transactionBytesMax = Math.max(transactionBytesMin, database.sizeBytes() * transactionShare);
     for (let bytes = transactionBytesMax; bytes >= transactionBytesMax; ) {
-      using transaction = this.#state.backend.database.beginRead();
+      using transaction = database.beginRead();
       const recordsBefore = this.#records;
       bytes = 0;
       for await (const leaves of transaction.scan('key', revisionKey(Math.max(0, this.#main), this.#sub))) {
