@@ -117,8 +117,9 @@ export class Wal {
    * may be reused. Resolves when they are written and, if etcd would sync them (there are entries, or the term or vote
    * has changed), synced. An entry at an existing index replaces that entry and all after it.
    *
-   * If only the commit index has changed, the call resolves with the previous append. With a clock, the index is
-   * written together with the next append, or by itself after a tenth of a second.
+   * If only the commit index has changed, and it covers no new configuration change, the call resolves with the
+   * previous append. With a clock, the index is written together with the next append, or by itself after a tenth of a
+   * second.
    */
   append(hardState: HardState | undefined, entries: readonly Entry[]): Promise<void> {
     const refused = this.#refusal();

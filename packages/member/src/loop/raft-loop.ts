@@ -90,6 +90,8 @@ export class RaftLoop {
   readonly #notices: CommitNotices;
   readonly #acks = new RepeatedAcks();
   #hardState: HardState;
+  /** The commit index of the last append that has finished. */
+  #loggedCommit: number;
   #isStarted = false;
   #tickTimer: Timer | undefined;
   #turnScheduled = false;
@@ -110,6 +112,7 @@ export class RaftLoop {
   constructor(options: RaftLoopOptions) {
     this.#node = options.node;
     this.#hardState = options.node.basicStatus().hardState;
+    this.#loggedCommit = this.#hardState.commit;
     this.#storage = options.storage;
     const { failpoints } = options;
     this.#failpoints = failpoints;
@@ -120,7 +123,7 @@ export class RaftLoop {
     this.#applying = new ApplyQueue({
       apply: (entries) => this.#stopped || this.#delegate.applyEntries(entries),
       turns: this.#sharing.turns,
-      room: (entries) => (this.#stopped ? undefined : this.#delegate.roomToApply(entries)),
+      room: (entries) => this.#roomToApply(entries),
       failpoints,
     });
     this.#notices = new CommitNotices(options.clock, (messages) => this.#stopped || this.#send(messages));
@@ -262,6 +265,13 @@ export class RaftLoop {
     else outgoing.push(message);
   }
 
+  /** A change of members is applied, and so acknowledged, only when a crash cannot make this member forget it. */
+  #roomToApply(entries: readonly Entry[]): Promise<void> | undefined {
+    if (this.#stopped) return undefined;
+    const isTooEarly = entries.some(({ type, index }) => type !== EntryType.EntryNormal && index > this.#loggedCommit);
+    return isTooEarly ? this.#lastAppend : this.#delegate.roomToApply(entries);
+  }
+
   #apply({ entries, responses }: RaftMessage): void {
     const applied = () => {
       for (const response of responses) this.#step(response);
@@ -313,7 +323,10 @@ export class RaftLoop {
     if (this.#stopped) return;
     try {
       const hardState = hardStateOf(message);
-      if (hardState) this.#storage.setHardState(hardState);
+      if (hardState) {
+        this.#storage.setHardState(hardState);
+        this.#loggedCommit = hardState.commit;
+      }
       this.#storage.append(message.entries);
     } catch (error) {
       this.#fail(error);

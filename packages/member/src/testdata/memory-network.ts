@@ -43,8 +43,9 @@ export class MemoryNetwork {
     this.#handlers.set(id, handler);
   }
 
-  detach(id: bigint): void {
-    this.#handlers.delete(id);
+  /** With `handler`, only if that is still attached: a crashed member may stop after its successor has started. */
+  detach(id: bigint, handler = this.#handlers.get(id)): void {
+    if (this.#handlers.get(id) === handler) this.#handlers.delete(id);
   }
 
   /** `from` tells a member that it was removed from the cluster. */
@@ -90,6 +91,7 @@ class MemoryTransport implements PeerTransport {
   readonly #network: MemoryNetwork;
   readonly #id: bigint;
   readonly peers = new Map<bigint, readonly string[]>();
+  #handler: PeerHandler | undefined;
 
   constructor(network: MemoryNetwork, id: bigint) {
     this.#network = network;
@@ -97,6 +99,7 @@ class MemoryTransport implements PeerTransport {
   }
 
   setHandler(handler: PeerHandler): void {
+    this.#handler = handler;
     this.#network.attach(this.#id, handler);
   }
 
@@ -129,6 +132,6 @@ class MemoryTransport implements PeerTransport {
   }
 
   async stop(): Promise<void> {
-    this.#network.detach(this.#id);
+    this.#network.detach(this.#id, this.#handler);
   }
 }

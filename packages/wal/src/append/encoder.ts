@@ -1,4 +1,4 @@
-import { type Entry, HardState, WalSnapshot } from '@quorate/protocol';
+import { type Entry, EntryType, HardState, WalSnapshot } from '@quorate/protocol';
 import { RecordType } from '../record/record-type.ts';
 import { type Batch, BatchPool } from './batch.ts';
 
@@ -34,6 +34,9 @@ export class Encoder {
   /** A hard state with a newer commit index, held back until something else is written. */
   #held: HardState | undefined;
 
+  /** No entry after this one changes the configuration. */
+  #confChangeIndex: number;
+
   constructor(metadata: Uint8Array, segmentBytes: number, position: LogPosition) {
     this.#metadata = metadata;
     this.#segmentBytes = segmentBytes;
@@ -41,6 +44,7 @@ export class Encoder {
     this.#offset = position.offset;
     this.#crc = position.crc;
     this.#lastIndex = position.lastIndex;
+    this.#confChangeIndex = position.lastIndex;
     this.#hardState = position.hardState;
   }
 
@@ -73,7 +77,10 @@ export class Encoder {
   append(hardState: HardState | undefined, entries: readonly Entry[]): Promise<void> {
     const batch = this.#filling;
     const before = batch.records.length;
-    for (const entry of entries) this.#crc = batch.records.addEntry(entry, this.#crc);
+    for (const entry of entries) {
+      this.#crc = batch.records.addEntry(entry, this.#crc);
+      if (entry.type !== EntryType.EntryNormal) this.#confChangeIndex = Math.max(this.#confChangeIndex, entry.index);
+    }
     const last = entries.at(-1);
     if (last !== undefined) this.#lastIndex = last.index;
     if (entries.length > 0) batch.needsSync = true;
@@ -118,12 +125,14 @@ export class Encoder {
   /**
    * Whether only the commit index has changed. It may be lost, because the member learns it again. A term or vote must
    * not be lost, and neither must a commit index that reaches a recorded snapshot. Without it the snapshot record is
-   * not valid, and the database would be ahead of the log.
+   * not valid, and the database would be ahead of the log. Nor must one that may cover a configuration change: the
+   * members that could tell it again may be those that the change has removed.
    */
   #onlyMovesCommit(state: HardState): boolean {
     const { term, vote, commit } = this.#hardState;
     const reachesSnapshot = commit < this.#snapshotIndex && state.commit >= this.#snapshotIndex;
-    return state.term === term && state.vote === vote && !reachesSnapshot;
+    const mayChangeConf = commit < this.#confChangeIndex && state.commit > commit;
+    return state.term === term && state.vote === vote && !reachesSnapshot && !mayChangeConf;
   }
 
   #advance(batch: Batch, before: number): void {
