@@ -118,7 +118,7 @@ groups:
         expr: quorate_database_repairs > 0
         labels: { severity: warning }
         annotations:
-          summary: '{{ $labels.instance }} has replaced its damaged database within the last 24 hours'
+          summary: "{{ $labels.instance }} has replaced its damaged database within the last 24 hours"
           description: Check its disk and memory, then delete member/snap/db.damaged.
 
       - alert: QuorateBackupBehind
