@@ -89,8 +89,8 @@ func measure(c *cluster, name string, phase func()) {
 func main() {
 	flag.Parse()
 	for _, name := range strings.Split(*phases, ",") {
-		if !slices.Contains(strings.Split(allPhases+",rolling", ","), name) {
-			fmt.Fprintf(os.Stderr, "no phase %q; there are %s and rolling\n", name, allPhases)
+		if !slices.Contains(strings.Split(allPhases+",rolling,damage", ","), name) {
+			fmt.Fprintf(os.Stderr, "no phase %q; there are %s, rolling and damage\n", name, allPhases)
 			os.Exit(2)
 		}
 	}
@@ -208,6 +208,7 @@ func run(c *cluster, start func(*member, string)) {
 			})
 		},
 		"rolling":     func() { c.roll(start, back) },
+		"damage":      func() { c.damage(back) },
 		"most-pods":   func() { crowded(pod, 128) },
 		"most-leases": func() { crowded(lease, 512) },
 	}
