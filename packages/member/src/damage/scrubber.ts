@@ -2,8 +2,8 @@ import { type Clock, DiskError, type Timer } from '@quorate/ports';
 import type { MemberState } from '../state/member-state.ts';
 import { damageIn, problemIn } from './database-damage.ts';
 
-/** Pause before each pass, in milliseconds, so that a small database is not read all the time. */
-const restMs = 10_000;
+/** Each pass waits first as if it had read this many bytes, so that a small database is not read all the time. */
+const restBytes = 10 * 1024 * 1024;
 
 /** Reads the whole database again and again, slowly, so that damage is found before a client or a restart finds it. */
 export class Scrubber {
@@ -20,12 +20,22 @@ export class Scrubber {
   }
 
   start(): void {
-    if (!this.#isStopped) this.#timer = this.#clock.setTimer(restMs, () => void this.#pass().then(() => this.start()));
+    if (this.#isStopped) return;
+    void this.#waitFor(restBytes)
+      .then(() => this.#pass())
+      .then(() => this.start());
   }
 
   stop(): void {
     this.#isStopped = true;
     this.#timer?.cancel();
+  }
+
+  /** Never resolves after `stop`. */
+  #waitFor(bytes: number): Promise<void> {
+    return new Promise((resolve) => {
+      this.#timer = this.#clock.setTimer((1000 * bytes) / this.#bytesPerSecond, resolve);
+    });
   }
 
   async #pass(): Promise<void> {
@@ -36,9 +46,7 @@ export class Scrubber {
     try {
       for await (const bytes of backend.database.scrub()) {
         if (!isWanted()) return;
-        await new Promise<void>((resolve) => {
-          this.#timer = this.#clock.setTimer((1000 * bytes) / this.#bytesPerSecond, resolve);
-        });
+        await this.#waitFor(bytes);
       }
       // A compaction may have freed the page, or the disk may work again.
       if (isWanted() && damage.reports === reports && damage.found?.kind === 'pages') damage.clear();

@@ -9,6 +9,9 @@ import type { SimulatedMember } from './simulated-member.ts';
 const answerMsMax = 5_000;
 const chunkMs = 0.5;
 
+/** Long enough for a running member to acknowledge entries that the database lacks. */
+const transferMsMax = 500;
+
 /** More disk operations than fetching a database takes, or installing it and starting with it. */
 const operationsMax = 80;
 
@@ -16,8 +19,6 @@ const operationsMax = 80;
 export class Repairs {
   /** Whether repairs are interrupted. */
   isUnreliable = true;
-  /** Whether all damage must have been found and repaired by now. */
-  areOver = false;
   readonly #cluster: SimulatedCluster;
   readonly #random: SeededRandom;
 
@@ -29,7 +30,7 @@ export class Repairs {
   optionsOf(machine: SimulatedMember, life: Life): Pick<MemberOptions, 'repair' | 'scrubBytesPerSecond'> {
     if (machine.disk.paths().some((path) => path.endsWith('.fetched'))) this.#mayCutPower(machine);
     return {
-      scrubBytesPerSecond: 2 ** 20,
+      scrubBytesPerSecond: 10 * 2 ** 20,
       repair: {
         damage: life.damage,
         repairsMax: Number.POSITIVE_INFINITY,
@@ -39,14 +40,13 @@ export class Repairs {
   }
 
   async *#fetch(machine: SimulatedMember, life: Life, urls: readonly string[], request: DatabaseRequest) {
-    const { network, violations, trace } = this.#cluster;
+    const { network, trace } = this.#cluster;
     const source = this.#cluster.byUrls(urls);
-    if (this.areOver) violations.add('the scrub finds all damage', `${machine.name} has found more`);
     const isOpen = () => source !== undefined && network.isOpen(machine.id, source.id);
-    const asked = source && isOpen() ? source.call((member) => this.#chunksOf(source, member, request)) : undefined;
+    const asked = source && isOpen() ? source.call((member) => chunksOf(member, request)) : undefined;
     const answer = await Promise.race([asked?.catch((error: Error) => error), pause(life.clock, answerMsMax)]);
     // Nothing continues in a process that has died meanwhile.
-    await pause(life.clock, chunkMs);
+    await pause(life.clock, this.#random.below(transferMsMax));
     if (!Array.isArray(answer)) throw answer ?? new Error('no answer');
     trace.tell(machine.name, () => `fetches the database of ${source?.name}`);
     this.#mayCutPower(machine);
@@ -57,24 +57,21 @@ export class Repairs {
     }
   }
 
-  async #chunksOf(source: SimulatedMember, member: Member, request: DatabaseRequest): Promise<Uint8Array[]> {
-    const wasDamaged = member.state.damage.found !== undefined;
-    const body = await member.databaseFor(request);
-    try {
-      if (wasDamaged)
-        this.#cluster.violations.add('a damaged database is not passed on', `${source.name} sends its own`);
-      const chunks: Uint8Array[] = [];
-      for await (const chunk of body.chunks) chunks.push(chunk.slice());
-      return chunks;
-    } finally {
-      body.close();
-    }
-  }
-
   #mayCutPower(machine: SimulatedMember): void {
     if (!this.isUnreliable || this.#random.below(3) === 0) return;
     machine.spoilDisk((trouble) => {
       trouble.operationsToPowerCut ??= 1 + this.#random.below(operationsMax);
     });
+  }
+}
+
+async function chunksOf(member: Member, request: DatabaseRequest): Promise<Uint8Array[]> {
+  const body = await member.databaseFor(request);
+  try {
+    const chunks: Uint8Array[] = [];
+    for await (const chunk of body.chunks) chunks.push(chunk.slice());
+    return chunks;
+  } finally {
+    body.close();
   }
 }

@@ -26,6 +26,7 @@ const quickNames: ReadonlySet<string> = new Set([
   'proposal-without-term',
   'read-without-quorum',
   'replacement-forgets-its-note',
+  'repair-ahead-of-log',
   'txn-reads-what-is-compacted',
   'watch-from-zero-tells-the-past',
   'watch-loses-when-slow',

@@ -4,6 +4,7 @@ import { failoverMutants } from './failover-mutants.ts';
 import type { Mutant } from './mutant.ts';
 import { otherMutants } from './other-mutants.ts';
 import { replacementMutants } from './replacement-mutants.ts';
+import { repairMutants } from './repair-mutants.ts';
 import { sharingMutants } from './sharing-mutants.ts';
 import { stressMutants } from './stress-mutants.ts';
 
@@ -15,5 +16,6 @@ export const mutants: readonly Mutant[] = [
   ...failoverMutants,
   ...sharingMutants,
   ...backupMutants,
+  ...repairMutants,
   ...replacementMutants,
 ];

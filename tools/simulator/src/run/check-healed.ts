@@ -1,7 +1,8 @@
+import { Database } from '@quorate/bbolt';
 import type { Member } from '@quorate/member';
 import { encodeMembers } from '@quorate/member';
 import { isCompacting } from '@quorate/mvcc-store';
-import type { VirtualClock } from '@quorate/simulated-ports';
+import { SimulatedDisk, type VirtualClock } from '@quorate/simulated-ports';
 import type { AgreedHistory } from '../checks/agreed-history.ts';
 import { Violation, type Violations } from '../checks/violation.ts';
 import type { Clients } from '../clients/make-clients.ts';
@@ -22,7 +23,7 @@ const leasesEndMsMax = 30_000;
 const settleMs = 3_000;
 
 /** Time for the rest of one pass of the scrub and all of the next, in milliseconds. */
-const scrubMsMax = 20_000;
+const scrubMsMax = 5_000;
 
 export interface HealedRun {
   readonly clock: VirtualClock;
@@ -76,7 +77,14 @@ async function checkRepaired(run: HealedRun): Promise<void> {
   await until(run, 'whole again without an operator', 3 * recoveryMsMax, areWhole);
   await passTime(clock, scrubMsMax, violations);
   await until(run, 'whole again without an operator', recoveryMsMax, areWhole);
-  cluster.repairs.areOver = true;
+  for (const { name, disk: original } of violations.first ? [] : cluster.running) {
+    const disk = new SimulatedDisk();
+    disk.place('/db', original.contents('/data/member/snap/db') ?? new Uint8Array(0));
+    // Opening checks every page.
+    await Database.open({ disk, path: '/db' }).catch((error) => {
+      throw new Violation('the scrub finds all damage', `${name}: ${String(error)}`);
+    });
+  }
 }
 
 /**
