@@ -3,8 +3,8 @@ import { etcdMutants } from './etcd-mutants.ts';
 import { failoverMutants } from './failover-mutants.ts';
 import type { Mutant } from './mutant.ts';
 import { otherMutants } from './other-mutants.ts';
-import { replacementMutants } from './replacement-mutants.ts';
 import { repairMutants } from './repair-mutants.ts';
+import { replacementMutants } from './replacement-mutants.ts';
 import { sharingMutants } from './sharing-mutants.ts';
 import { stressMutants } from './stress-mutants.ts';
 

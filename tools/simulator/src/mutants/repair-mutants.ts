@@ -35,7 +35,11 @@ export const repairMutants: readonly Mutant[] = [
     known: 'our own review',
     edits: [
       { file: install, find: record, replace: '' },
-      { file: install, find: "logger.warn('replaced the damaged", replace: `${record} logger.warn('replaced the damaged` },
+      {
+        file: install,
+        find: "logger.warn('replaced the damaged",
+        replace: `${record} logger.warn('replaced the damaged`,
+      },
     ],
     scenario: { seed: 17, kinds, settings, promises: stuck },
   },
