@@ -13,7 +13,8 @@ import {
   snapshotStatusCommand,
 } from '../commands/snapshot/snapshot-commands.ts';
 import { topCommand } from '../commands/top/top-command.ts';
-import { type UsageCounters, usageCommand } from '../commands/usage/usage-command.ts';
+import { usageCommand } from '../commands/usage/usage-command.ts';
+import type { UsageCounters } from '../commands/usage/usage-counters.ts';
 import { type BackupWorks, backupCommand } from './backup-commands.ts';
 import { clusterCommands, grouped, keyValueGroup, maintenanceGroup } from './cluster-commands.ts';
 import { completionCommands, helpCommand, optionsCommand, versionCommand } from './common-commands.ts';

@@ -1,6 +1,5 @@
 import { assert } from '@quorate/ports';
 import { keyAfter } from '@quorate/protocol/internal';
-import type { PrefixMeters } from '../usage/prefix-meters.ts';
 import type { KeptRevisions } from './kept-revisions.ts';
 import { KeyEntries } from './key-entries.ts';
 import { KeyHints } from './key-hints.ts';
@@ -18,6 +17,17 @@ export interface KeyCount {
   readonly next: Uint8Array | undefined;
 }
 
+/** Keeps count of what some keys take in the database. */
+export interface IndexMeters {
+  readonly bytes: readonly number[];
+  /** Counts the version that was just written. */
+  addLatest(entry: number): void;
+  /** Counts all versions of a key. */
+  add(entry: number): void;
+  /** Takes back all versions of a key. */
+  subtract(entry: number): void;
+}
+
 /**
  * All keys and the revisions that wrote them, in memory. The values are in the database. A key is identified by the
  * number of its entry.
@@ -26,7 +36,7 @@ export class TreeIndex {
   /** The entries' data. Only the index writes to it, except for the address of the value. */
   readonly entries: KeyEntries;
   /** Keeps count of the sizes of some prefixes, if any are wanted. Whoever writes a version tells it. */
-  meters: PrefixMeters | undefined = undefined;
+  meters: IndexMeters | undefined = undefined;
   readonly #tree: OrderedTree;
   readonly #hints: KeyHints;
 

@@ -1,11 +1,11 @@
 import { startsWith } from '@quorate/protocol/internal';
 import type { KeyEntries } from '../tree-index/key-entries.ts';
-import type { TreeIndex } from '../tree-index/tree-index.ts';
+import type { IndexMeters, TreeIndex } from '../tree-index/tree-index.ts';
 import { storedBytes, storedBytesAt } from './stored-bytes.ts';
 import { spanOfPrefix, visitInSlices } from './visit-in-slices.ts';
 
 /** Keeps count of what the keys with a few prefixes take in the database, with their history. Prefixes may overlap. */
-export class PrefixMeters {
+export class PrefixMeters implements IndexMeters {
   /** In the order of the prefixes. */
   readonly bytes: number[] = [];
   readonly #entries: KeyEntries;
@@ -29,17 +29,14 @@ export class PrefixMeters {
     index.meters = meters;
   }
 
-  /** Counts the version that was just written. */
   addLatest(entry: number): void {
     this.#change(entry, latestBytes, 1);
   }
 
-  /** Counts all versions of a key. */
   add(entry: number): void {
     this.#change(entry, storedBytes, 1);
   }
 
-  /** Takes back all versions of a key. */
   subtract(entry: number): void {
     this.#change(entry, storedBytes, -1);
   }

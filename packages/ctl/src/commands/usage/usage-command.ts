@@ -1,26 +1,6 @@
-import type { EtcdClient } from '@quorate/client';
-import type { KeyRange } from '@quorate/client/raw';
-import type { UsageRequest, UsageResponse } from '@quorate/protocol';
 import { intFlag, stringFlag } from '../../arguments/flag-spec.ts';
 import type { CommandSpec } from '../../command-spec.ts';
-
-/** Counts where no member does it. The program provides this, because this package does not depend on the database. */
-export interface UsageCounters {
-  /** Opens a snapshot or a database for reading. */
-  openFile(path: string): Promise<
-    AsyncDisposable & {
-      usage(request: UsageRequest): UsageResponse;
-      value(key: Uint8Array): Uint8Array | undefined;
-    }
-  >;
-  /** Reads the keys in `ranges` from a cluster, with their history. */
-  scan(
-    client: EtcdClient,
-    request: UsageRequest,
-    ranges: readonly KeyRange[],
-    signal: AbortSignal,
-  ): Promise<UsageResponse>;
-}
+import type { UsageCounters } from './usage-counters.ts';
 
 export function usageCommand(loadCounters: () => Promise<UsageCounters>): CommandSpec {
   return {

@@ -12,7 +12,7 @@ import { badArguments, CtlError } from '../../ctl-error.ts';
 import { outputFormat, print } from '../../printing/print.ts';
 import { ElapsedTime } from '../../progress/elapsed-time.ts';
 import { usageAnswer } from './usage-answer.ts';
-import type { UsageCounters } from './usage-command.ts';
+import type { UsageCounters } from './usage-counters.ts';
 
 const limitMax = 100;
 
