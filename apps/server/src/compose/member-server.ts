@@ -3,12 +3,10 @@ import type { RunningServer } from '../process/serve-until-signal.ts';
 import type { ClientSide } from './client-side.ts';
 import type { PeerSide } from './peer-side.ts';
 
-/**
- * Time for unary calls to finish when the server stops, in milliseconds: the default request timeout, which is enough to
- * outlast a failover. If there has been no leader for that long, there is
- * little to wait for.
- */
+/** Time for calls to finish when the server stops, in milliseconds: the request timeout, which outlasts a failover. */
 const shutdownGraceMs = 7000;
+
+/** The same if there has been no leader for that long, so that there is little to wait for. */
 const leaderlessGraceMs = 1000;
 
 /** A running member, and the way to stop it. */

@@ -1,4 +1,4 @@
-/** A pause that doubles each time it begins, and is short again after a calm spell. Times are monotonic milliseconds. */
+/** A pause that doubles each time it begins, and is short again after a calm spell. In monotonic milliseconds. */
 export class Backoff {
   readonly #firstMs: number;
   readonly #longestMs: number;
