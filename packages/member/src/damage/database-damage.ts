@@ -18,11 +18,14 @@ export class DatabaseDamage {
   /** How often damage was reported, repetitions included. */
   reports = 0;
   readonly #logger: Logger;
+  readonly #advice: string;
   readonly #listeners: (() => void)[] = [];
   #found: Damage | undefined;
 
-  constructor(logger: Logger) {
+  /** `repairs`: whether the member repairs itself, so that an operator should not replace it. */
+  constructor(logger: Logger, repairs: boolean) {
     this.#logger = logger;
+    this.#advice = repairs ? '' : `; ${recoveryAdvice}`;
   }
 
   /** Undefined while no damage is known. */
@@ -41,7 +44,7 @@ export class DatabaseDamage {
     // Wrong content counts for more, because no scrub can show that it is gone.
     if (before?.kind === 'content' || before?.kind === damage.kind) return;
     this.#found = damage;
-    this.#logger.error('the database is damaged', { error: `${damage.problem}; ${recoveryAdvice}` });
+    this.#logger.error('the database is damaged', { error: `${damage.problem}${this.#advice}` });
     if (before === undefined) for (const listener of this.#listeners) listener();
   }
 

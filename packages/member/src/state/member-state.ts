@@ -95,7 +95,7 @@ export class MemberState {
   /** Opens the database at `path` and loads what the member keeps in memory. */
   static async open(path: string, options: MemberOptions, delegate: StateDelegate): Promise<MemberState> {
     const restored = new RestoredKeys();
-    const damage = new DatabaseDamage(options.logger);
+    const damage = new DatabaseDamage(options.logger, options.repair !== undefined);
     const database = await openDatabase(path, options, restored, damage);
     return closedOnError(database, () => MemberState.#read(database, restored, damage, options, delegate));
   }

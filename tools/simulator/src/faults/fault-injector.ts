@@ -345,10 +345,9 @@ export class FaultInjector {
     }
     this.#hasFlipped = true;
     machine.hasDamagedPages = true;
-    const crash = () => machine.crash('some', 'pages of its database are damaged');
-    const end = random.below(3) === 0 ? this.#takeDown([machine], crash) : () => {};
+    if (random.below(4) === 0) machine.crash('some', 'pages of its database are damaged');
     flipDatabaseBits(machine.disk, random);
-    return end;
+    return () => {};
   }
 
   /** Damages at most one member per run, since a cluster's guarantees hold only while a minority is damaged. */

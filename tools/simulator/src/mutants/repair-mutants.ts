@@ -20,7 +20,7 @@ export const repairMutants: readonly Mutant[] = [
           else await log.wal.append({ ...log.hardState, commit: index }, log.entries.filter((e) => e.index === index));`,
       },
     ],
-    scenario: { seed: 15, kinds, settings, promises: ['a member goes on', 'live again', 'clients are served again'] },
+    scenario: { seed: 1, kinds, settings, promises: ['a member goes on', 'live again', 'clients are served again'] },
   },
   {
     name: 'repair-ahead-of-log',
@@ -41,7 +41,7 @@ export const repairMutants: readonly Mutant[] = [
         replace: `${record} logger.warn('replaced the damaged`,
       },
     ],
-    scenario: { seed: 17, kinds, settings, promises: stuck },
+    scenario: { seed: 3, kinds, settings, promises: stuck },
   },
   {
     name: 'scrub-hides-damage',
