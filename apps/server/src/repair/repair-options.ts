@@ -43,8 +43,8 @@ export function repairOptions(config: ServerConfig, parts: RepairParts): RepairO
   };
 }
 
-function restoreCommand({ backup }: ServerConfig): string {
-  if (backup === undefined) return 'quoratectl snapshot restore FILE --data-dir NEW';
+function restoreCommand({ backup }: ServerConfig): string | undefined {
+  if (backup === undefined) return undefined;
   const key = backup.keyFile === '' ? '' : ` --key-file ${backup.keyFile}`;
   return `quoratectl backup restore --from '${backup.to}'${key} --data-dir NEW`;
 }

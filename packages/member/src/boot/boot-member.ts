@@ -21,15 +21,7 @@ import { completeOldRestore, requireLogOfRestore, requireSameHistory } from './m
 const noSnapshotDatabase = "failed to find database snapshot file (snap: snapshot file doesn't exist)";
 
 /** The log is there, but the database that it builds on is missing, empty, or has lost its latest commit. */
-export class LostDatabaseError extends FatalMemberError {
-  /** The message without its advice. */
-  readonly problem: string;
-
-  constructor(problem: string, advice: string) {
-    super(`${problem}${advice}`);
-    this.problem = problem;
-  }
-}
+export class LostDatabaseError extends FatalMemberError {}
 
 /** A member's open files, checked against each other. */
 export interface BootedMember {
@@ -153,8 +145,7 @@ async function requireDatabase(disk: Disk, layout: DataLayout): Promise<void> {
   }
   throw new LostDatabaseError(
     `${noSnapshotDatabase}: ${path} is missing or empty, and the log in ${layout.walDirectory} does not reach back to ` +
-      'the beginning',
-    `: put the file back, or, ${mismatchAdvice}`,
+      `the beginning: put the file back, or, ${mismatchAdvice}`,
   );
 }
 
@@ -189,11 +180,10 @@ async function agree(
   if (consistentIndex.index < log.snapshot.index) {
     const problem =
       `${noSnapshotDatabase}: ${layout.databasePath} stands at entry ${consistentIndex.index}, but the log begins ` +
-      `after ${log.snapshot.index}: the entries in between are lost`;
+      `after ${log.snapshot.index}: the entries in between are lost; ${mismatchAdvice}`;
     // An intact database that is too old was put there by somebody, perhaps by a restore.
     const isLost = consistentIndex.index === 0 || state.backend.database.openReport.damagedMeta !== undefined;
-    const advice = `; ${mismatchAdvice}`;
-    throw isLost ? new LostDatabaseError(problem, advice) : new FatalMemberError(`${problem}${advice}`);
+    throw isLost ? new LostDatabaseError(problem) : new FatalMemberError(problem);
   }
   if (consistentIndex.index > lastIndex) {
     throw new IncompleteLogError(

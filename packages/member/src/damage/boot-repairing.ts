@@ -1,4 +1,4 @@
-import { pause } from '@quorate/ports';
+import { pause, recoveryAdvice } from '@quorate/ports';
 import { ConfChange, EntryType } from '@quorate/protocol';
 import { loadNewestSnapFile } from '@quorate/snapshot';
 import { decodePeerUrls } from '@quorate/snapshot/internal';
@@ -23,14 +23,14 @@ const attemptsMax = 10;
 export async function bootRepairing(options: MemberOptions, delegate: StateDelegate): Promise<BootedMember> {
   const { logger, repair } = options;
   const layout = dataLayout(options.dataDirectory, options.walDirectory);
-  let problem = repair?.damage?.problem;
+  let problem = repair?.damage && `${repair.damage.problem}; ${recoveryAdvice}`;
   try {
     if (await completeRepair(options, layout)) problem = undefined;
     if (!repair || problem === undefined) return await bootMember(options, delegate);
   } catch (error) {
     if (!repair || !(await isRepairable(error, options, layout))) throw error;
-    problem = error instanceof LostDatabaseError ? error.problem : problemIn(error);
-    logger.error('the database is damaged', { error: problem });
+    problem = (error as Error).message;
+    logger.error('the database is damaged', { error: problemIn(error) });
   }
   const log = await openLog(options, layout);
   try {
@@ -118,11 +118,10 @@ async function knownPeers(
   return [...new Map(all.map((urls) => [urls.join(), urls])).values()];
 }
 
-function unrepaired(problem: string, cause: unknown, repair: RepairOptions): FatalMemberError {
-  const { restoreCommand = 'quoratectl snapshot restore' } = repair;
+function unrepaired(problem: string, cause: unknown, { restoreCommand }: RepairOptions): FatalMemberError {
+  const restore = restoreCommand === undefined ? '' : `. To restore from the backups, run \`${restoreCommand}\``;
   return new FatalMemberError(
-    `${problem}. The member cannot repair its database, because ${problemIn(cause)}. If another member has the data, ` +
-      `start this one again while that one runs; otherwise restore into a new data directory with \`${restoreCommand}\``,
+    `${problem}. The member tries to repair its database at each start, but ${problemIn(cause)}${restore}`,
     { cause },
   );
 }
