@@ -367,7 +367,12 @@ export const etcdMutants: readonly Mutant[] = [
         replace: 'startRevision === 0 ? 1 : startRevision);',
       },
     ],
-    scenario: { seed: 2, kinds: undefined, settings: undefined, promises: ['watch: ordered and unique'] },
+    scenario: {
+      seed: 2,
+      kinds: undefined,
+      settings: undefined,
+      promises: ['watch: ordered and unique', 'watch: reliable'],
+    },
   },
   {
     name: 'permissions-before-a-snapshot',

@@ -131,7 +131,7 @@ export const stressMutants: readonly Mutant[] = [
       seed: 17,
       kinds: ['power-cut-of-all'],
       settings: { ...fewClients, keyClients: 24, thinkMsMax: 10, electionMs: 500 },
-      promises: ['no stale answer', 'no write is lost', 'no wrong answer', 'linearizable'],
+      promises: ['no stale answer', 'no write is lost', 'no wrong answer', 'linearizable', 'at most once'],
     },
   },
 ];
