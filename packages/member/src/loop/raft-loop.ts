@@ -325,7 +325,7 @@ export class RaftLoop {
       const hardState = hardStateOf(message);
       if (hardState) {
         this.#storage.setHardState(hardState);
-        this.#loggedCommit = hardState.commit;
+        this.#loggedCommit = Math.max(this.#loggedCommit, hardState.commit);
       }
       this.#storage.append(message.entries);
     } catch (error) {
@@ -386,8 +386,9 @@ export class RaftLoop {
     const waiting = this.#behindSnapshot ?? [];
     this.#behindSnapshot = undefined;
     this.#lastAppend = Promise.resolve();
-    this.#appended(message);
+    // First, because `#appended` runs a turn, whose appends and acknowledgements must not overtake these.
     for (const next of waiting) this.#append(next);
+    this.#appended(message);
   }
 
   #fail(error: unknown): void {
