@@ -61,7 +61,7 @@ export const usage = `Measures Quorate beside etcd with the same loads.
   --pods N               pods of the load "kubernetes", which needs Go (default: 50000; with --quick 5000)
   --pod-bytes N          the size of each (default: 10000)
   --phases NAME[,NAME]   its phases: steady, compact, lists, defrag, restart, replace, failover, most-pods, most-leases
-                         (default: all; with --quick steady,lists,most-pods)
+                         (default: these; with --quick steady,lists,most-pods), rolling, damage
   --members 1|3          members of each cluster (default: 1)
   --tls                  clients speak TLS
   --idle N               also measures memory with N idle connections and N idle watch streams, and the delay of
