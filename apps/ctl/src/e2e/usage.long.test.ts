@@ -1,5 +1,7 @@
 import { join } from 'node:path';
 import { EtcdClient, prefix } from '@quorate/client';
+import { createConnection } from '@quorate/client/raw';
+import { services } from '@quorate/protocol';
 import { findRealEtcd, realEtcdProgram } from '@quorate/real-etcd';
 import { expect, it } from 'vitest';
 import { MemberProcess, ProxyProcess } from './harness.ts';
@@ -108,6 +110,11 @@ it('through a proxy, counts only the keys in its namespace', async () => {
   await using proxy = await ProxyProcess.start('grpc-proxy', [`--endpoints=${member.endpoint}`, '--namespace=team/']);
   await Promise.all([run(member, 'put', 'team/own/key', 'x'), run(member, 'put', 'other/key', 'x')]);
   expect(await counts(proxy)).toMatchObject({ total: { keys: 1, prefixes: [{ name: 'own/' }] } });
+  // The log and the settings in a report name keys outside of it.
+  const { Report } = services['quoratepb.Support'];
+  const { transport, close } = createConnection({ endpoints: proxy.endpoint });
+  const report = transport.unary(Report, Report.request.create(), 'read').finally(close);
+  await expect(report).rejects.toMatchObject({ code: 'unimplemented' });
 });
 
 it('a write beyond the quota of its prefix fails at once, and the error says so', async () => {

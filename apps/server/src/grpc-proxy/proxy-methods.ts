@@ -75,7 +75,8 @@ export class ProxyMethods {
       this.#authEnable(),
     ];
     const paths = new Set(own.map(({ path }) => path));
-    // Answers about clients, backups and usage would have keys outside of a namespace.
+    // Support reports and answers about clients, backups and usage would have keys outside of a namespace.
+    if (this.#options.space !== undefined) paths.add(services['quoratepb.Support'].Report.path);
     const left = [
       'grpc.health.v1.Health',
       ...(this.#options.space === undefined ? [] : ['quoratepb.Activity', 'quoratepb.Backup', 'quoratepb.Usage']),

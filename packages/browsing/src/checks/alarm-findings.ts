@@ -9,6 +9,14 @@ export function alarmFindings(view: ClusterView): Finding[] {
     const { kind, memberId } = alarm;
     const member = view.members.find(({ id }) => id === memberId);
     const name = member === undefined ? memberId : nameOf(member);
+    if (kind === 'CORRUPT' && memberId === '0') {
+      return {
+        level: 'critical',
+        text: 'No majority of the members has the same data. Compare them, then restore the cluster from the snapshot of a member that you trust.',
+        command: quoratectl(view, 'endpoint hashkv --cluster'),
+        alarm,
+      };
+    }
     if (kind === 'CORRUPT') {
       return {
         level: 'critical',

@@ -210,3 +210,23 @@ it('members that reject writes for lack of memory are reported', () => {
   expect(shown(three({}, { metrics: 'quorate_memory_is_short 0\n' }))).toEqual([]);
   expect(shown(three({}, { metrics: 'quorate_memory_is_short 1\n' }))).toEqual(like(/^critical: .*almost all memory/));
 });
+
+it('two members that both lead are reported', () => {
+  const members = [member(1), member(2), member(3, { leaderId: '3', term: 3 })];
+  expect(shown(members, { hasCommitted: true })).toEqual(like(/^critical: m1 and m3 each claim to be the leader/));
+});
+
+it('no member is blamed if no majority has the same data', () => {
+  expect(shown(three(), { alarms: [{ memberId: '0', kind: 'CORRUPT' }] })).toEqual(
+    like(/^critical: No majority .* endpoint hashkv --cluster$/),
+  );
+});
+
+it('a full file with room inside rejects writes only in etcd', () => {
+  const roomy = { sizeBytes: 2049 * MiB, usedBytes: 100 * MiB };
+  expect(shown(three(roomy))).toEqual(like(/^critical: .*all writes are rejected/));
+  expect(shown(three({ ...roomy, build: 'b' }))).toEqual(like(/^warning: .*Writes still fit.*defrag --cluster$/));
+  for (const full of [{ usedBytes: 1900 * MiB }, { sizeBytes: 2300 * MiB }]) {
+    expect(shown(three({ ...roomy, ...full, build: 'b' }))).toEqual(like(/^critical: .*all writes are rejected/));
+  }
+});

@@ -41,6 +41,14 @@ export function quorumFindings(view: ClusterView): Finding[] {
       text: `${namesOf(leaderless)} ${leaderless.length === 1 ? 'responds, but knows' : 'respond, but know'} of no leader, so requests there fail. Check that the members can reach each other at their peer URLs.`,
     });
   }
+  const leading = members.filter(({ id, status }) => status?.leaderId === id);
+  if (leading.length > 1) {
+    findings.push({
+      level: 'critical',
+      text: `${namesOf(leading)} each claim to be the leader. During an election, that passes within seconds. Otherwise they have become separate clusters, as after --force-new-cluster, and take different writes: stop the one whose data you do not want.`,
+      command: quoratectl(view, 'endpoint status --cluster -w table'),
+    });
+  }
   if (voters.length === 1) {
     findings.push({
       level: 'note',

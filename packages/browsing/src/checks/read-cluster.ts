@@ -88,7 +88,7 @@ async function viewOf(source: ClusterSource, member: MemberJson, gaps: Gap[]): P
   const id = hexId(member.ID ?? '0');
   const { name = '', clientURLs: clientUrls = [], peerURLs: peerUrls = [], isLearner = false } = member;
   const listed = { id, name, clientUrls, peerUrls, isLearner };
-  const status = await statusOf(source, id).catch((error: Error) => error);
+  const status = await statusOf(source, id, gaps).catch((error: Error) => error);
   if (status instanceof Error) {
     const isRefusing = /permission denied|user name is empty/.test(status.message);
     if (isRefusing) noteGap(gaps, 'the status', id)(status);
@@ -100,6 +100,11 @@ async function viewOf(source: ClusterSource, member: MemberJson, gaps: Gap[]): P
     certificatesOf(source, responding).catch(noteGap(gaps, 'the certificates', id)),
     readPrefixQuotas(source, responding).catch(noteGap(gaps, 'the quotas of prefixes', id)),
   ]);
+  // A member tells only of prefixes that the user may read, but its metrics count them all.
+  const quotaCount = metrics?.match(/^quorate_prefix_quota_bytes\{/gm)?.length ?? 0;
+  if (status.build !== undefined && prefixQuotas !== undefined && prefixQuotas.length < quotaCount) {
+    gaps.push({ what: 'the quotas of prefixes', reason: 'permission denied', memberId: id });
+  }
   // Before 3.6, the status lacks the quota.
   const quotaBytes = status.quotaBytes || metricOf({ ...responding, metrics }, 'etcd_server_quota_backend_bytes');
   return { ...responding, status: { ...status, quotaBytes }, metrics, certificates, prefixQuotas };
@@ -128,7 +133,7 @@ async function certificatesOf(source: ClusterSource, member: MemberView): Promis
   return source.presentedCertificates(member);
 }
 
-async function statusOf(source: ClusterSource, id: string): Promise<MemberStatus> {
+async function statusOf(source: ClusterSource, id: string, gaps: Gap[]): Promise<MemberStatus> {
   const startMs = performance.now();
   const answer = await source.call<StatusJson>('maintenance/status', {}, id);
   if (hexId(answer.header.member_id ?? '0') !== id) {
@@ -147,7 +152,7 @@ async function statusOf(source: ClusterSource, id: string): Promise<MemberStatus
     quotaBytes: answer.dbSizeQuota === undefined ? undefined : number(answer.dbSizeQuota),
     answeredMs: performance.now() - startMs,
     errors: answer.errors ?? [],
-    build: await buildOf(source, id, answer.version ?? ''),
+    build: await buildOf(source, id, answer.version ?? '').catch(noteGap(gaps, 'the build', id)),
   };
 }
 
@@ -156,6 +161,6 @@ async function buildOf(source: ClusterSource, id: string, etcdVersion: string): 
   if (/^3\.[0-6]\./.test(etcdVersion)) return undefined;
   return source.call<{ version: string; commit: string }>('build/status', {}, id).then(
     ({ version, commit }) => `${version} (${commit})`,
-    () => undefined,
+    (error) => (isUnknownMethod(error) ? undefined : Promise.reject(error)),
   );
 }

@@ -12,6 +12,9 @@ const freeBytesWorthwhile = 100 * 1024 * 1024;
 /** When space is short, it is worthwhile if this share is free. */
 const freeShareWorthwhile = 0.1;
 
+/** Quorate writes into a full file while this share of the quota is free in it, and lets it grow by as much. */
+const reusableShare = 0.1;
+
 /** For this long after a compaction, in seconds, another is not advised. Kubernetes compacts twice as often. */
 const recentSecondsMax = 600;
 
@@ -33,6 +36,13 @@ function shareOf({ status }: MemberView): number {
   return status?.quotaBytes !== undefined && status.quotaBytes > 0 ? status.sizeBytes / status.quotaBytes : 0;
 }
 
+/** Whether the next write raises the alarm. */
+function hasNoRoom(member: MemberView): boolean {
+  const { build, usedBytes = 0, quotaBytes = 0 } = member.status ?? {};
+  const reuses = build !== undefined && usedBytes < quotaBytes * (1 - reusableShare);
+  return shareOf(member) >= (reuses ? 1 + reusableShare : 1);
+}
+
 function shortFinding(view: ClusterView, fullest: MemberView): Finding {
   const alarm = view.alarms.find(({ kind }) => kind === 'NOSPACE');
   const share = shareOf(fullest);
@@ -40,8 +50,7 @@ function shortFinding(view: ClusterView, fullest: MemberView): Finding {
     const text = `All writes are rejected, because a database had reached its quota. The fullest has only ${percent(share)} of it now, so disarm the alarm.`;
     return { level: 'critical', text, command: quoratectl(view, 'alarm disarm'), alarm };
   }
-  // The next write raises the alarm.
-  const isFull = alarm !== undefined || share >= 1;
+  const isFull = alarm !== undefined || view.members.some(hasNoRoom);
   const { cause, advice, steps } = view.space ?? guessedReport(fullest, view.timeMs);
   const commands = [
     ...(steps.includes('compact') ? [`compaction --physical ${fullest.status?.revision ?? 0}`] : []),
@@ -53,9 +62,10 @@ function shortFinding(view: ClusterView, fullest: MemberView): Finding {
     view.alarms.some(({ kind, memberId }) => kind === 'NOSPACE' && memberId === member.id);
   const names = namesOf(view.members.filter(isAffected)) || 'a member';
   const quota = share > 0 ? `quota of ${formatBytes(fullest.status?.quotaBytes ?? 0)}` : 'quota';
+  const outlook = share >= 1 ? 'Writes still fit into its free space.' : 'At 100 %, writes are rejected.';
   const state = isFull
     ? `The database of ${names} has reached its ${quota}, so all writes are rejected.`
-    : `The database of ${names} has reached ${percent(share)} of its ${quota}. At 100 %, writes are rejected.`;
+    : `The database of ${names} has reached ${percent(share)} of its ${quota}. ${outlook}`;
   const text = [state, cause, advice, isFull ? 'Then disarm the alarm.' : ''].filter((each) => each !== '').join(' ');
   return { level: isFull ? 'critical' : 'warning', text, command, ...(alarm && { alarm }) };
 }

@@ -70,3 +70,14 @@ it('writes that are not applied yet count', async () => {
   expect((await cluster.finish(all)).filter(({ status }) => status === 'fulfilled')).toHaveLength(9);
   await leader.put('events/small', 'v');
 });
+
+it('a put that keeps the value costs that value again', async () => {
+  const { cluster, leader } = await limitedCluster();
+  await leader.put('events/1', value);
+  const put = PutRequest.create({ key: Buffer.from('events/1'), ignoreValue: true });
+  const all = Array.from({ length: 50 }, () => leader.member.propose('put', put, PutRequest.encode(put)));
+  await cluster.finish(Promise.allSettled(all));
+  const [{ usedBytes = 0 } = {}] = leader.member.prefixQuotas.list();
+  expect(usedBytes).toBeGreaterThan(8_000);
+  expect(usedBytes).toBeLessThanOrEqual(10_000);
+});

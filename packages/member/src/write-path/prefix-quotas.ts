@@ -35,11 +35,11 @@ interface WatchedQuota extends PrefixQuota {
  */
 export class PrefixQuotas {
   readonly #quotas: readonly WatchedQuota[];
-  readonly #store: Pick<Store, 'meteredBytes'>;
+  readonly #store: Pick<Store, 'meters'>;
   readonly #logger: Logger;
 
   /** The store meters the prefixes of `quotas`, in the same order. */
-  constructor(quotas: readonly PrefixQuota[], store: Pick<Store, 'meteredBytes'>, logger: Logger) {
+  constructor(quotas: readonly PrefixQuota[], store: Pick<Store, 'meters'>, logger: Logger) {
     const unused = { reservedBytes: 0, refusals: 0, isWarned: false, isRefusalLogged: false };
     this.#quotas = quotas.map((quota) => ({ ...quota, ...unused }));
     this.#store = store;
@@ -63,7 +63,8 @@ export class PrefixQuotas {
     let costs: number[] | undefined;
     for (let at = 0; at < this.#quotas.length; at++) {
       const { prefix, limitBytes, reservedBytes } = this.#quotas[at] as WatchedQuota;
-      const cost = kind === 'put' ? putCost(prefix, request as PutRequest) : txnCost(prefix, request as TxnRequest);
+      const cost =
+        kind === 'put' ? this.#putCost(prefix, request as PutRequest) : this.#txnCost(prefix, request as TxnRequest);
       if (cost === 0) continue;
       if (this.#usedBytes(at) + reservedBytes + cost > limitBytes) throw this.#refuse(at);
       costs ??= this.#quotas.map(() => 0);
@@ -126,24 +127,27 @@ export class PrefixQuotas {
   }
 
   #usedBytes(at: number): number {
-    return this.#store.meteredBytes[at] ?? 0;
+    return this.#store.meters?.bytes[at] ?? 0;
   }
-}
 
-function putCost(prefix: Uint8Array, { key, value }: PutRequest): number {
-  return startsWith(key, 0, key.length, prefix) ? versionOverheadBytes + key.length + value.length : 0;
-}
-
-/** Which branch runs is not known before the txn is applied, so the larger one counts. */
-function txnCost(prefix: Uint8Array, { success, failure }: TxnRequest): number {
-  return Math.max(branchCost(prefix, success), branchCost(prefix, failure));
-}
-
-function branchCost(prefix: Uint8Array, operations: readonly RequestOp[]): number {
-  let cost = 0;
-  for (const { request } of operations) {
-    if (request?.case === 'requestPut') cost += putCost(prefix, request.value);
-    else if (request?.case === 'requestTxn') cost += txnCost(prefix, request.value);
+  #putCost(prefix: Uint8Array, { key, value, ignoreValue }: PutRequest): number {
+    if (!startsWith(key, 0, key.length, prefix)) return 0;
+    // The new version gets a copy of the value that the request leaves out.
+    const keptBytes = ignoreValue ? (this.#store.meters?.latestBytesOf(key) ?? 0) : 0;
+    return versionOverheadBytes + Math.max(keptBytes, key.length + value.length);
   }
-  return cost;
+
+  /** Which branch runs is not known before the txn is applied, so the larger one counts. */
+  #txnCost(prefix: Uint8Array, { success, failure }: TxnRequest): number {
+    return Math.max(this.#branchCost(prefix, success), this.#branchCost(prefix, failure));
+  }
+
+  #branchCost(prefix: Uint8Array, operations: readonly RequestOp[]): number {
+    let cost = 0;
+    for (const { request } of operations) {
+      if (request?.case === 'requestPut') cost += this.#putCost(prefix, request.value);
+      else if (request?.case === 'requestTxn') cost += this.#txnCost(prefix, request.value);
+    }
+    return cost;
+  }
 }

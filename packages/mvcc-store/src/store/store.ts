@@ -320,8 +320,8 @@ export class Store {
   }
 
   /** What the keys with each of the `meteredPrefixes` take in the database, with their history. */
-  get meteredBytes(): readonly number[] {
-    return this.#state.index.meters?.bytes ?? [];
+  get meters(): { readonly bytes: readonly number[]; latestBytesOf(key: Uint8Array): number } | undefined {
+    return this.#state.index.meters;
   }
 
   /** Hash of all keys at a revision (0: the current one), in slices. Rejects with `compacted`, `future-revision`. */

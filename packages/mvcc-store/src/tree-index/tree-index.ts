@@ -20,6 +20,8 @@ export interface KeyCount {
 /** Keeps count of what some keys take in the database. */
 export interface IndexMeters {
   readonly bytes: readonly number[];
+  /** What the latest version of a key takes; 0 if the key does not exist. */
+  latestBytesOf(key: Uint8Array): number;
   /** Counts the version that was just written. */
   addLatest(entry: number): void;
   /** Counts all versions of a key. */

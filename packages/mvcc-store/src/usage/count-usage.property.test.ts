@@ -97,7 +97,7 @@ it('agrees with the records after random writes, compactions, restarts and snaps
         const growthSince = Math.max(store.compactRevision, store.revision - random.below(30));
         const all = [...countRecords(store, growthSince)];
         const under = (prefix: string) => all.filter(([each]) => each.startsWith(prefix));
-        expect(store.meteredBytes).toEqual(metered.map((prefix) => sizeOf(sum(under(prefix)))));
+        expect(store.meters?.bytes).toEqual(metered.map((prefix) => sizeOf(sum(under(prefix)))));
 
         const prefix = text(key).slice(0, random.below(2) * random.below(12));
         const [start = '', end = ''] = random.below(3) > 0 ? ['', '\xff'.repeat(9)] : [randomKey(), randomKey()].sort();
@@ -131,4 +131,15 @@ it('counts one revision while keys are written, deleted and compacted between it
   expect(total).toMatchObject(expected);
   expect(total.prefixes[0]).toMatchObject({ prefixCount: 30_000, prefixes: { length: 3 } });
   await settle(clock, done);
+});
+
+it('counts many small ranges in slices too', async () => {
+  const { store, clock } = await openTestStore();
+  const spans = Array.from({ length: 60 }, (_, at) => `k/${100 + at}/`);
+  for (const span of spans) {
+    for (let number = 0; number < 500; number++) store.put(PutRequest.create({ key: bytes(span + number) }));
+  }
+  const counting = store.usage({ within: spans.map(bytes).map((start) => ({ start, end: prefixEnd(start) })) });
+  expect(counting).toBeInstanceOf(Promise);
+  expect((await settle(clock, Promise.resolve(counting))).total.keys).toBe(30_000);
 });

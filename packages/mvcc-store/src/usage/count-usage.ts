@@ -62,7 +62,10 @@ export function* countUsage(index: TreeIndex, revision: number, query: UsageQuer
     levels.forgetPrevious();
   };
   const wanted = spanOfPrefix(prefix);
-  for (const span of within) yield* visitInSlices(index, overlapOf(wanted, span), count);
+  for (const [at, span] of within.entries()) {
+    if (at > 0) yield;
+    yield* visitInSlices(index, overlapOf(wanted, span), count);
+  }
   return { revision, total: levels.finish(), largestKeys: largest.items, rewrittenKeys: rewritten.items };
 }
 

@@ -24,7 +24,13 @@ export async function memberFiles(
     try {
       const report = await source.call<{ settings?: string; log?: string }>('support/report', {}, member.id);
       files.push(['settings.json', `${report.settings}\n`], ['log.jsonl', report.log ?? '']);
-      files.push(['metrics-history.json', await source.fetchText('metrics/history', member.id)]);
+      const history = await source.fetchText('metrics/history', member.id).catch((error: Error) => error);
+      if (typeof history === 'string') files.push(['metrics-history.json', history]);
+      // Only a member with a console keeps one.
+      else if (!isUnknownMethod(history)) {
+        const text = `The bundle lacks the history of the metrics of ${nameOf(member)}: ${history.message}.`;
+        findings.push({ level: 'unchecked', text });
+      }
     } catch (error) {
       findings.push(
         isUnknownMethod(error as Error)

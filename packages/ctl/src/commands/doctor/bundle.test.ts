@@ -1,0 +1,26 @@
+import type { ClusterSource, MemberView } from '@quorate/browsing/internal/checks';
+import { expect, it } from 'vitest';
+import { memberFiles } from './bundle.ts';
+
+const member = { id: '1', name: 'm1', status: {} } as MemberView;
+
+function filesIfHistoryFails(message: string) {
+  const source: ClusterSource = {
+    call: async <Answer>() => ({ settings: '{}', log: '' }) as Answer,
+    fetchText: () => Promise.reject(new Error(message)),
+    keyText: String,
+  };
+  return memberFiles(source, member);
+}
+
+it('a member without a console has no history of metrics, and the bundle lacks nothing', async () => {
+  const { files, findings } = await filesIfHistoryFails('404 Not Found for /metrics/history');
+  expect(files.map(([path]) => path)).toEqual(['1/status.json', '1/settings.json', '1/log.jsonl']);
+  expect(findings).toEqual([]);
+});
+
+it('a history that cannot be read is named as what is missing', async () => {
+  expect((await filesIfHistoryFails('timed out')).findings).toEqual([
+    { level: 'unchecked', text: 'The bundle lacks the history of the metrics of m1: timed out.' },
+  ]);
+});
