@@ -20,6 +20,8 @@ export interface PrefixQuota {
   readonly limitBytes: number;
 }
 
+type MeteredStore = Pick<Store, 'meteredBytes' | 'latestBytesOf'>;
+
 interface WatchedQuota extends PrefixQuota {
   /** What the writes that are on their way through the log may add. */
   reservedBytes: number;
@@ -35,11 +37,11 @@ interface WatchedQuota extends PrefixQuota {
  */
 export class PrefixQuotas {
   readonly #quotas: readonly WatchedQuota[];
-  readonly #store: Pick<Store, 'meters'>;
+  readonly #store: MeteredStore;
   readonly #logger: Logger;
 
   /** The store meters the prefixes of `quotas`, in the same order. */
-  constructor(quotas: readonly PrefixQuota[], store: Pick<Store, 'meters'>, logger: Logger) {
+  constructor(quotas: readonly PrefixQuota[], store: MeteredStore, logger: Logger) {
     const unused = { reservedBytes: 0, refusals: 0, isWarned: false, isRefusalLogged: false };
     this.#quotas = quotas.map((quota) => ({ ...quota, ...unused }));
     this.#store = store;
@@ -127,13 +129,13 @@ export class PrefixQuotas {
   }
 
   #usedBytes(at: number): number {
-    return this.#store.meters?.bytes[at] ?? 0;
+    return this.#store.meteredBytes[at] ?? 0;
   }
 
   #putCost(prefix: Uint8Array, { key, value, ignoreValue }: PutRequest): number {
     if (!startsWith(key, 0, key.length, prefix)) return 0;
     // The new version gets a copy of the value that the request leaves out.
-    const keptBytes = ignoreValue ? (this.#store.meters?.latestBytesOf(key) ?? 0) : 0;
+    const keptBytes = ignoreValue ? this.#store.latestBytesOf(key) : 0;
     return versionOverheadBytes + Math.max(keptBytes, key.length + value.length);
   }
 

@@ -42,7 +42,7 @@ export interface StoreOptions {
   readonly compactionPauseMs?: number;
   /** Keys deleted in one turn of the event loop. Default: 2,000. */
   readonly deletionBatchMax?: number;
-  /** Prefixes whose sizes are always at hand, in `Store.meters`. Each costs a comparison per write. */
+  /** Prefixes whose sizes are always at hand, in `Store.meteredBytes`. Each costs a comparison per write. */
   readonly meteredPrefixes?: readonly Uint8Array[];
   /** Failpoints in writes and compactions, for fault tests. */
   readonly failpoints?: Failpoints;

@@ -320,8 +320,13 @@ export class Store {
   }
 
   /** What the keys with each of the `meteredPrefixes` take in the database, with their history. */
-  get meters(): { readonly bytes: readonly number[]; latestBytesOf(key: Uint8Array): number } | undefined {
-    return this.#state.index.meters;
+  get meteredBytes(): readonly number[] {
+    return this.#state.index.meters?.bytes ?? [];
+  }
+
+  /** The size of a key's encoded latest version; 0 if the key does not exist. Reads nothing from the database. */
+  latestBytesOf(key: Uint8Array): number {
+    return this.#state.index.latestBytesOf(key);
   }
 
   /** Hash of all keys at a revision (0: the current one), in slices. Rejects with `compacted`, `future-revision`. */
@@ -413,15 +418,12 @@ export class Store {
     let result: Result;
     try {
       const slices = run(writing);
-      for (;;) {
-        const slice = slices.next();
-        if (slice.done) {
-          result = slice.value;
-          break;
-        }
+      let slice = slices.next();
+      for (; !slice.done; slice = slices.next()) {
         complete ??= this.#state.backend.beginChange();
         yield;
       }
+      result = slice.value;
     } catch (cause) {
       throw interruption(cause, writing);
     }

@@ -20,8 +20,6 @@ export interface KeyCount {
 /** Keeps count of what some keys take in the database. */
 export interface IndexMeters {
   readonly bytes: readonly number[];
-  /** What the latest version of a key takes; 0 if the key does not exist. */
-  latestBytesOf(key: Uint8Array): number;
   /** Counts the version that was just written. */
   addLatest(entry: number): void;
   /** Counts all versions of a key. */
@@ -76,6 +74,12 @@ export class TreeIndex {
   findAlive(key: Uint8Array): number {
     const entry = this.find(key);
     return entry !== 0 && !this.entries.isDeleted(entry) ? entry : 0;
+  }
+
+  /** The size of a key's encoded latest version; 0 if the key does not exist. */
+  latestBytesOf(key: Uint8Array): number {
+    const entry = this.findAlive(key);
+    return entry === 0 ? 0 : this.entries.valueBytes(entry);
   }
 
   /** Adds a key that is not in the index, written at `main`, `sub`. */

@@ -97,7 +97,7 @@ it('agrees with the records after random writes, compactions, restarts and snaps
         const growthSince = Math.max(store.compactRevision, store.revision - random.below(30));
         const all = [...countRecords(store, growthSince)];
         const under = (prefix: string) => all.filter(([each]) => each.startsWith(prefix));
-        expect(store.meters?.bytes).toEqual(metered.map((prefix) => sizeOf(sum(under(prefix)))));
+        expect(store.meteredBytes).toEqual(metered.map((prefix) => sizeOf(sum(under(prefix)))));
 
         const prefix = text(key).slice(0, random.below(2) * random.below(12));
         const [start = '', end = ''] = random.below(3) > 0 ? ['', '\xff'.repeat(9)] : [randomKey(), randomKey()].sort();

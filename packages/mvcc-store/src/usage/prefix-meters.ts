@@ -8,17 +8,17 @@ import { spanOfPrefix, visitInSlices } from './visit-in-slices.ts';
 export class PrefixMeters implements IndexMeters {
   /** In the order of the prefixes. */
   readonly bytes: number[] = [];
-  readonly #index: TreeIndex;
+  readonly #entries: KeyEntries;
   readonly #prefixes: readonly Uint8Array[];
 
-  private constructor(index: TreeIndex, prefixes: readonly Uint8Array[]) {
-    this.#index = index;
+  private constructor(entries: KeyEntries, prefixes: readonly Uint8Array[]) {
+    this.#entries = entries;
     this.#prefixes = prefixes;
   }
 
   /** Counts the keys of an index that is not in use yet, in slices, and sets its meters. */
   static *attach(index: TreeIndex, prefixes: readonly Uint8Array[]): Generator<void, void> {
-    const meters = new PrefixMeters(index, prefixes);
+    const meters = new PrefixMeters(index.entries, prefixes);
     for (const prefix of prefixes) {
       let bytes = 0;
       yield* visitInSlices(index, spanOfPrefix(prefix), (slice) => {
@@ -27,11 +27,6 @@ export class PrefixMeters implements IndexMeters {
       meters.bytes.push(bytes);
     }
     index.meters = meters;
-  }
-
-  latestBytesOf(key: Uint8Array): number {
-    const entry = this.#index.findAlive(key);
-    return entry === 0 ? 0 : latestBytes(this.#index.entries, entry);
   }
 
   addLatest(entry: number): void {
@@ -47,7 +42,7 @@ export class PrefixMeters implements IndexMeters {
   }
 
   #change(entry: number, bytesOf: (entries: KeyEntries, entry: number) => number, sign: 1 | -1): void {
-    const { entries } = this.#index;
+    const entries = this.#entries;
     const memory = entries.keyMemory(entry);
     const start = entries.keyStart(entry);
     const end = start + entries.keyBytes(entry);
