@@ -23,7 +23,7 @@ export class DatabaseDamage {
   #found: Damage | undefined;
 
   /** `repairs`: whether the member repairs itself, so that an operator should not replace it. */
-  constructor(logger: Logger, repairs: boolean) {
+  constructor(logger: Logger, repairs = false) {
     this.#logger = logger;
     this.#advice = repairs ? '' : `; ${recoveryAdvice}`;
   }
