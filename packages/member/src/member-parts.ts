@@ -144,7 +144,7 @@ export function memberParts(
   const fence: ProposalFence = new ProposalFence({
     random: options.random,
     pendingWrites: () => pending.list(),
-    applied: () => ({ term: consistentIndex.term, skippedIndex: applier.skippedIndex }),
+    applied: () => applier.progress,
   });
   const pending = new PendingWrites({
     clock,
@@ -210,6 +210,7 @@ export function memberParts(
     clusterStore,
     isLeader: () => leadership.isLeader,
     propose: (...request) => writes.propose(...request),
+    proposeAsLeader: (...request) => writes.proposeAsLeader(loop.term, ...request),
     forceSnapshot: () => (loop.isStopped ? Promise.resolve(false) : snapshots.force()),
   });
 

@@ -174,8 +174,9 @@ export class Member {
     request: LoggedRequests[K],
     raw: Uint8Array,
     caller?: Caller,
+    call?: WriteListener<never>['call'],
   ): Promise<AppliedResults[K]> {
-    return this.#parts.writes.propose(kind, request, raw, caller);
+    return this.#parts.writes.propose(kind, request, raw, caller, call);
   }
 
   /** Resolves when this member may answer a linearizable read. All calls in a turn share one read index. */

@@ -11,6 +11,7 @@ import { FatalMemberError, MemberError } from '../member-error.ts';
 import type { MemberMeasures } from '../member-measures.ts';
 import type { MemberState } from '../state/member-state.ts';
 import type { PendingWrites } from '../write-path/pending-writes.ts';
+import type { AppliedProgress } from '../write-path/proposal-fence.ts';
 import type { Write } from '../write-path/write.ts';
 import { appliedRequestText, appliedResponseText } from './applied-text.ts';
 import type { Applier } from './applier.ts';
@@ -55,10 +56,16 @@ export class EntryApplier {
   #pausedMs: number | undefined;
   /** The last entry that was applied here. */
   #lastIndex = 0;
+  #lastTerm = 0;
   #skippedIndex = 0;
+  #writeNumber = 0;
 
   constructor(options: EntryApplierOptions) {
     this.#options = options;
+  }
+
+  get progress(): AppliedProgress {
+    return { term: this.#lastTerm, skippedIndex: this.skippedIndex, writeNumber: this.#writeNumber };
   }
 
   /** The last entry that the state includes without having passed through here, as after a snapshot or a restart. */
@@ -95,6 +102,7 @@ export class EntryApplier {
       consistentIndex.index = entry.index;
       consistentIndex.term = entry.term;
       this.#lastIndex = entry.index;
+      this.#lastTerm = entry.term;
     }
     return true;
   }
@@ -160,6 +168,7 @@ export class EntryApplier {
       });
     }
     if (own) {
+      if (own.number > this.#writeNumber) this.#writeNumber = own.number;
       // Not charged: the scheduler has no say in when an entry is applied.
       own.listener?.account?.meter?.addTime(tookMs);
       if (error) writes.failed(own, error);

@@ -161,3 +161,25 @@ it('members expect a leader all through a transfer, but not once they are cut of
   await cluster.clock.runUntil(() => !second.member.leadership.hasLeader, 5000);
   expect(second.member.leadership.isElecting).toBe(false);
 });
+
+it.each([
+  { delayMs: 110, termsMax: 2 },
+  { delayMs: 2000, termsMax: 12 },
+])('two unfit members whose reports take $delayMs ms do not keep handing over', async ({ delayMs, termsMax }) => {
+  const { cluster, leader, first, second } = await setUp();
+  const { term } = leader.member;
+  // Only the two are connected, so each is the other's only successor.
+  await second.stop();
+  cluster.network.intercept = (message) => {
+    if (message.type !== MessageType.MsgHeartbeatResp) return false;
+    cluster.clock.setTimer(2 * delayMs, () => cluster.network.release(message));
+    return true;
+  };
+  for (const { member } of [leader, first]) member.declareUnfitToLead('test');
+  const request = PutRequest.create({ key: Buffer.from('a') });
+  for (let beat = 0; beat < 200; beat++) {
+    first.member.propose('put', request, PutRequest.encode(request)).catch(() => {});
+    await cluster.clock.advance(300);
+  }
+  expect(first.member.term - term).toBeLessThanOrEqual(termsMax);
+});

@@ -17,7 +17,7 @@ const steadyElections = 10;
 /** The pause after a handover or an attempt, so that a successor that keeps failing costs ever fewer elections. */
 const pauseElections = { first: 20, longest: 600 };
 
-/** The pause of an unfit leader that nobody took over from. No write is accepted during an attempt. */
+/** The pause after an unfit leader's handover or attempt. No write is accepted during either. */
 const retryElections = { first: 2, longest: 30 };
 
 /** How long a slow disk counts against this member. A follower cannot compare its disk with the others. */
@@ -119,17 +119,27 @@ export class Succession {
   }
 
   #review(): void {
-    const { clock, leadership, successors, transfer, electionMs } = this.#options;
+    const { clock, successors, transfer, heartbeatMs, electionMs } = this.#options;
+    if (this.#unfitness.size > 0 && this.#awaitsReport()) {
+      this.#reviewIn(heartbeatMs);
+      return;
+    }
     this.#reviewIn(electionMs);
     successors.review();
     if (transfer.isUnderWay) return;
     const [unfitness] = this.#unfitness;
     if (unfitness === undefined) this.#yieldToBetter(clock.monotonicMs());
     else if (!this.#retry.isActive(clock.monotonicMs()) && successors.list().length > 0) {
-      void transfer
-        .toAnybody(unfitness.reason)
-        .then(() => leadership.isLeader && this.#retry.begin(clock.monotonicMs()));
+      void transfer.toAnybody(unfitness.reason).then(() => this.#retry.begin(clock.monotonicMs()));
     }
+  }
+
+  /** Whether the best successor may be unfit too, and has not had an election timeout to say so. */
+  #awaitsReport(): boolean {
+    const { clock, leadership, successors, electionMs } = this.#options;
+    const [best] = successors.list();
+    if (best === undefined || successors.hasReported(best.id)) return false;
+    return clock.monotonicMs() - leadership.electedMs < electionMs;
   }
 
   #yieldToBetter(nowMs: number): void {

@@ -65,6 +65,10 @@ export class Successors {
     this.#dueIndex = 0;
   }
 
+  hasReported(id: bigint): boolean {
+    return this.#reports.has(id);
+  }
+
   isUnfit(id: bigint): boolean {
     return this.#reports.get(id)?.standing === unfit;
   }

@@ -10,6 +10,7 @@ import {
 import type { ClusterStore } from '../cluster/cluster-store.ts';
 import type { Membership } from '../cluster/membership.ts';
 import type { Applied } from '../entry/applied-results.ts';
+import type { LoggedRequests, RequestKind } from '../entry/request-envelope.ts';
 import type { RemoteMembers } from '../transport/peer-transport.ts';
 import type { Propose } from '../write-path/write-path.ts';
 import { ClusterVersionMonitor } from './cluster-version-monitor.ts';
@@ -31,6 +32,12 @@ export interface ClusterVersionOptions {
   readonly holdsClusterVersion?: boolean;
   readonly isLeader: () => boolean;
   readonly propose: Propose;
+  /** For the leader's own decisions, which may be out of date under the next leader. */
+  readonly proposeAsLeader: <K extends RequestKind>(
+    kind: K,
+    request: LoggedRequests[K],
+    raw: Uint8Array,
+  ) => Promise<unknown>;
   /** Makes the log start after everything applied so far; resolves with false if that failed. */
   readonly forceSnapshot: () => Promise<boolean>;
   /** Recording the database's version failed, so the member cannot continue. */
@@ -47,7 +54,7 @@ export class ClusterVersion {
 
   constructor(options: ClusterVersionOptions) {
     this.#options = options;
-    const { clock, logger, membership, clusterStore, remote, memberId, isLeader, propose, downgradeCheckMs } = options;
+    const { clock, logger, membership, clusterStore, remote, memberId, isLeader, downgradeCheckMs } = options;
     this.#monitor = new ClusterVersionMonitor({
       clock,
       logger,
@@ -62,7 +69,10 @@ export class ClusterVersion {
           options.onFailure(error);
         }
       },
-      endDowngrade: () => this.setDowngrade(false, ''),
+      endDowngrade: () => {
+        const request = DowngradeInfoSetRequest.create({ enabled: false });
+        return options.proposeAsLeader('downgradeInfoSet', request, DowngradeInfoSetRequest.encode(request));
+      },
       memberVersions: () =>
         Promise.all(
           membership
@@ -75,7 +85,7 @@ export class ClusterVersion {
         ),
       propose: (version) => {
         const request = ClusterVersionSetRequest.create({ ver: version });
-        return propose('clusterVersionSet', request, ClusterVersionSetRequest.encode(request));
+        return options.proposeAsLeader('clusterVersionSet', request, ClusterVersionSetRequest.encode(request));
       },
     });
   }
@@ -112,9 +122,9 @@ export class ClusterVersion {
   }
 
   /** Starts a downgrade to an older version (`3.6.0`), or cancels it. */
-  setDowngrade(enabled: boolean, targetVersion: string): Promise<Applied> {
+  setDowngrade(enabled: boolean, targetVersion: string, call?: { readonly cancelled: boolean }): Promise<Applied> {
     const request = DowngradeInfoSetRequest.create({ enabled, ver: targetVersion });
-    return this.#options.propose('downgradeInfoSet', request, DowngradeInfoSetRequest.encode(request));
+    return this.#options.propose('downgradeInfoSet', request, DowngradeInfoSetRequest.encode(request), undefined, call);
   }
 
   /** Called when a cluster version was applied. */

@@ -61,10 +61,10 @@ export class ForwardedProposals {
     }
   }
 
-  /** Raft gives up a transfer after one election timeout, so nothing has to wait for two. */
+  /** Raft gives up a transfer after one election timeout, and a leader may try two successors in a row. */
   #keepFrom(from: number): void {
     const { clock, electionMs } = this.#options;
-    const sinceMs = clock.monotonicMs() - 2 * electionMs;
+    const sinceMs = clock.monotonicMs() - 3 * electionMs;
     let bytes = 0;
     this.#waiting = this.#waiting.slice(from).filter(({ message, arrivedMs }) => {
       if (arrivedMs < sinceMs) return false;

@@ -90,6 +90,7 @@ export class PrefixQuotas {
     this.#addReserved(costs, 1);
     return {
       account: listener.account,
+      call: listener.call,
       applied: (result) => {
         this.#addReserved(costs, -1);
         this.warn();

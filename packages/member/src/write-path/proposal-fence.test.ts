@@ -25,9 +25,9 @@ async function setUp(overrides: Partial<MemberOptions> = {}) {
 }
 
 /** Starts a put without advancing the time. Resolves with its revision, or the code of its error. */
-function put({ member }: TestMember, key: string): Promise<number | string> {
+function put({ member }: TestMember, key: string, call?: { cancelled: boolean }): Promise<number | string> {
   const request = PutRequest.create({ key: Buffer.from(key) });
-  return member.propose('put', request, PutRequest.encode(request)).then(
+  return member.propose('put', request, PutRequest.encode(request), undefined, call).then(
     ({ revision }) => revision,
     (error) => error.code,
   );
@@ -148,4 +148,59 @@ it('a write is not proposed again after its client was told that it timed out', 
   expect(await cluster.finish(put(follower, 'a'))).toMatch(/^timeout/);
   cluster.network.intercept = undefined;
   expect(await applied()).toBe(0);
+});
+
+it.each(['was lost with the leader', 'waits for a leader'])(
+  'a write that %s ends when its client gives up',
+  async (how) => {
+    const { cluster, leader, follower, applied } = await setUp();
+    cluster.network.isolate(leader.id);
+    cluster.network.isolate(follower.id);
+    if (how === 'waits for a leader') await cluster.clock.advance(2500);
+    const call = { cancelled: false };
+    const result = put(follower, 'a', call);
+    await cluster.clock.advance(100);
+    call.cancelled = true;
+    leader.crash();
+    cluster.network.heal();
+    expect([await cluster.finish(result), await applied()]).toEqual(['not-proposed', 0]);
+  },
+);
+
+it('a lost write is not proposed again once a later write of the same member has been applied', async () => {
+  const { cluster, leader, follower, other, holdProposals, applied } = await setUp();
+  holdProposals();
+  const result = put(follower, 'a');
+  await cluster.clock.advance(10);
+  cluster.network.intercept = undefined;
+  await follower.put('a', 'later');
+  await cluster.finish(leader.member.moveLeader(other.id));
+  expect([await cluster.finish(result), await applied(), other.peek('a')]).toEqual([
+    'timeout-leader-failed',
+    1,
+    'later',
+  ]);
+});
+
+it('a higher term in the database does not make a write count as lost', async () => {
+  const { cluster, leader, follower, other, applied } = await setUp();
+  cluster.network.intercept = ({ type, to }) => type === MsgApp && to === follower.id;
+  follower.member.state.consistentIndex.term = 100;
+  const result = put(follower, 'a');
+  await cluster.clock.advance(20);
+  await cluster.finish(leader.member.moveLeader(other.id));
+  await cluster.clock.advance(200);
+  cluster.network.intercept = undefined;
+  expect([await cluster.finish(result), await applied()]).toEqual([2, 1]);
+});
+
+it('a write that is forwarded during several transfers that fail is applied', async () => {
+  const { cluster, leader, follower, other, applied } = await setUp();
+  cluster.network.intercept = ({ type }) => type === MsgTimeoutNow;
+  const result = put(follower, 'a');
+  for (const { id } of [other, follower, other]) {
+    leader.member.moveLeader(id).catch(() => {});
+    await cluster.clock.advance(700);
+  }
+  expect([await cluster.finish(result), await applied()]).toEqual([2, 1]);
 });

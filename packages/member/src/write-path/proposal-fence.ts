@@ -5,10 +5,12 @@ import type { Write } from './write.ts';
 
 /** How far this member has applied the log. */
 export interface AppliedProgress {
-  /** The term of the last entry that the state includes. */
+  /** The term of the last entry that this process applied itself. A database may record a term of another cluster. */
   readonly term: number;
   /** The last entry that the state includes although this process never saw it, as after a snapshot. */
   readonly skippedIndex: number;
+  /** The highest number among this member's writes that were applied. */
+  readonly writeNumber: number;
 }
 
 export interface ProposalFenceOptions {
@@ -72,23 +74,30 @@ export class ProposalFence {
     if (this.#openTerm === 0 || this.#openTerm === term) return nothing;
     const { pendingWrites, applied } = this.#options;
     this.#undecided ??= pendingWrites().filter(({ proposedTerm }) => proposedTerm === this.#openTerm);
-    const isPending = ({ listener }: Write) => listener !== undefined;
-    if (applied().term <= this.#openTerm && this.#undecided.some(isPending)) return undefined;
-    const lost = this.#undecided.filter((write) => isPending(write) && this.isCertainlyLost(write));
+    const isOpen = (write: Write) => write.listener !== undefined && this.#isRepeatable(write);
+    if (applied().term <= this.#openTerm && this.#undecided.some(isOpen)) return undefined;
+    const lost = this.#undecided.filter((write) => isOpen(write) && this.isCertainlyLost(write));
     for (const write of lost) write.proposedTerm = 0;
     this.#openTerm = 0;
     this.#undecided = undefined;
     return lost;
   }
 
+  /** Whether the write may be proposed again. */
+  isCertainlyLost(write: Write): boolean {
+    const { proposedTerm } = write;
+    const { term } = this.#options.applied();
+    return proposedTerm < term && this.#isRepeatable(write);
+  }
+
   /**
-   * Whether the write may be proposed again. A membership change may not: it was checked against members that have
-   * failed since, and could cost the quorum.
+   * A membership change is not repeated: it was checked against members that have failed since, and could cost the
+   * quorum. Nor is a write that a later one has overtaken, or that a snapshot may include.
    */
-  isCertainlyLost({ kind, proposedTerm, proposedAfterIndex }: Write): boolean {
+  #isRepeatable({ number, kind, proposedTerm, proposedAfterIndex }: Write): boolean {
     if (kind === 'confChange' || proposedTerm === 0) return false;
-    const { term, skippedIndex } = this.#options.applied();
-    return proposedTerm < term && skippedIndex <= proposedAfterIndex;
+    const { skippedIndex, writeNumber } = this.#options.applied();
+    return number > writeNumber && skippedIndex <= proposedAfterIndex;
   }
 }
 

@@ -9,23 +9,23 @@ import type { Write } from './write.ts';
  */
 const batchBytesMax = 1024 * 1024;
 
+/** Fails a write: its client has given up, or it was only for the leader of a term, and this member is not that. */
+type Refuse = (write: Write, code: 'not-proposed' | 'not-leader') => void;
+
 /**
  * Writes waiting to be proposed: those of this turn, those that were lost with a leader, and those that raft could not
  * accept because there is no leader or leadership is being transferred. A write that has been answered in the meantime,
- * for example with a timeout, is dropped instead of being committed anyway.
+ * for example with a timeout, is dropped instead of being committed anyway. So is one whose client has given up: it
+ * could overwrite what that client has written since.
  */
 export class ProposalQueue {
   readonly #fence: Pick<ProposalFence, 'propose' | 'settle'>;
-  readonly #onTooLate: (write: Write) => void;
+  readonly #refuse: Refuse;
   #queue: Write[] = [];
 
-  /**
-   * `onTooLate` is called with each write that only the leader of a certain term may propose, if this member is no
-   * longer that leader.
-   */
-  constructor(fence: Pick<ProposalFence, 'propose' | 'settle'>, onTooLate: (write: Write) => void) {
+  constructor(fence: Pick<ProposalFence, 'propose' | 'settle'>, refuse: Refuse) {
     this.#fence = fence;
-    this.#onTooLate = onTooLate;
+    this.#refuse = refuse;
   }
 
   get length(): number {
@@ -41,12 +41,13 @@ export class ProposalQueue {
     const lost = this.#fence.settle(node.term);
     if (lost !== undefined && lost.length > 0) this.#queue = [...lost, ...this.#queue];
     if (this.#queue.length === 0) return;
+    for (const write of this.#queue) if (write.listener?.call?.cancelled) this.#refuse(write, 'not-proposed');
     const status = node.basicStatus();
     if (status.leaderId === none || lost === undefined) {
       this.#forgetAnswered();
       return;
     }
-    for (const write of this.#queue) if (isTooLate(write, status)) this.#onTooLate(write);
+    for (const write of this.#queue) if (isTooLate(write, status)) this.#refuse(write, 'not-leader');
     this.#forgetAnswered();
     const queue = this.#queue;
     let done = 0;

@@ -30,6 +30,7 @@ export type Propose = <K extends RequestKind>(
   request: LoggedRequests[K],
   raw: Uint8Array,
   caller?: Caller,
+  call?: WriteListener<never>['call'],
 ) => Promise<AppliedResults[K]>;
 
 /**
@@ -49,8 +50,8 @@ export class WritePath {
       ...options,
       proposeAlarm: (request, raw) => this.propose('alarm', request, raw),
     });
-    this.#queue = new ProposalQueue(options.fence, (write) =>
-      options.pending.failed(write, new MemberError('not-leader')),
+    this.#queue = new ProposalQueue(options.fence, (write, code) =>
+      options.pending.failed(write, new MemberError(code)),
     );
   }
 
@@ -87,8 +88,9 @@ export class WritePath {
     request: LoggedRequests[K],
     raw: Uint8Array,
     caller: Caller = nobody,
+    call?: WriteListener<never>['call'],
   ): Promise<AppliedResults[K]> {
-    return new Promise((applied, failed) => this.write(kind, request, raw, caller, { applied, failed }));
+    return new Promise((applied, failed) => this.write(kind, request, raw, caller, { call, applied, failed }));
   }
 
   /**

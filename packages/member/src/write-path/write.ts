@@ -7,6 +7,8 @@ import type { LoggedRequests, RequestKind } from '../entry/request-envelope.ts';
 export interface WriteListener<Result> {
   /** The client for which it is written. Its meter gets the time that applying takes. */
   readonly account?: Account | undefined;
+  /** The client's call. Once it is cancelled, the write is not proposed any more, and fails unless it is in the log. */
+  readonly call?: { readonly cancelled: boolean } | undefined;
   applied(result: Result): void;
   failed(error: unknown): void;
 }

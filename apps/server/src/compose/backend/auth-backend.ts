@@ -34,7 +34,7 @@ export function createAuthBackend(member: Member, identity: CallIdentity): AuthB
     request: LoggedRequests[K],
     call: Call,
   ): Promise<AppliedResults[K]> {
-    return member.propose(kind, request, message.encode(request), await identity.of(call));
+    return member.propose(kind, request, message.encode(request), await identity.of(call), call);
   }
   return {
     enable: (request, call) => propose('authEnable', AuthEnableRequest, request, call),

@@ -98,7 +98,7 @@ export class MemberKvBackend implements KvBackend {
 
   async compact(request: { revision: number; physical: boolean }, raw: Uint8Array, call: Call): Promise<Uint8Array> {
     this.#member.admission.permissions.requireAdministrator(await this.#identity.of(call));
-    const { done, revision } = await this.#member.propose('compaction', request, raw);
+    const { done, revision } = await this.#member.propose('compaction', request, raw, undefined, call);
     if (request.physical) await done;
     else done.catch(() => {});
     const header = ResponseHeader.create({ ...headerOf(this.#member), revision });
@@ -241,6 +241,7 @@ export class MemberKvBackend implements KvBackend {
 /** Passes the result of a write to its client. */
 class WriteAnswer<Result> implements WriteListener<Result> {
   readonly account: Account | undefined;
+  readonly call: Call;
   readonly #member: Member;
   readonly #responder: Responder;
   readonly #encode: (header: AnswerHeader, result: Result) => EncodedMessage;
@@ -252,6 +253,7 @@ class WriteAnswer<Result> implements WriteListener<Result> {
     encode: (header: AnswerHeader, result: Result) => EncodedMessage,
   ) {
     this.account = call.peer.account;
+    this.call = call;
     this.#member = member;
     this.#responder = responder;
     this.#encode = encode;

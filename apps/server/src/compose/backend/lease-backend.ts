@@ -43,14 +43,14 @@ export class MemberLeaseBackend implements LeaseBackend {
   async grant(request: LeaseGrantRequest, raw: Uint8Array, call: Call): Promise<LeaseGrantResponse> {
     const caller = await this.#identify(call);
     const { id, ttl, revision } = await (request.id === 0n
-      ? this.#grantWithNewId(request.ttl, caller)
-      : this.#member.propose('leaseGrant', request, raw, caller));
+      ? this.#grantWithNewId(request.ttl, caller, call)
+      : this.#member.propose('leaseGrant', request, raw, caller, call));
     return LeaseGrantResponse.create({ header: ResponseHeader.create({ revision }), id, ttl });
   }
 
   async revoke(request: LeaseRevokeRequest, raw: Uint8Array, call: Call): Promise<LeaseRevokeResponse> {
     const caller = await this.#identify(call);
-    const { revision } = await this.#member.propose('leaseRevoke', request, raw, caller);
+    const { revision } = await this.#member.propose('leaseRevoke', request, raw, caller, call);
     return LeaseRevokeResponse.create({ header: ResponseHeader.create({ revision }) });
   }
 
@@ -104,8 +104,8 @@ export class MemberLeaseBackend implements LeaseBackend {
     return caller;
   }
 
-  #grantWithNewId(ttl: number, caller: Caller): Promise<AppliedResults['leaseGrant']> {
+  #grantWithNewId(ttl: number, caller: Caller, call: Call): Promise<AppliedResults['leaseGrant']> {
     const request = LeaseGrantRequest.create({ ttl, id: this.#member.nextRequestId() & positiveIdMask });
-    return this.#member.propose('leaseGrant', request, LeaseGrantRequest.encode(request), caller);
+    return this.#member.propose('leaseGrant', request, LeaseGrantRequest.encode(request), caller, call);
   }
 }

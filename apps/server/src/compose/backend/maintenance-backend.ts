@@ -47,7 +47,7 @@ export class MemberMaintenanceBackend implements MaintenanceBackend {
   async alarm(request: AlarmRequest, raw: Uint8Array, call: Call): Promise<AlarmResponse> {
     if (request.action === AlarmAction.Get) await this.#requireIdentity(call);
     else await this.#requireAdministrator(call);
-    const { alarms, revision } = await this.#member.propose('alarm', request, raw);
+    const { alarms, revision } = await this.#member.propose('alarm', request, raw, undefined, call);
     return AlarmResponse.create({ header: ResponseHeader.create({ revision }), alarms: [...alarms] });
   }
 
@@ -128,12 +128,12 @@ export class MemberMaintenanceBackend implements MaintenanceBackend {
     let { revision } = store;
     if (action === DowngradeAction.Cancel) {
       // As in etcd, cancelling succeeds even if no downgrade is in progress.
-      if (clusterStore.downgrade.enabled) ({ revision } = await this.#member.version.setDowngrade(false, ''));
+      if (clusterStore.downgrade.enabled) ({ revision } = await this.#member.version.setDowngrade(false, '', call));
     } else {
       const target = downgradeTarget(version, current);
       if (clusterStore.downgrade.enabled) throw new MemberError('downgrade-in-process');
       if (action === DowngradeAction.Enable) {
-        ({ revision } = await this.#member.version.setDowngrade(true, target));
+        ({ revision } = await this.#member.version.setDowngrade(true, target, call));
       }
     }
     const decided = parseVersion(current ?? '');
