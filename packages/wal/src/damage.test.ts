@@ -160,6 +160,50 @@ describe('the last segment', () => {
     expect(refused).toBeGreaterThan(7 * end);
   });
 
+  it.each([
+    ['text', Buffer.alloc(100, 'damage')],
+    ['ones', Buffer.alloc(24, 0xff)],
+    ['small numbers', Buffer.alloc(32, Uint8Array.of(0, 16, 0, 0, 0, 0, 0, 0))],
+    ['large numbers', Buffer.alloc(32, Uint8Array.of(0, 0, 0, 16, 0, 0, 0, 0))],
+    ['zeros', Buffer.alloc(16)],
+  ])('%s written over its records, at any offset, is not taken for a torn write', async (kind, garbage) => {
+    const opened = await openAll(disk, 16_384);
+    await opened.wal.append(undefined, someEntries(12, opened.entries.length, 9, 90));
+    await opened.wal.close();
+    const original = await readWal({ disk, directory, from: origin });
+    const whole = disk.contents(last) ?? new Uint8Array(0);
+    const missed: number[] = [];
+    for (let at = 0; at < original.end.offset - 32; at++) {
+      // Zeros up to the end of a sector are what a crash leaves.
+      if (kind === 'zeros' && (at % 512) + garbage.length > 504) continue;
+      const damaged = whole.slice();
+      damaged.set(garbage, at);
+      disk.place(last, damaged);
+      const isNoticed = await readWal({ disk, directory, from: origin }).then(
+        (read) => isSame(read, original),
+        (error) => error.code === 'corrupt',
+      );
+      if (!isNoticed) missed.push(at);
+    }
+    expect(missed).toEqual([]);
+  });
+
+  it('whichever sectors of the last write are lost, it is truncated', async () => {
+    const opened = await openAll(disk, 16_384);
+    await opened.wal.append(undefined, someEntries(12, opened.entries.length, 9, 200));
+    await opened.wal.close();
+    const whole = disk.contents(last) ?? new Uint8Array(0);
+    for (let lost = 0; lost < 2 ** 7; lost++) {
+      const torn = whole.slice();
+      for (let bit = 0, at = end - (end % 512); bit < 7; bit++, at += 512) {
+        if ((lost >> bit) & 1) torn.fill(0, Math.max(at, end), at + 512);
+      }
+      disk.place(last, torn);
+      const { entries } = await readWal({ disk, directory, from: origin });
+      expect(entries.slice(0, opened.entries.length)).toEqual(opened.entries);
+    }
+  });
+
   it('data after the end is cleared before anything is appended', async () => {
     const garbage = new Uint8Array(5_000).fill(0xee);
     garbage.set(records);

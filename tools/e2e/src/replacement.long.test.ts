@@ -69,9 +69,8 @@ describe('with --auto-replace and mutual TLS', { timeout: 300_000 }, () => {
     writeFileSync(join(wal, segment), bytes);
     damaged.restart();
     expect(oldIds).not.toContain(await votes(view, damaged));
-    // Damage that begins in a record's length is first taken for a torn write, which is cut off after a copy is made.
     const kept = join(damaged.dataDir, 'member.damaged-1/wal', segment);
-    expect(readFileSync(existsSync(`${kept}.broken`) ? `${kept}.broken` : kept).equals(bytes)).toBe(true);
+    expect(readFileSync(kept).equals(bytes)).toBe(true);
 
     // The two successors are a quorum.
     await staying.stop('SIGKILL');

@@ -49,11 +49,12 @@ export class RecordReader {
     this.#fileBytes = fileBytes;
   }
 
-  /** Reads the next window, so that it contains the frame for the next `take`. */
+  /** Reads the next window, so that it contains the frame for the next `take`. It ends with a sector. */
   async fill(): Promise<void> {
     const start = this.#windowOffset + this.#next;
     const left = this.#fileBytes - start;
-    const bytes = Math.min(left, Math.max(windowBytes, this.#wanted));
+    const end = Math.max(sectorStartOf(start + windowBytes), sectorStartOf(start + this.#wanted + sectorBytes - 1));
+    const bytes = Math.min(left, end - start);
     const window = bytes <= this.#memory.length ? this.#memory.subarray(0, bytes) : new Uint8Array(bytes);
     const count = await this.#file.read(window, start);
     // A member may truncate its log while a tool reads it.
@@ -87,34 +88,52 @@ export class RecordReader {
   }
 
   /**
-   * Whether the frame at which `take` stopped looks like a write torn by a crash. In that case one of its sectors is
-   * still all zeros, as before the write. Other damage leaves different content there.
+   * Whether a crash can have left the frame at which `take` stopped with this outcome. A crash loses the end of the
+   * file or whole sectors, which are then zeros from the frame on. It never leaves other bytes than were written.
    */
-  isTorn(): boolean {
-    const recordOffset = this.offset + frameBytes;
-    const recordStart = recordOffset - this.#windowOffset;
-    const recordEnd = this.#next;
-    for (let at = recordStart; at < recordEnd; ) {
-      const within = (this.#windowOffset + at) % sectorBytes;
-      const end = Math.min(recordEnd, at + sectorBytes - within);
-      if (isZero(this.bytes, at, end)) return true;
-      at = end;
+  isTorn(outcome: ReadOutcome): boolean {
+    const { bytes } = this;
+    const start = this.offset - this.#windowOffset;
+    if (outcome === 'end') return this.#hasLostSector(start, start + 1);
+    if (start + frameBytes > bytes.length) return true;
+    // A length never crosses a sector boundary, so it is either zero or right.
+    const high = readUint32(bytes, start + 4);
+    const isAligned = ((readUint32(bytes, start) + (high >>> 24)) & 7) === 0;
+    if ((high & 0x00ffffff) !== 0 || !isFlagRight(high >>> 24) || !isAligned) return false;
+    const record = start + frameBytes;
+    const isRecord = bytes[record] === 0x08 && (bytes[record + 2] ?? 0x10) === 0x10;
+    if (!isRecord && !this.#hasLostSector(record, record + 1)) return false;
+    return outcome === 'cut-short' || this.#hasLostSector(start, this.#next);
+  }
+
+  /** Whether one of the sectors of this part of the window is all zeros, apart from what precedes `start`. */
+  #hasLostSector(start: number, end: number): boolean {
+    for (let at = start; at < end; ) {
+      const next = sectorStartOf(this.#windowOffset + at) + sectorBytes - this.#windowOffset;
+      if (isZero(this.bytes, at, Math.min(next, this.bytes.length))) return true;
+      at = next;
     }
     return false;
   }
 
-  /**
-   * Tries to read the record at `offset` by its own fields, ignoring the length before it. Only if both are in the same
-   * sector, or if the length is not all zeros: after a crash, the second of two sectors may have been written without
-   * the first.
-   */
+  /** Looks for a record at any position after `offset`. */
+  async findLaterRecord(): Promise<boolean> {
+    for (let at = this.offset + alignmentBytes; at + frameBytes < this.#fileBytes; ) {
+      this.#next = at - this.#windowOffset;
+      const outcome = this.take();
+      if (outcome === 'record') return true;
+      if (outcome === 'more') await this.fill();
+      else at += alignmentBytes;
+    }
+    return false;
+  }
+
+  /** Tries to read the record at `offset` by its own fields, ignoring the length before it. */
   async takeDespiteLength(): Promise<boolean> {
     const left = this.#fileBytes - this.offset;
     if (left < frameBytes + alignmentBytes) return false;
     this.#next = this.offset - this.#windowOffset;
     await this.fill();
-    const isLengthGone = isZero(this.bytes, 0, frameBytes);
-    if (isLengthGone && (this.offset + frameBytes) % sectorBytes === 0) return false;
     const dataBytes = this.#dataBytesSaid(frameBytes);
     if (dataBytes === undefined || dataBytes > left) return false;
     if (this.#position + dataBytes > this.bytes.length) {
@@ -186,6 +205,10 @@ export class RecordReader {
 /** Whether the top byte of a length is valid: zero, or 0x80 plus one to seven bytes of padding. */
 function isFlagRight(flag: number): boolean {
   return flag === 0 || (flag > 0x80 && flag <= 0x87);
+}
+
+function sectorStartOf(offset: number): number {
+  return offset - (offset % sectorBytes);
 }
 
 function readUint32(bytes: Uint8Array, at: number): number {

@@ -68,7 +68,7 @@ async function replaySegment(
           continue;
         case 'record':
           if (!chain.fits(reader)) {
-            if (isLast && reader.isTorn()) return chain.end(segment, reader.offset, true);
+            if (isLast && reader.isTorn(outcome)) return chain.end(segment, reader.offset, true);
             throw corrupt(segment.path, reader.offset, 'the checksum does not match the data');
           }
           handOn(reader, chain, visit);
@@ -77,11 +77,14 @@ async function replaySegment(
           if (chain.records < headerRecords) {
             throw corrupt(segment.path, reader.offset, 'the segment ends before its metadata');
           }
-          if (isLast) await checkLength(reader, chain);
+          if (isLast && !reader.isTorn(outcome)) {
+            await checkLength(reader, chain);
+            await checkNothingFollows(reader);
+          }
           return chain.end(segment, reader.offset, false);
         case 'cut-short':
         case 'malformed':
-          if (isLast && chain.records >= headerRecords && (outcome === 'cut-short' || reader.isTorn())) {
+          if (isLast && chain.records >= headerRecords && reader.isTorn(outcome)) {
             await checkLength(reader, chain);
             return chain.end(segment, reader.offset, true);
           }
@@ -101,6 +104,13 @@ async function replaySegment(
 async function checkLength(reader: RecordReader, chain: Chain): Promise<void> {
   if (!(await reader.takeDespiteLength()) || !chain.fits(reader)) return;
   throw corrupt(reader.path, reader.offset, 'the record is whole, but its length is wrong');
+}
+
+/** A length of zero that no crash explains is the end only if no record comes after it. */
+async function checkNothingFollows(reader: RecordReader): Promise<void> {
+  const { path, offset } = reader;
+  if (await reader.findLaterRecord()) throw corrupt(path, offset, 'the length is zero, but more records follow');
+  reader.offset = offset;
 }
 
 /** Number of records in a segment's header: checksum and metadata. They are synced before the segment gets its name. */
