@@ -160,6 +160,7 @@ spec:
             - --listen-client-urls=https://0.0.0.0:2379
             - --advertise-client-urls=https://$(POD_NAME).quorate-peers.default.svc:2379
             - --auto-replace
+            - --trust-mounts
             # Probes and Prometheus have no certificate; there are no keys or values to be had here.
             - --listen-metrics-urls=http://0.0.0.0:2381
             - --cert-file=/etc/quorate/member/tls.crt

@@ -1,4 +1,10 @@
 export { openOrRejoin } from './replacement/open-or-rejoin.ts';
-export type { ClusterView, InitialSettings, RejoinOptions, RejoinPeers } from './replacement/rejoin-options.ts';
+export type {
+  ClusterView,
+  InitialSettings,
+  RejoinOptions,
+  RejoinPeers,
+  Witness,
+} from './replacement/rejoin-options.ts';
 export { refusalOf } from './replacement/replacements.ts';
 export { hasRun, isMarkedForPromotion, markedForPromotion } from './replacement/successor.ts';

@@ -1,4 +1,4 @@
-import { hexId } from '@quorate/protocol';
+import { AlarmType, hexId } from '@quorate/protocol';
 import type { RawNode } from '@quorate/raft';
 import { limits } from '@quorate/sharing';
 import { Admission } from './admission/admission.ts';
@@ -269,6 +269,8 @@ export function memberParts(
     barrier,
     propose: (change) => writes.proposeConfChange(change),
     isReachable: (id) => transport.activeSinceMs(id) !== undefined,
+    isDamaged: () => state.damage.found !== undefined,
+    isCorrupt: (id) => state.alarms.isRaised(id, AlarmType.Corrupt),
     countConnected: (members) => membershipRequests.countConnected(members),
   });
   const selfPromotion = new SelfPromotion({

@@ -158,6 +158,16 @@ describe('a member whose database is gone', () => {
     await expect(only.start()).rejects.toThrow('/data/member/snap/db is missing or empty');
     expect(await only.disk.kind('/data/member/snap/db')).toBeUndefined();
   });
+
+  it('says what to do with a log on another disk', async () => {
+    const cluster = new TestCluster(1, { snapshotEntries: 20, catchUpEntries: 5, walDirectory: '/log' });
+    await cluster.start();
+    const only = cluster.leader;
+    for (let i = 0; i < 60; i++) await only.put('k', `${i}`);
+    await only.stop();
+    await only.disk.removeTree('/data');
+    await expect(only.start()).rejects.toThrow('the disk for /data is mounted. If it is lost, also move /log away');
+  });
 });
 
 describe('a member whose database is older than the beginning of its log', () => {

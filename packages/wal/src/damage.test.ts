@@ -168,7 +168,7 @@ describe('the last segment', () => {
     ['zeros', Buffer.alloc(16)],
   ])('%s written over its records, at any offset, is not taken for a torn write', async (kind, garbage) => {
     const opened = await openAll(disk, 16_384);
-    await opened.wal.append(undefined, someEntries(12, opened.entries.length, 9, 90));
+    await opened.wal.append({ term: 9, vote: 0n, commit: 1 }, someEntries(12, opened.entries.length, 9, 90));
     await opened.wal.close();
     const original = await readWal({ disk, directory, from: origin });
     const whole = disk.contents(last) ?? new Uint8Array(0);

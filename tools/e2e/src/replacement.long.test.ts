@@ -144,9 +144,23 @@ describe('quoratectl', { timeout: 300_000 }, () => {
     await quoratectl(asked, 'member', 'remove', `${id}`);
     lost.restart();
     await expect(lost.ready()).rejects.toThrow('this member was removed from the running cluster');
-    await quoratectl(asked, 'member', 'replace', 'm3', `--peer-urls=${lost.peerUrl}`);
+    const added = await quoratectl(asked, 'member', 'replace', 'm3', `--peer-urls=${lost.peerUrl}`);
+    expect(added).toContain('nothing was removed');
     lost.restart();
     await lost.ready();
+  });
+
+  it('the first member of a cluster that grew does not found another one', async () => {
+    await using first = await MemberProcess.single({ flags: ['--auto-replace'] });
+    await using second = await MemberProcess.prepare({ name: 'm2' });
+    await quoratectl(first, 'member', 'add', 'm2', '--learner', `--peer-urls=${second.peerUrl}`);
+    await vi.waitFor(() => {
+      expect(readFileSync(join(first.folder, '.data.quorate'), 'utf8')).toContain(second.peerUrl);
+    }, patience);
+    await lose(first);
+    first.restart();
+    await first.log.waitFor('this member has no usable data, and waits', patience.timeout);
+    expect(first.log.tail()).toContain(`no response from ${second.peerUrl}`);
   });
 
   it('member add --learner --promote gives a vote to that learner only', async () => {

@@ -94,6 +94,7 @@ function clustering(values: FlagValues, given: ReadonlySet<FlagName>) {
     forceNewCluster: values['force-new-cluster'],
     autoRepair: values['auto-repair'],
     autoReplace: values['auto-replace'],
+    trustMounts: values['trust-mounts'],
     holdClusterVersion: values['hold-cluster-version'],
     strictReconfigCheck: values['strict-reconfig-check'],
     learnersMax: values['max-learners'],

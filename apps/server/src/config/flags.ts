@@ -71,6 +71,10 @@ const clustering = {
     false,
     'Let a member that has lost its data, or whose data differs from the majority, rejoin on its own. Not in etcd.',
   ),
+  'trust-mounts': flag.boolean(
+    false,
+    'Tell --auto-replace that a mount at the data directory or its parent is always the right disk. Not in etcd.',
+  ),
   'hold-cluster-version': flag.boolean(
     false,
     'Keep the cluster and storage version where etcd left them, so that the same etcd can take over again. Not in etcd.',

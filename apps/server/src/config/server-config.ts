@@ -110,6 +110,7 @@ export interface ServerConfig {
   readonly forceNewCluster: boolean;
   readonly autoRepair?: boolean;
   readonly autoReplace?: boolean;
+  readonly trustMounts?: boolean;
   readonly holdClusterVersion?: boolean;
   readonly strictReconfigCheck: boolean;
   readonly learnersMax: number;

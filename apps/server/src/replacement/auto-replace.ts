@@ -1,4 +1,4 @@
-import { decodeMembers, encodeMember, type MemberBootstrap } from '@quorate/member';
+import { decodeMembers, encodeMember, type Member, type MemberBootstrap } from '@quorate/member';
 import { type ClusterView, openOrRejoin, type RejoinOptions, type RejoinPeers } from '@quorate/member/internal';
 import { PeerClient, PeerError, type PeerHttp } from '@quorate/peer';
 import { initialSettingsOf } from '../compose/bootstrap.ts';
@@ -22,14 +22,15 @@ interface Surroundings extends Pick<RejoinOptions, 'clock' | 'disk' | 'logger'> 
 }
 
 /** Opens a member that replaces itself if it has lost its log. `open` gets undefined if the log is there. */
-export async function openWithAutoReplace<Opened>(
+export async function openWithAutoReplace(
   config: ServerConfig,
   { http, peerSide, ...ports }: Surroundings,
-  open: (bootstrap: MemberBootstrap | undefined) => Promise<Opened>,
-): Promise<Opened> {
-  const evidence = new MountEvidence();
+  open: (bootstrap: MemberBootstrap | undefined) => Promise<Member>,
+): Promise<Member> {
+  const evidence = new MountEvidence(config.trustMounts === true);
   const walDirectory = config.dedicatedWalDir.replace(/\/+$/, '');
-  const opened = await openOrRejoin(
+  const directories = walDirectory === '' ? [config.dataDir] : [config.dataDir, walDirectory];
+  const member = await openOrRejoin(
     {
       ...ports,
       dataDirectory: config.dataDir,
@@ -37,13 +38,27 @@ export async function openWithAutoReplace<Opened>(
       peers: rejoinPeers(new PeerClient(http)),
       initialSettings: () => initialSettingsOf(config, ports.logger),
       isMounted: (directory) => evidence.isMounted(directory),
+      findWitness: async () => (await Promise.all(directories.map((each) => evidence.findWitness(each)))).find(Boolean),
       onFounding: (isFounding) => peerSide.explainStart(isFounding ? foundingText : undefined),
     },
     open,
   );
-  await evidence.record(config.dataDir);
-  if (walDirectory !== '') await evidence.record(walDirectory);
-  return opened;
+  await keepWitnesses(member, evidence, directories);
+  return member;
+}
+
+/** Writes the witnesses, and again whenever the members change. */
+function keepWitnesses({ id, state }: Member, evidence: MountEvidence, directories: readonly string[]): Promise<void> {
+  const record = async () => {
+    const others = state.membership.list().filter((each) => each.id !== id);
+    const otherUrls = others.map(({ peerUrls }) => peerUrls);
+    for (const directory of directories) await evidence.record(directory, otherUrls);
+  };
+  let recorded = record();
+  state.membership.onChange = () => {
+    recorded = recorded.then(record);
+  };
+  return recorded;
 }
 
 function rejoinPeers(client: PeerClient): RejoinPeers {

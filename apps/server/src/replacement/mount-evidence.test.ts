@@ -7,9 +7,9 @@ import { MountEvidence } from './mount-evidence.ts';
 let root: string;
 let mounted: string[];
 const at = (path: string) => join(root, path);
-const evidence = new MountEvidence(async (path) =>
-  existsSync(path) ? mounted.findLastIndex((point) => `${path}/`.startsWith(`${at(point)}/`)) : undefined,
-);
+const deviceOf = async (path: string) =>
+  existsSync(path) ? mounted.findLastIndex((point) => `${path}/`.startsWith(`${at(point)}/`)) : undefined;
+const evidence = new MountEvidence(true, deviceOf);
 
 beforeEach(() => {
   root = realpathSync(mkdtempSync(join(tmpdir(), 'quorate-mounts-')));
@@ -53,4 +53,22 @@ it('a link counts as what it points to', async () => {
   expect(await evidence.isMounted(at('link'))).toBe(true);
   rmSync(at('disk'), { recursive: true });
   expect(await evidence.isMounted(at('link'))).toBe(false);
+});
+
+it('unless mounts are trusted, only the witness counts', async () => {
+  const wary = new MountEvidence(false, deviceOf);
+  mounted = ['disk'];
+  expect([await wary.isMounted(at('disk')), await wary.isMounted(at('disk/new'))]).toEqual([false, false]);
+  await wary.record(at('disk/data'));
+  expect(await wary.isMounted(at('disk/data'))).toBe(true);
+  mounted = ['disk', 'disk/data'];
+  expect(await wary.isMounted(at('disk/data'))).toBe(false);
+});
+
+it('the witness keeps the URLs of the other members', async () => {
+  expect(await evidence.findWitness(at('disk/data'))).toBeUndefined();
+  const otherUrls = [['https://a:2380', 'https://[::1]:2380'], ['http://b:2380']];
+  await evidence.record(at('disk/data'), otherUrls);
+  rmSync(at('disk/data'), { recursive: true });
+  expect(await evidence.findWitness(at('disk/data'))).toEqual({ path: at('disk/.data.quorate'), otherUrls });
 });

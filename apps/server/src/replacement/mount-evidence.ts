@@ -1,5 +1,6 @@
-import { lstat, realpath, rm, stat, writeFile } from 'node:fs/promises';
+import { lstat, readFile, realpath, rm, stat, writeFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
+import type { Witness } from '@quorate/member/internal';
 
 /** Returns the id of the file system that a path is on; undefined if the path does not exist. */
 export type DeviceOf = (path: string) => Promise<number | undefined>;
@@ -7,23 +8,39 @@ export type DeviceOf = (path: string) => Promise<number | undefined>;
 const systemDeviceOf: DeviceOf = async (path) => (await stat(path).catch(() => undefined))?.dev;
 
 /**
- * Tells an empty directory from the mount point of a disk that is missing. Only one of these is evidence:
+ * Tells an empty directory from the mount point of a disk that is missing. The evidence is the witness `.NAME.quorate`
+ * beside it, which the member leaves only where its data is on the parent's file system.
+ *
+ * A mount proves nothing by itself: a bind mount is there without the disk beneath it, and the parent of a missing
+ * directory may be another disk. With `trustsMounts`, the deployment rules both out, and these count too:
  *
  * - A file system is mounted at the directory.
  * - The directory does not exist, so it is no mount point, and a file system is mounted at its parent: a new volume.
- * - The witness `.NAME.quorate` is beside it. The member leaves it only where its data is on the parent's file system.
  */
 export class MountEvidence {
+  readonly #trustsMounts: boolean;
   readonly #deviceOf: DeviceOf;
 
-  constructor(deviceOf = systemDeviceOf) {
+  constructor(trustsMounts: boolean, deviceOf = systemDeviceOf) {
+    this.#trustsMounts = trustsMounts;
     this.#deviceOf = deviceOf;
+  }
+
+  async findWitness(directory: string): Promise<Witness | undefined> {
+    const real = await realPathOf(directory);
+    if (real === undefined) return undefined;
+    const path = witnessOf(real);
+    if ((await this.#deviceOf(path)) === undefined) return undefined;
+    const lines = (await readFile(path, 'utf8').catch(() => '')).split('\n').map((line) => line.trim());
+    return { path, otherUrls: lines.filter((line) => /^\w+:\S+$/.test(line)).map((line) => line.split(',')) };
   }
 
   async isMounted(directory: string): Promise<boolean> {
     const path = await realPathOf(directory);
     if (path === undefined) return false;
-    if ((await this.#isMountPoint(path)) || (await this.#deviceOf(witnessOf(path))) !== undefined) return true;
+    if (await this.#isMountPoint(path)) return this.#trustsMounts;
+    if ((await this.#deviceOf(witnessOf(path))) !== undefined) return true;
+    if (!this.#trustsMounts) return false;
     if ((await this.#deviceOf(path)) !== undefined || !(await this.#isMountPoint(dirname(path)))) return false;
     // The directory is about to be created, which would destroy this evidence.
     await this.record(directory);
@@ -31,10 +48,11 @@ export class MountEvidence {
   }
 
   /** Call it for a directory that holds the member's data. A parent that cannot be written gets no witness. */
-  async record(directory: string): Promise<void> {
+  async record(directory: string, otherUrls: Witness['otherUrls'] = []): Promise<void> {
     const path = await realPathOf(directory);
     if (path === undefined) return;
-    const text = `Quorate has kept ${basename(path)} on this file system. If it is empty, its data is lost.\n`;
+    const heading = `Quorate has kept ${basename(path)} on this file system. If it is empty, its data is lost.`;
+    const text = [heading, ...otherUrls, ''].join('\n');
     const isOwnDisk = await this.#isMountPoint(path);
     await (isOwnDisk ? rm(witnessOf(path)) : writeFile(witnessOf(path), text, { flush: true })).catch(() => {});
   }

@@ -27,7 +27,7 @@ export async function answerReplaceRequest(
   }
   const claimed = decodeMember(body);
   await member.linearizableBarrier();
-  const lost = { ...(member.state.membership.get(claimed.id) ?? claimed), isLearner: claimed.isLearner };
+  const lost = member.state.membership.get(claimed.id) ?? claimed;
   if (!identifies(certificate, lost)) {
     const reason = `its peer certificate is neither valid for ${lost.peerUrls.join(' and ')} nor named ${lost.name}`;
     throw new PeerRequestError(refusalStatus.final, reason);

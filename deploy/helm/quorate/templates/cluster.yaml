@@ -109,6 +109,7 @@ spec:
             - --listen-client-urls={{ $scheme }}://0.0.0.0:2379
             - --advertise-client-urls={{ $scheme }}://$(POD_NAME).{{ include "quorate.podDomain" . }}:2379
             - --auto-replace
+            - --trust-mounts
             # Probes and Prometheus have no certificate; there are no keys or values to be had here.
             - --listen-metrics-urls=http://0.0.0.0:2381
             {{- if ne .Values.tls.mode "none" }}

@@ -143,9 +143,13 @@ async function requireDatabase(disk: Disk, layout: DataLayout): Promise<void> {
     await file.close();
     if (sizeBytes > 0) return;
   }
+  const apart = layout.walDirectory.startsWith(`${layout.memberDirectory}/`)
+    ? ''
+    : `. Check that the disk for ${layout.dataDirectory} is mounted. If it is lost, also move ${layout.walDirectory} ` +
+      'away: a member is replaced, by --auto-replace too, only without its old log';
   throw new LostDatabaseError(
     `${noSnapshotDatabase}: ${path} is missing or empty, and the log in ${layout.walDirectory} does not reach back to ` +
-      `the beginning: put the file back, or, ${mismatchAdvice}`,
+      `the beginning: put the file back, or, ${mismatchAdvice}${apart}`,
   );
 }
 

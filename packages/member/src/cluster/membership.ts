@@ -14,6 +14,8 @@ export type MembershipChange =
  * that has applied the same entries. The caller persists it.
  */
 export class Membership {
+  /** Called after members were added or removed, or their roles or peer URLs have changed. */
+  onChange: (() => void) | undefined;
   readonly #members = new Map<bigint, ClusterMember>();
   readonly #removed = new Set<bigint>();
   readonly #learnersMax: number;
@@ -69,6 +71,12 @@ export class Membership {
 
   /** Applies a change that passed `validate`. Returns the member after the change, or the removed member. */
   apply(change: MembershipChange): ClusterMember {
+    const member = this.#apply(change);
+    this.onChange?.();
+    return member;
+  }
+
+  #apply(change: MembershipChange): ClusterMember {
     if (change.kind === 'add') {
       this.#members.set(change.member.id, change.member);
       return change.member;
@@ -102,6 +110,7 @@ export class Membership {
     this.#removed.clear();
     for (const member of members) this.#members.set(member.id, member);
     for (const id of removed) this.#removed.add(id);
+    this.onChange?.();
   }
 
   /**

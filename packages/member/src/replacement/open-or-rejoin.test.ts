@@ -57,7 +57,7 @@ function machine() {
     disk.place(segment, Buffer.from('damaged'));
     disk.place('/data/member/snap/db', Buffer.from('database'));
   };
-  return { disk, cluster, peers: options.peers, start, damage };
+  return { disk, cluster, peers: options.peers, founding, start, damage };
 }
 
 it('a member with a damaged log comes back once and keeps its files, wherever the power fails', async () => {
@@ -121,4 +121,29 @@ it('gives up on a disk that has damaged its log three times before', async () =>
   disk.place('/data/member.damaged-3/snap/db', new Uint8Array(0));
   expect(await start()).toContain('set aside 3 times before');
   expect(cluster.members).toEqual(founders);
+});
+
+it('does not undo a removal that follows a refusal, even after a restart', async () => {
+  const { cluster, peers, start } = machine();
+  const replace: typeof peers.replace = async (urls, lost) => {
+    if (cluster.members !== founders) return peers.replace(urls, lost);
+    cluster.members = [member(1n), member(2n)];
+    return { isFinal: false, reason: 'one at a time' };
+  };
+  expect(await start({ peers: { ...peers, replace } })).toContain('the cluster has no member with the peer URLs m3');
+  expect(await start()).toContain('the cluster has no member with the peer URLs m3');
+  expect(cluster.members).toEqual([member(1n), member(2n)]);
+});
+
+it('a member whose flags name only itself asks the peers in its witness, and never founds again', async () => {
+  const startAlone = (otherUrls: string[][] | undefined) => {
+    const { founding, start } = machine();
+    return start({
+      initialSettings: async () => ({ ownUrls: ['m3'], otherUrls: [], founding }),
+      findWitness: async () => otherUrls && { path: '/.data.quorate', otherUrls },
+    });
+  };
+  expect(await startAlone(undefined)).toBe('3');
+  expect(await startAlone([])).toContain('only if you delete /.data.quorate');
+  expect(await startAlone([['m1']])).toBe(`${successorOf(member(3n)).id}`);
 });

@@ -6,7 +6,7 @@ import { dataLayout } from '../boot/data-layout.ts';
 import { FatalMemberError, IncompleteLogError } from '../member-error.ts';
 import type { MemberBootstrap } from '../member-options.ts';
 import { LostFiles, setAsideMax } from './lost-files.ts';
-import type { ClusterView, InitialSettings, RejoinOptions } from './rejoin-options.ts';
+import type { ClusterView, InitialSettings, RejoinOptions, Witness } from './rejoin-options.ts';
 import { hasRun, isMarkedForPromotion, successorOf } from './successor.ts';
 
 /** Pause between two rounds of questions to the other members, in milliseconds. */
@@ -22,7 +22,8 @@ const damagedLogCodes: readonly WalErrorCode[] = ['corrupt', 'not-found', 'snaps
  * A member that has lost its log has forgotten its votes and what it acknowledged, so it comes back under a new id:
  *
  * 1. It learns from a quorum which member has its peer URLs.
- * 2. It writes that member into the note `replacing`, and asks the others to replace it.
+ * 2. It writes that member into the note `replacing`, and asks the others to replace it. If they refuse, it removes
+ *    the note: a removal that follows is an operator's, and must not be undone.
  * 3. It sets aside what is left of its files, and creates a log as the successor.
  * 4. It removes the note, before it sends its first message.
  *
@@ -59,10 +60,13 @@ type Outcome = MemberBootstrap | string;
 class Rejoin {
   readonly #options: RejoinOptions;
   readonly #files: LostFiles;
-  readonly #settings: InitialSettings;
+  #settings: InitialSettings;
   /** What is wrong with the member's files; undefined if it has none. */
   readonly #damage: string | undefined;
   #note: ClusterMember | undefined;
+  /** Whether a request for the member in the note may have had an effect. Only then does the note stay on disk. */
+  #mayBeUnderWay = false;
+  #witness: Witness | undefined;
 
   constructor(options: RejoinOptions, files: LostFiles, settings: InitialSettings, damage: string | undefined) {
     this.#options = options;
@@ -74,8 +78,13 @@ class Rejoin {
   async findIdentity(): Promise<MemberBootstrap> {
     const { clock, logger } = this.#options;
     this.#note = await this.#files.readNote();
+    this.#mayBeUnderWay = this.#note !== undefined;
+    this.#witness = await this.#options.findWitness?.();
+    // The flags of the first member of a cluster that grew name nobody else.
+    const known = [...this.#settings.otherUrls, ...(this.#witness?.otherUrls ?? [])];
+    this.#settings = { ...this.#settings, otherUrls: [...new Map(known.map((urls) => [`${urls}`, urls])).values()] };
     if (this.#settings.otherUrls.length === 0 && !(this.#isBlank && this.#settings.founding)) {
-      throw this.#failure('--initial-cluster names no other member');
+      throw this.#failure(`--initial-cluster names no other member${this.#foundingAdvice}`);
     }
     this.#options.onFounding(this.#isBlank && this.#settings.founding !== undefined);
     for (let told = { reason: '', atMs: 0 }; ; await pause(clock, roundMs)) {
@@ -89,7 +98,12 @@ class Rejoin {
 
   /** Whether nothing on its disk says that the member has run before. */
   get #isBlank(): boolean {
-    return this.#damage === undefined && this.#note === undefined;
+    return this.#damage === undefined && this.#note === undefined && this.#witness === undefined;
+  }
+
+  get #foundingAdvice(): string {
+    if (!this.#witness || this.#damage !== undefined || !this.#settings.founding) return '';
+    return `; it has run here before, and founds a new cluster only if you delete ${this.#witness.path}`;
   }
 
   async #round(): Promise<Outcome> {
@@ -108,7 +122,7 @@ class Rejoin {
     if (view) return this.#follow(view);
     this.#options.onFounding(this.#isBlank && founding !== undefined && !views.some((each) => this.#hasRunIn(each)));
     const silent = otherUrls.filter((_, at) => answers[at] === undefined).join(', ');
-    return `the other members are no quorum${silent && `; no response from ${silent}`}`;
+    return `the other members are no quorum${silent && `; no response from ${silent}`}${this.#foundingAdvice}`;
   }
 
   #selfIn({ members }: ClusterView): ClusterMember | undefined {
@@ -144,12 +158,17 @@ class Rejoin {
       return this.#identityIn(view);
     }
     this.#options.onFounding(false);
-    const lost = self ?? this.#note;
+    const lost = self ?? (this.#mayBeUnderWay ? this.#note : undefined);
     if (!lost) throw this.#failure(`the cluster has no member with the peer URLs ${this.#settings.ownUrls.join(',')}`);
     await this.#requireDisks();
-    if (lost.id !== this.#note?.id || lost.isLearner !== this.#note.isLearner) await this.#files.writeNote(lost);
+    if (lost.id !== this.#note?.id) this.#mayBeUnderWay = false;
+    if (!this.#mayBeUnderWay || lost.isLearner !== this.#note?.isLearner) await this.#files.writeNote(lost);
     this.#note = lost;
-    return this.#askToReplace(lost, view);
+    try {
+      return await this.#askToReplace(lost, view);
+    } finally {
+      if (!this.#mayBeUnderWay) await this.#files.removeNote();
+    }
   }
 
   async #requireDisks(): Promise<void> {
@@ -169,7 +188,12 @@ class Rejoin {
     let failure = '';
     for (const { peerUrls } of others) {
       try {
+        // A request that gets no answer may have had an effect, so none goes to a member that is known to be down.
+        if ((await this.#options.peers.view(peerUrls)) === 'founding') continue;
+        const wasUnderWay = this.#mayBeUnderWay;
+        this.#mayBeUnderWay = true;
         const refusal = await this.#options.peers.replace(peerUrls, lost);
+        if (refusal) this.#mayBeUnderWay = wasUnderWay;
         if (!refusal) return `member ${hexId(lost.id)} was replaced by ${hexId(successorOf(lost).id)}`;
         if (!refusal.isFinal) return refusal.reason;
         refusals.push(refusal.reason);

@@ -5,7 +5,7 @@ import type { MemberBootstrap } from '../member-options.ts';
 /** A cluster as one of its members sees it. */
 export type ClusterView = Pick<MemberBootstrap, 'clusterId' | 'members' | 'fingerprint'>;
 
-/** Why a member does not replace the one that asks: not yet, or never. */
+/** Why a member does not replace the one that asks: not yet, or never. The request has changed nothing. */
 export interface ReplacementRefusal {
   readonly isFinal: boolean;
   readonly reason: string;
@@ -30,6 +30,13 @@ export interface InitialSettings {
   readonly founding: MemberBootstrap | undefined;
 }
 
+/** A file that a member leaves beside its directory, and that outlives it. */
+export interface Witness {
+  readonly path: string;
+  /** The peer URLs of each other member, when this one last ran. */
+  readonly otherUrls: readonly (readonly string[])[];
+}
+
 export interface RejoinOptions {
   readonly clock: Clock;
   readonly disk: Disk;
@@ -42,6 +49,8 @@ export interface RejoinOptions {
   readonly initialSettings: () => Promise<InitialSettings>;
   /** Whether there is evidence that an empty or missing directory is on the disk that is meant for it. */
   readonly isMounted: (directory: string) => Promise<boolean>;
+  /** Undefined if nothing outside its directories says that the member has run on this machine. */
+  readonly findWitness?: () => Promise<Witness | undefined>;
   /** Called with whether the others must get `founding` as this member's view. */
   readonly onFounding: (isFounding: boolean) => void;
 }

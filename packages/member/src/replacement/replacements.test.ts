@@ -3,14 +3,20 @@ import { ConfChange } from '@quorate/protocol';
 import { type ClusterMember, clusterMember } from '@quorate/snapshot';
 import { expect, it } from 'vitest';
 import { Membership, membershipChangeOf } from '../cluster/membership.ts';
-import { Replacements } from './replacements.ts';
+import { MemberError } from '../member-error.ts';
+import { Replacements, type ReplacementsOptions, refusalOf } from './replacements.ts';
 import { isMarkedForPromotion } from './successor.ts';
 
 const member = (id: bigint, isLearner = false) =>
   clusterMember({ id, isLearner, name: `m${id}`, peerUrls: [`http://m${id}:2380`], clientUrls: ['http://m:2379'] });
 
 /** Member 1 of a cluster in which the members `down` cannot be reached. */
-function cluster(members: readonly ClusterMember[], down: readonly bigint[], learnersMax = 1) {
+function cluster(
+  members: readonly ClusterMember[],
+  down: readonly bigint[],
+  learnersMax = 1,
+  changes: Partial<ReplacementsOptions> = {},
+) {
   const membership = new Membership(learnersMax);
   membership.restore(members, []);
   const replacements = new Replacements({
@@ -20,6 +26,8 @@ function cluster(members: readonly ClusterMember[], down: readonly bigint[], lea
     logger: silentLogger,
     barrier: async () => {},
     isReachable: (id) => !down.includes(id),
+    isDamaged: () => false,
+    isCorrupt: () => false,
     countConnected: (some) => some.filter(({ id }) => !down.includes(id)).length,
     propose: async (proposed) => {
       const change = membershipChangeOf(ConfChange.create(proposed));
@@ -27,6 +35,7 @@ function cluster(members: readonly ClusterMember[], down: readonly bigint[], lea
       membership.apply(change);
       return membership.list();
     },
+    ...changes,
   });
   return { membership, replacements };
 }
@@ -66,4 +75,38 @@ it.each([
   const { membership, replacements } = cluster(members, down);
   await expect(replacements.replace(lost)).rejects.toThrow(reason);
   expect(membership.list()).toEqual(members);
+});
+
+it('a learner gets no vote by claiming that it had one', async () => {
+  const { replacements } = cluster([...voters(3), member(4n, true)], [4n]);
+  expect(isMarkedForPromotion((await replacements.replace(member(4n))).id)).toBe(false);
+});
+
+it.each([
+  ['damaged database', { isDamaged: () => true }],
+  ['CORRUPT', { isCorrupt: (id: bigint) => id === 0n }],
+  ['CORRUPT', { isCorrupt: (id: bigint) => id === 2n }],
+])('removes nobody while the others are not intact: %s', async (reason, changes) => {
+  const { membership, replacements } = cluster(voters(3), [3n], 1, changes);
+  const refusal = await replacements.replace(member(3n)).catch(refusalOf);
+  expect(refusal).toEqual({ isFinal: false, reason: expect.stringContaining(reason) });
+  expect(membership.list()).toEqual(voters(3));
+});
+
+it('replaces the member for which the alarm CORRUPT is raised', async () => {
+  const { membership, replacements } = cluster(voters(3), [3n], 1, { isCorrupt: (id) => id === 3n });
+  await replacements.replace(member(3n));
+  expect(membership.removedIds()).toEqual([3n]);
+});
+
+it('a failure after the removal is no refusal', async () => {
+  const { replacements } = cluster(voters(3), [3n], 1, {
+    propose: async ({ nodeId }) => (nodeId === 3n ? [] : Promise.reject(new MemberError('too-many-learners'))),
+  });
+  expect(await replacements.replace(member(3n)).catch(refusalOf)).toBeUndefined();
+});
+
+it('adds nobody without a predecessor while a voter is unreachable', () => {
+  expect(() => cluster(voters(5), [4n]).replacements.requireAllVoters()).toThrow('member m4 is unreachable');
+  expect(() => cluster(voters(5), []).replacements.requireAllVoters()).not.toThrow();
 });

@@ -17,9 +17,16 @@ export interface ReplacementsOptions extends Pick<MembershipRequestsOptions, 'me
   /** Resolves when this member has applied all that a quorum has committed. */
   readonly barrier: () => Promise<void>;
   readonly isReachable: (id: bigint) => boolean;
+  /** Whether this member's database is damaged. */
+  readonly isDamaged: () => boolean;
+  /** Whether the alarm CORRUPT is raised for a member or, with id 0, for the whole cluster. */
+  readonly isCorrupt: (id: bigint) => boolean;
   /** How many of the members have been connected for some seconds, this one included. */
   readonly countConnected: (members: readonly ClusterMember[]) => number;
 }
+
+/** The old member is removed, but its successor was not added. */
+class UnfinishedError extends MemberError {}
 
 /**
  * Replaces lost members on request: removes one, and adds its successor as a learner. Both are etcd's own log entries,
@@ -48,10 +55,20 @@ export class Replacements {
     return this.#current.done;
   }
 
-  async #replace(lost: ClusterMember): Promise<ClusterMember> {
+  /** Throws unless all voters are connected. Otherwise a successor without a predecessor may be due to a wrong name. */
+  requireAllVoters(): void {
+    const { membership, countConnected } = this.#options;
+    const missing = membership.voters().find((voter) => countConnected([voter]) === 0);
+    if (!missing) return;
+    const detail = `there is nobody to remove, and ${labelOf(missing)} is unreachable: replace or start that one first`;
+    throw new MemberError('unhealthy', { detail });
+  }
+
+  async #replace(claimed: ClusterMember): Promise<ClusterMember> {
     const { membership, barrier, logger, propose } = this.#options;
-    const successor = successorOf(lost);
     await barrier();
+    const lost = { ...claimed, isLearner: (membership.get(claimed.id) ?? claimed).isLearner };
+    const successor = successorOf(lost);
     const added = membership.get(successor.id);
     if (added) return added;
     const isKnown = membership.get(lost.id) !== undefined || membership.isRemoved(lost.id);
@@ -59,6 +76,7 @@ export class Replacements {
     this.#requireRoom(lost, successor);
     if (membership.get(lost.id)) {
       this.#requireLost(lost);
+      this.#requireIntact(lost);
       logger.warn('replacing a lost member', { 'member-id': hexId(lost.id), 'new-member-id': hexId(successor.id) });
       await propose(removalOf(lost.id)).catch(unless('member-not-found'));
     }
@@ -67,7 +85,8 @@ export class Replacements {
         await propose(additionOf(successor)).catch(unless('member-id-exists'));
         return successor;
       } catch (error) {
-        if (attempt === additionsMax) throw error;
+        if (attempt < additionsMax) continue;
+        throw error instanceof MemberError ? new UnfinishedError(error.code, { cause: error }) : error;
       }
     }
   }
@@ -97,12 +116,24 @@ export class Replacements {
       throw new MemberError('unhealthy', { detail: 'no quorum of the other members has been connected for 5s' });
     }
   }
+
+  /** An alarm for the lost member itself is no obstacle: replacing it is the cure. */
+  #requireIntact(lost: ClusterMember): void {
+    const { membership, isDamaged, isCorrupt } = this.#options;
+    if (isDamaged()) throw new MemberError('unhealthy', { detail: 'the member that answers has a damaged database' });
+    if (isCorrupt(0n) || membership.list().some(({ id }) => id !== lost.id && isCorrupt(id))) {
+      throw new MemberError('unhealthy', { detail: 'the alarm CORRUPT is raised' });
+    }
+  }
 }
 
-/** What an error of `replace` means for the member that asked. Undefined if another member may do better. */
-export function refusalOf({ code, message }: MemberError): ReplacementRefusal | undefined {
-  if (code === 'member-not-found') return { isFinal: true, reason: 'it was removed from the cluster' };
-  return code === 'too-many-learners' || code === 'peer-url-exists' ? { isFinal: false, reason: message } : undefined;
+const notYetCodes: readonly MemberErrorCode[] = ['too-many-learners', 'peer-url-exists', 'unhealthy'];
+
+/** What an error of `replace` means for the member that asked. Undefined if the request may have had an effect. */
+export function refusalOf(error: MemberError): ReplacementRefusal | undefined {
+  if (error instanceof UnfinishedError) return undefined;
+  if (error.code === 'member-not-found') return { isFinal: true, reason: 'it was removed from the cluster' };
+  return notYetCodes.includes(error.code) ? { isFinal: false, reason: error.message } : undefined;
 }
 
 function isBeingReplaced(other: ClusterMember): MemberError {

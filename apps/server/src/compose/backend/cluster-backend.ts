@@ -43,6 +43,7 @@ export class MemberClusterBackend implements ClusterBackend {
   async memberReplace({ id, name, peerUrls, isLearner }: MemberMessage, call: Call): Promise<MemberAddResponse> {
     await this.#requireAdministrator(call);
     if (id === 0n) {
+      this.#member.replacements.requireAllVoters();
       const marked = markedForPromotion(this.#newId(peerUrls));
       return this.#add(clusterMember({ id: marked, name, peerUrls, isLearner: true }));
     }

@@ -34,7 +34,8 @@ export async function memberReplace(context: CommandContext): Promise<void> {
   const id = hexId(response.member?.id ?? 0n);
   const answer = messageAnswer(MemberAddResponse, response, {
     simple: (out) => {
-      out.line(`Member ${name} ${isWaiting ? 'is waiting to start as' : 'was replaced by'} the learner ${id}.`);
+      if (!listed) out.line(`Member ${name} was added as the learner ${id}; nothing was removed.`);
+      else out.line(`Member ${name} ${isWaiting ? 'is waiting to start as' : 'was replaced by'} the learner ${id}.`);
       out.line('Start it with its usual flags and an empty data directory.');
       // Only Quorate names a member that has not started.
       if (!response.member?.name) out.line(`When it has caught up, run: ${context.tool.name} member promote ${id}`);
@@ -79,18 +80,32 @@ async function replace(
 async function replaceInSteps(
   context: CommandContext,
   cluster: Cluster,
-  { id, name, peerUrls, clientUrls }: Member,
+  lost: Member,
   members: readonly Member[],
 ): Promise<MemberAddResponse> {
+  const { id, name, peerUrls } = lost;
   if (members.some((each) => each.isLearner && each.id !== id)) {
     throw new CtlError(exitCode.error, 'the cluster has a learner already: promote or remove it first');
   }
-  for (const endpoint of clientUrls) {
-    const status = await cluster.read(Status, {}, { endpoint }).catch(() => undefined);
-    if (status?.header?.memberId === id) throw new CtlError(exitCode.error, `member ${name} is running: stop it first`);
+  if (await isRunning(cluster, lost)) throw new CtlError(exitCode.error, `member ${name} is running: stop it first`);
+  for (const voter of id === 0n ? members : []) {
+    if (await isRunning(cluster, voter)) continue;
+    const label = `member ${voter.name || hexId(voter.id)}`;
+    throw new CtlError(
+      exitCode.error,
+      `there is nobody to remove, and ${label} is unreachable: replace or start that one first`,
+    );
   }
   if (id !== 0n) await patiently(context, () => cluster.write(MemberRemove, { id }));
   return patiently(context, () => cluster.write(MemberAdd, { peerUrls, isLearner: true }));
+}
+
+async function isRunning(cluster: Cluster, { id, clientUrls }: Member): Promise<boolean> {
+  for (const endpoint of clientUrls) {
+    const status = await cluster.read(Status, {}, { endpoint }).catch(() => undefined);
+    if (status?.header?.memberId === id) return true;
+  }
+  return false;
 }
 
 /** Repeats a step while the cluster refuses it because a member has just connected, or a leader has just failed. */
