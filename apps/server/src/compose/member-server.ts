@@ -1,13 +1,25 @@
 import type { Member } from '@quorate/member';
+import { requestTimeoutMsOf } from '@quorate/member/internal';
 import type { RunningServer } from '../process/serve-until-signal.ts';
 import type { ClientSide } from './client-side.ts';
 import type { PeerSide } from './peer-side.ts';
 
-/** Time for calls to finish when the server stops, in milliseconds: the request timeout, which outlasts a failover. */
-const shutdownGraceMs = 7000;
-
-/** The same if there has been no leader for that long, so that there is little to wait for. */
+/** Time for calls to finish if there has long been no leader, so that there is little to wait for. */
 const leaderlessGraceMs = 1000;
+
+/** Time for the last backup and for closing the files, in milliseconds. */
+const lastStepsMs = 6000;
+
+/** How long a stop may take: two attempts to hand over, the calls that are open, and the last steps. */
+export function stopMsMaxOf(electionMs: number): number {
+  return 2 * electionMs + requestTimeoutMsOf({ electionMs }) + lastStepsMs;
+}
+
+interface MemberServerOptions {
+  readonly electionMs: number;
+  readonly flush: () => Promise<void>;
+  readonly release: () => Promise<void>;
+}
 
 /** A running member, and the way to stop it. */
 export class MemberServer implements RunningServer {
@@ -17,6 +29,8 @@ export class MemberServer implements RunningServer {
   readonly #peers: PeerSide;
   readonly #flush: () => Promise<void>;
   readonly #release: () => Promise<void>;
+  /** Time for calls to finish: the request timeout, which outlasts a failover. */
+  readonly #graceMs: number;
   #stopping: Promise<void> | undefined;
 
   constructor(
@@ -24,12 +38,13 @@ export class MemberServer implements RunningServer {
     clients: ClientSide,
     peers: PeerSide,
     ready: Promise<void>,
-    { flush, release }: { readonly flush: () => Promise<void>; readonly release: () => Promise<void> },
+    { electionMs, flush, release }: MemberServerOptions,
   ) {
     this.ready = ready;
     this.#member = member;
     this.#clients = clients;
     this.#peers = peers;
+    this.#graceMs = requestTimeoutMsOf({ electionMs });
     this.#flush = flush;
     this.#release = release;
   }
@@ -42,7 +57,7 @@ export class MemberServer implements RunningServer {
   async #stop(): Promise<void> {
     this.#clients.health.setServing(false);
     this.#member.declareUnfitToLead('the member stops');
-    const graceMs = this.#member.leadership.leaderlessMs < shutdownGraceMs ? shutdownGraceMs : leaderlessGraceMs;
+    const graceMs = this.#member.leadership.leaderlessMs < this.#graceMs ? this.#graceMs : leaderlessGraceMs;
     // Leadership is transferred first, so that the cluster continues while this member finishes its clients' calls.
     await this.#member.handOver();
     await this.#clients.shutdown(graceMs);

@@ -45,7 +45,7 @@ import { ClientSide } from './client-side.ts';
 import { corruptionChecks } from './corruption-checks.ts';
 import { endpointsBackend, versionsOf } from './endpoints.ts';
 import { requireFreePorts } from './listen-addresses.ts';
-import { MemberServer } from './member-server.ts';
+import { MemberServer, stopMsMaxOf } from './member-server.ts';
 import { type MemberEnvironment, type OpenedMember, openMember } from './open-member.ts';
 import { otherMembers } from './other-members.ts';
 import { peerRequests } from './peer-requests.ts';
@@ -82,6 +82,7 @@ export function serveMember(config: ServerConfig, log: RootLogger, host: MemberH
   return restartAfterDamage({
     serve: (onEnd, damage) => serveOnce(config, log, { ...host, onEnd }, damage),
     onEnd: (server, end) => (host.onEnd ? host.onEnd(end) : endProcess(server, end, log)),
+    stopMsMax: stopMsMaxOf(config.electionTimeoutMs),
     logger: log.named('repair/restart-after-damage.ts'),
   });
 }
@@ -123,6 +124,7 @@ async function serveOnce(
   const ready = Promise.withResolvers<void>();
   let hasFailed = false;
   const server = new MemberServer(member, clients, peerSide, ready.promise, {
+    electionMs: config.electionTimeoutMs,
     // A member that has failed may be in the middle of an entry.
     flush: async () => (hasFailed || member.hasFailed ? undefined : backups?.flush()),
     async release() {

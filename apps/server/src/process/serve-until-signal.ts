@@ -9,6 +9,8 @@ export interface RunningServer {
   readonly ready: Promise<void>;
   /** Finishes pending requests and closes everything. A member transfers leadership first. Called at most once. */
   stop(): Promise<void>;
+  /** How long `stop` may take, in milliseconds, if that is more than 15 s. */
+  readonly stopMsMax?: number;
 }
 
 /** Reports a server's state to the service manager, and stops the server when the process is asked to end. */
@@ -19,11 +21,11 @@ export function serveUntilSignal(server: RunningServer, log: RootLogger): void {
   const stop = async () => {
     await Promise.all([notify('STOPPING=1'), server.stop()]);
   };
-  stopOnSignals(stop, log.named('process/serve-until-signal.ts'));
+  stopOnSignals(stop, log.named('process/serve-until-signal.ts'), Math.max(stopMsDefault, server.stopMsMax ?? 0));
 }
 
 /** Time limit for stopping, in milliseconds, in case a member hangs in its last steps. */
-const stopMsMax = 15_000;
+const stopMsDefault = 15_000;
 
 const stopSignals = ['SIGTERM', 'SIGINT'] as const;
 
@@ -35,7 +37,7 @@ const signalNames = { SIGTERM: 'terminated', SIGINT: 'interrupt' } as const;
  * parent sees the reason (status 143 or 130 in a shell). As process 1, for which signals have no default effect, it
  * exits with 0. A second signal ends it at once. Returns a function that removes the handlers.
  */
-export function stopOnSignals(stop: () => Promise<void>, log: Logger): () => void {
+export function stopOnSignals(stop: () => Promise<void>, log: Logger, stopMsMax = stopMsDefault): () => void {
   let stopping = false;
   const handlers = stopSignals.map((signal) => {
     const handle = (): void => {

@@ -72,6 +72,11 @@ export interface MemberView {
   hasLeader(): boolean;
   /** Whether the next leader is being elected right now. Calls that require a leader are then let in to wait for it. */
   isElecting?(): boolean;
+  /**
+   * If the leader has just been lost, resolves with whether an election brings another one. Unary calls that require a
+   * leader wait for that.
+   */
+  nextLeader?(): Promise<boolean> | undefined;
   /** A learner serves only Status, Snapshot, Defragment and serializable Range. */
   isLearner(): boolean;
   /** Whether the cluster version has been decided. Until then every call is refused as `not capable`. */

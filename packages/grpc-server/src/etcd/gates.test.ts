@@ -47,6 +47,21 @@ it('a request that requires a leader is let in while the next one is being elect
   await expect(client.call(Range, { key }, { hasleader: 'true' })).resolves.toBeDefined();
 });
 
+it('a request that requires a leader waits for one election, and has no effect if that fails', async () => {
+  const client = new LocalClient();
+  const { backend } = client;
+  backend.state.leader = false;
+  const noLeader = { message: 'etcdserver: no leader' };
+  const { revision } = backend.store;
+  backend.member.nextLeader = async () => false;
+  await expect(client.call(Put, { key }, { hasleader: 'true' })).rejects.toMatchObject(noLeader);
+  expect(backend.store.revision).toBe(revision);
+  backend.member.nextLeader = async () => true;
+  await client.call(Put, { key }, { hasleader: 'true' });
+  expect(backend.store.revision).toBe(revision + 1);
+  await expect(client.open(Watch, { hasleader: 'true' }).next()).rejects.toMatchObject(noLeader);
+});
+
 it('streams that require a leader end when it is lost, others continue', async () => {
   const client = new LocalClient();
   const insisting = client.open(Watch, { hasleader: 'true' });

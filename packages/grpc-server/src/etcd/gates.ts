@@ -35,13 +35,23 @@ export function etcdGate(member: MemberView, versions: ClientVersions): CallGate
     if (member.isLearner() && !servedByLearners.has(call.method.path)) throw etcdError('not-supported-for-learner');
     const streaming = call.method.kind !== 'unary';
     versions.count(streaming ? 'stream' : 'unary', call.header('client-api-version'));
-    if (call.header('hasleader') !== 'true') return;
-    if (!member.hasLeader() && !member.isElecting?.()) throw etcdError('no-leader');
+    if (call.header('hasleader') !== 'true') return undefined;
+    if (!member.hasLeader() && !member.isElecting?.()) {
+      const elected = streaming ? undefined : member.nextLeader?.();
+      if (elected === undefined) throw etcdError('no-leader');
+      return requireLeader(elected);
+    }
     if (streaming && isStream(call)) {
       guarded.add(call);
       call.onEnd(() => guarded.delete(call));
     }
+    return undefined;
   };
+}
+
+/** The call has not begun, so a member that is cut off can still refuse it, and its client can try another one. */
+async function requireLeader(elected: Promise<boolean>): Promise<void> {
+  if (!(await elected)) throw etcdError('no-leader');
 }
 
 function isStream(call: Call): call is StreamCall {

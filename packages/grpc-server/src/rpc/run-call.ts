@@ -3,10 +3,19 @@ import { StatusCode } from '../status/status-code.ts';
 import type { MessageDecoder, StreamReceiver, UnaryHandler } from './method.ts';
 import type { ServerCall } from './server-call.ts';
 
-/** Runs the gates, which may refuse a call before its request is decoded. */
-export function passGates(call: ServerCall): void {
+/** Runs the gates, which may refuse a call before its request is decoded. Returns a promise if one holds it back. */
+export function passGates(call: ServerCall, from = 0): Promise<void> | undefined {
   const { gates } = call.core;
-  for (let i = 0; i < gates.length; i++) (gates[i] as (call: ServerCall) => void)(call);
+  for (let i = from; i < gates.length; i++) {
+    const held = (gates[i] as (call: ServerCall) => unknown)(call);
+    if (held instanceof Promise && call.method.kind === 'unary') return passGatesAfter(held, call, i + 1);
+  }
+  return undefined;
+}
+
+async function passGatesAfter(held: Promise<unknown>, call: ServerCall, from: number): Promise<void> {
+  await held;
+  await passGates(call, from);
 }
 
 /** Decodes a message. Malformed bytes end the call with the same error as in grpc-go. */
@@ -21,12 +30,30 @@ export function decodeRequest<Request>(decoder: MessageDecoder<Request>, raw: Ui
 
 /** Runs a unary call once its request has arrived. */
 export function runUnary(call: ServerCall, raw: Uint8Array): void {
-  const { definition } = call.registered;
   call.countReceived(raw.length);
+  handleUnary(call, raw, false);
+}
+
+function handleAfter(held: Promise<void>, call: ServerCall, raw: Uint8Array): void {
+  // Its request is kept, so it counts against its client's limit even if it is cancelled.
+  call.isHandling = true;
+  call.watchDeadline();
+  held.then(
+    () => (call.ended ? call.fail(undefined) : handleUnary(call, raw, true)),
+    (error) => call.fail(error),
+  );
+}
+
+function handleUnary(call: ServerCall, raw: Uint8Array, hasPassed: boolean): void {
+  const { definition } = call.registered;
   let answer: ReturnType<UnaryHandler<unknown>>;
   try {
     if (definition.kind !== 'unary') throw new TypeError(`${definition.path} is not a unary method`);
-    passGates(call);
+    const held = hasPassed ? undefined : passGates(call);
+    if (held !== undefined) {
+      handleAfter(held, call, raw);
+      return;
+    }
     const request = decodeRequest(definition.request, raw);
     call.decodedRequest = request;
     call.isHandling = true;
@@ -53,7 +80,9 @@ export function openStream(call: ServerCall): StreamReceiver<unknown> | undefine
   const { definition } = call.registered;
   try {
     if (definition.kind === 'unary') throw new TypeError(`${definition.path} is not a streaming method`);
-    passGates(call);
+    const refusal = call.core.streamRefusal?.(definition.path);
+    if (refusal !== undefined) throw refusal;
+    void passGates(call);
     const receiver = definition.open(call);
     call.core.streamOpened(call);
     call.watchDeadline();

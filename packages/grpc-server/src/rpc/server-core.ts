@@ -22,6 +22,8 @@ export class ServerCore {
   readonly onHandled: GrpcServerOptions['onHandled'];
   /** Whether calls measure their duration. */
   readonly isTimed: boolean;
+  /** Set once the server stops. Streams that were on their way by then still arrive. */
+  streamRefusal: ((path: string) => RpcError | undefined) | undefined;
   readonly #methods = new Map<string, RegisteredMethod>();
   readonly #services = new Set<string>();
   readonly #openStreams = new Set<StreamCall>();

@@ -7,7 +7,8 @@ import type { AnyMethod } from './method.ts';
 
 /**
  * Checks every call, unary or streaming, before its handler runs. Throws an `RpcError` to refuse it. Gates cost no
- * allocation and no promise, so use them for anything that can be decided synchronously.
+ * allocation and no promise, so use them for anything that can be decided synchronously. A gate may hold back a unary
+ * call by returning a promise, which refuses the call if it rejects.
  */
 export type CallGate = (call: Call) => void;
 

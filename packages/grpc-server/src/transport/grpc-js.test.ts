@@ -1,5 +1,6 @@
 import { compressionAlgorithms, Metadata, status } from '@grpc/grpc-js';
 import { expect, it } from 'vitest';
+import type { Peer } from '../rpc/call.ts';
 import { EchoLog, echoMethods } from '../testdata/echo-methods.ts';
 import { GrpcJsClient } from '../testdata/grpc-js-client.ts';
 import { TestServer } from '../testdata/test-server.ts';
@@ -197,4 +198,12 @@ it('stopping lets streams finish that end by themselves', async () => {
   chat.end();
   expect(await ended).toMatchObject({ code: status.OK });
   await stopped;
+});
+
+it('a stream that arrives after the shutdown has begun is ended too', async () => {
+  await using server = await TestServer.start({ address, grpc: { methods: echoMethods(new EchoLog()) } });
+  const late = server.grpc.call('/test.Echo/Chat', { address: '' } as Peer);
+  await server.grpc.shutdown(60_000);
+  late.openStream();
+  expect(late.ended).toBe(true);
 });

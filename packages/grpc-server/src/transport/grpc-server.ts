@@ -102,9 +102,9 @@ export class GrpcServer {
   async shutdown(graceMs: number, reason: RpcError = serverStopped()): Promise<void> {
     this.#stopping = true;
     const closed = [...this.#connections].map((connection) => connection.http2.shutdown(graceMs));
-    for (const call of [...this.#core.openStreams]) {
-      if (!this.#options.shortStreams?.includes(call.method.path)) call.fail(reason);
-    }
+    const isShort = (path: string) => this.#options.shortStreams?.includes(path);
+    this.#core.streamRefusal = (path) => (isShort(path) ? undefined : reason);
+    for (const call of [...this.#core.openStreams]) if (!isShort(call.method.path)) call.fail(reason);
     await Promise.all(closed);
   }
 

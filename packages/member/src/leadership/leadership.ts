@@ -63,6 +63,15 @@ export class Leadership {
     return !this.hasLeader && term() > this.#leaderTerm && this.leaderlessMs < electionMs;
   }
 
+  /**
+   * Resolves with whether there is a leader within an election timeout of the last one's loss; undefined if that time
+   * is over. Until then, a member cannot tell whether the leader has failed or it is cut off itself.
+   */
+  nextLeader(): Promise<boolean> | undefined {
+    const leftMs = this.#options.electionMs - this.leaderlessMs;
+    return leftMs > 0 ? this.until(() => this.hasLeader, leftMs) : undefined;
+  }
+
   get isLeader(): boolean {
     return this.#role === 'leader';
   }

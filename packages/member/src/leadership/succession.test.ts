@@ -183,3 +183,17 @@ it.each([
   }
   expect(first.member.term - term).toBeLessThanOrEqual(termsMax);
 });
+
+it.each([true, false])(
+  'a member that has lost the leader waits for one election (connected: %s)',
+  async (isConnected) => {
+    const { cluster, leader, first, second } = await setUp();
+    if (isConnected) leader.crash();
+    else for (const { id } of [first, second]) cluster.network.isolate(id);
+    const leaderless = () => [first, second].find(({ member }) => !member.leadership.hasLeader)?.member.leadership;
+    await cluster.clock.runUntil(() => leaderless() !== undefined, 5000);
+    const leadership = leaderless();
+    expect(await cluster.finish(Promise.resolve(leadership?.nextLeader()))).toBe(isConnected);
+    if (!isConnected) expect(leadership?.nextLeader()).toBeUndefined();
+  },
+);

@@ -54,6 +54,7 @@ function memberState(member: Member): MemberView {
     revision: () => member.state.store.revision,
     hasLeader: () => member.leadership.hasLeader,
     isElecting: () => member.leadership.isElecting,
+    nextLeader: () => member.leadership.nextLeader(),
     isLearner: () => member.state.membership.get(member.id)?.isLearner ?? false,
     isCapable: () => member.state.clusterStore.clusterVersion !== undefined,
     onLeaderLost: (listener) => member.leadership.onLeaderLost(listener),
