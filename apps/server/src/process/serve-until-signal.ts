@@ -1,5 +1,6 @@
 import { endBySignal } from '@quorate/node-ports';
 import type { Logger } from '@quorate/ports';
+import { hostTimerMsMax } from '@quorate/ports';
 import type { RootLogger } from '../logging/root-logger.ts';
 import { notifyServiceManager, type ServiceState } from './service-manager.ts';
 
@@ -47,10 +48,13 @@ export function stopOnSignals(stop: () => Promise<void>, log: Logger, stopMsMax 
       }
       stopping = true;
       log.info('received signal; shutting down', { signal: signalNames[signal] });
-      const deadline = setTimeout(() => {
-        log.warn('shutdown is taking too long; exiting now', { 'limit-ms': stopMsMax });
-        endBySignal(signal, 0);
-      }, stopMsMax);
+      const deadline = setTimeout(
+        () => {
+          log.warn('shutdown is taking too long; exiting now', { 'limit-ms': stopMsMax });
+          endBySignal(signal, 0);
+        },
+        Math.min(stopMsMax, hostTimerMsMax),
+      );
       stop()
         .catch((error: unknown) => log.error('failed to shut down gracefully', { error }))
         .finally(() => {

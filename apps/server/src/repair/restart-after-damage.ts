@@ -1,5 +1,6 @@
 import type { Damage, MemberEnd } from '@quorate/member';
 import type { Logger } from '@quorate/ports';
+import { hostTimerMsMax } from '@quorate/ports';
 import type { RunningServer } from '../process/serve-until-signal.ts';
 
 /** The damaged member gets at least this long to stop, in milliseconds. Its disk may hang. */
@@ -58,7 +59,10 @@ export async function restartAfterDamage(options: RestartOptions): Promise<Runni
 /** A damaged database may fail its last commit. It is closed all the same. */
 function stopped(server: RunningServer, stopMsMax: number): Promise<void> {
   const { promise, resolve, reject } = Promise.withResolvers<void>();
-  const timer = setTimeout(() => reject(new Error('the member with the damaged database does not stop')), stopMsMax);
+  const timer = setTimeout(
+    () => reject(new Error('the member with the damaged database does not stop')),
+    Math.min(stopMsMax, hostTimerMsMax),
+  );
   server.stop().then(resolve, () => resolve());
   return promise.finally(() => clearTimeout(timer));
 }
