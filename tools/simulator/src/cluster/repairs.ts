@@ -1,9 +1,11 @@
 import type { DatabaseRequest, Member, MemberOptions } from '@quorate/member';
 import { pause } from '@quorate/ports';
 import type { SeededRandom } from '@quorate/simulated-ports';
+import type { Trace } from '../trace/trace.ts';
 import type { Life } from './member-life.ts';
-import type { SimulatedCluster } from './simulated-cluster.ts';
+
 import type { SimulatedMember } from './simulated-member.ts';
+import type { SimulatedNetwork } from './simulated-network.ts';
 
 /** How long a member waits for another one's database, in milliseconds. */
 const answerMsMax = 5_000;
@@ -15,14 +17,21 @@ const transferMsMax = 500;
 /** More disk operations than fetching a database takes, or installing it and starting with it. */
 const operationsMax = 80;
 
+interface Cluster {
+  readonly random: SeededRandom;
+  readonly network: SimulatedNetwork;
+  readonly trace: Trace;
+  byUrls(urls: readonly string[]): SimulatedMember | undefined;
+}
+
 /** Lets members repair their databases, and cuts the power in the middle of most attempts. */
 export class Repairs {
   /** Whether repairs are interrupted. */
   isUnreliable = true;
-  readonly #cluster: SimulatedCluster;
+  readonly #cluster: Cluster;
   readonly #random: SeededRandom;
 
-  constructor(cluster: SimulatedCluster) {
+  constructor(cluster: Cluster) {
     this.#cluster = cluster;
     this.#random = cluster.random.fork('repairs');
   }
