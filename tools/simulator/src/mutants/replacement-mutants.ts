@@ -58,7 +58,7 @@ export const replacementMutants: readonly Mutant[] = [
         replace: '',
       },
     ],
-    scenario: losses(['a member starts again']),
+    scenario: losses(['a member starts again', 'only a member that lost its log is replaced']),
   },
   {
     name: 'learner-votes-at-once',
