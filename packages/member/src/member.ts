@@ -1,4 +1,5 @@
 import type { Caller } from '@quorate/auth';
+import type { HashKvResult } from '@quorate/mvcc-store';
 import { EntryType, type SnapshotBody } from '@quorate/protocol';
 import type { RawNode } from '@quorate/raft';
 import type { Admission } from './admission/admission.ts';
@@ -10,6 +11,7 @@ import { publish } from './cluster/publish.ts';
 import { completeOptions, type GivenMemberOptions } from './complete-options.ts';
 import { bootRepairing } from './damage/boot-repairing.ts';
 import { DamageResponse } from './damage/damage-response.ts';
+import { DatabaseNotes } from './damage/database-notes.ts';
 import { giveDatabase } from './damage/give-database.ts';
 import { RepairHistory } from './damage/repair-history.ts';
 import type { DatabaseRequest } from './damage/repair-options.ts';
@@ -48,6 +50,7 @@ export class Member {
   readonly measures: MemberMeasures;
   /** Reports slow requests that do not go through the log: reads. */
   readonly slowApplies: SlowApplies;
+  readonly databaseNotes: DatabaseNotes;
   readonly #options: MemberOptions;
   readonly #booted: BootedMember;
   readonly #parts: MemberParts;
@@ -76,11 +79,13 @@ export class Member {
     this.measures = options.measures;
     this.slowApplies = parts.slowApplies;
     this.#repairs = repairs;
+    this.databaseNotes = new DatabaseNotes(options, booted.layout, booted.log);
     this.#damageResponse = new DamageResponse(options, {
       booted,
       history: repairs,
       snapshots: parts.snapshots,
       declareUnfit: (reason) => this.declareUnfitToLead(reason),
+      countConnected: (members) => parts.membershipRequests.countConnected(members),
       onEnd: ends.tell,
     });
     ends.attach({
@@ -103,7 +108,14 @@ export class Member {
     const repairs = new RepairHistory(options, booted.layout);
     // Only the count would be missing. A repair reads the file again.
     if (options.repair) await repairs.load().catch(() => {});
-    return new Member(options, booted, repairs, ends);
+    const member = new Member(options, booted, repairs, ends);
+    try {
+      await member.databaseNotes.follow(booted);
+    } catch (error) {
+      await Promise.allSettled([booted.log.wal.close(), booted.state.close()]);
+      throw error;
+    }
+    return member;
   }
 
   /** Starts to take part in the cluster. */
@@ -212,6 +224,13 @@ export class Member {
     return giveDatabase(this.id, this.state, request);
   }
 
+  /** Hashes the keys for another member, which compares them. Rejects if they are known to be wrong. */
+  async hashForPeer(revision: number): Promise<HashKvResult & { readonly isCopy: boolean }> {
+    this.state.damage.requireNotOutvoted();
+    const hash = await this.state.store.hashKv(revision);
+    return { ...hash, isCopy: this.databaseNotes.copy !== undefined };
+  }
+
   /** Whether the member has failed, possibly in the middle of an entry. */
   get hasFailed(): boolean {
     return this.#hasFailed;
@@ -285,6 +304,7 @@ export class Member {
     await transport.stop();
     await snapshots.idle();
     await repairStopped;
+    await this.databaseNotes.idle();
     await this.#booted.log.wal.close();
     await this.state.close();
   }

@@ -87,7 +87,10 @@ describe.concurrent('a damaged database', () => {
   });
 
   it('is repaired at the start with authentication on, unless that is switched off', async ({ expect }) => {
-    await using cluster = await Cluster.start([{}, {}, {}]);
+    using authority = new Authority();
+    const flags = tlsFlags(authority.issue('member')).filter((flag) => flag.startsWith('--peer-'));
+    const options = { peerScheme: 'https', flags } as const;
+    await using cluster = await Cluster.start([options, options, options]);
     const [member] = cluster.members as [MemberProcess];
     await withColdValue(member.endpoint);
     const etcdctl = new Etcdctl('3.5', [member.endpoint]);
@@ -139,4 +142,29 @@ it.concurrent.for([
   await expect.poll(() => etcdctl.output(['alarm', 'list']), { timeout: waitMs }).toBe('');
   await etcdctl.output(['put', 'k', 'again']);
   expect(cluster.members.filter(({ log }) => log.raw.some((line) => line.includes(replaced)))).toEqual([odd]);
+});
+
+it.concurrent('an outvoted member that gets no database refuses key-value calls, also after a restart', async ({
+  expect,
+}) => {
+  const flags = ['--auto-replace', '--feature-gates=InitialCorruptCheck=true'];
+  const others = { flags: ['--auto-repair=false'] };
+  await using cluster = await Cluster.start([{ flags }, others, others]);
+  const [odd, other] = cluster.members as [MemberProcess, MemberProcess];
+  const etcdctl = new Etcdctl('3.5', [odd.endpoint]);
+  await etcdctl.output(['put', 'k', 'value']);
+  await stopAndChange(odd);
+  // Authentication also closes the way through the client ports of the others.
+  for (const command of ['user add root:secret', 'role add root', 'user grant-role root root', 'auth enable']) {
+    await new Etcdctl('3.5', [other.endpoint]).output(command.split(' '));
+  }
+  odd.restart();
+  await odd.log.waitFor('cannot repair the damaged database yet', waitMs);
+  await odd.stop();
+  odd.restart(odd.kind, ['--feature-gates=InitialCorruptCheck=false']);
+  await odd.ready();
+  expect(await (await fetch(`${odd.endpoint}/readyz`)).text()).toContain('its keys differ');
+  for (const command of ['get k', 'put k other', 'watch k']) {
+    expect((await etcdctl.run(['--user=root:secret', ...command.split(' ')])).stderr).toContain('its keys differ');
+  }
 });

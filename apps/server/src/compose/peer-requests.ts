@@ -35,8 +35,8 @@ export function peerRequests(member: Member, version: () => string, failpoints?:
     },
     hashKv: async ({ revision }) => {
       try {
-        const { revision: current, ...hashed } = await state.store.hashKv(revision);
-        return HashKVResponse.create({ header: header(current), ...hashed });
+        const { revision: current, isCopy, ...hashed } = await member.hashForPeer(revision);
+        return { ...HashKVResponse.create({ header: header(current), ...hashed }), isCopy };
       } catch (error) {
         // etcd answers with the error's text without its prefix.
         throw new PeerRequestError(400, textOf(error).replace(/^etcdserver: /, ''));
@@ -58,7 +58,6 @@ export function peerRequests(member: Member, version: () => string, failpoints?:
       const answer = { header: header(revision), id: request.id, ttl: remainingTtl, grantedTtl, keys: [...keys] };
       return LeaseInternalResponse.create({ leaseTimeToLiveResponse: LeaseTimeToLiveResponse.create(answer) });
     },
-    database: (request) => member.databaseFor(request),
     downgradeEnabled: async () => {
       await member.linearizableBarrier();
       return state.clusterStore.downgrade.enabled;

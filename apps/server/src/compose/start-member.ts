@@ -30,6 +30,7 @@ import { storageMetrics } from '../metrics/storage-metrics.ts';
 import { MemoryWatch } from '../process/memory-watch.ts';
 import { memberMemoryBytes } from '../process/process-memory.ts';
 import type { RunningServer } from '../process/serve-until-signal.ts';
+import { databaseRequests } from '../repair/database-request.ts';
 import { restartAfterDamage } from '../repair/restart-after-damage.ts';
 import { answerReplaceRequest } from '../replacement/replace-request.ts';
 import { MemberTls } from '../tls/member-tls.ts';
@@ -163,6 +164,7 @@ async function serveOnce(
         () => JSON.stringify({ ...versionsOf(member), etcdserver: member.version.offeredVersion }),
         failpoints,
       ),
+      ...databaseRequests(config, member),
       replace: (lost, request) => answerReplaceRequest(member, config.autoReplace === true, lost, request),
     },
     config.requestBytesMax,
@@ -324,8 +326,7 @@ async function announce(member: Member, origin: SameOrigin, clients: ClientSide,
   // A member that was removed or stopped while waiting never serves clients.
   if (!(await member.publish())) return new Promise(() => {});
   await member.version.decided();
-  // Nor does one whose keys differ from those of the others. It starts again once it has fetched theirs.
-  if (!origin.confirm() || member.state.damage.found?.trustedIds) return new Promise(() => {});
+  if (!origin.confirm()) return new Promise(() => {});
   log.named(caller).info('ready to serve client requests');
   clients.serve();
 }

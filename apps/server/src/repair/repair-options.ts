@@ -1,3 +1,5 @@
+import { addAbortListener } from 'node:events';
+import { statfs } from 'node:fs/promises';
 import type { Damage, RepairOptions } from '@quorate/member';
 import { PeerClient, PeerError, type PeerHttp } from '@quorate/peer';
 import { clusterVersionMin, etcdVersion } from '@quorate/protocol';
@@ -7,6 +9,10 @@ import { etcdSnapshot } from './etcd-snapshot.ts';
 
 /** Reads 2 GiB in 35 minutes, and costs far less than one percent of a core. */
 export const scrubBytesPerSecond = 1024 * 1024;
+
+/** Time for a member to show that it responds, and then to hash its keys, in milliseconds. */
+const answerMsMax = 5_000;
+const hashMsMax = 600_000;
 
 export interface RepairParts {
   readonly http: PeerHttp;
@@ -31,6 +37,18 @@ export function repairOptions(config: ServerConfig, parts: RepairParts): RepairO
       .map(([, urls]) => urls.map((url) => url.text))
       .filter((urls) => !urls.some((url) => self.peerUrls.includes(url))),
     restoreCommand: restoreCommand(config),
+    async freeBytes() {
+      const { bavail, bsize } = await statfs(`${config.dataDir}/member/snap`);
+      return bavail * bsize;
+    },
+    async hashOf(urls, { clusterId, fingerprint }, revision, signal) {
+      signal.throwIfAborted();
+      const client = new PeerClient(parts.http, fingerprint);
+      const hash = client.members(urls, answerMsMax).then(() => client.hashKv(urls, clusterId, revision, hashMsMax));
+      const aborted = Promise.withResolvers<never>();
+      using _listener = addAbortListener(signal, () => aborted.reject(signal.reason));
+      return await Promise.race([hash, aborted.promise]);
+    },
     async *fetchDatabase(urls, request, signal) {
       const { indexMin, ...ids } = request;
       try {

@@ -3,7 +3,14 @@ import type { Logger } from '@quorate/ports';
 import { hexId } from '@quorate/protocol';
 import type { Membership } from '../cluster/membership.ts';
 import { FatalMemberError } from '../member-error.ts';
-import { judgeCompaction, type MemberHash, type PeerHash, type Suspicion, suspectsOf } from './hash-comparison.ts';
+import {
+  type CompactionVerdict,
+  judgeCompaction,
+  type MemberHash,
+  type PeerHash,
+  type Suspicion,
+  suspectsOf,
+} from './hash-comparison.ts';
 
 /** Time for a hash while nobody waits for it, in milliseconds: enough for 30 GB on a busy member. */
 export const backgroundHashMsMax = 600_000;
@@ -14,6 +21,8 @@ export interface CorruptionCheckerOptions {
   readonly membership: Membership;
   readonly hashOf: (urls: readonly string[], revision: number, timeoutMs?: number) => Promise<MemberHash>;
   readonly logger: Logger;
+  /** Whether this member's database is an unconfirmed copy. */
+  readonly isCopy?: () => boolean;
   /** Resolves when a quorum has confirmed that this member's state is up to date. */
   readonly confirm: () => Promise<void>;
   /** Raises the CORRUPT alarm through the log, for one member or, with id 0, for the whole cluster. */
@@ -80,9 +89,9 @@ export class CorruptionChecker {
    * raises the alarm: if the member exited instead, it would serve the same data again after each restart.
    */
   async finishInitialCheck(isLastAttempt: boolean): Promise<boolean> {
-    const { memberId, raiseAlarm } = this.#options;
+    const { raiseAlarm } = this.#options;
     const { own, peers } = await this.#currentHashes(backgroundHashMsMax);
-    const { suspects, compared } = judgeCompaction(memberId, own, peers);
+    const { suspects, compared } = this.#judge(own, peers);
     // If no key is left, the hashes of healthy members differ during a compaction. So a difference must show twice.
     if (suspects.length > 0 && !this.#hasDifferedInitially && !isLastAttempt) {
       this.#hasDifferedInitially = true;
@@ -112,12 +121,12 @@ export class CorruptionChecker {
 
   /** Compares the hashes of the latest compaction for which another member has a hash too. Called on the leader. */
   async checkCompaction(): Promise<void> {
-    const { store, logger, memberId, raiseAlarm } = this.#options;
+    const { store, logger, raiseAlarm } = this.#options;
     for (const own of store.compactionHashes()) {
       if (own.hashRevision <= this.#compared) break;
       const peers = await this.askPeers(own.hashRevision);
       if (peers.length === 0) return;
-      const { suspects, compared } = judgeCompaction(memberId, own, peers);
+      const { suspects, compared } = this.#judge(own, peers);
       for (const suspicion of suspects) {
         this.#report(suspicion, own.hashRevision);
         raiseAlarm(suspicion.memberId);
@@ -147,6 +156,11 @@ export class CorruptionChecker {
       return { memberId: peer.memberId, answer: undefined, error };
     });
     return { own, peers };
+  }
+
+  #judge(own: Omit<MemberHash, 'revision'>, peers: readonly PeerHash[]): CompactionVerdict {
+    const { memberId, isCopy } = this.#options;
+    return judgeCompaction(memberId, { ...own, isCopy: isCopy?.() ?? false }, peers);
   }
 
   #reportPassed(compared: number): void {

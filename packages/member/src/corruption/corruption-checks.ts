@@ -58,6 +58,7 @@ export class CorruptionChecks {
       membership: member.state.membership,
       hashOf,
       logger,
+      isCopy: () => member.databaseNotes.copy !== undefined,
       confirm: () => member.linearizableBarrier(),
       raiseAlarm: (memberId) => this.#raiseAlarm(memberId),
       repairIfOutvoted: (own, peers) => divergence?.reportIfOutvoted(own, peers, own.hashRevision) ?? false,

@@ -1,7 +1,7 @@
 import { silentLogger } from '@quorate/ports';
 import { AlarmAction, AlarmRequest, AlarmType, CompactionRequest } from '@quorate/protocol';
 import { expect, it } from 'vitest';
-import { RepairingCluster } from '../testdata/repairing-cluster.ts';
+import { damageColdValue, databasePath, RepairingCluster } from '../testdata/repairing-cluster.ts';
 import { memberOf, type TestMember } from '../testdata/test-cluster.ts';
 import { CorruptionChecks } from './corruption-checks.ts';
 
@@ -13,7 +13,7 @@ function startChecks(cluster: RepairingCluster, { member }: TestMember): Corrupt
     hashOf: async ([url], revision) => {
       const asked = cluster.running.find(({ id }) => memberOf(id).peerUrls[0] === url);
       if (!asked) throw new Error(`${url} does not respond`);
-      return asked.member.state.store.hashKv(revision);
+      return asked.member.hashForPeer(revision);
     },
   });
   checks.start();
@@ -81,4 +81,110 @@ it.each([
   await cluster.clock.advance(15_000);
   expect(damagedOf(cluster)).toEqual([]);
   expect(hasAlarm(cluster)).toBe(true);
+});
+
+it.each(['runs', 'starts'])('a damaged member that %s takes no database while the others differ', async (when) => {
+  const cluster = await RepairingCluster.started(3);
+  const [victim, odd] = cluster.members as [TestMember, TestMember];
+  changeRecord(odd);
+  if (when === 'starts') await victim.stop();
+  damageColdValue(victim);
+  if (when === 'starts') await expect(victim.start()).rejects.toThrow(/keys differ at revision \d+, and no majority/);
+  else await cluster.clock.advance(25_000);
+  expect(victim.end).toBeUndefined();
+  expect(victim.disk.paths().filter((path) => path.startsWith(`${databasePath}.`))).toEqual([]);
+});
+
+it('a damaged member takes the database of a majority, although the members are at different revisions', async () => {
+  const cluster = await RepairingCluster.started(5);
+  const [odd, victim, lagging] = cluster.followers as [TestMember, TestMember, TestMember];
+  changeRecord(odd);
+  cluster.network.isolate(lagging.id);
+  await cluster.leader.put('later', '1');
+  await victim.stop();
+  damageColdValue(victim);
+  await victim.start();
+  await odd.stop();
+  cluster.network.heal();
+  expect(await cluster.hashes()).toHaveLength(1);
+});
+
+it('a copy of a wrong database does not outvote the member that is right, even after a restart', async () => {
+  const cluster = await RepairingCluster.started(3);
+  const [victim, odd, right] = cluster.members as [TestMember, TestMember, TestMember];
+  changeRecord(odd);
+  cluster.silent.add(right.id);
+  damageColdValue(victim);
+  await cluster.restartDamaged(victim);
+  cluster.silent.clear();
+  await victim.stop();
+  await victim.start();
+  await cluster.clock.advance(3000);
+  for (const member of cluster.members) startChecks(cluster, member);
+  await raiseAlarm(cluster, odd.id);
+  await cluster.clock.advance(15_000);
+  expect(damagedOf(cluster)).toEqual([]);
+  expect(hasAlarm(cluster)).toBe(true);
+});
+
+it("a leader's snapshot is a copy too, until all voters have the same keys", async () => {
+  const cluster = await RepairingCluster.started(3, { snapshotEntries: 5, catchUpEntries: 2 });
+  const [late, other] = cluster.followers as [TestMember, TestMember];
+  await late.stop();
+  for (let at = 0; at < 60; at++) await cluster.leader.put('hot', 'x'.repeat(3000));
+  await late.start();
+  await cluster.clock.advance(5000);
+  await other.stop();
+  startChecks(cluster, late);
+  await cluster.clock.advance(5000);
+  expect(late.disk.paths()).toContain(`${databasePath}.copied`);
+  await other.start();
+  await cluster.clock.runUntil(() => !late.disk.paths().includes(`${databasePath}.copied`), 60_000);
+  expect(await cluster.finish(late.member.hashForPeer(0))).toMatchObject({ isCopy: false });
+});
+
+it('an outvoted member remembers that, and whom it trusts, until it is repaired', async () => {
+  const cluster = await RepairingCluster.started(3);
+  const odd = cluster.followers[0] as TestMember;
+  const trustedIds = cluster.members.filter((member) => member !== odd).map(({ id }) => id);
+  for (const id of trustedIds) cluster.silent.add(id);
+  changeRecord(odd);
+  const checks = startChecks(cluster, odd);
+  await raiseAlarm(cluster, odd.id);
+  await cluster.clock.advance(8000);
+  checks.stop();
+  odd.crash();
+  await odd.start();
+  // The crashed member has reported its dead disk.
+  odd.end = undefined;
+  expect(odd.member.state.damage.found).toMatchObject({ kind: 'content', trustedIds });
+  await expect(odd.member.hashForPeer(0)).rejects.toThrow('its keys differ');
+  cluster.silent.clear();
+  await cluster.restartDamaged(odd);
+  expect(damagedOf(cluster)).toEqual([]);
+  expect(await cluster.hashes()).toHaveLength(1);
+});
+
+it('a repair at the start asks only the trusted members', async () => {
+  const cluster = await RepairingCluster.started(3);
+  const [odd, , trusted] = cluster.members as [TestMember, TestMember, TestMember];
+  cluster.silent.add(trusted.id);
+  odd.member.state.damage.report({ kind: 'content', problem: 'differs', trustedIds: [trusted.id] });
+  await odd.stop();
+  damageColdValue(odd);
+  await expect(odd.start()).rejects.toThrow('has sent its own (http://m3:2380: unreachable)');
+});
+
+it('a note about the database of another cluster is dropped, and a garbled one counts', async () => {
+  const cluster = await RepairingCluster.started(3);
+  const member = cluster.followers[0] as TestMember;
+  for (const [note, damaged] of [
+    ['1 2 restored\n3\ndiffers\n', []],
+    ['\0\0', [member]],
+  ] as const) {
+    await member.stop();
+    member.disk.place(`${databasePath}.diverged`, Buffer.from(note));
+    await member.start();
+    expect(damagedOf(cluster)).toEqual(damaged);
+  }
 });

@@ -5,6 +5,8 @@ export interface MemberHash {
   readonly compactRevision: number;
   /** The member's own revision when it answered. */
   readonly revision: number;
+  /** Whether its database came from another member and is unconfirmed. Its hash is no second opinion then. */
+  readonly isCopy?: boolean;
 }
 
 /** A member's answer, or the reason why there is none. */
@@ -85,7 +87,9 @@ export function judgeCompaction(
   }
   if (holders.size === 1) return { suspects: [], compared };
   const quorum = Math.floor((peers.length + 1) / 2) + 1;
-  const agreed = [...holders].find(([, members]) => members.length >= quorum)?.[0];
+  const isCopy = (id: bigint) =>
+    (id === leaderId ? leader : peers.find((peer) => peer.memberId === id)?.answer)?.isCopy;
+  const agreed = [...holders].find(([, members]) => members.filter((id) => !isCopy(id)).length >= quorum)?.[0];
   const reason = 'Detected compaction hash mismatch';
   if (agreed === undefined) {
     return { suspects: [{ memberId: 0n, reason, hash: leader.hash, expected: leader.hash }], compared };
@@ -106,6 +110,7 @@ export function votersAgainst(
     ({ memberId, answer }) =>
       answer?.compactRevision === own.compactRevision &&
       answer.hash !== own.hash &&
+      !answer.isCopy &&
       voters.some(({ id }) => id === memberId),
   );
   return differing

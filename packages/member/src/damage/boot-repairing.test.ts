@@ -101,3 +101,19 @@ it('does not repair without the option, on a disk that is not mounted, or with a
   await victim.disk.removeTree('/data/member/snap');
   await expect(victim.start()).rejects.toThrow(/is missing or empty.*put the file back/);
 });
+
+it('repairs a database that cannot be read, but not because of a log that cannot', async () => {
+  const cluster = await RepairingCluster.started(3);
+  const victim = await stoppedFollower(cluster);
+  const isRepaired = () => victim.disk.paths().includes(`${databasePath}.damaged`);
+  const failReads = (isBad: (path: string) => boolean) => {
+    victim.disk.faults = ({ kind, path }) =>
+      kind === 'read' && isBad(path) ? { kind: 'fail', code: 'io' } : undefined;
+  };
+  failReads((path) => path.endsWith('.wal'));
+  await expect(victim.start()).rejects.toThrow('cannot read');
+  failReads((path) => path === databasePath && !isRepaired());
+  await victim.start();
+  expect(isRepaired()).toBe(true);
+  expect(await victim.get('cold')).toBe(coldValue);
+});

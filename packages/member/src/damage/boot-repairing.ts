@@ -10,7 +10,9 @@ import { membershipChangeOf } from '../cluster/membership.ts';
 import { FatalMemberError, IncompleteLogError, mismatchAdvice } from '../member-error.ts';
 import type { MemberOptions } from '../member-options.ts';
 import type { StateDelegate } from '../state/member-state.ts';
+import type { Donor } from './choose-donors.ts';
 import { damageIn, problemIn } from './database-damage.ts';
+import { DatabaseNotes } from './database-notes.ts';
 import { fetchDatabase, fetchedPath, readPosition } from './fetch-database.ts';
 import { installDatabase } from './install-database.ts';
 import { RepairHistory } from './repair-history.ts';
@@ -88,10 +90,12 @@ async function fetchWithPatience(
   const { memberId, clusterId, snapshot } = log;
   const request = { memberId, clusterId, fingerprint: startingFingerprint(log), indexMin: snapshot.index };
   const { signal } = new AbortController();
-  const peers = await knownPeers(options, layout, log);
+  const noted = await new DatabaseNotes(options, layout, log).readDamage();
+  const peers = await knownPeers(options, layout, log, repair.damage?.trustedIds ?? noted?.trustedIds);
+  const voters = peers.length + 1;
   for (let attempt = 1; ; attempt++) {
     try {
-      return await fetchDatabase(peers, { ...options, layout, repair, request, signal });
+      return await fetchDatabase(peers, { ...options, layout, repair, request, voters, signal });
     } catch (error) {
       if (attempt === attemptsMax || peers.length === 0) throw error;
       await pause(options.clock, options.electionMs);
@@ -99,12 +103,13 @@ async function fetchWithPatience(
   }
 }
 
-/** The peer URLs of the other members, as far as they are known without the database. */
+/** The other members, or the trusted ones, as far as they are known without the database. */
 async function knownPeers(
   { disk, repair }: MemberOptions,
   { snapDirectory }: DataLayout,
   { memberId, entries }: BootedLog,
-): Promise<(readonly string[])[]> {
+  trustedIds: readonly bigint[] | undefined,
+): Promise<Donor[]> {
   const { snapshot } = await loadNewestSnapFile(disk, snapDirectory);
   const peers = decodePeerUrls(snapshot?.data ?? new Uint8Array(0));
   for (const { type, data } of entries) {
@@ -114,8 +119,10 @@ async function knownPeers(
     else if (change?.kind === 'update') peers.set(change.id, change.peerUrls);
   }
   peers.delete(memberId);
-  const all = [...peers.values(), ...(repair?.knownPeerUrls ?? [])];
-  return [...new Map(all.map((urls) => [urls.join(), urls])).values()];
+  const all = trustedIds
+    ? [...peers].filter(([id]) => trustedIds.includes(id)).map(([, urls]) => urls)
+    : [...peers.values(), ...(repair?.knownPeerUrls ?? [])];
+  return [...new Map(all.map((peerUrls) => [peerUrls.join(), { peerUrls }])).values()];
 }
 
 function unrepaired(problem: string, cause: unknown, { restoreCommand }: RepairOptions): FatalMemberError {

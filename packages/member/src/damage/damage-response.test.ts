@@ -123,3 +123,43 @@ it('a member that was started with forceNewCluster does not repair itself', asyn
   await cluster.clock.advance(3000);
   expect(victim.end).toBeUndefined();
 });
+
+it('fetches nothing without space, and gives up the database of an earlier repair for it', async () => {
+  const cluster = await RepairingCluster.started(3);
+  const victim = cluster.followers[0] as TestMember;
+  let freeBytes = 2 ** 27;
+  cluster.repair = { freeBytes: async () => freeBytes };
+  await victim.stop();
+  victim.disk.place(`${databasePath}.damaged`, new Uint8Array(10));
+  await victim.start();
+  damageColdValue(victim);
+  await found(cluster, victim);
+  await cluster.clock.advance(5000);
+  expect(victim.disk.paths().filter((path) => path.startsWith(`${databasePath}.`))).toEqual([]);
+  freeBytes *= 2;
+  await cluster.restartDamaged(victim);
+  expect(await victim.get('cold')).toBe(coldValue);
+});
+
+it.each(['returns', 'stays away'])('goes on voting for a while if a third member is down and %s', async (third) => {
+  const cluster = await RepairingCluster.started(3);
+  const [victim, other] = cluster.followers as [TestMember, TestMember];
+  await other.stop();
+  damageColdValue(victim);
+  await found(cluster, victim);
+  await cluster.clock.advance(20_000);
+  expect(victim.disk.paths()).toContain(`${databasePath}.fetched`);
+  expect(victim.end).toBeUndefined();
+  if (third === 'returns') await other.start();
+  await cluster.clock.advance(third === 'returns' ? 5000 : 45_000);
+  expect(victim.end?.kind).toBe('damaged');
+});
+
+it('two damaged members end one after the other', async () => {
+  const cluster = await RepairingCluster.started(3);
+  const victims = cluster.followers;
+  for (const { member } of victims) member.state.damage.report({ kind: 'pages', problem: 'page 7' });
+  await cluster.clock.runUntil(() => victims.some(({ end }) => end), 30_000);
+  await cluster.clock.advance(cluster.optionsOf(cluster.leader).electionMs / 4);
+  expect(victims.filter(({ end }) => end)).toHaveLength(1);
+});

@@ -1,5 +1,6 @@
 import type { Timer } from '@quorate/ports';
 import { exponentialBackoffMs } from '@quorate/protocol/internal';
+import type { ClusterMember } from '@quorate/snapshot';
 import { startingFingerprint } from '../boot/boot-log.ts';
 import type { BootedMember } from '../boot/boot-member.ts';
 import type { MemberEnd } from '../member-end.ts';
@@ -15,12 +16,17 @@ import { Scrubber } from './scrubber.ts';
 /** Longest pause between two attempts, in milliseconds. Each may make the other members read their whole database. */
 const retryMsMax = 300_000;
 
+/** How long a member that has fetched a database waits until the others can do without it, in milliseconds. */
+const neededMsMax = 60_000;
+
 export interface DamageResponseParts {
   readonly booted: BootedMember;
   readonly history: RepairHistory;
   readonly snapshots: LogSnapshots;
   /** Makes this member give up leadership and avoid it, until the returned function is called. */
   readonly declareUnfit: (reason: string) => () => void;
+  /** How many of these members have been connected for a while. */
+  readonly countConnected: (members: readonly ClusterMember[]) => number;
   readonly onEnd: (end: MemberEnd) => void;
 }
 
@@ -36,6 +42,7 @@ export class DamageResponse {
   #withdraw: (() => void) | undefined;
   #fetching: Promise<void> | undefined;
   #retry: Timer | undefined;
+  #ending: Timer | undefined;
 
   constructor(options: MemberOptions, parts: DamageResponseParts) {
     const { clock, scrubBytesPerSecond } = options;
@@ -57,12 +64,13 @@ export class DamageResponse {
     this.#stopped.abort();
     this.#scrubber?.stop();
     this.#retry?.cancel();
+    this.#ending?.cancel();
     await this.#fetching;
   }
 
   #respond(failures: number): void {
     const { repair, clock, logger, electionMs } = this.#options;
-    const { booted, declareUnfit, onEnd } = this.#parts;
+    const { booted, declareUnfit } = this.#parts;
     const damage = booted.state.damage.found;
     const { signal } = this.#stopped;
     if (signal.aborted) return;
@@ -75,9 +83,7 @@ export class DamageResponse {
     this.#withdraw ??= declareUnfit('its database is damaged');
     if (repair === undefined || this.#fetching) return;
     this.#fetching = this.#fetch(repair, damage).then(
-      () => {
-        if (!signal.aborted) onEnd({ kind: 'damaged', damage, error: new FatalMemberError(damage.problem) });
-      },
+      () => this.#endWhenSpared(booted.state.damage.found ?? damage, clock.monotonicMs() + neededMsMax),
       (error) => {
         this.#fetching = undefined;
         if (signal.aborted) return;
@@ -91,6 +97,27 @@ export class DamageResponse {
     );
   }
 
+  #endWhenSpared(damage: Damage, deadlineMs: number): void {
+    const { clock, electionMs } = this.#options;
+    if (this.#stopped.signal.aborted) return;
+    if (clock.monotonicMs() < deadlineMs && this.#isNeeded()) {
+      this.#ending = clock.setTimer(electionMs / 4, () => this.#endWhenSpared(damage, deadlineMs));
+    } else this.#parts.onEnd({ kind: 'damaged', damage, error: new FatalMemberError(damage.problem) });
+  }
+
+  /** Whether writes may stop if this member ends now, but not if it waits. */
+  #isNeeded(): boolean {
+    const { clock, electionMs } = this.#options;
+    const { booted, countConnected } = this.#parts;
+    const voters = booted.state.membership.voters();
+    const others = voters.filter(({ id }) => id !== booted.log.memberId);
+    if (others.length === voters.length || others.length < 2) return false;
+    // The voters take turns by the clock, with a gap after each, so that two of them do not end at the same moment.
+    const turn = Math.floor(clock.wallMs() / (electionMs / 2)) % (2 * voters.length);
+    const rank = others.filter(({ id }) => id < booted.log.memberId).length;
+    return turn !== 2 * rank || countConnected(others) <= voters.length / 2;
+  }
+
   async #fetch(repair: RepairOptions, { trustedIds }: Damage): Promise<void> {
     const { booted, history, snapshots } = this.#parts;
     const { log, layout, state } = booted;
@@ -99,10 +126,8 @@ export class DamageResponse {
     // From here on the member keeps its log, as long as that fits into memory.
     await snapshots.idle();
     const request = { memberId, clusterId, fingerprint: startingFingerprint(log), indexMin: snapshots.snapshotIndex };
-    const peers = state.membership
-      .list()
-      .filter(({ id }) => id !== memberId && (trustedIds?.includes(id) ?? true))
-      .map(({ peerUrls }) => peerUrls);
-    await fetchDatabase(peers, { ...this.#options, layout, repair, request, signal: this.#stopped.signal });
+    const peers = state.membership.list().filter(({ id }) => id !== memberId && (trustedIds?.includes(id) ?? true));
+    const voters = state.membership.voters().length;
+    await fetchDatabase(peers, { ...this.#options, layout, repair, request, voters, signal: this.#stopped.signal });
   }
 }

@@ -1,6 +1,6 @@
 import { DatabaseError } from '@quorate/bbolt';
 import { StoreError } from '@quorate/mvcc-store';
-import { type Logger, recoveryAdvice } from '@quorate/ports';
+import { DiskError, type Logger, recoveryAdvice } from '@quorate/ports';
 import { RequestError } from '@quorate/protocol';
 
 /** What is wrong with a member's database. */
@@ -33,7 +33,7 @@ export class DatabaseDamage {
     return this.#found;
   }
 
-  /** Calls `listener` when the database turns out to be damaged, and when it is intact again. */
+  /** Calls `listener` when the database turns out to be damaged, or worse than known, and when it is intact again. */
   onChange(listener: () => void): void {
     this.#listeners.push(listener);
   }
@@ -45,7 +45,7 @@ export class DatabaseDamage {
     if (before?.kind === 'content' || before?.kind === damage.kind) return;
     this.#found = damage;
     this.#logger.error('the database is damaged', { error: `${damage.problem}${this.#advice}` });
-    if (before === undefined) for (const listener of this.#listeners) listener();
+    for (const listener of this.#listeners) listener();
   }
 
   clear(): void {
@@ -53,6 +53,11 @@ export class DatabaseDamage {
     this.#found = undefined;
     this.#logger.info('the database is intact again');
     for (const listener of this.#listeners) listener();
+  }
+
+  /** Throws if a majority has other keys, so that no client may see this member's. */
+  requireNotOutvoted(): void {
+    if (this.#found?.trustedIds) this.requireNone();
   }
 
   /** Throws if the database must not be passed on. */
@@ -66,7 +71,16 @@ export function damageIn(error: unknown): Damage | undefined {
   if (!(error instanceof Error)) return undefined;
   if (error instanceof StoreError && error.code === 'corrupt') return { kind: 'content', problem: problemIn(error) };
   const isOfPages = error instanceof DatabaseError && (error.code === 'corrupt' || error.code === 'not-a-database');
-  return isOfPages ? { kind: 'pages', problem: problemIn(error) } : damageIn(error.cause);
+  return isOfPages || isUnreadableDatabase(error)
+    ? { kind: 'pages', problem: problemIn(error) }
+    : damageIn(error.cause);
+}
+
+/** Another database helps against a bad sector in this one, but not against a failed write or an unreadable log. */
+function isUnreadableDatabase(error: Error): boolean {
+  if (!(error instanceof DiskError) || error.code !== 'io' || !error.path.endsWith('/snap/db')) return false;
+  // A handle that is no longer open says nothing about the file.
+  return error.message.startsWith('cannot read ') && !/it was (closed|opened)$/.test(error.message);
 }
 
 /** An error's message without the general advice. */

@@ -6,6 +6,7 @@ import { type ClusterMember, decodeMember, findReceivedDatabase, saveReceivedDat
 import { trailerBytes } from '@quorate/snapshot/internal';
 import type { DataLayout } from '../boot/data-layout.ts';
 import { ConsistentIndex } from '../state/consistent-index.ts';
+import { chooseDonors, type Donor } from './choose-donors.ts';
 import { problemIn } from './database-damage.ts';
 import type { DatabaseRequest, RepairOptions } from './repair-options.ts';
 
@@ -14,6 +15,12 @@ import type { DatabaseRequest, RepairOptions } from './repair-options.ts';
  * never installed, and the next start removes it.
  */
 const uncheckedIndex = Number.MAX_SAFE_INTEGER - 1;
+
+/** What a fetched database must leave free, in bytes: two segments of the log. */
+const spareBytes = 128 * 1024 * 1024;
+
+/** The free space is checked again after this many bytes, because the other database may be larger. */
+const spaceCheckBytes = 16 * 1024 * 1024;
 
 /** A complete and checked database of another member, which the next start puts in place. */
 export function fetchedPath({ databasePath }: DataLayout): string {
@@ -39,17 +46,23 @@ export interface FetchOptions {
   readonly layout: DataLayout;
   readonly repair: RepairOptions;
   readonly request: DatabaseRequest;
+  /** The number of voters, this member included. */
+  readonly voters: number;
   readonly signal: AbortSignal;
 }
 
 /**
- * Asks the members with these peer URLs in turn, and stores the first usable database at {@link fetchedPath}. Rejects
- * with the reason of each member if there is none.
+ * Asks the members whose keys agree in turn, and stores the first usable database at {@link fetchedPath}. Rejects with
+ * the reason of each member if there is none.
  */
-export async function fetchDatabase(peers: readonly (readonly string[])[], options: FetchOptions): Promise<void> {
+export async function fetchDatabase(peers: readonly Donor[], options: FetchOptions): Promise<void> {
+  const { repair, request, voters, signal } = options;
+  const hashOf = repair.hashOf?.bind(repair);
+  if (peers.length > 0) await makeRoom(options);
+  const donors = hashOf ? await chooseDonors(peers, voters, (urls, at) => hashOf(urls, request, at, signal)) : peers;
   const problems: string[] = [];
-  for (const urls of peers) {
-    options.signal.throwIfAborted();
+  for (const { peerUrls: urls } of donors) {
+    signal.throwIfAborted();
     try {
       return await fetchFrom(urls, options);
     } catch (error) {
@@ -61,6 +74,36 @@ export async function fetchDatabase(peers: readonly (readonly string[])[], optio
   );
 }
 
+/** A full disk would end a member that still votes. The file that an earlier repair has set aside may have to go. */
+async function makeRoom({ disk, layout, repair }: FetchOptions): Promise<void> {
+  if (!repair.freeBytes) return;
+  const file =
+    (await disk.kind(layout.databasePath)) === 'file' ? await disk.open(layout.databasePath, 'read') : undefined;
+  const bytes = (await file?.size().finally(() => file.close())) ?? 0;
+  const isShort = (await repair.freeBytes()) < bytes + spareBytes;
+  if (isShort && (await disk.kind(damagedPath(layout))) === 'file') await disk.remove(damagedPath(layout));
+  await requireSpace(repair, layout, bytes);
+}
+
+async function requireSpace(repair: RepairOptions, { snapDirectory }: DataLayout, bytes: number): Promise<void> {
+  const missingBytes = bytes + spareBytes - ((await repair.freeBytes?.()) ?? Number.POSITIVE_INFINITY);
+  if (missingBytes <= 0) return;
+  const missing = `${Math.ceil(missingBytes / 2 ** 20)} MiB`;
+  throw new Error(`the disk of ${snapDirectory} has too little space for another database: free at least ${missing}`);
+}
+
+async function* whileSpaceLasts(chunks: AsyncIterable<Uint8Array>, { repair, layout }: FetchOptions) {
+  let uncheckedBytes = 0;
+  for await (const chunk of chunks) {
+    uncheckedBytes += chunk.length;
+    if (uncheckedBytes >= spaceCheckBytes) {
+      await requireSpace(repair, layout, 0);
+      uncheckedBytes = 0;
+    }
+    yield chunk;
+  }
+}
+
 async function fetchFrom(urls: readonly string[], options: FetchOptions): Promise<void> {
   const { disk, logger, layout, repair, request, signal } = options;
   const removeUnchecked = async () => {
@@ -69,7 +112,7 @@ async function fetchFrom(urls: readonly string[], options: FetchOptions): Promis
   };
   await removeUnchecked();
   try {
-    const chunks = withoutHash(repair.fetchDatabase(urls, request, signal));
+    const chunks = withoutHash(whileSpaceLasts(repair.fetchDatabase(urls, request, signal), options));
     const path = await saveReceivedDatabase(disk, layout.snapDirectory, uncheckedIndex, chunks);
     const position = await readPosition(disk, path, true);
     const problem = whyUnusable(position, request);

@@ -6,6 +6,7 @@ import { configurationOf } from '../boot/boot-member.ts';
 import type { DataLayout } from '../boot/data-layout.ts';
 import { FatalMemberError, mismatchAdvice } from '../member-error.ts';
 import type { MemberOptions } from '../member-options.ts';
+import { DatabaseNotes } from './database-notes.ts';
 import { type DatabasePosition, damagedPath, fetchedPath, readPosition, whyUnusable } from './fetch-database.ts';
 import { RepairHistory } from './repair-history.ts';
 
@@ -45,6 +46,9 @@ export async function installDatabase(options: MemberOptions, layout: DataLayout
     await disk.rename(databasePath, damagedPath(layout));
     await disk.syncDirectory(snapDirectory);
   }
+  const notes = new DatabaseNotes(options, layout, log);
+  await notes.noteCopy();
+  await notes.forgetDamage();
   await disk.rename(fetchedPath(layout), databasePath);
   await disk.syncDirectory(snapDirectory);
   logger.warn('replaced the damaged database with that of another member', {

@@ -1,3 +1,4 @@
+import type { MemberHash } from '../corruption/hash-comparison.ts';
 import type { Damage } from './database-damage.ts';
 
 /** A member's request for the database of another one. */
@@ -17,6 +18,18 @@ export interface RepairOptions {
    * stays silent, and soon after `signal` is aborted.
    */
   fetchDatabase(urls: readonly string[], request: DatabaseRequest, signal: AbortSignal): AsyncIterable<Uint8Array>;
+  /**
+   * Gets the hash of a member's keys at a revision, or at its current one for 0. Rejects like `fetchDatabase`. Without
+   * it, the members are not compared before one gives its database.
+   */
+  hashOf?(
+    urls: readonly string[],
+    request: DatabaseRequest,
+    revision: number,
+    signal: AbortSignal,
+  ): Promise<MemberHash>;
+  /** The free space on the disk of the database. Without it, the space is not checked. */
+  freeBytes?(): Promise<number>;
   /** Why the member is opened again, after an end of the kind `damaged`. */
   readonly damage?: Damage | undefined;
   /** The peer URLs of other members, in case the member's own files name none that responds. */

@@ -47,6 +47,8 @@ export class MemberState {
   readonly store: Store;
   readonly watchHub: WatchHub;
   readonly damage: DatabaseDamage;
+  /** Awaited before a leader's snapshot takes the place of the database. */
+  beforeReplace: (() => Promise<void>) | undefined;
   readonly #options: MemberOptions;
   readonly #delegate: StateDelegate;
   readonly #onMissingRecord = (error: Error) => this.damage.report({ kind: 'content', problem: problemIn(error) });
@@ -238,6 +240,7 @@ export class MemberState {
     try {
       // Otherwise a defragmentation of the old database could overwrite the new one.
       await this.#backend.database.releasePath();
+      await this.beforeReplace?.();
       await putInPlace();
       await this.#switchTo(path);
     } finally {

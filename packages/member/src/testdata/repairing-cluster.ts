@@ -27,7 +27,7 @@ export class RepairingCluster extends TestCluster {
   }
 
   override optionsOf(member: TestMember): MemberOptions {
-    const repair = this.repair && { fetchDatabase: this.#fetch.bind(this), damage: this.#damage, ...this.repair };
+    const repair = this.repair && { fetchDatabase: this.#fetch.bind(this), hashOf: async (urls: readonly string[], _request: DatabaseRequest, revision: number) => this.#at(urls).member.hashForPeer(revision), damage: this.#damage, ...this.repair };
     return { ...super.optionsOf(member), scrubBytesPerSecond: 2 ** 20, repair };
   }
 
@@ -50,10 +50,14 @@ export class RepairingCluster extends TestCluster {
     return new Set(hashes.map(({ hash }) => hash));
   }
 
-  async *#fetch(urls: readonly string[], request: DatabaseRequest): AsyncGenerator<Uint8Array> {
+  #at(urls: readonly string[]): TestMember {
     const source = this.running.find(({ id }) => urls.includes(`http://m${id}:2380`));
     if (!source || this.silent.has(source.id)) throw new Error('unreachable');
-    const body = await source.member.databaseFor(request);
+    return source;
+  }
+
+  async *#fetch(urls: readonly string[], request: DatabaseRequest): AsyncGenerator<Uint8Array> {
+    const body = await this.#at(urls).member.databaseFor(request);
     try {
       yield* body.chunks;
     } finally {

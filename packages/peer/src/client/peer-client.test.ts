@@ -58,6 +58,27 @@ describe('a client of other members', () => {
     http.close();
   });
 
+  it('learns that a database is a copy, and downloads one, which its member logs', async () => {
+    await using peer = await TestPeer.start(1n);
+    const http = new PeerHttp({ clock: new NodeClock() });
+    const client = new PeerClient(http);
+    const urls = [peer.url];
+    expect((await client.hashKv(urls, testClusterId, 12, 20_000)).isCopy).toBeUndefined();
+    expect((await client.hashKv(urls, testClusterId, 99, 20_000)).isCopy).toBe(true);
+    const download = {
+      urls,
+      identity: { ...peer.transport.identity, memberId: 2n },
+      signal: new AbortController().signal,
+    };
+    await expect(client.database({ ...download, indexMin: 101 }).next()).rejects.toMatchObject({ status: 403 });
+    for await (const chunk of client.database({ ...download, indexMin: 0 })) expect(`${chunk}`).toBe('db');
+    const transfers = peer.logger.lines.filter(({ message }) => message.startsWith('sending the database'));
+    expect(transfers.map(({ fields }) => fields)).toEqual([
+      { 'remote-peer-id': '2', 'remote-addr': '127.0.0.1', bytes: 2 },
+    ]);
+    http.close();
+  });
+
   it.each(['no JSON', '[]x', 'null', '{"etcdserver":5}'])('takes %j for no version', async (text) => {
     await using server = await saying(text);
     await expect(server.client.serverVersion([server.url], 2000)).rejects.toMatchObject({ code: 'bad-answer' });

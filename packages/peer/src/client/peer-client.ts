@@ -32,6 +32,8 @@ export interface HashAnswer {
   readonly compactRevision: number;
   readonly hashRevision: number;
   readonly revision: number;
+  /** The member's database came from another one, and has not been confirmed by all voters. */
+  readonly isCopy?: boolean;
 }
 
 /**
@@ -143,6 +145,7 @@ export class PeerClient {
       compactRevision: answer.compact_revision ?? 0,
       hashRevision: answer.hash_revision ?? 0,
       revision: answer.header?.revision ?? 0,
+      ...(answer.is_copy ? { isCopy: true } : {}),
     };
   }
 

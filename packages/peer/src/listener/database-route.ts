@@ -1,6 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { pipeline } from 'node:stream/promises';
-import type { Clock } from '@quorate/ports';
+import type { Clock, Logger } from '@quorate/ports';
+import { hexId } from '@quorate/protocol';
 import type { HttpPeerTransport } from '../http-peer-transport.ts';
 import { requireCompatible, senderOf } from '../identity/peer-identity.ts';
 import { silenceMsMax } from '../snapshot/snapshot-chunks.ts';
@@ -8,7 +9,11 @@ import { PeerRequestError, type PeerRequests } from './peer-requests.ts';
 
 /** GET /members/database/INDEX: sends the database to a member that repairs its own. etcd has no such route. */
 export async function sendDatabase(
-  { transport, requests }: { readonly transport: HttpPeerTransport; readonly requests: PeerRequests },
+  {
+    transport,
+    requests,
+    logger,
+  }: { readonly transport: HttpPeerTransport; readonly requests: PeerRequests; readonly logger: Logger },
   request: IncomingMessage,
   response: ServerResponse,
   index: string,
@@ -21,10 +26,16 @@ export async function sendDatabase(
   }
   const memberId = senderOf(request.headers);
   if (memberId === undefined) throw new PeerRequestError(412, 'the sender did not identify itself');
-  const body = await requests.database({ memberId, indexMin: Number(index) }).catch((cause: Error) => {
-    throw new PeerRequestError(503, cause.message, { cause });
+  const { remoteAddress } = request.socket;
+  const body = await requests.database({ memberId, indexMin: Number(index) }, request).catch((cause: Error) => {
+    throw cause instanceof PeerRequestError ? cause : new PeerRequestError(503, cause.message, { cause });
   });
   try {
+    logger.warn('sending the database to a member that repairs its own', {
+      'remote-peer-id': hexId(memberId),
+      'remote-addr': remoteAddress,
+      bytes: body.sizeBytes,
+    });
     response.writeHead(200, { 'Content-Type': 'application/octet-stream', 'Content-Length': body.sizeBytes });
     await pipeline(whileRead(body.chunks, response, transport.clock), response);
   } finally {

@@ -19,7 +19,7 @@ const memberBytesMax = 64 * 1024;
 const hashRequestBytesMax = 4096;
 
 /** Encodes a hash like Go's JSON encoder: without zero values, and with 64-bit integers as numbers. */
-function hashDocument(answer: HashKVResponse): string {
+function hashDocument(answer: HashKVResponse & { readonly isCopy?: boolean }): string {
   const raw = (JSON as unknown as { rawJSON(text: string): unknown }).rawJSON;
   const { header } = answer;
   return JSON.stringify({
@@ -36,6 +36,8 @@ function hashDocument(answer: HashKVResponse): string {
     ...(answer.hash ? { hash: answer.hash } : {}),
     ...(answer.compactRevision ? { compact_revision: answer.compactRevision } : {}),
     ...(answer.hashRevision ? { hash_revision: answer.hashRevision } : {}),
+    // Not in etcd, which ignores it.
+    ...(answer.isCopy ? { is_copy: true } : {}),
   });
 }
 

@@ -25,7 +25,8 @@ export interface PeerRequests {
   promote(id: bigint, authorization: string | undefined): Promise<string>;
   /** Replaces the member, given as JSON, if the request proves that it comes from that member. */
   replace?(member: string, request: IncomingMessage): Promise<void>;
-  hashKv(request: HashKVRequest): Promise<HashKVResponse>;
+  /** `isCopy`: the database came from another member, and has not been confirmed by all voters. */
+  hashKv(request: HashKVRequest): Promise<HashKVResponse & { readonly isCopy?: boolean }>;
   /** Resolves with undefined if there is no such lease. */
   renewLease(request: LeaseKeepAliveRequest): Promise<LeaseKeepAliveResponse | undefined>;
   /** Resolves with undefined if there is no such lease. */
@@ -33,7 +34,10 @@ export interface PeerRequests {
   /** Whether a downgrade of the cluster is in progress. */
   downgradeEnabled(): Promise<boolean>;
   /** The database and its SHA-256, for a member that repairs its own. It must include the entry `indexMin`. */
-  database?(request: { readonly memberId: bigint; readonly indexMin: number }): Promise<SnapshotBody>;
+  database?(
+    request: { readonly memberId: bigint; readonly indexMin: number },
+    incoming: IncomingMessage,
+  ): Promise<SnapshotBody>;
 }
 
 /**

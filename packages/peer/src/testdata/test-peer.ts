@@ -1,5 +1,6 @@
 import { createServer, type Server } from 'node:http';
 import { type AddressInfo, createServer as createNetServer, type Server as NetServer, type Socket } from 'node:net';
+import { Readable } from 'node:stream';
 import { NodeClock } from '@quorate/node-ports';
 import type { Clock } from '@quorate/ports';
 import { HashKVResponse, LeaseInternalResponse, LeaseKeepAliveResponse } from '@quorate/protocol';
@@ -20,7 +21,11 @@ const requests: PeerRequests = {
   promote: async (id, authorization) => JSON.stringify([{ id: Number(id), authorization }]),
   hashKv: async ({ revision }) => {
     if (revision > 100) throw new PeerRequestError(400, 'mvcc: required revision is a future revision');
-    return HashKVResponse.create({ hash: 42, compactRevision: 3, hashRevision: revision });
+    return { ...HashKVResponse.create({ hash: 42, compactRevision: 3, hashRevision: revision }), isCopy: revision === 99 };
+  },
+  database: async ({ indexMin }) => {
+    if (indexMin > 100) throw new PeerRequestError(403, 'no certificate');
+    return { sizeBytes: 2, chunks: Readable.from([Buffer.from('db')]), close() {} };
   },
   renewLease: async ({ id }) => {
     if (id !== 7n) return undefined;

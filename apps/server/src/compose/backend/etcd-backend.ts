@@ -35,7 +35,10 @@ export function createEtcdBackend(member: Member, options: EtcdBackendOptions): 
         return source;
       },
       permit: ({ key, rangeEnd }, call) =>
-        identity.as(call, (caller) => member.admission.permissions.requireRead(caller, key, rangeEnd)),
+        identity.as(call, (caller) => {
+          member.state.damage.requireNotOutvoted();
+          member.admission.permissions.requireRead(caller, key, rangeEnd);
+        }),
     },
     lease: new MemberLeaseBackend(member, identity),
     cluster: new MemberClusterBackend(member, identity, () => options.clock.wallMs()),

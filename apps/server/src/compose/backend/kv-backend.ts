@@ -114,6 +114,7 @@ export class MemberKvBackend implements KvBackend {
   ): Response | Promise<Response> {
     const readMs = this.#times.start();
     try {
+      this.#member.state.damage.requireNotOutvoted();
       this.#member.admission.permissions.requireRead(caller, request.key, request.rangeEnd);
       const { store } = this.#member.state;
       const isAbandoned = () => call.cancelled;
@@ -198,6 +199,7 @@ export class MemberKvBackend implements KvBackend {
       state,
     } = this.#member;
     try {
+      state.damage.requireNotOutvoted();
       permissions.requireTxn(caller, request);
       const isAbandoned = () => call.cancelled;
       const result = await (mayStream
@@ -227,6 +229,7 @@ export class MemberKvBackend implements KvBackend {
     call: Call,
     answer: WriteListener<AppliedResults[K]>,
   ): void {
+    this.#member.state.damage.requireNotOutvoted();
     const caller = this.#identity.of(call);
     if (!(caller instanceof Promise)) this.#member.write(kind, request, raw, caller, answer);
     else {

@@ -323,7 +323,7 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
   }
 }
 
-/** Authentication errors that a cancelled watch reports by name. All others become "permission denied". */
+/** Authentication errors that a cancelled watch reports by name, like damage. All others become "permission denied". */
 const namedReasons = new Set<string>([
   etcdError('invalid-auth-token').message,
   etcdError('auth-revision-old').message,
@@ -333,7 +333,8 @@ const namedReasons = new Set<string>([
 /** The reason for refusing a watch, in the format that etcd's clients look for. */
 function reasonOf(error: unknown): string {
   const given = toEtcdError(error);
-  const { code, message } = namedReasons.has(given.message) ? given : etcdError('permission-denied');
+  const isNamed = namedReasons.has(given.message) || given.code === etcdError('store-damaged').code;
+  const { code, message } = isNamed ? given : etcdError('permission-denied');
   return `rpc error: code = ${statusCodeNames[code]} desc = ${message}`;
 }
 

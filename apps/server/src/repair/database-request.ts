@@ -1,0 +1,28 @@
+import { TLSSocket } from 'node:tls';
+import type { PacedSocket } from '@quorate/grpc-server';
+import type { Member } from '@quorate/member';
+import { PeerRequestError, type PeerRequests } from '@quorate/peer';
+import type { ServerConfig } from '../config/server-config.ts';
+
+const forbidden = 403;
+
+/** The part of the peer requests that gives the database to a member that repairs its own, if that is switched on. */
+export function databaseRequests(
+  { autoRepair }: Pick<ServerConfig, 'autoRepair'>,
+  member: Member,
+): Pick<PeerRequests, 'database'> {
+  if (autoRepair === false) return {};
+  return {
+    async database(request, incoming) {
+      const { socket } = incoming.socket as unknown as PacedSocket;
+      if (member.state.auth.isEnabled && !(socket instanceof TLSSocket && socket.authorized)) {
+        throw new PeerRequestError(
+          forbidden,
+          'authentication is on, so it gives its database only to a member with a verified peer certificate ' +
+            '(--peer-client-cert-auth)',
+        );
+      }
+      return member.databaseFor(request);
+    },
+  };
+}

@@ -1,0 +1,59 @@
+import type { MemberHash } from '../corruption/hash-comparison.ts';
+
+/** A compaction between two questions makes the answers incomparable. */
+const attemptsMax = 3;
+
+/** Another member, which may give its database. */
+export interface Donor {
+  readonly peerUrls: readonly string[];
+  readonly isLearner?: boolean;
+}
+
+type HashOf = (urls: readonly string[], revision: number) => Promise<MemberHash>;
+
+interface Answer extends MemberHash {
+  readonly donor: Donor;
+}
+
+/**
+ * Compares the keys of the members that respond, because intact pages may hold wrong data. Resolves with those that
+ * agree, or with all if none responds. Rejects if they differ and no majority of the `voters` agrees.
+ */
+export async function chooseDonors(
+  donors: readonly Donor[],
+  voters: number,
+  hashOf: HashOf,
+): Promise<readonly Donor[]> {
+  if (donors.length < 2) return donors;
+  for (let attempt = 1; ; attempt++) {
+    const current = await ask(donors, 0, hashOf);
+    if (current.length === 0) return donors;
+    const compactRevision = Math.max(...current.map((answer) => answer.compactRevision));
+    const isComparable = (answer: Answer) => answer.compactRevision === compactRevision;
+    const recent = current.filter(isComparable);
+    const revision = Math.min(...recent.map((answer) => answer.revision));
+    const ahead = recent.filter((answer) => answer.revision > revision).map(({ donor }) => donor);
+    const answers = [
+      ...(await ask(ahead, revision, hashOf)).filter(isComparable),
+      ...recent.filter((answer) => answer.revision === revision),
+    ];
+    if (answers.length < current.length && attempt < attemptsMax) continue;
+    return agreeing(answers, voters, revision).map(({ donor }) => donor);
+  }
+}
+
+function agreeing(answers: readonly Answer[], voters: number, revision: number): readonly Answer[] {
+  const groups = [...Map.groupBy(answers, ({ hash }) => hash).values()];
+  if (groups.length === 1) return answers;
+  const majority = groups.find(
+    (same) => same.filter(({ isCopy, donor }) => !isCopy && !donor.isLearner).length > voters / 2,
+  );
+  if (majority) return majority;
+  const hashes = answers.map(({ donor, hash }) => `${donor.peerUrls.join(',')}: ${hash}`).join('; ');
+  throw new Error(`the other members' keys differ at revision ${revision}, and no majority agrees (${hashes})`);
+}
+
+async function ask(donors: readonly Donor[], revision: number, hashOf: HashOf): Promise<Answer[]> {
+  const asked = donors.map(async (donor) => ({ ...(await hashOf(donor.peerUrls, revision)), donor }));
+  return (await Promise.allSettled(asked)).flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
+}
