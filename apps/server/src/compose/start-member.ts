@@ -1,5 +1,5 @@
 import type { CorruptionChecks, Damage, Member, MemberEnd } from '@quorate/member';
-import { NodeClock } from '@quorate/node-ports';
+import { NodeClock, NodeDisk } from '@quorate/node-ports';
 import type { Disk, Failpoints } from '@quorate/ports';
 import { etcdVersion, hexId } from '@quorate/protocol';
 import { Sharing } from '@quorate/sharing';
@@ -44,6 +44,7 @@ import { createEtcdBackend } from './backend/etcd-backend.ts';
 import { buildMethod } from './build-method.ts';
 import { ClientSide } from './client-side.ts';
 import { corruptionChecks } from './corruption-checks.ts';
+import { DataFilesWatch } from './data-files-watch.ts';
 import { endpointsBackend, versionsOf } from './endpoints.ts';
 import { requireFreePorts } from './listen-addresses.ts';
 import { MemberServer, stopMsMaxOf } from './member-server.ts';
@@ -308,7 +309,7 @@ function upkeepOf(
   config: ServerConfig,
   { member, transport }: OpenedMember,
   defragmenter: Defragmenter,
-  { clock, log }: MemberEnvironment,
+  { clock, log, disk = new NodeDisk(), onEnd }: MemberEnvironment,
 ): Upkeep[] {
   const compactor = autoCompactor(config, member, clock, log.named('compaction/auto-compactor.ts'));
   const autoDefragmentation = autoDefragmenter(config, {
@@ -318,7 +319,9 @@ function upkeepOf(
     logger: log.named('defragmentation/auto-defragmenter.ts'),
     isReachable: (id) => transport.activeSinceMs(id) !== undefined,
   });
-  return [compactor, autoDefragmentation].filter((work) => work !== undefined);
+  const onMissing = (error: Error) => onEnd({ kind: 'failed', error });
+  const files = new DataFilesWatch({ clock, disk, dataDir: config.dataDir, walDir: config.walDir, onMissing });
+  return [compactor, autoDefragmentation, files].filter((work) => work !== undefined);
 }
 
 /** Serves clients once the member has published itself, which requires a quorum, and the cluster has a version. */
