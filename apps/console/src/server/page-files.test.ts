@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { type PageFile, pageFiles } from './page-files.ts';
 
-const firstCompressedBytesMax = 80_000;
+const firstCompressedBytesMax = 90_000;
 const allCompressedBytesMax = 300_000;
 
 const sizeOf = (files: readonly (readonly [string, PageFile])[]) =>

@@ -76,7 +76,7 @@ it('every path calls its rpc', async () => {
     if (streams.has(path)) continue;
     const { status, json } = await post(path, path.startsWith('/v3/auth') ? {} : body);
     // The program adds Quorate's own services.
-    const expected = /^\/v3\/(activity\/|backup\/|build\/|usage\/|cluster\/member\/replace)/.test(path)
+    const expected = /^\/v3\/(activity\/|backup\/|build\/|support\/|usage\/|cluster\/member\/replace)/.test(path)
       ? [501]
       : [200, 400, 404, 429, 500];
     expect(expected, `${path} ${JSON.stringify(json)}`).toContain(status);
