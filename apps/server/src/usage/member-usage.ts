@@ -59,7 +59,7 @@ export class MemberUsage {
     if (nowMs - this.#topAtMs < topAgeMsMax) return this.#top;
     this.#topAtMs = nowMs;
     const keep = ({ total }: CountedUsage) => {
-      this.#top = total.prefixes.length > 0 || total.versions === 0 ? total.prefixes : [total];
+      this.#top = total.prefixes.length > 0 || total.versions === 0 ? total.prefixes.slice(0, topLength) : [total];
     };
     const counted = this.#member.state.store.usage({ limit: topLength });
     // It fails only when the member stops.

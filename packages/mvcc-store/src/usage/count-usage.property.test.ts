@@ -63,7 +63,12 @@ function expectLevel(usage: KeyUsage, keys: readonly [string, Counts][], limits:
   if (groups.size === 1) groups.delete(name);
   expect(usage.prefixCount).toBe(groups.size);
   const sizes = descending([...groups.values()].map((group) => sizeOf(sum(group))));
-  expect(usage.prefixes.map(sizeOf)).toEqual(sizes.slice(0, limit));
+  expect(usage.prefixes.map(sizeOf).slice(0, limit)).toEqual(sizes.slice(0, limit));
+  const extra = Math.ceil(limit / 4);
+  const mostKeys = (all: readonly Counts[]) => descending(all.map((each) => each.keys)).slice(0, extra);
+  expect(mostKeys(usage.prefixes)).toEqual(mostKeys([...groups.values()].map(sum)));
+  expect(usage.prefixes.length).toBeLessThanOrEqual(limit + extra + 1);
+  expect(usage.prefixCount - usage.prefixes.length).not.toBe(1);
   for (const each of usage.prefixes) {
     expectLevel(each, groups.get(text(each.name)) ?? [], text(each.name) === name ? [] : below);
   }
@@ -115,6 +120,16 @@ it('agrees with the records after random writes, compactions, restarts and snaps
       }
     }
   }
+});
+
+it('lists a small prefix that has the most keys, and never leaves out just one', async () => {
+  const { store } = await openTestStore();
+  const put = (key: string, size = 0) => store.put(PutRequest.create({ key: bytes(key), value: new Uint8Array(size) }));
+  for (const [at, name] of [...'abcde'].entries()) put(`${name}/x`, 9000 - 1000 * at);
+  for (let number = 0; number < 10; number++) put(`many/${number}`);
+  const listed = async (limit: number) => (await store.usage({ limit })).total.prefixes.map(({ name }) => text(name));
+  expect(await listed(2)).toEqual(['a/', 'b/', 'many/']);
+  expect(await listed(4)).toEqual(['a/', 'b/', 'c/', 'd/', 'e/', 'many/']);
 });
 
 it('counts one revision while keys are written, deleted and compacted between its slices', async () => {

@@ -5,6 +5,9 @@ import { Largest, Tally } from './tally.ts';
 
 const slash = 0x2f;
 
+/** The prefixes with the most keys are listed too, however small: this many for each of the largest. */
+const mostKeysShare = 0.25;
+
 /** Adds up keys, which come in order, by their prefixes. */
 export class PrefixLevels {
   readonly #entries: KeyEntries;
@@ -69,7 +72,11 @@ class Level {
   readonly #all = new Tally();
   readonly #separator: number;
   readonly #lengthsMax: readonly number[];
+  readonly #mostKeysMax: number;
   readonly #largest: Largest<Level>;
+  readonly #mostKeys: Largest<Level>;
+  /** How many hold this level: the two lists of the level above, and whoever is closing it. */
+  #holders = 0;
   /**
    * The unfinished prefixes below. There are several if one includes another, as `/registry/` (for `/registry/health`)
    * includes `/registry/pods/`.
@@ -82,7 +89,11 @@ class Level {
   constructor(separator: number, lengthsMax: readonly number[]) {
     this.#separator = separator;
     this.#lengthsMax = lengthsMax;
-    this.#largest = new Largest(lengthsMax[0] ?? 0);
+    const [lengthMax = 0] = lengthsMax;
+    this.#mostKeysMax = Math.ceil(lengthMax * mostKeysShare);
+    this.#mostKeys = new Largest(this.#mostKeysMax);
+    // With enough to list all, in case only one would be left out.
+    this.#largest = new Largest(lengthMax + this.#mostKeysMax + 1);
     this.isLast = lengthsMax.length === 0;
   }
 
@@ -95,7 +106,8 @@ class Level {
     this.#all.clear();
     this.own.clear();
     this.#prefixCount = 0;
-    while (this.#largest.items.length > 0) this.#spare.push(this.#largest.pop() as Level);
+    while (this.#largest.items.length > 0) this.#release(this.#largest.pop());
+    while (this.#mostKeys.items.length > 0) this.#release(this.#mostKeys.pop());
   }
 
   /** Finds the level in which a key with this prefix is counted, and opens it if necessary. */
@@ -119,13 +131,17 @@ class Level {
       ...tally.toUsage(name),
       sampleKeys: tally.samples.map((entry) => entries.key(entry)),
     });
-    const prefixes = this.#largest.items.map((level) => level.toUsage(entries));
+    const prefixes = [...new Set([...this.#largest.items, ...this.#mostKeys.items])].map((level) =>
+      level.toUsage(entries),
+    );
     // Keys without a further level get a row only beside others, or it would repeat this one.
     const hasOwnRow = prefixes.length > 0 && this.own.versions > 0;
     if (hasOwnRow) prefixes.push(usageOf(this.own));
     prefixes.sort((a, b) => b.liveBytes + b.historyBytes - a.liveBytes - a.historyBytes);
     const prefixCount = this.#prefixCount + Number(hasOwnRow);
-    return { ...usageOf(this.#all), prefixes: prefixes.slice(0, this.#lengthsMax[0]), prefixCount };
+    const mostKeys = prefixes.toSorted((a, b) => b.keys - a.keys).slice(0, this.#mostKeysMax);
+    const listed = prefixes.filter((each, at) => at < (this.#lengthsMax[0] ?? 0) || mostKeys.includes(each));
+    return { ...usageOf(this.#all), prefixes: listed.length === prefixCount - 1 ? prefixes : listed, prefixCount };
   }
 
   /** Finishes the prefixes that a key is beyond, and returns the one with its first `length` bytes. */
@@ -148,8 +164,19 @@ class Level {
     below.close();
     this.#all.add(below.#all);
     this.#prefixCount++;
-    const { bytes } = below.#all;
-    const unused = this.#largest.takes(bytes) ? this.#largest.add(bytes, below) : below;
-    if (unused !== undefined) this.#spare.push(unused);
+    below.#holders = 1;
+    this.#offer(this.#largest, below.#all.bytes, below);
+    this.#offer(this.#mostKeys, below.#all.keys, below);
+    this.#release(below);
+  }
+
+  #offer(list: Largest<Level>, size: number, below: Level): void {
+    if (!list.takes(size)) return;
+    below.#holders++;
+    this.#release(list.add(size, below));
+  }
+
+  #release(below: Level | undefined): void {
+    if (below !== undefined && --below.#holders === 0) this.#spare.push(below);
   }
 }

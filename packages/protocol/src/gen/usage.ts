@@ -156,7 +156,7 @@ export interface KeyUsage {
   versions: number;
   /** What was added in the last growth_ms. */
   growthBytes: number;
-  /** The largest prefixes of the next level. */
+  /** The largest prefixes of the next level, and those with the most keys. */
   prefixes: KeyUsage[];
   /** How many there are in all. */
   prefixCount: number;

@@ -9,6 +9,7 @@ export function usageCommand(loadCounters: () => Promise<UsageCounters>): Comman
     short: 'Shows which prefixes and keys take up the space in the database',
     long: [
       'Shows which prefixes and keys take up the space in the database, with their history, largest first.',
+      'The prefixes with the most keys are shown too, however small they are.',
       'etcd does not count this itself, so all its keys and their history are read. For a large one, use a snapshot:',
       '',
       '$ usage',
