@@ -40,6 +40,9 @@ const laggingRevisions = 1000;
 /** Parts that are smaller than this share of their whole are left out. */
 const partShareMin = 0.1;
 
+/** Only this many of the latest slow requests are shown, of all members together. */
+const slowRequestsMax = 10;
+
 const callerHeadings = ['Member', 'User', 'Certificate', 'Address'];
 
 /** What `quoratectl top` and the console show of some members. Empty tables and columns are left out. */
@@ -71,7 +74,7 @@ export function activityTables(members: readonly MemberActivity[], options: Acti
     table('Clients', callerHeadings, loadNumbers, 'Mainly', clientRows(members, who, options)),
     table('Lagging watches', callerHeadings, ['Revisions', 'Unsent'], 'Key', lagging),
     table('Busiest prefixes', ['Prefix'], ['Reads/s', 'Writes/s', 'In/s', 'Out/s'], '', prefixRows(members, options)),
-    table('Slow requests', callerHeadings, ['Ago', 'Took', 'Sent'], 'Request', slow),
+    table('Slow requests', callerHeadings, ['Ago', 'Took', 'Sent'], 'Request', slow.slice(0, slowRequestsMax)),
   ].filter(({ rows }) => rows.length > 0);
 }
 

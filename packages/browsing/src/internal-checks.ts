@@ -15,11 +15,20 @@ export {
   quorumOf,
   votersOf,
 } from './checks/cluster-view.ts';
-export { quoratectl, quoted } from './checks/commands.ts';
+export { quoratectl, quoted, withUser } from './checks/commands.ts';
 export { damageOf } from './checks/damage-findings.ts';
 export type { Finding } from './checks/finding.ts';
 export { findingsOf } from './checks/findings.ts';
-export { formatBytes, formatCount, formatDuration, formatMs, formatTime, hexId, plural } from './checks/format.ts';
+export {
+  formatBytes,
+  formatCount,
+  formatDuration,
+  formatMs,
+  formatShare,
+  formatTime,
+  hexId,
+  plural,
+} from './checks/format.ts';
 export { type Histogram, histogramOf, quantileBetween, readMetrics, type Sample } from './checks/metrics-text.ts';
 export { readCluster } from './checks/read-cluster.ts';
 export { type UsageRow, type UsageView, usageView } from './usage-view.ts';

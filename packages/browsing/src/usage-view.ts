@@ -1,6 +1,6 @@
 import type { KeyUsage, UsageResponse } from '@quorate/protocol';
 import { spaceAdvice } from '@quorate/protocol/internal/space-advice';
-import { formatBytes, formatCount, formatDuration, plural } from './checks/format.ts';
+import { formatBytes, formatCount, formatDuration, formatShare, plural } from './checks/format.ts';
 
 /** From this share of a quota on, the view gives advice. */
 const fullShare = 0.8;
@@ -131,5 +131,5 @@ function summaryOf(usage: UsageResponse, total: KeyUsage, nameOf: (key: Uint8Arr
 }
 
 function shareText(bytes: number, quotaBytes: number): string {
-  return `${Math.floor((100 * bytes) / quotaBytes)} % of its quota of ${formatBytes(quotaBytes)}`;
+  return `${formatShare(bytes / quotaBytes)} of its quota of ${formatBytes(quotaBytes)}`;
 }

@@ -80,7 +80,7 @@ describe.concurrent('quoratectl doctor', () => {
     member.startWith([`--initial-cluster=m1=${member.peerUrl}`, '--quota-prefix=jobs/=1MiB', `--backup-to=${target}`]);
     await member.ready();
     await put(member.endpoint, 'jobs/a', Buffer.alloc(900_000));
-    expect(await doctor(member)).toEqual([1, like(/^warning: The keys below jobs\/ .* 86 % .* usage jobs\/$/)]);
+    expect(await doctor(member)).toEqual([1, like(/^warning: The keys below jobs\/ .* 85 % .* usage jobs\/$/)]);
     execFileSync('sh', ['-c', 'mv "$0" "$0.moved" && touch "$0"', target]);
     await put(member.endpoint, 'other', 'value');
     await expect.poll(() => doctor(member), patience).toContainEqual(like(/^warning: Backups fail at m1/));

@@ -3,7 +3,15 @@ import { once } from 'node:events';
 import { authoritiesIn, type TlsConnectOptions } from '@quorate/certificates';
 import { type ClientOptions, type Connection, createConnection, isEtcdError } from '@quorate/client/raw';
 import type { CommandContext } from '@quorate/ctl';
-import { badArguments, CtlError, connectionSettings, exitCode, ownName, systemReason } from '@quorate/ctl/extend';
+import {
+  badArguments,
+  CtlError,
+  commandFlags,
+  connectionSettings,
+  exitCode,
+  ownName,
+  systemReason,
+} from '@quorate/ctl/extend';
 import {
   ClientListener,
   forwardRequest,
@@ -45,6 +53,10 @@ export async function serveConsole(context: CommandContext): Promise<void> {
     .route(
       '/console/user',
       withCode(() => plainText(200, ownName(settings) ?? ''), code),
+    )
+    .route(
+      '/console/flags',
+      withCode(() => plainText(200, JSON.stringify(commandFlags(context, settings))), code),
     );
   for (const path of ['/v3/', '/console/search', '/metrics', '/metrics/history', '/version'])
     routes.route(path, withCode(cluster.handle, code));

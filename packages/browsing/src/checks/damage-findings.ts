@@ -1,5 +1,9 @@
-import { type ClusterView, type MemberView, nameOf } from './cluster-view.ts';
+import { type ClusterView, type MemberView, metricOf, nameOf } from './cluster-view.ts';
 import type { Finding } from './finding.ts';
+import { plural } from './format.ts';
+
+/** A member repairs its database this often within 24 hours. */
+const repairsMax = 3;
 
 /** As in `@quorate/protocol/internal`, which is too large for the console's page. */
 const databaseDamagedPrefix = 'database damaged: ';
@@ -10,13 +14,19 @@ export function damageOf({ status }: MemberView): string | undefined {
 }
 
 export function damageFindings({ members }: ClusterView): Finding[] {
-  return members.flatMap((member) => {
+  return members.flatMap((member): Finding[] => {
     const damage = damageOf(member);
-    if (damage === undefined) return [];
-    const advice =
-      members.length > 1
-        ? 'If it does not repair itself within minutes, its log says why.'
-        : 'It may not survive a restart. Restore it from a backup.';
+    const repairs = metricOf(member, 'quorate_database_repairs') ?? 0;
+    const often = `${plural(repairs, 'time')} within 24 hours`;
+    if (damage === undefined) {
+      const text = `${nameOf(member)} has repaired its damaged database ${often}. Check its disk, then delete member/snap/db.damaged in its data directory.`;
+      return repairs > 0 ? [{ level: 'warning', text }] : [];
+    }
+    const outlook =
+      repairs >= repairsMax
+        ? `It was repaired ${often}, and will not try again. Check its disk, then delete member/repairs in its data directory to allow more.`
+        : 'If it does not repair itself within minutes, its log says why.';
+    const advice = members.length > 1 ? outlook : 'It may not survive a restart. Restore it from a backup.';
     return [{ level: 'critical', text: `The database of ${nameOf(member)} is damaged (${damage}). ${advice}` }];
   });
 }

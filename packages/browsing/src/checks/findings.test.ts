@@ -1,6 +1,7 @@
 import { databaseDamagedPrefix } from '@quorate/protocol/internal';
 import { expect, it } from 'vitest';
 import type { Alarm, Certificate, ClusterView, MemberStatus, MemberView } from './cluster-view.ts';
+import { withUser } from './commands.ts';
 import { findingsOf } from './findings.ts';
 
 const MiB = 1024 * 1024;
@@ -115,32 +116,50 @@ it('the risks of one or an even number of members are explained', () => {
   expect(textsOf([member(1), member(2), member(3), member(4, {}, true)])).toEqual([]);
 });
 
-it('a learner that was never started is called that, with the command that starts it', () => {
+it('a learner that was never started is called that, with the flags that it needs', () => {
   const added = { ...silent(4), name: '', clientUrls: [], peerUrls: ['http://10.0.0.4:2380'], isLearner: true };
   const members = [1, 2, 3].map((id) => ({ ...member(id), peerUrls: [`http://10.0.0.${id}:2380`] }));
   const view = { timeMs: 0, clusterId: 'c', servingId: '1', members: [...members, added], alarms: [] };
   const [finding, ...others] = findingsOf(view, () => undefined);
   expect(others).toEqual([]);
   expect(finding?.text).toContain('The learner for http://10.0.0.4:2380 was added, but never started.');
-  expect(finding?.command).toContain('quorate --name m4 --initial-cluster-state existing --initial-cluster m1=http://');
-  expect(finding?.command).toContain('--advertise-client-urls http://10.0.0.4:2379');
+  expect(finding?.command).toBeUndefined();
+  expect(finding?.text).toMatch(
+    /Beside its usual flags .* --initial-cluster-state existing --initial-cluster m1=\S+,NAME=http:\/\/10.0.0.4:2380 /,
+  );
+});
 
-  const onOneMachine = members.map((each, i) => ({
-    ...each,
-    clientUrls: [`http://127.0.0.1:${4001 + i}`],
-    peerUrls: [`http://127.0.0.1:${5001 + i}`],
-  }));
-  const next = { ...added, peerUrls: ['http://127.0.0.1:5004'] };
-  const [other] = findingsOf({ ...view, members: [...onOneMachine, next] }, () => undefined);
-  expect(other?.command).toContain('--advertise-client-urls http://127.0.0.1:4004');
+it('a learner that will make the number odd is named instead of the advice', () => {
+  expect(textsOf([member(1), member(2), member(3, {}, true)])).toEqual([
+    'note: 2 voting members tolerate no more failures than 1 would, until a learner is promoted: m3.',
+  ]);
+});
+
+it('finished repairs are reported, and so is their limit', () => {
+  const after = (repairs: number, errors: string[] = []) =>
+    textsOf([member(1), { ...member(2, { errors }), metrics: `quorate_database_repairs ${repairs}\n` }, member(3)]);
+  const damaged = [`${databaseDamagedPrefix}db: page 7`];
+  expect(after(0)).toEqual([]);
+  expect(after(1)).toEqual([expect.stringMatching(/^warning: m2 .* 1 time .* disk.* member\/snap\/db.damaged/)]);
+  expect(after(2, damaged)).toEqual([expect.stringContaining('If it does not repair itself')]);
+  expect(after(3, damaged)).toEqual([expect.stringMatching(/^critical: .* will not .* delete member\/repairs/)]);
+});
+
+it('a share of a quota is rounded down, as in the usage', () => {
+  const prefixQuotas = [{ prefix: 'a/', usedBytes: 968, limitBytes: 1000 }];
+  expect(textsOf([{ ...member(1), prefixQuotas }, member(2), member(3)])).toEqual([expect.stringContaining(' 96 % ')]);
+});
+
+it('another login keeps the flags for TLS', () => {
+  expect(withUser(['--cacert', 'ca.pem', '--user', 'ann'], 'root')).toEqual(['--cacert', 'ca.pem', '--user', 'root']);
 });
 
 it('names of members cannot add commands to the suggested ones', () => {
-  const odd = { ...member(1), name: "a'; reboot; '" };
+  const odd = { ...member(1), name: "a'; reboot; '", peerUrls: ['http://a:1'] };
   const added = { ...silent(2), name: '', peerUrls: ['http://10.0.0.2:2380'], isLearner: true };
   const view = { timeMs: 0, clusterId: 'c', servingId: '1', members: [odd, added], alarms: [] };
-  const command = findingsOf(view, () => undefined).find(({ text }) => text.includes('never started'))?.command ?? '';
-  expect(command).not.toContain('reboot; ');
+  const finding = findingsOf(view, () => undefined).find(({ text }) => text.includes('never started'));
+  expect(finding?.text).toContain(`--initial-cluster 'a'\\''; reboot; '\\''=http://a:1,`);
 });
 
 function shown(members: readonly MemberView[], more: Partial<ClusterView> = {}): string[] {
@@ -156,7 +175,7 @@ it('a lack of space is one finding, which advises a compaction only if there is 
   const full = { sizeBytes: 1900 * MiB, usedBytes: 1900 * MiB };
   const alarms = ['1', '2', '3'].map((memberId) => ({ memberId, kind: 'NOSPACE' }));
   expect(shown(three(full))).toEqual(
-    like(/^warning: The database of m1, m2 and m3 has reached 93 %.*compaction --physical 50/),
+    like(/^warning: The database of m1, m2 and m3 has reached 92 %.*compaction --physical 50/),
   );
   expect(shown(three(full), { alarms })).toEqual(like(/^critical: .*compaction.*defrag.*disarm$/));
   expect(shown(three({ ...full, sizeBytes: 2049 * MiB }))).toEqual(like(/^critical: .*all writes are rejected/));

@@ -53,3 +53,9 @@ export function plural(count: number, one: string, many = `${one}s`): string {
 export function hexId(decimal: string): string {
   return BigInt.asUintN(64, BigInt(decimal)).toString(16);
 }
+
+/** Formats 0.968 as `96 %`. It rounds down, so that only what is full shows 100 %. */
+export function formatShare(share: number): string {
+  // In binary, 0.29 * 100 is a little less than 29.
+  return `${Math.floor(share * 100 + 1e-9)} %`;
+}

@@ -1,5 +1,5 @@
 import { type ClusterView, leaderOf, type MemberView, namesOf, quorumOf, votersOf } from './cluster-view.ts';
-import { quoratectl, startCommand } from './commands.ts';
+import { joinFlags, quoratectl } from './commands.ts';
 import type { Finding } from './finding.ts';
 
 /** Whether enough members respond, and have a leader. */
@@ -55,9 +55,12 @@ export function quorumFindings(view: ClusterView): Finding[] {
       text: 'There is only one member: no other machine has a copy of the data, and the service is down whenever this member is.',
     });
   } else if (voters.length % 2 === 0) {
+    const learners = members.filter(({ isLearner }) => isLearner);
+    const outlook =
+      learners.length > 0 ? `, until a learner is promoted: ${namesOf(learners)}.` : '. Use an odd number.';
     findings.push({
       level: 'note',
-      text: `${voters.length} voting members tolerate no more failures than ${voters.length - 1} would. Use an odd number.`,
+      text: `${voters.length} voting members tolerate no more failures than ${voters.length - 1} would${outlook}`,
     });
   }
   return [...findings, ...members.flatMap((member) => memberFindings(member, view))];
@@ -69,8 +72,7 @@ function memberFindings(member: MemberView, view: ClusterView): Finding[] {
     return [
       {
         level: 'warning',
-        text: `The ${isLearner ? 'learner' : 'member'} for ${member.peerUrls.join(', ')} was added, but never started.${isLearner ? '' : ' It counts as a failed member.'} Start it on its machine with an empty data directory, or remove it.`,
-        command: startCommand(member.peerUrls, view.members),
+        text: `The ${isLearner ? 'learner' : 'member'} for ${member.peerUrls.join(', ')} was added, but never started.${isLearner ? '' : ' It counts as a failed member.'} Remove it, or start it with an empty data directory. Beside its usual flags (name, listen URLs, TLS), set these, with its name for NAME: ${joinFlags(member.peerUrls, view.members)}`,
       },
     ];
   }

@@ -1,7 +1,7 @@
 import { type ClusterView, type MemberView, metricOf, namesOf, type SpaceReport } from './cluster-view.ts';
 import { quoratectl, quoted } from './commands.ts';
 import type { Finding } from './finding.ts';
-import { formatBytes, formatDuration, plural } from './format.ts';
+import { formatBytes, formatDuration, formatShare, plural } from './format.ts';
 
 /** Above this share of a quota, writes will soon be rejected. */
 const quotaShareMax = 0.8;
@@ -47,7 +47,7 @@ function shortFinding(view: ClusterView, fullest: MemberView): Finding {
   const alarm = view.alarms.find(({ kind }) => kind === 'NOSPACE');
   const share = shareOf(fullest);
   if (alarm !== undefined && share > 0 && share <= quotaShareMax) {
-    const text = `All writes are rejected, because a database had reached its quota. The fullest has only ${percent(share)} of it now, so disarm the alarm.`;
+    const text = `All writes are rejected, because a database had reached its quota. The fullest has only ${formatShare(share)} of it now, so disarm the alarm.`;
     return { level: 'critical', text, command: quoratectl(view, 'alarm disarm'), alarm };
   }
   const isFull = alarm !== undefined || view.members.some(hasNoRoom);
@@ -65,7 +65,7 @@ function shortFinding(view: ClusterView, fullest: MemberView): Finding {
   const outlook = share >= 1 ? 'Writes still fit into its free space.' : 'At 100 %, writes are rejected.';
   const state = isFull
     ? `The database of ${names} has reached its ${quota}, so all writes are rejected.`
-    : `The database of ${names} has reached ${percent(share)} of its ${quota}. ${outlook}`;
+    : `The database of ${names} has reached ${formatShare(share)} of its ${quota}. ${outlook}`;
   const text = [state, cause, advice, isFull ? 'Then disarm the alarm.' : ''].filter((each) => each !== '').join(' ');
   return { level: isFull ? 'critical' : 'warning', text, command, ...(alarm && { alarm }) };
 }
@@ -118,11 +118,7 @@ function prefixFindings(view: ClusterView): Finding[] {
     .filter(({ prefix }, at) => near.findIndex((other) => other.prefix === prefix) === at)
     .map(({ prefix, share, limitBytes }) => ({
       level: share >= 1 ? 'critical' : 'warning',
-      text: `The keys below ${prefix} and their history take ${percent(share)} of their quota of ${formatBytes(limitBytes)}. Writes that would exceed it are rejected. See what fills it: history needs a compaction, and other keys a deletion first. Or raise --quota-prefix.`,
+      text: `The keys below ${prefix} and their history take ${formatShare(share)} of their quota of ${formatBytes(limitBytes)}. Writes that would exceed it are rejected. See what fills it: history needs a compaction, and other keys a deletion first. Or raise --quota-prefix.`,
       command: quoratectl(view, `usage ${prefix.startsWith('-') ? '-- ' : ''}${quoted(prefix)}`),
     }));
-}
-
-function percent(share: number): string {
-  return `${Math.round(share * 100)} %`;
 }

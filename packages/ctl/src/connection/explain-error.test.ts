@@ -44,3 +44,10 @@ it('says that a write without an answer may have been made', () => {
 it('names the limit that a login waits for', () => {
   expect(hintFor('Deadline exceeded', 'Auth/Authenticate', 4)).toContain('--dial-timeout');
 });
+
+it('says that the activity of clients needs the role root', () => {
+  const call = { method: '/quoratepb.Activity/Status', endpoint: 'a:1', readOnly: true };
+  const refusal = errorFromStatus({ code: 7, details: 'etcdserver: permission denied' }, call);
+  const error = explainError(refusal, { flags: new Flags([]) } as CommandContext);
+  expect(error).toMatchObject({ hint: expect.stringContaining('the role root') });
+});

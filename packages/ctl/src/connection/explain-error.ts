@@ -32,7 +32,7 @@ const hints: Readonly<Record<string, string>> = {
 };
 
 /** Permissions of roles are for keys. Everything else is up to administrators. */
-const isForAdministrators = /\.(Auth|Cluster|Maintenance)\/|\/Compact$/;
+const isForAdministrators = /\.(Auth|Cluster|Maintenance|Activity)\/|\/Compact$/;
 const administratorNeeded = 'An administrator has to do this: a user with the role root.';
 
 /** gRPC's status for cancelled calls. */

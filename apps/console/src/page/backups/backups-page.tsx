@@ -1,6 +1,6 @@
 import { quoted } from '@quorate/browsing/internal/checks';
 import { useState } from 'preact/hooks';
-import { commandFlags } from '../cluster/command-flags.ts';
+import { commandFlags, loadCommandFlags } from '../cluster/command-flags.ts';
 import { memberList } from '../gateway/members.ts';
 import { formatDuration } from '../parts/format.ts';
 import { Command, Empty, Loading, Problem } from '../parts/parts.tsx';
@@ -46,6 +46,7 @@ function show(view: View): void {
 export function BackupsPage() {
   const [status, setStatus] = useState<BackupStatus | 'off'>();
   const [error, setError] = useState<Error>();
+  useInterval(loadCommandFlags, refreshMs);
   useInterval(async (signal) => {
     try {
       const next = await readStatus(signal);

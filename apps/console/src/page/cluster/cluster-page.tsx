@@ -1,4 +1,4 @@
-import { findingsOf } from '@quorate/browsing/internal/checks';
+import { findingsOf, formatShare } from '@quorate/browsing/internal/checks';
 import { useState } from 'preact/hooks';
 import { lostSinceMs } from '../gateway/connection.ts';
 import { visibleText } from '../gateway/visible-text.ts';
@@ -193,7 +193,7 @@ function MemberStatusCells({ member, isLeader }: { readonly member: MemberView; 
             value={sizeBytes}
             title={`Quota ${formatBytes(quotaBytes)}`}
           >
-            {Math.round((sizeBytes / quotaBytes) * 100)} % of the quota
+            {formatShare(sizeBytes / quotaBytes)} of the quota
           </meter>
         )}
       </td>

@@ -4,7 +4,7 @@ import { type CallOptions, call, fetchText } from '../gateway/call.ts';
 import { listMembers } from '../gateway/members.ts';
 import { noteRevision } from '../gateway/revision-clock.ts';
 import { keyText } from '../gateway/visible-text.ts';
-import { commandFlags } from './command-flags.ts';
+import { commandFlags, loadCommandFlags } from './command-flags.ts';
 
 export {
   type Alarm,
@@ -35,6 +35,7 @@ export async function refreshCluster(signal?: AbortSignal): Promise<void> {
   const number = ++lastStarted;
   try {
     const view = await readCluster(gatewaySource({ signal, timeoutMs: statusTimeoutMs }), cluster.peek());
+    await loadCommandFlags();
     if (signal?.aborted || number < lastShown) return;
     lastShown = number;
     for (const { status } of view.members) if (status) noteRevision(status.revision);

@@ -120,12 +120,12 @@ export function AddMember({ view, onClose }: { readonly view: ClusterView; reado
     const peerURLs = String(fields.get('urls')).split(/[\s,]+/);
     await call('cluster/member/add', { peerURLs, isLearner: fields.get('learner') !== null });
     await refreshCluster();
-    notice.value = 'The member was added. Start it with the command below.';
+    notice.value = 'The member was added. Start it with the flags below.';
   };
   return (
     <Confirm title="Add a member" action="Add" onClose={onClose} onConfirm={add}>
       <p>
-        This tells the cluster to expect the member. You start it afterwards, with the command that the page then shows.
+        This tells the cluster to expect the member. You start it afterwards, with the flags that the page then shows.
       </p>
       <label>
         Peer URL

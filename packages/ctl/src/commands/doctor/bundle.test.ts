@@ -1,6 +1,9 @@
+import { mkdtempDisposable, readFile, stat, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import type { ClusterSource, MemberView } from '@quorate/browsing/internal/checks';
 import { expect, it } from 'vitest';
-import { memberFiles } from './bundle.ts';
+import { memberFiles, writePrivately } from './bundle.ts';
 
 const member = { id: '1', name: 'm1', status: {} } as MemberView;
 
@@ -23,4 +26,12 @@ it('a history that cannot be read is named as what is missing', async () => {
   expect((await filesIfHistoryFails('timed out')).findings).toEqual([
     { level: 'unchecked', text: 'The bundle lacks the history of the metrics of m1: timed out.' },
   ]);
+});
+
+it('a file that is overwritten becomes private', async () => {
+  await using folder = await mkdtempDisposable(join(tmpdir(), 'bundle-'));
+  const path = join(folder.path, 'bundle.tar.gz');
+  await writeFile(path, 'older and longer', { mode: 0o644 });
+  await writePrivately(path, Buffer.from('new'));
+  expect([(await stat(path)).mode & 0o777, await readFile(path, 'utf8')]).toEqual([0o600, 'new']);
 });

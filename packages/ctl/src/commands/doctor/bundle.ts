@@ -1,3 +1,4 @@
+import { open } from 'node:fs/promises';
 import { gzipSync } from 'node:zlib';
 import {
   type ClusterSource,
@@ -69,4 +70,15 @@ export function tarGzip(folder: string, files: Files, time: Date): Uint8Array {
     return [header, content, Buffer.alloc((blockBytes - (content.length % blockBytes)) % blockBytes)];
   });
   return gzipSync(Buffer.concat([...blocks, Buffer.alloc(2 * blockBytes)]));
+}
+
+/** Writes a file that only its owner may read, even if it existed. A device or a pipe keeps its mode. */
+export async function writePrivately(path: string, content: Uint8Array): Promise<void> {
+  // Appending keeps the old content if the mode cannot be changed.
+  await using file = await open(path, 'a', 0o600);
+  if ((await file.stat()).isFile()) {
+    await file.chmod(0o600);
+    await file.truncate();
+  }
+  await file.writeFile(content);
 }

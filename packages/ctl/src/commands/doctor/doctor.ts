@@ -1,14 +1,13 @@
-import { writeFile } from 'node:fs/promises';
 import type { ClusterSource } from '@quorate/browsing/internal/checks';
-import type { ClientOptions } from '@quorate/client/raw';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
+import { commandFlags } from '../../connection/command-flags.ts';
 import { connectionSettings } from '../../connection/connection-settings.ts';
 import { badArguments, CtlError, exitCode } from '../../ctl-error.ts';
 import { outputFormat, print } from '../../printing/print.ts';
 import { tell } from '../../printing/tell.ts';
 import { systemReason } from '../../text/system-reason.ts';
-import { type Files, memberFiles, tarGzip } from './bundle.ts';
+import { type Files, memberFiles, tarGzip, writePrivately } from './bundle.ts';
 import { type Examination, examine } from './examine.ts';
 import { MemberSource } from './member-source.ts';
 import { reportJson, reportText, verdictOf } from './report.ts';
@@ -35,7 +34,7 @@ export async function doctor(context: CommandContext): Promise<number> {
   if (context.io.interrupted.aborted) throw new CtlError(exitCode.interrupted, 'context canceled');
   await print(context, { simple: (out) => out.put(reportText(examination)), json: () => reportJson(examination) });
   if (path !== '') {
-    await writeFile(path, tarGzip('quorate-bundle', files, new Date()), { mode: 0o600 }).catch((error) => {
+    await writePrivately(path, tarGzip('quorate-bundle', files, new Date())).catch((error) => {
       throw new CtlError(exitCode.inputOutput, `cannot write ${path}: ${systemReason(error)}`);
     });
     tell(
@@ -59,15 +58,4 @@ async function collect(
     ...metrics.map(({ text }, at) => [`metrics-${at + 1}.txt`, text] as const),
   ];
   return { examination, files: [...own, ...members.flatMap(({ files }) => files)] };
-}
-
-/** What suggested commands need to connect as this one did. They ask for the password. */
-function commandFlags({ flags }: CommandContext, { credentials }: ClientOptions): string[] {
-  return [
-    ...['cacert', 'cert', 'key'].flatMap((name) =>
-      flags.string(name) === '' ? [] : [`--${name}`, flags.string(name)],
-    ),
-    ...(flags.bool('insecure-skip-tls-verify') ? ['--insecure-skip-tls-verify'] : []),
-    ...(credentials !== undefined && 'username' in credentials ? ['--user', credentials.username] : []),
-  ];
 }

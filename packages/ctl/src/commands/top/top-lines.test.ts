@@ -43,3 +43,14 @@ it('fits any screen, and keeps what matters on a usual one', () => {
   expect(screen[3]).toMatch(/^kube-apiserver.* 10\.0\.0\.1:4711 +40% .* list \/registry\/pods\/$/);
   expect(screen.at(-1)).toMatch(/2,000 .*\/registry\/pods\/$/);
 });
+
+it('shows the latest ten slow requests of all members', () => {
+  const { members } = sample('', Buffer.from('a'));
+  const slowAt = (atMs: number) =>
+    ({ atMs, durationMs: 500, sentBytes: 0, operation: 'get', key: Buffer.from(`slow${atMs}`) }) as never;
+  const busy = [0, 1].flatMap((first) =>
+    members.map((each) => ({ ...each, slowRequests: Array.from({ length: 20 }, (_, at) => slowAt(first + 2 * at)) })),
+  );
+  const shown = topLines({ members: busy, failures: [] }).flatMap(({ text }) => /slow(\d+)/.exec(text)?.[1] ?? []);
+  expect(shown.map(Number)).toEqual([39, 38, 37, 36, 35, 34, 33, 32, 31, 30]);
+});
