@@ -87,7 +87,10 @@ export class ClientSide {
       methods: tracing?.methods(methods) ?? methods,
       receiveBytesMax: config.requestBytesMax + GRPC_OVERHEAD_BYTES,
       concurrentStreamsMax: config.concurrentStreamsMax,
-      shortStreams: [definitions['etcdserverpb.KV'].RangeStream.path],
+      shortStreams: [
+        definitions['etcdserverpb.KV'].RangeStream.path,
+        definitions['etcdserverpb.Maintenance'].Snapshot.path,
+      ],
       keepalive: {
         intervalMs: config.grpcKeepaliveIntervalMs,
         timeoutMs: config.grpcKeepaliveTimeoutMs,
