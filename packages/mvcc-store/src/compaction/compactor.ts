@@ -17,6 +17,13 @@ const recordsPerPutMin = 4;
 /** A sweep keeps one transaction for about this many milliseconds at most, since no page can be reused meanwhile. */
 const transactionMsMax = 500;
 
+/**
+ * For this many milliseconds after a put, a sweep rests as long as it works. Otherwise it would keep a processor busy
+ * on every member at once, and each step of a write would wait for it.
+ */
+const sharedMs = 100;
+const restMsMax = 10;
+
 export interface CompactorOptions {
   readonly clock: Clock;
   readonly turns: Turns;
@@ -111,7 +118,10 @@ export class Compactor {
     const putsBefore = counters.puts;
     let batch = { end: batchMax, startedMs: clock.monotonicMs() };
     let releasedMs = batch.startedMs;
+    const lastPut = { count: putsBefore, seenMs: Number.NEGATIVE_INFINITY };
+    const isOutpaced = () => (counters.puts - putsBefore) * recordsPerPutMin > sweep.records;
     for (;;) {
+      const stepMs = clock.monotonicMs();
       const isDone = await sweep.step(batch.end - sweep.records);
       await this.#state.backend.room();
       this.#requireRunning();
@@ -121,14 +131,18 @@ export class Compactor {
       counters.compactionBatches.observe(clock.monotonicMs() - startedMs);
       if (isDone) return;
       await failpoints?.hit('compactBeforeCommitBatch');
-      if (sweep.records === batch.end) {
-        const isOutpaced = (counters.puts - putsBefore) * recordsPerPutMin > sweep.records;
+      const nowMs = clock.monotonicMs();
+      if (counters.puts > lastPut.count) Object.assign(lastPut, { count: counters.puts, seenMs: nowMs });
+      const restMs = nowMs - lastPut.seenMs < sharedMs ? Math.min(restMsMax, nowMs - stepMs) : 0;
+      if (sweep.records < batch.end) {
+        if (restMs > 0 && !isOutpaced()) await pause(clock, restMs);
+      } else {
         const leftMs = batch.startedMs + pauseMs - clock.monotonicMs();
         if (batch.startedMs + pauseMs - releasedMs > transactionMsMax) {
           await sweep.release();
           releasedMs = batch.startedMs + pauseMs;
         }
-        if (!isOutpaced && leftMs > 0) await pause(clock, leftMs);
+        if (!isOutpaced() && leftMs > 0) await pause(clock, leftMs);
         batch = { end: batch.end + batchMax, startedMs: clock.monotonicMs() };
       }
       await pace.pause();
