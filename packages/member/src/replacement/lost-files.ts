@@ -1,5 +1,6 @@
 import { type Disk, makeDurableDirectory, parentOf } from '@quorate/ports';
 import { type ClusterMember, decodeMember, encodeMember } from '@quorate/snapshot';
+import { readFile, writeDurably } from '@quorate/snapshot/internal';
 import { hasWal } from '@quorate/wal';
 import type { DataLayout } from '../boot/data-layout.ts';
 
@@ -37,29 +38,13 @@ export class LostFiles {
   /** The member that this one has asked to replace. Its successor has never run on this disk. */
   async readNote(): Promise<ClusterMember | undefined> {
     if (!(await this.#exists(this.#notePath))) return undefined;
-    const file = await this.#disk.open(this.#notePath, 'read');
-    try {
-      const bytes = new Uint8Array(await file.size());
-      await file.read(bytes, 0);
-      return decodeMember(new TextDecoder().decode(bytes));
-    } finally {
-      await file.close();
-    }
+    return decodeMember(new TextDecoder().decode(await readFile(this.#disk, this.#notePath)));
   }
 
   async writeNote(lost: ClusterMember): Promise<void> {
     const { dataDirectory } = this.#layout;
     await makeDurableDirectory(this.#disk, dataDirectory);
-    const file = await this.#disk.open(`${this.#notePath}.tmp`, 'create');
-    try {
-      await file.truncate(0);
-      await file.write(new TextEncoder().encode(encodeMember(lost)), 0);
-      await file.sync();
-    } finally {
-      await file.close();
-    }
-    await this.#disk.rename(file.path, this.#notePath);
-    await this.#disk.syncDirectory(dataDirectory);
+    await writeDurably(this.#disk, dataDirectory, this.#notePath, new TextEncoder().encode(encodeMember(lost)));
   }
 
   async removeNote(): Promise<void> {
