@@ -29,6 +29,11 @@ export function badArguments(message: string, hint?: string): CtlError {
   return new CtlError(exitCode.badArguments, message, hint);
 }
 
+/** Whether the server does not have the method that was called. */
+export function isUnimplemented(error: unknown): boolean {
+  return error instanceof CtlError && error.message.includes('code = Unimplemented');
+}
+
 /** An error that the output has already named. etcd's tools repeat it, and scripts may look for that. */
 export function alreadySaid({ tool }: { readonly tool: { readonly showsHints: boolean } }, error: CtlError): CtlError {
   return tool.showsHints ? new CtlError(error.exitCode, '', error.hint) : error;

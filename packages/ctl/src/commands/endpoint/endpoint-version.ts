@@ -1,7 +1,7 @@
 import { hexId, services } from '@quorate/protocol';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster, chosenEndpoints } from '../../connection/cluster.ts';
-import { CtlError, exitCode } from '../../ctl-error.ts';
+import { CtlError, exitCode, isUnimplemented } from '../../ctl-error.ts';
 import { print } from '../../printing/print.ts';
 
 /** A member's versions. Those of Quorate are empty for etcd, and for builds that do not tell. */
@@ -43,7 +43,7 @@ async function versionOf(cluster: Cluster, endpoint: string): Promise<EndpointVe
   const [etcd, own] = [services['etcdserverpb.Maintenance'].Status, services['quoratepb.Build'].Status];
   const status = await cluster.read(etcd, etcd.request.create(), { endpoint });
   const build = await cluster.read(own, own.request.create(), { endpoint }).catch((error: unknown) => {
-    if (error instanceof CtlError && error.message.includes('code = Unimplemented')) return own.response.create();
+    if (isUnimplemented(error)) return own.response.create();
     throw error;
   });
   const id = hexId(status.header?.memberId ?? 0n);

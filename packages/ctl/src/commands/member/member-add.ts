@@ -1,7 +1,7 @@
 import { hexId, type Member, MemberAddRequest, MemberAddResponse, services } from '@quorate/protocol';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
-import { badArguments, CtlError, exitCode } from '../../ctl-error.ts';
+import { badArguments, CtlError, exitCode, isUnimplemented } from '../../ctl-error.ts';
 import { writeText } from '../../ctl-io.ts';
 import { messageAnswer } from '../../printing/message-answer.ts';
 import { print } from '../../printing/print.ts';
@@ -50,11 +50,6 @@ async function addToPromote(cluster: Cluster, peerUrls: string[]): Promise<Membe
       'Choose another member with --endpoints, or leave out --promote and run "member promote" later.',
     );
   });
-}
-
-/** Whether the server does not have the method that was called. */
-export function isUnimplemented(error: unknown): boolean {
-  return error instanceof CtlError && error.message.includes('code = Unimplemented');
 }
 
 /** The environment variables to start the new member with. */

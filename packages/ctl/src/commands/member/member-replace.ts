@@ -2,11 +2,10 @@ import { setTimeout } from 'node:timers/promises';
 import { hexId, Member, MemberAddResponse, services } from '@quorate/protocol';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
-import { badArguments, CtlError, exitCode } from '../../ctl-error.ts';
+import { badArguments, CtlError, exitCode, isUnimplemented } from '../../ctl-error.ts';
 import { messageAnswer } from '../../printing/message-answer.ts';
 import { print } from '../../printing/print.ts';
 import { withHexIds } from './hex-ids.ts';
-import { isUnimplemented } from './member-add.ts';
 import { peerUrlsOf } from './member-change.ts';
 
 const { MemberAdd, MemberList, MemberRemove } = services['etcdserverpb.Cluster'];

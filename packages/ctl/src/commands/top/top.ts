@@ -5,7 +5,7 @@ import { hexId, services } from '@quorate/protocol';
 import type { ActivityStatusResponse } from '@quorate/protocol/internal';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster, chosenEndpoints } from '../../connection/cluster.ts';
-import { CtlError, exitCode } from '../../ctl-error.ts';
+import { CtlError, exitCode, isUnimplemented } from '../../ctl-error.ts';
 import type { CtlIo } from '../../ctl-io.ts';
 import type { GoJson } from '../../format/go-json.ts';
 import { outputFormat, print } from '../../printing/print.ts';
@@ -64,7 +64,7 @@ async function takeSample(cluster: Cluster, endpoints: readonly string[], signal
 }
 
 function explained(error: CtlError, endpoint: string): CtlError {
-  if (!error.message.includes('code = Unimplemented')) return error;
+  if (!isUnimplemented(error)) return error;
   const hint = 'It is etcd, an earlier Quorate, or a proxy with a namespace. Name a current member in --endpoints.';
   return new CtlError(exitCode.badFeature, `${endpoint} does not keep count of its clients`, hint);
 }

@@ -8,7 +8,7 @@ import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { explainError } from '../../connection/explain-error.ts';
 import { readAllowed } from '../../connection/read-allowed.ts';
-import { badArguments, CtlError } from '../../ctl-error.ts';
+import { badArguments, isUnimplemented } from '../../ctl-error.ts';
 import { outputFormat, print } from '../../printing/print.ts';
 import { ElapsedTime } from '../../progress/elapsed-time.ts';
 import { usageAnswer } from './usage-answer.ts';
@@ -25,7 +25,7 @@ export async function usage(context: CommandContext, loadCounters: () => Promise
   if (flags.isGiven('file')) return await usageOfFile(context, request, await loadCounters());
   using cluster = await Cluster.connect(context);
   const response = await cluster.read(services['quoratepb.Usage'].Status, request).catch(async (error) => {
-    if (!(error instanceof CtlError) || !error.message.includes('code = Unimplemented')) throw error;
+    if (!isUnimplemented(error)) throw error;
     return await scan(context, cluster, request, await loadCounters());
   });
   await show(context, response, async (key) => {
