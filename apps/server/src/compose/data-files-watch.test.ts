@@ -12,7 +12,7 @@ it.each([
   for (const file of ['wal/0.wal', 'snap/db']) disk.place(`/data/member/${file}`, new Uint8Array(1));
   const errors: string[] = [];
   const onMissing = (error: Error) => errors.push(error.message);
-  new DataFilesWatch({ clock, disk, dataDir: '/data', walDir: undefined, onMissing }).start();
+  new DataFilesWatch({ clock, disk, dataDir: '/data', walDir: '/data/member/wal', onMissing }).start();
   await clock.advance(10_000);
   expect(errors).toEqual([]);
   await (path === '/data' ? disk.removeTree(path) : disk.remove(path));

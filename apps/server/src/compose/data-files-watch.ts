@@ -7,7 +7,7 @@ export interface DataFilesWatchOptions {
   readonly clock: Clock;
   readonly disk: Disk;
   readonly dataDir: string;
-  readonly walDir: string | undefined;
+  readonly walDir: string;
   readonly onMissing: (error: Error) => void;
 }
 
@@ -43,14 +43,13 @@ export class DataFilesWatch {
 
   async #missingPath(): Promise<string | undefined> {
     const { disk, dataDir, walDir } = this.#options;
-    const walDirectory = walDir || `${dataDir}/member/wal`;
     const databasePath = `${dataDir}/member/snap/db`;
     try {
-      if (!(await disk.list(walDirectory)).some((name) => name.endsWith('.wal'))) return `the log in ${walDirectory}`;
+      if (!(await disk.list(walDir)).some((name) => name.endsWith('.wal'))) return `the log in ${walDir}`;
       return (await disk.kind(databasePath)) === undefined ? databasePath : undefined;
     } catch (error) {
       // Other errors, such as too many open files, say nothing about the files.
-      return error instanceof DiskError && error.code === 'not-found' ? walDirectory : undefined;
+      return error instanceof DiskError && error.code === 'not-found' ? walDir : undefined;
     }
   }
 }
