@@ -68,7 +68,7 @@ export class Backend {
   readonly database: Database;
   /** Follows what is stored besides keys: leases, users, alarms, members. */
   stateListener: StateListener | undefined;
-  /** Called when a record that the index names is missing, although its page is intact. */
+  /** Called when a record is missing or has the wrong size, although its page is intact. */
   damageListener: ((error: Error) => void) | undefined;
   /** Called with each record of a key as it is written: the record's key and value. It must not change them. */
   recordListener: ((key: Uint8Array, value: Uint8Array) => void) | undefined;

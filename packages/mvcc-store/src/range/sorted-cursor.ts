@@ -1,11 +1,9 @@
-import { recoveryAdvice } from '@quorate/ports';
-import { type RangeRequest, revisionKey } from '@quorate/protocol';
+import { mainOf, type RangeRequest, revisionKey, subOf } from '@quorate/protocol';
 import type { Account, HeldBytes, Slices } from '@quorate/sharing';
 import { keyOf } from '../history/record-reader.ts';
 import { delimitedSize } from '../result/delimited.ts';
 import type { RangeResult } from '../result/results.ts';
 import type { StoreState } from '../state/store-state.ts';
-import { StoreError } from '../store-error.ts';
 import { isSliceFull, type SliceUse } from './range-cursor.ts';
 import { RangeScan, sliceBytesMax, sliceKeysMax } from './range-scan.ts';
 import { scanInSlices } from './scan-in-slices.ts';
@@ -76,14 +74,13 @@ export class SortedCursor {
   }
 
   /** Passes on the next versions, until the slice is full. Each is valid only until `copy` returns. */
-  read({ backend }: StoreState, use: SliceUse, copy: (kv: Uint8Array) => void): void {
+  read(state: StoreState, use: SliceUse, copy: (kv: Uint8Array) => void): void {
+    const { backend } = state;
     const { slowReads } = backend;
     while (!this.isRead && !isSliceFull(use) && backend.slowReads === slowReads) {
-      const kv = backend.bucket('key').get(this.#keyAt(this.#versionsRead), true);
-      if (kv === undefined) {
-        const main = this.#revisions[2 * this.#versionsRead];
-        throw new StoreError('corrupt', `a record of revision ${main} is not in it; ${recoveryAdvice}`);
-      }
+      const key = this.#keyAt(this.#versionsRead);
+      const kv = backend.bucket('key').get(key, true);
+      if (kv === undefined) throw state.missing(mainOf(key), subOf(key));
       copy(kv);
       this.#versionsRead++;
       use.keys++;

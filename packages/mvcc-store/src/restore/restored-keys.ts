@@ -19,6 +19,9 @@ export class RestoredKeys implements OpeningScan {
   readonly leases = new Map<string, bigint>();
   /** The newest revision; 1 if there are no records. */
   revision = 1;
+  /** From this revision on, no record is missing. Compactions and other tools leave gaps. */
+  gaplessFrom = 2;
+  #sub = -1;
   readonly #reader = new RecordReader();
   readonly #builder = new IndexBuilder();
 
@@ -54,13 +57,16 @@ export class RestoredKeys implements OpeningScan {
       throw new StoreError('corrupt', `the bucket "key" holds the key ${shown}, which is not a revision`);
     }
     const main = mainOf(bytes, start);
+    const sub = subOf(bytes, start);
+    if (sub !== (main === this.revision ? this.#sub + 1 : 0)) this.gaplessFrom = main + 1;
+    else if (main > this.revision + 1) this.gaplessFrom = main;
     if (main > this.revision) this.revision = main;
+    this.#sub = sub;
     const reader = this.#reader;
     reader.read(bytes, kvStart, end);
     const { keyStart, keyEnd, lease } = reader;
     const isTombstone = kvStart - start > revisionKeyBytes;
     const { createRevision, version } = reader;
-    const sub = subOf(bytes, start);
     this.#builder.add(bytes, keyStart, keyEnd, main, sub, isTombstone, createRevision, version, end - kvStart);
     if (lease !== 0n && !isTombstone) this.leases.set(keyText(bytes.subarray(keyStart, keyEnd)), lease);
     else if (this.leases.size > 0) this.leases.delete(keyText(bytes.subarray(keyStart, keyEnd)));

@@ -1,5 +1,5 @@
 import { recoveryAdvice } from '@quorate/ports';
-import { revisionKey, revisionKeyBytes, writeRevisionKey } from '@quorate/protocol';
+import { mainOf, revisionKey, revisionKeyBytes, subOf, writeRevisionKey } from '@quorate/protocol';
 import type { Backend } from '../backend/backend.ts';
 import { StoreError } from '../store-error.ts';
 import { keyBytes, keyText } from '../tree-index/key-text.ts';
@@ -36,6 +36,8 @@ export class StoreState {
   revision = 1;
   /** The revision up to which history was removed; -1 if it never was. */
   compactRevision = -1;
+  /** From this revision on, the database had every record when it was opened. */
+  gaplessFrom = 2;
   #readAheadMs = Number.NEGATIVE_INFINITY;
 
   constructor(backend: Backend, index: TreeIndex, valueCacheBytesMax: number) {
@@ -46,8 +48,7 @@ export class StoreState {
 
   /** The encoded KeyValue of a key's latest version. If `isTransient`, it is valid only until the next read. */
   readLatest(entry: number, isTransient = false): Uint8Array {
-    const { entries } = this.index;
-    return this.cachedLatest(entry) ?? this.#read(entry, entries.main(entry), entries.sub(entry), isTransient);
+    return this.cachedLatest(entry) ?? this.#readStoredLatest(entry, isTransient);
   }
 
   /** The same if it is in memory, otherwise undefined. */
@@ -76,7 +77,7 @@ export class StoreState {
     const { entries } = this.index;
     const atHand = this.cachedLatest(entry);
     if (atHand !== undefined) return atHand;
-    const stored = this.#read(entry, entries.main(entry), entries.sub(entry));
+    const stored = this.#readStoredLatest(entry, false);
     if (!this.values.admitsRead()) return stored;
     const kv = this.values.allocate(stored.length);
     kv.set(stored);
@@ -88,7 +89,8 @@ export class StoreState {
   readAt(entry: number, position: number, isTransient = false): Uint8Array {
     const { entries } = this.index;
     if (position === entries.count(entry) - 1) return this.readLatest(entry, isTransient);
-    return this.#read(entry, entries.mainAt(entry, position), entries.subAt(entry, position), isTransient);
+    const bytes = entries.valueBytesAt(entry, position);
+    return this.#read(entry, entries.mainAt(entry, position), entries.subAt(entry, position), bytes, isTransient);
   }
 
   /** The encoded KeyValue of a key at a revision; undefined if the key did not exist or the revision is compacted. */
@@ -143,24 +145,54 @@ export class StoreState {
     return this.backend.isSlow ? this.backend.fetch('key', { keys: [from], leaves: leavesAhead }) : undefined;
   }
 
-  /** Calls `visit` for each record from a revision on, in order, until it returns false. */
+  /**
+   * Calls `visit` for each record from a revision on, in order, until it returns false.
+   *
+   * @throws StoreError `corrupt` at a gap in the history, which would make a watcher miss an event
+   */
   visitRecords(revision: number, visit: (recordKey: Uint8Array, kv: Uint8Array) => boolean): void {
     const cursor = this.backend.bucket('key').cursor();
+    const checkedFrom = Math.max(revision, this.gaplessFrom, this.compactRevision + 1);
+    let lastMain = checkedFrom - 1;
+    let lastSub = Number.POSITIVE_INFINITY;
     for (let isThere = cursor.seek(revisionKey(revision, 0)); isThere; isThere = cursor.next()) {
-      if (!visit(cursor.key, cursor.value as Uint8Array)) return;
+      const { key } = cursor;
+      const main = mainOf(key);
+      if (main >= checkedFrom) {
+        const sub = subOf(key);
+        if (main === lastMain && sub !== lastSub + 1) throw this.missing(main, lastSub + 1);
+        if (main > lastMain && (main > lastMain + 1 || sub > 0)) throw this.missing(lastMain + 1, 0);
+        lastMain = main;
+        lastSub = sub;
+      }
+      if (!visit(key, cursor.value as Uint8Array)) return;
     }
+    if (lastMain < this.revision) throw this.missing(lastMain + 1, 0);
   }
 
-  #read(entry: number, main: number, sub: number, isTransient = false): Uint8Array {
+  /** Reports that a record is missing, and returns the error to throw. */
+  missing(main: number, sub: number): StoreError {
+    return this.#damaged(`revision ${main}/${sub} is not in it`);
+  }
+
+  #readStoredLatest(entry: number, isTransient: boolean): Uint8Array {
+    const { entries } = this.index;
+    return this.#read(entry, entries.main(entry), entries.sub(entry), entries.valueBytes(entry), isTransient);
+  }
+
+  #read(entry: number, main: number, sub: number, bytes: number, isTransient: boolean): Uint8Array {
     writeRevisionKey(scratchKey, main, sub);
     const kv = this.backend.bucket('key').get(scratchKey, isTransient);
-    if (kv === undefined) {
-      const shown = JSON.stringify(keyText(this.index.entries.key(entry)));
-      const problem = `revision ${main}/${sub} of the key ${shown} is not in it; ${recoveryAdvice}`;
-      const error = new StoreError('corrupt', problem);
-      this.backend.damageListener?.(error);
-      throw error;
-    }
-    return kv;
+    if (kv?.length === bytes) return kv;
+    const shown = JSON.stringify(keyText(this.index.entries.key(entry)));
+    const problem = kv === undefined ? 'is not in it' : `has ${kv.length} bytes instead of ${bytes}`;
+    throw this.#damaged(`revision ${main}/${sub} of the key ${shown} ${problem}`);
+  }
+
+  /** Every read that finds wrong content gets its error here, so that each of them starts a repair. */
+  #damaged(problem: string): StoreError {
+    const error = new StoreError('corrupt', `${problem}; ${recoveryAdvice}`);
+    this.backend.damageListener?.(error);
+    return error;
   }
 }

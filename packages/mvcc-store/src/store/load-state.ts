@@ -34,6 +34,7 @@ export function loadState(
   const state = new StoreState(backend, index, options.valueCacheBytesMax ?? valueCacheBytesMaxDefault);
   const { scheduled = 0, finished = -1 } = readCompactMarks(backend);
   state.compactRevision = finished;
+  state.gaplessFrom = restored.gaplessFrom;
   // The revision must not go backwards, even if a compaction removed the newest record because it was a tombstone.
   state.revision = Math.max(restored.revision, finished, scheduled);
   for (const [key, lease] of restored.leases) {

@@ -381,7 +381,7 @@ function withPrevious(set: WatcherSet): Watcher[] {
   return set.watchers.filter(({ prevKv }) => prevKv);
 }
 
-/** Whether a database page is unreadable or damaged, or a record in the index is missing from the history. */
+/** Whether a database page is unreadable or damaged, or a record is missing or wrong. */
 function isDamage(error: unknown): error is Error {
   if (!(error instanceof Error)) return false;
   return error.name === 'DiskError' || ('code' in error && error.code === 'corrupt');

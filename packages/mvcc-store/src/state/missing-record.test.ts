@@ -1,0 +1,80 @@
+import { revisionKey, SortOrder } from '@quorate/protocol';
+import { Sharing } from '@quorate/sharing';
+import { VirtualClock } from '@quorate/simulated-ports';
+import { expect, it } from 'vitest';
+import { StreamedResponse } from '../range/streamed-response.ts';
+import { Listener } from '../testdata/listener.ts';
+import { put, range, txn } from '../testdata/requests.ts';
+import { openTestStore, settle, type TestStore } from '../testdata/test-store.ts';
+import { WatchHub } from '../watch/watch-hub.ts';
+
+/** `k2` to `k9` at the revisions of their names, then three keys at revision 10, and `last` at 11. */
+async function filledStore(valueBytes = 1): Promise<TestStore> {
+  const clock = new VirtualClock();
+  const sharing = new Sharing({ clock, processBytes: 6e6 });
+  const opened = await openTestStore({ clock, sharing, valueCacheBytesMax: 1 });
+  for (let key = 2; key <= 9; key++) opened.store.put(put(`k${key}`, 'v'.repeat(valueBytes)));
+  opened.store.txn(txn([], [put('a', '1'), put('b', '1'), put('c', '1')]));
+  opened.store.put(put('last', '1'));
+  return opened;
+}
+
+function reportsOf({ store }: TestStore): string[] {
+  const reports: string[] = [];
+  store.backend.damageListener = ({ message }) => reports.push(message);
+  return reports;
+}
+
+async function watchAll({ store, clock }: TestStore): Promise<string[]> {
+  const listener = new Listener(new WatchHub({ store, clock }));
+  listener.watch(0, 'a', 'z', { startRevision: 1 });
+  await clock.runTurns();
+  return listener.take();
+}
+
+it.each([SortOrder.None, SortOrder.Descend])('a streamed range reports a missing record (order %i)', async (order) => {
+  const opened = await filledStore(300_000);
+  const { store, clock } = opened;
+  const reports = reportsOf(opened);
+  const request = range('k', 'l', { sortOrder: order });
+  const started = store.rangeStreamed(request, { clusterId: 1n, memberId: 2n, raftTerm: 3 });
+  const response = await settle(clock, Promise.resolve(started));
+  if (!(response instanceof StreamedResponse)) throw new Error('the response is not streamed');
+  store.backend.delete('key', revisionKey(5, 0));
+  const readAll = async () => {
+    while (await settle(clock, response.read()));
+  };
+  await expect(readAll()).rejects.toMatchObject({ code: 'corrupt' });
+  expect(reports).toEqual([expect.stringContaining('revision 5/0 ')]);
+});
+
+it.each([
+  [2, 0],
+  [5, 0],
+  [10, 0],
+  [10, 1],
+  [11, 0],
+])('a watcher fails instead of skipping the missing record %i/%i, which is reported', async (main, sub) => {
+  const opened = await (await filledStore()).reopen();
+  const reports = reportsOf(opened);
+  opened.store.backend.delete('key', revisionKey(main, sub));
+  expect(await watchAll(opened)).toEqual([expect.stringMatching(`^0 failed: .*revision ${main}/${sub} `)]);
+  expect(reports).toHaveLength(1);
+});
+
+it('a read reports a record of another size than was written', async () => {
+  const opened = await (await filledStore()).reopen();
+  const reports = reportsOf(opened);
+  opened.store.backend.put('key', revisionKey(5, 0), Uint8Array.of(0x0a, 0x01, 0x78));
+  expect(() => opened.store.range(range('k5'))).toThrow('revision 5/0 of the key "k5" has 3 bytes instead of');
+  expect(reports).toHaveLength(1);
+});
+
+it('a gap that the database had when it was opened is not damage, because tools may leave one', async () => {
+  const before = await filledStore();
+  before.store.backend.delete('key', revisionKey(5, 0));
+  const opened = await before.reopen();
+  const reports = reportsOf(opened);
+  expect((await watchAll(opened)).join()).toMatch(/\+k4=.*\+k6=.*\+last=/);
+  expect(reports).toEqual([]);
+});
