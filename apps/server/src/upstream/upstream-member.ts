@@ -23,7 +23,7 @@ export interface ConnectionSettings {
   readonly connectMs?: number | undefined;
   /** Time between pings in milliseconds; 0 for none. */
   readonly keepaliveMs: number;
-  /** Time to wait for the answer to a ping before the connection counts as dead, in milliseconds. */
+  /** Time to wait for the response to a ping before the connection counts as dead, in milliseconds; 0 for no pings. */
   readonly keepaliveTimeoutMs: number;
   /** Whether to send pings while there are no calls. */
   readonly pingsIdle: boolean;
@@ -130,7 +130,7 @@ export class UpstreamMember extends MemberHealth implements RotatedMember {
 
   #keepAlive(connection: Http2ClientConnection): void {
     const { keepaliveMs, keepaliveTimeoutMs, pingsIdle } = this.#settings;
-    if (keepaliveMs === 0) return;
+    if (keepaliveMs <= 0 || keepaliveTimeoutMs <= 0) return;
     const pings = setInterval(
       () => {
         if (connection.closed) clearInterval(pings);

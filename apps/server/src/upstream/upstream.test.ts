@@ -68,12 +68,12 @@ async function startServer(
   return { port: bound.port, stop };
 }
 
-function connect(ports: readonly number[], logger: Logger = silentLogger): Upstream {
+function connect(ports: readonly number[], logger: Logger = silentLogger, keepaliveMs = 0): Upstream {
   const addresses = ports.flatMap((port) => {
     const address = readEndpoint(`127.0.0.1:${port}`, false);
     return typeof address === 'string' ? [] : [address];
   });
-  const settings = { tls: () => undefined, keepaliveMs: 0, keepaliveTimeoutMs: 0, pingsIdle: false, logger };
+  const settings = { tls: () => undefined, keepaliveMs, keepaliveTimeoutMs: 0, pingsIdle: false, logger };
   const upstream = new Upstream(addresses, settings, { sendBytesMax: 5_000_000, receiveBytesMax: 5_000_000 });
   cleanups.push(() => upstream.close());
   return upstream;
@@ -113,6 +113,16 @@ it('uses the members that are up, and those that come back', async () => {
   const answered = ask();
   await startServer(one.port);
   expect(await answered).toEqual(Uint8Array.of(1));
+});
+
+it('keeps a stream open if the timeout for pings is 0', async () => {
+  const { port } = await startServer();
+  const ends: unknown[] = [];
+  const listener = { message() {}, end: (error: unknown) => void ends.push(error) };
+  await connect([port], silentLogger, 1).stream('/test.Test/Stream', thisProcess, listener);
+  await new Promise((resolve) => setTimeout(resolve, 50));
+  expect(ends).toEqual([]);
+  streams.pop();
 });
 
 it('sends a call as soon as the member has room for it', async () => {

@@ -72,9 +72,9 @@ export interface CallOutcome {
 
 /** Keepalive pings in both directions (gRPC proposals A8 and A9). */
 export interface KeepaliveOptions {
-  /** A connection that has received nothing for this many milliseconds is pinged. Default 7,200,000 (2 h). */
+  /** A connection that has received nothing for this many milliseconds is pinged; 0 for never. Default 2 h. */
   readonly intervalMs?: number;
-  /** A connection whose ping is unanswered after this many milliseconds is closed. Default 20,000. */
+  /** A connection whose ping is unanswered after this many milliseconds is closed; 0 for no pings. Default 20,000. */
   readonly timeoutMs?: number;
   /**
    * Minimum time between a client's pings, in milliseconds. Clients that ping more often are disconnected. Without open

@@ -27,7 +27,8 @@ export class Keepalive {
   constructor(connection: Http2ServerConnection, options: KeepaliveOptions = {}) {
     this.#connection = connection;
     this.#options = { ...defaults, ...options };
-    this.#schedule(this.#options.intervalMs, () => this.#check());
+    const { intervalMs, timeoutMs } = this.#options;
+    if (intervalMs > 0 && timeoutMs > 0) this.#schedule(intervalMs, () => this.#check());
   }
 
   /**

@@ -338,6 +338,23 @@ it('a silent client is pinged, kept while it answers and dropped when it does no
   expect(server.grpc.metrics().openConnections).toBe(1);
 });
 
+it.each([
+  { intervalMs: 0, timeoutMs: 20_000 },
+  { intervalMs: 1, timeoutMs: 0 },
+  { intervalMs: -1, timeoutMs: -1 },
+])('with a keepalive of %o, a silent client is neither pinged nor dropped', async (keepalive) => {
+  await using server = await start({ keepalive });
+  const socket = connectTcp(port, '127.0.0.1').on('error', () => {});
+  const chunks: Buffer[] = [];
+  socket.on('data', (chunk: Buffer) => chunks.push(chunk)).write(preface);
+  await expect.poll(() => chunks.length).toBeGreaterThan(0);
+  await new Promise((resolve) => setTimeout(resolve, 30));
+  const pings = [...framesOf(Buffer.concat(chunks))].filter(({ type }) => type === 6);
+  const { openConnections } = server.grpc.metrics();
+  socket.destroy();
+  expect({ pings, openConnections }).toEqual({ pings: [], openConnections: 1 });
+});
+
 it('streams beyond the limit are refused, and the others go on', async () => {
   await using server = await start({ concurrentStreamsMax: 2 });
   const socket = connectTcp(port, '127.0.0.1');
