@@ -3,12 +3,13 @@ spec:
   containers:
     - name: etcd
       env:
-        - { name: ETCD_BACKUP_TO, value: /backups }
+        # The same path as on the host, because quoratectl asks a member where the backups are.
+        - { name: ETCD_BACKUP_TO, value: /mnt/backups }
       resources:
         requests: { memory: 2Gi }
         limits: { memory: 2Gi }
       volumeMounts:
-        - { name: backups, mountPath: /backups }
+        - { name: backups, mountPath: /mnt/backups }
   volumes:
     # All control planes must see the same folder here, for example through NFS.
     - name: backups

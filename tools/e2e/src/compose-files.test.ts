@@ -10,6 +10,15 @@ interface Service {
   readonly build?: { readonly context: string; readonly dockerfile: string };
 }
 
+it('the patch for kubeadm names a backup folder that has the same path on the host, where quoratectl asks for it', () => {
+  const { spec } = parse(readFileSync(inRepository('deploy/kubeadm/etcd+strategic.yaml'), 'utf8'));
+  const { path } = spec.volumes[0].hostPath;
+  expect(spec.containers[0]).toMatchObject({
+    env: [{ name: 'ETCD_BACKUP_TO', value: path }],
+    volumeMounts: [{ mountPath: path }],
+  });
+});
+
 it.each([
   ['cluster.yaml', ['db1', 'db2', 'db3']],
   ['member.yaml', ['quorate']],
