@@ -36,8 +36,8 @@ tls:
   # secrets:     your own secrets, with the keys tls.crt, tls.key and ca.crt
   # none:        plain text, for trying things out
   mode: generated
-  # Require client certificates. The one in the secret RELEASE-client-tls belongs to the administrator (its common name
-  # is root).
+  # Whether the common name of a client's certificate is its user. Clients need a certificate either way. The one in
+  # the secret RELEASE-client-tls belongs to the administrator, root.
   clientCertAuth: true
   certManager:
     # An Issuer or ClusterIssuer that fills in ca.crt. Without a name, the chart creates an issuer with its own

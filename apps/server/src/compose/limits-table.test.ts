@@ -11,7 +11,7 @@ function amount({ max, unit }: Limit): string {
 }
 
 function rowOf(limit: Limit | MemoryLimit): string {
-  const share = 'percent' in limit ? ` or ${limit.percent} %` : '';
+  const share = 'percent' in limit ? ` or ${limit.percent} % of the memory limit` : '';
   return `| ${amount(limit)}${share} | ${limit.why} |`;
 }
 

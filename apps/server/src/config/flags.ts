@@ -6,7 +6,7 @@ const member = {
   name: flag.string('default', 'Name of this member, as used in --initial-cluster.'),
   'data-dir': flag.string('', 'Data directory; NAME.etcd if empty.'),
   'wal-dir': flag.string('', 'Separate directory for the write-ahead log, for instance on a dedicated disk.'),
-  'snapshot-count': flag.unsigned(10_000, 'Number of applied entries after which a snapshot is taken.'),
+  'snapshot-count': flag.unsigned(10_000, 'Maximum number of applied entries between two snapshots.'),
   'heartbeat-interval': flag.unsigned(100, 'Milliseconds between heartbeats of the leader.'),
   'election-timeout': flag.unsigned(1_000, 'Milliseconds without a heartbeat after which a member starts an election.'),
   'initial-election-tick-advance': flag.boolean(true, 'Start with most of the first election timeout already elapsed.'),
@@ -42,7 +42,7 @@ const member = {
   ),
   'grpc-keepalive-min-time': flag.duration('5s', 'Disconnect clients that ping more often than this.'),
   'grpc-keepalive-interval': flag.duration('2h', 'Idle time after which the server pings a client; 0 disables pings.'),
-  'grpc-keepalive-timeout': flag.duration('20s', 'Time a client has to answer a ping; 0 means no limit.'),
+  'grpc-keepalive-timeout': flag.duration('20s', 'Time a client has to respond to a ping; 0 disables pings.'),
   'socket-reuse-port': flag.boolean(false, 'Let several processes listen on the same port.'),
   'socket-reuse-address': flag.boolean(false, 'Always on: a server may bind an address that is still in TIME_WAIT.'),
   'enable-grpc-gateway': flag.boolean(true, 'Serve the JSON gateway under /v3.'),
@@ -111,7 +111,7 @@ const clustering = {
     '2s',
     'Idle time after which the discovery service is pinged, at least 10s.',
   ),
-  'discovery-keepalive-timeout': flag.duration('6s', 'Time the discovery service has to answer a ping.'),
+  'discovery-keepalive-timeout': flag.duration('6s', 'Time the discovery service has to respond to a ping.'),
   'discovery-insecure-transport': flag.boolean(true, 'Connect to the discovery service without TLS.'),
   'discovery-insecure-skip-tls-verify': flag.boolean(
     false,
@@ -134,16 +134,13 @@ const clustering = {
 const security = {
   'cert-file': flag.string('', 'Certificate presented to clients.'),
   'key-file': flag.string('', 'Key of that certificate.'),
-  'client-cert-file': flag.string(
-    '',
-    'Certificate for requests to other members that name one; by default the one above.',
-  ),
+  'client-cert-file': flag.string('', "Certificate presented at other members' client URLs; defaults to --cert-file."),
   'client-key-file': flag.string('', 'Key of that certificate.'),
-  'client-cert-auth': flag.boolean(false, 'Require clients to present a certificate.'),
+  'client-cert-auth': flag.boolean(false, 'Require a certificate from clients; its common name is the user.'),
   'client-crl-file': flag.string('', 'List of revoked client certificates.'),
   'client-cert-allowed-cn': flag.list('', 'Common names accepted in client certificates.'),
   'client-cert-allowed-hostname': flag.list('', 'Host names accepted in client certificates.'),
-  'trusted-ca-file': flag.string('', 'CA that signs client certificates.'),
+  'trusted-ca-file': flag.string('', 'CA that signs client certificates; if set, clients must present one.'),
   'auto-tls': flag.boolean(false, 'Serve clients with a self-signed certificate that this member generates.'),
   'peer-cert-file': flag.string('', 'Certificate for peer traffic.'),
   'peer-key-file': flag.string('', 'Key of that certificate.'),
@@ -153,7 +150,7 @@ const security = {
   ),
   'peer-client-key-file': flag.string('', 'Key of that certificate.'),
   'peer-client-cert-auth': flag.boolean(false, 'Require peers to present a certificate.'),
-  'peer-trusted-ca-file': flag.string('', 'CA that signs member certificates.'),
+  'peer-trusted-ca-file': flag.string('', 'CA that signs member certificates; if set, peers must present one.'),
   'peer-cert-allowed-cn': flag.list('', 'Common names accepted in peer certificates.'),
   'peer-cert-allowed-hostname': flag.list('', 'Host names accepted in peer certificates.'),
   'peer-auto-tls': flag.boolean(false, 'Use a self-signed certificate that this member generates for peer traffic.'),
@@ -163,11 +160,11 @@ const security = {
   'cipher-suites': flag.list('', 'TLS 1.2 cipher suites, by their IANA names.'),
   cors: flag.list(
     '*',
-    'Origins whose pages may call this server; by default only its own, and all for /health and /version.',
+    'Origins whose pages may call this server; without the flag, only its own, except for health checks and /version.',
   ),
   'host-whitelist': flag.list(
     '*',
-    'Host names accepted in HTTP requests without TLS; by default all but those of DNS rebinding.',
+    'Host names accepted in HTTP requests without TLS; without the flag, all but those of DNS rebinding.',
   ),
   'tls-min-version': flag.string('TLS1.2', 'Minimum TLS version: TLS1.2 or TLS1.3.'),
   'tls-max-version': flag.string('', 'Maximum TLS version; the newest supported if empty.'),
@@ -186,7 +183,7 @@ const monitoring = {
     false,
     'Add metrics of the top users and key prefixes. Their names can then be read without a login. Not in etcd.',
   ),
-  'listen-metrics-urls': flag.urls('', 'Additional URLs that serve /metrics and /health.'),
+  'listen-metrics-urls': flag.urls('', 'Additional URLs that serve /metrics and the health checks.'),
 };
 
 const logging = {
@@ -240,8 +237,11 @@ const tuning = {
     '1m',
     'Interval between comparisons of compaction hashes. Needs the gate CompactHashCheck.',
   ),
-  'compaction-batch-limit': flag.signed(0, 'Revisions that a compaction deletes in one batch; 0 means 1000.'),
-  'compaction-sleep-interval': flag.duration('0s', 'Least time per batch of a compaction; 0 means 10ms.'),
+  'compaction-batch-limit': flag.signed(0, 'Revisions that a compaction examines in one batch; 0 means 1000.'),
+  'compaction-sleep-interval': flag.duration(
+    '0s',
+    'Least time per batch of a compaction, unless writes outpace it; 0 means 10ms.',
+  ),
   'watch-progress-notify-interval': flag.duration('0s', 'Interval between watch progress notifications; 0 means 10m.'),
   'warning-apply-duration': flag.duration('100ms', 'Log requests that take longer than this to apply.'),
   'bootstrap-defrag-threshold-megabytes': flag.unsigned(

@@ -24,11 +24,11 @@ export const proxyFlags = {
     '6s',
     'Interval between pings that detect an unresponsive member; 0 disables them.',
   ),
-  'dial-keepalive-timeout': flag.duration('4s', 'Time a member has to answer a ping.'),
+  'dial-keepalive-timeout': flag.duration('4s', 'Time a member has to respond to a ping; 0 disables pings.'),
   'permit-without-stream': flag.boolean(false, 'Ping members even when no calls are in progress.'),
   'grpc-keepalive-min-time': flag.duration('5s', 'Disconnect clients that ping more often than this.'),
   'grpc-keepalive-interval': flag.duration('2h', 'Idle time after which a client is pinged; 0 disables pings.'),
-  'grpc-keepalive-timeout': flag.duration('20s', 'Time a client has to answer a ping; 0 means no limit.'),
+  'grpc-keepalive-timeout': flag.duration('20s', 'Time a client has to respond to a ping; 0 disables pings.'),
   cert: flag.string('', 'Certificate presented to members; its common name must be empty.'),
   key: flag.string('', 'Key of the certificate in --cert.'),
   cacert: flag.string('', 'CA that signs member certificates.'),
@@ -44,11 +44,11 @@ export const proxyFlags = {
   'tls-max-version': flag.string('', 'Maximum TLS version for clients; the newest supported if empty.'),
   'experimental-serializable-ordering': flag.boolean(
     false,
-    'Never answer a serializable read from an older revision than the one before.',
+    'Never serve a serializable read from an older revision than the one before.',
   ),
   'experimental-leasing-prefix': flag.string(
     '',
-    'Key prefix for leases that let a proxy answer linearizable reads from its cache.',
+    'Key prefix for leases that let a proxy serve linearizable reads from its cache.',
   ),
   'experimental-enable-grpc-logging': flag.boolean(false, 'Log every request.'),
   'max-concurrent-streams': flag.uint32(
