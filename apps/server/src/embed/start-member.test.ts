@@ -5,6 +5,7 @@ import { Client, credentials } from '@grpc/grpc-js';
 import { type HealthCheckRequest, ServingStatus, services } from '@quorate/protocol';
 import { expect, it } from 'vitest';
 import { ConfigError } from '../config/config-error.ts';
+import { freePorts } from './free-ports.ts';
 import { startMember } from './start-member.ts';
 
 const base64 = (text: string) => Buffer.from(text).toString('base64');
@@ -91,6 +92,32 @@ it('a wrong flag is rejected with the reason', async () => {
   await expect(startMember({ flags: { 'election-timeout': 100 } })).rejects.toThrow(ConfigError);
   const reason = 'flag provided but not defined: -no-such-flag'; // and not how to call the program
   await expect(startMember({ flags: { 'no-such-flag': 1 } })).rejects.toMatchObject({ message: reason });
+});
+
+it('a configuration file is rejected, because it would replace all other settings', async () => {
+  await expect(startMember({ flags: { 'config-file': 'member.yml' } })).rejects.toThrow('config-file is not supported');
+});
+
+it('the flags for the data directory and the addresses count like the options', async () => {
+  const dataDir = mkdtempSync(join(tmpdir(), 'quorate-embed-'));
+  const [client, peer] = (await freePorts([0, 0])).map((port) => `http://127.0.0.1:${port}`) as [string, string];
+  try {
+    const flags = { 'data-dir': dataDir, 'listen-client-urls': client, 'listen-peer-urls': peer };
+    await using member = await startMember({ flags });
+    expect.soft(member).toMatchObject({ clientUrl: client, peerUrl: peer });
+    expect(readdirSync(dataDir)).toContain('member');
+  } finally {
+    rmSync(dataDir, { recursive: true });
+  }
+});
+
+it('a member finds its cluster through discovery', async () => {
+  await using service = await startMember();
+  await call(service.clientUrl, 'put', { key: base64('/_etcd/registry/t/_config/size'), value: base64('1') });
+  await using member = await startMember({
+    flags: { 'discovery-endpoints': service.clientUrl, 'discovery-token': 't' },
+  });
+  await call(member.clientUrl, 'put', { key: base64('a'), value: base64('1') });
 });
 
 it('with StopGRPCServiceOnDefrag the health service says that the member does not serve while it is defragmented', async () => {

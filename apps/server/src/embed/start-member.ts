@@ -15,7 +15,7 @@ export interface StartMemberOptions {
   readonly clientUrl?: string;
   /** URL for other members; by default, a free port on loopback. */
   readonly peerUrl?: string;
-  /** Any other server flags by name, without dashes, e.g. `{ 'auto-compaction-retention': '1h' }`. */
+  /** Server flags by name, without dashes, except `config-file`, e.g. `{ 'auto-compaction-retention': '1h' }`. */
   readonly flags?: Readonly<Record<string, string | number | boolean>>;
   /** `silent` by default, because the embedding program has its own log. */
   readonly log?: 'silent' | 'stderr';
@@ -51,14 +51,16 @@ export async function startMember(options: StartMemberOptions = {}): Promise<Emb
     throw new Error(`@quorate/server needs Node.js 22 or newer, and this is ${process.version}`);
   }
   const [clientPort, peerPort] = await freePorts([0, 0]);
-  const clientUrl = options.clientUrl ?? `http://127.0.0.1:${clientPort}`;
-  const peerUrl = options.peerUrl ?? `http://127.0.0.1:${peerPort}`;
+  const firstUrlIn = (flag: string) => options.flags?.[flag]?.toString().split(',')[0] || undefined;
+  const clientUrl = options.clientUrl ?? firstUrlIn('listen-client-urls') ?? `http://127.0.0.1:${clientPort}`;
+  const peerUrl = options.peerUrl ?? firstUrlIn('listen-peer-urls') ?? `http://127.0.0.1:${peerPort}`;
+  const isInMemory = (options.dataDir ?? options.flags?.['data-dir']) === undefined;
   const config = await configOf(options, clientUrl, peerUrl);
   const ended = Promise.withResolvers<void>();
   // Avoids an unhandled rejection if nobody uses this promise.
   ended.promise.catch(() => {});
   const served = await serveMember(config, logOf(options, config), {
-    ...(options.dataDir === undefined ? { disk: new SimulatedDisk() } : {}),
+    ...(isInMemory ? { disk: new SimulatedDisk() } : {}),
     onEnd: (end) =>
       ended.reject(end.kind === 'failed' ? end.error : new Error('the member was removed from the cluster')),
   });
@@ -75,15 +77,19 @@ function logOf({ log = 'silent' }: StartMemberOptions, config: ServerConfig): Ro
 }
 
 async function configOf(options: StartMemberOptions, clientUrl: string, peerUrl: string): Promise<ServerConfig> {
-  const { name = 'default' } = options.flags ?? {};
+  const given = options.flags ?? {};
+  if (given['config-file']) {
+    throw new ConfigError('invalid', 'config-file is not supported by startMember: pass its settings as flags');
+  }
+  const isDiscovered = given['discovery-srv'] || given['discovery-endpoints'];
   const flags = {
     'data-dir': options.dataDir ?? '/in-memory.etcd',
     'listen-client-urls': clientUrl,
     'advertise-client-urls': clientUrl,
     'listen-peer-urls': peerUrl,
     'initial-advertise-peer-urls': peerUrl,
-    'initial-cluster': `${name}=${peerUrl}`,
-    ...options.flags,
+    ...(isDiscovered ? {} : { 'initial-cluster': `${given.name ?? 'default'}=${peerUrl}` }),
+    ...given,
   };
   const plan = await readConfig({
     words: Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`),
