@@ -13,16 +13,19 @@ import { compressionNow } from './testdata/small-cluster.ts';
 import { contentOf, keyFile, type StoredBackup } from './testdata/stored-formats/stored-backup.ts';
 
 const read = (name: string) => readFileSync(new URL(`testdata/stored-formats/${name}`, import.meta.url));
-const { endMs, restores }: StoredBackup = JSON.parse(read('1.json').toString());
 
-describe.for([
-  { name: 'plain', key: undefined },
-  { name: 'encrypted', key: EncryptionKey.parse(keyFile) },
-])('a recorded backup of format 1, $name', ({ name, key }) => {
+const recordings = [1, 2].flatMap((format) => [
+  { format, name: 'plain', key: undefined },
+  { format, name: 'encrypted', key: EncryptionKey.parse(keyFile) },
+]);
+
+describe.for(recordings)('a recorded backup of format $format, $name', ({ format, name, key }) => {
+  const { endMs, restores }: StoredBackup = JSON.parse(read(`${format}.json`).toString());
+
   async function recorded() {
     const empty = await LoggedCluster.create();
     const { target, clock } = empty;
-    const objects: Record<string, string> = JSON.parse(brotliDecompressSync(read(`1-${name}.br`)).toString());
+    const objects: Record<string, string> = JSON.parse(brotliDecompressSync(read(`${format}-${name}.br`)).toString());
     for (const [object, content] of Object.entries(objects)) target.objects.set(object, Buffer.from(content, 'base64'));
     clock.jumpWall(endMs - clock.wallMs());
     const restore = async (moment: Moment) => {
@@ -58,8 +61,9 @@ describe.for([
     cluster.setRole('new');
     await cluster.write(5);
     await cluster.clock.advance(60_000);
-    expect(writer.status).toMatchObject({ missingMs: 0, failures: 0, restarts: 0 });
-    expect((await readCatalogs(target)).map(({ history }) => isFormat1(history))).toEqual([false, true]);
+    // The restored cluster cannot continue a timeline that names the entries of another log.
+    expect(writer.status).toMatchObject({ missingMs: 0, failures: 0, restarts: format === 1 ? 0 : 1 });
+    expect((await readCatalogs(target)).map(({ history }) => isFormat1(history))).toEqual([false, format === 1]);
     expect((await cluster.restore({ key })).content).toEqual(cluster.content);
     for (const { moment, revision, content } of restores.filter(({ moment }) => moment.atMs).slice(-3)) {
       expect(await restore(moment)).toMatchObject({ revision, content });

@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { brotliCompressSync } from 'node:zlib';
+import type { BackupError } from '../../backup-error.ts';
 import type { Moment } from '../../restore/moment.ts';
 import { contentOf, keyFile, type StoredBackup } from './stored-backup.ts';
 
@@ -35,7 +36,7 @@ async function record(name: string, key: unknown): Promise<StoredBackup> {
   const { clock, leader } = cluster;
   const { store } = leader.member.state;
   const target = new FolderTarget(new SimulatedDisk(), '/backups');
-  const source = new DatabaseSource({ clusterId, store, clock });
+  const source = new DatabaseSource({ clusterId, store, clock, log: leader.member });
   const common = { source, target, clock, key, compression, logger, random: new SeededRandom(1) };
   new BackupWriter({ ...common, isResponsible: () => true, copyEveryMs: 7 * 60_000 }).start();
 
@@ -76,7 +77,12 @@ async function record(name: string, key: unknown): Promise<StoredBackup> {
   const restores: StoredBackup['restores'][number][] = [];
   for (const moment of moments) {
     const disk = new SimulatedDisk();
-    const { revision, snapDirectory } = await restoreBackup({ disk, target, key, compression, ...moment });
+    const restored = await restoreBackup({ disk, target, key, compression, ...moment }).catch((error: BackupError) => {
+      // From format 2 on, a revision at which users or leases changed names several recovery points.
+      if (error.code !== 'ambiguous') throw error;
+    });
+    if (restored === undefined) continue;
+    const { revision, snapDirectory } = restored;
     restores.push({ moment, revision, content: contentOf(await Database.open({ disk, path: `${snapDirectory}/db` })) });
   }
   return { commit, endMs: Math.trunc(clock.wallMs()), restores };
