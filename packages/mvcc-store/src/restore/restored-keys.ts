@@ -19,7 +19,7 @@ export class RestoredKeys implements OpeningScan {
   readonly leases = new Map<string, bigint>();
   /** The newest revision; 1 if there are no records. */
   revision = 1;
-  /** From this revision on, no record is missing. Compactions and other tools leave gaps. */
+  /** @internal From this revision on, no record is missing. Compactions and other tools leave gaps. */
   gaplessFrom = 2;
   #sub = -1;
   readonly #reader = new RecordReader();

@@ -30,7 +30,7 @@ export interface Settings {
   readonly diskLosses: number;
   /** 1 if the members have different leader priorities. */
   readonly priorities: number;
-  /** If above 0, so many rounds of `FailoverDrills` replace the faults. They need `users` to be 0. */
+  /** If above 0, so many rounds of `FailoverDrills` replace the faults, without `users` and before `diskLosses`. */
   readonly drills: number;
   /** 1 if the cluster backs itself up continuously, which changes when databases are committed. */
   readonly backups: number;

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { fewClients } from '../mutants/mutant.ts';
 import { lineDigest } from '../trace/trace.ts';
 import { simulate } from './simulate.ts';
 
@@ -33,4 +34,11 @@ it('a seed gives the same run, event by event, and another seed gives another', 
   const first = await digestOf(11);
   expect(await digestOf(11)).toBe(first);
   expect(await digestOf(12)).not.toBe(first);
+});
+
+it.each(seeds.slice(0, 1))('with seed %i, drills go together with lost disks and users', async (seed) => {
+  const settings = { ...fewClients, members: 3, electionMs: 500, drills: 1, diskLosses: 1, users: 1 };
+  const { violation, faultCounts } = await simulate({ seed, settings });
+  expect(violation).toBeUndefined();
+  expect(faultCounts.size).toBeGreaterThan(0);
 });

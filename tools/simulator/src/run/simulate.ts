@@ -58,6 +58,8 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
   const { seed, faults, kinds, trace: listener } = options;
   const random = new SeededRandom(seed);
   const settings = { ...settingsOf(random.fork('settings')), ...options.settings };
+  // The drills write without credentials.
+  if (settings.drills > 0) settings.users = 0;
   if (settings.backupDays > 0) return simulateBackupDays(random, settings, listener);
   const drawn =
     settings.drills > 0 ? [] : planFaults(random.fork('plan'), settings.faultsMs, kinds, settings.repairs > 0);
@@ -89,10 +91,13 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
   try {
     await checkSharing(random.fork('sharing'));
     injector.start(plan);
-    losses?.start();
+    const hasDrills = settings.drills > 0;
+    if (!hasDrills) losses?.start();
     for (const client of clients.all) client.start();
-    if (settings.drills > 0) await new FailoverDrills(cluster).run(settings.drills);
+    if (hasDrills) await new FailoverDrills(cluster).run(settings.drills);
     else await passTime(clock, settings.faultsMs, violations);
+    // No request may fail in a drill, so a member must not lose its disk during one.
+    if (hasDrills) losses?.start();
     trace.tell('run', () => 'faults end');
     injector.heal();
     await losses?.finish();
