@@ -4,7 +4,7 @@ import { type ClusterMember, decodeMember, encodeMember } from '@quorate/snapsho
 import { FatalMemberError } from '../member-error.ts';
 import type { Membership } from './membership.ts';
 
-const clusterVersionKey = new TextEncoder().encode('clusterVersion');
+export const clusterVersionKey = new TextEncoder().encode('clusterVersion');
 const downgradeKey = new TextEncoder().encode('downgrade');
 const storageVersionKey = new TextEncoder().encode('storageVersion');
 const removedValue = new TextEncoder().encode('removed');

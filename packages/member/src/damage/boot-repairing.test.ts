@@ -117,3 +117,18 @@ it('repairs a database that cannot be read, but not because of a log that cannot
   expect(isRepaired()).toBe(true);
   expect(await victim.get('cold')).toBe(coldValue);
 });
+
+it('passes over a database without a cluster version, which etcd 3.7 has under a leader of 3.5', async () => {
+  const cluster = await RepairingCluster.started(3);
+  const victim = await stoppedFollower(cluster);
+  const [first, second] = cluster.running as [TestMember, TestMember];
+  const version = first.member.state.clusterStore.clusterVersion;
+  expect(version).toBeDefined();
+  first.member.state.backend.delete('cluster', Buffer.from('clusterVersion'));
+  damageColdValue(victim);
+  cluster.silent.add(second.id);
+  await expect(victim.start()).rejects.toThrow('its database has no cluster version');
+  cluster.silent.clear();
+  await victim.start();
+  expect(victim.member.state.clusterStore.clusterVersion).toBe(version);
+});

@@ -5,6 +5,7 @@ import type { ConfState } from '@quorate/protocol';
 import { type ClusterMember, decodeMember, findReceivedDatabase, saveReceivedDatabase } from '@quorate/snapshot';
 import { trailerBytes } from '@quorate/snapshot/internal';
 import type { DataLayout } from '../boot/data-layout.ts';
+import { clusterVersionKey } from '../cluster/cluster-store.ts';
 import { ConsistentIndex } from '../state/consistent-index.ts';
 import { chooseDonors, type Donor } from './choose-donors.ts';
 import { problemIn } from './database-damage.ts';
@@ -32,12 +33,13 @@ export function damagedPath({ databasePath }: DataLayout): string {
   return `${databasePath}.damaged`;
 }
 
-/** Where a database stands. */
+/** What a database says about its position in the log and its cluster. */
 export interface DatabasePosition {
   readonly index: number;
   readonly term: number;
   readonly confState: ConfState | undefined;
   readonly members: readonly ClusterMember[];
+  readonly hasClusterVersion: boolean;
 }
 
 export interface FetchOptions {
@@ -127,15 +129,17 @@ async function fetchFrom(urls: readonly string[], options: FetchOptions): Promis
 
 /** Undefined if this member can continue from a database at that position. */
 export function whyUnusable(
-  { index, term, confState, members }: DatabasePosition,
+  { index, term, confState, members, hasClusterVersion }: DatabasePosition,
   { memberId, indexMin }: Pick<DatabaseRequest, 'memberId' | 'indexMin'>,
 ): string | undefined {
   if (term === 0 || confState === undefined) return 'its database is empty, or was written by etcd before 3.5';
   if (index < indexMin) return `its database stands at entry ${index}, but this member's log begins after ${indexMin}`;
+  // etcd 3.7 drops the entry with which a leader of 3.5 sets it, and a member without one serves no clients.
+  if (!hasClusterVersion) return 'its database has no cluster version';
   return members.some(({ id }) => id === memberId) ? undefined : 'its database does not list this member';
 }
 
-/** Reads where a database stands. With `checksAll`, it also checks every page. */
+/** Reads the position of a database. With `checksAll`, it also checks every page. */
 export async function readPosition(disk: Disk, path: string, checksAll = false): Promise<DatabasePosition> {
   const scan = checksAll ? { bucket: 'key', onLeaf() {} } : undefined;
   const database = await Database.open({ disk, path, readOnly: true }, scan);
@@ -147,7 +151,8 @@ export async function readPosition(disk: Disk, path: string, checksAll = false):
     transaction.bucket('members')?.forEach((_key, value) => {
       if (value) members.push(decodeMember(new TextDecoder().decode(value)));
     });
-    return { index: position.index, term: position.term, confState: position.confState, members };
+    const hasClusterVersion = transaction.bucket('cluster')?.get(clusterVersionKey) !== undefined;
+    return { index: position.index, term: position.term, confState: position.confState, members, hasClusterVersion };
   } finally {
     await database.close();
   }
