@@ -30,7 +30,7 @@ export class PeerError extends Error {
  */
 export function requireDelivered(peer: string, status: number, text: string): void {
   if (status === 204 || status === 200) return;
-  const said = `peer ${peer} answered ${status}: ${text}`;
+  const said = `peer ${peer} responded with ${status}: ${text}`;
   switch (status) {
     case 403:
       // etcd also answers 403 to messages for another member, which happens while the peer's address belongs to a

@@ -36,7 +36,7 @@ export const limits = {
   heavyTurnOfMany: time(0.3, 'the same while there are others, or as long as those take, if that is more'),
   steadyTurn: time(0.5, 'for clients that have used much time, but far less than the busiest one, in each turn'),
   upkeepTurn: time(5, 'for compactions, hashes, copies and the like, in each turn'),
-  applyBatch: time(1, 'for entries of the log, before their answers are sent and new writes go to the disk'),
+  applyBatch: time(1, 'for entries of the log, before their responses are sent and new writes go to the disk'),
   applyTurn: time(50, 'the same on a busy member, before a leader has to send heartbeats again'),
   stalledStream: time(10_000, 'for a client to take the next chunk of a large range while a compaction waits for it'),
   slowStream: time(300_000, 'for a client to take the rest of a large range while a compaction waits for it'),
@@ -59,7 +59,7 @@ export const limits = {
   answers: memory(3072, 50, 'responses that are being built or wait for their clients'),
   stalledAnswers: memory(1024, 12, 'responses for clients that have read nothing for three seconds'),
   answersOfClient: memory(1024, 12, 'responses that wait on one connection, before it may make no more requests'),
-  reads: memory(256, 5, 'responses that are built in memory at the same time; beyond it, only the oldest goes on'),
+  reads: memory(256, 5, 'responses that are built in memory at the same time; beyond it, only the oldest continues'),
   chunks: memory(128, 4, 'chunks of streamed ranges that are being sent; further ones wait'),
   writes: memory(128, 5, 'writes that have not been applied'),
   keysRead: places(500_000, 'keys that one transaction, or all pending writes together, may read: half a second'),
@@ -72,7 +72,7 @@ export const limits = {
   leaseQuestions: places(16, 'the same for questions about leases, so that they do not delay renewals'),
   leaseKeys: places(2, 'lists of the keys of a lease being fetched from the leader, of up to 128 MiB each'),
 
-  proxyAnswers: memory(128, 10, 'answers to serializable reads that a gRPC proxy keeps'),
+  proxyAnswers: memory(128, 10, 'responses to serializable reads that a gRPC proxy keeps'),
   proxyLeases: memory(128, 10, 'values of the keys that a gRPC proxy has leased'),
   proxyEvents: memory(128, 10, 'latest events in a gRPC proxy, for clients that lag slightly'),
   proxyPausedWatches: places(64, 'watches of a gRPC proxy that nobody reads, each with up to 1 MiB waiting'),
@@ -91,7 +91,7 @@ export const limits = {
   snapshotsToMembers: places(16, 'databases being sent to other members, each of which reads the whole file'),
 
   peerConnections: places(100, 'connections to the peer port; another member has fewer than ten'),
-  strangers: places(16, 'senders at the peer port that get answers although they are not members yet'),
+  strangers: places(16, 'senders at the peer port that get responses although they are not members yet'),
   ownFiles: places(
     350,
     'open files kept for the member itself, or a third of what the process may open, if that is less',

@@ -8,7 +8,7 @@ import type { Turns } from './turns.ts';
 const smallBytesMax = 64 * 1024;
 
 /**
- * What an unfinished read holds in memory. When all of them hold too much, none begins, and only the oldest goes on,
+ * What an unfinished read holds in memory. When all of them hold too much, none begins, and only the oldest continues,
  * until it has finished.
  */
 export class HeldBytes implements Disposable {

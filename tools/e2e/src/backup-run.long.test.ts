@@ -85,7 +85,7 @@ describe.runIf(!remark)(title, { timeout: testMsMax }, () => {
     await put('c');
     await whileRunning(place, async (printed) => {
       expect(await verify(place)).toContain('The backup equals the cluster');
-      expect(printed()).not.toContain('begin anew');
+      expect(printed()).not.toMatch(/start over|new timeline/);
     });
     await store.empty('etcd');
     await whileRunning(place, async (printed) => {

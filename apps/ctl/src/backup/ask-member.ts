@@ -49,7 +49,7 @@ function variablesOf(endpoint: string, { tls }: ClientOptions): Promise<string> 
         reject(error);
       }
     });
-    request.on('timeout', () => request.destroy(new Error('no answer')));
+    request.on('timeout', () => request.destroy(new Error('no response')));
     request.on('error', reject);
     request.end();
   });

@@ -16,7 +16,7 @@ export function takeBaseBackup(context: CommandContext): Promise<void> {
     const before = chosenTimeline(await readCatalogs(target, chosenCluster(context).clusterId), target.url);
     const { history } = before;
     const request = await requestBase(target, history, Date.now());
-    io.stderr.write('Waiting for the writer, which looks for requests every 15 seconds\n');
+    io.stderr.write('Waiting for the writer, which polls for requests every 15 seconds\n');
     for (let [parts, partMs] = [before.unfinished.length, performance.now()]; !io.interrupted.aborted; ) {
       await setTimeout(listEveryMs);
       const now = (await readCatalogs(target, history.clusterId)).find((each) => each.history.id === history.id);
@@ -54,6 +54,6 @@ function chosenTimeline(catalogs: readonly Catalog[], url: string): Catalog {
   if (catalog === undefined)
     throw new CtlError(exitCode.error, `${url} has no backups yet; the first begins with a base backup`);
   if (isFormat1(catalog.history))
-    throw new CtlError(exitCode.error, 'the writer is of an earlier release, which takes no requests');
+    throw new CtlError(exitCode.error, 'the writer runs an earlier release, which does not accept requests');
   return catalog;
 }

@@ -33,7 +33,7 @@ export function runBackups(context: CommandContext): Promise<void> {
       try {
         memory = placeMemory(io.env, source.clusterId, target.url);
       } catch (error) {
-        say('if the backups disappear while this does not run, it will begin anew without a warning', { error });
+        say('if the backups disappear while this does not run, it will start over without a warning', { error });
       }
       const writer = new BackupWriter({
         source,

@@ -181,7 +181,7 @@ async function onceStored(
     throw new CtlError(
       exitCode.error,
       `the backup is behind: the cluster is at revision ${revision}, and ${stored}`,
-      "The leader's log says why, for instance that its target or key is another one.",
+      "The leader's log says why, for example that it uses a different target or key.",
     );
   }
   throw new CtlError(exitCode.error, 'interrupted');

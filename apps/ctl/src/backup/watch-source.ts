@@ -56,7 +56,7 @@ export class WatchSource implements BackupSource {
     const client = this.#client;
     const { header, dbSize } = await client.maintenance.status();
     const clusterId = hex16(header?.clusterId ?? 0n);
-    if (clusterId !== this.clusterId) throw new Error(`the endpoints belong to cluster ${clusterId} by now`);
+    if (clusterId !== this.clusterId) throw new Error(`the endpoints now belong to cluster ${clusterId}`);
     this.sizeBytes = dbSize;
     this.compactRevision = await compactRevisionOf(client, this.compactRevision);
     this.authRevision = await authRevisionOf(client);

@@ -235,7 +235,7 @@ const tuning = {
   'corrupt-check-time': flag.duration('0s', 'Interval between data comparisons across all members; 0 disables them.'),
   'compact-hash-check-time': flag.duration(
     '1m',
-    'Interval between comparisons of compaction hashes. Needs the gate CompactHashCheck.',
+    'Interval between comparisons of compaction hashes. Needs the feature gate CompactHashCheck.',
   ),
   'compaction-batch-limit': flag.signed(0, 'Revisions that a compaction examines in one batch; 0 means 1000.'),
   'compaction-sleep-interval': flag.duration(

@@ -6,8 +6,8 @@ import type { ProxyMethods } from './proxy-methods.ts';
 export function proxyMetrics({ cache, hub }: ProxyMethods): MetricGroup {
   return {
     families: [
-      gauge('etcd_grpc_proxy_cache_hits_total', 'Reads answered from the cache.', () => cache.hits),
-      gauge('etcd_grpc_proxy_cache_misses_total', 'Serializable reads that a member answered.', () => cache.misses),
+      gauge('etcd_grpc_proxy_cache_hits_total', 'Reads served from the cache.', () => cache.hits),
+      gauge('etcd_grpc_proxy_cache_misses_total', 'Serializable reads that a member served.', () => cache.misses),
       gauge('etcd_grpc_proxy_cache_keys_total', 'Entries in the cache.', () => cache.size),
       counter(
         'etcd_grpc_proxy_events_coalescing_total',

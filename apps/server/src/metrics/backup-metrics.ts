@@ -24,7 +24,7 @@ export function backupMetrics(backups: MemberBackups): MetricGroup {
       ),
       counter(
         'quorate_backup_restarts_total',
-        'Times that backups began anew because earlier ones, or changes that they lacked, were gone or damaged.',
+        'Times that backups started over because earlier ones, or changes that they lacked, were gone or damaged.',
         () => backups.status.restarts,
       ),
       gauge('quorate_backup_size_bytes', 'Stored size of the backups of this cluster.', () => backups.status.sizeBytes),

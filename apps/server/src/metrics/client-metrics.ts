@@ -73,7 +73,7 @@ export function clientMetrics(services: CountedServices, timesCalls: boolean): M
       ),
       histogram(
         'etcd_debugging_server_watch_send_loop_control_stream_duration_seconds',
-        'Time to answer a request about a watcher.',
+        'Time to respond to a request about a watcher.',
         watchMeasures.controls,
       ),
       histogram(

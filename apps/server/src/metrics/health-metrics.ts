@@ -39,8 +39,8 @@ export function healthMetrics(counts: HealthCounts): MetricGroup {
   const checks = () => [...counts.checks.values()];
   return {
     families: [
-      counter('etcd_server_health_success', 'Times /health answered true.', () => counts.healthy),
-      counter('etcd_server_health_failures', 'Times /health answered false.', () => counts.unhealthy),
+      counter('etcd_server_health_success', 'Times /health returned true.', () => counts.healthy),
+      counter('etcd_server_health_failures', 'Times /health returned false.', () => counts.unhealthy),
       gauges('etcd_server_healthcheck', 'Whether a check passed when it was last made.', () =>
         checks().map(({ type, name, passedLast }) => [{ type, name }, Number(passedLast)]),
       ),

@@ -32,7 +32,7 @@ export function memberMetrics(member: Member, { quotaBytes, featureGates }: Memb
       ]),
       gauges('etcd_server_go_version', 'What the server runs on.', () => [[{ server_go_version: runtimeName() }, 1]]),
       gauges('etcd_cluster_version', 'The version that the members agreed on.', clusterVersions(member)),
-      gauges('etcd_server_feature_enabled', 'Whether a feature gate is open.', () =>
+      gauges('etcd_server_feature_enabled', 'Whether a feature gate is enabled.', () =>
         featureStages().map(({ name, stage }) => [{ name, stage }, Number(featureGates[name])]),
       ),
       gauge('etcd_server_quota_backend_bytes', 'Size limit of the database.', () =>

@@ -11,7 +11,7 @@ export function scrapeMetrics(groups: readonly MetricGroup[]): () => string {
   let failed = 0;
   const own: MetricGroup = {
     families: [
-      gauge('promhttp_metric_handler_requests_in_flight', 'Scrapes being answered.', () => inFlight),
+      gauge('promhttp_metric_handler_requests_in_flight', 'Scrapes being served.', () => inFlight),
       counters('promhttp_metric_handler_requests_total', 'Scrapes by HTTP status.', () => [
         [{ code: '200' }, succeeded],
         [{ code: '500' }, failed],

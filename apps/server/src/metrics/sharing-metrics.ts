@@ -14,7 +14,7 @@ export function sharingMetrics(sharing: Sharing): MetricGroup {
       ),
       gauge(
         'quorate_memory_clients_bytes',
-        'Bytes of unfinished requests, and of answers that are being read or sent.',
+        'Bytes of unfinished requests, and of responses that are being read or sent.',
         () => sharing.clients.bytes,
       ),
     ],

@@ -39,7 +39,7 @@ export function storageMetrics(member: Member): MetricGroup {
       ),
       histogram(
         'etcd_disk_backend_snapshot_duration_seconds',
-        'Time to send or store a copy of the database.',
+        'Time to send or store a snapshot of the database.',
         measures.databaseCopies,
       ),
       histogram(

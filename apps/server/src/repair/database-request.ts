@@ -18,7 +18,7 @@ export function databaseRequests(
       if (member.state.auth.isEnabled && !(socket instanceof TLSSocket && socket.authorized)) {
         throw new PeerRequestError(
           forbidden,
-          'authentication is on, so it gives its database only to a member with a verified peer certificate ' +
+          'authentication is on, so it sends its database only to a member with a verified peer certificate ' +
             '(--peer-client-cert-auth)',
         );
       }

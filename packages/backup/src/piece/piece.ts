@@ -74,7 +74,7 @@ export async function* decodePiece(
   const bytes = Buffer.from(piece.buffer, piece.byteOffset, piece.length);
   const damaged = (what: string) => new DamagedObjectError(name, what);
   if (bytes.length < headerBytes || !bytes.subarray(0, magic.length).equals(magic)) {
-    throw damaged('is not a piece of a backup');
+    throw damaged('is not a backup object');
   }
   const itsVersion = bytes.readUInt16BE(8);
   // A newer format has other names, so this release would not have listed the piece.

@@ -27,11 +27,11 @@ const dayMs = 24 * 60 * minuteMs;
 
 /** Why a writer starts again, for the log. */
 const restartReasons = {
-  lost: 'changes were compacted before they were backed up, so the backups begin anew with a base backup',
+  lost: 'changes were compacted before they were backed up, so the backups start over with a base backup',
   replaced: 'the backup target no longer has the last segment, so it is listed again',
-  damaged: 'a base backup or a segment is missing or damaged, so the backups begin anew with a base backup',
-  unrelated: 'the last backup does not lead to the present data, so the backups begin anew in another timeline',
-  emptied: 'the target had backups of this cluster and has none any more, so the backups begin anew',
+  damaged: 'a base backup or a segment is missing or damaged, so the backups start over with a base backup',
+  unrelated: 'the last backup does not lead to the current data, so the backups start a new timeline',
+  emptied: 'the target had backups of this cluster and has none any more, so the backups start over',
 } as const;
 
 export interface BackupWriterOptions {
@@ -304,7 +304,7 @@ export class BackupWriter {
       if (!catalogs.some(({ copies }) => copies.some(({ parts }) => parts.includes(name)))) {
         throw new BackupError(
           'target',
-          `${this.#context.target.url} accepted a base backup, but does not list it whole`,
+          `${this.#context.target.url} accepted a base backup, but does not list all of it`,
         );
       }
       await this.#place?.remember();

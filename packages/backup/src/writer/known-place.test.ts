@@ -80,7 +80,7 @@ it('a member whose folder is not the one of the leader says so', async () => {
   await cluster.clock.advance(700 * second);
   for (const writer of [leader, ...followers]) writer.stop();
   expect(warnings).toEqual([
-    'apart: the leader has not backed up the last minutes',
+    'apart: the leader has not backed up the last few minutes',
     'apart: this member sees no backups of its cluster',
   ]);
 });

@@ -41,7 +41,7 @@ export class LeaderWatch {
     // A target that does not respond is asked only once.
     this.#listAtMs = Number.POSITIVE_INFINITY;
     this.#list()
-      .catch((error) => logger.debug('it is not known how far the backups reach', { error }))
+      .catch((error) => logger.debug('the newest recovery point is unknown', { error }))
       .finally(() => {
         this.#listAtMs =
           clock.monotonicMs() + (this.missingSinceMs === undefined ? this.#patienceMs : this.#patienceMs / 4);
@@ -68,7 +68,7 @@ export class LeaderWatch {
     this.#patienceMs = Math.max(patienceMsMin, patienceMsPerSegment * (own?.changes.length ?? 0));
     if (!isBefore(this.#restorable, awaited)) return this.reset();
     if (this.missingSinceMs === undefined) {
-      logger.warn('the leader has not backed up the last minutes', {
+      logger.warn('the leader has not backed up the last few minutes', {
         'backup-to': target.url,
         'what-to-do': "read the leader's log, and check that it has --backup-to with the same target",
       });

@@ -14,7 +14,7 @@ export function quorumFindings(view: ClusterView): Finding[] {
   if (spare < 0 && view.hasCommitted) {
     findings.push({
       level: 'warning',
-      text: `${names} cannot be reached from here, although the cluster has a quorum. Check the client URLs that the members advertise, and the way to them.`,
+      text: `${names} cannot be reached from here, although the cluster has a quorum. Check the client URLs that the members advertise, and the network.`,
     });
   } else if (spare < 0) {
     findings.push({

@@ -94,6 +94,6 @@ export class GuardedWrites<Options extends Cancellable> {
   }
 
   #wrongAnswer(answer: ResponseOp['response']): never {
-    throw this.#calls.failure('unknown', `the server answered a write with ${answer?.case ?? 'nothing'}`);
+    throw this.#calls.failure('unknown', `the server responded to a write with ${answer?.case ?? 'nothing'}`);
   }
 }

@@ -19,7 +19,7 @@ export async function readInOrder<Answer>(
     if (revision >= seen) return answer;
   }
   throw fail(
-    `the cluster answered from revision ${revision}, older than revision ${seen} seen before: it may have been restored from a backup`,
+    `the cluster responded from revision ${revision}, older than revision ${seen} seen before: it may have been restored from a backup`,
   );
 }
 

@@ -96,7 +96,7 @@ export function unaryCall<Request, Response>(
         if (status.code !== grpcOk) reject(errorFromStatus(status, context));
         else if (response !== undefined) resolve(response);
         else {
-          const details = failure instanceof Error ? failure.message : 'answered with nothing';
+          const details = failure instanceof Error ? failure.message : 'sent no response';
           reject(errorFromStatus({ code: grpcInternal, details }, context));
         }
       },

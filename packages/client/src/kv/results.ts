@@ -43,7 +43,7 @@ export function txnAnswer(
 
 function stepResults(steps: readonly Op[], responses: readonly ResponseOp[], header: ResponseHeader): unknown[] {
   if (responses.length !== steps.length) {
-    throw malformed(`${responses.length} answers to the ${steps.length} steps of a transaction`);
+    throw malformed(`${responses.length} responses to the ${steps.length} steps of a transaction`);
   }
   return steps.map((step, index) => stepResult(step, responses[index]?.response, header));
 }
@@ -57,7 +57,7 @@ function stepResult(step: Op, response: ResponseOp['response'], header: Response
   if (response?.case === 'responsePut' && step.kind === 'put') return putResult(response.value, header);
   if (response?.case === 'responseDeleteRange' && step.kind === 'delete') return deleteResult(response.value, header);
   if (response?.case === 'responseTxn' && step.kind === 'txn') return txnAnswer(step, response.value, header);
-  throw malformed(`${response?.case ?? 'nothing'} as the answer to a step of the kind ${step.kind}`);
+  throw malformed(`${response?.case ?? 'nothing'} as the response to a step of the kind ${step.kind}`);
 }
 
 function malformed(message: string): EtcdError {

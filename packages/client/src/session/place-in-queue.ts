@@ -116,7 +116,7 @@ export async function waitForTurn(
   if (own?.createRevision !== place.revision) {
     throw new LeaseLostError(
       session.lease.id,
-      `${text(name)}: the place in the queue was deleted, or its session has expired`,
+      `${text(name)}: the key in the queue was deleted, or its session has expired`,
     );
   }
 }

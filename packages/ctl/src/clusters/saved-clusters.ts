@@ -55,7 +55,7 @@ function textOf(path: string): string | undefined {
 /** Replaces the file. Only its owner may read it, because it can contain passwords. */
 export function writeSavedClusters(environment: Environment, saved: SavedClusters): void {
   const path = clustersFile(environment);
-  if (path === undefined) throw new CtlError(exitCode.error, 'there is no place for saved clusters: set HOME');
+  if (path === undefined) throw new CtlError(exitCode.error, 'there is no directory for saved clusters: set HOME');
   const temporary = `${path}.${process.pid}`;
   try {
     mkdirSync(dirname(path), { recursive: true, mode: 0o700 });

@@ -41,7 +41,7 @@ const cancelled = 1;
 /** Errors without a response. etcd's tools report all of them as an exceeded deadline. */
 const withoutAnswer = new Set<string>(['timeout', 'unreachable']);
 
-const check = 'The change may have been made all the same, or may still be: look before you repeat it.';
+const check = 'The change may have been made all the same, or may still be: check before you repeat it.';
 
 function mayHaveChanged({ method = '', mayHaveExecuted }: EtcdError): boolean {
   return mayHaveExecuted && /\.KV\/(Put|DeleteRange|Txn)$/.test(method);

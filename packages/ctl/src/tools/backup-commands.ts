@@ -90,7 +90,7 @@ export function backupCommand(works: BackupWorks): CommandSpec {
         load: works.verify,
       },
       ...(works.base
-        ? [{ name: 'base', short: 'Has a base backup taken now, and waits for it', load: works.base }]
+        ? [{ name: 'base', short: 'Requests a base backup now, and waits for it', load: works.base }]
         : []),
       {
         name: 'run',

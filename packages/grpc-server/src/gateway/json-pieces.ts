@@ -47,7 +47,7 @@ export class UnreadMessage {
 
   async readChunk(): Promise<void> {
     const chunk = await this.#stream?.read();
-    if (chunk === undefined) throw new RangeError('the answer is shorter than its length');
+    if (chunk === undefined) throw new RangeError('the response is shorter than its length');
     this.#parts = [...chunk.toReversed(), ...this.#parts];
     this.#streamBytes -= messageBytes(chunk);
     this.needsChunk = false;
@@ -64,7 +64,7 @@ export class UnreadMessage {
       const bytes = this.#queue.peek(length);
       if (bytes !== undefined) return bytes;
       const part = this.#parts.pop();
-      if (part === undefined) throw new RangeError('the answer ends inside a field');
+      if (part === undefined) throw new RangeError('the response ends inside a field');
       this.#queue.push(part);
     }
   }

@@ -122,7 +122,7 @@ function unknownHost(host: string): HttpResponse {
   const name = JSON.stringify(host);
   return plainText(
     421,
-    `The host ${name} of this request is not among those the server answers to without TLS, which guards against\n` +
+    `The host ${name} of this request is not one that the server accepts without TLS, which guards against\n` +
       `"DNS rebinding" (CVE-2018-5702). Use TLS, or start the server with this host allowed:\n` +
       `  etcd --host-whitelist ${name}\n`,
   );

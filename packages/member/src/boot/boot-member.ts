@@ -183,7 +183,7 @@ async function agree(
   const lastIndex = log.snapshot.index + log.entries.length;
   if (consistentIndex.index < log.snapshot.index) {
     const problem =
-      `${noSnapshotDatabase}: ${layout.databasePath} stands at entry ${consistentIndex.index}, but the log begins ` +
+      `${noSnapshotDatabase}: ${layout.databasePath} is at entry ${consistentIndex.index}, but the log begins ` +
       `after ${log.snapshot.index}: the entries in between are lost; ${mismatchAdvice}`;
     // An intact database that is too old was put there by somebody, perhaps by a restore.
     const isLost = consistentIndex.index === 0 || state.backend.database.openReport.damagedMeta !== undefined;
@@ -191,7 +191,7 @@ async function agree(
   }
   if (consistentIndex.index > lastIndex) {
     throw new IncompleteLogError(
-      `${layout.databasePath} stands at entry ${consistentIndex.index}, but the log in ${layout.walDirectory} ends at ` +
+      `${layout.databasePath} is at entry ${consistentIndex.index}, but the log in ${layout.walDirectory} ends at ` +
         `${lastIndex}: they do not belong together, or the log lost its end; ${mismatchAdvice}`,
     );
   }

@@ -41,7 +41,7 @@ const twoMembers = 'default=http://localhost:2380,other=http://other:2380';
 it.each([
   { old: 1, initialCluster: 'default=http://localhost:2380', reason: 'the log has no write up to there' },
   { old: 3, initialCluster: twoMembers, reason: 'the log has no write up to there' },
-  { old: 1, initialCluster: twoMembers, reason: 'entry 2 is of term 1 in the database and of term 2 in the log' },
+  { old: 1, initialCluster: twoMembers, reason: 'entry 2 has term 1 in the database and term 2 in the log' },
 ])('so is one without a marker, as etcdutl writes it: $reason', async ({ old, initialCluster, reason }) => {
   const { machine, restore } = await setUp(old);
   await restore('/restored', { initialCluster, isTemporary: true });

@@ -74,7 +74,7 @@ function otherTerm({ snapshot, entries }: BootedLog, { consistentIndex }: Member
   const logged = entries[index - snapshot.index - 1]?.term ?? snapshot.term;
   // etcd 3.4 stores no term.
   if (term === 0 || index === 0 || term === logged) return undefined;
-  return `entry ${index} is of term ${term} in the database and of term ${logged} in the log`;
+  return `entry ${index} has term ${term} in the database and term ${logged} in the log`;
 }
 
 function otherData(log: BootedLog, { consistentIndex, store, lessor, auth }: MemberState): string | undefined {

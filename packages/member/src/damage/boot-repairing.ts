@@ -76,7 +76,7 @@ async function requireLogNotBehind({ disk }: MemberOptions, layout: DataLayout, 
   const lastIndex = log.snapshot.index + log.entries.length;
   if (index <= lastIndex) return;
   throw new IncompleteLogError(
-    `${layout.databasePath} is damaged and stands at entry ${index}, but the log in ${layout.walDirectory} ends at ` +
+    `${layout.databasePath} is damaged and is at entry ${index}, but the log in ${layout.walDirectory} ends at ` +
       `${lastIndex}: they do not belong together, or the log lost its end; ${mismatchAdvice}`,
   );
 }

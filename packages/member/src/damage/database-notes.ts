@@ -47,7 +47,7 @@ export class DatabaseNotes {
       const isAlone = forceNewCluster || state.membership.list().length === 1;
       if (known && !isAlone) state.damage.report(known);
       else {
-        if (known) logger.warn('the only member goes on with a database that was damaged', { error: known.problem });
+        if (known) logger.warn('the only member continues with a database that was damaged', { error: known.problem });
         await this.forgetDamage();
       }
     }

@@ -133,7 +133,7 @@ export function whyUnusable(
   { memberId, indexMin }: Pick<DatabaseRequest, 'memberId' | 'indexMin'>,
 ): string | undefined {
   if (term === 0 || confState === undefined) return 'its database is empty, or was written by etcd before 3.5';
-  if (index < indexMin) return `its database stands at entry ${index}, but this member's log begins after ${indexMin}`;
+  if (index < indexMin) return `its database is at entry ${index}, but this member's log begins after ${indexMin}`;
   // etcd 3.7 drops the entry with which a leader of 3.5 sets it, and a member without one serves no clients.
   if (!hasClusterVersion) return 'its database has no cluster version';
   return members.some(({ id }) => id === memberId) ? undefined : 'its database does not list this member';

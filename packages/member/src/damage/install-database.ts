@@ -37,7 +37,7 @@ export async function installDatabase(options: MemberOptions, layout: DataLayout
     if (!isUsable) return false;
     throw new FatalMemberError(
       `the database of another member and the log in ${layout.walDirectory} do not belong together: the committed ` +
-        `entry ${index} is of term ${term} there and of term ${loggedTerm} here; ${mismatchAdvice}`,
+        `entry ${index} has term ${term} there and term ${loggedTerm} here; ${mismatchAdvice}`,
     );
   }
   await new RepairHistory(options, layout).add(index);

@@ -122,7 +122,7 @@ class Rejoin {
     if (view) return this.#follow(view);
     this.#options.onFounding(this.#isBlank && founding !== undefined && !views.some((each) => this.#hasRunIn(each)));
     const silent = otherUrls.filter((_, at) => answers[at] === undefined).join(', ');
-    return `the other members are no quorum${silent && `; no response from ${silent}`}${this.#foundingAdvice}`;
+    return `the other members are not a quorum${silent && `; no response from ${silent}`}${this.#foundingAdvice}`;
   }
 
   #selfIn({ members }: ClusterView): ClusterMember | undefined {

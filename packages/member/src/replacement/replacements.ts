@@ -60,7 +60,7 @@ export class Replacements {
     const { membership, countConnected } = this.#options;
     const missing = membership.voters().find((voter) => countConnected([voter]) === 0);
     if (!missing) return;
-    const detail = `there is nobody to remove, and ${labelOf(missing)} is unreachable: replace or start that one first`;
+    const detail = `there is no member to remove, and ${labelOf(missing)} is unreachable: replace or start that one first`;
     throw new MemberError('unhealthy', { detail });
   }
 
@@ -120,7 +120,7 @@ export class Replacements {
   /** An alarm for the lost member itself is no obstacle: replacing it is the cure. */
   #requireIntact(lost: ClusterMember): void {
     const { membership, isDamaged, isCorrupt } = this.#options;
-    if (isDamaged()) throw new MemberError('unhealthy', { detail: 'the member that answers has a damaged database' });
+    if (isDamaged()) throw new MemberError('unhealthy', { detail: 'the responding member has a damaged database' });
     if (isCorrupt(0n) || membership.list().some(({ id }) => id !== lost.id && isCorrupt(id))) {
       throw new MemberError('unhealthy', { detail: 'the alarm CORRUPT is raised' });
     }

@@ -123,7 +123,7 @@ export class OrderedTree {
   remove(entry: number): void {
     const leaf = this.#leafOf(entry);
     const index = leaf.all.indexOf(entry);
-    assert(index >= 0 && this.#keys.isDeleted(entry), 'a dead entry stands in its leaf');
+    assert(index >= 0 && this.#keys.isDeleted(entry), 'a dead entry is in its leaf');
     leaf.remove(index);
     this.#pathLeaf = undefined;
     this.#size--;

@@ -60,7 +60,7 @@ export async function readAnswer(
   clock: Clock,
   { bytesMax, timeoutMs }: AnswerLimits,
 ): Promise<PeerAnswer> {
-  const late = new PeerError('timeout', `the answer did not end within ${timeoutMs} ms`);
+  const late = new PeerError('timeout', `the response did not end within ${timeoutMs} ms`);
   const timer = clock.setTimer(timeoutMs, () => response.destroy(late));
   try {
     return answerOf(response, await readBody(response, bytesMax));

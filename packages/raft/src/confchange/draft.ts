@@ -125,7 +125,7 @@ function check({ configuration, byId }: TrackedConfiguration): void {
     assert(byId.get(id)?.isLearner === false, 'a node that waits to become a learner is not one yet');
   }
   for (const id of learners) {
-    assert(!votersOutgoing.has(id) && !voters.has(id), 'a learner is no voter');
+    assert(!votersOutgoing.has(id) && !voters.has(id), 'a learner is not a voter');
     assert(byId.get(id)?.isLearner === true, 'the progress of a learner says so');
   }
   if (!isJoint(configuration)) {

@@ -103,7 +103,7 @@ async function replaySegment(
  */
 async function checkLength(reader: RecordReader, chain: Chain): Promise<void> {
   if (!(await reader.takeDespiteLength()) || !chain.fits(reader)) return;
-  throw corrupt(reader.path, reader.offset, 'the record is whole, but its length is wrong');
+  throw corrupt(reader.path, reader.offset, 'the record is complete, but its length is wrong');
 }
 
 /** A length of zero that no crash explains is the end only if no record comes after it. */
@@ -131,10 +131,10 @@ function handOn(reader: RecordReader, chain: Chain, visit: RecordVisitor): void 
 /** The checksum does not cover a record's type, so the fixed order of types is checked instead. */
 function checkPlace(reader: RecordReader, record: number): void {
   const isCrc = reader.type === RecordType.Crc;
-  if (isCrc !== (record === 0)) throw new Error('a checksum record stands first in a segment and nowhere else');
+  if (isCrc !== (record === 0)) throw new Error('a checksum record must be first in a segment and nowhere else');
   if (isCrc && reader.dataEnd > reader.dataStart) throw new Error('a checksum record has no data');
   const isMetadata = reader.type === RecordType.Metadata;
-  if (isMetadata !== (record === 1)) throw new Error('the metadata stands second in a segment and nowhere else');
+  if (isMetadata !== (record === 1)) throw new Error('the metadata must be second in a segment and nowhere else');
 }
 
 /** The running checksum of one segment. */

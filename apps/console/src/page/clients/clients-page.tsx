@@ -93,7 +93,7 @@ function Activity({ members, failures }: Sample) {
           <li key={name}>
             <strong>{text(name)}</strong>{' '}
             {unknownMethod.includes(codeOf(error)) ? (
-              'does not keep count of its clients: it runs etcd or an earlier Quorate.'
+              'does not track its clients: it runs etcd or an earlier Quorate.'
             ) : (
               <span class="badge critical">{text(error.message)}</span>
             )}

@@ -32,7 +32,7 @@ export function SearchResults(props: SearchResultsProps) {
           <ChooseAll ranges={found.map(({ key }) => onlyKey(key))} />
           {end === 'cut' ? `The first ${formatCount(found.length)} keys` : plural(found.length, 'key')} with “{text}” in
           the {place === 'names' ? 'name' : 'value'}
-          {isLimited && ', of those that you may read'}
+          {isLimited && ', among the keys that you may read'}
           {end === 'stopped' && `, of ${formatCount(searched)} searched`}
         </span>
         {end === undefined && searched > 0 && (

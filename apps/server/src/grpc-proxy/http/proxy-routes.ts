@@ -107,6 +107,6 @@ function memberMetrics(origins: () => readonly HttpOrigin[]): HttpHandler {
         if (!(error instanceof ForwardError)) throw error;
       }
     }
-    return plainText(500, 'no member answers\n');
+    return plainText(500, 'no member responds\n');
   };
 }

@@ -77,7 +77,7 @@ async function renew(
   for await (const response of cluster.messages(services['etcdserverpb.Lease'].LeaseKeepAlive, request, options)) {
     return response;
   }
-  throw new CtlError(exitCode.badConnection, 'the server ended the stream without an answer');
+  throw new CtlError(exitCode.badConnection, 'the server ended the stream without a response');
 }
 
 function keepAliveAnswer(response: LeaseKeepAliveResponse): Answer {

@@ -92,7 +92,7 @@ async function replaceInSteps(
     const label = `member ${voter.name || hexId(voter.id)}`;
     throw new CtlError(
       exitCode.error,
-      `there is nobody to remove, and ${label} is unreachable: replace or start that one first`,
+      `there is no member to remove, and ${label} is unreachable: replace or start that one first`,
     );
   }
   if (id !== 0n) await patiently(context, () => cluster.write(MemberRemove, { id }));

@@ -66,7 +66,7 @@ async function takeSample(cluster: Cluster, endpoints: readonly string[], signal
 function explained(error: CtlError, endpoint: string): CtlError {
   if (!isUnimplemented(error)) return error;
   const hint = 'It is etcd, an earlier Quorate, or a proxy with a namespace. Name a current member in --endpoints.';
-  return new CtlError(exitCode.badFeature, `${endpoint} does not keep count of its clients`, hint);
+  return new CtlError(exitCode.badFeature, `${endpoint} does not track its clients`, hint);
 }
 
 /** Redraws the terminal's alternate screen until the user quits, and then restores the terminal. */

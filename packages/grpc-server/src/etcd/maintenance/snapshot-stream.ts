@@ -25,7 +25,7 @@ export async function streamSnapshot(copy: DatabaseCopy, call: StreamCall): Prom
   if (sent !== copy.sizeBytes) {
     throw new RpcError(
       StatusCode.Internal,
-      `the copy of the database has ${sent} bytes instead of ${copy.sizeBytes}; take the snapshot again`,
+      `the snapshot has ${sent} bytes instead of ${copy.sizeBytes}; take the snapshot again`,
     );
   }
   call.write(SnapshotResponse.encode({ header: undefined, remainingBytes: 0, blob: hash.digest(), version }));
