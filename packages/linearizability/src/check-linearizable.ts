@@ -28,13 +28,13 @@ export type Verdict = 'linearizable' | 'violation' | 'undecided';
  * The call or the return of an operation, in a linked list ordered by time, so that operations can be removed and put
  * back.
  */
-interface Entry {
+interface HistoryNode {
   readonly operation: number;
   /** The return of the same operation; undefined for returns, and for operations that never returned. */
-  readonly end: Entry | undefined;
+  readonly end: HistoryNode | undefined;
   readonly isCall: boolean;
-  previous: Entry | undefined;
-  next: Entry | undefined;
+  previous: HistoryNode | undefined;
+  next: HistoryNode | undefined;
 }
 
 /**
@@ -52,7 +52,7 @@ export function checkLinearizable<State, Operation, Response>(
   let state = model.initial;
   let done = 0n;
   const visited = new Set<string>();
-  const path: { readonly entry: Entry; readonly state: State; readonly done: bigint }[] = [];
+  const path: { readonly entry: HistoryNode; readonly state: State; readonly done: bigint }[] = [];
   let entry = head.next;
   for (let steps = 0; left > 0; steps++) {
     if (steps === stepsMax) return 'undecided';
@@ -92,8 +92,8 @@ function isNew(visited: Set<string>, done: bigint, stateKey: string): boolean {
 }
 
 /** The entries in order of time, after a dummy head. */
-function entriesOf<O, R>(observations: readonly Observation<O, R>[]): Entry {
-  const timed: { readonly time: number; readonly entry: Entry }[] = [];
+function entriesOf<O, R>(observations: readonly Observation<O, R>[]): HistoryNode {
+  const timed: { readonly time: number; readonly entry: HistoryNode }[] = [];
   for (const [operation, { invoked, returned }] of observations.entries()) {
     const end =
       returned === undefined
@@ -103,7 +103,7 @@ function entriesOf<O, R>(observations: readonly Observation<O, R>[]): Entry {
     if (end && returned !== undefined) timed.push({ time: returned, entry: end });
   }
   timed.sort((a, b) => a.time - b.time);
-  const head: Entry = { operation: -1, end: undefined, isCall: false, previous: undefined, next: undefined };
+  const head: HistoryNode = { operation: -1, end: undefined, isCall: false, previous: undefined, next: undefined };
   let last = head;
   for (const { entry } of timed) {
     last.next = entry;
@@ -113,23 +113,23 @@ function entriesOf<O, R>(observations: readonly Observation<O, R>[]): Entry {
   return head;
 }
 
-function takeOut(call: Entry): void {
+function takeOut(call: HistoryNode): void {
   unlink(call);
   if (call.end) unlink(call.end);
 }
 
 /** Puts an operation back, in the reverse order of removal, so that the neighbours are correct. */
-function putBack(call: Entry): void {
+function putBack(call: HistoryNode): void {
   if (call.end) relink(call.end);
   relink(call);
 }
 
-function unlink(entry: Entry): void {
+function unlink(entry: HistoryNode): void {
   if (entry.previous) entry.previous.next = entry.next;
   if (entry.next) entry.next.previous = entry.previous;
 }
 
-function relink(entry: Entry): void {
+function relink(entry: HistoryNode): void {
   if (entry.previous) entry.previous.next = entry;
   if (entry.next) entry.next.previous = entry;
 }

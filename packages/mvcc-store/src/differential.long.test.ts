@@ -2,7 +2,7 @@ import { Event } from '@quorate/protocol';
 import { findRealEtcd, realEtcdProgram } from '@quorate/real-etcd';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { applyRequest } from './testdata/apply-request.ts';
-import { type Answer, askEtcd } from './testdata/ask-etcd.ts';
+import { type ComparableResponse, askEtcd } from './testdata/ask-etcd.ts';
 import { inspectRequest } from './testdata/inspect-request.ts';
 import { Listener } from './testdata/listener.ts';
 import { RandomRequests, type StoreRequest } from './testdata/random-requests.ts';
@@ -75,6 +75,6 @@ function mayCrashEtcd(request: StoreRequest): boolean {
 }
 
 function isCheckError(answer: unknown): boolean {
-  const { error } = answer as Answer;
+  const { error } = answer as ComparableResponse;
   return error !== undefined && checkErrors.includes(error);
 }

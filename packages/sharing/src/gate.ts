@@ -17,7 +17,7 @@ export interface GateOptions {
   readonly waitingPerAccountMax?: number;
 }
 
-interface Entry {
+interface PermitRequest {
   readonly account: unknown;
   readonly begin: () => void;
   /** Set if the entry may lose its place to another account. */
@@ -34,9 +34,9 @@ interface Entry {
 export class Gate {
   readonly #options: GateOptions;
   /** In the order in which they came in. */
-  readonly #inside = new Set<Entry>();
+  readonly #inside = new Set<PermitRequest>();
   /** The first of the first account is next, and then the account moves to the end. */
-  readonly #waiting = new Map<unknown, Set<Entry>>();
+  readonly #waiting = new Map<unknown, Set<PermitRequest>>();
   #waitingCount = 0;
   #size = 0;
   /** Set while somebody waits until there is room to begin. */
@@ -48,7 +48,7 @@ export class Gate {
 
   /** Calls `begin` when there is room, possibly at once. Leave the place when the work has ended or was given up. */
   request(account: unknown, size: number, begin: () => void): Place {
-    const entry: Entry = { account, size, begin, displace: undefined, goOn: undefined };
+    const entry: PermitRequest = { account, size, begin, displace: undefined, goOn: undefined };
     const ofAccount = this.#waiting.get(account);
     if (ofAccount === undefined) this.#waiting.set(account, new Set([entry]));
     else ofAccount.add(entry);
@@ -62,7 +62,7 @@ export class Gate {
    * already.
    */
   admit(account: unknown): Place {
-    const entry: Entry = { account, size: 0, begin: () => {}, displace: undefined, goOn: undefined };
+    const entry: PermitRequest = { account, size: 0, begin: () => {}, displace: undefined, goOn: undefined };
     this.#add(entry);
     return this.#placeOf(entry);
   }
@@ -94,7 +94,7 @@ export class Gate {
    */
   tryEnter(account?: unknown, displace?: () => void): Place | undefined {
     if (this.#waitingCount > 0 || !(this.#hasRoomFor(1) || this.#makeRoomFor(account))) return undefined;
-    const entry: Entry = { account, size: 1, begin: () => {}, displace, goOn: undefined };
+    const entry: PermitRequest = { account, size: 1, begin: () => {}, displace, goOn: undefined };
     this.#add(entry);
     return this.#placeOf(entry);
   }
@@ -109,12 +109,12 @@ export class Gate {
     return this.#size === 0 || this.#size + size <= this.#options.sizeMax;
   }
 
-  #placeOf(entry: Entry): Place {
+  #placeOf(entry: PermitRequest): Place {
     const leave = () => this.#leave(entry);
     return { grow: (size) => this.#grow(entry, size), leave, [Symbol.dispose]: leave };
   }
 
-  #add(entry: Entry): void {
+  #add(entry: PermitRequest): void {
     this.#inside.add(entry);
     this.#size += entry.size;
   }
@@ -134,21 +134,21 @@ export class Gate {
     }
   }
 
-  #forget(entry: Entry): void {
+  #forget(entry: PermitRequest): void {
     const ofAccount = this.#waiting.get(entry.account);
     if (!ofAccount?.delete(entry)) return;
     this.#waitingCount--;
     if (ofAccount.size === 0) this.#waiting.delete(entry.account);
   }
 
-  #leave(entry: Entry): void {
+  #leave(entry: PermitRequest): void {
     this.#forget(entry);
     if (this.#inside.delete(entry)) this.#free(entry);
     // A waiter that gives up may have held back smaller ones.
     this.#letIn();
   }
 
-  #free(entry: Entry): void {
+  #free(entry: PermitRequest): void {
     this.#size -= entry.size;
     const [oldest] = this.#inside;
     const hasRoom = this.#size <= this.#options.sizeMax;
@@ -162,7 +162,7 @@ export class Gate {
     }
   }
 
-  #grow(entry: Entry, size: number): Promise<void> | undefined {
+  #grow(entry: PermitRequest, size: number): Promise<void> | undefined {
     entry.size += size;
     this.#size += size;
     const [oldest] = this.#inside;
@@ -175,7 +175,7 @@ export class Gate {
   /** Takes a place from the account that has the most, unless this one has as many. */
   #makeRoomFor(account: unknown): boolean {
     const byAccount = Map.groupBy(this.#inside, (entry) => entry.account);
-    let most: readonly Entry[] = [];
+    let most: readonly PermitRequest[] = [];
     for (const entries of byAccount.values()) if (entries.length > most.length) most = entries;
     const oldest = most.find(({ displace }) => displace !== undefined);
     if (oldest === undefined || most.length <= (byAccount.get(account)?.length ?? 0) + 1) return false;

@@ -2,7 +2,7 @@ import { type CertificateFiles, Cluster, MemberProcess, ProxyProcess, tlsFlags }
 import type { Whose } from './run-tool.ts';
 
 /** The servers of one tool. */
-export interface Place extends AsyncDisposable {
+export interface ToolServers extends AsyncDisposable {
   readonly members: readonly MemberProcess[];
   /** The flags with which the tool connects to them. */
   readonly flags: readonly string[];
@@ -10,13 +10,13 @@ export interface Place extends AsyncDisposable {
 
 /** Separate servers for each tool, so that both see the same history. */
 export class Ground implements AsyncDisposable {
-  readonly #places: Readonly<Record<Whose, Place>>;
+  readonly #places: Readonly<Record<Whose, ToolServers>>;
   /** The values of `$NAME` in the arguments of steps. */
   readonly #variables: Readonly<Record<Whose, Map<string, string>>>;
 
-  private constructor(etcd: Place, ours: Place, variables: Readonly<Record<string, string>>) {
+  private constructor(etcd: ToolServers, ours: ToolServers, variables: Readonly<Record<string, string>>) {
     this.#places = { etcd, ours };
-    const known = ({ members: [first] }: Place) => {
+    const known = ({ members: [first] }: ToolServers) => {
       const endpoint = first?.endpoint ?? '';
       const own = { ENDPOINT: endpoint, ADDRESS: endpoint.replace(/^https?:\/\//, '') };
       return new Map(Object.entries({ ...own, ...variables }));
@@ -30,14 +30,14 @@ export class Ground implements AsyncDisposable {
    * @param variables additional values for `$NAME`, the same for both tools
    */
   static async start(
-    start: (whose: Whose) => Promise<Place>,
+    start: (whose: Whose) => Promise<ToolServers>,
     variables: Readonly<Record<string, string>> = {},
   ): Promise<Ground> {
     const [etcd, ours] = await Promise.all([start('etcd'), start('ours')]);
     return new Ground(etcd, ours, variables);
   }
 
-  place(whose: Whose): Place {
+  place(whose: Whose): ToolServers {
     return this.#places[whose];
   }
 
@@ -58,7 +58,7 @@ export class Ground implements AsyncDisposable {
 }
 
 /** A single-member cluster. With certificates, it also requires one from its clients. */
-export async function alone(kind: 'etcd' | 'quorate', certificates?: CertificateFiles): Promise<Place> {
+export async function alone(kind: 'etcd' | 'quorate', certificates?: CertificateFiles): Promise<ToolServers> {
   const secure = certificates && ({ scheme: 'https', flags: tlsFlags(certificates) } as const);
   const peers = certificates && ({ peerScheme: 'https' } as const);
   const member = await MemberProcess.single({ kind, name: 'default', ...secure, ...peers });
@@ -72,7 +72,7 @@ export async function alone(kind: 'etcd' | 'quorate', certificates?: Certificate
 }
 
 /** A single etcd member that the tool reaches through our gRPC proxy. The proxy reports the member list unchanged. */
-export async function behindProxy(): Promise<Place> {
+export async function behindProxy(): Promise<ToolServers> {
   const member = await MemberProcess.single({ kind: 'etcd', name: 'default' });
   const proxy = await ProxyProcess.start('grpc-proxy', [`--endpoints=${member.endpoint}`, '--advertise-client-url=']);
   return {
@@ -86,7 +86,7 @@ export async function behindProxy(): Promise<Place> {
 }
 
 /** A cluster of three etcd members. */
-export async function threeMembers(): Promise<Place> {
+export async function threeMembers(): Promise<ToolServers> {
   const cluster = await Cluster.start([{ kind: 'etcd' }, { kind: 'etcd' }, { kind: 'etcd' }]);
   return {
     members: cluster.members,

@@ -9,7 +9,7 @@ const certificatesMax = 100;
 /** A certificate counts as in use for this long after its last connection, in milliseconds, so that jobs show up. */
 const idleMsMax = 3_600_000;
 
-interface Entry {
+interface TrackedCertificate {
   certificate: UsedCertificate;
   connections: number;
   /** From when it is forgotten, unless it has connections. */
@@ -21,7 +21,7 @@ interface Entry {
 /** The certificates that clients use, in bounded memory. */
 export class ClientCertificates {
   /** By fingerprint. */
-  readonly #entries = new Map<string, Entry>();
+  readonly #entries = new Map<string, TrackedCertificate>();
 
   /** Notes a verified certificate as in use until the connection closes. */
   add(presented: X509Certificate, socket: Pick<Socket, 'remoteAddress' | 'destroyed' | 'once'>): void {

@@ -15,7 +15,7 @@ export interface FailedLoginsLimits {
   readonly paceMsMax: number;
 }
 
-interface Entry {
+interface FailureCount {
   failures: number;
   /** When the next attempt may start. In monotonic milliseconds, like `touchedMs`. */
   nextMs: number;
@@ -27,7 +27,7 @@ export class FailedLogins {
   readonly #clock: Clock;
   readonly #limits: FailedLoginsLimits;
   /** In the order of their last update. Each takes about 150 bytes, and the least recent one is dropped first. */
-  readonly #entries = new Map<string, Entry>();
+  readonly #entries = new Map<string, FailureCount>();
 
   constructor(clock: Clock, limits: FailedLoginsLimits) {
     this.#clock = clock;
@@ -74,14 +74,14 @@ export class FailedLogins {
     return failures < freeFailures ? 0 : exponentialBackoffMs(failures - freeFailures + 1, firstPaceMs, paceMsMax);
   }
 
-  #entry(key: string): Entry | undefined {
+  #entry(key: string): FailureCount | undefined {
     const entry = this.#entries.get(key);
     if (entry === undefined || this.#clock.monotonicMs() - entry.touchedMs < memoryMs) return entry;
     this.#entries.delete(key);
     return undefined;
   }
 
-  #set(key: string, entry: Entry): void {
+  #set(key: string, entry: FailureCount): void {
     this.#entries.delete(key);
     this.#entries.set(key, entry);
     const oldest = this.#entries.size > limits.rememberedFailures.max ? this.#entries.keys().next().value : undefined;

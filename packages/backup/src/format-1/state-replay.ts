@@ -1,5 +1,5 @@
 import type { WriteTransaction } from '@quorate/bbolt';
-import { type Entry, entryKind } from '../piece/entry.ts';
+import { type BackupEntry, entryKind } from '../piece/entry.ts';
 
 /**
  * Applies the changes of leases, users and alarms in format 1. They are stored before the records of the same seconds.
@@ -10,7 +10,7 @@ export class Format1StateReplay {
   #bucket = '';
   #deletions = new Map<string, { readonly bucket: string; readonly key: Uint8Array }>();
 
-  apply(transaction: WriteTransaction, { kind, key, value }: Entry): void {
+  apply(transaction: WriteTransaction, { kind, key, value }: BackupEntry): void {
     switch (kind) {
       case entryKind.bucket:
         this.#bucket = new TextDecoder().decode(key);

@@ -26,7 +26,7 @@ export const entryKind = {
 
 export type EntryKind = (typeof entryKind)[keyof typeof entryKind];
 
-export interface Entry {
+export interface BackupEntry {
   readonly kind: EntryKind;
   readonly key: Uint8Array;
   readonly value: Uint8Array;
@@ -145,7 +145,7 @@ function writeLength(block: Uint8Array, at: number, length: number): number {
 }
 
 /** Reads the entries of a block. Keys and values are views of it. */
-export function* readEntries(block: Uint8Array): Generator<Entry, void> {
+export function* readEntries(block: Uint8Array): Generator<BackupEntry, void> {
   const view = new DataView(block.buffer, block.byteOffset, block.length);
   for (let at = 0; at < block.length; ) {
     const keyStart = at + headerBytes;
@@ -172,9 +172,9 @@ export function readNumber(bytes: Uint8Array, at: number): number {
 }
 
 /** A copy of the last record in some blocks; undefined if they have none. */
-export function lastRecordIn(blocks: readonly Uint8Array[]): Entry | undefined {
+export function lastRecordIn(blocks: readonly Uint8Array[]): BackupEntry | undefined {
   for (const block of blocks.toReversed()) {
-    let last: Entry | undefined;
+    let last: BackupEntry | undefined;
     for (const entry of readEntries(block)) if (entry.kind === entryKind.record) last = entry;
     if (last !== undefined) return { ...last, key: new Uint8Array(last.key), value: new Uint8Array(last.value) };
   }

@@ -1,7 +1,7 @@
 import type { WriteTransaction } from '@quorate/bbolt';
 import { keyBytes, keyText } from '@quorate/mvcc-store/internal';
 import { isBefore, laterOf, type Position } from '../catalog/position.ts';
-import { type Entry, entryKind, readNumber } from '../piece/entry.ts';
+import { type BackupEntry, entryKind, readNumber } from '../piece/entry.ts';
 
 /** Applies the changes of users, roles, leases and alarms between two positions. */
 export class StateReplay {
@@ -22,7 +22,7 @@ export class StateReplay {
     this.#last = last;
   }
 
-  apply(transaction: WriteTransaction, { kind, key, value }: Entry): void {
+  apply(transaction: WriteTransaction, { kind, key, value }: BackupEntry): void {
     if (kind === entryKind.position || kind === entryKind.bucket) this.#removeUnlisted(transaction);
     if (kind === entryKind.position) this.#position = { revision: readNumber(key, 0), step: readNumber(key, 8) };
     if (kind === entryKind.bucket) this.#bucket = keyText(key);

@@ -3,7 +3,7 @@ import { DamagedObjectError } from '../backup-error.ts';
 import type { Catalog, Changes } from '../catalog/catalog.ts';
 import { isFormat1 } from '../catalog/names.ts';
 import { comparePositions, isBefore } from '../catalog/position.ts';
-import { type Entry, lastRecordIn } from '../piece/entry.ts';
+import { type BackupEntry, lastRecordIn } from '../piece/entry.ts';
 import { UnencryptedError } from '../piece/piece.ts';
 import { SegmentReader, type Summary } from '../piece/segment.ts';
 import type { ReadFormat } from '../restore/moment.ts';
@@ -20,7 +20,7 @@ export interface TimelineEnd {
   readonly segment: Changes;
   /** Undefined in format 1. */
   readonly summary: Summary | undefined;
-  readonly lastRecord: Entry | undefined;
+  readonly lastRecord: BackupEntry | undefined;
   /** Later segments that cannot be read. */
   readonly damaged: readonly string[];
 }
@@ -65,7 +65,7 @@ async function readEnd(catalog: Catalog, { target, format }: OwnTimelineOptions)
   for (const segment of newest.slice(0, segmentsMax)) {
     try {
       const { summary, blocks } = await reader.open(segment);
-      let lastRecord: Entry | undefined;
+      let lastRecord: BackupEntry | undefined;
       for await (const block of blocks) lastRecord = lastRecordIn([block]) ?? lastRecord;
       return { catalog, segment, summary, lastRecord, damaged };
     } catch (error) {

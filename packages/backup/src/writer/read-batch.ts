@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { mainOf } from '@quorate/protocol';
 import type { SegmentFacts } from '../catalog/names.ts';
 import { isBefore, type Position } from '../catalog/position.ts';
-import { addPosition, type Entry, EntryBlocks, entryKind, lastRecordIn } from '../piece/entry.ts';
+import { addPosition, type BackupEntry, EntryBlocks, entryKind, lastRecordIn } from '../piece/entry.ts';
 import type { Compaction, Summary, TimeMark } from '../piece/segment.ts';
 import type { BackupSource, SourceView } from '../source/backup-source.ts';
 import type { Marks } from './marks.ts';
@@ -13,7 +13,7 @@ export interface Tail extends Pick<Summary, 'end' | 'stamp' | 'stateHash'> {
   readonly compactRevision: number;
   /** Whether users, roles and leases at `end` are stored. */
   readonly hasState: boolean;
-  readonly lastRecord: Entry | undefined;
+  readonly lastRecord: BackupEntry | undefined;
   readonly authRevision: number;
 }
 
@@ -75,7 +75,7 @@ async function continuesTail(view: SourceView, { end, lastRecord }: Tail): Promi
   return view.contains(lastRecord.key, lastRecord.value);
 }
 
-export function tailOf(summary: Batch['summary'], lastRecord: Entry | undefined, authRevision: number): Tail {
+export function tailOf(summary: Batch['summary'], lastRecord: BackupEntry | undefined, authRevision: number): Tail {
   const { end, stamp, stateHash, marks, compactions, gaps } = summary;
   const compactRevision = compactions.at(-1)?.compactRevision ?? 0;
   const hasState = gaps.at(-1)?.isClosed ?? true;

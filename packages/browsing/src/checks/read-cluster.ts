@@ -70,8 +70,8 @@ function noteGap(gaps: Gap[], what: string, memberId?: string): (error: Error) =
 }
 
 async function alarmsOf(source: ClusterSource): Promise<Alarm[]> {
-  type Answer = { alarms?: readonly { memberID?: string; alarm?: string }[] };
-  const { alarms = [] } = await source.call<Answer>('maintenance/alarm', {});
+  type AlarmsJson = { alarms?: readonly { memberID?: string; alarm?: string }[] };
+  const { alarms = [] } = await source.call<AlarmsJson>('maintenance/alarm', {});
   return alarms.map(({ memberID = '0', alarm = 'NONE' }) => ({ memberId: hexId(memberID), kind: alarm }));
 }
 

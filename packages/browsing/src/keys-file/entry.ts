@@ -1,13 +1,13 @@
 import { type Bytes, fromBase64 } from '../base64.ts';
 
 /** A key and the value that it should get. */
-export interface Entry {
+export interface FileEntry {
   readonly key: Bytes;
   readonly value: Bytes;
 }
 
 /** An entry, and where it is in the text of its file. */
-export interface FoundEntry extends Entry {
+export interface FoundEntry extends FileEntry {
   readonly offset: number;
 }
 

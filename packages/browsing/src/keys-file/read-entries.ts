@@ -2,13 +2,13 @@ import { decodeText } from '@quorate/protocol/internal';
 import { csvEntries, csvHeader } from './csv.ts';
 import { documentEntries } from './document-entries.ts';
 import { jsonDocuments, yamlDocuments } from './documents.ts';
-import { type Entry, type FoundEntry, Mistake, quoted } from './entry.ts';
+import { type FileEntry, type FoundEntry, Mistake, quoted } from './entry.ts';
 
 /**
  * Reads a file with keys: one that `linesOf` has written, the output of `get` with `-w json` or `-w yaml`, or any CSV
  * file with the columns `key` and `value`. Throws an `Error` that names the line and the cause.
  */
-export function readEntries(file: Uint8Array): Entry[] {
+export function readEntries(file: Uint8Array): FileEntry[] {
   const text = decodeText(file, true);
   const lineAt = (offset: number) => text.slice(0, offset).split(/\r\n?|\n/).length;
   try {

@@ -6,7 +6,7 @@ import { abortedError, closedError, timeoutError } from '../errors/local-errors.
 import { type BytesLike, text } from '../kv/bytes.ts';
 import type { Store } from '../store.ts';
 import { localTurn } from './local-queue.ts';
-import { guardPlace, leavePlace, type Place, takePlace, waitForTurn } from './place-in-queue.ts';
+import { guardPlace, leavePlace, type QueuePosition, takePlace, waitForTurn } from './place-in-queue.ts';
 import { createSession, type Session, type SessionOptions } from './session.ts';
 
 /** Options for getting to the head of a queue. */
@@ -16,7 +16,7 @@ export interface HoldOptions extends SessionOptions {
 
 /** The place at the head of a queue, i.e. a lock that is held or an election that was won. */
 export interface HeldPlace {
-  readonly place: Place;
+  readonly place: QueuePosition;
   /** Fires when the place is lost, with a `LeaseLostError`, or given up. */
   readonly signal: AbortSignal;
   /** Gives up the place. Also ends the session if it was created for this place. */
@@ -70,7 +70,7 @@ async function holdIn(
   signal: AbortSignal,
 ): Promise<HeldPlace | undefined> {
   const endTurn = await localTurn(session, name, signal);
-  let place: Place | undefined;
+  let place: QueuePosition | undefined;
   const giveUp = async () => {
     try {
       if (ownsSession) await session.close();
@@ -101,7 +101,7 @@ async function takeBack(
   name: Uint8Array,
   value: BytesLike,
   session: Session,
-  place: Place | undefined,
+  place: QueuePosition | undefined,
 ): Promise<void> {
   if (session.signal.aborted) return;
   await leavePlace(store, place ?? (await takePlace(store, name, value, session, {})), session);
@@ -110,7 +110,7 @@ async function takeBack(
 function held(
   store: Store,
   name: Uint8Array,
-  place: Place,
+  place: QueuePosition,
   session: Session,
   ownsSession: boolean,
   endTurn: () => void,

@@ -16,7 +16,7 @@ const leaveTimeoutMs = 5_000;
 const patient = { connectTimeoutMs: Number.POSITIVE_INFINITY };
 
 /** A place in the queue for a lock or an election: a key under the common name, attached to the session's lease. */
-export interface Place {
+export interface QueuePosition {
   readonly key: Uint8Array;
   /** The revision at which the place was taken. Lower revisions come first. */
   readonly revision: number;
@@ -45,7 +45,7 @@ export async function takePlace(
   value: BytesLike,
   session: Session,
   options: CallOptions,
-): Promise<Place> {
+): Promise<QueuePosition> {
   const key = Buffer.concat([name, Buffer.from(`/${session.lease.id.toString(16)}`)]);
   const first = op.range(queueRange(name), { sortBy: 'createRevision', order: 'ascending', limit: 1 });
   const result = await store.kv
@@ -71,7 +71,7 @@ export async function takePlace(
  */
 export async function leavePlace(
   store: Store,
-  place: Pick<Place, 'key' | 'revision'>,
+  place: Pick<QueuePosition, 'key' | 'revision'>,
   session: Session,
   options: CallOptions = {},
 ): Promise<void> {
@@ -90,7 +90,7 @@ export async function leavePlace(
 export async function waitForTurn(
   store: Store,
   name: Uint8Array,
-  place: Place,
+  place: QueuePosition,
   session: Session,
   options: WaitOptions,
 ): Promise<void> {
@@ -139,7 +139,7 @@ async function deleted(store: Store, key: Uint8Array, startRevision: number, { s
  */
 export async function guardPlace(
   store: Store,
-  { key, revision }: Pick<Place, 'key' | 'revision'>,
+  { key, revision }: Pick<QueuePosition, 'key' | 'revision'>,
   signal: AbortSignal,
 ): Promise<boolean> {
   let startRevision = revision + 1;

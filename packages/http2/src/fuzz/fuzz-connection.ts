@@ -46,14 +46,14 @@ export interface SessionResult {
 }
 
 /** A session: the bytes that the peer sends, step by step. */
-export interface Session {
+export interface FuzzCase {
   readonly side: 'client' | 'server';
   readonly steps: readonly Buffer[];
   readonly handlerSeed: number;
 }
 
 /** Generates a session of valid steps, some of them damaged. */
-export function makeSession(random: SeededRandom): Session {
+export function makeSession(random: SeededRandom): FuzzCase {
   const side = random.oneIn(3) ? 'server' : 'client';
   const generator = new SessionGenerator(random, side, random.oneIn(3));
   const steps: Buffer[] = [];
@@ -83,7 +83,7 @@ export class FuzzedConnection {
   #reason: CloseReason | undefined;
   #closes = 0;
 
-  constructor(session: Session, handlerRandom: SeededRandom) {
+  constructor(session: FuzzCase, handlerRandom: SeededRandom) {
     this.#random = handlerRandom;
     const options = { clock: this.clock, limits };
     const onClose = (_connection: Http2Connection, reason: CloseReason) => {

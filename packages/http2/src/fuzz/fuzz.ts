@@ -2,7 +2,7 @@ import { Http2Error } from '../frame/http2-error.ts';
 import type { HeaderField } from '../hpack/header-entry.ts';
 import { HpackDecoder } from '../hpack/hpack-decoder.ts';
 import { HpackEncoder } from '../hpack/hpack-encoder.ts';
-import { FuzzedConnection, makeSession, type Session, type SessionResult } from './fuzz-connection.ts';
+import { FuzzedConnection, makeSession, type FuzzCase, type SessionResult } from './fuzz-connection.ts';
 import { SeededRandom } from './random.ts';
 
 /**
@@ -61,7 +61,7 @@ export function fuzzOnce(seed: number): string {
 }
 
 /** Delivers the session in pieces of the given lengths, all in one turn. */
-function runCut(session: Session, pieceBytes: () => number): SessionResult {
+function runCut(session: FuzzCase, pieceBytes: () => number): SessionResult {
   const fuzzed = new FuzzedConnection(session, new SeededRandom(session.handlerSeed));
   const bytes = Buffer.concat(session.steps);
   for (let at = 0; at < bytes.length; ) {
@@ -83,7 +83,7 @@ function compare(one: SessionResult, other: SessionResult): void {
 }
 
 /** Delivers the session step by step while the transport blocks, time passes and the peer disconnects. */
-function runDisturbed(session: Session, random: SeededRandom): void {
+function runDisturbed(session: FuzzCase, random: SeededRandom): void {
   const fuzzed = new FuzzedConnection(session, new SeededRandom(session.handlerSeed));
   for (const step of session.steps) {
     fuzzed.deliver(step);

@@ -11,7 +11,7 @@ export interface Donor {
 
 type HashOf = (urls: readonly string[], revision: number) => Promise<MemberHash>;
 
-interface Answer extends MemberHash {
+interface DonorHash extends MemberHash {
   readonly donor: Donor;
 }
 
@@ -29,7 +29,7 @@ export async function chooseDonors(
     const current = await ask(donors, 0, hashOf);
     if (current.length === 0) return donors;
     const compactRevision = Math.max(...current.map((answer) => answer.compactRevision));
-    const isComparable = (answer: Answer) => answer.compactRevision === compactRevision;
+    const isComparable = (answer: DonorHash) => answer.compactRevision === compactRevision;
     const recent = current.filter(isComparable);
     const revision = Math.min(...recent.map((answer) => answer.revision));
     const ahead = recent.filter((answer) => answer.revision > revision).map(({ donor }) => donor);
@@ -42,7 +42,7 @@ export async function chooseDonors(
   }
 }
 
-function agreeing(answers: readonly Answer[], voters: number, revision: number): readonly Answer[] {
+function agreeing(answers: readonly DonorHash[], voters: number, revision: number): readonly DonorHash[] {
   const groups = [...Map.groupBy(answers, ({ hash }) => hash).values()];
   if (groups.length === 1) return answers;
   const majority = groups.find(
@@ -53,7 +53,7 @@ function agreeing(answers: readonly Answer[], voters: number, revision: number):
   throw new Error(`the other members' keys differ at revision ${revision}, and no majority agrees (${hashes})`);
 }
 
-async function ask(donors: readonly Donor[], revision: number, hashOf: HashOf): Promise<Answer[]> {
+async function ask(donors: readonly Donor[], revision: number, hashOf: HashOf): Promise<DonorHash[]> {
   const asked = donors.map(async (donor) => ({ ...(await hashOf(donor.peerUrls, revision)), donor }));
   return (await Promise.allSettled(asked)).flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
 }

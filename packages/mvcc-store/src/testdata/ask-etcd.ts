@@ -14,12 +14,12 @@ const lease = services['etcdserverpb.Lease'];
 const maintenance = services['etcdserverpb.Maintenance'];
 
 /** A response in the same form as that of `applyRequest`. */
-export interface Answer {
+export interface ComparableResponse {
   readonly error?: string;
 }
 
 /** Sends a request to etcd and returns the response in a form that can be compared with our store's. */
-export async function askEtcd(etcd: RealEtcd, asked: StoreRequest): Promise<Answer> {
+export async function askEtcd(etcd: RealEtcd, asked: StoreRequest): Promise<ComparableResponse> {
   switch (asked.kind) {
     case 'range':
       return map(await etcd.call(kv.Range, asked.request), (response) =>
@@ -56,7 +56,7 @@ export async function askEtcd(etcd: RealEtcd, asked: StoreRequest): Promise<Answ
   }
 }
 
-function map<T, U extends object>(answer: EtcdAnswer<T>, convert: (value: T) => U): Answer {
+function map<T, U extends object>(answer: EtcdAnswer<T>, convert: (value: T) => U): ComparableResponse {
   return 'error' in answer ? answer : convert(answer.value);
 }
 

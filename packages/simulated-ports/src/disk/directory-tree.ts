@@ -24,7 +24,7 @@ interface Edit {
   readonly node: DiskNode | undefined;
 }
 
-interface Place {
+interface ResolvedPath {
   readonly directory: DirectoryNode;
   readonly name: string;
   readonly node: DiskNode | undefined;
@@ -36,7 +36,7 @@ export class DirectoryTree {
   #pending: Change[] = [];
 
   /** Resolves a path. Its parent directory must exist. */
-  find(path: string): Place {
+  find(path: string): ResolvedPath {
     const parts = splitPath(path);
     const name = parts.pop();
     let directory = this.root;

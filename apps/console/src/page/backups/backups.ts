@@ -7,7 +7,7 @@ import { hexId } from '../parts/format.ts';
 import type { KeyRange } from '../users/readable-ranges.ts';
 
 /** A period that can be restored to the second. Between two there is a gap. */
-export interface Span {
+export interface RecoveryWindow {
   readonly fromMs: number;
   readonly toMs: number;
 }
@@ -16,7 +16,7 @@ export interface BackupStatus {
   /** Where the backups are. */
   readonly to: string;
   /** Oldest first. */
-  readonly spans: readonly Span[];
+  readonly spans: readonly RecoveryWindow[];
   /** When a restored copy was last compared with the cluster; `undefined` if never. */
   readonly verifiedMs: number | undefined;
   /** Why the last backup failed; empty if it succeeded. */
@@ -86,14 +86,14 @@ async function ask<Answer>(method: string, request: object, signal?: AbortSignal
 }
 
 /** A key at a moment, compared with the present if `kind` is set. */
-export interface Entry {
+export interface PastKey {
   readonly key: Bytes;
   readonly kind: 'deleted' | 'changed' | 'created' | undefined;
 }
 
 export interface EntryPage {
   readonly revision: string;
-  readonly entries: readonly Entry[];
+  readonly entries: readonly PastKey[];
   /** The key at which the next page begins. */
   readonly next: Bytes | undefined;
 }
@@ -122,7 +122,7 @@ interface PageJson {
   readonly next_key?: string;
 }
 
-function pageOf({ revision = '0', next_key }: PageJson, entries: readonly Entry[]): EntryPage {
+function pageOf({ revision = '0', next_key }: PageJson, entries: readonly PastKey[]): EntryPage {
   return { revision, entries, next: next_key ? fromBase64(next_key) : undefined };
 }
 

@@ -7,11 +7,11 @@ import { useAnswer } from '../shell/use-answer.ts';
 import { mayWriteKey, mayWriteSome } from '../users/own-rights.ts';
 import { Difference } from '../values/difference.tsx';
 import { ValueView } from '../values/value-view.tsx';
-import { compareKey, type Entry, type Moment } from './backups.ts';
+import { compareKey, type PastKey, type Moment } from './backups.ts';
 
 interface EntryListProps {
   readonly moment: Moment;
-  readonly entries: readonly Entry[];
+  readonly entries: readonly PastKey[];
   /** The ticked keys, by their text. */
   readonly picked: ReadonlyMap<string, Bytes>;
   readonly onPick: (picked: ReadonlyMap<string, Bytes>) => void;
@@ -20,10 +20,10 @@ interface EntryListProps {
 /** Lists keys of a moment. Each can be opened, and ticked to be recovered. */
 export function EntryList({ moment, entries, picked, onPick }: EntryListProps) {
   // A key that was created since has no earlier state.
-  const isRecoverable = ({ key, kind }: Entry) => kind !== 'created' && mayWriteKey(key);
+  const isRecoverable = ({ key, kind }: PastKey) => kind !== 'created' && mayWriteKey(key);
   const recoverable = entries.filter(isRecoverable);
   const hasAll = recoverable.length > 0 && recoverable.every(({ key }) => picked.has(keyText(key)));
-  const toggle = ({ key }: Entry) => {
+  const toggle = ({ key }: PastKey) => {
     const next = new Map(picked);
     if (!next.delete(keyText(key))) next.set(keyText(key), key);
     onPick(next);
@@ -60,7 +60,7 @@ export function EntryList({ moment, entries, picked, onPick }: EntryListProps) {
 }
 
 interface EntryRowProps {
-  readonly entry: Entry;
+  readonly entry: PastKey;
   readonly moment: Moment;
   /** The checkbox. */
   readonly children: ComponentChildren;

@@ -1,7 +1,7 @@
-import type { Span } from './backups.ts';
+import type { RecoveryWindow } from './backups.ts';
 
 /** The moments before and after a gap; `undefined` if the moment itself can be restored. */
-export function gapAround(spans: readonly Span[], atMs: number): readonly number[] | undefined {
+export function gapAround(spans: readonly RecoveryWindow[], atMs: number): readonly number[] | undefined {
   if (spans.some(({ fromMs, toMs }) => fromMs <= atMs && atMs <= toMs)) return undefined;
   const before = spans.findLast(({ toMs }) => toMs < atMs);
   const after = spans.find(({ fromMs }) => fromMs > atMs);
@@ -9,7 +9,7 @@ export function gapAround(spans: readonly Span[], atMs: number): readonly number
 }
 
 /** The parts of the spans within a window, as shares of its width. */
-export function sharesOf(spans: readonly Span[], fromMs: number, toMs: number) {
+export function sharesOf(spans: readonly RecoveryWindow[], fromMs: number, toMs: number) {
   const width = Math.max(1, toMs - fromMs);
   return spans
     .filter((span) => span.toMs >= fromMs && span.fromMs <= toMs)

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import type { Span } from './backups.ts';
+import type { RecoveryWindow } from './backups.ts';
 import { sharesOf, toTimeField } from './moments-in-spans.ts';
 
 const windows = [
@@ -10,7 +10,7 @@ const windows = [
 
 interface TimeLineProps {
   /** At least one. */
-  readonly spans: readonly Span[];
+  readonly spans: readonly RecoveryWindow[];
   /** The chosen moment, in milliseconds since 1970; `undefined` if none has been chosen. */
   readonly atMs: number | undefined;
   readonly onChoose: (atMs: number) => void;

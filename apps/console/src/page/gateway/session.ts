@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 
 /** A logged-in user. */
-export interface Session {
+export interface LoginSession {
   readonly name: string;
   readonly token: string;
 }
@@ -9,7 +9,7 @@ export interface Session {
 const tokenStorage = 'quorate-token';
 
 /** The logged-in user. The token is kept until the tab is closed. */
-export const session = signal<Session | undefined>(storedSession());
+export const session = signal<LoginSession | undefined>(storedSession());
 
 /**
  * What the server requires before it answers: a user name and password, or the code that `quoratectl console` has
@@ -26,19 +26,19 @@ export const loginCount = signal(0);
 /** Kept in memory only, to log in again when a token expires. After a reload, it is not known. */
 let password: string | undefined;
 
-function storedSession(): Session | undefined {
+function storedSession(): LoginSession | undefined {
   const text = sessionStorage.getItem(tokenStorage);
-  return text === null ? undefined : (JSON.parse(text) as Session);
+  return text === null ? undefined : (JSON.parse(text) as LoginSession);
 }
 
-export function setSession(next: Session | undefined): void {
+export function setSession(next: LoginSession | undefined): void {
   session.value = next;
   if (next === undefined) sessionStorage.removeItem(tokenStorage);
   else sessionStorage.setItem(tokenStorage, JSON.stringify(next));
 }
 
 /** Starts a session by hand. */
-export function startSession(next: Session, usedPassword: string): void {
+export function startSession(next: LoginSession, usedPassword: string): void {
   password = usedPassword;
   setSession(next);
   endedLogin.value = undefined;

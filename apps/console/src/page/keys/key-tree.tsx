@@ -8,13 +8,13 @@ import { keyText } from '../gateway/visible-text.ts';
 import { formatCount, plural } from '../parts/format.ts';
 import { Loading, Problem } from '../parts/parts.tsx';
 import { describeRange } from '../users/permissions.ts';
-import { type Entry, type LevelPage, type LevelQuery, levelInside, listLevel } from './list-level.ts';
+import { type LevelEntry, type LevelPage, type LevelQuery, levelInside, listLevel } from './list-level.ts';
 import { ChoiceBox, ChooseAll } from './many/choice-box.tsx';
-import type { Span } from './view.ts';
+import type { TreeRange } from './view.ts';
 
 export interface KeyTreeProps extends Pick<LevelQuery, 'separator' | 'revision'> {
   /** The ranges of keys to show, one below the other. */
-  readonly spans: readonly Span[];
+  readonly spans: readonly TreeRange[];
   readonly selected: Bytes | undefined;
   readonly onSelect: (key: Bytes) => void;
   /** The tree reloads when this number changes. */
@@ -38,7 +38,7 @@ export function KeyTree({ spans, ...props }: KeyTreeProps) {
 /** Number of entries shown initially. */
 const entriesShown = 100;
 
-function entriesOf(pages: readonly LevelPage[]): readonly Entry[] {
+function entriesOf(pages: readonly LevelPage[]): readonly LevelEntry[] {
   return pages.flatMap((page) => page.entries);
 }
 
@@ -129,7 +129,7 @@ function Level(props: LevelProps) {
 }
 
 interface RowProps extends LevelProps {
-  readonly entry: Entry;
+  readonly entry: LevelEntry;
   readonly isOnly: boolean;
 }
 
@@ -149,7 +149,7 @@ function Row(props: RowProps) {
   );
 }
 
-function Folder(props: RowProps & { readonly folder: Entry & { kind: 'folder' } }) {
+function Folder(props: RowProps & { readonly folder: LevelEntry & { kind: 'folder' } }) {
   const { folder, selected, isOnly } = props;
   const [isOpen, setOpen] = useState(isOnly || (selected !== undefined && startsWith(selected, folder.prefix)));
   const inside = levelInside(props, folder.prefix);

@@ -1,7 +1,7 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import { type Bytes, prefixEnd, utf8 } from '../gateway/bytes.ts';
 import { keyText } from '../gateway/visible-text.ts';
-import { type Entry, type LevelQuery, levelInside, listLevel } from './list-level.ts';
+import { type LevelEntry, type LevelQuery, levelInside, listLevel } from './list-level.ts';
 import { serveKeys } from './testdata/serve-keys.ts';
 
 afterEach(() => vi.unstubAllGlobals());
@@ -19,7 +19,7 @@ function level(prefix: string, separator = '/'): LevelQuery {
   };
 }
 
-function describeEntry(entry: Entry): string {
+function describeEntry(entry: LevelEntry): string {
   return entry.kind === 'key' ? keyText(entry.keyValue.key) : `${keyText(entry.prefix)} (${entry.count})`;
 }
 

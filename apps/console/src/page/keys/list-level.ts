@@ -4,7 +4,7 @@ import { type Bytes, compareBytes, prefixEnd, startsWith } from '../gateway/byte
 import { type KeyValue, range } from '../gateway/key-value.ts';
 
 /** An entry on one level of the tree: a key, or a folder of all keys with the same name up to the next separator. */
-export type Entry =
+export type LevelEntry =
   | { readonly kind: 'key'; readonly keyValue: KeyValue }
   | { readonly kind: 'folder'; readonly prefix: Bytes; readonly count: number | undefined };
 
@@ -20,7 +20,7 @@ export interface LevelQuery {
 }
 
 export interface LevelPage {
-  readonly entries: readonly Entry[];
+  readonly entries: readonly LevelEntry[];
   /** The key at which the next page starts. */
   readonly next: Bytes | undefined;
   /** The revision of this page. Later pages must use the same one. */
@@ -50,7 +50,7 @@ const keysMax = 200;
  */
 export async function listLevel(query: LevelQuery, signal: AbortSignal): Promise<LevelPage> {
   const startMs = performance.now();
-  const entries: Entry[] = [];
+  const entries: LevelEntry[] = [];
   let { revision } = query;
   let from: Bytes | undefined = Uint8Array.from(query.from);
   let firstCount: number | undefined;

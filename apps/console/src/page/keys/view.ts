@@ -61,10 +61,10 @@ export function showInstead(view: View): void {
 }
 
 /** What a tree starts with: a range of keys, and the prefix that the names of its folders follow. */
-export type Span = Pick<LevelQuery, 'prefix' | 'from' | 'end'>;
+export type TreeRange = Pick<LevelQuery, 'prefix' | 'from' | 'end'>;
 
 /** The keys that a search selects: those with a prefix, or those between two keys separated by ` .. `. */
-export function spanOf(find: string): Span {
+export function spanOf(find: string): TreeRange {
   const { key, end } = rangeFor(find);
   return { prefix: isRange(find) ? noBytes : key, from: key, end };
 }
@@ -80,7 +80,7 @@ export function isPath({ find, separator }: Pick<View, 'find' | 'separator'>): b
 }
 
 /** The parts of a search that a user may read. `readable` is undefined if that is everything. */
-export function readableSpans(find: string, readable: readonly KeyRange[] | undefined): readonly Span[] {
+export function readableSpans(find: string, readable: readonly KeyRange[] | undefined): readonly TreeRange[] {
   const wanted = spanOf(find);
   if (readable === undefined) return [wanted];
   return readable.flatMap((range) => {

@@ -5,18 +5,18 @@ export const pageNames = ['cluster', 'keys', 'usage', 'live', 'clients', 'leases
 export type PageName = (typeof pageNames)[number];
 
 /** The page and parameters in the address. The part after `#` is never sent to the server. */
-export interface Place {
+export interface PageLocation {
   readonly page: PageName;
   readonly parameters: Readonly<Record<string, string>>;
 }
 
-export const place = signal<Place>(parsePlace(window.location.hash));
+export const place = signal<PageLocation>(parsePlace(window.location.hash));
 
 window.addEventListener('hashchange', () => {
   place.value = parsePlace(window.location.hash);
 });
 
-function parsePlace(hash: string): Place {
+function parsePlace(hash: string): PageLocation {
   const [name = '', query = ''] = hash.replace(/^#\/?/, '').split('?', 2);
   const parameters: Record<string, string> = {};
   for (const pair of query.split('&').filter((each) => each !== '')) {

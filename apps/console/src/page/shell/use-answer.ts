@@ -2,7 +2,7 @@ import { useCallback, useEffect, useState } from 'preact/hooks';
 import { loginCount } from '../gateway/session.ts';
 
 /** The result of a request. The last value remains while the next one loads. */
-export interface Answer<Value> {
+export interface RequestState<Value> {
   readonly value: Value | undefined;
   readonly error: Error | undefined;
   readonly isLoading: boolean;
@@ -17,7 +17,7 @@ export interface Answer<Value> {
 export function useAnswer<Value>(
   ask: (signal: AbortSignal) => Promise<Value>,
   dependencies: readonly unknown[],
-): Answer<Value> {
+): RequestState<Value> {
   const [state, setState] = useState<{ value?: Value; error?: Error; isLoading: boolean }>({ isLoading: true });
   const [attempt, setAttempt] = useState(0);
   useEffect(() => {

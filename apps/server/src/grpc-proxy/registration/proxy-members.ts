@@ -7,7 +7,7 @@ const { Range } = services['etcdserverpb.KV'];
 const readMsMax = 5_000;
 
 /** An entry in the format of etcd's gRPC resolver. */
-interface Entry {
+interface ResolverEntry {
   readonly Addr: string;
   /** Nested JSON: `{"name":"HOST"}`. */
   readonly Metadata?: string;
@@ -42,7 +42,7 @@ export class ProxyMembers {
     const { kvs } = await upstream.ask(Range, { key: prefix, rangeEnd: prefixEnd(prefix) }, caller);
     return kvs.flatMap(({ value }) => {
       try {
-        const { Addr, Metadata = '{}' } = JSON.parse(Buffer.from(value).toString()) as Entry;
+        const { Addr, Metadata = '{}' } = JSON.parse(Buffer.from(value).toString()) as ResolverEntry;
         return [memberOf((JSON.parse(Metadata) as { name?: string }).name ?? '', Addr)];
       } catch {
         return [];

@@ -1,4 +1,4 @@
-import type { Entry } from '@quorate/browsing/internal';
+import type { FileEntry } from '@quorate/browsing/internal';
 import { useState } from 'preact/hooks';
 import { onlyKey } from '../../../paging/key-ranges.ts';
 import type { KeyRange } from '../../../paging/read-in-pages.ts';
@@ -21,7 +21,7 @@ export function CopyDialog({ ranges, onClose, onChange }: ManyDialogProps) {
     event.preventDefault();
     setTarget(parseKeyText(String(new FormData(event.currentTarget as HTMLFormElement).get('target'))));
   };
-  async function* copies(to: Bytes, revision: number, signal: AbortSignal): AsyncGenerator<readonly Entry[]> {
+  async function* copies(to: Bytes, revision: number, signal: AbortSignal): AsyncGenerator<readonly FileEntry[]> {
     for await (const { keyValues } of readPages(ranges, revision, signal)) {
       yield keyValues.map(({ key, value }) => ({ key: joinBytes(to, key.subarray(shared.length)), value }));
     }

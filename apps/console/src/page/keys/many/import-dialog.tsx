@@ -1,4 +1,4 @@
-import type { Entry } from '@quorate/browsing/internal';
+import type { FileEntry } from '@quorate/browsing/internal';
 import { useState } from 'preact/hooks';
 import { DialogActions } from '../../parts/dialog-actions.tsx';
 import { Dialog, Problem } from '../../parts/parts.tsx';
@@ -11,7 +11,7 @@ interface ImportDialogProps {
 
 /** Writes the keys of a file. */
 export function ImportDialog({ onClose, onChange }: ImportDialogProps) {
-  const [entries, setEntries] = useState<readonly Entry[]>();
+  const [entries, setEntries] = useState<readonly FileEntry[]>();
   const [error, setError] = useState<Error>();
   const read = async (file: File | undefined) => {
     if (file === undefined) return;
@@ -44,6 +44,6 @@ export function ImportDialog({ onClose, onChange }: ImportDialogProps) {
   );
 }
 
-async function* inParts(entries: readonly Entry[]): AsyncGenerator<readonly Entry[]> {
+async function* inParts(entries: readonly FileEntry[]): AsyncGenerator<readonly FileEntry[]> {
   yield entries;
 }

@@ -1,7 +1,7 @@
 import type { KeyRange } from '../../../paging/read-in-pages.ts';
 import type { Bytes } from '../../gateway/bytes.ts';
 import { range } from '../../gateway/key-value.ts';
-import { type Answer, useAnswer } from '../../shell/use-answer.ts';
+import { type RequestState, useAnswer } from '../../shell/use-answer.ts';
 
 /** Number of keys whose names are shown. */
 const shownMax = 100;
@@ -16,7 +16,7 @@ export interface Overview {
 }
 
 /** Counts the keys of some ranges at a revision; 0 for the latest. */
-export function useOverview(ranges: readonly KeyRange[], at: number): Answer<Overview> {
+export function useOverview(ranges: readonly KeyRange[], at: number): RequestState<Overview> {
   return useAnswer(async (signal) => {
     let overview: Overview = { count: 0, keys: [], revision: at };
     for (const { key, end } of ranges) {

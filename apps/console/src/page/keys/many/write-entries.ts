@@ -1,11 +1,11 @@
-import type { Entry } from '@quorate/browsing/internal';
+import type { FileEntry } from '@quorate/browsing/internal';
 import { compareBytes, toBase64 } from '../../gateway/bytes.ts';
 import { call } from '../../gateway/call.ts';
 import { type HeaderJson, type KeyValue, type KeyValueJson, keyValueOf } from '../../gateway/key-value.ts';
 import { keyText } from '../../gateway/visible-text.ts';
 
 /** An entry with what the store has in its place. */
-export interface PlannedWrite extends Entry {
+export interface PlannedWrite extends FileEntry {
   readonly existing: KeyValue | undefined;
 }
 
@@ -13,8 +13,8 @@ export interface PlannedWrite extends Entry {
 const batchMax = { entries: 100, bytes: 512 * 1024 };
 
 /** Divides entries into batches that fit into a transaction. */
-export async function* inBatches(entries: AsyncIterable<readonly Entry[]>): AsyncGenerator<readonly Entry[]> {
-  let batch: Entry[] = [];
+export async function* inBatches(entries: AsyncIterable<readonly FileEntry[]>): AsyncGenerator<readonly FileEntry[]> {
+  let batch: FileEntry[] = [];
   let bytes = 0;
   for await (const part of entries) {
     for (const entry of part) {
@@ -33,7 +33,7 @@ export async function* inBatches(entries: AsyncIterable<readonly Entry[]>): Asyn
 
 /** Reads what the store has in place of the entries of a batch. */
 export async function planWrites(
-  batch: readonly Entry[],
+  batch: readonly FileEntry[],
   signal: AbortSignal,
 ): Promise<{ readonly writes: readonly PlannedWrite[]; readonly revision: number }> {
   const answer = await call<{

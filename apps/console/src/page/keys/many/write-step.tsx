@@ -1,4 +1,4 @@
-import type { Entry } from '@quorate/browsing/internal';
+import type { FileEntry } from '@quorate/browsing/internal';
 import { useEffect, useState } from 'preact/hooks';
 import { keyText } from '../../gateway/visible-text.ts';
 import { DialogActions } from '../../parts/dialog-actions.tsx';
@@ -26,7 +26,7 @@ const nothing: Plan = { added: 0, replaced: 0, equal: 0, lines: [], revision: 0 
 
 interface WriteStepProps {
   /** Reads the entries. Called once to show what would happen, and again to write. */
-  readonly entries: (signal: AbortSignal) => AsyncIterable<readonly Entry[]>;
+  readonly entries: (signal: AbortSignal) => AsyncIterable<readonly FileEntry[]>;
   readonly onClose: () => void;
   readonly onChange: () => void;
 }
