@@ -10,7 +10,7 @@ export const layers = {
   'go-duration': [],
   certificates: [],
   'kubernetes-objects': [],
-  browsing: ['protocol'],
+  browsing: ['protocol', 'kubernetes-objects'],
   discovery: ['certificates'],
   failpoints: ['ports', 'go-duration'],
   crc32c: [],

@@ -100,6 +100,9 @@ importers:
       '@quorate/protocol':
         specifier: workspace:*
         version: link:../../packages/protocol
+      '@quorate/sharing':
+        specifier: workspace:^
+        version: link:../../packages/sharing
       '@quorate/snapshot':
         specifier: workspace:^
         version: link:../../packages/snapshot
@@ -159,7 +162,7 @@ importers:
         specifier: workspace:*
         version: link:../../packages/member
       '@quorate/mvcc-store':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/mvcc-store
       '@quorate/node-ports':
         specifier: workspace:^
@@ -324,6 +327,9 @@ importers:
 
   packages/browsing:
     dependencies:
+      '@quorate/kubernetes-objects':
+        specifier: workspace:^
+        version: link:../kubernetes-objects
       '@quorate/protocol':
         specifier: workspace:*
         version: link:../protocol

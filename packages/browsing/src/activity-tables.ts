@@ -1,4 +1,10 @@
-import type { ActivityCaller, ActivityLoad, ActivityPrefix, ActivityStatusResponse } from '@quorate/protocol/internal';
+import {
+  type ActivityCaller,
+  type ActivityLoad,
+  type ActivityPrefix,
+  type ActivityStatusResponse,
+  weightOf,
+} from '@quorate/protocol/internal';
 import { formatBytes, formatCount, formatDuration, formatMs } from './checks/format.ts';
 
 export type MemberActivity = Omit<ActivityStatusResponse, 'header'>;
@@ -159,11 +165,6 @@ function prefixRows(members: readonly MemberActivity[], { text, partsMax }: Acti
       .slice(0, partsMax)
       .map(([partName, part]) => ({ ...row(cells(`└ ${partName}`, part)), isPart: true })),
   ]);
-}
-
-/** What traffic costs, in bytes. Serving a small request takes about as long as sending 4 KiB. */
-function weightOf(requests: number, bytes: number): number {
-  return requests * 4096 + bytes;
 }
 
 /** The entries of one list of all members, the highest rank first. */

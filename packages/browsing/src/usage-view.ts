@@ -1,3 +1,4 @@
+import { lastWriterOf, metadataOf } from '@quorate/kubernetes-objects';
 import type { KeyUsage, UsageResponse } from '@quorate/protocol';
 import { spaceAdvice } from '@quorate/protocol/internal/space-advice';
 import { formatBytes, formatCount, formatDuration, formatShare, plural } from './checks/format.ts';
@@ -40,15 +41,20 @@ export interface UsageView {
 
 export interface UsageViewOptions {
   readonly keyText: (key: Uint8Array) => string;
-  /** Reads an object of Kubernetes. Resolves with undefined if the key is gone, or its value is something else. */
-  readonly readObject: (key: Uint8Array) => Promise<{ kind: string; writer: string | undefined } | undefined>;
+  /** Resolves with undefined if the key is gone. */
+  readonly readValue: (key: Uint8Array) => Promise<Uint8Array | undefined>;
 }
 
 /** Arranges a response for people, and finds out who writes the objects of Kubernetes in it. */
-export async function usageView(usage: UsageResponse, { keyText, readObject }: UsageViewOptions): Promise<UsageView> {
+export async function usageView(usage: UsageResponse, { keyText, readValue }: UsageViewOptions): Promise<UsageView> {
   const { total = nothing, growthMs } = usage;
   const nameOf = (key: Uint8Array) =>
     key.length > keyBytesShownMax ? `${keyText(key.subarray(0, keyBytesShownMax))}…` : keyText(key);
+  const readObject = async (key: Uint8Array) => {
+    const value = await readValue(key);
+    const kind = value && metadataOf(value)?.kind;
+    return value && typeof kind === 'string' && kind !== '' ? { kind, writer: lastWriterOf(value) } : undefined;
+  };
   const objects = new Map<string, ReturnType<typeof readObject>>();
   const objectAt = (key: Uint8Array) => {
     const text = keyText(key);

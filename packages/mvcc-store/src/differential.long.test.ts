@@ -2,7 +2,7 @@ import { Event } from '@quorate/protocol';
 import { findRealEtcd, realEtcdProgram } from '@quorate/real-etcd';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { applyRequest } from './testdata/apply-request.ts';
-import { type ComparableResponse, askEtcd } from './testdata/ask-etcd.ts';
+import { askEtcd, type ComparableResponse } from './testdata/ask-etcd.ts';
 import { inspectRequest } from './testdata/inspect-request.ts';
 import { Listener } from './testdata/listener.ts';
 import { RandomRequests, type StoreRequest } from './testdata/random-requests.ts';

@@ -1,5 +1,5 @@
 export { finishedCompactionKey, readCompactMarks, scheduledCompactionKey } from './compaction-marks.ts';
-export { databaseDamagedPrefix } from './errors/damage-status.ts';
+export { databaseDamagedPrefix, repairsMaxDefault } from './errors/damage-status.ts';
 export { exponentialBackoffMs } from './exponential-backoff.ts';
 export type {
   ActivityCaller,
@@ -13,4 +13,5 @@ export type {
 export { keyAfter } from './key-after.ts';
 export { prefixLength, startsWith } from './prefix-length.ts';
 export { type SpaceAdvice, type SpaceUsage, spaceAdvice } from './space-advice.ts';
+export { weightOf } from './traffic-weight.ts';
 export { decodeText } from './wire/decode-text.ts';

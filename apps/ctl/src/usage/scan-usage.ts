@@ -4,7 +4,8 @@ import type { UsageCounters } from '@quorate/ctl';
 import { pastChanges } from '@quorate/ctl/extend';
 import { IndexBuilder } from '@quorate/mvcc-store/internal';
 import { KeyValue } from '@quorate/protocol';
-import { finish, usageOfIndex } from './usage-of-index.ts';
+import { allAtOnce } from '@quorate/sharing';
+import { usageOfIndex } from './usage-of-index.ts';
 
 /** The first attempt finds the revision of the last compaction. Each further compaction ends another one. */
 const attemptsMax = 4;
@@ -23,7 +24,7 @@ export const scanUsage: UsageCounters['scan'] = async (client, request, ranges, 
     try {
       const { revision } = await client.kv.range(ranges[0] as KeyRange, { countOnly: true, signal });
       for (const range of ranges) await readRange(client, range, compactRevision, revision, builder, signal);
-      const usage = usageOfIndex(finish(builder.build()), revision, request);
+      const usage = usageOfIndex(allAtOnce(builder.build()), revision, request);
       // Some versions of etcd tell their size only to administrators.
       const status = await client.maintenance.status({ signal }).catch(() => undefined);
       const { dbSize = 0, dbSizeInUse = 0, dbSizeQuota = 0 } = status ?? {};

@@ -1,17 +1,10 @@
 import { countUsage, type TreeIndex } from '@quorate/mvcc-store/internal';
 import { ResponseHeader, type UsageRequest, UsageResponse } from '@quorate/protocol';
+import { allAtOnce } from '@quorate/sharing';
 
 /** Counts as a member does. Growth is unknown, because revisions have no time. */
 export function usageOfIndex(index: TreeIndex, revision: number, request: UsageRequest): UsageResponse {
   const { prefix, limit, separator } = request;
-  const counted = finish(countUsage(index, revision, { prefix, limit, separator: separator[0] }));
+  const counted = allAtOnce(countUsage(index, revision, { prefix, limit, separator: separator[0] }));
   return UsageResponse.create({ ...counted, header: ResponseHeader.create({ revision }) });
-}
-
-/** Runs all slices of some work. */
-export function finish<Result>(slices: Generator<void, Result>): Result {
-  for (;;) {
-    const slice = slices.next();
-    if (slice.done) return slice.value;
-  }
 }

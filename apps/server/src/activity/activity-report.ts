@@ -1,14 +1,16 @@
+import { keyText } from '@quorate/mvcc-store/internal';
 import {
   type ActivityClient,
   type ActivityLag,
   type ActivityPrefix,
   type ActivityStatusResponse,
   prefixLength,
+  weightOf,
 } from '@quorate/protocol/internal';
 import type { Slices } from '@quorate/sharing';
 import type { Activity } from './activity.ts';
 import { type ClientLoad, clientOf, type MeteredConnection } from './client-table.ts';
-import { Load, weightOf } from './load.ts';
+import { Load } from './load.ts';
 import type { PrefixTable } from './prefix-table.ts';
 import { keyBytesMax } from './request-keys.ts';
 
@@ -133,18 +135,18 @@ function clientMessage({ caller, load, connectionCount, byKind }: Client): Activ
 function busiestPrefixes(outer: readonly PrefixTable[], inner: readonly PrefixTable[]): ActivityPrefix[] {
   const weight = (each: ActivityPrefix) => weightOf(each.reads + each.writes, each.receivedBytes + each.sentBytes);
   const parts = Map.groupBy(summed(inner), ({ prefix }) =>
-    textOf(prefix).slice(0, prefixLength(prefix, 0, prefix.length, 0)),
+    keyText(prefix).slice(0, prefixLength(prefix, 0, prefix.length, 0)),
   );
   return largest(summed(outer), entriesMax, weight).map((each) => ({
     ...each,
-    parts: largest(parts.get(textOf(each.prefix)) ?? [], partsMax, weight),
+    parts: largest(parts.get(keyText(each.prefix)) ?? [], partsMax, weight),
   }));
 }
 
 function summed(tables: readonly PrefixTable[]): Iterable<ActivityPrefix> {
   const sums = new Map<string, ActivityPrefix>();
   for (const entry of tables.flatMap((table) => [...table.entries()])) {
-    const name = textOf(entry.prefix);
+    const name = keyText(entry.prefix);
     const other = sums.get(name);
     sums.set(name, {
       ...entry,
@@ -155,10 +157,6 @@ function summed(tables: readonly PrefixTable[]): Iterable<ActivityPrefix> {
     });
   }
   return sums.values();
-}
-
-function textOf(bytes: Uint8Array): string {
-  return Buffer.from(bytes).toString('latin1');
 }
 
 function largest<Item>(items: Iterable<Item>, count: number, sizeOf: (item: Item) => number): Item[] {

@@ -1,9 +1,9 @@
 import type { Call, CallObserver, SlowCall, StreamCall } from '@quorate/grpc-server';
 import type { Clock, Timer } from '@quorate/ports';
 import type { WatchSource } from '@quorate/protocol';
-import { type ActivityCaller, type ActivitySlowRequest, prefixLength } from '@quorate/protocol/internal';
+import { type ActivityCaller, type ActivitySlowRequest, prefixLength, weightOf } from '@quorate/protocol/internal';
 import { ClientTable, type MeteredConnection } from './client-table.ts';
-import { Load, weightOf } from './load.ts';
+import { Load } from './load.ts';
 import { PrefixTable } from './prefix-table.ts';
 import { noKey, RequestKeys } from './request-keys.ts';
 

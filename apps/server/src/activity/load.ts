@@ -1,18 +1,10 @@
 import type { ActivityLoad } from '@quorate/protocol/internal';
 import { keyBytesMax, noKey, type RequestKeys } from './request-keys.ts';
 
-/** Serving a small request takes about as long as sending this many bytes. */
-const requestBytes = 4096;
-
 /** Bytes that a member sends in about a millisecond. That time is not measured, but counts for the ranking. */
 const bytesPerMs = 500_000;
 
 const slash = 0x2f;
-
-/** What traffic costs, in bytes. */
-export function weightOf(requests: number, bytes: number): number {
-  return requests * requestBytes + bytes;
-}
 
 type Subject = Pick<RequestKeys, 'operation' | 'key' | 'length' | 'prefixLength'>;
 

@@ -17,6 +17,7 @@ import {
   StatusCode,
   unary,
 } from '@quorate/grpc-server';
+import { keyText } from '@quorate/mvcc-store/internal';
 import {
   BackupDiffResponse,
   type BackupKeys,
@@ -121,7 +122,7 @@ async function recover(
   const seen = new Set<string>();
   for (const range of keys) {
     for await (const change of keyChanges(keysOf(opened, range), cluster.keys(range))) {
-      const name = Buffer.from(change.key).toString('latin1');
+      const name = keyText(change.key);
       if (!seen.has(name)) recovery.add(change);
       seen.add(name);
     }

@@ -1,8 +1,9 @@
 import { keyText } from '@quorate/ports/internal';
 import type { KeyUsage } from '@quorate/protocol';
 import type { ActivityCaller } from '@quorate/protocol/internal';
+import { weightOf } from '@quorate/protocol/internal';
 import type { Activity, Period } from '../activity/activity.ts';
-import { type Load, weightOf } from '../activity/load.ts';
+import type { Load } from '../activity/load.ts';
 import { keyBytesMax } from '../activity/request-keys.ts';
 import { shownMax, TopTotals } from '../activity/top-totals.ts';
 import { counters, gauges, type Labels } from './metric-family.ts';

@@ -1,4 +1,5 @@
 import type { WriteTransaction } from '@quorate/bbolt';
+import { keyText } from '@quorate/mvcc-store/internal';
 import { type BackupEntry, entryKind } from '../piece/entry.ts';
 
 /**
@@ -40,6 +41,6 @@ export class Format1StateReplay {
   }
 
   #idOf(key: Uint8Array): string {
-    return `${this.#bucket}/${Buffer.from(key.buffer, key.byteOffset, key.length).toString('latin1')}`;
+    return `${this.#bucket}/${keyText(key)}`;
   }
 }

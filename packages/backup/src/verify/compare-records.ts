@@ -1,5 +1,6 @@
 import type { Cursor, Database, ReadTransaction } from '@quorate/bbolt';
 import type { Store } from '@quorate/mvcc-store';
+import { keyOf, keyText } from '@quorate/mvcc-store/internal';
 import { KeyValue, mainOf, revisionKey } from '@quorate/protocol';
 import { readCompactMarks } from '@quorate/protocol/internal';
 import type { Pace } from '@quorate/sharing';
@@ -59,8 +60,7 @@ async function compareSome(
 
 /** Whether a record still counts after a compaction: whether it is what its key had at that revision. */
 function isNeeded(store: Store, key: Uint8Array, value: Uint8Array, compacted: number): boolean {
-  const name = Buffer.from(KeyValue.decode(value).key).toString('latin1');
-  const kept = store.keyAt(name, Math.max(compacted, store.compactRevision));
+  const kept = store.keyAt(keyText(keyOf(value)), Math.max(compacted, store.compactRevision));
   return kept !== undefined && KeyValue.decode(kept).modRevision === mainOf(key);
 }
 

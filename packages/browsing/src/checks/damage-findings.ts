@@ -1,12 +1,7 @@
+import { databaseDamagedPrefix, repairsMaxDefault } from '@quorate/protocol/internal';
 import { type ClusterView, type MemberView, metricOf, nameOf } from './cluster-view.ts';
 import type { Finding } from './finding.ts';
 import { plural } from './format.ts';
-
-/** A member repairs its database this often within 24 hours. */
-const repairsMax = 3;
-
-/** As in `@quorate/protocol/internal`, which is too large for the console's page. */
-const databaseDamagedPrefix = 'database damaged: ';
 
 /** What a member says is wrong with its database; undefined if it knows of no damage. */
 export function damageOf({ status }: MemberView): string | undefined {
@@ -23,7 +18,7 @@ export function damageFindings({ members }: ClusterView): Finding[] {
       return repairs > 0 ? [{ level: 'warning', text }] : [];
     }
     const outlook =
-      repairs >= repairsMax
+      repairs >= repairsMaxDefault
         ? `It was repaired ${often}, and will not try again. Check its disk, then delete member/repairs in its data directory to allow more.`
         : 'If it does not repair itself within minutes, its log says why.';
     const advice = members.length > 1 ? outlook : 'It may not survive a restart. Restore it from a backup.';

@@ -2,7 +2,7 @@ import { Http2Error } from '../frame/http2-error.ts';
 import type { HeaderField } from '../hpack/header-entry.ts';
 import { HpackDecoder } from '../hpack/hpack-decoder.ts';
 import { HpackEncoder } from '../hpack/hpack-encoder.ts';
-import { FuzzedConnection, makeSession, type FuzzCase, type SessionResult } from './fuzz-connection.ts';
+import { type FuzzCase, FuzzedConnection, makeSession, type SessionResult } from './fuzz-connection.ts';
 import { SeededRandom } from './random.ts';
 
 /**

@@ -1,9 +1,9 @@
 import type { Clock, Disk } from '@quorate/ports';
+import { repairsMaxDefault } from '@quorate/protocol/internal';
 import { readFile, writeDurably } from '@quorate/snapshot/internal';
 import type { DataLayout } from '../boot/data-layout.ts';
 
 const windowMs = 24 * 3_600_000;
-const repairsMaxDefault = 3;
 
 interface Repair {
   readonly wallMs: number;

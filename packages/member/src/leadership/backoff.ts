@@ -1,8 +1,10 @@
+import { exponentialBackoffMs } from '@quorate/protocol/internal';
+
 /** A pause that doubles each time it begins, and is short again after a calm spell. In monotonic milliseconds. */
 export class Backoff {
   readonly #firstMs: number;
   readonly #longestMs: number;
-  #lastMs = 0;
+  #pauses = 0;
   #untilMs = Number.NEGATIVE_INFINITY;
 
   constructor(firstMs: number, longestMs: number) {
@@ -16,8 +18,8 @@ export class Backoff {
 
   begin(nowMs: number): void {
     const wasCalm = nowMs - this.#untilMs > this.#longestMs;
-    this.#lastMs = wasCalm ? this.#firstMs : Math.min(2 * this.#lastMs, this.#longestMs);
-    this.#untilMs = nowMs + this.#lastMs;
+    this.#pauses = wasCalm ? 1 : this.#pauses + 1;
+    this.#untilMs = nowMs + exponentialBackoffMs(this.#pauses, this.#firstMs, this.#longestMs);
   }
 
   /** Ends the pause early. The next one is longer all the same. */

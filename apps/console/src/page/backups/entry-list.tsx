@@ -7,7 +7,7 @@ import { useAnswer } from '../shell/use-answer.ts';
 import { mayWriteKey, mayWriteSome } from '../users/own-rights.ts';
 import { Difference } from '../values/difference.tsx';
 import { ValueView } from '../values/value-view.tsx';
-import { compareKey, type PastKey, type Moment } from './backups.ts';
+import { compareKey, type Moment, type PastKey } from './backups.ts';
 
 interface EntryListProps {
   readonly moment: Moment;

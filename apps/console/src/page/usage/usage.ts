@@ -1,5 +1,4 @@
 import { type UsageView, usageView } from '@quorate/browsing/internal/checks';
-import { lastWriterOf, metadataOf } from '@quorate/kubernetes-objects';
 import type { KeyUsage, UsageResponse } from '@quorate/protocol';
 import { fromBase64, toBase64 } from '../gateway/bytes.ts';
 import { call } from '../gateway/call.ts';
@@ -37,12 +36,9 @@ export async function readUsage(
 ): Promise<UsageView & Pick<UsageResponse, 'isPartial'>> {
   const request = { prefix: toBase64(prefix), limit, may_scan: mayScan };
   const usage = usageOf(await call<UsageJson>('usage/status', request, { signal, ...(mayScan && { timeoutMs: 0 }) }));
-  const readObject = async (key: Uint8Array) => {
-    const value = (await range(key, { serializable: true }, { signal })).keyValues[0]?.value;
-    const kind = value && metadataOf(value)?.kind;
-    return value && typeof kind === 'string' && kind !== '' ? { kind, writer: lastWriterOf(value) } : undefined;
-  };
-  return { ...(await usageView(usage, { keyText, readObject })), isPartial: usage.isPartial };
+  const readValue = async (key: Uint8Array) =>
+    (await range(key, { serializable: true }, { signal })).keyValues[0]?.value;
+  return { ...(await usageView(usage, { keyText, readValue })), isPartial: usage.isPartial };
 }
 
 function usageOf(json: UsageJson): UsageResponse {

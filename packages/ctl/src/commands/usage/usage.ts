@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs';
 import { usageView } from '@quorate/browsing/internal/checks';
 import { type KeyRange, prefix } from '@quorate/client/raw';
-import { lastWriterOf, metadataOf } from '@quorate/kubernetes-objects';
 import { keyText } from '@quorate/ports/internal';
 import { RangeRequest, services, UsageRequest, type UsageResponse } from '@quorate/protocol';
 import type { CommandContext } from '../../command-spec.ts';
@@ -82,16 +81,11 @@ async function scan(
 async function show(
   context: CommandContext,
   response: UsageResponse,
-  read: (key: Uint8Array) => Promise<Uint8Array | undefined>,
+  readValue: (key: Uint8Array) => Promise<Uint8Array | undefined>,
 ): Promise<void> {
   const { args, io } = context;
-  const readObject = async (key: Uint8Array) => {
-    const value = await read(key);
-    const kind = value && metadataOf(value)?.kind;
-    return value && typeof kind === 'string' && kind !== '' ? { kind, writer: lastWriterOf(value) } : undefined;
-  };
   if (response.isPartial) io.stderr.write('These are only the keys that you may read.\n');
-  await print(context, usageAnswer(response, await usageView(response, { keyText, readObject })));
+  await print(context, usageAnswer(response, await usageView(response, { keyText, readValue })));
   const [given = ''] = args;
   if (response.total?.versions === 0 && existsSync(given) && !context.flags.isGiven('file')) {
     io.stderr.write('To count in a file, name it with --file.\n');
