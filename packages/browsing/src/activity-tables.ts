@@ -6,6 +6,7 @@ import {
   weightOf,
 } from '@quorate/protocol/internal';
 import { formatBytes, formatCount, formatDuration, formatMs } from './checks/format.ts';
+import { laggingRevisions } from './checks/watch-findings.ts';
 
 export type MemberActivity = Omit<ActivityStatusResponse, 'header'>;
 
@@ -39,9 +40,6 @@ export interface ActivityTableOptions {
 /** A client stands out if it takes this share of a member's time, or this many bytes a second. */
 const busyShare = 0.1;
 const busyBytesPerSecond = 10 * 1024 ** 2;
-
-/** A watch stands out if it is this many revisions behind. Fewer are normal during a burst of writes. */
-const laggingRevisions = 1000;
 
 /** Parts that are smaller than this share of their whole are left out. */
 const partShareMin = 0.1;

@@ -18,6 +18,13 @@ export interface MemberView {
   readonly isRefusing?: boolean;
   readonly certificates?: readonly Certificate[] | undefined;
   readonly prefixQuotas?: readonly PrefixQuota[] | undefined;
+  readonly laggingWatches?: readonly LaggingWatch[] | undefined;
+}
+
+/** The slowest watch of a stream that is behind. Its key is left out, because findings go into support bundles. */
+export interface LaggingWatch {
+  readonly address: string;
+  readonly revisions: number;
 }
 
 /** A limit set with `--quota-prefix`. */

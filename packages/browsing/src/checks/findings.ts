@@ -9,6 +9,7 @@ import { formatMs, plural } from './format.ts';
 import { gapFindings } from './gap-findings.ts';
 import { quorumFindings } from './quorum-findings.ts';
 import { spaceFindings } from './space-findings.ts';
+import { watchFindings } from './watch-findings.ts';
 
 /**
  * How many entries a member may lag behind. Smaller differences can result from asking the members at different times.
@@ -44,6 +45,7 @@ export function findingsOf(view: ClusterView, logSyncMs: (memberId: string) => n
     ...gapFindings({ ...view, gaps }),
     ...versionFindings(view),
     ...lagFindings(view),
+    ...watchFindings(view),
     ...diskFindings(view, logSyncMs),
   ];
   const order = { critical: 0, warning: 1, unchecked: 2, note: 3 };

@@ -10,6 +10,7 @@ import {
 } from './cluster-view.ts';
 import { hexId } from './format.ts';
 import { readPrefixQuotas, readSpace } from './read-space.ts';
+import { readLaggingWatches } from './watch-findings.ts';
 
 interface HeaderJson {
   readonly cluster_id?: string;
@@ -107,7 +108,9 @@ async function viewOf(source: ClusterSource, member: MemberJson, gaps: Gap[]): P
   }
   // Before 3.6, the status lacks the quota.
   const quotaBytes = status.quotaBytes || metricOf({ ...responding, metrics }, 'etcd_server_quota_backend_bytes');
-  return { ...responding, status: { ...status, quotaBytes }, metrics, certificates, prefixQuotas };
+  // They lead only to a note, so a user who may not see them must not get another exit status.
+  const laggingWatches = await readLaggingWatches(source, { ...responding, metrics }).catch(() => undefined);
+  return { ...responding, status: { ...status, quotaBytes }, metrics, certificates, prefixQuotas, laggingWatches };
 }
 
 async function certificatesOf(source: ClusterSource, member: MemberView): Promise<readonly Certificate[]> {
