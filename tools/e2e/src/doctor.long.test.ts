@@ -1,5 +1,5 @@
 import { execFile, execFileSync } from 'node:child_process';
-import { readFileSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { describe, expect, it } from 'vitest';
@@ -81,6 +81,7 @@ describe.concurrent('quoratectl doctor', () => {
     await member.ready();
     await put(member.endpoint, 'jobs/a', Buffer.alloc(900_000));
     expect(await doctor(member)).toEqual([1, like(/^warning: The keys below jobs\/ .* 85 % .* usage jobs\/$/)]);
+    await expect.poll(() => existsSync(target), patience).toBe(true);
     execFileSync('sh', ['-c', 'mv "$0" "$0.moved" && touch "$0"', target]);
     await put(member.endpoint, 'other', 'value');
     await expect.poll(() => doctor(member), patience).toContainEqual(like(/^warning: Backups fail at m1/));
