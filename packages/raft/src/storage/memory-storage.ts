@@ -1,9 +1,13 @@
 import { assert } from '@quorate/ports';
 import { type ConfState, type Entry, emptyBytes, type HardState, type RaftSnapshot } from '@quorate/protocol';
-import { fittingCount } from '../message/entry-size.ts';
+import { encodedSize, fittingCount } from '../message/entry-size.ts';
 import { none } from '../message/message.ts';
 import { RaftError } from '../raft-error.ts';
+import { PackedEntries } from './packed-entries.ts';
 import type { Storage } from './storage.ts';
+
+/** Committed entries are packed once they have this many bytes of data. Few of them are read again. */
+const packBytesMin = 64 * 1024;
 
 function emptyConfState(): ConfState {
   return { voters: [], learners: [], votersOutgoing: [], learnersNext: [], autoLeave: false };
@@ -19,9 +23,10 @@ export class MemoryStorage implements Storage {
     data: emptyBytes,
     metadata: { confState: emptyConfState(), index: 0, term: 0 },
   };
-  /** The entries after the compacted part. Of that part, only the last index and term are kept. */
+  /** The log is the compacted part, of which only the last index and term are kept, then these, then `#entries`. */
+  #packed = new PackedEntries();
   #entries: Entry[] = [];
-  /** For each entry, the total bytes of data up to and including it. */
+  /** For each entry, packed or not, the total bytes of data up to and including it. */
   #ends: number[] = [];
   #compactedIndex = 0;
   #compactedTerm = 0;
@@ -34,14 +39,33 @@ export class MemoryStorage implements Storage {
   entries(low: number, high: number, bytesMax: number): Entry[] {
     if (low <= this.#compactedIndex) throw new RaftError('COMPACTED');
     if (high > this.lastIndex() + 1) throw new RaftError('UNAVAILABLE');
-    const start = low - this.#compactedIndex - 1;
-    const end = high - this.#compactedIndex - 1;
-    return this.#entries.slice(start, start + fittingCount(this.#entries, start, end, bytesMax));
+    const start = low - this.#packedIndex - 1;
+    const end = high - this.#packedIndex - 1;
+    if (start >= 0) return this.#entries.slice(start, start + fittingCount(this.#entries, start, end, bytesMax));
+    const entries: Entry[] = [];
+    for (let index = low, bytes = 0; index < high; index++) {
+      const entry = this.#entryAt(index);
+      bytes += encodedSize(entry);
+      if (bytes > bytesMax && index > low) break;
+      entries.push(entry);
+    }
+    return entries;
+  }
+
+  #entryAt(index: number): Entry {
+    if (index > this.#packedIndex) return this.#entries[index - this.#packedIndex - 1] as Entry;
+    return this.#packed.copy(index - this.#compactedIndex - 1, index, this.#endOf(index - 1), this.#endOf(index));
+  }
+
+  /** The last entry that is packed or compacted. */
+  get #packedIndex(): number {
+    return this.#compactedIndex + this.#packed.length;
   }
 
   term(index: number): number | undefined {
     if (index === this.#compactedIndex) return this.#compactedTerm;
-    return this.#entries[index - this.#compactedIndex - 1]?.term;
+    if (index <= this.#packedIndex) return this.#packed.term(index - this.#compactedIndex - 1);
+    return this.#entries[index - this.#packedIndex - 1]?.term;
   }
 
   firstIndex(): number {
@@ -49,7 +73,7 @@ export class MemoryStorage implements Storage {
   }
 
   lastIndex(): number {
-    return this.#compactedIndex + this.#entries.length;
+    return this.#compactedIndex + this.#ends.length;
   }
 
   snapshot(): RaftSnapshot {
@@ -85,6 +109,13 @@ export class MemoryStorage implements Storage {
   /** Stores term, vote and commit index. */
   setHardState(hardState: HardState): void {
     this.#hardState = hardState;
+    const packedIndex = this.#packedIndex;
+    let offset = this.#endOf(packedIndex);
+    if (this.#endOf(hardState.commit) - offset < packBytesMin) return;
+    for (const entry of this.#entries.splice(0, hardState.commit - packedIndex)) {
+      this.#packed.push(entry, offset);
+      offset += entry.data.length;
+    }
   }
 
   /**
@@ -98,6 +129,7 @@ export class MemoryStorage implements Storage {
     this.#compactedIndex = snapshot.metadata.index;
     this.#compactedTerm = snapshot.metadata.term;
     this.#compactedEnd = 0;
+    this.#packed = new PackedEntries();
     this.#entries = [];
     this.#ends = [];
   }
@@ -128,7 +160,8 @@ export class MemoryStorage implements Storage {
     const term = this.term(index);
     if (term === undefined) throw new RaftError('UNAVAILABLE');
     this.#compactedEnd = this.#endOf(index);
-    this.#entries = this.#entries.slice(index - this.#compactedIndex);
+    this.#entries = this.#entries.slice(Math.max(0, index - this.#packedIndex));
+    this.#packed.dropFirst(index - this.#compactedIndex, this.#compactedEnd);
     this.#ends = this.#ends.slice(index - this.#compactedIndex);
     this.#compactedIndex = index;
     this.#compactedTerm = term;
@@ -142,8 +175,9 @@ export class MemoryStorage implements Storage {
     const skipped = Math.max(0, this.#compactedIndex + 1 - first.index);
     if (skipped >= entries.length) return;
     const kept = first.index + skipped - this.#compactedIndex - 1;
-    if (kept < this.#entries.length) {
-      this.#entries.length = kept;
+    if (kept < this.#ends.length) {
+      this.#packed.truncate(Math.min(kept, this.#packed.length));
+      this.#entries.length = kept - this.#packed.length;
       this.#ends.length = kept;
     }
     let end = this.#ends.at(-1) ?? this.#compactedEnd;
