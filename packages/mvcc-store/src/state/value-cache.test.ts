@@ -112,3 +112,12 @@ it('once it is full, a request that writes many values adds only the first', () 
   for (let i = 0; i < 1_000; i++) keep(cache, 1_000);
   expect(admitted(cache)).toBe(7);
 });
+
+it('once it is full, one in eight writes is added whose previous version was evicted', () => {
+  const admitted = (cache: ValueCache) => Array.from({ length: 80 }, () => cache.admitsWrite(0, true)).filter(Boolean);
+  const cache = new ValueCache(1_000_000);
+  expect(admitted(cache)).toHaveLength(80);
+  for (let i = 0; i < 1_000; i++) keep(cache, 1_000);
+  expect(admitted(cache)).toHaveLength(10);
+  expect(cache.admitsWrite(0, false)).toBe(true);
+});

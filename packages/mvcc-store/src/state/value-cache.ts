@@ -4,8 +4,8 @@ const chunkBytes = 64 * 1024;
 const sharedBytesMax = Math.floor(chunkBytes / 3);
 
 /**
- * When the cache is full, only one in this many values read from disk is kept. Values that are read often still get
- * in soon.
+ * When the cache is full, only one in this many values that it did not have is kept: those read from disk, and those
+ * that replace an evicted version. Keys that are used often still get in soon.
  */
 const missesPerKept = 8;
 
@@ -39,7 +39,7 @@ export class ValueCache {
   #openNumber = 0;
   #openUsed = 0;
   #allocatedAt = 0;
-  #readMisses = 0;
+  #misses = 0;
 
   constructor(bytesMax: number) {
     this.#bytesMax = bytesMax;
@@ -52,13 +52,13 @@ export class ValueCache {
 
   /** Whether to cache a value that was read from the database. */
   admitsRead(): boolean {
-    this.#readMisses++;
-    return this.#keptBytes < this.#bytesMax || this.#readMisses % missesPerKept === 0;
+    return ++this.#misses % missesPerKept === 0 || this.#keptBytes < this.#bytesMax;
   }
 
-  /** Whether to cache a value that a request writes after `earlier` others. */
-  admitsWrite(earlier: number): boolean {
-    return earlier < writesPerRequestMax || this.#keptBytes + chunkBytes <= this.#bytesMax;
+  /** Whether to cache a value that a request writes after `earlier` others. `isMiss`: it replaces an evicted one. */
+  admitsWrite(earlier: number, isMiss = false): boolean {
+    if (this.#keptBytes + chunkBytes <= this.#bytesMax) return true;
+    return earlier < writesPerRequestMax && (!isMiss || ++this.#misses % missesPerKept === 0);
   }
 
   /** Allocates memory that is not zeroed. The caller fills it once and does not change it afterwards. */

@@ -106,7 +106,7 @@ export class Writing {
     const created = isAlive ? entries.created(entry) : main;
     const version = isAlive ? entries.version(entry) + 1 : 1;
     const before = isAlive ? this.#before(entry) : undefined;
-    const isCached = values.admitsWrite(sub);
+    const isCached = values.admitsWrite(sub, isAlive && before === undefined);
     const kv = encodeVersion(isCached ? values : passingMemory, bytes, created, main, version, value, lease);
     backend.put('key', revisionKey(main, sub), kv);
     let written = entry;
