@@ -1,6 +1,6 @@
-import { SeededRandom } from '@quorate/simulated-ports';
 import { expect, it } from 'vitest';
 import { fittingCount } from '../message/entry-size.ts';
+import { SeededRandom } from '../simulation/seeded-random.ts';
 import { members, snapshotOf } from '../testing/group.ts';
 import { MemoryStorage } from './memory-storage.ts';
 
