@@ -647,6 +647,9 @@ importers:
       '@quorate/go-duration':
         specifier: workspace:^
         version: link:../go-duration
+      '@quorate/http2':
+        specifier: workspace:^
+        version: link:../http2
       '@quorate/ports':
         specifier: workspace:^
         version: link:../ports

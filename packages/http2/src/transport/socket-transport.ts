@@ -1,4 +1,5 @@
 import type { Socket } from 'node:net';
+import { readSocket } from './read-socket.ts';
 import type { Transport, TransportHandler } from './transport.ts';
 
 const nothing = Buffer.alloc(0);
@@ -27,7 +28,7 @@ export class SocketTransport implements Transport {
   start(handler: TransportHandler): void {
     this.#handler = handler;
     const socket = this.#socket;
-    socket.on('data', (chunk: Buffer) => handler.onData(chunk));
+    readSocket(socket, (chunk) => handler.onData(chunk));
     socket.on('error', (error) => {
       this.#error = error;
     });

@@ -1,4 +1,5 @@
 import type { IncomingMessage } from 'node:http';
+import { readSocket } from '@quorate/http2/internal';
 import type { Clock, Logger, Timer } from '@quorate/ports';
 import { hexId, type RaftMessage } from '@quorate/protocol';
 import { readAnswer, textOf } from '../http/peer-answer.ts';
@@ -58,7 +59,8 @@ function readBody(response: IncomingMessage, onData: (chunk: Uint8Array) => void
   if (headers['transfer-encoding'] !== undefined || headers['content-length'] !== undefined) return;
   // What came with the headers goes first. Reading it calls the listener.
   while (response.read() !== null);
-  socket.removeAllListeners('data').on('data', onData).resume();
+  readSocket(socket.removeAllListeners('data'), onData);
+  socket.resume();
   // The agent's timer for idle connections would be restarted with every read.
   socket.setTimeout(0);
 }

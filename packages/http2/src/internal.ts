@@ -1,0 +1,1 @@
+export { readSocket } from './transport/read-socket.ts';
