@@ -32,7 +32,7 @@ const member = {
     'Size limit of the keys with a prefix and their history, such as /registry/events/=500MiB; may be repeated. Not in etcd.',
   ),
   'backend-bbolt-freelist-type': flag.string('map', 'Has no effect: the files are valid for both map and array.'),
-  'backend-batch-interval': flag.duration('0s', 'Maximum time between database commits; 0 means 100ms.'),
+  'backend-batch-interval': flag.duration('0s', 'Maximum time between database commits; 0 means 500ms.'),
   'backend-batch-limit': flag.signed(0, 'Maximum number of operations between database commits; 0 means 10000.'),
   'max-txn-ops': flag.unsigned(128, 'Maximum number of operations in a transaction.'),
   'max-request-bytes': flag.unsigned(1_572_864, 'Maximum size of a request in bytes.'),

@@ -46,7 +46,7 @@ describe('a member started without flags', () => {
       electionTicks: 10,
       quotaBackendBytes: 2 * 1024 ** 3,
       requestBytesMax: 1_572_864,
-      backendBatchIntervalMs: 100,
+      backendBatchIntervalMs: 500,
       backendBatchLimit: 10_000,
       grpcKeepaliveIntervalMs: 7_200_000,
       autoCompaction: { mode: 'off' },
