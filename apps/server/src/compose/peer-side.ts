@@ -15,6 +15,7 @@ import { type Logger, RepeatedWarning } from '@quorate/ports';
 import { limits, type Sharing } from '@quorate/sharing';
 import type { EtcdUrl } from '../config/etcd-url.ts';
 import type { ServerTls } from '../tls/server-tls.ts';
+import { directBody } from './direct-body.ts';
 import { listenAddresses } from './listen-addresses.ts';
 import { PeerConnections } from './peer-connections.ts';
 
@@ -87,6 +88,7 @@ export class PeerSide {
       logger: this.#logger,
       now: () => new Date(),
       strangerBytesMax: requestBytesMax + limits.append.max,
+      directBody,
       memoryOf: ({ socket }) => this.#sharing.requests.holdingOf((socket as unknown as PacedSocket).account),
     });
     this.#answer = (request, response) => {

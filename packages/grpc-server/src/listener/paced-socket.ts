@@ -67,6 +67,15 @@ export class PacedSocket extends Duplex {
     this.#input.plainBytes = bytes - turnBytesMax - this.readableLength;
   }
 
+  /** Passes on no more input, and returns what has arrived but was not read. The rest is left in `socket`, paused. */
+  detachInput(): Uint8Array[] {
+    const unread: Uint8Array[] = [];
+    const last = this.#input.detach();
+    this.pause().removeAllListeners('data');
+    for (let bytes = this.read(); bytes !== null; bytes = this.read()) unread.push(bytes);
+    return [...unread, last];
+  }
+
   setNoDelay(noDelay?: boolean): this {
     this.socket.setNoDelay(noDelay);
     return this;
@@ -150,16 +159,28 @@ class SocketInput implements Task {
     this.#socket = socket;
     this.#turns = turns;
     this.#push = push;
-    socket.on('data', (chunk: Uint8Array) => {
-      this.#chunk = chunk;
-      if (this.#isWanted) turns.offer(this);
-      if (this.#chunk.length > 0 || !this.#isWanted) socket.pause();
-    });
-    socket.on('end', () => {
-      this.#hasEnded = true;
-      if (this.#chunk.length === 0) push(null);
-    });
-    socket.pause();
+    socket.on('data', this.#onData).on('end', this.#onEnd).pause();
+  }
+
+  readonly #onData = (chunk: Uint8Array): void => {
+    this.#chunk = chunk;
+    if (this.#isWanted) this.#turns.offer(this);
+    if (this.#chunk.length > 0 || !this.#isWanted) this.#socket.pause();
+  };
+
+  readonly #onEnd = (): void => {
+    this.#hasEnded = true;
+    if (this.#chunk.length === 0) this.#push(null);
+  };
+
+  /** Leaves the socket alone from now on. Returns the input that was not passed on. */
+  detach(): Uint8Array {
+    const rest = this.#chunk;
+    this.#socket.off('data', this.#onData).off('end', this.#onEnd).pause();
+    // Further requests then do nothing.
+    this.#isWanted = true;
+    this.stop();
+    return rest;
   }
 
   /** Called when the reader wants more. */

@@ -22,6 +22,11 @@ export interface RaftRoutesOptions {
   readonly strangerBytesMax?: number;
   /** Accounts for the memory of incomplete request bodies; by default there is no accounting. */
   readonly memoryOf?: ((request: IncomingMessage) => BodyMemory) | undefined;
+  /**
+   * Reads a member's snapshot of known length, bypassing the HTTP parser; the connection is closed afterwards. Chunks
+   * may be overwritten once the next is requested, so the transport's handler must not keep them.
+   */
+  readonly directBody?: ((request: IncomingMessage, sizeBytes: number) => AsyncIterable<Uint8Array>) | undefined;
 }
 
 /** Answers the requests that belong to raft: messages, streams, snapshots and probes. */
@@ -75,7 +80,10 @@ export class RaftRoutes {
   async snapshot(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const handler = this.#admitSender(request);
     const bytesMax = this.#bytesMaxFor(request, envelopeBytesMax);
-    const body = snapshotChunks(request, this.#transport.clock);
+    const sizeBytes = this.#transport.isFromPeer(request) ? Number(request.headers['content-length'] ?? 0) : 0;
+    const direct = sizeBytes > 0 ? this.#options.directBody?.(request, sizeBytes) : undefined;
+    if (direct) response.setHeader('Connection', 'close');
+    const body = snapshotChunks(request, this.#transport.clock, direct);
     try {
       const envelope = openEnvelope(body, bytesMax, this.#options.memoryOf?.(request));
       const { message, database } = await envelope.catch((cause) => {
@@ -83,6 +91,8 @@ export class RaftRoutes {
       });
       this.#check(message, handler);
       await this.#receive(message, database, handler);
+      // The handler reads nothing of a database that it has already. Closing the connection early would fail the sender.
+      if (direct) for await (const _ of body);
     } finally {
       // Stops its timer if it was not read to its end.
       void body.return(undefined);

@@ -14,9 +14,13 @@ const chunksMax = 64;
 /**
  * Yields the body of a snapshot request. Rejects if it ends early, or if nothing arrives for `silenceMsMax`; the time
  * that the reader takes does not count. With TLS a gigabyte comes in 65,000 chunks, so none of them gets a timer of its
- * own or passes through the stream's buffer.
+ * own or passes through the stream's buffer. `direct` is the body if the request's events are not used.
  */
-export async function* snapshotChunks(request: IncomingMessage, clock: Clock): AsyncGenerator<Uint8Array> {
+export async function* snapshotChunks(
+  request: IncomingMessage,
+  clock: Clock,
+  direct?: AsyncIterable<Uint8Array>,
+): AsyncGenerator<Uint8Array> {
   let waitingSinceMs: number | undefined = clock.monotonicMs();
   let timer: Timer | undefined;
   const checkSilence = () => {
@@ -26,13 +30,14 @@ export async function* snapshotChunks(request: IncomingMessage, clock: Clock): A
   };
   checkSilence();
   try {
-    const events = request.destroyed ? [] : on(request, 'data', { highWaterMark: chunksMax, close: ['end', 'close'] });
-    for await (const [chunk] of events) {
+    const events =
+      direct ?? (request.destroyed ? [] : on(request, 'data', { highWaterMark: chunksMax, close: ['end', 'close'] }));
+    for await (const event of events) {
       waitingSinceMs = undefined;
-      yield chunk;
+      yield event instanceof Uint8Array ? event : event[0];
       waitingSinceMs = clock.monotonicMs();
     }
-    if (!request.readableEnded) throw new Error('the connection was closed before the end of the database');
+    if (!direct && !request.readableEnded) throw new Error('the connection was closed before the end of the database');
   } finally {
     timer?.cancel();
     request.pause();

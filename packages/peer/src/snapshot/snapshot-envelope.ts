@@ -38,7 +38,8 @@ async function takeBytes(
       if (bytes) return bytes;
       const next = await source.next();
       if (next.done) throw new FramingError('the snapshot ends before its message does');
-      queue.push(next.value);
+      // The body may overwrite its chunks, and the message keeps views of these bytes.
+      queue.push(new Uint8Array(next.value));
       countedBytes += next.value.length;
       memory?.add(next.value.length);
     }
