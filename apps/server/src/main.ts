@@ -9,6 +9,12 @@ if (nodeMajor < nodeMajorMin) {
   process.exit(1);
 }
 
+// V8 has read this flag from the launcher by now. While it differs from its default, V8 rejects the precompiled code of
+// Node's own modules, which costs a start a twentieth of a second.
+if (process.execArgv.includes('--concurrent-marking-max-worker-num=1')) {
+  (await import('node:v8')).setFlagsFromString('--concurrent-marking-max-worker-num=7');
+}
+
 // Loaded on demand, because an older Node would fail on the syntax of these files before the message above is printed.
 const { ignoreSignalsLikeGo } = await import('@quorate/node-ports');
 ignoreSignalsLikeGo();

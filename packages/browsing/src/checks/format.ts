@@ -1,7 +1,9 @@
-const grouped = new Intl.NumberFormat('en');
+/** Created on first use, because that takes 20 ms, and a member loads this file when it starts. */
+let grouped: Intl.NumberFormat | undefined;
 
 /** Formats 1234567 as `1,234,567`. */
 export function formatCount(count: number): string {
+  grouped ??= new Intl.NumberFormat('en');
   return grouped.format(count);
 }
 
