@@ -182,3 +182,22 @@ it('a copy that is closed during its check does not take reused pages for damage
   expect(heard).toEqual([]);
   await db.close();
 });
+
+it('a copy reads into the chunks that are handed back, and into no others', async () => {
+  const db = await Database.open({ disk: newDisk(), path: 'd/db' });
+  const tx = db.beginWrite();
+  tx.createBucketIfMissing('large').put(toKey('k'), new SeededRandom(5).bytes(5_500_000));
+  await tx.commit();
+  const copy = await db.copy();
+  const chunks: Uint8Array[] = [];
+  const memories = new Set<ArrayBufferLike>();
+  for await (const chunk of copy.chunks()) {
+    memories.add(chunk.buffer);
+    const isKept = chunks.length === 2;
+    chunks.push(isKept ? chunk : chunk.slice());
+    if (!isKept) copy.recycle?.(chunk);
+  }
+  expect(Buffer.compare(Buffer.concat(chunks), await collect(await db.copy()))).toBe(0);
+  expect(memories.size).toBeLessThan(chunks.length - 1);
+  await db.close();
+});

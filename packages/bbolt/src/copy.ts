@@ -6,6 +6,9 @@ import { walkTree } from './walk/walk-tree.ts';
 
 const chunkBytes = 1024 * 1024;
 
+/** Chunks that are read at once. Each read takes a turn of the event loop, which lasts milliseconds on a busy member. */
+const chunksAhead = 6;
+
 /** A consistent copy of the database at one commit, as a complete database file. */
 export interface DatabaseCopy {
   /** Length of the whole copy. */
@@ -14,6 +17,8 @@ export interface DatabaseCopy {
   readonly transactionId: number;
   /** The bytes in order, in chunks of at most 1 MiB, which the caller may keep. Iterate only once. */
   chunks(): AsyncGenerator<Uint8Array>;
+  /** Hands back a chunk that nothing uses any more, so that a later one is read into its memory. */
+  recycle?(chunk: Uint8Array): void;
   /** Releases the pages of that commit. Happens automatically when the iteration of `chunks` ends. */
   close(): void;
 }
@@ -39,10 +44,12 @@ export async function openCopy(reader: Reader, { checksWhileRead = false }: Copy
     reader.close();
     throw error;
   }
+  const spare: Uint8Array[] = [];
   return {
     sizeBytes: reader.sizeBytes,
     transactionId: reader.transactionId,
-    chunks: () => readChunks(reader, !checksWhileRead),
+    chunks: () => readChunks(reader, !checksWhileRead, spare),
+    recycle: (chunk) => void (chunk.length === chunkBytes && spare.push(chunk)),
     close: () => reader.close(),
   };
 }
@@ -64,41 +71,41 @@ async function requireWhole(reader: Reader): Promise<void> {
   });
 }
 
-async function* readChunks(reader: Reader, isChecked: boolean): AsyncGenerator<Uint8Array> {
+async function* readChunks(reader: Reader, isChecked: boolean, spare: Uint8Array[]): AsyncGenerator<Uint8Array> {
   const { file, pageSize } = reader.store;
   const check = isChecked ? Promise.resolve() : requireWhole(reader);
   let hasFailed = false;
   const checked = check.catch(() => {
     hasFailed = true;
   });
-  let next: Promise<Uint8Array> | undefined;
+  const reads: Promise<Uint8Array>[] = [];
+  const readsMax = file === undefined ? 1 : chunksAhead;
   try {
     yield metaPages(reader);
-    for (let at = 2 * pageSize; at < reader.sizeBytes; at += chunkBytes) {
-      const isLast = at + chunkBytes >= reader.sizeBytes;
-      const chunk = await (next ?? readChunk(reader, at));
-      next = undefined;
-      if (isLast || hasFailed) await check;
-      // The next chunk is read from the file while the caller sends this one.
-      if (file !== undefined && !isLast) {
-        next = readChunk(reader, at + chunkBytes);
+    for (let at = 2 * pageSize; at < reader.sizeBytes || reads.length > 0; ) {
+      for (; at < reader.sizeBytes && reads.length < readsMax; at += chunkBytes) {
+        const read = readChunk(reader, at, spare);
         // A failure is reported when the caller asks for the chunk.
-        next.catch(() => {});
+        read.catch(() => {});
+        reads.push(read);
       }
+      const chunk = await (reads.shift() as Promise<Uint8Array>);
+      if ((at >= reader.sizeBytes && reads.length === 0) || hasFailed) await check;
       yield chunk;
     }
   } finally {
     // The file must not be closed, nor its pages reused, before.
-    await next?.catch(() => {});
+    await Promise.allSettled(reads);
     // This also ends the check.
     reader.close();
     await checked;
   }
 }
 
-async function readChunk(reader: Reader, at: number): Promise<Uint8Array> {
+async function readChunk(reader: Reader, at: number, spare: Uint8Array[]): Promise<Uint8Array> {
   const { file, pageSize } = reader.store;
-  const chunk = new Uint8Array(Buffer.allocUnsafeSlow(Math.min(chunkBytes, reader.sizeBytes - at)).buffer);
+  const length = Math.min(chunkBytes, reader.sizeBytes - at);
+  const chunk = spare.pop()?.subarray(0, length) ?? new Uint8Array(Buffer.allocUnsafeSlow(length).buffer);
   if (file !== undefined) return chunk.fill(0, await file.read(chunk, at));
   copyFromMemory(reader, chunk.fill(0), at / pageSize);
   return chunk;

@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
@@ -6,8 +7,9 @@ import { join } from 'node:path';
 import { NodeClock } from '@quorate/node-ports';
 import { HttpPeerTransport, type PeerHandler, PeerHttp, type PeerRequests } from '@quorate/peer';
 import { silentLogger } from '@quorate/ports';
+import { MessageType, RaftMessage, RaftSnapshot, SnapshotMetadata } from '@quorate/protocol';
 import { Sharing } from '@quorate/sharing';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { parseEtcdUrl } from '../config/etcd-url.ts';
 import { PeerSide } from './peer-side.ts';
 
@@ -115,4 +117,68 @@ it('unfinished messages from members and clients share one memory limit', async 
   await expect.poll(() => sharing.requests.bytes).toBe(8000 * kib);
   socket.destroy();
   await expect.poll(() => sharing.requests.bytes).toBe(0);
+});
+
+describe("a member's snapshot", () => {
+  const data = randomBytes(9000);
+  const database = randomBytes(3000 * kib + 7);
+  const snapshot = RaftSnapshot.create({ data, metadata: SnapshotMetadata.create({ index: 9, term: 1 }) });
+  const message = RaftMessage.encode(
+    RaftMessage.create({ type: MessageType.MsgSnap, from: 1n, to: 2n, term: 1, snapshot }),
+  );
+  const length = Buffer.alloc(8);
+  length.writeUint32BE(message.length, 4);
+  const head =
+    'POST /raft/snapshot HTTP/1.1\r\nHost: b\r\nX-Server-From: 1\r\nX-Etcd-Cluster-ID: abc\r\nX-Server-Version: 3.7.1\r\n' +
+    `X-Min-Cluster-Version: 3.0.0\r\nContent-Length: ${8 + message.length + database.length}\r\n\r\n`;
+  const request = Buffer.concat([Buffer.from(head), length, message, database]);
+
+  /** Resolves with the response, once the connection is closed. */
+  async function send(pieces: readonly Uint8Array[], receiveSnapshot: PeerHandler['receiveSnapshot']): Promise<string> {
+    await listen();
+    transport.setHandler({ ...handler, receiveSnapshot });
+    transport.addPeer(1n, ['http://127.0.0.1:1']);
+    const socket = await stranger();
+    let response = '';
+    socket.on('data', (bytes) => {
+      response += bytes.toString();
+    });
+    const closed = new Promise((resolve) => socket.once('close', resolve));
+    for (const piece of pieces) await new Promise((resolve) => socket.write(piece, () => setImmediate(resolve)));
+    socket.end();
+    await closed;
+    return response;
+  }
+
+  async function collect(body: AsyncIterable<Uint8Array>): Promise<Buffer> {
+    const copies: Uint8Array[] = [];
+    for await (const chunk of body) {
+      // More arrives while a slow disk writes the chunk.
+      for (let turn = 0; turn < 10; turn++) await new Promise(setImmediate);
+      copies.push(new Uint8Array(chunk));
+    }
+    return Buffer.concat(copies);
+  }
+
+  it.each([1, head.length, head.length + 3, 4096, 5000, 70_000, request.length - 1])(
+    'arrives whole, without what follows it, if the sender pauses after %i bytes',
+    async (at) => {
+      let isWhole = false;
+      const pieces = [request.subarray(0, at), Buffer.concat([request.subarray(at), Buffer.from(head)])];
+      const response = await send(pieces, async (received, body) => {
+        isWhole = (await collect(body)).equals(database) && data.equals(received.snapshot?.data as Uint8Array);
+      });
+      expect(response).toMatch(/^HTTP\/1.1 204.*Connection: close/s);
+      expect(isWhole).toBe(true);
+    },
+  );
+
+  it('is refused if its last byte is missing', async () => {
+    const response = await send([request.subarray(0, -1)], async (_, body) => void (await collect(body)));
+    expect(response).toMatch(/^HTTP\/1.1 500.*closed before the end/s);
+  });
+
+  it('is acknowledged if the member has it already and reads nothing', async () => {
+    expect(await send([request], async () => {})).toMatch(/^HTTP\/1.1 204/);
+  });
 });

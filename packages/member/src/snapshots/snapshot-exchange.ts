@@ -84,6 +84,7 @@ export class SnapshotExchange {
         {
           sizeBytes: copy.sizeBytes,
           chunks: copy.chunks(),
+          recycle: (chunk) => copy.recycle?.(chunk),
           close: () => {
             lagging.sent(message.to);
             copy.close();

@@ -5,6 +5,8 @@ export interface BodyStream {
   /** The exact number of bytes that `chunks` yields. */
   readonly sizeBytes: number;
   readonly chunks: AsyncIterable<Uint8Array>;
+  /** Called with each chunk once the connection no longer needs it. */
+  readonly onWritten?: (chunk: Uint8Array) => void;
 }
 
 /** Writes the body of a request as fast as the receiver accepts it, and ends the request. */
@@ -21,7 +23,7 @@ export function writeBody(request: ClientRequest, body: Uint8Array | BodyStream 
 async function streamBody(request: ClientRequest, body: BodyStream): Promise<void> {
   for await (const chunk of body.chunks) {
     if (request.destroyed) return;
-    if (!request.write(chunk)) await drained(request);
+    if (!request.write(chunk, () => body.onWritten?.(chunk))) await drained(request);
   }
   request.end();
 }

@@ -91,7 +91,11 @@ export class SnapshotSender {
         path: '/raft/snapshot',
         method: 'POST',
         headers: { ...requestHeaders(identity), 'Content-Type': 'application/octet-stream' },
-        body: { sizeBytes, chunks: envelope(message, body, () => watch.moved()) },
+        body: {
+          sizeBytes,
+          chunks: envelope(message, body, () => watch.moved()),
+          onWritten: (chunk) => body.recycle?.(chunk),
+        },
         signal: abort.signal,
       });
       const answer = await readAnswer(response, clock, answerLimits);

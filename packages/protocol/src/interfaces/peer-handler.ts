@@ -5,6 +5,8 @@ export interface SnapshotBody {
   /** The exact number of bytes that `chunks` yields. */
   readonly sizeBytes: number;
   readonly chunks: AsyncIterable<Uint8Array>;
+  /** May be called with a chunk that has been sent. Its memory is then used again, which saves garbage collections. */
+  recycle?(chunk: Uint8Array): void;
   /** Releases the copy; called once, after the last chunk or a failure. */
   close(): void;
 }
