@@ -10,6 +10,12 @@ import { hasTrailer } from './snapshot-blobs.ts';
  */
 const syncBytes = 32 * chunkBytes;
 
+/**
+ * Bytes per write of a received database. Linux caches each write in contiguous memory if it can. In a virtual machine,
+ * free blocks of a megabyte have often been returned to the host, and such writes then take five times as long.
+ */
+const writeBytes = 128 * 1024;
+
 /** Called from time to time with the bytes done so far, and the total if it is known. */
 export type Progress = (doneBytes: number, totalBytes: number | undefined) => void;
 
@@ -72,7 +78,7 @@ async function writeBlocks(file: DiskFile, blocks: AsyncIterable<Uint8Array>): P
         syncing = file.sync();
         syncing.catch(() => {});
       }
-      writing = file.write(block, at);
+      writing = writeInPieces(file, block, at);
       // A failure is reported by the `await` above or below, which may be reached only after some time.
       writing.catch(() => {});
       at += block.length;
@@ -84,6 +90,16 @@ async function writeBlocks(file: DiskFile, blocks: AsyncIterable<Uint8Array>): P
   // The system reports a failed sync only once, so a later one does not make up for it.
   await Promise.all([writing, syncing]);
   return at;
+}
+
+/** If a write fails, waits for the others before it rejects. */
+async function writeInPieces(file: DiskFile, block: Uint8Array, at: number): Promise<void> {
+  const writes: Promise<void>[] = [];
+  for (let from = 0; from < block.length; from += writeBytes) {
+    writes.push(file.write(block.subarray(from, from + writeBytes), at + from));
+  }
+  await Promise.allSettled(writes);
+  await Promise.all(writes);
 }
 
 /**
