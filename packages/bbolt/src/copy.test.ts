@@ -186,7 +186,7 @@ it('a copy that is closed during its check does not take reused pages for damage
 it('a copy reads into the chunks that are handed back, and into no others', async () => {
   const db = await Database.open({ disk: newDisk(), path: 'd/db' });
   const tx = db.beginWrite();
-  tx.createBucketIfMissing('large').put(toKey('k'), new SeededRandom(5).bytes(5_500_000));
+  tx.createBucketIfMissing('large').put(toKey('k'), new SeededRandom(5).bytes(12_500_000));
   await tx.commit();
   const copy = await db.copy();
   const chunks: Uint8Array[] = [];
@@ -198,6 +198,6 @@ it('a copy reads into the chunks that are handed back, and into no others', asyn
     if (!isKept) copy.recycle?.(chunk);
   }
   expect(Buffer.compare(Buffer.concat(chunks), await collect(await db.copy()))).toBe(0);
-  expect(memories.size).toBeLessThan(chunks.length - 1);
+  expect(memories.size).toBeLessThan(chunks.length - 4);
   await db.close();
 });

@@ -7,7 +7,7 @@ import { walkTree } from './walk/walk-tree.ts';
 const chunkBytes = 1024 * 1024;
 
 /** Chunks that are read at once. Each read takes a turn of the event loop, which lasts milliseconds on a busy member. */
-const chunksAhead = 6;
+const chunksAhead = 4;
 
 /** A consistent copy of the database at one commit, as a complete database file. */
 export interface DatabaseCopy {
@@ -79,18 +79,20 @@ async function* readChunks(reader: Reader, isChecked: boolean, spare: Uint8Array
     hasFailed = true;
   });
   const reads: Promise<Uint8Array>[] = [];
-  const readsMax = file === undefined ? 1 : chunksAhead;
   try {
     yield metaPages(reader);
-    for (let at = 2 * pageSize; at < reader.sizeBytes || reads.length > 0; ) {
-      for (; at < reader.sizeBytes && reads.length < readsMax; at += chunkBytes) {
-        const read = readChunk(reader, at, spare);
+    for (let at = 2 * pageSize, count = 1; at < reader.sizeBytes; at += chunkBytes, count++) {
+      const chunk = await (reads.shift() ?? readChunk(reader, at, spare));
+      if (at + chunkBytes >= reader.sizeBytes || hasFailed) await check;
+      // Later chunks are read from the file while the caller sends this one, more of them as it goes on.
+      while (file !== undefined && reads.length < Math.min(count, chunksAhead)) {
+        const nextAt = at + (reads.length + 1) * chunkBytes;
+        if (nextAt >= reader.sizeBytes) break;
+        const read = readChunk(reader, nextAt, spare);
         // A failure is reported when the caller asks for the chunk.
         read.catch(() => {});
         reads.push(read);
       }
-      const chunk = await (reads.shift() as Promise<Uint8Array>);
-      if ((at >= reader.sizeBytes && reads.length === 0) || hasFailed) await check;
       yield chunk;
     }
   } finally {
