@@ -6,7 +6,7 @@ import { walkTree } from './walk/walk-tree.ts';
 
 const chunkBytes = 1024 * 1024;
 
-/** Chunks that are read at once. Each read takes a turn of the event loop, which lasts milliseconds on a busy member. */
+/** Chunks read ahead. Each read takes a turn of the event loop, which lasts milliseconds on a busy member. */
 const chunksAhead = 4;
 
 /** A consistent copy of the database at one commit, as a complete database file. */

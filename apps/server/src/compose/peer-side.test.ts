@@ -9,6 +9,7 @@ import { HttpPeerTransport, type PeerHandler, PeerHttp, type PeerRequests } from
 import { silentLogger } from '@quorate/ports';
 import { MessageType, RaftMessage, RaftSnapshot, SnapshotMetadata } from '@quorate/protocol';
 import { Sharing } from '@quorate/sharing';
+import { VirtualClock } from '@quorate/simulated-ports';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { parseEtcdUrl } from '../config/etcd-url.ts';
 import { PeerSide } from './peer-side.ts';
@@ -176,6 +177,26 @@ describe("a member's snapshot", () => {
   it('is refused if its last byte is missing', async () => {
     const response = await send([request.subarray(0, -1)], async (_, body) => void (await collect(body)));
     expect(response).toMatch(/^HTTP\/1.1 500.*closed before the end/s);
+  });
+
+  it('is given up after a minute of silence', async () => {
+    const clock = new VirtualClock();
+    transport = new HttpPeerTransport({ http: new PeerHttp({ clock }), identity, clock, logger: silentLogger });
+    let [receivedBytes, failure] = [0, ''];
+    const receiveSnapshot: PeerHandler['receiveSnapshot'] = async (_, body) => {
+      try {
+        for await (const chunk of body) receivedBytes += chunk.length;
+      } catch (error) {
+        failure = String(error);
+      }
+    };
+    transport.setHandler({ ...handler, receiveSnapshot });
+    await listen();
+    transport.addPeer(1n, ['http://127.0.0.1:1']);
+    (await stranger()).write(request.subarray(0, -1));
+    await expect.poll(() => receivedBytes).toBe(database.length - 1);
+    await clock.advance(60_000);
+    await expect.poll(() => failure).toMatch(/nothing arrived for 60 s/);
   });
 
   it('is acknowledged if the member has it already and reads nothing', async () => {

@@ -91,7 +91,7 @@ export class RaftRoutes {
       });
       this.#check(message, handler);
       await this.#receive(message, database, handler);
-      // The handler reads nothing of a database that it has already. Closing the connection early would fail the sender.
+      // The handler does not read a database that it has already. Closing the connection early would fail the sender.
       if (direct) for await (const _ of body);
     } finally {
       // Stops its timer if it was not read to its end.

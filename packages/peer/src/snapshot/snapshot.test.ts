@@ -14,6 +14,7 @@ class FakeDatabase implements SnapshotBody {
   readonly sizeBytes: number;
   readonly hash = createHash('sha256');
   readBytes = 0;
+  recycledBytes = 0;
   closes = 0;
 
   constructor(chunks: number) {
@@ -31,6 +32,11 @@ class FakeDatabase implements SnapshotBody {
       this.readBytes += chunkBytes;
       yield chunk;
     }
+  }
+
+  recycle(chunk: Uint8Array): void {
+    this.recycledBytes += chunk.length;
+    chunk.fill(0xee);
   }
 
   close(): void {
@@ -77,6 +83,7 @@ describe('a database', () => {
     expect(hash.digest('hex')).toBe(database.hash.digest('hex'));
     expect(b.handler.received[0]?.snapshot?.metadata.index).toBe(77);
     expect(database.closes).toBe(1);
+    expect(database.recycledBytes).toBeGreaterThanOrEqual(database.sizeBytes);
     expect(underWayMax).toBeLessThan(16 * 1024 * 1024);
     expect(a.transport.countersOf(2n)).toMatchObject({ snapshotsSent: 1, snapshotSendsInFlight: 0 });
     expect(b.transport.countersOf(1n)).toMatchObject({ snapshotsReceived: 1, snapshotReceivesInFlight: 0 });
