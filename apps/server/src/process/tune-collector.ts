@@ -11,7 +11,7 @@ const periodMs = 1_000;
  */
 export function heapGrowingPercent(heapBytes: number, processBytes: number): number {
   const times = Math.floor(bytesAllowed(limits.garbage, processBytes) / heapBytes);
-  return 100 * Math.min(3, Math.max(1, times));
+  return 100 * Math.min(4, Math.max(1, times));
 }
 
 /**

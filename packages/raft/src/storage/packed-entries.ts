@@ -17,8 +17,9 @@ export class PackedEntries {
   readonly #blocks: Uint8Array[] = [];
   /** The offset at which the first block begins. */
   #start = 0;
-  /** The blocks that were dropped last. A garbage collection frees those that have not been used again. */
-  #spare: WeakRef<Uint8Array[]> | undefined;
+  /** Dropped blocks: at most as many as were filled between the last two drops, since as many will be needed again. */
+  #spare: Uint8Array[] = [];
+  #blocksAfterDrop = 0;
 
   get length(): number {
     return this.#headers.length;
@@ -36,7 +37,7 @@ export class PackedEntries {
     for (let done = 0; done < data.length; ) {
       const position = offset + done - this.#start;
       const number = Math.floor(position / blockBytes);
-      this.#blocks[number] ??= this.#spare?.deref()?.pop() ?? new Uint8Array(blockBytes);
+      this.#blocks[number] ??= this.#spare.pop() ?? new Uint8Array(blockBytes);
       const length = Math.min(data.length - done, blockBytes - (position % blockBytes));
       const part = length === data.length ? data : data.subarray(done, done + length);
       this.#blocks[number].set(part, position % blockBytes);
@@ -64,7 +65,9 @@ export class PackedEntries {
     this.#headers = this.#headers.slice(count);
     const blocks = this.length === 0 ? this.#blocks.length : Math.floor((end - this.#start) / blockBytes);
     this.#start += blocks * blockBytes;
-    if (blocks > 0) this.#spare = new WeakRef(this.#blocks.splice(0, blocks));
+    const filled = this.#blocks.length - this.#blocksAfterDrop;
+    this.#spare = this.#spare.concat(this.#blocks.splice(0, blocks)).slice(0, filled);
+    this.#blocksAfterDrop = this.#blocks.length;
   }
 
   /** Keeps only the first `count` entries. */
