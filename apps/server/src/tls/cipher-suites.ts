@@ -1,3 +1,4 @@
+import { DEFAULT_CIPHERS } from 'node:tls';
 import { allowShortKeys } from '@quorate/certificates';
 import { TlsSetupError } from './tls-error.ts';
 
@@ -24,17 +25,20 @@ const opensslNames: Readonly<Record<string, string>> = {
   TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256: 'ECDHE-RSA-CHACHA20-POLY1305',
 };
 
-/** The suites of TLS 1.3. As in Go, they are always enabled. */
+/** The suites of TLS 1.3. As in Go, they are always enabled, and the fastest is preferred. */
 const tls13Suites = ['TLS_AES_128_GCM_SHA256', 'TLS_AES_256_GCM_SHA384', 'TLS_CHACHA20_POLY1305_SHA256'];
 
-/** Returns the cipher list for OpenSSL, by default that of Node.js. Throws a `TlsSetupError` for an unknown suite. */
+/**
+ * Returns the cipher list for OpenSSL, by default with the TLS 1.2 suites of Node.js. Throws a `TlsSetupError` for an
+ * unknown suite.
+ */
 export function opensslCiphers(suites: readonly string[]): string {
-  if (suites.length === 0) return allowShortKeys();
+  const defaults = DEFAULT_CIPHERS.split(':').filter((name) => !tls13Suites.includes(name));
   const chosen = suites.flatMap((suite) => {
     if (tls13Suites.includes(suite)) return [];
     const name = opensslNames[suite];
     if (name === undefined) throw new TlsSetupError('cipher', `unexpected TLS cipher suite "${suite}"`);
     return [name];
   });
-  return allowShortKeys([...tls13Suites, ...chosen].join(':'));
+  return allowShortKeys([...tls13Suites, ...(suites.length === 0 ? defaults : chosen)].join(':'));
 }
