@@ -1,11 +1,32 @@
 import { Account } from './account.ts';
+import type { Budget, Holding } from './budget.ts';
 import { Gate, type Place } from './gate.ts';
-import { type AnswerMemory, GrowingAnswer } from './growing-answer.ts';
 import type { Slices } from './sliced-work.ts';
 import type { Turns } from './turns.ts';
+import type { UnreadAnswers } from './unread-answers.ts';
 
 /** Reads that hold less than this take no place. */
 const smallBytesMax = 64 * 1024;
+
+/**
+ * Unread responses are counted again whenever a read has grown by this many bytes. A read that holds less, as every
+ * range in key order does, is never refused because of them.
+ */
+const stepBytes = 4 * 1024 ** 2;
+
+/** What all responses of a member share. */
+interface AnswerMemory {
+  /** @deprecated Not used. */
+  readonly turns: Turns;
+  readonly answers: Budget;
+  readonly unread: UnreadAnswers;
+  /** The most that one answer may take, in bytes. */
+  readonly answerBytesMax: number;
+  /** @deprecated Not used. */
+  readonly growingAnswers?: Budget;
+  /** Called whenever an answer has grown by a few megabytes. */
+  readonly onGrowth?: (() => void) | undefined;
+}
 
 /**
  * What an unfinished read holds in memory. When all of them hold too much, none begins, and only the oldest continues,
@@ -17,8 +38,9 @@ export class HeldBytes implements Disposable {
   readonly #gate: Gate;
   readonly #memory: AnswerMemory | undefined;
   #place: Place | undefined;
-  #answer: GrowingAnswer | undefined;
+  #holding: Holding | undefined;
   #uncounted = 0;
+  #recountedAtBytes = 0;
 
   constructor(gate: Gate, account: Account, memory?: AnswerMemory) {
     this.#gate = gate;
@@ -26,25 +48,41 @@ export class HeldBytes implements Disposable {
     this.#memory = memory;
   }
 
-  /** Returns false if that is more than the member has for one answer. The read should end then. */
+  /** Returns false if that is more than the member has free for one response. The read should end then. */
   add(bytes: number): boolean {
     const added = this.#uncounted + bytes;
     this.#uncounted = added < smallBytesMax ? added : 0;
     if (added < smallBytesMax) return true;
     this.#place ??= this.#gate.admit(this.account);
     this.#place.grow(added);
-    this.#answer ??= this.#memory && new GrowingAnswer(this.#memory, this.account);
-    return this.#answer?.add(added) ?? true;
+    return this.#memory === undefined || this.#charge(this.#memory, added);
+  }
+
+  #charge(memory: AnswerMemory, bytes: number): boolean {
+    const { answers, unread, answerBytesMax } = memory;
+    this.#holding ??= answers.holdingOf(this.account);
+    const total = this.#holding.bytes + bytes;
+    if (total > answerBytesMax) return false;
+    const hasGrown = total > this.#recountedAtBytes + stepBytes || bytes > answers.freeBytes;
+    if (hasGrown) {
+      this.#recountedAtBytes = total;
+      unread.recount();
+      if (total > stepBytes && bytes > answers.freeBytes) return false;
+    }
+    this.#holding.add(bytes);
+    // Only now, or else these bytes would be taken for data.
+    if (hasGrown) memory.onGrowth?.();
+    return true;
   }
 
   /** Undefined if the read may go on. Otherwise resolves when to ask again. Ask before each slice. */
   room(): Promise<void> | undefined {
-    return this.#place === undefined ? this.#gate.room() : (this.#place.grow(0) ?? this.#answer?.room());
+    return this.#place === undefined ? this.#gate.room() : this.#place.grow(0);
   }
 
   [Symbol.dispose](): void {
-    if (this.#answer === undefined) this.#place?.leave();
-    else this.#answer.handOver(() => this.#place?.leave());
+    this.#holding?.release();
+    this.#place?.leave();
   }
 }
 

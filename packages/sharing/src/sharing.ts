@@ -32,7 +32,6 @@ export class Sharing {
   readonly jsonRequests: Budget;
   readonly answers: Budget;
   readonly stalledAnswers: Budget;
-  readonly growingAnswers: Budget;
   /** Fills the two budgets of answers with those that are complete. */
   readonly unread: UnreadAnswers;
   readonly reads: Reads;
@@ -53,11 +52,15 @@ export class Sharing {
     this.jsonRequests = this.#budget('unconverted_messages', limits.jsonRequests, this.clients);
     this.answers = this.#budget('unread_answers', limits.answers, this.clients);
     this.stalledAnswers = this.#budget('unread_answers', limits.stalledAnswers, this.answers);
-    this.growingAnswers = this.#budget('unread_answers', limits.answers, this.answers);
     const setTimer = clock.setTimer?.bind(clock) ?? setSystemTimer;
     this.unread = new UnreadAnswers(this, setTimer);
     this.streams = new StreamedReads(this, setTimer, this.bytesMax(limits.chunks));
     this.reads = new Reads(this.turns, this.bytesMax(limits.reads), this);
+  }
+
+  /** @deprecated Use `answers`. */
+  get growingAnswers(): Budget {
+    return this.answers;
   }
 
   /** The most that one answer may take, in bytes. It leaves room for the reads that wait meanwhile. */
@@ -66,10 +69,7 @@ export class Sharing {
     return Math.max(bytes / 2, bytes - this.bytesMax(limits.reads));
   }
 
-  /**
-   * The share of the free memory that the answer to a write would take. It cannot wait for room, as that to a read
-   * does, so above 1 the write is to be refused.
-   */
+  /** The share of the free memory that the response to a write would take. Above 1, the write is to be refused. */
   shareOfAnswer(bytes: number): number {
     if (bytes <= smallAnswerBytes) return bytes / this.answerBytesMax;
     this.unread.recount();

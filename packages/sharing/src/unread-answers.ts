@@ -71,7 +71,7 @@ export class UnreadAnswers {
     this.#look(false);
   }
 
-  /** Gives clients time to read. */
+  /** @deprecated Use a timer of the clock. */
   pause(ms: number): Promise<void> {
     return new Promise((resolve) => this.#setTimer(ms, resolve));
   }

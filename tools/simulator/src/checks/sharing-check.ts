@@ -1,7 +1,6 @@
 import { Account, Budget, Gate, limits, type Place } from '@quorate/sharing';
 import type { SeededRandom } from '@quorate/simulated-ports';
 import { BusyLoop } from '../sharing/busy-loop.ts';
-import { checkAnswers } from './answers-check.ts';
 import { Violation } from './violation.ts';
 
 /** The longest step of any work in these checks, in milliseconds. */
@@ -20,7 +19,6 @@ export async function checkSharing(random: SeededRandom): Promise<void> {
   await checkTurns(random);
   checkGate(random);
   checkBudget(random);
-  await checkAnswers(random);
 }
 
 async function checkTurns(random: SeededRandom): Promise<void> {

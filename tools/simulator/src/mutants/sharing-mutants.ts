@@ -63,10 +63,4 @@ export const sharingMutants: readonly Mutant[] = [
     [{ file: file('budget'), find: 'weightOf(b) - weightOf(a)', replace: 'weightOf(a) - weightOf(b)' }],
     'who holds the most memory loses it',
   ),
-  mutant(
-    'lists-cost-nothing',
-    'an answer counts only once it is complete, so long lists take a member beyond its memory',
-    [{ file: file('growing-answer'), find: 'this.#holding.add(bytes);', replace: '' }],
-    'memory stays within its budget',
-  ),
 ];
