@@ -58,7 +58,30 @@ it('a large range is encoded while it is read, and gives the same answer', async
   }
 });
 
-it('so are those of a txn', async () => {
+it.each([SortTarget.Mod, SortTarget.Value])('so are keys without values that are sorted by %i', async (sortTarget) => {
+  const { store, clock } = opened;
+  const header = { clusterId: 1n, memberId: 2n, raftTerm: 3 };
+  const request = { ...everything, keysOnly: true, sortTarget, sortOrder: SortOrder.Descend, limit: 2_010 };
+  const encoded = await settle(clock, Promise.resolve(store.rangeSliced(request, undefined, undefined, true)));
+  expect(encoded.kvs).toHaveLength(10);
+  const response = Buffer.concat(rangeResponseParts(header, encoded));
+  expect(response.equals(encodeRangeResponse(header, store.range(request)))).toBe(true);
+  expect(response.includes('same beginning')).toBe(false);
+});
+
+it('a sort is charged for each key, however short', async () => {
+  const { store, clock } = opened;
+  const { clients } = store.sharing;
+  const { bytesMax } = clients;
+  // Enough for the keys and their revisions alone.
+  clients.bytesMax = 80 * keys;
+  const sorted = Promise.resolve(store.rangeSliced({ ...everything, keysOnly: true, sortTarget: SortTarget.Mod }));
+  await expect(settle(clock, sorted).finally(() => (clients.bytesMax = bytesMax))).rejects.toMatchObject({
+    code: 'answer-beyond-memory',
+  });
+});
+
+it('the ranges of a txn are encoded while they are read', async () => {
   const { store, clock } = opened;
   const header = { clusterId: 1n, memberId: 2n, raftTerm: 3 };
   const request = txn([], [everything, range('key1'), { ...everything, limit: 9_000 }]);

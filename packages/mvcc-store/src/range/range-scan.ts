@@ -212,14 +212,13 @@ export class RangeScan {
       for (let index = 0; index < shown; index++) {
         const kv = sortable.at(positions[index] as number);
         if (take) take(kv, shown);
-        else this.#kvs.push(kv);
+        else this.#kvs.push(this.request.keysOnly && this.#readsValues ? withoutValue(kv) : kv);
         if ((index + 1) % (take ? sliceKeysMax : sortedPerSlice) !== 0) continue;
-        if (packs && this.isAnswer) this.#packAll();
+        if (packs) this.#packAll();
         yield;
       }
     }
-    const kvs = this.request.keysOnly && this.#readsValues ? this.#kvs.map(withoutValue) : this.#kvs;
-    const result = { kvs, more, count, revision: this.currentRevision };
+    const result = { kvs: this.#kvs, more, count, revision: this.currentRevision };
     return this.#packed ? { ...result, packed: this.#packed } : result;
   }
 

@@ -3,6 +3,9 @@ import type { RangeResult } from '../result/results.ts';
 import { hold, requireSendable } from './answer-size.ts';
 import { type RangeScan, sliceBytesMax, sliceKeysMax, type TakeSorted } from './range-scan.ts';
 
+/** What sorting takes for each key besides its bytes: its row, its rank and its position, and room for them to grow. */
+const sortBytesPerKey = 64;
+
 /** What becomes of the result of a long range. */
 export interface ResultUse {
   /** Whether to encode it for the answer as it is read, so that it does not keep the database's pages in memory. */
@@ -36,8 +39,9 @@ export function* scanUpTo(
       scan.discard();
       return undefined;
     }
-    hold(held, copies * (scan.bytesRead - countedBytes));
-    countedBytes = scan.bytesRead;
+    const bytes = copies * scan.bytesRead + (scan.isSorted ? sortBytesPerKey * scan.keysRead : 0);
+    hold(held, bytes - countedBytes);
+    countedBytes = bytes;
     if (isRead) break;
     if (!isFirst) {
       if (packs) scan.pack();
@@ -50,6 +54,7 @@ export function* scanUpTo(
     if (scan.isAnswer) requireSendable(scan.bytesRead);
   }
   const result = yield* scan.resultInSlices(packs, take);
-  if (!scan.isAnswer) requireSendable(result.kvs.reduce((bytes, kv) => bytes + kv.length, 0));
+  const packedBytes = result.packed?.byteLength ?? 0;
+  if (!scan.isAnswer) requireSendable(result.kvs.reduce((bytes, kv) => bytes + kv.length, packedBytes));
   return result;
 }
