@@ -28,7 +28,7 @@ export const layers = {
   auth: ['ports', 'sharing', 'mvcc-store', 'bbolt', 'protocol'],
   http2: [],
   'grpc-server': ['ports', 'sharing', 'http2', 'protocol', 'certificates'],
-  peer: ['ports', 'sharing', 'go-duration', 'protocol', 'certificates'],
+  peer: ['ports', 'sharing', 'go-duration', 'http2', 'protocol', 'certificates'],
   member: [
     'ports',
     'sharing',

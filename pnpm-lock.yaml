@@ -648,7 +648,7 @@ importers:
         specifier: workspace:^
         version: link:../go-duration
       '@quorate/http2':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../http2
       '@quorate/ports':
         specifier: workspace:^

@@ -17,7 +17,9 @@ import {
   type TlsVersion,
 } from './server-config.ts';
 
-/** Five times as long as in etcd, which saves a twentieth of the CPU time at low rates. The log makes writes durable. */
+/**
+ * Five times as long as in etcd, which saves a twentieth of the CPU time at low rates. The log makes writes durable.
+ */
 const backendBatchIntervalMsDefault = 500;
 const backendBatchLimitDefault = 10_000;
 /** Used if a flag is set to 0. */

@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { connect, createServer } from 'node:net';
+import { type AddressInfo, connect, createServer } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it, onTestFinished } from 'vitest';
 import { readSocket } from './read-socket.ts';
@@ -7,7 +7,7 @@ import { readSocket } from './read-socket.ts';
 async function connected() {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
-  const writer = connect(server.address().port, '127.0.0.1');
+  const writer = connect((server.address() as AddressInfo).port, '127.0.0.1');
   const [reader] = await once(server, 'connection');
   server.close();
   onTestFinished(() => {
@@ -20,7 +20,7 @@ async function connected() {
 it('passes on all bytes in order and then the end, but nothing while the socket is paused', async () => {
   const { writer, reader } = await connected();
   const sent = Buffer.from(Uint32Array.from({ length: 1_000_000 }, (_, at) => at).buffer);
-  const chunks = [];
+  const chunks: Buffer[] = [];
   let whilePaused = 0;
   reader.unshift(sent.subarray(0, 10));
   readSocket(reader, (chunk) => {

@@ -2,7 +2,8 @@ import type { Socket } from 'node:net';
 
 /**
  * Like `socket.on('data', onData)`, for the only reader of a socket. While the socket flows, chunks go straight from
- * its handle to `onData`. The way through the stream costs a tick for each, and a lightly loaded server 3 % of its time.
+ * its handle to `onData`. The way through the stream costs a tick for each, and a lightly loaded server 3 % of its
+ * time.
  */
 export function readSocket(socket: Socket, onData: (chunk: Buffer) => void): void {
   socket.on('data', onData);

@@ -1,3 +1,4 @@
+import type { Entry } from '@quorate/protocol';
 import { expect, it } from 'vitest';
 import { fittingCount } from '../message/entry-size.ts';
 import { SeededRandom } from '../simulation/seeded-random.ts';
@@ -6,26 +7,34 @@ import { MemoryStorage } from './memory-storage.ts';
 
 const noise = Uint8Array.from({ length: 300_000 }, (_, at) => (at * at + (at >> 8)) % 251);
 
-const isSame = (left, right) =>
+const isSame = (left: Entry[], right: Entry[]) =>
   left.length === right.length &&
   left.every(({ type, term, index, data }, at) => {
-    const other = right[at];
+    const other = right[at] as Entry;
     return type === other.type && term === other.term && index === other.index && !Buffer.compare(data, other.data);
   });
 
 it.each([1, 2, 3, 4, 5])('a storage returns what was appended, whatever is committed and dropped (seed %i)', (seed) => {
   const random = new SeededRandom(seed);
   const storage = new MemoryStorage();
-  const handedOut = [];
-  let [model, compacted, term, copies] = [[], 0, 1, 0];
+  const handedOut: [Entry[], Entry[]][] = [];
+  let [model, compacted, term, copies] = [[] as Entry[], 0, 1, 0];
   const someIndex = () => compacted + 1 + random.below(model.length);
   for (let step = 0; step < 2_000; step++) {
     const action = random.below(100);
     if (action < 55 || model.length === 0) {
       if (action < 3) term++;
       const index = action < 3 ? someIndex() : compacted + model.length + 1;
-      const [from, length] = [random.below(1_000), [0, 300, 10_000, 65_536, random.below(200_000)][random.below(5)]];
-      const entry = { type: random.below(9) === 0 ? 1 : 0, term, index, data: noise.subarray(from, from + length) };
+      const [from, length = 0] = [
+        random.below(1_000),
+        [0, 300, 10_000, 65_536, random.below(200_000)][random.below(5)],
+      ];
+      const entry: Entry = {
+        type: random.below(9) === 0 ? 1 : 0,
+        term,
+        index,
+        data: noise.subarray(from, from + length),
+      };
       storage.append([entry]);
       model = [...model.slice(0, index - compacted - 1), entry];
     } else if (action < 70) {
