@@ -65,3 +65,11 @@ it('the writes that pile up during an election are all accepted, also while they
     expect(limit.bytes).toBe(backlogBytesMax);
   }
 });
+
+it('a pause that begins just after a write was answered is not taken for a slow disk', () => {
+  const limit = new BacklogLimit(backlogBytesMax);
+  for (const [look, answeredBytes] of [2_500, 0, 0, 4 * mebibyte].entries()) {
+    limit.adjust({ waitedMs: 502 + look * lookMs, heldBytes: (look + 1) * mebibyte, answeredBytes, elapsedMs: 505 });
+    expect(limit.bytes).toBe(backlogBytesMax);
+  }
+});

@@ -40,6 +40,8 @@ export class BacklogLimit {
   #silentMs = 0;
   /** Whether the backlog began with, or went through, an interval in which no write was answered. */
   #hasPaused = false;
+  /** One measurement cannot tell a slow disk from the beginning of a pause. */
+  #seemedSlow = false;
 
   constructor(bytesMax: number) {
     this.bytesMax = bytesMax;
@@ -57,7 +59,9 @@ export class BacklogLimit {
     if (answeredBytes === 0) this.#hasPaused = true;
     else if (waitedMs < waitMsNoticed) this.#hasPaused = false;
     const expectedMs = this.#bytesPerMs === 0 ? 0 : heldBytes / this.#bytesPerMs;
-    const isSlow = waitedMs > waitMsMax || (waitedMs > waitMsNoticed && expectedMs > waitMsMax);
+    const seemsSlow = waitedMs > waitMsNoticed && expectedMs > waitMsMax;
+    const isSlow = waitedMs > waitMsMax || (seemsSlow && this.#seemedSlow);
+    this.#seemedSlow = seemsSlow;
     if (this.#hasPaused ? waitedMs > pauseMsMax : isSlow) {
       this.#hasPaused &&= answeredBytes === 0;
       this.bytes = Math.min(this.bytesMax, Math.max(backlogBytesMin, this.#bytesPerMs * waitMsMax));
@@ -72,5 +76,6 @@ export class BacklogLimit {
     this.#bytesPerMs = 0;
     this.#silentMs = 0;
     this.#hasPaused = false;
+    this.#seemedSlow = false;
   }
 }
