@@ -1,4 +1,5 @@
-import { allocate, emptyBytes, KeyValue } from '@quorate/protocol';
+import { emptyBytes, KeyValue } from '@quorate/protocol';
+import { slabAllocator } from '@quorate/protocol/internal';
 
 /** Reused for every encoding, to avoid allocations. */
 const scratch: KeyValue = KeyValue.create();
@@ -14,7 +15,7 @@ const ownMemory: Allocator = { allocate: (length) => new Uint8Array(length) };
  * Memory for records that nobody needs after the next commit. Sharing a buffer makes them much cheaper: a request can
  * delete a million keys.
  */
-export const passingMemory: Allocator = { allocate };
+export const passingMemory: Allocator = { allocate: slabAllocator(256 * 1024) };
 
 /** Encodes a version into memory from the allocator. */
 export function encodeVersion(
