@@ -1,6 +1,8 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { EtcdClient } from '@quorate/client';
@@ -73,4 +75,23 @@ it('without a folder, the data is deleted at the end', async () => {
   expect(existsSync(data)).toBe(true);
   expect(await stop(child)).toBe('SIGINT');
   expect(existsSync(data)).toBe(false);
+});
+
+it.each(['answers', 'hangs'])('a program that %s at the address of a member is not taken for it', async (kind) => {
+  await using other = createServer((_, response) => kind === 'answers' && response.end('ok')).listen(0, '127.0.0.1');
+  await once(other, 'listening');
+  const { port } = other.address() as AddressInfo;
+  mkdirSync(folder, { recursive: true });
+  // Only ports of 127.0.0.1 are checked beforehand, so this is like a port that is taken just after that check.
+  const settings = {
+    name: 'member1',
+    'data-dir': join(folder, 'member1.etcd'),
+    'listen-client-urls': `http://0.0.0.0:${port}`,
+    'advertise-client-urls': `http://127.0.0.1:${port}`,
+    'listen-peer-urls': 'http://127.0.0.1:0',
+  };
+  writeFileSync(join(folder, 'member1.yml'), JSON.stringify(settings));
+  const { child, text } = await quorate(['dev', '--members=1', '--data-dir', folder], /could not start|has ended/);
+  await expect.poll(() => child.exitCode, { timeout: 30_000 }).toBe(1);
+  expect(text()).toMatch(/^member1 could not start .*in use/);
 });

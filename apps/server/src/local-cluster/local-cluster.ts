@@ -47,7 +47,7 @@ export class LocalCluster {
     }
     const ends = this.#members.map((member) => this.#reportEnd(member));
     const ready = await Promise.all(this.#members.map(isReady));
-    this.#isReady = ready.every(Boolean);
+    this.#isReady = ready.every(Boolean) && !this.#isStopping;
     if (this.#isReady) for (const line of this.#facts()) this.#say(line);
     await Promise.all(ends);
     this.#deleteData();
@@ -105,13 +105,15 @@ function startMember({ path, logPath }: MemberFile): ChildProcess {
   const program = isSea() ? [] : [...process.execArgv, process.argv[1] ?? ''];
   const log = openSync(logPath, 'a');
   const args = [...program, '--config-file', path];
-  const member = spawn(process.execPath, args, { stdio: ['ignore', log, log], detached: true });
+  const member = spawn(process.execPath, args, { stdio: ['ignore', log, log, 'ipc'], detached: true });
   closeSync(log);
   return member;
 }
 
 /** Resolves with whether the member serves clients, or false once it has ended. */
 async function isReady({ clientUrl, process }: RunningMember): Promise<boolean> {
+  // Until the member itself says that it serves, whatever answers at its address may be another program.
+  await Promise.race([once(process, 'message'), once(process, 'exit')]);
   while (process.exitCode === null && process.signalCode === null) {
     const answer = await fetch(`${clientUrl}/readyz`).catch(() => undefined);
     if (answer?.ok) return true;

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { decodeText } from '@quorate/protocol/internal';
 import { ConfigError } from '../config/config-error.ts';
 import { readConfig } from '../config/read-config.ts';
@@ -40,7 +40,7 @@ function wantedPorts(at: number, firstPort: number): number[] {
 /**
  * Opens the configuration in a folder, or writes one for `count` members if there is none. An empty `folder` means a
  * temporary one, and `firstPort` 0 the default ports. Throws a `ConfigError` if the folder has a cluster of another
- * size, or if a member would refuse `flags`.
+ * size or one whose ports are in use, or if a member would refuse `flags`.
  */
 export async function openMemberFiles(
   folder: string,
@@ -64,6 +64,7 @@ export async function openMemberFiles(
       'invalid',
       `${path} has a cluster of ${existing}: add --members=${existing}, or choose another --data-dir`,
     );
+  else for (let at = 0; at < count; at++) await requireFreePorts(fileOf(at));
   const members = await Promise.all(Array.from({ length: count }, (_, at) => readMemberFile(fileOf(at), flags))).catch(
     (error) => {
       if (isTemporary) rmSync(path, { recursive: true });
@@ -100,6 +101,22 @@ async function writeFiles(folder: string, paths: readonly string[], firstPort: n
   }
 }
 
+/** Refuses before anything is written, because the files and logs may be those of a running cluster. */
+async function requireFreePorts(path: string): Promise<void> {
+  const config = await configOf(decodeText(readFileSync(path)), invalidFile(path));
+  for (const { text } of [...config.listenClientUrls, ...config.listenPeerUrls]) {
+    const url = URL.canParse(text) ? new URL(text) : undefined;
+    const port = url?.hostname === host ? Number(url.port) : 0;
+    if (port === 0 || (await freePorts([port]))[0] === port) continue;
+    throw new ConfigError(
+      'invalid',
+      `port ${port} of ${config.name} is in use: either the cluster in ${dirname(path)} is running already, or another program has the port. Stop it, or choose another --data-dir`,
+    );
+  }
+}
+
+const invalidFile = (path: string) => `${path} is not a valid configuration of a member`;
+
 /**
  * Reads a file as the member will, because its owner may have changed it. With flags, the member gets a copy that
  * contains them, so that they hold for this run only, and also when it is started again by hand.
@@ -107,7 +124,7 @@ async function writeFiles(folder: string, paths: readonly string[], firstPort: n
 async function readMemberFile(path: string, flags: MemberFlags): Promise<MemberFile> {
   const logPath = path.replace(/yml$/, 'log');
   const text = decodeText(readFileSync(path));
-  const own = await readMember(text, `${path} is not a valid configuration of a member`);
+  const own = await readMember(text, invalidFile(path));
   if (flags.size === 0) return { ...own, path, logPath };
   const copy = { path: path.replace(/yml$/, 'with-flags.yml'), text: withFlags(text, flags) };
   const member = await readMember(copy.text, 'the members cannot start with these flags');
@@ -116,10 +133,14 @@ async function readMemberFile(path: string, flags: MemberFlags): Promise<MemberF
 }
 
 async function readMember(text: string, refusal: string): Promise<Pick<MemberFile, 'name' | 'clientUrl'>> {
+  const { name, advertiseClientUrls } = await configOf(text, refusal);
+  return { name, clientUrl: advertiseClientUrls[0]?.text ?? '' };
+}
+
+async function configOf(text: string, refusal: string) {
   const words = ['--config-file', 'member.yml'];
   const plan = await readConfig({ words, environment: {}, readFile: () => text, versionText: () => '' });
   if (plan.action !== 'serve')
     throw new ConfigError('invalid', `${refusal}${'reason' in plan ? `: ${plan.reason}` : ''}`);
-  const { name, advertiseClientUrls } = plan.config;
-  return { name, clientUrl: advertiseClientUrls[0]?.text ?? '' };
+  return plan.config;
 }

@@ -43,7 +43,10 @@ export async function runProgram(start: StartServer): Promise<void> {
     return;
   }
   try {
-    serveUntilSignal(await start(plan.config, log), log);
+    const server = await start(plan.config, log);
+    serveUntilSignal(server, log);
+    // `quorate dev` waits for this. The callback takes the error if it has ended meanwhile.
+    void server.ready.then(() => process.send?.('ready', () => {}));
   } catch (error) {
     log.fatal('process/run-program.ts', 'failed to start', { error });
     process.exit(failedStatus);
