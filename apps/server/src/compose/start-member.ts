@@ -252,7 +252,7 @@ async function offerServices(
     defragmenter,
     quotaBytes,
     clientCertAuth: config.clientTls.clientCertAuth,
-    logger: log.named('compose/call-identity.ts'),
+    logger: log.named('compose/backend/etcd-backend.ts'),
   });
   const identity = new CallIdentity(member, config.clientTls.clientCertAuth, log.named('compose/call-identity.ts'));
   const usage = new MemberUsage(member, clock);

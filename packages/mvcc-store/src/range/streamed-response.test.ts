@@ -49,6 +49,12 @@ async function readAll({ clock }: TestStore, response: StreamedResponse, between
   return Buffer.concat(parts);
 }
 
+function causesOf(response: StreamedResponse): string[] {
+  const causes: string[] = [];
+  response.onCutOff((cause) => causes.push(cause));
+  return causes;
+}
+
 const expected = ({ store }: TestStore, request = everything) => encodeRangeResponse(header, store.range(request));
 
 it.each<[string, Partial<RangeRequest>]>([
@@ -139,10 +145,24 @@ it('a stalled client keeps its response until a compaction needs its revision', 
   await clock.advance(2 * limits.slowStream.max);
   expect(await settle(clock, response.read())).toBeDefined();
   change(opened, 0);
+  const causes = causesOf(response);
   const startedMs = clock.monotonicMs();
   await settle(clock, store.compact(store.revision).done);
+  expect(causes).toEqual([expect.stringContaining('stopped reading')]);
   expect(clock.monotonicMs() - startedMs).toBeLessThan(limits.stalledStream.max + 2000);
   await expect(settle(clock, response.read())).rejects.toMatchObject({ code: 'compacted' });
+  expect(causes).toHaveLength(1);
+});
+
+it('a response that is read to its end, or that its reader closes, is not cut off', async () => {
+  const opened = await filledStore();
+  const [whole, closed] = [await begin(opened, everything), await begin(opened, everything)];
+  await readAll(opened, whole);
+  const reading = closed.read().catch(() => undefined);
+  closed.close();
+  await settle(opened.clock, reading);
+  await settle(opened.clock, opened.store.close());
+  expect([...causesOf(whole), ...causesOf(closed)]).toEqual([]);
 });
 
 it('a client that only trickles does not hold up a compaction for ever', async () => {
@@ -153,6 +173,7 @@ it('a client that only trickles does not hold up a compaction for ever', async (
   const { done } = store.compact(store.revision);
   const reading = readAll(opened, response, () => clock.advance(limits.stalledStream.max / 2));
   await expect(reading).rejects.toMatchObject({ code: 'compacted' });
+  expect(causesOf(response)).toEqual([expect.stringContaining('too slowly')]);
   await settle(clock, done);
 });
 
@@ -166,6 +187,7 @@ it('closing the store does not wait for a client, even behind a compaction', asy
   await settle(clock, store.close());
   expect(clock.monotonicMs()).toBeLessThan(limits.stalledStream.max / 2);
   await expect(settle(clock, response.read())).rejects.toMatchObject({ code: 'closed' });
+  expect(causesOf(response)).toEqual(['the store was closed']);
 });
 
 it.each([false, true])('a response continues in a database from the leader; compacted: %s', async (isCompacted) => {
@@ -179,6 +201,7 @@ it.each([false, true])('a response continues in a database from the leader; comp
   backend.abandon();
   if (isCompacted) await expect(readAll(opened, response)).rejects.toMatchObject({ code: 'compacted' });
   else expect((await readAll(opened, response)).equals(whole)).toBe(true);
+  expect(causesOf(response)).toEqual(isCompacted ? [expect.stringContaining('is compacted')] : []);
 });
 
 it('chunks stay intact as long as their readers say that they hold them, and their memory is used again', async () => {

@@ -17,6 +17,14 @@ type Cursor = RangeCursor | SortedCursor;
 /** Interval between checks of a response that a compaction waits for, in milliseconds. */
 const checkMs = 1000;
 
+/** Why the store ends a response early: the error for its reader, and the cause for the log. */
+const cutOffs = {
+  stalled: ['compacted', 'the client stopped reading while a compaction waited for it'],
+  slow: ['compacted', 'the client read too slowly while a compaction waited for it'],
+  compacted: ['compacted', 'its revision is compacted in the database that replaced this one'],
+  closed: ['closed', 'the store was closed'],
+} as const;
+
 /** What a streamed response needs from its store and its request. */
 export interface StreamContext {
   readonly header: AnswerHeader;
@@ -52,6 +60,8 @@ export class StreamedResponse implements StreamedResult {
   #idleSinceMs: number | undefined;
   #check: Timer | undefined;
   #failure: StoreError | undefined;
+  #cutOffCause: string | undefined;
+  #cutOffListener: ((cause: string) => void) | undefined;
 
   /**
    * Measures the response to one range, or to the ranges of a txn if `succeeded` is given. The caller pins their
@@ -120,11 +130,17 @@ export class StreamedResponse implements StreamedResult {
       this.#idleSinceMs = undefined;
       return await this.#chunks.read(this.#readChunk());
     } catch (error) {
+      this.#reportCutOff(error instanceof Error ? error.message : String(error));
       this.close();
       throw error;
     } finally {
       this.#idleSinceMs = this.#context.clock.monotonicMs();
     }
+  }
+
+  onCutOff(listener: (cause: string) => void): void {
+    if (this.#cutOffCause === undefined) this.#cutOffListener = listener;
+    else listener(this.#cutOffCause);
   }
 
   close(): void {
@@ -169,8 +185,8 @@ export class StreamedResponse implements StreamedResult {
   /** A database that replaces this one has the same history, unless that was compacted. */
   #followStore(): void {
     const state = this.#context.currentState();
-    if (state === undefined) this.#end('closed');
-    else if (state.compactRevision > this.#revision) this.#end('compacted');
+    if (state === undefined) this.#cutOff('closed');
+    else if (state.compactRevision > this.#revision) this.#cutOff('compacted');
     else {
       this.#check?.cancel();
       this.#check = undefined;
@@ -184,8 +200,22 @@ export class StreamedResponse implements StreamedResult {
     const { clock } = this.#context;
     const nowMs = clock.monotonicMs();
     const isStalled = nowMs - (this.#idleSinceMs ?? nowMs) >= limits.stalledStream.max;
-    if (isStalled || nowMs - awaitedSinceMs >= limits.slowStream.max) this.#end('compacted');
+    if (isStalled) this.#cutOff('stalled');
+    else if (nowMs - awaitedSinceMs >= limits.slowStream.max) this.#cutOff('slow');
     else this.#check = clock.setTimer(checkMs, () => this.#checkProgress(awaitedSinceMs));
+  }
+
+  #cutOff(kind: keyof typeof cutOffs): void {
+    const [code, cause] = cutOffs[kind];
+    this.#reportCutOff(cause);
+    this.#end(code);
+  }
+
+  /** Reports nothing if the response has ended before, whether by a failure or by its reader. */
+  #reportCutOff(cause: string): void {
+    if (this.#failure) return;
+    this.#cutOffCause = cause;
+    this.#cutOffListener?.(cause);
   }
 
   #end(code: 'closed' | 'compacted'): void {

@@ -35,6 +35,8 @@ export interface StreamedResult {
    * A caller that refers only to the last `heldBytes` of the earlier chunks may say so. The rest is then overwritten.
    */
   read(heldBytes?: number): Promise<readonly Uint8Array[] | undefined>;
+  /** Calls `listener` once if the store ends the response early, and at that moment, even if nobody reads. */
+  onCutOff?(listener: (cause: string) => void): void;
   /** Releases everything. Call it unless `read` has rejected or returned undefined. */
   close(): void;
 }

@@ -41,11 +41,14 @@ it.each([SortOrder.None, SortOrder.Descend])('a streamed range reports a missing
   const response = await settle(clock, Promise.resolve(started));
   if (!(response instanceof StreamedResponse)) throw new Error('the response is not streamed');
   store.backend.delete('key', revisionKey(5, 0));
+  const causes: string[] = [];
+  response.onCutOff((cause) => causes.push(cause));
   const readAll = async () => {
     while (await settle(clock, response.read()));
   };
   await expect(readAll()).rejects.toMatchObject({ code: 'corrupt' });
   expect(reports).toEqual([expect.stringContaining('revision 5/0 ')]);
+  expect(causes).toEqual([expect.stringContaining('revision 5/0 ')]);
 });
 
 it.each([

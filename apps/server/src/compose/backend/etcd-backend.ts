@@ -27,7 +27,7 @@ export function createEtcdBackend(member: Member, options: EtcdBackendOptions): 
   const identity = new CallIdentity(member, options.clientCertAuth, options.logger);
   const untraced: EtcdBackend = {
     member: memberState(member),
-    kv: new MemberKvBackend(member, identity, options.clock),
+    kv: new MemberKvBackend(member, identity, options.clock, options.logger),
     watch: {
       open: (sink, call) => {
         const source = member.state.watchHub.open(sink);

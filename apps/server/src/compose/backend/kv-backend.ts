@@ -22,7 +22,7 @@ import {
   type TxnResult,
   txnAnswer,
 } from '@quorate/mvcc-store';
-import type { Clock } from '@quorate/ports';
+import type { Clock, Logger } from '@quorate/ports';
 import {
   CompactionResponse,
   type DeleteRangeRequest,
@@ -45,12 +45,13 @@ type Response = EncodedMessage | StreamedMessage;
 export class MemberKvBackend implements KvBackend {
   readonly #member: Member;
   readonly #identity: CallIdentity;
-
+  readonly #logger: Logger;
   readonly #times: ReadTimes;
 
-  constructor(member: Member, identity: CallIdentity, clock: Clock) {
+  constructor(member: Member, identity: CallIdentity, clock: Clock, logger: Logger) {
     this.#member = member;
     this.#identity = identity;
+    this.#logger = logger;
     this.#times = new ReadTimes(member, clock);
   }
 
@@ -140,7 +141,7 @@ export class MemberKvBackend implements KvBackend {
   ): Response | Promise<Response> {
     this.#requireCurrent(caller, result);
     this.#times.rangeRead(readMs, true);
-    if ('read' in result) return this.#rangeAnswered(request, result, result, startedMs);
+    if ('read' in result) return this.#rangeAnswered(request, result, this.#warnIfCutOff(result, call), startedMs);
     const answer = this.#encodeRange(result, call);
     if (!(answer instanceof Promise)) return this.#rangeAnswered(request, result, answer, startedMs);
     return answer.then((later) => this.#rangeAnswered(request, result, later, startedMs));
@@ -156,6 +157,20 @@ export class MemberKvBackend implements KvBackend {
       this.#times.reportAnswered('range', startedMs, request, bytesOf(answer), countsOf(result));
     }
     return answer;
+  }
+
+  /** The client only sees a response that ends early, so the cause has to be in the log. */
+  #warnIfCutOff(response: StreamedResult, call: Call): StreamedResult {
+    response.onCutOff?.((cause) =>
+      this.#logger.warn('cut off a streamed response', {
+        remote: call.peer.address,
+        ...(call.user ? { user: call.user } : {}),
+        'response type': call.method.path,
+        'response size': response.length,
+        cause,
+      }),
+    );
+    return response;
   }
 
   #requireCurrent(caller: Caller, result: RangeResult | TxnResult | StreamedResult): void {
@@ -206,7 +221,7 @@ export class MemberKvBackend implements KvBackend {
         ? state.store.readTxnStreamed(request, headerOf(this.#member), isAbandoned, call.peer.account)
         : state.store.readTxnSliced(request, isAbandoned, call.peer.account, true));
       this.#requireCurrent(caller, result);
-      const answer = 'read' in result ? result : txnAnswer(headerOf(this.#member), result);
+      const answer = 'read' in result ? this.#warnIfCutOff(result, call) : txnAnswer(headerOf(this.#member), result);
       if (this.#times.ended('readonlyTxn', startedMs, true)) {
         this.#times.reportAnswered(
           'readonlyTxn',

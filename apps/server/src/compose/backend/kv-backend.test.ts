@@ -1,0 +1,36 @@
+import { nobody } from '@quorate/auth';
+import type { Call } from '@quorate/grpc-server';
+import type { Member } from '@quorate/member';
+import { silentLogger } from '@quorate/ports';
+import { RangeRequest, TxnRequest } from '@quorate/protocol';
+import { VirtualClock } from '@quorate/simulated-ports';
+import { expect, it, vi } from 'vitest';
+import type { CallIdentity } from './call-identity.ts';
+import { MemberKvBackend } from './kv-backend.ts';
+
+it.each(['Range', 'Txn'])('a streamed %s that is cut off is logged with its client and the cause', async (name) => {
+  const onCutOff = vi.fn();
+  const streamed = () => ({ length: 5e6, versions: [1], read: () => {}, onCutOff });
+  const pass = () => {};
+  const member = {
+    linearizableBarrier: async () => {},
+    measures: { ranges: { observe: pass }, requests: { observe: pass } },
+    slowApplies: { limitMs: 100 },
+    admission: { permissions: { requireRead: pass, requireTxn: pass, requireCurrent: pass } },
+    state: { damage: { requireNotOutvoted: pass }, store: { rangeStreamed: streamed, readTxnStreamed: streamed } },
+  } as unknown as Member;
+  const identity = { as: (_: Call, act: (caller: unknown) => unknown) => act(nobody) } as CallIdentity;
+  const warn = vi.fn();
+  const backend = new MemberKvBackend(member, identity, new VirtualClock(), { ...silentLogger, warn });
+  const path = `/etcdserverpb.KV/${name}`;
+  const call = { method: { path }, peer: { address: '127.0.0.1:4000' }, user: 'ada' } as Call;
+  await new Promise((stream, fail) => {
+    const responder = { stream, respond: fail, fail };
+    if (name === 'Range') backend.streamedRange(RangeRequest.create(), new Uint8Array(), call, responder);
+    else backend.txn(TxnRequest.create(), new Uint8Array(), call, responder);
+  });
+  expect(warn).not.toHaveBeenCalled();
+  onCutOff.mock.lastCall?.[0]('stalled');
+  const fields = { remote: '127.0.0.1:4000', user: 'ada', 'response type': path, 'response size': 5e6 };
+  expect(warn.mock.calls).toEqual([['cut off a streamed response', { ...fields, cause: 'stalled' }]]);
+});
