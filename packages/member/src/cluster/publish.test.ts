@@ -1,6 +1,9 @@
 import { pause, silentLogger } from '@quorate/ports';
+import { VirtualClock } from '@quorate/simulated-ports';
 import { expect, it } from 'vitest';
+import { MemberError } from '../member-error.ts';
 import { TestCluster, type TestMember } from '../testdata/test-cluster.ts';
+import { publish } from './publish.ts';
 
 it('a member whose attributes arrive in the database of the leader does not wait for a timeout', async () => {
   const lines: string[] = [];
@@ -24,4 +27,28 @@ it('a member whose attributes arrive in the database of the leader does not wait
   await clock.advance(3000);
   expect(lines).toContain('applied snapshot');
   expect(lines).toContain('published local member to cluster through raft');
+});
+
+it('a member waits quietly while it applies a backlog, and warns of other failures', async () => {
+  const clock = new VirtualClock();
+  const warnings: unknown[] = [];
+  const refusals = ['too-many-requests', 'too-many-requests', 'timeout'] as const;
+  let attempts = 0;
+  const published = publish({
+    clock,
+    memberId: 1n,
+    clusterId: 2n,
+    name: 'new',
+    clientUrls: [],
+    logger: { ...silentLogger, warn: (_, fields) => warnings.push(fields?.error) },
+    isStopped: () => false,
+    nextInstall: () => new Promise(() => {}),
+    propose: async () => {
+      const code = refusals[attempts++];
+      if (code) throw new MemberError(code);
+    },
+  });
+  await clock.advance(1000);
+  expect(await published).toBe(true);
+  expect(warnings).toEqual([expect.stringContaining('request timed out')]);
 });

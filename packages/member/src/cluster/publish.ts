@@ -1,5 +1,6 @@
 import { type Clock, type Failpoints, type Logger, pause } from '@quorate/ports';
 import { ClusterMemberAttrSetRequest, hexId, MemberAttributes } from '@quorate/protocol';
+import { MemberError } from '../member-error.ts';
 
 /**
  * Pause after a failed attempt, in milliseconds. Some attempts fail immediately, for example while log entries are
@@ -39,7 +40,10 @@ export async function publish(options: PublishOptions): Promise<boolean> {
       return true;
     } catch (error) {
       if (isStopped()) break;
-      logger.warn('failed to publish local member to cluster through raft', { error: String(error) });
+      // No client is served yet, so this only means that committed entries are still being applied.
+      const isCatchingUp = error instanceof MemberError && error.code === 'too-many-requests';
+      if (!isCatchingUp)
+        logger.warn('failed to publish local member to cluster through raft', { error: String(error) });
       await pause(clock, retryMs);
     }
   }
