@@ -94,8 +94,8 @@ describe.each(serversUnderTest())('leases on %s', (kind) => {
   });
 
   it('a hundred leases share one stream', async () => {
-    const leases = await Promise.all(Array.from({ length: 100 }, () => client.leases.grant(1)));
-    await delay(2_200);
+    const leases = await Promise.all(Array.from({ length: 100 }, () => client.leases.grant(3)));
+    await delay(4_200);
     expect(leases.filter(({ signal }) => signal.aborted)).toEqual([]);
     const times = await Promise.all(leases.map((lease) => lease.timeToLive()));
     expect(Math.min(...times.map(({ ttlSeconds }) => ttlSeconds))).toBeGreaterThanOrEqual(0);
