@@ -94,3 +94,17 @@ it('a member that stops answers all writes', () => {
     '2: etcdserver: server stopped',
   ]);
 });
+
+it.each([
+  ['a lost write that later ones overtake is no sign', true],
+  ['writes that all wait are a sign', false],
+])('%s of overload', async (_, isFlowing) => {
+  const { clock, pending, add } = setUp();
+  add(1, 'lost');
+  for (let number = 2; number < 62; number++) {
+    const write = add(number, 'later');
+    await clock.advance(100);
+    if (isFlowing) pending.applied(write, 'done');
+  }
+  expect(pending.hasRoomFor(8 * 1024 * 1024)).toBe(isFlowing);
+});

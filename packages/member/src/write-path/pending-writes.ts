@@ -45,6 +45,8 @@ export class PendingWrites {
   #addedBytes = 0;
   #answeredBytes = 0;
   #heldReads = 0;
+  /** When the newest write that has been applied started. */
+  #appliedStartMs = Number.NEGATIVE_INFINITY;
   #lastSweep = { atMs: 0, answeredBytes: 0 };
   #sweep: Timer | undefined;
 
@@ -120,6 +122,7 @@ export class PendingWrites {
 
   /** Answers a write with its result. */
   applied(write: Write, result: unknown): void {
+    this.#appliedStartMs = Math.max(this.#appliedStartMs, write.startedMs);
     const listener = this.#take(write, true) as WriteListener<unknown> | undefined;
     listener?.applied(result);
   }
@@ -155,13 +158,20 @@ export class PendingWrites {
     this.#sweep = clock.setTimer(sweepIntervalMs, () => this.#expire());
   }
 
+  /** The oldest write that no later one has overtaken. Those are probably lost, and say nothing about the backlog. */
+  #firstInLine(): Write | undefined {
+    const isInLine = ({ startedMs }: Write) => startedMs >= this.#appliedStartMs;
+    const oldest = this.#writes.oldest();
+    return oldest === undefined || isInLine(oldest) ? oldest : this.#writes.list().find(isInLine);
+  }
+
   #expire(): void {
     this.#sweep = undefined;
     const { clock, timeoutMs, timeouts } = this.#options;
     const nowMs = clock.monotonicMs();
     let oldest = this.#writes.oldest();
     this.#limit.adjust({
-      waitedMs: oldest ? nowMs - oldest.startedMs : 0,
+      waitedMs: nowMs - (this.#firstInLine()?.startedMs ?? nowMs),
       heldBytes: this.#heldBytes,
       answeredBytes: this.#answeredBytes - this.#lastSweep.answeredBytes,
       elapsedMs: nowMs - this.#lastSweep.atMs,
