@@ -2,7 +2,7 @@ import { nobody } from '@quorate/auth';
 import { DatabaseError } from '@quorate/bbolt';
 import { StoreError } from '@quorate/mvcc-store';
 import { silentLogger } from '@quorate/ports';
-import { DeleteRangeRequest, Entry, InternalRaftRequest, PutRequest } from '@quorate/protocol';
+import { DeleteRangeRequest, Entry, EntryType, InternalRaftRequest, PutRequest } from '@quorate/protocol';
 import { VirtualClock } from '@quorate/simulated-ports';
 import { expect, it } from 'vitest';
 import { FatalMemberError, MemberError } from '../member-error.ts';
@@ -25,6 +25,7 @@ function setUp(error?: Error, applyMs = 0, turns = 1) {
   const options = {
     memberId: 1n,
     state: { consistentIndex },
+    node: { applyConfChange: () => undefined },
     writes: {
       find: (data: Uint8Array) => (own.write && Buffer.compare(own.write.data, data) === 0 ? own.write : undefined),
       applied: (_write: Write, result: unknown) => outcomes.push(result),
@@ -63,6 +64,15 @@ it('an entry with an unsupported request stops the member instead of being skipp
   // Again, as after a restart, because the entry does not count as applied.
   expect(() => applier.apply([entry])).toThrow('log entry 1 ');
   expect(consistentIndex.index).toBe(0);
+});
+
+it('a batch is finished in the turn that changes the members, so that raft accepts the next change', () => {
+  const { applier, applied } = setUp(undefined, 100);
+  const change = Entry.create({ term: 1, type: EntryType.EntryConfChangeV2 });
+  const entries = [put(9n), change, put(9n), put(9n), put(9n)].map((entry, i) => ({ ...entry, index: i + 1 }));
+  expect(applier.apply(entries)).toBe(false);
+  expect(applier.apply(entries)).toBe(true);
+  expect(applied).toHaveLength(4);
 });
 
 it('entries get more time in a turn the longer they had to wait for it, up to a bound', () => {

@@ -93,9 +93,13 @@ export class EntryApplier {
     const { consistentIndex } = state;
     const before = consistentIndex.index;
     this.#skippedIndex = this.skippedIndex;
+    // Raft drops a change of members until the whole batch with the previous one is applied. A client that has its
+    // response may send the next change at once, so that batch gets no pause.
+    let mayPause = true;
     for (const entry of entries) {
       if (entry.index <= consistentIndex.index) continue;
-      if (consistentIndex.index > before && clock.monotonicMs() > untilMs) return false;
+      if (mayPause && consistentIndex.index > before && clock.monotonicMs() > untilMs) return false;
+      mayPause &&= entry.type === EntryType.EntryNormal;
       if (entry.type !== EntryType.EntryNormal) this.#applyConfChange(entry);
       else if (!this.#applyNormal(entry)) return false;
       // Set last, so that an entry that could not be applied is applied again after a restart.
