@@ -201,3 +201,28 @@ it('a copy reads into the chunks that are handed back, and into no others', asyn
   expect(memories.size).toBeLessThan(chunks.length - 4);
   await db.close();
 });
+
+it('a file that was scanned ahead opens without being read again, unless it has changed', async () => {
+  const { disk, db } = await filled(() => {});
+  const tx = db.beginWrite();
+  for (let index = 1000; index < 1100; index++) tx.createBucketIfMissing('b').delete(toKey(`k${index}`));
+  await tx.commit();
+  disk.place('d/copy', await collect(await db.copy()));
+  const usual = await Database.open({ disk, path: 'd/copy' });
+  const inUseBytes = usual.sizeInUseBytes();
+  await usual.close();
+
+  let entries = 0;
+  const scan = await Database.scanAhead(disk, 'd/copy', { bucket: 'b', onLeaf: ({ count }) => (entries += count) });
+  await disk.rename('d/copy', 'd/renamed');
+  const opened = await Database.open({ disk, path: 'd/renamed' }, scan);
+  expect(entries).toBe(900);
+  expect(opened.sizeInUseBytes()).toBe(inUseBytes);
+  expect(await problemsOf(opened)).toEqual([]);
+  const change = opened.beginWrite();
+  change.createBucketIfMissing('c');
+  await change.commit();
+  await opened.close();
+  await expect(Database.open({ disk, path: 'd/renamed' }, scan)).rejects.toThrow('not at the commit that was checked');
+  await db.close();
+});

@@ -29,6 +29,8 @@ export interface CopyOptions {
    * rejects the iteration before its last chunk. Only for receivers that discard an incomplete copy.
    */
   readonly checksWhileRead?: boolean;
+  /** Does not check the pages at all. Only for receivers that check every page before they use the copy. */
+  readonly skipsCheck?: boolean;
 }
 
 /**
@@ -36,10 +38,11 @@ export interface CopyOptions {
  * file, and every page in the file has been checked. The copy contains the bytes as they are, so the check keeps damage
  * from spreading.
  */
-export async function openCopy(reader: Reader, { checksWhileRead = false }: CopyOptions = {}): Promise<DatabaseCopy> {
+export async function openCopy(reader: Reader, options: CopyOptions = {}): Promise<DatabaseCopy> {
+  const { checksWhileRead = false, skipsCheck = false } = options;
   try {
     await reader.store.flushed();
-    if (!checksWhileRead) await requireWhole(reader);
+    if (!checksWhileRead && !skipsCheck) await requireWhole(reader);
   } catch (error) {
     reader.close();
     throw error;
@@ -48,7 +51,7 @@ export async function openCopy(reader: Reader, { checksWhileRead = false }: Copy
   return {
     sizeBytes: reader.sizeBytes,
     transactionId: reader.transactionId,
-    chunks: () => readChunks(reader, !checksWhileRead, spare),
+    chunks: () => readChunks(reader, checksWhileRead && !skipsCheck, spare),
     recycle: (chunk) => void (chunk.length === chunkBytes && spare.push(chunk)),
     close: () => reader.close(),
   };
@@ -71,9 +74,9 @@ async function requireWhole(reader: Reader): Promise<void> {
   });
 }
 
-async function* readChunks(reader: Reader, isChecked: boolean, spare: Uint8Array[]): AsyncGenerator<Uint8Array> {
+async function* readChunks(reader: Reader, checks: boolean, spare: Uint8Array[]): AsyncGenerator<Uint8Array> {
   const { file, pageSize } = reader.store;
-  const check = isChecked ? Promise.resolve() : requireWhole(reader);
+  const check = checks ? requireWhole(reader) : Promise.resolve();
   let hasFailed = false;
   const checked = check.catch(() => {
     hasFailed = true;

@@ -1,3 +1,4 @@
+import type { Disk } from '@quorate/ports';
 import type {
   CheckOptions,
   DatabaseOptions,
@@ -12,7 +13,7 @@ import { type CopyOptions, type DatabaseCopy, openCopy } from './copy.ts';
 import { DatabaseError } from './database-error.ts';
 import { type DefragmentHost, defragment } from './defragment/defragment.ts';
 import { pageSizeDefault } from './format/layout.ts';
-import { openStore, requirePageSize } from './storage/open-store.ts';
+import { openStore, requirePageSize, scanAhead } from './storage/open-store.ts';
 import { PageStore } from './storage/page-store.ts';
 import { Reader } from './transaction/reader.ts';
 import { Writer } from './transaction/writer.ts';
@@ -57,6 +58,15 @@ export class Database {
   static async open(options: DatabaseOptions, scan?: OpeningScan): Promise<Database> {
     const { store, report } = await openStore(options, scan);
     return new Database(store, report, options);
+  }
+
+  /**
+   * Checks every page of a file and runs `scan`, as `open` does, but leaves the file unlocked and unchanged. If the
+   * result is passed to `open` in place of `scan`, the pages are not read again. The file may be renamed in between,
+   * but must not be changed. Rejects like `open`.
+   */
+  static scanAhead(disk: Disk, path: string, scan: OpeningScan): Promise<OpeningScan> {
+    return scanAhead(disk, path, scan);
   }
 
   /** An empty database in memory, with the same data structures. A commit is complete when `commit` returns. */

@@ -1,8 +1,10 @@
-import { DiskError, type DiskFile, recoveryAdvice } from '@quorate/ports';
+import { isDeepStrictEqual } from 'node:util';
+import { type Disk, DiskError, type DiskFile, recoveryAdvice } from '@quorate/ports';
 import type { DatabaseOptions, OpeningScan, OpenReport } from '../api/options.ts';
 import { DatabaseError, damagedFile } from '../database-error.ts';
 import { initialPages, pageSizeDefault, pageSizeMax, pageSizeMin } from '../format/layout.ts';
 import type { Meta } from '../format/meta.ts';
+import type { PageBitmap } from '../pages/page-bitmap.ts';
 import { PageReader } from '../walk/page-reader.ts';
 import { walkTree } from '../walk/walk-tree.ts';
 import { createFile } from './create-file.ts';
@@ -16,6 +18,32 @@ const cacheBytesDefault = 32 * 1024 * 1024;
 export interface OpenedStore {
   readonly store: PageStore;
   readonly report: OpenReport;
+}
+
+/** The result of a walk over a commit, which stands in for the scan that got its leaves. */
+class FinishedScan implements OpeningScan {
+  readonly bucket: string;
+  readonly meta: Meta;
+  readonly reached: PageBitmap;
+
+  constructor(bucket: string, meta: Meta, reached: PageBitmap) {
+    this.bucket = bucket;
+    this.meta = meta;
+    this.reached = reached;
+  }
+
+  onLeaf(): void {}
+}
+
+/** Does the checks and the scan of `openStore`. Takes no lock, which would cost two child processes. */
+export async function scanAhead(disk: Disk, path: string, scan: OpeningScan): Promise<OpeningScan> {
+  const file = await disk.open(path, 'read');
+  try {
+    const { store } = await readStore({ disk, path, readOnly: true }, file, pageSizeDefault, undefined);
+    return new FinishedScan(scan.bucket, store.latest, await reachedPages(store, store.latest, scan));
+  } finally {
+    await file.close();
+  }
 }
 
 /** Opens and locks a file and reads its meta and free pages. Closes it again on any error. */
@@ -96,7 +124,18 @@ async function findFreePages(
   const mustWalk = meta.freelist === undefined && (!readOnly || scan !== undefined);
   store.knowsFreePages = mustWalk || meta.freelist !== undefined;
   if (!mustWalk && scan === undefined) return;
-  const reached = await walkTree(meta.root, {
+  const reached = await reachedPages(store, meta, scan);
+  for (let id = 2; mustWalk && id < meta.highWater; id++) {
+    if (!reached.has(id)) store.free.addFree(id);
+  }
+}
+
+async function reachedPages(store: PageStore, meta: Meta, scan: OpeningScan | undefined): Promise<PageBitmap> {
+  if (scan instanceof FinishedScan) {
+    if (isDeepStrictEqual(scan.meta, meta)) return scan.reached;
+    throw damagedFile(store.file?.path, 'it is not at the commit that was checked before');
+  }
+  return walkTree(meta.root, {
     reader: new PageReader(store.cache, store.file, meta.highWater),
     onProblem: (problem) => {
       throw damagedFile(store.file?.path, problem);
@@ -105,7 +144,4 @@ async function findFreePages(
       if (bucket === scan?.bucket) scan.onLeaf(leaf);
     },
   });
-  for (let id = 2; mustWalk && id < meta.highWater; id++) {
-    if (!reached.has(id)) store.free.addFree(id);
-  }
 }

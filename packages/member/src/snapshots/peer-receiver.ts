@@ -92,7 +92,10 @@ export class PeerReceiver implements PeerHandler {
 
   reportSnapshot(id: bigint, delivered: boolean): void {
     if (this.#options.isStopped()) return;
-    if (delivered) this.#options.catchUp.delivered(id);
+    if (delivered) {
+      this.#options.exchange.delivered(id);
+      this.#options.catchUp.delivered(id);
+    }
     this.#options.node.reportSnapshot(id, delivered ? 'finished' : 'failed');
     this.#options.loop.schedule();
   }

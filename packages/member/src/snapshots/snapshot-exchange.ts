@@ -12,10 +12,12 @@ import {
 import type { Wal } from '@quorate/wal';
 import { addPublished } from '../apply/published-attributes.ts';
 import type { DataLayout } from '../boot/data-layout.ts';
+import { problemIn } from '../damage/database-damage.ts';
 import { FatalMemberError } from '../member-error.ts';
 import type { MemberMeasures } from '../member-measures.ts';
-import type { MemberState } from '../state/member-state.ts';
+import { type CheckedDatabase, checkDatabase, type MemberState } from '../state/member-state.ts';
 import type { PeerTransport } from '../transport/peer-transport.ts';
+import { checksSnapshots } from '../version/entry-support.ts';
 import type { LaggingMembers } from './lagging-members.ts';
 
 export interface SnapshotExchangeOptions {
@@ -39,8 +41,10 @@ export class SnapshotExchange {
 
   /** Snapshot indexes of the databases that are being received. */
   readonly #receiving = new Set<number>();
-  /** Snapshot indexes of the received databases that are being moved into place. */
-  readonly #taken = new Set<number>();
+  /** The received databases that raft has accepted and that are not installed yet, by snapshot index. */
+  readonly #taken = new Map<number, CheckedDatabase>();
+  /** Members that have not confirmed the last database sent to them. They may have found it damaged. */
+  readonly #unconfirmed = new Set<bigint>();
   #installed = Promise.withResolvers<void>();
 
   constructor(options: SnapshotExchangeOptions) {
@@ -66,15 +70,21 @@ export class SnapshotExchange {
     if (keep > 0) await purgeSnapFiles(disk, layout.snapDirectory, keep);
   }
 
-  /** Sends the current database instead of the older snapshot that raft chose. */
+  /**
+   * Sends the current database instead of the older snapshot that raft chose. Its pages are checked on the way, unless
+   * the receiver does that. After a failure they always are, so that this member finds its own damage.
+   */
   async send(message: RaftMessage): Promise<void> {
     const { state, transport, logger, lagging } = this.#options;
     // Raft continues after the snapshot it chose until it learns that the member has more.
     lagging.sending(message.to, message.snapshot?.metadata.index ?? 0);
     try {
       const data = this.#membershipStore();
+      const kinds = transport.entryKindsOf?.(message.to);
+      const skipsCheck = kinds !== 'etcd' && kinds?.has(checksSnapshots) === true && !this.#unconfirmed.has(message.to);
+      this.#unconfirmed.add(message.to);
       // A member discards a database that ends early, and so does etcd.
-      const { database: copy, index, term, confState } = await state.copy({ checksWhileRead: true });
+      const { database: copy, index, term, confState } = await state.copy({ checksWhileRead: true, skipsCheck });
       const metadata = { index, term, confState: confState ?? message.snapshot?.metadata.confState };
       if (!metadata.confState)
         throw new FatalMemberError('there is no cluster configuration to send with the database');
@@ -98,10 +108,15 @@ export class SnapshotExchange {
     }
   }
 
+  /** Called when a member has confirmed a database. */
+  delivered(id: bigint): void {
+    this.#unconfirmed.delete(id);
+  }
+
   /**
-   * Saves the database that arrives with a MsgSnap, so that `install` can find it. `handOver` passes the message to
-   * raft and returns whether raft accepted the snapshot. Raft refuses a snapshot that is outdated or arrives while
-   * entries are being applied, and the leader then sends a newer one.
+   * Saves and checks the database that arrives with a MsgSnap, so that `install` can find it. Rejects if it is damaged.
+   * `handOver` passes the message to raft and returns whether raft accepted the snapshot. Raft refuses a snapshot that
+   * is outdated or arrives while entries are being applied, and the leader then sends a newer one.
    */
   async receive(message: RaftMessage, chunks: AsyncIterable<Uint8Array>, handOver: () => boolean): Promise<void> {
     const { clock, disk, layout, logger, measures } = this.#options;
@@ -111,11 +126,32 @@ export class SnapshotExchange {
     if (this.#receiving.has(index)) throw new Error(`the database of index ${index} is already being received`);
     this.#receiving.add(index);
     const syncs = { clock, syncs: measures.receivedDatabaseSyncs };
-    await measures.receivedDatabaseSaves
-      .time(clock, () => saveReceivedDatabase(disk, layout.snapDirectory, index, chunks, undefined, syncs))
-      .finally(() => this.#receiving.delete(index));
-    logger.info('received and saved database snapshot', { 'snapshot-index': index });
-    if (handOver()) this.#taken.add(index);
+    try {
+      const path = await measures.receivedDatabaseSaves.time(clock, () =>
+        saveReceivedDatabase(disk, layout.snapDirectory, index, chunks, undefined, syncs),
+      );
+      logger.info('received and saved database snapshot', { 'snapshot-index': index });
+      const checked = this.#taken.get(index) ?? (await this.#check(path, message.from));
+      if (handOver()) this.#taken.set(index, checked);
+    } finally {
+      await this.#removeUnlessTaken(index).finally(() => this.#receiving.delete(index));
+    }
+  }
+
+  async #check(path: string, from: bigint): Promise<CheckedDatabase> {
+    const { disk, logger } = this.#options;
+    try {
+      return await checkDatabase(disk, path);
+    } catch (error) {
+      // The error's advice is for damage to this member's own files.
+      const problem = problemIn(error);
+      logger.warn('refused a database snapshot that failed its check', { 'remote-peer-id': hexId(from), problem });
+      throw new Error(`the received database failed its check: ${problem}`, { cause: error });
+    }
+  }
+
+  async #removeUnlessTaken(index: number): Promise<void> {
+    const { disk, layout } = this.#options;
     if (this.#taken.has(index)) return;
     const refused = await findReceivedDatabase(disk, layout.snapDirectory, index);
     if (refused) await disk.remove(refused);
@@ -143,18 +179,19 @@ export class SnapshotExchange {
     const { index, term, confState } = snapshot.metadata;
     const received = await this.#received(index);
     await failpoints?.hit('applyBeforeOpenSnapshot');
-    await state.replace(layout.databasePath, async () => {
+    const putInPlace = async () => {
       await disk.rename(received, layout.databasePath);
       await disk.syncDirectory(layout.snapDirectory);
       logger.info('applySnapshot: opened snapshot backend', { 'snapshot-index': index });
-    });
+    };
+    await state.replace(layout.databasePath, putInPlace, this.#taken.get(index));
     state.consistentIndex.index = Math.max(state.consistentIndex.index, index);
     state.consistentIndex.term = Math.max(state.consistentIndex.term, term);
     state.consistentIndex.confState = confState;
     addPublished(state, decodePublishedAttributes(snapshot.data));
     // The same database may have been received again in the meantime.
     await purgeReceivedDatabases(disk, layout.snapDirectory, index + 1);
-    this.#taken.delete(index);
+    for (const taken of this.#taken.keys()) if (taken <= index) this.#taken.delete(taken);
     logger.info('applied snapshot', { 'incoming-leader-snapshot-index': index });
     this.#installed.resolve();
     this.#installed = Promise.withResolvers();

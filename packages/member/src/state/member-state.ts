@@ -1,7 +1,8 @@
 import { AuthStore, type SignedTokens, SimpleTokens } from '@quorate/auth';
-import { type CopyOptions, Database, type DatabaseCopy, type DefragmentResult } from '@quorate/bbolt';
+import { type CopyOptions, Database, type DatabaseCopy, type DefragmentResult, type OpeningScan } from '@quorate/bbolt';
 import { type Checkpoint, Lessor } from '@quorate/lease';
 import { Backend, RestoredKeys, Store, WatchHub } from '@quorate/mvcc-store';
+import type { Disk } from '@quorate/ports';
 import type { ConfState } from '@quorate/protocol';
 import { limits, Sharing } from '@quorate/sharing';
 import { ClusterStore } from '../cluster/cluster-store.ts';
@@ -32,6 +33,18 @@ export interface StateCopy {
   readonly index: number;
   readonly term: number;
   readonly confState: ConfState | undefined;
+}
+
+/** A database file whose pages have all been checked, and what was read from them. */
+export interface CheckedDatabase {
+  readonly keys: RestoredKeys;
+  readonly scan: OpeningScan;
+}
+
+/** Reads a database that is to replace the member's. Rejects if it is damaged. */
+export async function checkDatabase(disk: Disk, path: string): Promise<CheckedDatabase> {
+  const keys = new RestoredKeys();
+  return { keys, scan: await Database.scanAhead(disk, path, keys) };
 }
 
 /** The replicated state of a member: the database and all that is stored in it. */
@@ -233,8 +246,11 @@ export class MemberState {
     }
   }
 
-  /** Switches to the database of a leader's snapshot, which `putInPlace` moves to `path`, and discards the old one. */
-  async replace(path: string, putInPlace: () => Promise<void>): Promise<void> {
+  /**
+   * Switches to the database of a leader's snapshot, which `putInPlace` moves to `path`, and discards the old one. With
+   * the result of its check, the file is not read again.
+   */
+  async replace(path: string, putInPlace: () => Promise<void>, checked?: CheckedDatabase): Promise<void> {
     const { promise, resolve } = Promise.withResolvers<void>();
     this.#replaced = promise;
     try {
@@ -242,17 +258,17 @@ export class MemberState {
       await this.#backend.database.releasePath();
       await this.beforeReplace?.();
       await putInPlace();
-      await this.#switchTo(path);
+      await this.#switchTo(path, checked);
     } finally {
       this.#replaced = undefined;
       resolve();
     }
   }
 
-  async #switchTo(path: string): Promise<void> {
+  async #switchTo(path: string, checked: CheckedDatabase | undefined): Promise<void> {
     const old = this.#backend;
-    const keys = new RestoredKeys();
-    const database = await openDatabase(path, this.#options, keys, this.damage);
+    const keys = checked?.keys ?? new RestoredKeys();
+    const database = await openDatabase(path, this.#options, checked?.scan ?? keys, this.damage);
     const restored = new ConsistentIndex();
     const backend = await closedOnError(database, async () => {
       await this.#options.failpoints?.hit('applyAfterOpenSnapshot');
@@ -315,7 +331,7 @@ async function closedOnError<T>(database: Database, action: () => Promise<T>): P
 function openDatabase(
   path: string,
   options: MemberOptions,
-  scan: RestoredKeys,
+  scan: OpeningScan,
   damage: DatabaseDamage,
 ): Promise<Database> {
   const databaseOptions = {
