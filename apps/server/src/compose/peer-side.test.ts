@@ -1,9 +1,10 @@
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { connect as connectTls } from 'node:tls';
 import { NodeClock } from '@quorate/node-ports';
 import { HttpPeerTransport, type PeerHandler, PeerHttp, type PeerRequests } from '@quorate/peer';
 import { silentLogger } from '@quorate/ports';
@@ -12,6 +13,8 @@ import { Sharing } from '@quorate/sharing';
 import { VirtualClock } from '@quorate/simulated-ports';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { parseEtcdUrl } from '../config/etcd-url.ts';
+import { selfSignedFiles } from '../tls/self-signed.ts';
+import { ServerTls } from '../tls/server-tls.ts';
 import { PeerSide } from './peer-side.ts';
 
 const kib = 1024;
@@ -26,6 +29,7 @@ const handler = { isRemoved: () => false } as Partial<PeerHandler> as PeerHandle
 let folder = '';
 let side: PeerSide;
 let transport: HttpPeerTransport;
+let tls: ServerTls | undefined;
 
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'quorate-peer-side-'));
@@ -36,6 +40,8 @@ beforeEach(() => {
 afterEach(async () => {
   await transport.stop();
   await side.close();
+  tls?.close();
+  tls = undefined;
   rmSync(folder, { recursive: true });
 });
 
@@ -44,14 +50,36 @@ async function listen(
   sharing = new Sharing({ clock: new NodeClock() }),
 ): Promise<void> {
   side = new PeerSide(silentLogger, sharing);
-  await side.listen([parseEtcdUrl(`unix://${folder}/peer.sock`)], undefined);
+  await side.listen([parseEtcdUrl(`${tls ? 'unixs' : 'unix'}://${folder}/peer.sock`)], tls);
   side.serve(transport, requests as PeerRequests, 1.5 * kib * kib);
 }
 
 async function stranger(): Promise<Socket> {
-  const socket = connect(join(folder, 'peer.sock')).on('error', () => {});
-  await once(socket, 'connect');
+  const path = join(folder, 'peer.sock');
+  const socket = tls ? connectTls({ path, ca: readFileSync(join(folder, 'cert.pem')) }) : connect(path);
+  socket.on('error', () => {});
+  await once(socket, tls ? 'secureConnect' : 'connect');
   return socket.resume();
+}
+
+function selfSignedTls(): ServerTls {
+  const files = selfSignedFiles(folder, ['localhost'], 1);
+  return new ServerTls(
+    {
+      sources: {
+        ...files,
+        trustedCaFile: '',
+        crlFile: '',
+        cipherSuites: [],
+        minVersion: 'TLS1.2',
+        maxVersion: 'TLS1.3',
+      },
+      policy: { allowedCommonNames: [], allowedHostnames: [], skipSanVerification: false },
+      clientCertAuth: false,
+      alpnProtocols: ['http/1.1'],
+    },
+    silentLogger,
+  );
 }
 
 it('a flood at the peer port is handled in pieces of 4 KiB within the time limit of a turn', async () => {
@@ -120,7 +148,11 @@ it('unfinished messages from members and clients share one memory limit', async 
   await expect.poll(() => sharing.requests.bytes).toBe(0);
 });
 
-describe("a member's snapshot", () => {
+describe.each(['without', 'with'])("a member's snapshot %s TLS", (kind) => {
+  beforeEach(() => {
+    if (kind === 'with') tls = selfSignedTls();
+  });
+
   const data = randomBytes(9000);
   const database = randomBytes(3000 * kib + 7);
   const snapshot = RaftSnapshot.create({ data, metadata: SnapshotMetadata.create({ index: 9, term: 1 }) });
