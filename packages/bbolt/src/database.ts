@@ -7,6 +7,7 @@ import type {
   MemoryDatabaseOptions,
   OpeningScan,
   OpenReport,
+  WriteAhead,
 } from './api/options.ts';
 import type { ReadTransaction, WriteTransaction } from './api/transaction.ts';
 import { type CopyOptions, type DatabaseCopy, openCopy } from './copy.ts';
@@ -145,6 +146,14 @@ export class Database {
   fetch(bucket: string, options: FetchOptions): Promise<void> | undefined {
     if (this.#isClosed) return undefined;
     return this.#loader.fetch(this.#beginReader(this.#store), bucket, options);
+  }
+
+  /**
+   * No commit survives a crash before `writeAhead`, called after it, has resolved. If it rejects, the database fails
+   * (`write-failed`).
+   */
+  setWriteAhead(writeAhead: WriteAhead): void {
+    this.#store.commits.writeAhead = writeAhead;
   }
 
   /** Resolves when `canCommit` is true. */
@@ -324,6 +333,8 @@ export class Database {
     store.cache.bytesMax = old.cache.bytesMax;
     store.cache.onDamage = old.cache.onDamage;
     store.commits.failpoints = old.commits.failpoints;
+    // This also holds back the commit that the new file waits for before it replaces the old one.
+    store.commits.writeAhead = old.commits.writeAhead;
     this.#store = store;
     this.#writer?.rebase(store);
     this.#retired.add(old);

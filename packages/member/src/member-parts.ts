@@ -104,6 +104,7 @@ export function memberParts(
     tickMs: options.heartbeatMs,
     failpoints,
   });
+  state.writeAhead = () => loop.writeAhead(consistentIndex.index);
   const schedule = () => loop.schedule();
   const leadership = new Leadership({ memberId, clock, logger, electionMs, term: () => loop.term });
   const unappliedEntries = () => loop.committedIndex - consistentIndex.index;

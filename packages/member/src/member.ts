@@ -208,10 +208,9 @@ export class Member {
 
   /** The request in an entry of the log: empty if it has none, undefined if the log in memory lacks the entry. */
   requestAt(index: number): Uint8Array | undefined {
-    const { storage } = this.#booted;
-    if (index < storage.firstIndex() || index > storage.lastIndex()) return undefined;
-    const [entry] = storage.entries(index, index + 1, 0);
-    return entry?.type === EntryType.EntryNormal ? entry.data : new Uint8Array(0);
+    const entry = this.#parts.node.entryAt(index);
+    if (entry === undefined) return undefined;
+    return entry.type === EntryType.EntryNormal ? entry.data : new Uint8Array(0);
   }
 
   /** How often the member has replaced its damaged database in the last 24 hours. */
@@ -306,7 +305,8 @@ export class Member {
     await repairStopped;
     await this.databaseNotes.idle();
     await this.#booted.log.wal.close();
-    await this.state.close();
+    // A commit that waited for a failed log fails too. The cause has been reported.
+    await this.state.close().catch((error) => this.#hasFailed || Promise.reject(error));
   }
 
   /**

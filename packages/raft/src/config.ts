@@ -63,6 +63,20 @@ export interface RaftConfig {
   readonly asyncStorageWrites?: boolean;
 
   /**
+   * With `asyncStorageWrites`, let a follower apply committed entries before its own disk has them, as a node without
+   * that option always may. Default false. Danger: neither the state machine nor a snapshot may become durable ahead
+   * of the log, and a configuration change must wait for it.
+   */
+  readonly applyUnstable?: boolean;
+
+  /**
+   * Send new entries only to the followers that made up the quorum first after the last tick, and to the others once
+   * they are committed. That saves messages while few entries are under way. Default false. If one of the chosen is
+   * late, entries wait until the next tick, or {@link RawNode.replicateToAll}.
+   */
+  readonly thrifty?: boolean;
+
+  /**
    * Maximum bytes of entries (encoded) in one append. No limit by default. A single entry is always sent, whatever its
    * size. A smaller value lets a slow follower recover without holding up the others. A larger one means less overhead.
    * Must not be above `inflightBytesMax`. etcd: 1 MiB.
@@ -165,6 +179,8 @@ export function resolveConfig(config: RaftConfig): ResolvedConfig {
     random: config.random,
     appliedIndex: config.appliedIndex ?? 0,
     asyncStorageWrites: config.asyncStorageWrites ?? false,
+    applyUnstable: config.applyUnstable ?? false,
+    thrifty: config.thrifty ?? false,
     messageBytesMax,
     committedBytesPerReadyMax: config.committedBytesPerReadyMax ?? messageBytesMax,
     uncommittedBytesMax: config.uncommittedBytesMax ?? Number.POSITIVE_INFINITY,

@@ -98,12 +98,35 @@ export class RawNode {
     return this.#raft.term;
   }
 
+  get committedIndex(): number {
+    return this.#raft.log.committed;
+  }
+
   /**
    * Advances the clock by one tick, whose length is up to the caller. Starts elections and sends heartbeats when they
    * are due.
    */
   tick(): void {
     this.#raft.tick();
+  }
+
+  /**
+   * The entry at `index`, stored or not; undefined if the log lacks it. Until it is stored, the storage may have
+   * another one there, which it replaces.
+   */
+  entryAt(index: number): Entry | undefined {
+    const { log } = this.#raft;
+    return index > log.lastIndex() ? undefined : log.entriesFrom(index, 0, index)?.[0];
+  }
+
+  /** On a `thrifty` leader: the last index, while it waits for only some of the followers to commit it. */
+  get withheldIndex(): number | undefined {
+    return this.#raft.leader?.withheldIndex;
+  }
+
+  /** Makes a `thrifty` leader send all entries to all followers, until the next tick. */
+  replicateToAll(): void {
+    this.#raft.leader?.replicateToAll();
   }
 
   /**

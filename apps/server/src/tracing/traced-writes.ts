@@ -73,7 +73,7 @@ export class TracedWrites {
   #tellSteps(span: TraceSpan, startMs: number, isLeader: boolean): void {
     const steps = this.#steps.of(this.#member.state.consistentIndex.index + 1);
     const logged = steps.find((step) => step.name === logAppend);
-    if (!isLeader && logged) span.child('leader_append', startMs).end(logged.startMs);
+    if (!isLeader) span.child('leader_append', startMs).end(logged?.startMs ?? Math.max(startMs, this.#steps.newsMs));
     for (const step of steps) step.tellTo(span);
     span.child('apply', Math.max(startMs, this.#steps.newsMs)).end(this.#clock.monotonicMs());
   }

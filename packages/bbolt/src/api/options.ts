@@ -25,6 +25,11 @@ export interface OpeningScan {
   onLeaf(leaf: Leaf): void;
 }
 
+/**
+ * Makes durable what must reach the disk before the commits so far, such as a log. Undefined if it is there already.
+ */
+export type WriteAhead = () => Promise<void> | undefined;
+
 export interface DatabaseOptions {
   readonly disk: Disk;
   /** The file. Created with four pages if it does not exist; its directory must exist. */

@@ -1,4 +1,5 @@
 import type { DiskFile, Failpoints } from '@quorate/ports';
+import type { WriteAhead } from '../api/options.ts';
 import { DatabaseError } from '../database-error.ts';
 import { encodeMeta, type Meta } from '../format/meta.ts';
 import { sealPage } from '../format/page-trailer.ts';
@@ -18,6 +19,8 @@ export interface CommitQueue {
   readonly failure: DatabaseError | undefined;
   /** Hit before and after every commit to a file. Set once after opening. */
   failpoints: Failpoints | undefined;
+  /** Awaited before the meta page of each commit is written. */
+  writeAhead: WriteAhead | undefined;
   /** Adds the trailers to the pages and writes them to disk. Resolves when they are durable. */
   enqueue(commit: EncodedCommit): Promise<void>;
   /** Resolves when everything enqueued so far is durable. */
@@ -35,6 +38,7 @@ export class MemoryCommits implements CommitQueue {
   readonly inFlight = 0;
   readonly failure = undefined;
   failpoints: Failpoints | undefined;
+  writeAhead: WriteAhead | undefined;
   enqueue({ pages }: EncodedCommit): Promise<void> {
     for (const page of pages) {
       sealPage(page.bytes);
@@ -81,6 +85,7 @@ interface Waiting {
  */
 export class FileCommits implements CommitQueue {
   failpoints: Failpoints | undefined;
+  writeAhead: WriteAhead | undefined;
   readonly #options: FileCommitsOptions;
   readonly #waiting: Waiting[] = [];
   #fileBytes: number;
@@ -177,6 +182,7 @@ export class FileCommits implements CommitQueue {
     await this.#grow(meta.highWater * pageSize);
     await this.#writePages(pages);
     await this.#sync();
+    await this.writeAhead?.();
     const metaPage = new Uint8Array(pageSize);
     const metaId = meta.transactionId % 2;
     encodeMeta(meta, metaId, metaPage);

@@ -15,6 +15,9 @@ export function createNode(id: bigint, booted: BootedMember, options: MemberOpti
     random,
     appliedIndex: booted.state.consistentIndex.index,
     asyncStorageWrites: true,
+    // Failpoints rely on etcd's order: an entry is stored before it is applied.
+    applyUnstable: options.failpoints === undefined,
+    thrifty: true,
     messageBytesMax: limits.append.max,
     inflightMessagesMax: limits.appends.max,
     inflightBytesMax: Math.max(limits.append.max, sharing.bytesMax(limits.appendBytes)),

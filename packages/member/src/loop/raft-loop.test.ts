@@ -120,29 +120,6 @@ describe('the raft loop', () => {
     expect(sent.map(({ index }) => index)).toEqual([7]);
   });
 
-  it.each([
-    ['a commit notice', { commit: 2 }, 1],
-    ['an append without a newer commit index, with which the leader asks again', { commit: 1 }, 2],
-    ['an append with entries', { commit: 2, entries: [Entry.create()] }, 2],
-    ['a snapshot', { type: MessageType.MsgSnap }, 2],
-  ])('repeats an acknowledgement only if the leader needs it: %s', async (_, fields, count) => {
-    const readies = [appendWork([], answer(7))];
-    const { clock, sent, loop } = setUp(readies);
-    await clock.runTurns();
-    readies.push(appendWork([], answer(7)));
-    loop.receive(RaftMessage.create({ type: MessageType.MsgApp, index: 7, ...fields }));
-    await clock.runTurns();
-    expect(sent).toHaveLength(count);
-  });
-
-  it('sends every rejection, and the same index again in another term', async () => {
-    const rejection = { ...answer(7), reject: true };
-    const responses = [answer(7), rejection, rejection, answer(7), { ...answer(7), term: 2 }];
-    const { clock, sent } = setUp(responses.map((response) => appendWork([], response)));
-    await clock.runTurns();
-    expect(sent).toEqual(responses);
-  });
-
   it('reaches all failpoints of a leader that has nobody to send to and nothing to append', async () => {
     const reached: FailpointName[] = [];
     const failpoints: Failpoints = {

@@ -4,7 +4,6 @@ import {
   isLocalThread,
   localAppendThread,
   type MemoryStorage,
-  none,
   RaftError,
   type RawNode,
   type ReadState,
@@ -12,10 +11,10 @@ import {
   type SoftState,
 } from '@quorate/raft';
 import { limits, type Sharing } from '@quorate/sharing';
+import { AppendQueue, bytesOf, hardStateOf } from './append-queue.ts';
 import { ApplyQueue } from './apply-queue.ts';
-import { CommitNotices } from './commit-notices.ts';
+import { Hedge } from './hedge.ts';
 import { logWithFailpoints, type RaftLogWriter } from './raft-log-writer.ts';
-import { RepeatedAcks } from './repeated-acks.ts';
 
 /** Receives the work that the loop gets from raft. */
 export interface RaftLoopDelegate {
@@ -54,27 +53,11 @@ export interface RaftLoopOptions {
   readonly failpoints?: Failpoints | undefined;
 }
 
-function hardStateOf(message: RaftMessage): HardState | undefined {
-  // The three fields are set together if any of them changed, and a stored hard state always has a term.
-  if (message.term === 0 && message.vote === none && message.commit === 0) return undefined;
-  return { term: message.term, vote: message.vote, commit: message.commit };
-}
-
-function bytesOf(entries: readonly Entry[]): number {
-  let bytes = 0;
-  for (const { data } of entries) bytes += data.length;
-  return bytes;
-}
-
-function changesMembers({ committedEntries }: Ready): boolean {
-  return committedEntries.some(({ type }) => type !== EntryType.EntryNormal);
-}
-
 /**
  * Drives a raft node with asynchronous storage writes (thesis section 10.2). Everything that arrives in a turn of the
  * event loop is processed as one batch. Appends go to the log, which syncs one batch while the next one gathers.
  * Whatever depends on an append (acknowledgements, votes, the node's own progress) is delivered once the append is
- * durable. Committed entries are applied at once.
+ * durable. Committed entries are applied at once, on a follower even before its own log has them.
  */
 export class RaftLoop {
   readonly #node: RawNode;
@@ -87,8 +70,8 @@ export class RaftLoop {
   #delegate!: RaftLoopDelegate;
   readonly #failpoints: Failpoints | undefined;
   readonly #applying: ApplyQueue;
-  readonly #notices: CommitNotices;
-  readonly #acks = new RepeatedAcks();
+  readonly #appending: AppendQueue;
+  readonly #hedge: Hedge;
   #hardState: HardState;
   /** The commit index of the last append that has finished. */
   #loggedCommit: number;
@@ -101,13 +84,8 @@ export class RaftLoop {
   #behindSnapshot: RaftMessage[] | undefined;
   /** Resolves when the last snapshot is installed, or its installation was given up. */
   #lastInstallation: Promise<void> = Promise.resolve();
-  /** The last append handed to the log. */
-  #lastAppend: Promise<void> = Promise.resolve();
-  #unfinishedAppends = 0;
   /** Bytes of the entries that raft has handed over and the log has not written. */
   #unwrittenBytes = 0;
-  /** When the log last finished an append, or began one after it had none. */
-  #logProgressMs = 0;
 
   constructor(options: RaftLoopOptions) {
     this.#node = options.node;
@@ -126,7 +104,15 @@ export class RaftLoop {
       room: (entries) => this.#roomToApply(entries),
       failpoints,
     });
-    this.#notices = new CommitNotices(options.clock, (messages) => this.#stopped || this.#send(messages));
+    this.#appending = new AppendQueue({
+      log: this.#log,
+      clock: options.clock,
+      hardState: this.#hardState,
+      writesAll: failpoints !== undefined,
+      appended: (append) => this.#appended(append),
+      fail: (error) => this.#fail(error),
+    });
+    this.#hedge = new Hedge(options.node, options.clock, () => this.turn());
   }
 
   /** Starts ticking, and passes the work that raft has to the delegate. */
@@ -141,8 +127,8 @@ export class RaftLoop {
   async stop(): Promise<void> {
     this.#stopped = true;
     this.#tickTimer?.cancel();
-    this.#notices.stop();
-    await this.#lastAppend.catch(() => {});
+    this.#hedge.stop();
+    await this.#appending.flush().catch(() => {});
     await this.#lastInstallation;
   }
 
@@ -162,7 +148,15 @@ export class RaftLoop {
 
   /** For how long the log has had something to write and finished nothing, in milliseconds. */
   get logStalledMs(): number {
-    return this.#unfinishedAppends === 0 ? 0 : this.#clock.monotonicMs() - this.#logProgressMs;
+    return this.#appending.stalledMs;
+  }
+
+  /**
+   * Hands the log everything that was deferred, including the commit index. Resolves when it has the entries up to
+   * `index` on disk; undefined if it has them already. The database must not become durable before that.
+   */
+  writeAhead(index: number): Promise<void> | undefined {
+    return this.#appending.flushThrough(index);
   }
 
   /** Schedules a turn after the input that has already arrived. */
@@ -181,7 +175,7 @@ export class RaftLoop {
    */
   receive(message: RaftMessage): void {
     if (this.#stopped || (message.entries.length > 0 && this.#isTooFarBehind(message))) return;
-    this.#acks.received(message, this.#hardState.commit);
+    this.#appending.received(message, this.#node.committedIndex);
     this.#step(message);
     this.schedule();
   }
@@ -201,6 +195,7 @@ export class RaftLoop {
     try {
       this.#delegate.gather(this.#node);
       while (!this.#stopped && this.#node.hasReady()) this.#handle(this.#node.ready());
+      this.#hedge.watch();
     } catch (error) {
       this.#fail(error);
     } finally {
@@ -211,6 +206,7 @@ export class RaftLoop {
   #scheduleTick(): void {
     this.#tickTimer = this.#clock.setTimer(this.#tickMs, () => {
       if (this.#stopped) return;
+      void this.#appending.flush();
       this.#node.tick();
       this.#scheduleTick();
       this.turn();
@@ -233,12 +229,10 @@ export class RaftLoop {
     const outgoing: RaftMessage[] = [];
     const local: RaftMessage[] = [];
     for (const message of ready.messages) this.#route(message, outgoing, local);
-    // Sent first, so that the other members write the entries at the same time as this one. Applying a removal stops
-    // all messages to the removed member, so the notice that tells it of the removal must be sent before.
-    const now = changesMembers(ready) ? this.#notices.release(outgoing) : this.#notices.filter(outgoing);
     // A leader reaches all failpoints even if it has nobody to send to or nothing to append, as in etcd.
     const reachesAll = this.#failpoints !== undefined && this.#isLeader();
-    if (now.length > 0 || reachesAll) this.#send(now);
+    // Sent first, so that the other members write the entries at the same time as this one.
+    if (outgoing.length > 0 || reachesAll) this.#send(outgoing);
     if (reachesAll && !local.some(({ to }) => to === localAppendThread)) {
       local.push(RaftMessage.create({ to: localAppendThread }));
     }
@@ -269,7 +263,7 @@ export class RaftLoop {
   #roomToApply(entries: readonly Entry[]): Promise<void> | undefined {
     if (this.#stopped) return undefined;
     const isTooEarly = entries.some(({ type, index }) => type !== EntryType.EntryNormal && index > this.#loggedCommit);
-    return isTooEarly ? this.#lastAppend : this.#delegate.roomToApply(entries);
+    return isTooEarly ? this.#appending.flush() : this.#delegate.roomToApply(entries);
   }
 
   #apply({ entries, responses }: RaftMessage): void {
@@ -297,30 +291,12 @@ export class RaftLoop {
       this.#behindSnapshot = [];
       this.#lastInstallation = this.#installThenAppend(message, message.snapshot);
     } else {
-      this.#appendEntries(message);
+      this.#appending.add(message);
     }
-  }
-
-  #appendEntries(message: RaftMessage): void {
-    const hardState = hardStateOf(message);
-    // Answers without a write of their own still depend on all earlier appends.
-    const isEmpty = hardState === undefined && message.entries.length === 0 && this.#failpoints === undefined;
-    const append = isEmpty ? this.#lastAppend : this.#log.append(hardState, message.entries);
-    this.#lastAppend = append;
-    if (this.#unfinishedAppends++ === 0) this.#logProgressMs = this.#clock.monotonicMs();
-    append.then(
-      () => {
-        this.#unfinishedAppends--;
-        this.#logProgressMs = this.#clock.monotonicMs();
-        this.#appended(message);
-      },
-      (error) => this.#fail(error),
-    );
   }
 
   #appended(message: RaftMessage): void {
     this.#unwrittenBytes -= bytesOf(message.entries);
-    if (this.#stopped) return;
     try {
       const hardState = hardStateOf(message);
       if (hardState) {
@@ -332,6 +308,8 @@ export class RaftLoop {
       this.#fail(error);
       return;
     }
+    // Only now, because a snapshot that is being created needs the entries that it covers in the storage.
+    if (this.#stopped) return;
     this.#deliver(message.responses);
     this.turn();
   }
@@ -342,7 +320,7 @@ export class RaftLoop {
     const id = this.#node.basicStatus().id;
     for (const response of responses) {
       if (response.to === id) this.#step(response);
-      else if (this.#acks.admits(response)) outgoing.push(response);
+      else outgoing.push(response);
     }
     if (outgoing.length > 0) this.#send(outgoing);
   }
@@ -364,7 +342,7 @@ export class RaftLoop {
 
   async #installThenAppend(message: RaftMessage, snapshot: RaftSnapshot): Promise<void> {
     try {
-      await this.#lastAppend;
+      await this.#appending.flush();
       await this.#delegate.recordSnapshot(snapshot);
       // A snapshot record beyond the stored commit index does not count, so without this a crash would leave a database
       // ahead of its log.
@@ -385,7 +363,7 @@ export class RaftLoop {
     }
     const waiting = this.#behindSnapshot ?? [];
     this.#behindSnapshot = undefined;
-    this.#lastAppend = Promise.resolve();
+
     // First, because `#appended` runs a turn, whose appends and acknowledgements must not overtake these.
     for (const next of waiting) this.#append(next);
     this.#appended(message);
@@ -395,6 +373,7 @@ export class RaftLoop {
     if (this.#stopped) return;
     this.#stopped = true;
     this.#tickTimer?.cancel();
+    this.#hedge.stop();
     this.#delegate.fail(error);
   }
 }

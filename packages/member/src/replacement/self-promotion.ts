@@ -14,7 +14,7 @@ export interface SelfPromotionOptions extends Pick<MembershipRequestsOptions, 'm
   readonly clock: Clock;
   readonly logger: Logger;
   readonly electionMs: number;
-  /** Resolves when this member has applied all that a quorum has committed. Fails while its disk hangs. */
+  /** Resolves when this member has applied all that a quorum has committed. */
   readonly barrier: () => Promise<void>;
   readonly isHealthy: () => boolean;
 }
@@ -55,7 +55,10 @@ export class SelfPromotion {
     const { clock, memberId, membership, logger, electionMs, barrier, isHealthy, propose } = this.#options;
     const self = membership.get(memberId);
     // Until it has published itself, an empty directory could still start under its id.
-    if (!self?.isLearner || !hasRun(self) || !isHealthy()) return;
+    if (!self?.isLearner || !hasRun(self) || !isHealthy()) {
+      this.#steady = undefined;
+      return;
+    }
     await barrier();
     const nowMs = clock.monotonicMs();
     const last = this.#steady;

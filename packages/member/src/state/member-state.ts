@@ -62,9 +62,11 @@ export class MemberState {
   readonly damage: DatabaseDamage;
   /** Awaited before a leader's snapshot takes the place of the database. */
   beforeReplace: (() => Promise<void>) | undefined;
+  /** Awaited before a commit becomes durable, because a follower applies entries before its log has them. */
+  writeAhead: (() => Promise<void> | undefined) | undefined;
   readonly #options: MemberOptions;
   readonly #delegate: StateDelegate;
-  readonly #onMissingRecord = (error: Error) => this.damage.report({ kind: 'content', problem: problemIn(error) });
+
   #backend: Backend;
   /** Resolves when the switch to another database is complete; undefined if none is in progress. */
   #replaced: Promise<void> | undefined;
@@ -85,7 +87,7 @@ export class MemberState {
     this.lessor = parts.lessor;
     this.store = parts.store;
     this.damage = parts.damage;
-    parts.backend.damageListener = this.#onMissingRecord;
+    this.#attach(parts.backend);
     const { tokens, passwords } = options.auth;
     this.tokens =
       'simpleTtlMs' in tokens ? new SimpleTokens(options.clock, options.random, tokens.simpleTtlMs) : tokens;
@@ -158,6 +160,11 @@ export class MemberState {
       await database.close();
       throw error;
     }
+  }
+
+  #attach(backend: Backend): void {
+    backend.damageListener = (error) => this.damage.report({ kind: 'content', problem: problemIn(error) });
+    backend.database.setWriteAhead(() => this.writeAhead?.());
   }
 
   get backend(): Backend {
@@ -279,7 +286,7 @@ export class MemberState {
     this.#replacedIndex = this.consistentIndex.index;
     Object.assign(this.consistentIndex, { index: restored.index, term: restored.term, confState: restored.confState });
     this.#backend = backend;
-    backend.damageListener = this.#onMissingRecord;
+    this.#attach(backend);
     this.lessor.restore(backend);
     this.auth.restore(backend);
     await this.store.restore(backend, keys);

@@ -12,6 +12,10 @@ import { LeaderReads } from './leader-reads.ts';
 import type { Outbox } from './outbox.ts';
 import { Replicator } from './replicator.ts';
 import type { RoleHost } from './role.ts';
+import { Thrift } from './thrift.ts';
+
+/** With more data than this under way, messages are few beside it, and all followers should write at the same time. */
+const thriftyBytesMax = 64 * 1024;
 
 /**
  * Appends proposals to the log, replicates them, and decides what is committed. A new object is created for each term
@@ -28,6 +32,7 @@ export class Leader {
   readonly #outbox: Outbox;
   readonly #replicator: Replicator;
   readonly #reads: LeaderReads;
+  readonly #thrift: Thrift;
 
   #ticksSinceHeartbeat = 0;
   /** Ticks since the last check of quorum and disk, or since the start of a transfer of leadership. */
@@ -50,6 +55,19 @@ export class Leader {
     this.#outbox = host.outbox;
     this.#replicator = new Replicator(host);
     this.#reads = new LeaderReads(host, this.#replicator);
+    this.#thrift = new Thrift(host.id, host.tracker, host.config.thrifty);
+  }
+
+  /** The last index, if it is not committed and some followers are sent only committed entries. */
+  get withheldIndex(): number | undefined {
+    if (!this.#thrift.hasReserves) return undefined;
+    const index = this.#log.lastIndex();
+    return index > this.#log.committed ? index : undefined;
+  }
+
+  /** Sends all followers all entries, until the next tick. */
+  replicateToAll(): void {
+    this.#thrift.end((progress) => this.#replicator.fillWindow(progress));
   }
 
   /** The target of the current transfer of leadership; `none` if there is none. */
@@ -76,6 +94,8 @@ export class Leader {
 
   tick(): void {
     const { config } = this.#host;
+    this.replicateToAll();
+    if (this.#transfereeId === none) this.#thrift.allow();
     this.#ticksSinceHeartbeat++;
     this.#ticksSinceCheck++;
     if (this.#ticksSinceCheck >= config.electionTicks) {
@@ -150,6 +170,8 @@ export class Leader {
     if (isRemoved || this.#transfereeId !== none) throw new RaftError('PROPOSAL_DROPPED');
     this.#admitConfChanges(entries);
     if (!this.#append(entries)) throw new RaftError('PROPOSAL_DROPPED');
+    // The broadcast sends what was withheld.
+    if (this.#uncommittedBytes > thriftyBytesMax || this.#pendingConfIndex > this.#log.applied) this.#thrift.end();
     this.#replicator.broadcast();
   }
 
@@ -210,6 +232,7 @@ export class Leader {
     if (!replicator.acknowledged(progress, response.index)) return;
     const isSelf = progress.id === this.#id;
     if (this.#commit()) {
+      this.#thrift.committed(this.#log.committed);
       this.#reads.committed();
       replicator.broadcast();
     } else if (!isSelf && progress.canBumpCommit(this.#log.committed)) {
@@ -235,7 +258,9 @@ export class Leader {
     progress.isFlowPaused = false;
     // The follower lacks entries, or messages were lost. In state `probe` it must also respond to an append before the
     // leader streams entries to it again.
-    if (progress.match < this.#log.lastIndex() || progress.state === 'probe') this.#replicator.send(progress, true);
+    // A reserve is expected to lag, and is asked after the next tick.
+    const isBehind = progress.match < this.#log.lastIndex() && !progress.isReserve;
+    if (isBehind || progress.state === 'probe') this.#replicator.send(progress, true);
     if (this.#host.config.readOnly === 'safe') this.#reads.acknowledged(progress, response.context);
   }
 
@@ -247,6 +272,7 @@ export class Leader {
     // The transfer has one election timeout to succeed.
     this.#ticksSinceCheck = 0;
     this.#transfereeId = transferee.id;
+    this.replicateToAll();
     if (transferee.match === this.#log.lastIndex()) this.#outbox.sendPlain(MessageType.MsgTimeoutNow, transferee.id);
     else this.#replicator.send(transferee, true);
   }
@@ -281,6 +307,7 @@ export class Leader {
     }
     // A smaller quorum may commit more entries. A new node should get the log at once, not only after the next
     // heartbeat.
+    this.#thrift.end();
     const isMoreCommitted = this.#commit();
     this.#replicator.broadcast(isMoreCommitted);
     if (!allVoters(this.#tracker.configuration).includes(this.#transfereeId)) this.#transfereeId = none;

@@ -28,7 +28,7 @@ export class ReadyMaker {
       this.#isHardStateChanged() ||
       log.unstable.hasNextEntries() ||
       log.unstable.nextSnapshot() !== undefined ||
-      log.hasNextCommitted(!this.#isAsync)
+      log.hasNextCommitted(this.#allowsUnstable)
     );
   }
 
@@ -44,7 +44,7 @@ export class ReadyMaker {
       readStates: outbox.takeReadStates(),
       entries,
       snapshot: log.unstable.nextSnapshot(),
-      committedEntries: log.nextCommitted(!this.#isAsync),
+      committedEntries: log.nextCommitted(this.#allowsUnstable),
       messages: outbox.takeMessages(),
       mustSync: entries.length > 0 || this.#isPromiseChanged(),
     };
@@ -59,6 +59,11 @@ export class ReadyMaker {
     const steps = this.#advanceSteps;
     this.#advanceSteps = [];
     return steps;
+  }
+
+  /** A leader waits for its own disk, which keeps it from accepting more than it can store. */
+  get #allowsUnstable(): boolean {
+    return !this.#isAsync || (this.#raft.config.applyUnstable && this.#raft.leader === undefined);
   }
 
   #isSoftStateChanged(): boolean {
@@ -87,7 +92,7 @@ export class ReadyMaker {
     if (ready.softState) this.#softState = ready.softState;
     if (ready.hardState) this.#hardState = ready.hardState;
     log.unstable.accept();
-    log.acceptCommitted(ready.committedEntries, !this.#isAsync);
+    log.acceptCommitted(ready.committedEntries, this.#allowsUnstable);
   }
 
   /**

@@ -43,7 +43,9 @@ export class Replicator {
   broadcast(isEmptySent = true): void {
     const window: LogWindow = { from: 0, entries: noEntries, bytes: 0 };
     for (const progress of this.#tracker.all) {
-      if (progress.id !== this.#id) this.send(progress, isEmptySent, window);
+      if (progress.id === this.#id) continue;
+      if (!progress.isReserve) this.send(progress, isEmptySent, window);
+      else this.send(progress, isEmptySent && progress.canBumpCommit(this.#log.committed));
     }
   }
 
@@ -70,7 +72,7 @@ export class Replicator {
 
     // If the window is full, send an empty append, because everything in the window may have been lost.
     let entries: Entry[] | undefined = noEntries;
-    if (progress.state !== 'replicate' || !progress.inflights.isFull()) entries = this.#read(progress.next, window);
+    if (progress.state !== 'replicate' || !progress.inflights.isFull()) entries = this.#read(progress, window);
     if (entries === undefined) return this.#sendSnapshot(progress);
     if (entries.length === 0 && !isEmptySent) return false;
 
@@ -86,7 +88,8 @@ export class Replicator {
     return true;
   }
 
-  #read(from: number, window: LogWindow | undefined): Entry[] | undefined {
+  #read({ next: from, isReserve }: Progress, window: LogWindow | undefined): Entry[] | undefined {
+    if (isReserve) return this.#log.entriesFrom(from, this.#messageBytesMax, this.#log.committed);
     if (window?.from === from) return window.entries;
     const entries = this.#log.entriesFrom(from, this.#messageBytesMax);
     if (window && entries) {
@@ -125,7 +128,8 @@ export class Replicator {
       message.commit = Math.min(progress.match, this.#log.committed);
       message.context = context;
       this.#outbox.send(message);
-      progress.sentCommit = message.commit;
+      // A reserve's `match` lags although nothing is lost.
+      if (!progress.isReserve) progress.sentCommit = message.commit;
     }
   }
 

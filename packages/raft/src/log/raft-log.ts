@@ -131,9 +131,9 @@ export class RaftLog {
     return true;
   }
 
-  /** Entries from `low` on, as many as fit into `bytesMax`; `undefined` if the log starts after `low`. */
-  entriesFrom(low: number, bytesMax: number): Entry[] | undefined {
-    const end = this.lastIndex() + 1;
+  /** Entries from `low` to `last`, as many as fit into `bytesMax`; `undefined` if the log starts after `low`. */
+  entriesFrom(low: number, bytesMax: number, last = this.lastIndex()): Entry[] | undefined {
+    const end = last + 1;
     if (low >= end) return [];
     return low < this.firstIndex() ? undefined : this.slice(low, end, bytesMax);
   }

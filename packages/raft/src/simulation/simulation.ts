@@ -98,6 +98,7 @@ export class Simulation implements Outlet {
       committedBytesPerReadyMax: random.pick([1, 40, 1_000]),
       uncommittedBytesMax: random.pick([40, 1_000]),
       stepDownOnRemoval: random.chance(50),
+      thrifty: random.chance(50),
     };
   }
 

@@ -37,6 +37,8 @@ export class Progress {
   isRecentlyActive = false;
   /** Whether to wait for a response, to an append or a heartbeat, because the probe was sent or the window is full. */
   isFlowPaused = false;
+  /** In state `replicate`: whether it is sent only committed entries, because others make up the quorum. */
+  isReserve = false;
   isLearner: boolean;
   inflights: Inflights;
   /** The latest read of this leader that the node has confirmed by responding to a heartbeat. */
@@ -61,6 +63,7 @@ export class Progress {
 
   #enter(state: ReplicationState): void {
     this.state = state;
+    this.isReserve = false;
     this.isFlowPaused = false;
     this.pendingSnapshot = 0;
     this.inflights.clear();
@@ -149,6 +152,7 @@ export class Progress {
     copy.pendingSnapshot = this.pendingSnapshot;
     copy.isRecentlyActive = this.isRecentlyActive;
     copy.isFlowPaused = this.isFlowPaused;
+    copy.isReserve = this.isReserve;
     copy.readAcknowledged = this.readAcknowledged;
     return copy;
   }

@@ -17,6 +17,7 @@ const quickNames: ReadonlySet<string> = new Set([
   'acknowledge-before-sync',
   'backup-continues-any-timeline',
   'backup-state-one-entry-early',
+  'database-ahead-of-log',
   'equal-ids-mix-requests-up',
   'index-ahead-of-data',
   'index-behind-data',

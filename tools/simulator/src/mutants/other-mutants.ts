@@ -98,9 +98,9 @@ export const otherMutants: readonly Mutant[] = [
     known: 'not seen yet',
     edits: [
       {
-        file: 'packages/member/src/loop/raft-loop.ts',
-        find: 'append.then(',
-        replace: 'append.catch(() => {});\n    Promise.resolve().then(',
+        file: 'packages/member/src/loop/append-queue.ts',
+        find: 'this.#last.then(',
+        replace: 'this.#last.catch(() => {});\n    Promise.resolve().then(',
       },
     ],
     scenario: {
@@ -108,6 +108,18 @@ export const otherMutants: readonly Mutant[] = [
       kinds: ['power-cut-of-all', 'slow-disk'],
       settings: undefined,
       promises: ['a member starts again', 'state machine safety'],
+    },
+  },
+  {
+    name: 'database-ahead-of-log',
+    bug: "a follower's database becomes durable with entries that its log does not have yet",
+    known: 'not seen yet',
+    edits: [{ file: 'packages/bbolt/src/storage/commit-queue.ts', find: 'await this.writeAhead?.();', replace: '' }],
+    scenario: {
+      seed: 1,
+      kinds: ['power-cut', 'kill', 'slow-disk'],
+      settings: undefined,
+      promises: ['a member starts again', 'a member goes on'],
     },
   },
   {
