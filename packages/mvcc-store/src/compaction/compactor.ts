@@ -1,6 +1,6 @@
 import { type Clock, type Failpoints, type Logger, pause } from '@quorate/ports';
 import { readCompactMarks } from '@quorate/protocol/internal';
-import { Gate, type Pace, type Turns } from '@quorate/sharing';
+import { Gate, type Pace, type Slices, type Turns } from '@quorate/sharing';
 import type { StoreState } from '../state/store-state.ts';
 import type { CountingStoreCounters } from '../store/store-counters.ts';
 import { StoreError } from '../store-error.ts';
@@ -18,11 +18,13 @@ const recordsPerPutMin = 4;
 const transactionMsMax = 500;
 
 /**
- * For this many milliseconds after a put, a sweep rests as long as it works. Otherwise it would keep a processor busy
- * on every member at once, and each step of a write would wait for it.
+ * For this many milliseconds after a put, a compaction rests as long as it works. Otherwise it would keep a processor
+ * busy on every member at once, and each step of a write would wait for it.
  */
 const sharedMs = 100;
 const restMsMax = 10;
+/** Slices of the index are so short that a rest, which takes at least a turn, follows only after this much work. */
+const restMsMin = 2;
 
 export interface CompactorOptions {
   readonly clock: Clock;
@@ -43,6 +45,7 @@ export class Compactor {
   readonly #options: CompactorOptions;
   readonly #gate = new Gate({ sizeMax: 1 });
   #isStopped = false;
+  readonly #lastPut = { count: 0, seenMs: Number.NEGATIVE_INFINITY };
 
   constructor(state: StoreState, options: CompactorOptions) {
     this.#state = state;
@@ -78,6 +81,7 @@ export class Compactor {
     const { clock, turns, logger, counters, failpoints } = this.#options;
     const state = this.#state;
     const startedMs = clock.monotonicMs();
+    this.#lastPut.count = counters.puts;
     const pace = turns.pace({ requireWanted: () => this.#requireRunning() });
     await pace.pause();
     // Make the decision durable before removing the first record, so that the compaction can be completed after a
@@ -88,7 +92,7 @@ export class Compactor {
     await state.pins.noneBelow(revision);
     const indexedMs = clock.monotonicMs();
     const kept = new KeptRevisions(state.index.size);
-    await pace.run(state.index.compact(revision, kept));
+    await pace.run(this.#withRests(state.index.compact(revision, kept)));
     counters.indexCompactions.observe(clock.monotonicMs() - indexedMs);
     const sweep = new RecordSweep(state, revision, before, kept);
     await this.#sweepAll(sweep, pace).finally(() => sweep.release());
@@ -118,7 +122,7 @@ export class Compactor {
     const putsBefore = counters.puts;
     let batch = { end: batchMax, startedMs: clock.monotonicMs() };
     let releasedMs = batch.startedMs;
-    const lastPut = { count: putsBefore, seenMs: Number.NEGATIVE_INFINITY };
+
     const isOutpaced = () => (counters.puts - putsBefore) * recordsPerPutMin > sweep.records;
     for (;;) {
       const stepMs = clock.monotonicMs();
@@ -131,9 +135,7 @@ export class Compactor {
       counters.compactionBatches.observe(clock.monotonicMs() - startedMs);
       if (isDone) return;
       await failpoints?.hit('compactBeforeCommitBatch');
-      const nowMs = clock.monotonicMs();
-      if (counters.puts > lastPut.count) Object.assign(lastPut, { count: counters.puts, seenMs: nowMs });
-      const restMs = nowMs - lastPut.seenMs < sharedMs ? Math.min(restMsMax, nowMs - stepMs) : 0;
+      const restMs = this.#restMs(stepMs);
       if (sweep.records < batch.end) {
         if (restMs > 0 && !isOutpaced()) await pause(clock, restMs);
       } else {
@@ -148,6 +150,25 @@ export class Compactor {
       await pace.pause();
       await failpoints?.hit('compactAfterCommitBatch');
     }
+  }
+
+  *#withRests(slices: Iterable<unknown>): Slices<void> {
+    const { clock } = this.#options;
+    let stepMs = clock.monotonicMs();
+    for (const _ of slices) {
+      const restMs = this.#restMs(stepMs);
+      const isDue = restMs >= restMsMin;
+      yield isDue ? pause(clock, restMs) : undefined;
+      if (isDue || restMs === 0) stepMs = clock.monotonicMs();
+    }
+  }
+
+  /** For how long to rest after a step that began at `stepMs`. */
+  #restMs(stepMs: number): number {
+    const { clock, counters } = this.#options;
+    const nowMs = clock.monotonicMs();
+    if (counters.puts > this.#lastPut.count) Object.assign(this.#lastPut, { count: counters.puts, seenMs: nowMs });
+    return nowMs - this.#lastPut.seenMs < sharedMs ? Math.min(restMsMax, nowMs - stepMs) : 0;
   }
 
   #requireRunning(): void {

@@ -5,8 +5,8 @@ import { KeyEntries } from './key-entries.ts';
 import { KeyHints } from './key-hints.ts';
 import { OrderedTree } from './ordered-tree.ts';
 
-/** Entries visited per slice when walking the whole index. A slice takes about a millisecond. */
-const sliceEntriesMax = 4_000;
+/** Entries visited per slice when walking the whole index. Until the code is hot, they take a millisecond or two. */
+const sliceEntriesMax = 1_000;
 
 /** A number of keys. */
 export interface KeyCount {
@@ -163,7 +163,7 @@ export class TreeIndex {
     return false;
   }
 
-  /** All entries, a few thousand at a time. Each slice begins after the last key of the previous one. */
+  /** All entries, a slice at a time. Each slice begins after the last key of the previous one. */
   *#slices(): Generator<number[]> {
     let start: Uint8Array | undefined = new Uint8Array(0);
     while (start !== undefined) {
