@@ -38,8 +38,10 @@ if (subCommand === 'gateway') {
   await runProgram(async (config, log) => {
     const { serveMember } = await import('./compose/start-member.ts');
     const { openFailpoints } = await import('./process/open-failpoints.ts');
+    const { tuneCompiler } = await import('./process/tune-compiler.ts');
     const server = await serveMember(config, log, { failpoints: await openFailpoints(process.env, log) });
     tuneCollector(config.memoryLimitBytes);
+    tuneCompiler(config.memoryLimitBytes);
     return server;
   });
 }

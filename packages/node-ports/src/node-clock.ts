@@ -1,5 +1,8 @@
 import { type Clock, hostTimerMsMax, type Timer } from '@quorate/ports';
 
+/** From this delay on, a timer is set a millisecond later, because one that fires early wakes the process twice. */
+const roundedUpMsMin = 5;
+
 /** The machine's clock. Timers keep the process alive until they fire or are cancelled. */
 export class NodeClock implements Clock {
   monotonicMs(): number {
@@ -27,7 +30,8 @@ class NodeTimer implements Timer {
   constructor(dueMs: number, callback: () => void) {
     this.#dueMs = dueMs;
     this.#callback = callback;
-    this.#arm(dueMs - performance.now());
+    const delayMs = dueMs - performance.now();
+    this.#arm(delayMs >= roundedUpMsMin ? delayMs + 1 : delayMs);
   }
 
   cancel(): void {
