@@ -22,7 +22,7 @@ const founderTimeoutMs = 1000;
 export async function bootstrapOf(given: ServerConfig, http: PeerHttp, logger: Logger): Promise<MemberBootstrap> {
   const config = await withFounders(given, logger);
   if (config.initialClusterState === 'existing') return joining(config, http, logger);
-  return foundingUnlessRunning(founding(config), http);
+  return foundingUnlessRunning(config, http);
 }
 
 /** What the flags and discovery say, for a member that decides by itself how it starts. */
@@ -50,7 +50,8 @@ function urlsOf({ initialCluster, name: own }: ServerConfig): Omit<InitialSettin
  * the entries it acknowledged, so the others could lose writes. Once it has been replaced, it joins as its successor.
  * Founders that do not respond have no say, because in a new cluster most of them are not running yet.
  */
-async function foundingUnlessRunning(bootstrap: MemberBootstrap, http: PeerHttp): Promise<MemberBootstrap> {
+async function foundingUnlessRunning(config: ServerConfig, http: PeerHttp): Promise<MemberBootstrap> {
+  const bootstrap = founding(config);
   const { memberId, clusterId, members: founders } = bootstrap;
   const client = new PeerClient(http);
   const ownUrls = founders.find(({ id }) => id === memberId)?.peerUrls ?? [];
@@ -65,7 +66,7 @@ async function foundingUnlessRunning(bootstrap: MemberBootstrap, http: PeerHttp)
     }
     if (!self) continue;
     if (self.id === memberId || view.clusterId === clusterId || isMarkedForPromotion(self.id)) {
-      requireNeverStarted(self);
+      requireNeverStarted(self, config);
       if (self.id !== memberId) identity = { ...view, state: 'existing', memberId: self.id, members };
     } else if (!hasRun(self)) {
       throw new Error('this member was added to a running cluster; start it with --initial-cluster-state=existing');
@@ -74,11 +75,11 @@ async function foundingUnlessRunning(bootstrap: MemberBootstrap, http: PeerHttp)
   return identity;
 }
 
-function requireNeverStarted(member: ClusterMember): void {
+function requireNeverStarted(member: ClusterMember, { walDir }: ServerConfig): void {
   if (!hasRun(member)) return;
   throw new Error(
-    `member ${hexId(member.id)} has already been bootstrapped, but its data directory is empty; use the right ` +
-      `directory, or run "quoratectl member replace ${member.name}" and start it again`,
+    `member ${hexId(member.id)} has already been bootstrapped, but there is no log in ${walDir}; use the right ` +
+      `directory, or run "quoratectl member replace ${member.name}" and start it with an empty one`,
   );
 }
 
@@ -120,7 +121,7 @@ async function joining(config: ServerConfig, http: PeerHttp, logger: Logger): Pr
       `the running cluster has no member with the peer URLs ${own.join(',')}; add this one first with "member add"`,
     );
   }
-  requireNeverStarted(self);
+  requireNeverStarted(self, config);
   return { state: 'existing', memberId: self.id, clusterId, members, fingerprint };
 }
 
