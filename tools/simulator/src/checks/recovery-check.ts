@@ -41,9 +41,14 @@ export async function checkRecoveries(cluster: SimulatedCluster): Promise<void> 
   };
   await checkOldLogRefused(onCopyOf(running));
   // Former members were learners or voters, and may or may not know that they were removed.
-  const former = cluster.members.findLast((machine) => machine.isGone && cluster.wasTold(machine));
+  const former = cluster.members.findLast((machine) => machine.isGone && cluster.wasTold(machine) && hasLog(machine));
   const machine = former ?? running;
   await checkForced(machine, onCopyOf(machine));
+}
+
+/** A member whose disk hung from its first start has none, and there is nothing to force. */
+function hasLog({ disk }: SimulatedMember): boolean {
+  return disk.paths().some((path) => path.startsWith('/data/member/wal/') && path.endsWith('.wal'));
 }
 
 type Options = MemberOptions & { readonly clock: VirtualClock };
