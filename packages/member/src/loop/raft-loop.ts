@@ -231,7 +231,8 @@ export class RaftLoop {
     for (const message of ready.messages) this.#route(message, outgoing, local);
     // A leader reaches all failpoints even if it has nobody to send to or nothing to append, as in etcd.
     const reachesAll = this.#failpoints !== undefined && this.#isLeader();
-    // Sent first, so that the other members write the entries at the same time as this one.
+    // Sent first, so that the other members write the entries at the same time as this one. Applying a removal stops
+    // all messages to the removed member, so the one that tells it of the removal must be sent before.
     if (outgoing.length > 0 || reachesAll) this.#send(outgoing);
     if (reachesAll && !local.some(({ to }) => to === localAppendThread)) {
       local.push(RaftMessage.create({ to: localAppendThread }));
@@ -363,7 +364,6 @@ export class RaftLoop {
     }
     const waiting = this.#behindSnapshot ?? [];
     this.#behindSnapshot = undefined;
-
     // First, because `#appended` runs a turn, whose appends and acknowledgements must not overtake these.
     for (const next of waiting) this.#append(next);
     this.#appended(message);

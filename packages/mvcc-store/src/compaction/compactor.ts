@@ -122,7 +122,6 @@ export class Compactor {
     const putsBefore = counters.puts;
     let batch = { end: batchMax, startedMs: clock.monotonicMs() };
     let releasedMs = batch.startedMs;
-
     const isOutpaced = () => (counters.puts - putsBefore) * recordsPerPutMin > sweep.records;
     for (;;) {
       const stepMs = clock.monotonicMs();
