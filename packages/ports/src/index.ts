@@ -6,6 +6,7 @@ export { type FailpointName, type Failpoints, failpointNames } from './failpoint
 export { exponentialBounds, Histogram, OutcomeHistograms } from './histogram.ts';
 export type { LogFields, Logger } from './logger.ts';
 export { silentLogger } from './logger.ts';
+export { listenToMarks, mark } from './mark.ts';
 export type { Random } from './random.ts';
 export { RepeatedWarning } from './repeated-warning.ts';
 export { splitList, splitNamedList } from './split-list.ts';

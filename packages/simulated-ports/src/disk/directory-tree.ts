@@ -109,6 +109,30 @@ export class DirectoryTree {
     restoreDurable(this.root);
   }
 
+  /** Fills an empty tree with copies of another one's files and directories, and of its unsynced changes. */
+  copyFrom(original: DirectoryTree): void {
+    const copies = new Map<DiskNode, DiskNode>();
+    const fill = (directory: DirectoryNode, copy: DirectoryNode): DirectoryNode => {
+      copies.set(directory, copy);
+      for (const [name, node] of directory.entries) copy.entries.set(name, copyOf(node));
+      for (const [name, node] of directory.durable) copy.durable.set(name, copyOf(node));
+      return copy;
+    };
+    const copyOf = <Node extends DiskNode>(node: Node): Node => {
+      const copy = copies.get(node) ?? (node.kind === 'file' ? node.copy() : fill(node, new DirectoryNode()));
+      copies.set(node, copy);
+      return copy as Node;
+    };
+    fill(original.root, this.root);
+    this.#pending = original.#pending.map(({ edits }) => ({
+      edits: edits.map(({ directory, name, node }) => ({
+        directory: copyOf(directory),
+        name,
+        node: node && copyOf(node),
+      })),
+    }));
+  }
+
   /** All files in the tree, with their paths. */
   *files(directory = this.root, prefix = ''): Generator<[path: string, file: FileNode]> {
     for (const [name, node] of directory.entries) {

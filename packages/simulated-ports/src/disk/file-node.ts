@@ -15,7 +15,7 @@ export type Survival =
 
 /** The content of sectors before a series of writes; undefined means zeros. */
 interface Unsynced {
-  readonly sizeBefore: number;
+  sizeBefore: number;
   readonly sectors: Map<number, Uint8Array | undefined>;
 }
 
@@ -84,6 +84,21 @@ export class FileNode {
     }
   }
 
+  /** Ends a sync that covers only the bytes from `start` to `end`, like a write with `O_DSYNC`. */
+  endSyncOf(covered: Unsynced, start: number, end: number): void {
+    for (const series of this.#unsynced.slice(0, this.#unsynced.indexOf(covered) + 1)) {
+      series.sizeBefore = Math.max(series.sizeBefore, end);
+      for (let sector = start - (start % sectorBytes); sector < end; sector += sectorBytes) {
+        series.sectors.delete(sector);
+        this.#doubtful.delete(sector);
+      }
+    }
+    const [first, next] = this.#unsynced;
+    if (first === covered && covered.sectors.size === 0 && covered.sizeBefore === next?.sizeBefore) {
+      this.#unsynced.shift();
+    }
+  }
+
   failSync(covered: Unsynced): void {
     const index = this.#unsynced.indexOf(covered);
     const lost = this.#unsynced.splice(0, index + 1);
@@ -115,6 +130,16 @@ export class FileNode {
     this.#unsynced = [{ sizeBefore: this.size, sectors: new Map() }];
     this.#doubtful = new Map();
     this.lockedBy = undefined;
+  }
+
+  /** An independent file with the same content, of which the same parts are unsynced. */
+  copy(): FileNode {
+    const copy = new FileNode();
+    copy.size = this.size;
+    for (const [start, page] of this.#pages) copy.#pages.set(start, page.slice());
+    copy.#unsynced = this.#unsynced.map(({ sizeBefore, sectors }) => ({ sizeBefore, sectors: new Map(sectors) }));
+    copy.#doubtful = new Map(this.#doubtful);
+    return copy;
   }
 
   /** Flips a bit on the medium, to simulate damage. */
@@ -170,11 +195,11 @@ function chooser(survival: Survival, random: SeededRandom | undefined, count: nu
   if (survival !== 'some') return () => survival === 'all';
   if (random === undefined) throw new Error('what survives a crash in part takes a random');
   // Independent random choices would almost never produce the most common outcomes for long writes: everything,
-  // nothing, or everything up to some point.
-  const style = random.below(4);
+  // nothing, or everything up to or from some point.
+  const style = random.below(5);
   if (style === 0) return () => false;
   if (style === 1) return () => true;
   if (style === 2) return () => random.below(2) === 0;
   let left = random.below(count + 2);
-  return () => left-- > 0;
+  return () => left-- > 0 === (style === 3);
 }

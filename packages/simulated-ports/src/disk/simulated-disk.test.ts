@@ -215,3 +215,39 @@ describe('a fault', () => {
     expect(words(disk.contents('/d/f'))).toBe('c');
   });
 });
+
+describe('unsynced data', () => {
+  it('outlives the process, but not the next power cut', async () => {
+    const disk = await withFile('old');
+    const file = await disk.open('/d/f', 'read-write');
+    await file.lock();
+    await file.write(text('new'), 0);
+    disk.kill();
+    await expect(file.size()).rejects.toThrow('crashed');
+    await (await disk.open('/d/f', 'read')).lock();
+    expect(words(disk.contents('/d/f'))).toBe('new');
+    disk.crash('none');
+    expect(words(disk.contents('/d/f'))).toBe('old');
+  });
+
+  it('is unsynced in a copy too, whose crash leaves the original alone', async () => {
+    const disk = await withFile('old');
+    await (await disk.open('/d/f', 'read-write')).write(text('new'), 0);
+    await disk.rename('/d/f', '/d/g');
+    const [kept, lost] = [disk.copy(), disk.copy()];
+    kept.crash('all');
+    lost.crash('none');
+    expect(
+      [disk, kept, lost].map((each) => each.paths().map((path) => `${path} ${words(each.contents(path))}`)),
+    ).toEqual([['/d/g new'], ['/d/g new'], ['/d/f old']]);
+  });
+
+  it('is not synced by a durable write elsewhere in the file', async () => {
+    const disk = await withFile('old');
+    const file = await disk.open('/d/f', 'read-write');
+    await file.write(text('new'), 0);
+    await file.writeDurably?.([text('end')], 1024);
+    disk.crash('none');
+    expect(words(disk.contents('/d/f'))?.replaceAll('\0', '')).toBe('oldend');
+  });
+});

@@ -60,7 +60,7 @@ export class SimulatedDisk implements Disk, FileDevice {
     return this.#operationCount;
   }
 
-  /** False between a simulated power cut and `crash`. */
+  /** False between a simulated power cut and `crash` or `kill`. */
   get powered(): boolean {
     return this.#powered;
   }
@@ -74,12 +74,28 @@ export class SimulatedDisk implements Disk, FileDevice {
    * unsynced data is kept; for `some`, `random` chooses. Afterwards no more faults are injected.
    */
   crash(survival: Survival, random?: SeededRandom): void {
+    this.kill();
+    this.#tree.crash(survival, random);
+    for (const [, file] of this.#tree.files()) file.crash(survival, random);
+  }
+
+  /**
+   * Simulates the death of the process, as by `kill -9`. Like `crash`, but unsynced data stays in the system's cache:
+   * the next process reads it, and a later power cut can still take it away.
+   */
+  kill(): void {
     this.#life++;
     this.#openFiles = 0;
     this.#powered = true;
     this.faults = undefined;
-    this.#tree.crash(survival, random);
-    for (const [, file] of this.#tree.files()) file.crash(survival, random);
+    for (const [, file] of this.#tree.files()) file.lockedBy = undefined;
+  }
+
+  /** An independent disk without options, in the state that `kill` would leave now. Not counted. */
+  copy(): SimulatedDisk {
+    const copy = new SimulatedDisk();
+    copy.#tree.copyFrom(this.#tree);
+    return copy;
   }
 
   /** Makes everything durable, as after a long time without writes. */

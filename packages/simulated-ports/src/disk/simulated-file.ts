@@ -5,6 +5,7 @@ import type { OperationKind } from './operation.ts';
 /** The operations that a file handle asks of its disk, which counts them and makes some of them fail. */
 export interface FileDevice {
   readonly hasSlowReads: boolean;
+  readonly powered: boolean;
   /** Settles when the operation is over. `effect` runs during the call. */
   perform<T>(kind: OperationKind, path: string, bytes: number, effect: (shortTo?: number) => T): Promise<T>;
   performNow<T>(kind: OperationKind, path: string, bytes: number, effect: () => T): T;
@@ -73,7 +74,8 @@ export class SimulatedFile implements DiskFile {
 
   async writeDurably(sources: readonly Uint8Array[], position: number): Promise<void> {
     await this.writeAll(sources, position);
-    await this.sync();
+    const end = sources.reduce((sum, source) => sum + source.length, position);
+    await this.#sync((covered) => this.#node.endSyncOf(covered, position, end));
   }
 
   async truncate(size: number): Promise<void> {
@@ -84,7 +86,11 @@ export class SimulatedFile implements DiskFile {
     });
   }
 
-  async sync(): Promise<void> {
+  sync(): Promise<void> {
+    return this.#sync((covered) => this.#node.endSync(covered));
+  }
+
+  async #sync(end: (covered: ReturnType<FileNode['beginSync']>) => void): Promise<void> {
     this.#checkUsable('sync', false);
     const covered = this.#node.beginSync();
     let reached = false;
@@ -94,12 +100,12 @@ export class SimulatedFile implements DiskFile {
       });
     } catch (error) {
       // A sync that took effect just before the power cut counts. If the disk has crashed since, the crash has already
-      // decided.
-      if (reached && this.#life.isAlive()) this.#node.endSync(covered);
-      else if (this.#life.isAlive()) this.#node.failSync(covered);
+      // decided. One that never began has not failed.
+      if (reached && this.#life.isAlive()) end(covered);
+      else if (this.#life.isAlive() && this.#disk.powered) this.#node.failSync(covered);
       throw error;
     }
-    this.#node.endSync(covered);
+    end(covered);
   }
 
   async lock(): Promise<void> {
