@@ -45,3 +45,22 @@ it('nothing is read from before the first segment', async () => {
   expect(await read(2)).toBe('');
   expect(await read(20)).toBe('20@1');
 });
+
+it('entries that a leader’s snapshot has replaced are not taken for committed ones', async () => {
+  const { wal, read } = await log();
+  await wal.append({ term: 1, vote: 1n, commit: 1 }, entries(1, 1, 5));
+  await wal.saveSnapshot({ index: 3, term: 2, confState: undefined });
+  await wal.append({ term: 2, vote: 1n, commit: 4 }, entries(2, 4, 4));
+  expect(await read(1)).toBe('1@1');
+  expect(await read(4)).toBe('4@2');
+});
+
+it('reading goes on past an own snapshot, and past a leader’s that was never installed', async () => {
+  const { wal, read } = await log();
+  await wal.append({ term: 1, vote: 1n, commit: 1 }, entries(1, 1, 5));
+  await wal.saveSnapshot({ index: 2, term: 1, confState: undefined });
+  await wal.append({ term: 1, vote: 1n, commit: 2 }, []);
+  await wal.saveSnapshot({ index: 3, term: 2, confState: undefined });
+  await wal.append({ term: 2, vote: 1n, commit: 4 }, entries(2, 3, 4));
+  expect(await read(1)).toBe('1@1 2@1 3@2 4@2');
+});

@@ -1,5 +1,5 @@
 import type { Disk } from '@quorate/ports';
-import { Entry, HardState } from '@quorate/protocol';
+import { Entry, HardState, WalSnapshot } from '@quorate/protocol';
 import { RecordReader } from '../record/record-reader.ts';
 import { RecordType } from '../record/record-type.ts';
 import { listSegments, type SegmentPath } from '../segment/segment-list.ts';
@@ -15,24 +15,29 @@ export async function segmentsWith(disk: Disk, directory: string, index: number)
 /**
  * Reads the entries from an index on while the log is being written, a few at a time. An entry is yielded once a later
  * record says that it is committed, because until then it may be overwritten. Ends at the first record that is not
- * whole, and at a gap.
- *
- * `index` must be after the last snapshot that was received from a leader. Entries before that one may never have been
- * committed.
+ * whole, at a gap, and where a leader's snapshot has replaced the log.
  */
 export async function* committedEntries(disk: Disk, directory: string, index: number): AsyncGenerator<Entry[]> {
   /** Entries from `next` on. */
   const waiting: Entry[] = [];
   let next = index;
+  /** The index of a leader's snapshot that replaces the waiting entries once the commit index reaches it. */
+  let receivedIndex = Number.POSITIVE_INFINITY;
   for await (const { type, bytes, dataStart, dataEnd } of records(disk, directory, index)) {
     if (type === RecordType.Entry) {
       const entry = Entry.decode(bytes, dataStart, dataEnd);
       if (entry.index > next + waiting.length) return;
+      if (entry.index <= receivedIndex) receivedIndex = Number.POSITIVE_INFINITY;
       waiting.length = Math.max(0, entry.index - next);
       if (entry.index >= next) waiting.push(entry);
+    } else if (type === RecordType.Snapshot) {
+      const snapshot = WalSnapshot.decode(bytes, dataStart, dataEnd);
+      const place = snapshot.index - next;
+      if (place >= 0 && waiting[place]?.term !== snapshot.term) receivedIndex = snapshot.index;
     } else if (type === RecordType.State) {
-      const count = HardState.decode(bytes, dataStart, dataEnd).commit + 1 - next;
-      if (count > waiting.length) return;
+      const { commit } = HardState.decode(bytes, dataStart, dataEnd);
+      const count = commit + 1 - next;
+      if (count > waiting.length || commit >= receivedIndex) return;
       if (count <= 0) continue;
       next += count;
       yield waiting.splice(0, count);

@@ -10,23 +10,49 @@ export interface SnapshotPosition {
   readonly term: number;
 }
 
+/** A leader's snapshot beyond the one at which reading started, which the commit index has not reached yet. */
+interface Received extends SnapshotPosition {
+  readonly commitBefore: number;
+  /** Whether entries were written after it. */
+  isFollowed?: boolean;
+}
+
 /**
  * Collects the contents of the records after a snapshot: the entries that were not overwritten, and the last hard
  * state.
+ *
+ * Records are never removed, so a later one may replace entries that were read already:
+ *
+ *     an entry              replaces the entry at its index and all after it, even if it is below the snapshot
+ *     a leader's snapshot   replaces all entries, once the commit index reaches it. The log has no entry of its index
+ *                           and term, which tells it from a member's own snapshot
  */
 export class LogContents {
   metadata: Uint8Array | undefined;
   hardState: HardState = HardState.create();
-  readonly entries: Entry[] = [];
   /** All snapshot records that were read, in the order in which they were written. */
   readonly snapshots: WalSnapshot[] = [];
   readonly #from: SnapshotPosition;
   readonly #directory: string;
   #foundSnapshot = false;
+  readonly #entries: Entry[] = [];
+  /**
+   * Whether a record at or below the snapshot has replaced `#entries`. They are kept aside, because etcd and earlier
+   * releases read them back at a start. If such a member then appended after them, they are part of its log.
+   */
+  #areReplaced = false;
+  /** The term of the last entry that was written at or below the snapshot. */
+  #termBelow: number | undefined;
+  #received: Received | undefined;
 
   constructor(directory: string, from: SnapshotPosition) {
     this.#directory = directory;
     this.#from = from;
+  }
+
+  /** The entries after the snapshot, without gaps. */
+  get entries(): Entry[] {
+    return this.#areReplaced ? [] : this.#entries;
   }
 
   /** Index of the last entry, or of the snapshot if no entry follows it. */
@@ -74,13 +100,17 @@ export class LogContents {
   #takeEntry(entry: Entry): void {
     if (entry.term === 0 || entry.index === 0) throw new Error('an entry without term or index');
     const place = entry.index - this.#from.index - 1;
-    if (place < 0) return;
-    if (place > this.entries.length) {
-      throw new Error(`entry ${entry.index} follows ${this.lastIndex}: the entries in between are missing`);
+    if (this.#received !== undefined && entry.index <= this.#received.index) this.#received = undefined;
+    if (this.#received !== undefined) this.#received.isFollowed = true;
+    if (place < 0) {
+      this.#areReplaced = true;
+      this.#termBelow = entry.term;
+      return;
     }
-    // An entry at an existing index replaces that entry and all after it, because a new leader has overwritten them.
-    if (place < this.entries.length) this.entries.length = place;
-    this.entries.push(entry);
+    if (place > this.#entries.length) throw this.#gapBefore(entry.index);
+    if (place < this.#entries.length) this.#entries.length = place;
+    this.#entries.push(entry);
+    this.#areReplaced = false;
   }
 
   #takeState(state: HardState, dataLength: number): void {
@@ -88,15 +118,37 @@ export class LogContents {
     if (HardState.size(state) !== dataLength) throw new Error('a hard state with other fields');
     if (state.term < this.hardState.term) throw new Error(`the term goes back to ${state.term}`);
     this.hardState = state;
+    this.#installReceived();
+  }
+
+  /** Of the entries before a leader's snapshot, only those that were committed are known to be right. */
+  #installReceived(): void {
+    if (this.#received === undefined || this.hardState.commit < this.#received.index) return;
+    const { index, commitBefore, isFollowed } = this.#received;
+    const lastKept = Math.min(commitBefore, index - 1, this.lastIndex);
+    this.#entries.length = Math.max(0, lastKept - this.#from.index);
+    this.#received = undefined;
+    if (isFollowed) throw this.#gapBefore(index + 1);
+  }
+
+  #gapBefore(index: number): Error {
+    return new Error(`entry ${index} follows ${this.lastIndex}: the entries in between are missing`);
   }
 
   #takeSnapshot(snapshot: WalSnapshot): void {
     this.snapshots.push(snapshot);
+    const place = snapshot.index - this.#from.index - 1;
+    if (place >= 0 && this.entries[place]?.term !== snapshot.term) {
+      this.#received = { index: snapshot.index, term: snapshot.term, commitBefore: this.hardState.commit };
+      this.#installReceived();
+    }
     if (snapshot.index !== this.#from.index) return;
     if (snapshot.term !== this.#from.term) {
       const message = `the snapshot at index ${snapshot.index} has term ${this.#from.term}, the log in ${this.#directory} says ${snapshot.term}; ${recoveryAdvice}`;
       throw new WalError('snapshot-mismatch', this.#directory, message);
     }
+    const isRepeated = this.#foundSnapshot && this.hardState.commit >= snapshot.index;
+    if (!isRepeated && (this.#termBelow ?? snapshot.term) !== snapshot.term) this.#areReplaced = true;
     this.#foundSnapshot = true;
   }
 }
