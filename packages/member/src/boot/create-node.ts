@@ -15,8 +15,7 @@ export function createNode(id: bigint, booted: BootedMember, options: MemberOpti
     random,
     appliedIndex: booted.state.consistentIndex.index,
     asyncStorageWrites: true,
-    // Failpoints rely on etcd's order: an entry is stored before it is applied.
-    applyUnstable: options.failpoints === undefined,
+    applyUnstable: true,
     thrifty: true,
     messageBytesMax: limits.append.max,
     inflightMessagesMax: limits.appends.max,

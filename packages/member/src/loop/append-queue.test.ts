@@ -24,7 +24,6 @@ function setUp() {
     log: { append },
     clock,
     hardState: { term: 1, vote: 0n, commit: 0 },
-    writesAll: false,
     appended: ({ responses }) => acknowledged.push(...responses.map(({ index }) => index)),
     fail: (error) => expect.unreachable(String(error)),
   });

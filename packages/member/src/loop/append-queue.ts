@@ -12,8 +12,6 @@ export interface AppendQueueOptions {
   readonly clock: Clock;
   /** The hard state that the log has. */
   readonly hardState: HardState;
-  /** Hands every append to the log at once, even an empty one, so that each reaches the failpoints. */
-  readonly writesAll: boolean;
   /** Called when an append is durable, in order. */
   readonly appended: (append: RaftMessage) => void;
   readonly fail: (error: unknown) => void;
@@ -90,11 +88,11 @@ export class AppendQueue {
     this.#deferredAppends = 0;
     for (const { type, reject } of append.responses) if (type === MessageType.MsgAppResp) this.#isAckAwaited = reject;
 
-    const { log, clock, writesAll, fail } = this.#options;
+    const { log, clock, fail } = this.#options;
     const hardState = hardStateOf(append);
     this.#hardState = hardState ?? this.#hardState;
     // Responses without a write of their own still depend on all earlier appends.
-    if (hardState || append.entries.length > 0 || writesAll) this.#last = log.append(hardState, append.entries);
+    if (hardState || append.entries.length > 0) this.#last = log.append(hardState, append.entries);
     if (this.#unfinished.push(append) === 1) this.#progressMs = clock.monotonicMs();
     this.#last.then(this.#finished, fail);
     return this.#last;
@@ -112,7 +110,7 @@ export class AppendQueue {
   };
 
   #mayWait({ term, vote, commit, entries, responses }: RaftMessage): boolean {
-    if (this.#options.writesAll || this.#isAckAwaited) return false;
+    if (this.#isAckAwaited) return false;
     if (term !== this.#hardState.term || vote !== this.#hardState.vote) return false;
     return (entries.at(-1)?.index ?? 0) <= commit && responses.every(isAcknowledgement);
   }

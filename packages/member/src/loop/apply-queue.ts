@@ -25,6 +25,10 @@ export class ApplyQueue {
   #waiting = 0;
   /** Applying took so long that everything else has to run first. */
   #needsTurn = false;
+  /** The last entry that has reached its failpoint. */
+  #reachedIndex = 0;
+  /** Set while that failpoint delays the entry. */
+  #held: Promise<void> | undefined;
 
   constructor(options: ApplyQueueOptions) {
     this.#options = options;
@@ -32,8 +36,8 @@ export class ApplyQueue {
 
   /** Applies the entries if nothing delays them. Otherwise returns false, and `add` applies those that are left. */
   applyNow(entries: readonly Entry[]): boolean {
-    const { apply, room, failpoints } = this.#options;
-    if (this.#waiting > 0 || failpoints || room(entries)) return false;
+    const { apply, room } = this.#options;
+    if (this.#waiting > 0 || room(entries) || this.#isHeld(entries)) return false;
     this.#needsTurn = !apply(entries);
     return !this.#needsTurn;
   }
@@ -52,20 +56,35 @@ export class ApplyQueue {
   }
 
   async #run(entries: readonly Entry[]): Promise<void> {
-    const { apply, room, failpoints, turns } = this.#options;
+    const { apply, room, turns } = this.#options;
     if (this.#needsTurn) await turns.next();
     this.#needsTurn = false;
     for (let wait = room(entries); wait; wait = room(entries)) await wait;
-    if (failpoints) {
-      for (const entry of entries) {
-        const isNormal = entry.type === EntryType.EntryNormal;
-        const held = failpoints.hit(isNormal ? 'beforeApplyOneEntryNormal' : 'beforeApplyOneConfChange');
-        if (held) await held;
-        while (!apply([entry])) await turns.next();
-      }
-    } else {
-      while (!apply(entries)) await turns.next();
+    let rest = entries;
+    while (this.#isHeld(rest)) {
+      const before = rest.filter(({ index }) => index < this.#reachedIndex);
+      while (before.length > 0 && !apply(before)) await turns.next();
+      await this.#held;
+      this.#held = undefined;
+      rest = rest.slice(before.length);
     }
+    while (!apply(rest)) await turns.next();
     this.#waiting--;
+  }
+
+  /** Lets each entry reach its failpoint once, up to the first that is delayed. Returns whether one is. */
+  #isHeld(entries: readonly Entry[]): boolean {
+    const { failpoints } = this.#options;
+    if (!failpoints) return false;
+    for (const { type, index } of entries) {
+      if (this.#held || index <= this.#reachedIndex) continue;
+      this.#reachedIndex = index;
+      this.#held = failpoints.hit(
+        type === EntryType.EntryNormal ? 'beforeApplyOneEntryNormal' : 'beforeApplyOneConfChange',
+      );
+      // It is awaited only after the entries before it.
+      this.#held?.catch(() => {});
+    }
+    return this.#held !== undefined;
   }
 }

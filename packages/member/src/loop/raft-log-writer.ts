@@ -11,11 +11,15 @@ export interface RaftLogWriter {
   append(hardState: HardState | undefined, entries: readonly Entry[]): Promise<void>;
   /** Only while a failpoint delays an append: resolves when it continues. */
   readonly held?: Promise<void> | undefined;
+  /** Only with failpoints: passes those around an append, and writes nothing. */
+  passFailpoints?(): Promise<void>;
 }
 
-/** Wraps a log so that each append hits failpoints before and after. Appends still complete in order. */
+/** Wraps a log so that each append hits failpoints before and after. Appends still begin and complete in order. */
 export function logWithFailpoints(log: RaftLogWriter, failpoints: Failpoints): RaftLogWriter {
-  let begun: Promise<void> = Promise.resolve();
+  let begun: Promise<unknown> = Promise.resolve();
+  /** Appends that have not begun. Without any, the next one begins at once, as it does without failpoints. */
+  let waiting = 0;
   let done: Promise<void> = Promise.resolve();
   /** In the order in which they began. The first is that of the oldest append. */
   const holds = new Set<Promise<void>>();
@@ -25,19 +29,30 @@ export function logWithFailpoints(log: RaftLogWriter, failpoints: Failpoints): R
     holds.add(hold);
     return hold.finally(() => holds.delete(hold));
   };
+  const begin = (write: () => Promise<void>): Promise<void> => {
+    const hold = waiting > 0 ? begun.then(() => pass('raftBeforeSave')) : pass('raftBeforeSave');
+    if (hold === undefined) return write();
+    waiting++;
+    const writing = hold.then(() => {
+      waiting--;
+      return { written: write() };
+    });
+    begun = writing;
+    return writing.then(({ written }) => written);
+  };
+  const around = (write: () => Promise<void>): Promise<void> => {
+    done = Promise.all([done, begin(write)]).then(async () => {
+      await pass('raftAfterSave');
+      await pass('raftBeforeAdvance');
+    });
+    return done;
+  };
   return {
     get held() {
       const [oldest] = holds;
       return oldest;
     },
-    append(hardState, entries) {
-      begun = begun.then(() => pass('raftBeforeSave'));
-      const appended = begun.then(() => log.append(hardState, entries));
-      done = Promise.all([done, appended]).then(async () => {
-        await pass('raftAfterSave');
-        await pass('raftBeforeAdvance');
-      });
-      return done;
-    },
+    append: (hardState, entries) => around(() => log.append(hardState, entries)),
+    passFailpoints: () => around(async () => {}),
   };
 }

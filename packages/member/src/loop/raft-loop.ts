@@ -1,5 +1,12 @@
 import type { Clock, Failpoints, Timer } from '@quorate/ports';
-import { type Entry, EntryType, type HardState, MessageType, RaftMessage, type RaftSnapshot } from '@quorate/protocol';
+import {
+  type Entry,
+  EntryType,
+  type HardState,
+  MessageType,
+  type RaftMessage,
+  type RaftSnapshot,
+} from '@quorate/protocol';
 import {
   isLocalThread,
   localAppendThread,
@@ -108,7 +115,6 @@ export class RaftLoop {
       log: this.#log,
       clock: options.clock,
       hardState: this.#hardState,
-      writesAll: failpoints !== undefined,
       appended: (append) => this.#appended(append),
       fail: (error) => this.#fail(error),
     });
@@ -235,7 +241,7 @@ export class RaftLoop {
     // all messages to the removed member, so the one that tells it of the removal must be sent before.
     if (outgoing.length > 0 || reachesAll) this.#send(outgoing);
     if (reachesAll && !local.some(({ to }) => to === localAppendThread)) {
-      local.push(RaftMessage.create({ to: localAppendThread }));
+      this.#log.passFailpoints?.().catch((error) => this.#fail(error));
     }
     for (const message of local) {
       if (message.to === localAppendThread) {
@@ -336,7 +342,8 @@ export class RaftLoop {
     const hit = this.#failpoints?.hit(isLeader ? 'raftBeforeLeaderSend' : 'raftBeforeFollowerSend');
     // As in etcd, a leader sends nothing while it waits there, so the others elect another one.
     const held = isLeader && this.#log.held ? Promise.all([this.#log.held, hit]) : hit;
-    if (held === undefined) this.#delegate.send(messages);
+    if (messages.length === 0) held?.catch(() => {});
+    else if (held === undefined) this.#delegate.send(messages);
     // A failing failpoint drops the messages, like the network.
     else held.then(() => this.#stopped || this.#delegate.send(messages)).catch(() => {});
   }
