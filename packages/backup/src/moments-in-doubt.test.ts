@@ -52,7 +52,6 @@ it('so does one that a new leader has forgotten while the place was absent', asy
   const cluster = await SmallCluster.create();
   let leader = 0;
   const writers = [0, 1].map((id) => cluster.writer({ isResponsible: () => leader === id }));
-  cluster.put('first', '');
   for (const writer of writers) writer.start();
   await cluster.clock.advance(5000);
   leader = -1;
@@ -109,7 +108,6 @@ it('a slow place does not put later changes into a moment', async () => {
     remove: (names) => target.remove(names),
     list: (prefix) => new Promise((resolve) => clock.setTimer(20_000, () => resolve(target.list(prefix)))),
   };
-  cluster.put('first', '');
   cluster.writer({ isResponsible: () => leader === 0 }).start();
   cluster.writer({ target: slow, isResponsible: () => leader === 1 }).start();
   await clock.advance(5000);

@@ -87,8 +87,9 @@ async function continues(
     if (isBefore({ revision: view.revision, step: view.step ?? segment.end.step }, segment.end)) return false;
     const isInLog = summary?.stamp && source.hasApplied?.(summary.stamp);
     if (isInLog !== undefined) return isInLog;
-    // Without a record, there is nothing that tells two clusters apart.
-    if (lastRecord === undefined || mainOf(lastRecord.key) > view.revision) return false;
+    // Only a log tells a cluster from another one that had no keys yet. Without a log, every cluster continues that.
+    if (lastRecord === undefined) return segment.end.revision === 1 && !summary?.stamp && !source.stamp?.();
+    if (mainOf(lastRecord.key) > view.revision) return false;
     return await view.contains(lastRecord.key, lastRecord.value);
   } finally {
     view.close();
