@@ -15,7 +15,8 @@ export { type BackupStatus, BackupWriter, type BackupWriterOptions } from './wri
 
 // What a target contains.
 
-export { type Catalog, type Changes, type Check, type Copy, readCatalogs } from './catalog/catalog.ts';
+export { type Catalog as ListedCatalog, type Check, readCatalogs } from './catalog/catalog.ts';
+export type { Catalog, Changes, Copy } from './catalog/earlier-shapes.ts';
 export type { ChangesRange, History } from './catalog/names.ts';
 export { reachableSpans, type Span, timeText } from './catalog/spans.ts';
 export { EntryBlocks, type EntryKind, entryKind } from './piece/entry.ts';

@@ -1,5 +1,5 @@
 import { setTimeout } from 'node:timers/promises';
-import { type Catalog, readCatalogs, timeText } from '@quorate/backup';
+import { type ListedCatalog, readCatalogs, timeText } from '@quorate/backup';
 import { currentTimelines, isFormat1, newestKnown, pointId, requestBase, shortIdOf } from '@quorate/backup/internal';
 import { type CommandContext, CtlError, exitCode } from '@quorate/ctl/extend';
 import { backupPlace, chosenCluster, explained } from './backup-place.ts';
@@ -41,7 +41,7 @@ export function takeBaseBackup(context: CommandContext): Promise<void> {
   });
 }
 
-function chosenTimeline(catalogs: readonly Catalog[], url: string): Catalog {
+function chosenTimeline(catalogs: readonly ListedCatalog[], url: string): ListedCatalog {
   const clusterIds = [...new Set(catalogs.map(({ history }) => history.clusterId))];
   if (clusterIds.length > 1) {
     throw new CtlError(

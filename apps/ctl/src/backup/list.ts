@@ -1,4 +1,4 @@
-import { type Catalog, lastCheck, readCatalogs, timeText } from '@quorate/backup';
+import { type ListedCatalog, lastCheck, readCatalogs, timeText } from '@quorate/backup';
 import { isBefore, lastPointOf, newestKnown, shortIdOf, sizeOf, spansOf, windowsOf } from '@quorate/backup/internal';
 import { type CommandContext, print } from '@quorate/ctl/extend';
 import { backupPlace, chosenCluster, explained } from './backup-place.ts';
@@ -33,7 +33,7 @@ export function listBackups(context: CommandContext): Promise<void> {
   });
 }
 
-function listedSpans(catalog: Catalog) {
+function listedSpans(catalog: ListedCatalog) {
   const { history } = catalog;
   const common = {
     clusterId: history.clusterId,
@@ -55,7 +55,7 @@ function listedSpans(catalog: Catalog) {
 }
 
 /** What was added in the last day, or in a shorter time and scaled to a day. At least one base backup a day counts. */
-function growthOf(catalog: Catalog): number {
+function growthOf(catalog: ListedCatalog): number {
   const { copies, changes } = catalog;
   const endMs = newestKnown(catalog).runMs;
   const startMs = Math.max(endMs - dayMs, copies[0]?.runMs ?? endMs);
@@ -66,7 +66,7 @@ function growthOf(catalog: Catalog): number {
   return Math.round(perDay(changes) + Math.max(perDay(copies), copies.at(-1)?.sizeBytes ?? 0));
 }
 
-function warningsOf(catalog: Catalog): readonly string[] {
+function warningsOf(catalog: ListedCatalog): readonly string[] {
   const [timeline, { end }, last] = [shortIdOf(catalog.history), newestKnown(catalog), windowsOf(catalog).at(-1)];
   const warnings =
     catalog.damaged.length > 0 ? [`timeline ${timeline} has ${catalog.damaged.length} damaged objects`] : [];

@@ -1,8 +1,8 @@
 import { setTimeout } from 'node:timers/promises';
 import {
-  type Catalog,
   comparedKeys,
   keysOf,
+  type ListedCatalog,
   type OpenMoment,
   readCatalogs,
   storeCheck,
@@ -36,7 +36,7 @@ interface Verification {
 
 /** The end of a timeline. */
 interface Stored {
-  readonly catalog: Catalog;
+  readonly catalog: ListedCatalog;
   readonly window: Window;
 }
 

@@ -108,7 +108,7 @@ export class MemberBackups {
     });
   }
 
-  get status(): BackupStatus {
+  get status(): Required<BackupStatus> {
     return this.#parts.writer.status;
   }
 

@@ -214,19 +214,27 @@ function parsePart(history: History, text: string): ParsedName | undefined {
 }
 
 /** Format 1 has only the wall clock, which stands in for `runMs`. */
+export function segmentFactsOfFormat1({ after, to, fromMs, toMs }: ChangesRange, writer: string): SegmentFacts {
+  const positions = { start: { revision: after, step: 0 }, end: { revision: to, step: 0 } };
+  const times = { fromMs, toMs, mostMs: toMs, runMs: toMs, era: 0 };
+  return { after, to, ...positions, ...times, authRevision: 0, rawBytes: 0, kind: 'polled', writer };
+}
+
+export function baseFactsOfFormat1(revision: number, atMs: number): BaseFacts {
+  return { position: { revision, step: 0 }, runMs: atMs, atMs, keepMs: 0, authRevision: 0 };
+}
+
 function parseFormat1(history: History, folder: string | undefined, text: string): ParsedName | undefined {
   const [, range, writer = ''] = (folder === 'changes' && changesPattern.exec(text)) || [];
   if (range !== undefined) {
     const [after = 0, to = 0, fromMs = 0, toMs = 0] = numbersIn(range);
-    const positions = { start: { revision: after, step: 0 }, end: { revision: to, step: 0 } };
-    const times = { fromMs, toMs, mostMs: toMs, runMs: toMs, era: 0 };
-    const facts = { after, to, ...positions, ...times, authRevision: 0, rawBytes: 0, kind: 'polled', writer } as const;
+    const facts = segmentFactsOfFormat1({ after, to, fromMs, toMs }, writer);
     return { is: 'segment', history, facts, sizeBytes: undefined };
   }
   const [, copy, numbers = '', number, last] = (folder === 'copies' && copyPattern.exec(text)) || [];
   if (copy === undefined) return undefined;
   const [revision = 0, atMs = 0] = numbersIn(numbers);
-  const facts = { position: { revision, step: 0 }, runMs: atMs, atMs, keepMs: 0, authRevision: 0 };
+  const facts = baseFactsOfFormat1(revision, atMs);
   const part = { number: Number(number), rawBytes: 0, sizeBytes: undefined, isLast: last !== undefined };
   return { is: 'part', history, folder: copy, facts, ...part };
 }

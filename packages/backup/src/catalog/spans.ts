@@ -1,5 +1,6 @@
 import { BackupError } from '../backup-error.ts';
 import { type Catalog, type Changes, type Copy, newestKnown } from './catalog.ts';
+import { type Catalog as AnyCatalog, completed } from './earlier-shapes.ts';
 import { isFormat1, shortIdOf } from './names.ts';
 import { isBefore, laterOf, type Position, pointId } from './position.ts';
 
@@ -31,7 +32,7 @@ export interface Window {
  * What can be restored of a timeline, oldest first. Restores, `list`, the gauge and verification all rely on this one
  * function.
  */
-export function windowsOf({ copies, changes }: Catalog): readonly Window[] {
+export function windowsOf({ copies, changes }: Pick<Catalog, 'copies' | 'changes'>): readonly Window[] {
   const windows: Window[] = [];
   let next = 0;
   for (let index = 0, first = copies[0]; first !== undefined; first = copies[index]) {
@@ -54,8 +55,8 @@ export function windowsOf({ copies, changes }: Catalog): readonly Window[] {
 }
 
 /** The spans of a timeline that can be restored, oldest first. Between two there is a gap, or the clock was set. */
-export function reachableSpans(catalog: Catalog): readonly Span[] {
-  return windowsOf(catalog).flatMap(spansOf);
+export function reachableSpans(catalog: AnyCatalog): readonly Span[] {
+  return windowsOf(completed(catalog)).flatMap(spansOf);
 }
 
 export function spansOf({ from, to, copies: [base], changes, atMs }: Window): readonly Span[] {

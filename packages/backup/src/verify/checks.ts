@@ -1,9 +1,10 @@
 import type { Catalog, Check } from '../catalog/catalog.ts';
+import type { Catalog as AnyCatalog } from '../catalog/earlier-shapes.ts';
 import { baseRequestPrefix, checkName, damageNoteName, type History } from '../catalog/names.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
 
 /** The newest successful check of a cluster's backups; undefined if there was none. */
-export function lastCheck(catalogs: readonly Catalog[]): Check | undefined {
+export function lastCheck(catalogs: readonly AnyCatalog[]): Check | undefined {
   return catalogs.flatMap(({ checks }) => checks.slice(-1)).sort((a, b) => b.atMs - a.atMs)[0];
 }
 

@@ -59,7 +59,7 @@ export interface BackupWriterOptions {
   readonly memory?: KnownPlaceOptions;
 }
 
-/** For status and metrics. */
+/** For status and metrics. A writer's own has every field. */
 export interface BackupStatus {
   /** Whether this member writes the backups. */
   readonly isWriting: boolean;
@@ -71,16 +71,16 @@ export interface BackupStatus {
   /**
    * The age of the oldest change that cannot be restored, by the monotonic clock. A follower notices it after minutes.
    */
-  readonly missingMs: number;
+  readonly missingMs?: number;
   /** The same as a time; undefined if there is no such change. */
   readonly unsavedSinceMs: number | undefined;
   readonly failures: number;
   /** How often backups began anew because the earlier ones, or changes that they lacked, were gone. */
   readonly restarts: number;
   /** The size of the cluster's backups in bytes, as last listed. */
-  readonly sizeBytes: number;
+  readonly sizeBytes?: number;
   /** How often backups were removed early because of `sizeBytesMax`. */
-  readonly evictions: number;
+  readonly evictions?: number;
   /** Why the last attempt failed; undefined if it succeeded. */
   readonly problem: string | undefined;
 }
@@ -139,7 +139,7 @@ export class BackupWriter {
     };
   }
 
-  get status(): BackupStatus {
+  get status(): Required<BackupStatus> {
     const { shipping, coverage } = this.#audit ?? {};
     const jobs = Object.values(this.#jobs);
     const missingMs = this.#missingMs();

@@ -1,4 +1,4 @@
-import { BackupError, type Catalog, type Moment, reachableSpans, readCatalogs } from '@quorate/backup';
+import { BackupError, type ListedCatalog, type Moment, reachableSpans, readCatalogs } from '@quorate/backup';
 import { newestKnown, pointId, shortIdOf, spansOf, type Window, windowsOf } from '@quorate/backup/internal';
 import type { SeededRandom } from '@quorate/simulated-ports';
 import { differenceOf, endRevisionOf, type RestoredContent, restoreContent } from '../checks/restored-content.ts';
@@ -14,7 +14,7 @@ const bumpRevision = 1000;
 
 /** A window that the listing shows, and the entries of its cluster that it stands for. */
 export interface Promised {
-  readonly catalog: Catalog;
+  readonly catalog: ListedCatalog;
   readonly timeline: string;
   readonly window: Window;
   readonly model: ClusterModel;
@@ -99,13 +99,13 @@ export class RestoreCheck {
         from.revision <= revision && revision <= to.revision && each.timeline === (moment.timeline ?? each.timeline)
       );
     });
-    const hasSeveralStates = model.entries.slice(first + 1, last + 1).some(({ changesState }) => changesState);
-    const found = await this.#restore(moment, having.length > 1 || hasSeveralStates);
+    const found = await this.#restore(moment, having.length > 1);
     if (found === undefined) return undefined;
     const isHidden = model.isInDoubt(first, last) || this.#world.target.flipped.size > 0;
-    if (found.revision !== revision || (!isHidden && (having.length > 1 || hasSeveralStates))) {
+    if (found.revision !== revision || (!isHidden && having.length > 1)) {
       throw new Violation('an ambiguous revision is refused', `revision ${revision} gave ${found.point}`);
     }
+    if (!isHidden) this.#compare(found, last, `the latest point of revision ${revision}`);
     return found;
   }
 

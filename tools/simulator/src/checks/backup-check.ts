@@ -1,4 +1,4 @@
-import { type Catalog, reachableSpans, readCatalogs } from '@quorate/backup';
+import { type ListedCatalog, reachableSpans, readCatalogs } from '@quorate/backup';
 import { isBefore, pointId, shortIdOf, windowsOf } from '@quorate/backup/internal';
 import type { SeededRandom, VirtualClock } from '@quorate/simulated-ports';
 import { type Backups, compressionNow } from '../cluster/backups.ts';
@@ -41,7 +41,7 @@ export async function checkBackups(backups: Backups, history: AgreedHistory, ran
 }
 
 /** Changes are stored without a gap, whatever is compacted, as long as no member has forgotten anything. */
-function checkGaps(catalogs: readonly Catalog[], forgottenAt: readonly number[]): void {
+function checkGaps(catalogs: readonly ListedCatalog[], forgottenAt: readonly number[]): void {
   const untilRevision = Math.min(...forgottenAt);
   const stored = catalogs
     .flatMap(({ changes }) => changes.filter(({ after, to }) => to > after && to <= untilRevision))
