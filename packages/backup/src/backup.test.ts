@@ -1,3 +1,4 @@
+import { LeaseRecord } from '@quorate/protocol';
 import { describe, expect, it } from 'vitest';
 import { EncryptionKey } from './piece/encryption-key.ts';
 import { clusterId, hashOf, restored, SmallCluster } from './testdata/small-cluster.ts';
@@ -67,12 +68,12 @@ describe('a backup', () => {
     const { backend, clock } = cluster;
     const writer = cluster.writer();
     writer.start();
-    backend.put('lease', Buffer.from('00000001'), Buffer.from('first'));
+    backend.put('lease', Buffer.from('00000001'), LeaseRecord.encode(LeaseRecord.create({ id: 1n, ttl: 60 })));
     cluster.put('a', '1');
     await clock.advance(20 * second);
     const atMs = clock.wallMs();
     backend.delete('lease', Buffer.from('00000001'));
-    backend.put('lease', Buffer.from('00000002'), Buffer.from('second'));
+    backend.put('lease', Buffer.from('00000002'), LeaseRecord.encode(LeaseRecord.create({ id: 2n, ttl: 60 })));
     await clock.advance(20 * second);
     cluster.put('a', '2');
     await clock.advance(20 * second);

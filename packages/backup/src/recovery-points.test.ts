@@ -39,13 +39,15 @@ describe('a recovery point', () => {
     expect(await cluster.restore({ atMs })).toMatchObject({ content, point: first.point });
   });
 
-  it('is asked for if a revision had several states', async () => {
+  it('is the latest of a revision that had several states, and the others are named', async () => {
     const { cluster, content } = await passingRole();
-    const error = await cluster.restore({ revision: 11 }).catch((failure) => failure);
-    expect(error).toMatchObject({ code: 'ambiguous' });
-    const choices: string[] = error.message.match(/[\da-f]{8}-11-\d+/g);
-    const contents = await Promise.all(choices.map(async (point) => (await cluster.restore({ point })).content));
-    expect(contents).toEqual([cluster.content, content, cluster.content]);
+    cluster.setRole('writer');
+    await cluster.clock.advance(10 * second);
+    const { earlierPoints = [], content: latest } = await cluster.restore({ revision: 11 });
+    expect(latest).toEqual(cluster.content);
+    const earlier = await Promise.all(earlierPoints.map(({ point }) => cluster.restore({ point })));
+    expect(earlier.map((each) => each.content.includes('authRoles/reader'))).toEqual([false, true, false]);
+    expect(earlier[1]?.content).toEqual(content);
     expect(await cluster.restore({ revision: 10 })).toMatchObject({ revision: 10, newest: { revision: 11 } });
   });
 
@@ -59,7 +61,8 @@ describe('a recovery point', () => {
     cluster.restart();
     cluster.start();
     await cluster.clock.advance(10 * second);
-    expect(await cluster.restore({ revision: 21 })).toMatchObject({ content: cluster.content, hasExactState: true });
+    const { content } = cluster;
+    expect(await cluster.restore({ revision: 21 })).toMatchObject({ content, hasExactState: true, earlierPoints: [] });
   });
 
   it('is not in doubt because the member restarted before and after its revision', async () => {
@@ -74,7 +77,8 @@ describe('a recovery point', () => {
       writer = cluster.start();
       await cluster.clock.advance(10 * second);
     }
-    expect((await cluster.restore({ revision: 2 })).content).toEqual(['first=', 'authRoles/first']);
+    const content = ['first=', 'authRoles/first'];
+    expect(await cluster.restore({ revision: 2 })).toMatchObject({ content, earlierPoints: [] });
   });
 
   it('says so if the roles of its revision were lost in a crash', async () => {

@@ -24,14 +24,20 @@ const environment = () => ({ PATH: process.env.PATH, HOME: root });
 const backup = (...words: string[]) => promisify(execFile)(program, ['backup', ...words], { env: environment() });
 const clientOf = ({ endpoint }: MemberProcess) => new EtcdClient({ endpoints: endpoint, callTimeoutMs: 60_000 });
 
-/** Restores the data directories of a new cluster as the manual says, and starts it. */
-async function restored(members: readonly MemberProcess[], target: string, ...chosen: string[]): Promise<string> {
+/** Restores the data directories of a new cluster and starts it. The first restore prints `flag` for the others. */
+async function restored(
+  members: readonly MemberProcess[],
+  target: string,
+  chosen: string[] = [],
+  flag = 'point',
+): Promise<string> {
   const initial = members.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join(',');
   let printed: string | undefined;
   for (const { name, peerUrl, dataDir } of members) {
-    const [, point] = /Use --point (\S+) for the other members/.exec(printed ?? '') ?? [];
+    const [, value] = new RegExp(`^Use --${flag} (\\S+) for the other members\\.$`, 'm').exec(printed ?? '') ?? [];
+    if (printed !== undefined && value === undefined) throw new Error(`no --${flag} in ${printed}`);
     const own = [`--name=${name}`, `--initial-cluster=${initial}`, `--initial-advertise-peer-urls=${peerUrl}`];
-    const words = [`--from=${target}`, `--data-dir=${dataDir}`, ...own, ...(point ? [`--point=${point}`] : chosen)];
+    const words = [`--from=${target}`, `--data-dir=${dataDir}`, ...own, ...(value ? [`--${flag}=${value}`] : chosen)];
     const { stdout } = await backup('restore', ...words);
     printed ??= stdout;
   }
@@ -57,18 +63,35 @@ describe.concurrent('point-in-time recovery', { timeout: 300_000 }, () => {
     await client.kv.put('last', 'write');
     await original.stop();
 
-    const refusal = backup('restore', `--from=${target}`, '--revision=2', `--data-dir=${join(root, 'never')}`);
-    await expect(refusal).rejects.toThrow(/different states at revision 2; choose one with --point/);
+    const latest = await backup('restore', `--from=${target}`, '--revision=2', `--data-dir=${join(root, 'latest')}`);
+    expect(latest.stderr).toMatch(/different states at revision 2, and this is the latest. Choose an earlier one with/);
     await using first = await MemberProcess.prepare({ name: 'first' });
     await using second = await MemberProcess.prepare({ name: 'second' });
     await using third = await MemberProcess.prepare({ name: 'third' });
-    const printed = await restored([first, second, third], target, `--at=${at}`);
+    const printed = await restored([first, second, third], target, [`--at=${at}`]);
     expect(printed).toMatch(
       /^Recovery point \S+ of \S+: 1 revision and \d+ s before the newest known write \(revision 3,/m,
     );
     for (const member of [first, second, third]) {
       await using each = clientOf(member);
       expect(await each.auth.roles.list()).toEqual(['reader']);
+      expect(await each.leases.list()).toEqual([id]);
+    }
+  });
+
+  it('restores the other members with the printed revision, although a lease began in it', async ({ expect }) => {
+    const target = join(root, 'by-revision');
+    await using original = await MemberProcess.single({ flags: [`--backup-to=${target}`] });
+    await using client = clientOf(original);
+    await expect.poll(async () => (await backup('list', `--from=${target}`)).stdout).toContain('MB');
+    await client.kv.put('a', '1');
+    const { id } = await client.leases.grant(3600);
+    await original.stop();
+    await using first = await MemberProcess.prepare({ name: 'first' });
+    await using second = await MemberProcess.prepare({ name: 'second' });
+    await restored([first, second], target, [], 'revision');
+    for (const member of [first, second]) {
+      await using each = clientOf(member);
       expect(await each.leases.list()).toEqual([id]);
     }
   });
@@ -110,7 +133,7 @@ describe.concurrent('point-in-time recovery', { timeout: 300_000 }, () => {
     }
     await original.stop();
     await using member = await MemberProcess.prepare({ flags: [quota] });
-    await restored([member], target, '--bump-revision=0');
+    await restored([member], target, ['--bump-revision=0']);
     await using next = clientOf(member);
     await next.kv.put('first', 'write');
     expect((await next.kv.get('key-149'))?.value[0]).toBe(29);

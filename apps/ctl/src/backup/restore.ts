@@ -7,6 +7,8 @@ import { withClient } from './cluster-keys.ts';
 
 /** Time for a member to tell its revision, in milliseconds. */
 const statusMsMax = 2000;
+/** At most this many earlier points of a revision are named. */
+const choicesMax = 10;
 
 /** `backup restore`: creates the data directory of a new member from a recovery point. */
 export function restoreFromBackup(context: CommandContext): Promise<void> {
@@ -43,7 +45,10 @@ export function restoreFromBackup(context: CommandContext): Promise<void> {
     const { revision, originalClusterId, dataDirectory, point, atMs, raise } = restored;
     io.stdout.write(`Restored revision ${revision} of cluster ${originalClusterId} to ${dataDirectory}\n`);
     io.stdout.write(`Recovery point ${point} of ${timeText(atMs)}: ${distanceOf(restored)}\n`);
-    if (restored.members.length > 1) io.stdout.write(`Use --point ${point}+${raise} for the other members.\n`);
+    if (restored.members.length === 1) return;
+    io.stdout.write(`Use --revision ${revision} for the other members.\n`);
+    io.stdout.write('Or, to be sure of the same users, roles and leases too:\n');
+    io.stdout.write(`Use --point ${point}+${raise} for the other members.\n`);
   });
 }
 
@@ -72,7 +77,15 @@ function distanceOf({ revision, atMs, history, newest }: RestoredBackup): string
   return `${count} revision${count === 1 ? '' : 's'} and ${time} before ${write}`;
 }
 
-function* warningsOf({ hasExactState, revision, raise, highestRevision, point }: RestoredBackup): Generator<string> {
+function* warningsOf(restored: RestoredBackup): Generator<string> {
+  const { hasExactState, revision, raise, highestRevision, point, earlierPoints = [] } = restored;
+  if (earlierPoints.length > 0) {
+    const choices = earlierPoints
+      .slice(0, choicesMax)
+      .map(({ point, atMs }) => (atMs === undefined ? point : `${point} (${timeText(atMs)})`));
+    yield `users, roles or leases had ${earlierPoints.length + 1} different states at revision ${revision}, and this is the latest. ` +
+      `Choose an earlier one with --point, oldest first: ${choices.join(', ')}`;
+  }
   if (!hasExactState) {
     yield 'the backups do not have the users, roles and leases of exactly this point, so they are from an earlier one';
   }

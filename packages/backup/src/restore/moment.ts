@@ -37,6 +37,7 @@ export interface Moment {
   readonly point?: string;
   /** Milliseconds since the Unix epoch. */
   readonly atMs?: number;
+  /** Stands for the latest point in that revision. */
   readonly revision?: number;
   /** The cluster's id in hexadecimal. Needed if the target has this time or revision of several clusters. */
   readonly clusterId?: string;

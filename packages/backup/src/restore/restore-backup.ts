@@ -6,7 +6,7 @@ import { BackupError, DamagedObjectError } from '../backup-error.ts';
 import { type Catalog, newestKnown, readCatalogsWithout } from '../catalog/catalog.ts';
 import { type History, isFormat1, shortIdOf } from '../catalog/names.ts';
 import { isBefore, laterOf, type Position, parsePointId, pointId } from '../catalog/position.ts';
-import { timeText, windowsOf } from '../catalog/spans.ts';
+import { windowsOf } from '../catalog/spans.ts';
 import { format1Compaction } from '../format-1/find-point.ts';
 import { StoredMarks } from '../format-1/stored-marks.ts';
 import { type Compression, zstd } from '../piece/compression.ts';
@@ -23,8 +23,6 @@ const damagedMax = 16;
 /** A restored file is rewritten if this share of it is unused. A member's quota counts the file, not its content. */
 const unusedShareMax = 0.1;
 const unusedBytesMin = 256 * 1024;
-/** At most this many choices are named for an ambiguous revision. */
-const choicesMax = 10;
 
 export interface RestoreBackupOptions extends NewMemberOptions, Moment {
   readonly target: BackupTarget;
@@ -61,6 +59,11 @@ export interface RestoredBackup extends RestoredMember {
   readonly point: string;
   /** When that point was reached, in milliseconds since the Unix epoch. */
   readonly atMs: number;
+  /**
+   * A revision stands for its latest point. These are the others at which it had different users, roles or leases,
+   * oldest first, with their times if those are at hand.
+   */
+  readonly earlierPoints?: readonly { readonly point: string; readonly atMs: number | undefined }[];
   /**
    * By how much the revision was raised: `bumpRevision`, or as many times that as it takes to exceed every revision in
    * the target. `${point}+${raise}` gives the other members the same data, whatever the target has by then.
@@ -156,10 +159,8 @@ async function restoreFound(
       },
     });
     outcome.resolve(replayed);
-    // For a reader, neither the users of a revision nor the size of the file matter.
-    if (options.isTemporary) return;
-    if (replayed.states.length > 1 && spanMs === undefined) throw ambiguousRevision(found, replayed.states, summary);
-    await shrink(database, replayed.removedBytes);
+    // For a reader, the size of the file does not matter.
+    if (!options.isTemporary) await shrink(database, replayed.removedBytes);
   };
   const bump = raise === (options.bumpRevision ?? 0) ? {} : { bumpRevision: raise, markCompacted: raise > 0 };
   const restored = await restoreMember(
@@ -183,6 +184,10 @@ async function restoreFound(
     revision: wanted.revision,
     point: pointId({ revision: position.revision, step: position.step, timeline: shortIdOf(history) }),
     atMs: timeOf(position, found, summary),
+    earlierPoints: states.slice(0, -1).map((state) => ({
+      point: pointId({ ...state, timeline: shortIdOf(history) }),
+      atMs: summary !== undefined && isBefore(summary.start, state) ? timeOf(state, found, summary) : undefined,
+    })),
     newest: newestWrite(catalogs.find((each) => each.history.clusterId === history.clusterId) ?? catalog),
     originalClusterId: history.clusterId,
     untimed: wanted.untimed,
@@ -207,19 +212,6 @@ function newestWrite(catalog: Catalog): RestoredBackup['newest'] {
   const { end, atMs } = newestKnown(catalog);
   const segment = catalog.changes.find(({ after, to }) => after < to && to === end.revision);
   return { revision: end.revision, atMs: segment?.toMs ?? atMs, history: catalog.history };
-}
-
-function ambiguousRevision(found: FoundMoment, states: readonly Position[], summary: Summary | undefined): BackupError {
-  const timeline = shortIdOf(found.catalog.history);
-  const named = states.length > choicesMax ? [...states.slice(0, choicesMax - 1), ...states.slice(-1)] : states;
-  const choices = named.map((position) => {
-    const isTimed = summary !== undefined && isBefore(summary.start, position);
-    return `${pointId({ ...position, timeline })}${isTimed ? ` (${timeText(timeOf(position, found, summary))})` : ''}`;
-  });
-  return new BackupError(
-    'ambiguous',
-    `users, roles or leases had ${states.length} different states at revision ${found.revision}; choose one with --point, oldest first: ${choices.join(', ')}`,
-  );
 }
 
 /** Rewrites the file if much of it is free pages, or pages that the compaction has thinned out. */

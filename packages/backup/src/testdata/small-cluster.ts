@@ -76,7 +76,7 @@ export async function restored(cluster: SmallCluster, moment: Moment, key?: Encr
   const { disk, target } = cluster;
   const dataDirectory = `/restored-${disk.operationCount}`;
   const { revision } = await restoreBackup({
-    disk, target, key, dataDirectory, compression: compressionNow, isTemporary: true,
+    disk, target, key, dataDirectory, compression: compressionNow,
     ...moment,
   });
   const database = await Database.open({ disk, path: `${dataDirectory}/member/snap/db` });

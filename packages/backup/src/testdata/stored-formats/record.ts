@@ -3,7 +3,6 @@ import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { brotliCompressSync } from 'node:zlib';
-import type { BackupError } from '../../backup-error.ts';
 import type { Moment } from '../../restore/moment.ts';
 import { contentOf, keyFile, type StoredBackup } from './stored-backup.ts';
 
@@ -77,12 +76,7 @@ async function record(name: string, key: unknown): Promise<StoredBackup> {
   const restores: StoredBackup['restores'][number][] = [];
   for (const moment of moments) {
     const disk = new SimulatedDisk();
-    const restored = await restoreBackup({ disk, target, key, compression, ...moment }).catch((error: BackupError) => {
-      // From format 2 on, a revision at which users or leases changed names several recovery points.
-      if (error.code !== 'ambiguous') throw error;
-    });
-    if (restored === undefined) continue;
-    const { revision, snapDirectory } = restored;
+    const { revision, snapDirectory } = await restoreBackup({ disk, target, key, compression, ...moment });
     restores.push({ moment, revision, content: contentOf(await Database.open({ disk, path: `${snapDirectory}/db` })) });
   }
   return { commit, endMs: Math.trunc(clock.wallMs()), restores };
