@@ -1,15 +1,17 @@
 // Builds Quorate as a single file that does not need Node.js: `npm run executables`, or
 // `npm run executables -- --arch arm64` for the other architecture. The file runs the server, also as etcd. When it
-// is called quoratectl, etcdctl or etcdutl, it runs the command line tool. These names are links beside it. The build
-// runs on the pinned Node, which is also the one that goes into the file.
+// is called quoratectl, etcdctl or etcdutl, it runs the command line tool. These names are links beside it, and NOTICES
+// has the licences of what it contains. The build runs on the pinned Node, which is also the one that goes into the file.
 
 import { execFileSync, spawnSync } from 'node:child_process';
 import {
   copyFileSync,
+  existsSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
   readFileSync,
+  renameSync,
   rmSync,
   statSync,
   symlinkSync,
@@ -28,6 +30,7 @@ const architectures = ['x64', 'arm64'];
 const links = ['quoratectl', 'etcd', 'etcdctl', 'etcdutl'];
 /** Hashes passwords. It is native code, which a bundler cannot include. */
 const nativePackage = '@node-rs/bcrypt';
+const nativeEntry = createRequire(join(root, 'apps/server/package.json')).resolve(nativePackage);
 
 const { values } = parseArgs({
   options: { arch: { type: 'string', default: arch() }, output: { type: 'string' } },
@@ -52,9 +55,8 @@ const grpcOfExporter = {
   },
 };
 
-/** Bundles both programs, with their common modules shared, and returns the folder. */
-async function bundlePrograms(folder) {
-  const code = join(folder, 'code');
+/** Bundles both programs into a folder, with their common modules shared. Returns the paths of their sources. */
+async function bundlePrograms(code) {
   const bundle = await rolldown({
     input: { server: join(root, 'apps/server/dist/main.js'), ctl: join(root, 'apps/ctl/dist/main.js') },
     platform: 'node',
@@ -68,7 +70,7 @@ async function bundlePrograms(folder) {
     },
     logLevel: 'warn',
   });
-  await bundle.write({
+  const { output } = await bundle.write({
     dir: code,
     format: 'esm',
     minify: true,
@@ -76,13 +78,12 @@ async function bundlePrograms(folder) {
     chunkFileNames: '[name]-[hash].mjs',
   });
   await bundle.close();
-  return code;
+  return output.flatMap(({ moduleIds = [] }) => moduleIds);
 }
 
 /** The Node.js binary and the native module: this machine's own, or those for the other architecture from npm. */
 function machineCode(folder) {
-  const serverRequire = createRequire(join(root, 'apps/server/package.json'));
-  const binding = dirname(serverRequire.resolve(nativePackage));
+  const binding = dirname(nativeEntry);
   const nativeFile = `bcrypt.linux-${values.arch}-gnu.node`;
   if (values.arch === arch()) {
     return { node: process.execPath, native: join(`${binding}-linux-${values.arch}-gnu`, nativeFile) };
@@ -100,6 +101,30 @@ function machineCode(folder) {
   };
 }
 
+/** The licence of Node.js, with those of its parts. Only the package of one architecture has it, and pnpm drops that. */
+function nodeLicence(folder) {
+  const kept = join(root, `node_modules/.quorate/node-${process.versions.node}-LICENSE`);
+  if (!existsSync(kept)) {
+    const words = ['pack', '--prefer-offline', '--loglevel=error', `node-linux-${arch()}@${process.versions.node}`];
+    const archive = execFileSync('npm', words, { cwd: folder, encoding: 'utf8' }).trim();
+    execFileSync('tar', ['--extract', '--file', archive, 'package/LICENSE'], { cwd: folder });
+    renameSync(join(folder, 'package/LICENSE'), kept);
+  }
+  return readFileSync(kept, 'utf8');
+}
+
+/** The licences of Node.js, and of the packages to which the sources belong. */
+function notices(folder, sources) {
+  const packages = new Set(sources.flatMap((path) => /^\/.*\/node_modules\/(@[^/]+\/)?[^/]+/.exec(path)?.[0] ?? []));
+  const texts = [...packages].sort().map((path) => {
+    const { name, version, license } = JSON.parse(readFileSync(join(path, 'package.json'), 'utf8'));
+    const files = readdirSync(path).filter((file) => /^(licen[cs]e|notice)(\.|$)/i.test(file));
+    return [`${name} ${version} (${license})`, ...files.map((file) => readFileSync(join(path, file), 'utf8'))];
+  });
+  const all = [[`Node.js ${process.versions.node}`, nodeLicence(folder)], ...texts];
+  return all.map((text) => `${'='.repeat(80)}\n${text.join('\n\n')}\n`).join('\n');
+}
+
 /** Every file below a folder, under its name in the executable. */
 function assetsOf(folder, prefix = '') {
   const files = readdirSync(folder, { recursive: true }).filter((file) => statSync(join(folder, file)).isFile());
@@ -108,7 +133,8 @@ function assetsOf(folder, prefix = '') {
 
 const folder = mkdtempSync(join(root, 'node_modules/.quorate-executable-'));
 try {
-  const code = await bundlePrograms(folder);
+  const code = join(folder, 'code');
+  const sources = await bundlePrograms(code);
   const { node, native } = machineCode(folder);
   const program = join(folder, 'node');
   copyFileSync(node, program);
@@ -139,6 +165,7 @@ try {
   writeFileSync(join(folder, 'sea.json'), JSON.stringify(config));
   execFileSync(process.execPath, ['--build-sea', join(folder, 'sea.json')], { stdio: ['ignore', 'ignore', 'inherit'] });
   for (const name of links) symlinkSync('quorate', join(output, name));
+  writeFileSync(join(output, 'NOTICES'), notices(folder, [...sources, nativeEntry]));
   const megabytes = Math.round(statSync(join(output, 'quorate')).size / 1e6);
   console.log(`${relative(process.cwd(), output)}/quorate (${megabytes} MB), and as links to it ${links.join(', ')}`);
 } finally {

@@ -7,7 +7,7 @@ import { getRawAsset } from 'node:sea';
 const closeOnExec = 1;
 let native;
 
-/** Loaded on first use: only servers with authentication need it, and `node:ffi` is slow to load. */
+/** Loads on first use, so that the server can report a failure and go on without passwords. */
 function load() {
   if (native) return native;
   const { dlopen } = process.getBuiltinModule('node:ffi');

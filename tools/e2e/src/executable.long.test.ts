@@ -60,6 +60,7 @@ it.runIf(onLinux)('it has the names of etcd’s programs, and gives their versio
 
 it.runIf(onLinux)('building it leaves other files in the folder alone', () => {
   expect(readdirSync(join(folder, 'build')).sort()).toEqual([
+    'NOTICES',
     'etcd',
     'etcdctl',
     'etcdutl',
@@ -85,6 +86,7 @@ it.runIf(onLinux)(
     expect(readdirSync(log)).not.toContain('lock.tmp.lock');
     await using container = new Container(image);
     await container.serving();
+    expect(await container.exec('quoratectl', 'user', 'add', 'ann:secret')).toContain('created');
     expect(await container.exec(...image.health)).toContain('is healthy');
     expect(await container.stop('SIGTERM')).toBe(0);
     expect(container.log.tail()).toContain('received signal; shutting down');

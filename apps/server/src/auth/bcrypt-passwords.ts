@@ -14,7 +14,8 @@ function withEtcdPrefix(text: string): string {
 
 /**
  * Hashes passwords with bcrypt outside the event loop. A cost (`--bcrypt-cost`) that bcrypt does not support is
- * replaced, with a warning.
+ * replaced, with a warning. If bcrypt's native code cannot be loaded, that is logged now, and requests with a password
+ * fail later.
  */
 export function bcryptPasswords(givenCost: number, logger: Logger): Passwords {
   const isGood = givenCost >= costs.min && givenCost <= costs.max;
@@ -27,6 +28,14 @@ export function bcryptPasswords(givenCost: number, logger: Logger): Passwords {
       'given-cost': givenCost,
     });
   }
+  try {
+    hashSync('', costs.min);
+  } catch (error) {
+    logger.error('failed to load bcrypt; passwords can be neither set nor checked on this member', {
+      error: (error as Error).message,
+      'what-to-do': 'install the library that the error names, or mount /proc, then restart the member',
+    });
+  }
   return {
     hash: async (password) => {
       if (Buffer.byteLength(password) > passwordBytesMax) {
@@ -34,7 +43,7 @@ export function bcryptPasswords(givenCost: number, logger: Logger): Passwords {
       }
       return withEtcdPrefix(await hash(password, cost));
     },
-    matches: (password, hashed) => verify(password, hashed),
+    matches: async (password, hashed) => verify(password, hashed),
     hashNow: (password) => withEtcdPrefix(hashSync(password, cost)),
   };
 }

@@ -192,3 +192,25 @@ it('a password gets a token that all members accept until the password changes',
   await expect(identify(`${token}9`, follower)).rejects.toThrow('invalid auth token');
   await expect(async () => identify('forged', cluster.leader)).rejects.toThrow('invalid auth token');
 });
+
+it('a login fails alone if passwords cannot be hashed, and the next one tries again', async () => {
+  let isBroken = true;
+  const hash = async (password: string) => {
+    if (isBroken) throw new Error('no bcrypt');
+    return `hash of ${password}`;
+  };
+  const passwords = {
+    hash,
+    matches: async (text: string, known: string) => known === (await hash(text)),
+    hashNow: String,
+  };
+  const cluster = new GuardedCluster(1, {
+    auth: { tokens: { simpleTtlMs: 300_000 }, passwords, passwordChecksMax: 1 },
+  });
+  await cluster.start();
+  const login = (name: string) => cluster.finish(cluster.leader.member.admission.logins.login(name, name, 'there'));
+  await expect(login('u')).rejects.toThrow('no bcrypt');
+  isBroken = false;
+  await expect(login('nobody')).rejects.toThrow('authentication failed');
+  expect(await login('u')).not.toBe('');
+});

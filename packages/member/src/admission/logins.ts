@@ -34,7 +34,7 @@ export class Logins {
   readonly #options: LoginsOptions;
   readonly #gate: LoginGate;
   /** A hash to compare passwords with if the user does not exist, so that the response time does not reveal this. */
-  #decoy: Promise<string> | undefined;
+  #decoy: string | undefined;
 
   constructor(options: LoginsOptions) {
     this.#options = options;
@@ -83,10 +83,10 @@ export class Logins {
     let revision = 0;
     try {
       const isRight = await this.#gate.check(name, address, async () => {
+        this.#decoy ??= await passwords.hash('');
         revision = auth.revision;
         const hash = auth.passwordOf(name);
-        this.#decoy ??= passwords.hash('');
-        const matches = await passwords.matches(password, hash ?? (await this.#decoy));
+        const matches = await passwords.matches(password, hash ?? this.#decoy);
         return matches && hash !== undefined;
       });
       if (!isRight) throw new AuthError('auth-failed');
