@@ -1,3 +1,4 @@
+export { bootMember } from './boot/boot-member.ts';
 export { requestTimeoutMsOf } from './member-options.ts';
 export { openOrRejoin } from './replacement/open-or-rejoin.ts';
 export type {

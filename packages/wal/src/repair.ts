@@ -1,4 +1,4 @@
-import type { Disk } from '@quorate/ports';
+import { type Disk, mark } from '@quorate/ports';
 import type { LogEnd } from './replay/segment-replay.ts';
 
 /** A torn write that was cut off. It contained nothing that had been acknowledged. */
@@ -16,6 +16,7 @@ const chunkBytes = 1024 * 1024;
 
 /** Copies a segment that ends in a torn write to `<segment>.broken` before it is cut, as etcd does. */
 export async function keepBroken(disk: Disk, { segment, offset }: LogEnd): Promise<WalRepair> {
+  mark('a torn write is cut off');
   const brokenPath = `${segment.path}.broken`;
   const source = await disk.open(segment.path, 'read');
   try {

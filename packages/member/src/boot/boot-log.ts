@@ -1,4 +1,4 @@
-import type { Clock, Disk, Failpoints } from '@quorate/ports';
+import { type Clock, type Disk, type Failpoints, mark } from '@quorate/ports';
 import type { ConfState, Entry, HardState, WalSnapshot } from '@quorate/protocol';
 import type { FoundingLog } from '@quorate/snapshot';
 import { decodeLogIdentity, emptyFingerprint, encodeLogIdentity, type LogIdentity } from '@quorate/snapshot/internal';
@@ -75,6 +75,7 @@ export async function openBootLog(
   const unfinished = hardState.term === 0 && position.index === 0;
   const first = unfinished ? firstOf(nodeId) : undefined;
   if (first) {
+    mark('a founder writes its first entries again');
     await opened.wal.append(first.hardState, first.entries);
     ({ hardState, entries } = first);
   }

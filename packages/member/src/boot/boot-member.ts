@@ -1,6 +1,6 @@
 import { Database } from '@quorate/bbolt';
 import { formatGoDuration } from '@quorate/go-duration';
-import { type Disk, makeDurableDirectory, parentOf } from '@quorate/ports';
+import { type Disk, makeDurableDirectory, mark, parentOf } from '@quorate/ports';
 import type { ConfState, Entry, HardState } from '@quorate/protocol';
 import { MemoryStorage } from '@quorate/raft';
 import { bytesAllowed, limits } from '@quorate/sharing';
@@ -37,6 +37,7 @@ export interface BootedMember {
 /** Opens or creates a member's files. Rejects with a FatalMemberError, or with the error of a damaged file. */
 export async function bootMember(options: MemberOptions, delegate: StateDelegate): Promise<BootedMember> {
   const { disk } = options;
+  mark('a member starts');
   const layout = dataLayout(options.dataDirectory, options.walDirectory);
   await makeDurableDirectory(disk, layout.snapDirectory);
   await makeDurableDirectory(disk, parentOf(layout.walDirectory));
@@ -127,6 +128,7 @@ async function placeReceivedDatabase(options: MemberOptions, layout: DataLayout,
   const { disk, logger } = options;
   const received = index > 0 ? await findReceivedDatabase(disk, layout.snapDirectory, index) : undefined;
   if (received) {
+    mark('a start completes the installation of a snapshot');
     await disk.rename(received, layout.databasePath);
     await disk.syncDirectory(layout.snapDirectory);
     logger.info('Recovering from snapshot backend', { 'snapshot-index': index });
@@ -216,6 +218,7 @@ function raftStorage(
     storage.applySnapshot({ data: new Uint8Array(0), metadata: { index, term, confState: confStateOf(state) } });
   }
   storage.append(entries);
+  if (consistentIndex.index > hardState.commit) mark('a database is ahead of the commit index in the log');
   // The commit index is not synced on its own, but everything in the database was committed.
   storage.setHardState({ ...hardState, commit: Math.max(hardState.commit, consistentIndex.index) });
   if (consistentIndex.index > index) {

@@ -1,4 +1,4 @@
-import { assert } from '@quorate/ports';
+import { assert, mark } from '@quorate/ports';
 import { RaftSnapshot } from '@quorate/protocol';
 import { encodeMembershipStore, saveSnapFile } from '@quorate/snapshot';
 import type { BootedLog } from '../boot/boot-log.ts';
@@ -40,6 +40,7 @@ export async function installDatabase(options: MemberOptions, layout: DataLayout
         `entry ${index} has term ${term} there and term ${loggedTerm} here; ${mismatchAdvice}`,
     );
   }
+  mark('a fetched database is installed');
   await new RepairHistory(options, layout).add(index);
   if (!isInLog) await recordSnapshot(options, layout, log, position);
   if ((await disk.kind(databasePath)) === 'file') {
@@ -64,6 +65,7 @@ async function recordSnapshot(
   { wal, hardState }: BootedLog,
   { index, term, confState: stored, members }: DatabasePosition,
 ): Promise<void> {
+  mark('a fetched database is ahead of the log');
   assert(stored !== undefined, 'a usable database has a configuration');
   const metadata = { index, term, confState: configurationOf(stored, members) };
   await saveSnapFile(disk, snapDirectory, RaftSnapshot.create({ data: encodeMembershipStore({ members }), metadata }));

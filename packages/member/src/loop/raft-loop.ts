@@ -1,4 +1,4 @@
-import type { Clock, Failpoints, Timer } from '@quorate/ports';
+import { type Clock, type Failpoints, mark, type Timer } from '@quorate/ports';
 import {
   type Entry,
   EntryType,
@@ -293,8 +293,10 @@ export class RaftLoop {
 
   #append(message: RaftMessage): void {
     if (this.#behindSnapshot) {
+      mark('an append waits for a snapshot');
       this.#behindSnapshot.push(message);
     } else if (message.snapshot) {
+      if (message.entries.length > 0) mark('a snapshot arrives together with entries');
       this.#behindSnapshot = [];
       this.#lastInstallation = this.#installThenAppend(message, message.snapshot);
     } else {

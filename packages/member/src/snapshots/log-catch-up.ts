@@ -1,4 +1,4 @@
-import { type Clock, type Disk, type Logger, pause } from '@quorate/ports';
+import { type Clock, type Disk, type Logger, mark, pause } from '@quorate/ports';
 import { type Entry, hexId, MessageType, type RaftMessage } from '@quorate/protocol';
 import { type MemoryStorage, newMessage, type RawNode } from '@quorate/raft';
 import { limits } from '@quorate/sharing';
@@ -95,6 +95,7 @@ export class LogCatchUp {
           'member-id': hexId(to),
           'after-index': after,
         });
+        mark('a member is caught up from the log on disk');
         await this.#send(request, after);
       }
     } catch (error) {

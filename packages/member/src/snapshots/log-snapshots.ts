@@ -1,4 +1,4 @@
-import type { Failpoints, Logger } from '@quorate/ports';
+import { type Failpoints, type Logger, mark } from '@quorate/ports';
 import type { MemoryStorage, RawNode } from '@quorate/raft';
 import { limits, type MemoryLimit } from '@quorate/sharing';
 import type { Wal } from '@quorate/wal';
@@ -105,9 +105,11 @@ export class LogSnapshots {
     // The database must be durable up to the entry that the snapshot names.
     const { index, term } = await state.flush();
     if (index <= this.#snapshotIndex) return;
+    mark('a snapshot begins');
     await exchange.writeSnapFile({ index, term, confState });
     await this.#options.failpoints?.hit('raftBeforeWALSaveSnaphot');
     await wal.saveSnapshot({ index, term, confState });
+    mark('a snapshot is recorded');
     // A leader's snapshot may have arrived while this one was written.
     if (index <= this.#snapshotIndex) return;
     this.#snapshotIndex = index;

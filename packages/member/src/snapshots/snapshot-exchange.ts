@@ -1,4 +1,4 @@
-import type { Clock, Disk, Failpoints, Logger } from '@quorate/ports';
+import { type Clock, type Disk, type Failpoints, type Logger, mark } from '@quorate/ports';
 import { type ConfState, emptyBytes, hexId, type RaftMessage, RaftSnapshot } from '@quorate/protocol';
 import {
   decodePublishedAttributes,
@@ -165,6 +165,7 @@ export class SnapshotExchange {
     const { wal, logger, failpoints } = this.#options;
     const { index, term, confState } = snapshot.metadata;
     await this.#received(index);
+    mark('a snapshot is received');
     logger.info('applying snapshot', { 'incoming-leader-snapshot-index': index });
     await failpoints?.hit('raftBeforeSaveSnap');
     await this.#saveSnapFile(snapshot);
@@ -179,6 +180,7 @@ export class SnapshotExchange {
     const { index, term, confState } = snapshot.metadata;
     const received = await this.#received(index);
     await failpoints?.hit('applyBeforeOpenSnapshot');
+    mark('a received snapshot is installed');
     const putInPlace = async () => {
       await disk.rename(received, layout.databasePath);
       await disk.syncDirectory(layout.snapDirectory);

@@ -1,4 +1,4 @@
-import type { Random } from '@quorate/ports';
+import { mark, type Random } from '@quorate/ports';
 import { type Entry, EntryType, MessageType, RaftMessage } from '@quorate/protocol';
 import type { RawNode } from '@quorate/raft';
 import type { Write } from './write.ts';
@@ -77,6 +77,7 @@ export class ProposalFence {
     const isOpen = (write: Write) => write.listener !== undefined && this.#isRepeatable(write);
     if (applied().term <= this.#openTerm && this.#undecided.some(isOpen)) return undefined;
     const lost = this.#undecided.filter((write) => isOpen(write) && this.isCertainlyLost(write));
+    if (lost.length > 0) mark('a lost write is proposed again');
     for (const write of lost) write.proposedTerm = 0;
     this.#openTerm = 0;
     this.#undecided = undefined;

@@ -1,3 +1,4 @@
+import { mark } from '@quorate/ports';
 import { MessageType, type RaftMessage, type RaftSnapshot } from '@quorate/protocol';
 import { restoreConfiguration } from '../confchange/changer.ts';
 import { newMessage, none } from '../message/message.ts';
@@ -123,10 +124,12 @@ export class Follower {
     const members = [...confState.voters, ...confState.learners, ...confState.votersOutgoing];
     if (!members.includes(id)) return false;
     if (log.matches(index, term)) {
+      mark('a snapshot has only entries of the log');
       // The log has these entries. The snapshot only shows that they are committed.
       log.commitTo(index);
       return false;
     }
+    if (log.lastIndex() > index) mark('a snapshot replaces a longer log');
     log.restore(snapshot);
     tracker.use(restoreConfiguration(tracker, log.lastIndex(), confState));
     return true;

@@ -1,4 +1,4 @@
-import { assert } from '@quorate/ports';
+import { assert, mark } from '@quorate/ports';
 import {
   type ConfChange,
   type ConfChangeV2,
@@ -125,6 +125,7 @@ export class Raft implements RoleHost {
     const leader = new Leader(this);
     this.#role = leader;
     leader.start();
+    mark('a leader is elected');
   }
 
   #enterTerm(term: number): void {
@@ -283,6 +284,7 @@ export class Raft implements RoleHost {
       if (isPre) return;
       this.electionTimer.restart();
       this.ballot.voteFor(request.from);
+      mark('a vote is granted');
       return;
     }
     response.term = term;
@@ -308,6 +310,7 @@ export class Raft implements RoleHost {
   applyConfChange(change: ConfChange | ConfChangeV2): ConfState {
     this.tracker.use(changeConfiguration(this.tracker, this.log.lastIndex(), transitionOf(change)));
     this.leader?.configurationChanged();
+    mark('the members change');
     return toConfState(this.tracker.configuration);
   }
 }

@@ -1,4 +1,4 @@
-import { assert } from '@quorate/ports';
+import { assert, mark } from '@quorate/ports';
 import type { Entry, RaftSnapshot } from '@quorate/protocol';
 import { encodedSizeOfAll, fittingCount } from '../message/entry-size.ts';
 import type { Storage } from '../storage/storage.ts';
@@ -83,6 +83,7 @@ export class RaftLog {
   tryAppend(prevIndex: number, prevTerm: number, entries: readonly Entry[], leaderCommit: number): number | undefined {
     if (!this.matches(prevIndex, prevTerm)) return undefined;
     const known = this.#countKnown(entries);
+    if (known < entries.length && prevIndex + known < this.lastIndex()) mark('entries are overwritten');
     if (known < entries.length) this.append(known === 0 ? entries : entries.slice(known));
     const last = prevIndex + entries.length;
     this.commitTo(Math.min(leaderCommit, last));

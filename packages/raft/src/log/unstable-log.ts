@@ -1,4 +1,4 @@
-import { assert } from '@quorate/ports';
+import { assert, mark } from '@quorate/ports';
 import type { Entry, RaftSnapshot } from '@quorate/protocol';
 
 /**
@@ -117,6 +117,7 @@ export class UnstableLog {
     const kept = first.index - this.#offset;
     assert(kept <= this.#entries.length, 'unstable entries have no gaps');
     if (kept < this.#entries.length) {
+      mark('entries are overwritten while they are being written');
       this.#entries = this.#entries.slice(0, kept);
       this.#offsetInProgress = Math.min(this.#offsetInProgress, first.index);
     }

@@ -3,6 +3,7 @@ import type { SeededRandom } from '../seeded-random.ts';
 /** The unit in bytes that a drive writes completely or not at all. */
 export const sectorBytes = 512;
 const pageBytes = 4_096;
+const zeroPage = new Uint8Array(pageBytes);
 
 /** How much unsynced data survives a power cut. */
 export type Survival =
@@ -13,7 +14,7 @@ export type Survival =
   /** some of it: each sector may be old or new, each size and directory entry too */
   | 'some';
 
-/** The content of sectors before a series of writes; undefined means zeros. */
+/** For each sector that a series of writes has changed, its page as it was before; undefined means zeros. */
 interface Unsynced {
   sizeBefore: number;
   readonly sectors: Map<number, Uint8Array | undefined>;
@@ -25,6 +26,7 @@ export class FileNode {
   size = 0;
   /** The handle that holds the lock. */
   lockedBy: object | undefined;
+  /** A page is replaced instead of changed, so that old versions and copies of the file can share it. */
   #pages = new Map<number, Uint8Array>();
   /** Oldest first. The last one covers the current writes; earlier ones are being synced. */
   #unsynced: Unsynced[] = [{ sizeBefore: 0, sectors: new Map() }];
@@ -51,9 +53,8 @@ export class FileNode {
   write(source: Uint8Array, position: number): void {
     for (let done = 0; done < source.length; ) {
       const at = position + done;
-      const within = at % sectorBytes;
-      const take = Math.min(source.length - done, sectorBytes - within);
-      this.#writeInSector(at - within, within, source.subarray(done, done + take));
+      const take = Math.min(source.length - done, pageBytes - (at % pageBytes));
+      this.#writeInPage(at, source.subarray(done, done + take));
       done += take;
     }
     this.size = Math.max(this.size, position + source.length);
@@ -61,11 +62,8 @@ export class FileNode {
 
   truncate(size: number): void {
     for (const page of [...this.#pages.keys()]) {
-      const first = Math.max(page, size - (size % sectorBytes));
-      for (let sector = first; sector < Math.min(page + pageBytes, this.size); sector += sectorBytes) {
-        const from = Math.max(0, size - sector);
-        if (from < sectorBytes) this.#writeInSector(sector, from, new Uint8Array(sectorBytes - from));
-      }
+      const [from, to] = [Math.max(page, size), Math.min(page + pageBytes, this.size)];
+      if (from < to) this.#writeInPage(from, zeroPage.subarray(0, to - from));
     }
     this.size = size;
   }
@@ -124,7 +122,8 @@ export class FileNode {
     const keeps = chooser(survival, random, before.size);
     if (!keeps()) this.size = sizeBefore;
     for (const [sector, content] of [...before].sort(([a], [b]) => a - b)) {
-      if (!keeps()) this.#sector(sector).set(content ?? new Uint8Array(sectorBytes));
+      const within = sector % pageBytes;
+      if (!keeps()) this.#replacePage(sector).set((content ?? zeroPage).subarray(within, within + sectorBytes), within);
     }
     this.#forgetBeyondSize();
     this.#unsynced = [{ sizeBefore: this.size, sectors: new Map() }];
@@ -136,7 +135,7 @@ export class FileNode {
   copy(): FileNode {
     const copy = new FileNode();
     copy.size = this.size;
-    for (const [start, page] of this.#pages) copy.#pages.set(start, page.slice());
+    copy.#pages = new Map(this.#pages);
     copy.#unsynced = this.#unsynced.map(({ sizeBefore, sectors }) => ({ sizeBefore, sectors: new Map(sectors) }));
     copy.#doubtful = new Map(this.#doubtful);
     return copy;
@@ -144,9 +143,9 @@ export class FileNode {
 
   /** Flips a bit on the medium, to simulate damage. */
   flipBit(position: number, bit: number): void {
-    const sector = this.#sector(position - (position % sectorBytes));
-    const within = position % sectorBytes;
-    sector[within] = (sector[within] ?? 0) ^ (1 << bit);
+    const page = this.#replacePage(position);
+    const within = position % pageBytes;
+    page[within] = (page[within] ?? 0) ^ (1 << bit);
   }
 
   /** Makes the current content durable. */
@@ -154,23 +153,23 @@ export class FileNode {
     this.#unsynced = [{ sizeBefore: this.size, sectors: new Map() }];
   }
 
-  #writeInSector(sector: number, within: number, source: Uint8Array): void {
-    const absent = !this.#pages.has(sector - (sector % pageBytes));
-    if (absent && source.every((byte) => byte === 0)) return;
+  #writeInPage(position: number, source: Uint8Array): void {
+    const within = position % pageBytes;
+    const before = this.#pages.get(position - within);
+    if (before === undefined && Buffer.compare(source, zeroPage.subarray(0, source.length)) === 0) return;
     const { sectors } = this.#open();
-    const target = this.#sector(sector);
-    if (!sectors.has(sector)) sectors.set(sector, absent ? undefined : target.slice());
-    target.set(source, within);
+    for (let sector = position - (position % sectorBytes); sector < position + source.length; sector += sectorBytes) {
+      if (!sectors.has(sector)) sectors.set(sector, before);
+    }
+    this.#replacePage(position).set(source, within);
   }
 
-  #sector(sector: number): Uint8Array {
-    const start = sector - (sector % pageBytes);
-    let page = this.#pages.get(start);
-    if (page === undefined) {
-      page = new Uint8Array(pageBytes);
-      this.#pages.set(start, page);
-    }
-    return page.subarray(sector - start, sector - start + sectorBytes);
+  /** Replaces the page around a position with a copy, which the caller changes. */
+  #replacePage(position: number): Uint8Array {
+    const start = position - (position % pageBytes);
+    const page = (this.#pages.get(start) ?? zeroPage).slice();
+    this.#pages.set(start, page);
+    return page;
   }
 
   #open(): Unsynced {
@@ -180,9 +179,9 @@ export class FileNode {
   }
 
   #forgetBeyondSize(): void {
-    for (const [start, page] of this.#pages) {
+    for (const start of this.#pages.keys()) {
       if (start >= this.size) this.#pages.delete(start);
-      else if (start + pageBytes > this.size) page.fill(0, this.size - start);
+      else if (start + pageBytes > this.size) this.#replacePage(start).fill(0, this.size - start);
     }
   }
 }

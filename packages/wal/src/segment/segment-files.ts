@@ -1,4 +1,4 @@
-import type { Disk, DiskFile } from '@quorate/ports';
+import { type Disk, type DiskFile, mark } from '@quorate/ports';
 import { formatSegmentName, type SegmentName } from './segment-list.ts';
 import { SegmentPipeline } from './segment-pipeline.ts';
 
@@ -66,6 +66,7 @@ export class SegmentFiles {
 
   /** Starts a new segment. It gets its name only once its header is on disk, so that every segment has one. */
   async begin(name: SegmentName, header: Uint8Array): Promise<void> {
+    mark('a segment begins');
     const file = await this.#pipeline.take();
     try {
       await file.write(header, 0);
@@ -89,6 +90,7 @@ export class SegmentFiles {
    * would look like damage at the next start.
    */
   async #takeBack(): Promise<void> {
+    mark('a failed write is taken back');
     try {
       await this.#tail.truncate(this.#offset);
       await this.#tail.sync();

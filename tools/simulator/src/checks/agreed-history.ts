@@ -17,7 +17,7 @@ export interface KeyChange {
 export interface AgreedRevision {
   readonly revision: number;
   readonly changes: readonly KeyChange[];
-  /** The log entry that created it. */
+  /** The log entry before the one that created it. */
   readonly index: number;
   readonly term: number;
   /** The true time at which the first member applied it. It was committed by then. */

@@ -3,7 +3,7 @@ import { isBefore, pointId, shortIdOf, windowsOf } from '@quorate/backup/interna
 import type { SeededRandom, VirtualClock } from '@quorate/simulated-ports';
 import { type Backups, compressionNow } from '../cluster/backups.ts';
 import type { AgreedHistory } from './agreed-history.ts';
-import { differenceOf, keyLine, restoreContent } from './restored-content.ts';
+import { differenceOf, keyLinesAt, restoreContent } from './restored-content.ts';
 import { Violation } from './violation.ts';
 
 /** Recovery points that are restored in each window. */
@@ -61,11 +61,7 @@ async function checkPoint(backups: Backups, history: AgreedHistory, index: numbe
   const { revision = 0, state = [] } = states.get(index) ?? {};
   const found = await restoreContent({ target, compression: compressionNow, ...(point ? { point } : {}) });
   const fail = (promise: string, detail: string) => new Violation(promise, `${point ?? 'the newest state'} ${detail}`);
-  const keys = history.keys().flatMap((key) => {
-    const change = history.keyAt(key, revision);
-    return change === undefined ? [] : [keyLine(key, change.value, change)];
-  });
-  const wrongKeys = differenceOf(keys, found.keys);
+  const wrongKeys = differenceOf(keyLinesAt(history, revision), found.keys);
   if (wrongKeys !== undefined) throw fail('a recovery point has its keys', wrongKeys);
   if (found.missingLeases.length > 0) throw fail('no key outlives its lease', `lacks ${found.missingLeases.join()}`);
   if (!found.hasExactState && (point === undefined || forgottenAt.length === 0)) {

@@ -1,6 +1,11 @@
 import { type Entry, MessageType, type RaftMessage } from '@quorate/protocol';
 import type { Violations } from './violation.ts';
 
+export interface LogPosition {
+  readonly index: number;
+  readonly term: number;
+}
+
 /**
  * Checks the safety properties of Raft that are visible in messages. A term has one leader (election safety), no voter
  * votes twice in a term, and entries with the same index and term are equal (log matching). `AgreedHistory` checks that
@@ -10,7 +15,10 @@ export class RaftSafety {
   readonly #violations: Violations;
   readonly #leaders = new Map<number, bigint>();
   readonly #votes = new Map<string, bigint>();
-  readonly #entries = new Map<string, Entry>();
+  readonly #entries = new Map<string, { readonly entry: Entry; readonly previousTerm: number }>();
+  /** For the leader of each term, the terms of the entries that it has sent or named, by index. */
+  readonly #logs = new Map<number, Map<number, number>>();
+  readonly #committedTerms = new Map<number, number>();
 
   constructor(violations: Violations) {
     this.#violations = violations;
@@ -26,11 +34,13 @@ export class RaftSafety {
     switch (message.type) {
       case MessageType.MsgApp:
         this.leads(message.from, message.term);
-        for (const entry of message.entries) this.#seeEntry(entry);
+        this.#seeAppend(message);
         return;
       case MessageType.MsgHeartbeat:
       case MessageType.MsgSnap:
         this.leads(message.from, message.term);
+        if (message.snapshot)
+          this.#logOf(message.term).set(message.snapshot.metadata.index, message.snapshot.metadata.term);
         return;
       case MessageType.MsgVoteResp:
         if (!message.reject) this.#votesFor(message.from, message.to, message.term);
@@ -55,12 +65,45 @@ export class RaftSafety {
     }
   }
 
-  #seeEntry(entry: Entry): void {
-    const key = `${entry.term}/${entry.index}`;
-    const known = this.#entries.get(key);
-    if (known === undefined) this.#entries.set(key, entry);
-    else if (known.type !== entry.type || Buffer.compare(known.data, entry.data) !== 0) {
-      this.#violations.add('log matching', `two different entries are at term ${entry.term}, index ${entry.index}`);
-    }
+  /** The term of an entry in the log of a term's leader; undefined if no message has shown it. */
+  termInLogOf(leaderTerm: number, index: number): number | undefined {
+    return this.#logs.get(leaderTerm)?.get(index);
   }
+
+  /** The term of a committed entry; undefined if no message has shown it. */
+  committedTerm(index: number): number | undefined {
+    return this.#committedTerms.get(index);
+  }
+
+  /** Whether a log may have this entry after one of that term. Of an entry that was never sent, little is known. */
+  mayFollow(entry: Entry, previousTerm: number): boolean {
+    const known = this.#entries.get(`${entry.term}/${entry.index}`);
+    return known ? known.previousTerm === previousTerm && isSame(known.entry, entry) : entry.term >= previousTerm;
+  }
+
+  #logOf(term: number): Map<number, number> {
+    const log = this.#logs.get(term) ?? new Map<number, number>();
+    this.#logs.set(term, log);
+    return log;
+  }
+
+  #seeAppend({ term, index, logTerm, entries, commit }: RaftMessage): void {
+    const log = this.#logOf(term).set(index, logTerm);
+    let previousTerm = logTerm;
+    for (const entry of entries) {
+      if (!this.mayFollow(entry, previousTerm)) {
+        this.#violations.add('log matching', `two different logs end at term ${entry.term}, index ${entry.index}`);
+      }
+      const key = `${entry.term}/${entry.index}`;
+      if (!this.#entries.has(key)) this.#entries.set(key, { entry, previousTerm });
+      log.set(entry.index, entry.term);
+      previousTerm = entry.term;
+    }
+    for (let at = commit; log.has(at) && !this.#committedTerms.has(at); at--)
+      this.#committedTerms.set(at, log.get(at) ?? 0);
+  }
+}
+
+function isSame(one: Entry, other: Entry): boolean {
+  return one.type === other.type && Buffer.compare(one.data, other.data) === 0;
 }

@@ -23,13 +23,17 @@ export class ReplacementCheck {
   }
 
   logged({ name }: SimulatedMember, life: Life, message: string, fields: LogFields): void {
-    const { violations, members, clock, settings } = this.#cluster;
+    const { violations, members, clock, settings, damagedIds } = this.#cluster;
     const id = BigInt(`0x${fields['member-id'] ?? 0}`);
     const isLeaving = members.some((machine) => machine.id === id && machine.isLeaving);
-    if (message === 'removed member' && !this.lostIds.has(id) && !isLeaving) {
+    if (message === 'removed member' && !this.lostIds.has(id) && !damagedIds.has(id) && !isLeaving) {
       violations.add('only a member that lost its log is replaced', `${name} removes ${id}`);
     }
-    if (message === 'promote member' && !isMarkedForPromotion(id)) {
+    if (
+      message === 'promote member' &&
+      !isMarkedForPromotion(id) &&
+      !members.some((each) => each.id === id && each.isPromoted)
+    ) {
       violations.add('a plain learner stays one', `${name} promotes ${id}`);
     }
     const livedMs = clock.monotonicMs() - life.startedMs;

@@ -3,6 +3,7 @@ import { type RestoreBackupOptions, type RestoredBackup, restoreBackup } from '@
 import { Database } from '@quorate/bbolt';
 import { isTombstoneKey, KeyValue, mainOf } from '@quorate/protocol';
 import { SimulatedDisk } from '@quorate/simulated-ports';
+import type { AgreedHistory } from './agreed-history.ts';
 
 /** The buckets with users, roles and leases. */
 export const stateBuckets = ['auth', 'authRoles', 'authUsers', 'lease'] as const;
@@ -26,6 +27,14 @@ type KeyFacts = Pick<KeyValue, 'version' | 'createRevision' | 'modRevision' | 'l
 
 export function keyLine(key: string, value: string, { version, createRevision, modRevision, lease }: KeyFacts): string {
   return `${key}=${value}@${version}/${createRevision}/${modRevision}/${lease}`;
+}
+
+/** The keys that exist at a revision. */
+export function keyLinesAt(history: AgreedHistory, revision: number): string[] {
+  return history.keys().flatMap((key) => {
+    const change = history.keyAt(key, revision);
+    return change === undefined ? [] : [keyLine(key, change.value, change)];
+  });
 }
 
 export function stateLine(bucket: string, key: Uint8Array, value: Uint8Array = new Uint8Array(0)): string {
@@ -56,7 +65,8 @@ export async function restoreContent(options: Omit<RestoreBackupOptions, 'disk'>
   return { ...restored, ...content, disk };
 }
 
-function contentOf(database: Database) {
+/** Reads a database without the code of the store. */
+export function contentOf(database: Database) {
   using transaction = database.beginRead();
   const hash = createHash('sha256');
   const live = new Map<string, KeyValue>();
@@ -93,7 +103,7 @@ export function leaseKey(id: bigint): Uint8Array {
 
 /** What one list of lines lacks and has too much; undefined if they are equal. */
 export function differenceOf(expected: readonly string[], found: readonly string[]): string | undefined {
-  const lacking = expected.filter((line) => !found.includes(line));
-  const extra = found.filter((line) => !expected.includes(line));
+  const lacking = [...new Set(expected).difference(new Set(found))];
+  const extra = [...new Set(found).difference(new Set(expected))];
   return lacking.length + extra.length === 0 ? undefined : `lacks [${lacking.join(' ')}] and has [${extra.join(' ')}]`;
 }

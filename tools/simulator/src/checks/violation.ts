@@ -13,6 +13,7 @@ export class Violation extends Error {
 /** The broken guarantees of a run. The first one ends the run. */
 export class Violations {
   #first: Violation | undefined;
+  #later: (() => Promise<unknown>)[] = [];
 
   get first(): Violation | undefined {
     return this.#first;
@@ -20,6 +21,17 @@ export class Violations {
 
   add(promise: string, detail: string): void {
     this.#first ??= new Violation(promise, detail);
+  }
+
+  /** Adds a check that needs turns of its own. It runs while the cluster stands still, so that it changes nothing. */
+  checkLater(check: () => Promise<unknown>): void {
+    this.#later.push(check);
+  }
+
+  async runChecks(): Promise<void> {
+    for (const check of this.#later.splice(0)) {
+      if (!this.#first) await check().catch((error) => this.addError('no exception', error));
+    }
   }
 
   /** Records an unexpected exception. */

@@ -21,10 +21,16 @@ export interface Arguments {
   readonly trace: boolean;
   /** Does not shrink a failing plan. */
   readonly keepPlan: boolean;
+  /** Fails unless every coverage mark is reached. */
+  readonly needsMarks: boolean;
 }
 
+/** A run of so many seeds, or of this duration, reaches the rarest mark several times. */
+const longSeeds = 500;
+const longMs = 20 * 60_000;
+
 export const usage = `usage: npm run simulate -- [--seeds N] [--budget 60s] [--seed X] [--jobs N] [--faults 1,4] [--kinds pause,kill]
-                               [--with members=5] [--trace] [--no-shrink]
+                               [--with members=5] [--trace] [--no-shrink] [--marks]
 
   --seeds N     run so many seeds
   --budget T    run for so long: 90s, 10m, 2h (default 60s, unless --seeds or --seed is given)
@@ -35,7 +41,9 @@ export const usage = `usage: npm run simulate -- [--seeds N] [--budget 60s] [--s
                 backupDays=30 runs a month of continuous backups instead
   --jobs N      so many seeds at a time, each in a process of its own (default 1)
   --trace       print the run event by event
-  --no-shrink   do not look for a smaller set of faults that fails`;
+  --no-shrink   do not look for a smaller set of faults that fails
+  --marks       fail if a coverage mark is never reached (default from ${longSeeds} seeds or a budget of 20m on,
+                without --kinds and --with)`;
 
 const unitsMs: Readonly<Record<string, number>> = { s: 1000, m: 60_000, h: 3_600_000 };
 
@@ -44,7 +52,7 @@ export function parseArguments(words: readonly string[], fallbackSeed: number): 
   const given = new Map<string, string>();
   for (let at = 0; at < words.length; at++) {
     const [name = '', inline] = (words[at] ?? '').split('=', 2);
-    if (name === '--trace' || name === '--no-shrink') given.set(name, '');
+    if (['--trace', '--no-shrink', '--marks'].includes(name)) given.set(name, '');
     else if (['--seeds', '--budget', '--seed', '--faults', '--kinds', '--with', '--jobs'].includes(name))
       given.set(name, inline ?? words[++at] ?? '');
     else throw new Error(`unknown argument ${words[at]}`);
@@ -58,16 +66,19 @@ export function parseArguments(words: readonly string[], fallbackSeed: number): 
   const seed = number('--seed');
   const budget = given.get('--budget');
   const seeds = number('--seeds') ?? (seed !== undefined && budget === undefined ? 1 : undefined);
+  const budgetMs = budget !== undefined ? duration(budget) : seeds === undefined ? 60_000 : undefined;
+  const isLong = (seeds ?? longSeeds) >= longSeeds && (budgetMs ?? longMs) >= longMs;
   return {
     seed: seed ?? fallbackSeed,
     seeds,
-    budgetMs: budget !== undefined ? duration(budget) : seeds === undefined ? 60_000 : undefined,
+    budgetMs,
     faults: faultNumbers(given.get('--faults')),
     kinds: faultKindsIn(given.get('--kinds')),
     settings: given.has('--with') ? parseSettings(given.get('--with') ?? '') : undefined,
     jobs: jobsIn(number('--jobs'), given),
     trace: given.has('--trace'),
     keepPlan: given.has('--no-shrink'),
+    needsMarks: given.has('--marks') || (isLong && !given.has('--kinds') && !given.has('--with')),
   };
 }
 

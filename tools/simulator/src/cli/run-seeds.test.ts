@@ -5,7 +5,7 @@ import type { RunSummary } from './run-summary.ts';
 
 function summary(seed: number, isBroken: boolean): RunSummary {
   const counts = { simulatedMs: 1000, events: 1, revisions: 1, acknowledged: 1, terms: 1, undecidedHistories: 0 };
-  return { seed, isBroken, ...counts, faultCounts: new Map() };
+  return { seed, isBroken, ...counts, faultCounts: new Map(), marks: new Map(), recoveries: 0 };
 }
 
 /** A runner that takes two seeds at a time and finishes them in reverse order. */

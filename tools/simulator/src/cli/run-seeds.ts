@@ -2,6 +2,7 @@ import { describeFault } from '../faults/fault-plan.ts';
 import { shrinkPlan } from '../run/shrink-plan.ts';
 import { simulate } from '../run/simulate.ts';
 import { Figures } from './figures.ts';
+import { marksInSource } from './marks-in-source.ts';
 import type { Arguments } from './parse-arguments.ts';
 import { type RunSummary, summaryOf } from './run-summary.ts';
 
@@ -37,7 +38,10 @@ export function runHere(asked: Arguments, print: (line: string) => void): Runner
   };
 }
 
-/** Runs seeds until one fails, or until the requested number or time is reached. Returns true if none failed. */
+/**
+ * Runs seeds until one fails, or until the requested number or time is reached. Returns true if none failed, and no
+ * mark that is needed was missed.
+ */
 export async function runSeeds(asked: Arguments, { nowMs, print }: Surroundings, runner: Runner): Promise<boolean> {
   const startedMs = nowMs();
   const figures = new Figures();
@@ -69,7 +73,10 @@ export async function runSeeds(asked: Arguments, { nowMs, print }: Surroundings,
   if (failed !== undefined) await report(failed, asked, { nowMs, print });
   print(`first seed ${asked.seed}`);
   print(figures.describe(nowMs() - startedMs));
-  return failed === undefined;
+  const missed =
+    asked.needsMarks && failed === undefined ? marksInSource().filter((mark) => !figures.marks.has(mark)) : [];
+  for (const mark of missed) print(`no seed reached the mark "${mark}"`);
+  return failed === undefined && missed.length === 0;
 }
 
 /**

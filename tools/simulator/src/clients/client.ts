@@ -7,6 +7,10 @@ import type { Observed } from './observed.ts';
 /** How long a client waits for an answer, in milliseconds of true time. */
 const answerMsMax = 9_000;
 
+/** After so many events of a run, clients slow down. Many short runs find more than a few long ones. */
+const briskEvents = 15_000;
+const slowThinkMsMax = 1_500;
+
 /** Errors from applying a request, or from refusing it before it was proposed. In both cases it had no effect. */
 const refusals: ReadonlySet<string> = new Set(['StoreError', 'LeaseError', 'AuthError']);
 const refusalCodes: ReadonlySet<string> = new Set(['too-many-requests', 'request-too-large', 'not-primary-lessor']);
@@ -74,7 +78,9 @@ export abstract class Client {
 
   /** Pauses between two requests. */
   protected think(): Promise<void> {
-    return this.sleep(1 + this.random.below(this.cluster.settings.thinkMsMax));
+    const { settings, events } = this.cluster;
+    const pace = Math.max(1, (events / briskEvents) ** 2);
+    return this.sleep(1 + this.random.below(Math.floor(Math.min(pace * settings.thinkMsMax, slowThinkMsMax))));
   }
 
   /** The member it currently talks to. */

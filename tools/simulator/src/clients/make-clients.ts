@@ -3,6 +3,7 @@ import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { Settings } from '../run/settings.ts';
 import { AccessAdministrator } from './access-administrator.ts';
 import { AccessClient } from './access-client.ts';
+import { BurstClient } from './burst-client.ts';
 import type { Client } from './client.ts';
 import { KeyClient } from './key-client.ts';
 import { LeaseClient } from './lease-client.ts';
@@ -32,6 +33,7 @@ export function makeClients(cluster: SimulatedCluster, observed: Observed, setti
   const past = make(settings.pastReaders, 'past', (name) => new PastClient(cluster, observed, name));
   const txns = make(settings.txnClients, 'txn', (name) => new TxnClient(cluster, observed, name));
   const readers = make(settings.readers, 'reader', (name) => new ReadClient(cluster, observed, name));
+  const bursts = make(settings.burstClients, 'burst', (name) => new BurstClient(cluster, observed, name));
   const rights = new AccessRights();
   const users = make(settings.users, 'user', (name) => new AccessClient(cluster, observed, name, rights));
   const names = users.map(({ name }) => name);
@@ -41,7 +43,18 @@ export function makeClients(cluster: SimulatedCluster, observed: Observed, setti
     (name) => new AccessAdministrator(cluster, observed, name, rights, names),
   );
   return {
-    all: [...users, ...administrators, ...keys, ...watchers, ...leases, ...lockers, ...past, ...txns, ...readers],
+    all: [
+      ...users,
+      ...administrators,
+      ...keys,
+      ...watchers,
+      ...leases,
+      ...lockers,
+      ...past,
+      ...txns,
+      ...readers,
+      ...bursts,
+    ],
     watchers,
     leases,
     lockers,

@@ -1,11 +1,11 @@
-import type { DiskOperation, Fault, FaultPlan, SeededRandom } from '@quorate/simulated-ports';
+import type { DiskOperation, Fault, FaultPlan, SeededRandom, Survival } from '@quorate/simulated-ports';
 import { between } from './link-weather.ts';
 
 /** The log and the database can be on separate disks, which fail independently. */
 export type DiskPart = 'log' | 'database' | 'all';
 
 /** The log prepares its files next to its directory, so its path is used as a prefix. */
-const directories: Readonly<Record<DiskPart, string>> = {
+export const directories: Readonly<Record<DiskPart, string>> = {
   log: '/data/member/wal',
   database: '/data/member/snap',
   all: '/',
@@ -23,8 +23,12 @@ export class DiskTrouble {
   readsFail = false;
   /** How many more operations to allow before a power cut. Undefined for no power cut. */
   operationsToPowerCut: number | undefined;
-  /** Called after the power cut. */
-  onPowerCut: () => void = () => {};
+  /** Ends the process at the first operation for which it returns how much unsynced data survives. */
+  crashesAt: ((operation: DiskOperation) => Survival | undefined) | undefined;
+  /** Called when the process has ended in an operation. */
+  onCrash: (survival: Survival) => void = () => {};
+  /** Called before each operation takes effect. */
+  onOperation: (operation: DiskOperation) => void = () => {};
   readonly #random: SeededRandom;
   readonly #hung = new Set<{ readonly part: DiskPart; readonly released: Promise<void> }>();
 
@@ -64,10 +68,15 @@ export class DiskTrouble {
     return kind === 'read' ? slowMs / 50 : 0;
   };
 
-  readonly faults: FaultPlan = ({ kind, path }: DiskOperation): Fault | undefined => {
-    if (this.operationsToPowerCut !== undefined && --this.operationsToPowerCut <= 0) {
-      this.operationsToPowerCut = undefined;
-      this.onPowerCut();
+  readonly faults: FaultPlan = (operation: DiskOperation): Fault | undefined => {
+    const { kind, path } = operation;
+    this.onOperation(operation);
+    const isCut = this.operationsToPowerCut !== undefined && --this.operationsToPowerCut <= 0;
+    const survival = isCut ? 'some' : this.crashesAt?.(operation);
+    if (survival !== undefined) {
+      if (isCut) this.operationsToPowerCut = undefined;
+      else this.crashesAt = undefined;
+      this.onCrash(survival);
       return { kind: this.#random.below(2) === 0 ? 'power-cut-after' : 'power-cut-before' };
     }
     if (this.syncsFail && kind === 'sync') return { kind: 'fail', code: 'io' };

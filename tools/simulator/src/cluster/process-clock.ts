@@ -25,6 +25,12 @@ export class ProcessClock implements Clock {
   #state: 'running' | 'paused' | 'dead' = 'running';
   #held: (() => void)[] = [];
   #callbacks = 0;
+  /** The callbacks that wait for a late turn. */
+  #late: (() => void)[] = [];
+  /** Draws by how many milliseconds the next turn is late, as in a busy process. More input then arrives in one turn. */
+  lateMs: (() => number) | undefined;
+  /** Called before each callback. */
+  onRun: (() => void) | undefined;
 
   constructor(truth: Clock, skew: Skew) {
     this.#truth = truth;
@@ -78,7 +84,14 @@ export class ProcessClock implements Clock {
   }
 
   nextTurn(callback: () => void): void {
-    this.#truth.nextTurn(() => this.run(callback));
+    const lateMs = this.#late.length > 0 ? 0 : (this.lateMs?.() ?? 0);
+    if (lateMs > 0) {
+      this.#truth.setTimer(lateMs, () => {
+        for (const late of this.#late.splice(0)) this.#truth.nextTurn(() => this.run(late));
+      });
+    }
+    if (lateMs > 0 || this.#late.length > 0) this.#late.push(callback);
+    else this.#truth.nextTurn(() => this.run(callback));
   }
 
   /** Runs a callback in this process: now, when the process resumes, or never if it is dead. */
@@ -89,6 +102,7 @@ export class ProcessClock implements Clock {
       return;
     }
     this.#callbacks++;
+    this.onRun?.();
     try {
       callback();
     } catch (error) {
@@ -107,7 +121,7 @@ export class ProcessClock implements Clock {
     this.#state = 'running';
     const held = this.#held;
     this.#held = [];
-    for (const callback of held) this.nextTurn(callback);
+    for (const callback of held) this.#truth.nextTurn(() => this.run(callback));
   }
 
   kill(): void {

@@ -11,6 +11,8 @@ import { MessageType } from '@quorate/protocol';
 import { describeMessage } from '@quorate/raft';
 import type { SeededRandom, VirtualClock } from '@quorate/simulated-ports';
 import type { AgreedHistory } from '../checks/agreed-history.ts';
+import { DiskCheck } from '../checks/disk-check.ts';
+import { DiskPromises } from '../checks/disk-promises.ts';
 import { watchedLogger } from '../checks/flood-check.ts';
 import { OnceCheck } from '../checks/once-check.ts';
 import type { RaftSafety } from '../checks/raft-safety.ts';
@@ -55,7 +57,12 @@ export class SimulatedCluster implements MachineHost {
   autoReplace: MachineHost['autoReplace'];
   /** Undefined if members do not repair their databases. */
   readonly repairs: Repairs | undefined;
-  readonly #safety: RaftSafety;
+  readonly safety: RaftSafety;
+  readonly promises: DiskPromises;
+  readonly disks: DiskCheck;
+  /** The ids of the members in whose files bits were flipped. */
+  readonly damagedIds: Set<bigint> = new Set();
+  acting: SimulatedMember | undefined;
   readonly #snapshots: SnapshotCheck;
   readonly #once: OnceCheck;
   /** The information about the cluster that a member gets when it starts without a log. */
@@ -70,13 +77,16 @@ export class SimulatedCluster implements MachineHost {
     this.trace = parts.trace;
     this.violations = parts.violations;
     this.history = parts.history;
-    this.#safety = parts.safety;
+    this.safety = parts.safety;
+    this.promises = new DiskPromises(parts.safety);
+    this.disks = new DiskCheck(this);
     this.#once = new OnceCheck(parts.violations);
     this.backups = parts.settings.backups > 0 ? new Backups(parts.clock, parts.random.fork('backups')) : undefined;
     this.repairs = parts.settings.repairs > 0 ? new Repairs(this) : undefined;
     this.#snapshots = new SnapshotCheck(parts.clock, parts.violations, parts.settings.catchUpEntries);
     this.network = new SimulatedNetwork(parts.clock, parts.random.fork('network'), (message, fate) => {
-      this.#safety.see(message);
+      this.safety.see(message);
+      this.promises.see(message);
       this.#snapshots.see(message);
       if (message.type === MessageType.MsgSnap && fate === 'sent') {
         const connectedSinceMs = this.network.connectedSinceMs(message.from, message.to);
@@ -192,7 +202,7 @@ export class SimulatedCluster implements MachineHost {
           machine.name,
           () => `follows m${leaderId}${isLeader ? ', itself' : ''} in term ${life.member?.term}`,
         );
-        if (isLeader && life.member) this.#safety.leads(machine.id, life.member.term);
+        if (isLeader && life.member) this.safety.leads(machine.id, life.member.term);
       },
       name: machine.name,
       clientUrls: [`http://${machine.name}:2379`],
@@ -207,13 +217,14 @@ export class SimulatedCluster implements MachineHost {
       quotaBytes: settings.quotaBytes,
       snapshotEntries: settings.snapshotEntries,
       catchUpEntries: settings.catchUpEntries,
-      walSegmentsMax: 3,
-      snapshotFilesMax: 2,
+      walSegmentsMax: settings.walSegmentsMax,
+      snapshotFilesMax: settings.snapshotFilesMax,
       learnersMax: 1,
       strictReconfigCheck: true,
       walSegmentBytes: settings.walSegmentBytes,
       databaseCacheBytes: settings.databaseCacheBytes,
       batchIntervalMs: settings.batchIntervalMs,
+      batchOperationsMax: settings.batchOperationsMax,
       compactionBatchMax: settings.compactionBatchMax,
       // Few keys are deleted at a time, and yet some deletions should take several turns.
       deletionBatchMax: Math.ceil(settings.compactionBatchMax / 5),

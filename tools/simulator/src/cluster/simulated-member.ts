@@ -1,6 +1,7 @@
 import { type Damage, Member, type MemberEnd, type MemberOptions } from '@quorate/member';
 import type { Clock } from '@quorate/ports';
 import { type SeededRandom, SimulatedDisk, type Survival, type VirtualClock } from '@quorate/simulated-ports';
+import type { DiskCheck } from '../checks/disk-check.ts';
 import type { Violations } from '../checks/violation.ts';
 import type { Trace } from '../trace/trace.ts';
 import { DiskTrouble } from './disk-trouble.ts';
@@ -28,6 +29,9 @@ export interface MachineHost {
   readonly trace: Trace;
   readonly violations: Violations;
   readonly network: SimulatedNetwork;
+  readonly disks: Pick<DiskCheck, 'operates'>;
+  /** The machine whose process ran last. */
+  acting: SimulatedMember | undefined;
   /** Decides with which identity a member opens its files, if it may replace itself. */
   readonly autoReplace:
     | { open(machine: SimulatedMember, life: Life, options: MemberOptions, open: OpenMember): Promise<Member> }
@@ -51,10 +55,18 @@ export class SimulatedMember {
   isGone = false;
   /** Whether the operator has asked to remove it. */
   isLeaving = false;
+  /** Whether the operator has asked to promote it. */
+  isPromoted = false;
   /** Whether bits in its files were flipped, so that it may refuse to start. */
   isDamaged = false;
   /** Whether pages of its database were damaged, which it must repair by itself. */
   hasDamagedPages = false;
+  /** Whether its disk was emptied or taken away, or its log damaged, and it has not come back from that. */
+  hasLostDisk = false;
+  /** What it was last started with. */
+  options: MemberOptions | undefined;
+  /** Makes its process busy; see `ProcessClock.lateMs`. */
+  lateMs: (() => number) | undefined;
   /** Whether it runs an old version, which announces no newer kinds of entries and cannot apply them. */
   isOld = false;
   /** Its `--leader-priority`. */
@@ -73,7 +85,8 @@ export class SimulatedMember {
     this.name = `m${id}`;
     this.url = `http://${this.name}:2380`;
     this.trouble = new DiskTrouble(cluster.random.fork(`disk of ${this.name}`));
-    this.trouble.onPowerCut = () => this.#losePower();
+    this.trouble.onCrash = (survival) => this.#crashInOperation(survival);
+    this.trouble.onOperation = (operation) => cluster.disks.operates(this, operation);
     const device: Clock = {
       monotonicMs: () => cluster.clock.monotonicMs(),
       wallMs: () => cluster.clock.wallMs(),
@@ -98,6 +111,11 @@ export class SimulatedMember {
     return this.#life?.member;
   }
 
+  /** Whether a fault may have taken data from its disk that it had synced. */
+  get mayLackData(): boolean {
+    return this.isDamaged || this.hasDamagedPages || this.hasLostDisk;
+  }
+
   get isRunning(): boolean {
     return this.#life?.member !== undefined && this.#life.clock.isRunning;
   }
@@ -106,6 +124,10 @@ export class SimulatedMember {
   start(damage?: Damage): void {
     if (this.isGone || this.#life || this.heldDown > 0) return;
     const clock = new ProcessClock(this.#cluster.clock, this.skew);
+    clock.lateMs = () => this.lateMs?.() ?? 0;
+    clock.onRun = () => {
+      this.#cluster.acting = this;
+    };
     const life: Life = {
       clock,
       number: ++this.#lives,
@@ -120,6 +142,7 @@ export class SimulatedMember {
     this.disk.faults = this.trouble.faults;
     this.#cluster.trace.tell(this.name, () => `starts (life ${life.number})`);
     const options = this.#cluster.optionsOf(this, life);
+    this.options = options;
     clock.nextTurn(() => {
       const open: OpenMember = (given) => Member.open(given, (end) => this.#ended(life, end));
       (this.#cluster.autoReplace?.open(this, life, options, open) ?? open(options)).then(
@@ -129,13 +152,16 @@ export class SimulatedMember {
     });
   }
 
-  /** Ends the process immediately. `survival` decides what happens to unsynced data. */
+  /**
+   * Ends the process immediately. If `all` unsynced data survives, it was killed and that data stays unsynced. Otherwise
+   * the power fails, which also hits what an earlier process has left.
+   */
   crash(survival: Survival, why: string): void {
     const life = this.#life;
-    if (!life) return;
+    if (!life && survival === 'all') return;
     this.#cluster.trace.tell(this.name, () => `crashes: ${why} (unsynced data: ${survival})`);
-    this.#end(life);
-    this.disk.crash(survival, this.#cluster.random.fork(`crash ${this.name} ${life.number}`));
+    if (life) this.#end(life);
+    this.#crashDisk(survival);
   }
 
   /** Ends the process as SIGTERM does. */
@@ -185,18 +211,17 @@ export class SimulatedMember {
     return result;
   }
 
-  /**
-   * The power is cut during a disk operation. Nothing in the process continues, and the machine can start again a turn
-   * later.
-   */
-  #losePower(): void {
+  /** The process ends in a disk operation. Nothing in it continues, and the machine can start again a turn later. */
+  #crashInOperation(survival: Survival): void {
     const life = this.#life;
-    if (!life) return;
-    this.#cluster.trace.tell(this.name, () => 'loses power in a disk operation');
-    this.#end(life);
-    this.#cluster.clock.nextTurn(() =>
-      this.disk.crash('some', this.#cluster.random.fork(`power ${this.name} ${life.number}`)),
-    );
+    this.#cluster.trace.tell(this.name, () => `crashes in a disk operation (unsynced data: ${survival})`);
+    if (life) this.#end(life);
+    this.#cluster.clock.nextTurn(() => this.#crashDisk(survival));
+  }
+
+  #crashDisk(survival: Survival): void {
+    if (survival === 'all') this.disk.kill();
+    else this.disk.crash(survival, this.#cluster.random.fork(`crash ${this.name} ${this.disk.operationCount}`));
   }
 
   #opened(life: Life, member: Member): void {
@@ -211,7 +236,7 @@ export class SimulatedMember {
     if (this.#life !== life) return;
     this.#cluster.trace.tell(this.name, () => `does not start: ${String(error)}`);
     this.#end(life);
-    this.disk.crash('all');
+    this.disk.kill();
     if (this.isDamaged) this.isGone = true;
     else if (this.hasDamagedPages && String(error).includes('no other member has sent its own')) return;
     else if (!life.hadDiskFault) this.#cluster.violations.addError('a member starts again', error);
@@ -235,7 +260,7 @@ export class SimulatedMember {
   #endProcess(life: Life): void {
     if (this.#life !== life) return;
     this.#end(life);
-    this.disk.crash('all');
+    this.disk.kill();
   }
 
   /** The member is part of a larger process, which stops it and later starts a new one. */

@@ -4,10 +4,8 @@ import { AutoReplace } from '../cluster/auto-replace.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { SimulatedMember } from '../cluster/simulated-member.ts';
 import { passTime } from '../run/pass-time.ts';
-import type { FaultKind } from './fault-plan.ts';
-
-/** Faults that take another member's data or vote away, which together with a lost disk could be a majority. */
-export const otherLosses: readonly FaultKind[] = ['flipped-bits', 'damaged-pages', 'replace-member'];
+import { mayLoseData } from './may-lose-data.ts';
+import type { Operator } from './operator.ts';
 
 /** The log lines around the steps of a replacement. */
 const steps = /replacing a lost|removed member|added member|no usable data|files aside|promot/;
@@ -30,6 +28,7 @@ const lookMs = 1_000;
 export class DiskLosses {
   readonly counts = new Map<string, number>();
   readonly #cluster: SimulatedCluster;
+  readonly #operator: Operator;
   readonly #auto: AutoReplace;
   readonly #random: SeededRandom;
   readonly #founders: readonly SimulatedMember[];
@@ -38,7 +37,8 @@ export class DiskLosses {
   #interruptionsLeft = 0;
   #lastFaultMs = 0;
 
-  constructor(cluster: SimulatedCluster) {
+  constructor(cluster: SimulatedCluster, operator: Operator) {
+    this.#operator = operator;
     const auto = new AutoReplace(cluster);
     cluster.autoReplace = auto;
     this.#cluster = cluster;
@@ -61,24 +61,28 @@ export class DiskLosses {
     const calmSinceMs = clock.monotonicMs();
     for (; !violations.first; await passTime(clock, 100, violations)) {
       const names = this.#founders.filter((machine) => this.#isLost(machine)).map(({ name }) => name);
-      if (names.length === 0 && this.#lossesLeft === 0) break;
+      // Other faults may have left no member that can be spared.
+      if (names.length === 0 && !(this.#lossesLeft > 0 && this.#founders.some((each) => this.#mayLose(each)))) break;
       if (clock.monotonicMs() > Math.max(calmSinceMs, this.#lastFaultMs) + recoveryMsMax) {
         violations.add('whole again without an operator', `no vote for ${names}`);
       }
     }
     this.#interruptionsLeft = 0;
+    this.#lossesLeft = 0;
     for (const { trouble } of this.#founders) trouble.operationsToPowerCut = undefined;
   }
 
   #look(): void {
-    if (this.#lossesLeft === 0) return;
     this.#cluster.clock.setTimer(lookMs, () => this.#look());
+    for (const each of this.#founders) if (each.member && !this.#isLost(each)) each.hasLostDisk = false;
+    if (this.#lossesLeft === 0) return;
     const machine = this.#founders[this.#random.below(this.#founders.length)];
     if (!machine || this.#random.below(2) === 0 || !this.#mayLose(machine)) return;
     this.#lossesLeft--;
     this.#interruptionsLeft = interruptionsMax;
     this.#lastFaultMs = this.#cluster.clock.monotonicMs();
     const choice = this.#random.below(5);
+    machine.hasLostDisk = true;
     machine.crash('some', 'something happens to its disk');
     if (choice === 0) {
       this.#unmount(machine);
@@ -95,27 +99,27 @@ export class DiskLosses {
     if (this.#random.below(2) === 0) machine.trouble.operationsToPowerCut = 1 + this.#random.below(30);
   }
 
-  /** A successor may lose its disk too, but only once the others know that it has run. */
+  /** A successor may lose its disk too, but only once the others know that it has run. Its flags name only founders. */
   #mayLose(machine: SimulatedMember): boolean {
-    const others = this.#founders.filter((each) => each !== machine && this.#isLost(each));
     const self = machine.member?.state.membership.get(machine.id);
-    return (
-      self !== undefined && hasRun(self) && machine.disk.powered && 2 * (others.length + 1) < this.#founders.length
-    );
+    if (!self || !hasRun(self) || !machine.disk.powered || machine.isDamaged || machine.isLeaving) return false;
+    const knowsAnother = this.#founders.some((each) => each !== machine && !each.isGone && !each.mayLackData);
+    return knowsAnother && !this.#operator.isBusy && mayLoseData(this.#cluster, machine);
   }
 
   #isLost(machine: SimulatedMember): boolean {
-    const { id } = machine;
+    const { id, isGone } = machine;
     const isVoter = this.#cluster.running.some(({ member }) => member?.state.membership.get(id)?.isLearner === false);
-    return !isVoter || this.#auto.check.lostIds.has(id) || this.#auto.unmounted.has(machine);
+    return !isGone && (!isVoter || this.#auto.check.lostIds.has(id) || this.#auto.unmounted.has(machine));
   }
 
   #damageLog({ disk }: SimulatedMember): void {
     const segments = disk.paths().filter((path) => /^\/data\/member\/wal\/.*\.wal$/.test(path));
     // Damage further into the last segment could look like a write that was torn.
     const at = this.#random.below(segments.length);
-    const from = at === segments.length - 1 ? 24 : this.#random.below(4096);
-    for (let position = from; position < from + 16; position++) disk.flipBit(segments[at] ?? '', position, 3);
+    const path = segments[at] ?? '';
+    const from = at === segments.length - 1 ? 24 : this.#random.below((disk.contents(path)?.length ?? 0) - 16);
+    for (let position = from; position < from + 16; position++) disk.flipBit(path, position, 3);
   }
 
   #unmount(machine: SimulatedMember): void {

@@ -1,5 +1,6 @@
 import { PutRequest } from '@quorate/protocol';
 import type { SeededRandom } from '@quorate/simulated-ports';
+import { asRoot } from '../clients/as-root.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { SimulatedMember } from '../cluster/simulated-member.ts';
 import { passTime } from '../run/pass-time.ts';
@@ -132,10 +133,14 @@ export class FailoverDrills {
     const { history, violations } = this.#cluster;
     const installs = machine.snapshotsInstalled;
     try {
-      const { revision } = await machine.call((member) => member.propose('put', request, PutRequest.encode(request)));
+      const { revision } = await machine.call((member) =>
+        member.propose('put', request, PutRequest.encode(request), asRoot(member)),
+      );
       if (history.keyAt('drill', revision)?.value !== value)
         violations.add('no write is lost', `${value.trim()} is missing`);
     } catch (error) {
+      // Users and roles may have changed since the write was accepted.
+      if ((error as Error).name === 'AuthError') return;
       // A member cannot know whether a snapshot includes its write.
       if (machine.snapshotsInstalled === installs) this.#failed(machine, error);
     }

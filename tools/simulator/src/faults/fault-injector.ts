@@ -1,12 +1,14 @@
 import { TxnRequest } from '@quorate/protocol';
-import type { SeededRandom } from '@quorate/simulated-ports';
+import type { SeededRandom, Survival } from '@quorate/simulated-ports';
 import { LeaderCheck } from '../checks/leader-check.ts';
-import type { DiskPart } from '../cluster/disk-trouble.ts';
-import { fairWeather, type Weather } from '../cluster/link-weather.ts';
+import { type DiskPart, directories } from '../cluster/disk-trouble.ts';
+import { between, fairWeather, type Weather } from '../cluster/link-weather.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { SimulatedMember } from '../cluster/simulated-member.ts';
+import { keepBareQuorum } from './bare-quorum.ts';
 import { describeFault, type FaultKind, type PlannedFault } from './fault-plan.ts';
 import { flipBits, flipDatabaseBits } from './flip-bits.ts';
+import { mayBeMember, mayLoseData } from './may-lose-data.ts';
 import { OldMembers } from './old-member.ts';
 import type { Operator } from './operator.ts';
 
@@ -34,8 +36,10 @@ export class FaultInjector {
   readonly #leaders: LeaderCheck;
   readonly #oldMembers: OldMembers;
   readonly #open = new Set<() => void>();
+  /** Faults that wait for a mark. */
+  readonly #armed: PlannedFault[] = [];
+  #hasBareQuorum = false;
   #isHealed = false;
-  #hasFlipped = false;
 
   constructor(cluster: SimulatedCluster, operator: Operator) {
     this.#cluster = cluster;
@@ -46,8 +50,20 @@ export class FaultInjector {
   }
 
   start(plan: readonly PlannedFault[]): void {
-    for (const fault of plan) this.#cluster.clock.setTimer(fault.atMs, () => this.#begin(fault));
-    this.#supervise();
+    for (const fault of plan) {
+      if (fault.after && fault.atMs === 0) this.#armed.push(fault);
+      else this.#cluster.clock.setTimer(fault.atMs, () => (fault.after ? this.#armed.push(fault) : this.#begin(fault)));
+    }
+  }
+
+  /** A member has reached a mark. The fault that has waited longest for it follows at once, or within a few syncs. */
+  reached(machine: SimulatedMember, mark: string): void {
+    const at = this.#armed.findIndex(({ after }) => after === mark);
+    const [fault] = at < 0 ? [] : this.#armed.splice(at, 1);
+    if (!fault) return;
+    const random = this.#random.fork(`trigger ${fault.number}`);
+    const victim = random.oneIn(4) ? undefined : machine;
+    this.#cluster.clock.setTimer(random.oneIn(2) ? 0 : between(random, 0, 8), () => this.#begin(fault, victim));
   }
 
   /** Ends all active faults and starts no more. */
@@ -56,41 +72,31 @@ export class FaultInjector {
     for (const end of [...this.#open]) end();
   }
 
-  /** Restarts processes that have ended, like a service manager. */
-  #supervise(): void {
+  /** Starts the processes, and restarts those that end, like a service manager. */
+  supervise(): void {
     this.#leaders.look();
     for (const member of this.#cluster.members) if (this.#cluster.wasTold(member)) member.start();
     this.#replaceLost();
-    this.#cluster.clock.setTimer(superviseMs, () => this.#supervise());
+    this.#cluster.clock.setTimer(superviseMs, () => this.supervise());
   }
 
   /** Replaces a member whose data turned out to be damaged. */
   #replaceLost(): void {
-    if (this.#operator.isBusy) return;
-    const lost = this.#cluster.members.find(
-      ({ isGone, isDamaged, id }) => isGone && isDamaged && this.#isInCluster(id),
-    );
-    if (lost) void this.#operator.replace(lost);
+    const lost = this.#damaged().find(({ isGone }) => isGone);
+    if (lost && !this.#operator.isBusy && this.#cluster.running.length > 0) void this.#operator.replace(lost);
   }
 
-  /** The member whose files were damaged, until the cluster has removed it. */
-  #damaged(): SimulatedMember | undefined {
-    // While no member is running, nothing can confirm that it was removed.
-    const mayBeMember = (id: bigint) => this.#cluster.running.length === 0 || this.#isInCluster(id);
-    return this.#cluster.members.find(
-      ({ isDamaged, hasDamagedPages, isGone, id }) => (isDamaged || hasDamagedPages) && (!isGone || mayBeMember(id)),
-    );
+  /** The members whose files were damaged or lost, until the cluster has removed them. */
+  #damaged(): SimulatedMember[] {
+    return this.#cluster.members.filter((machine) => machine.mayLackData && mayBeMember(this.#cluster, machine));
   }
 
-  #isInCluster(id: bigint): boolean {
-    return this.#cluster.running.some(({ member }) => member?.state.membership.get(id) !== undefined);
-  }
-
-  #begin(fault: PlannedFault): void {
+  #begin(fault: PlannedFault, victim?: SimulatedMember): void {
     if (this.#isHealed) return;
     const random = this.#random.fork(`fault ${fault.number}`);
     this.#cluster.trace.tell('fault', () => describeFault(fault));
-    const end = this.#inject(fault.kind, random);
+    const machine = victim ?? this.#victim(random);
+    const end = machine && this.#inject(fault.kind, machine, random);
     if (end === undefined) return;
     this.counts.set(fault.kind, (this.counts.get(fault.kind) ?? 0) + 1);
     const endOnce = () => {
@@ -103,9 +109,7 @@ export class FaultInjector {
   }
 
   /** Causes a fault, and returns a function that ends it. Returns undefined if there is nothing to affect. */
-  #inject(kind: FaultKind, random: SeededRandom): (() => void) | undefined {
-    const machine = this.#victim(random);
-    if (!machine) return undefined;
+  #inject(kind: FaultKind, machine: SimulatedMember, random: SeededRandom): (() => void) | undefined {
     switch (kind) {
       case 'kill':
         return this.#takeDown([machine], () => machine.crash('all', 'it is killed'));
@@ -124,12 +128,15 @@ export class FaultInjector {
       case 'power-cut-of-all':
         return this.#takeDown(this.#cluster.members, (each) => each.crash('some', 'the power goes everywhere'));
       case 'power-cut-in-operation':
-        machine.spoilDisk((trouble) => {
-          trouble.operationsToPowerCut = 1 + random.below(60);
-        });
-        return () => {
-          machine.trouble.operationsToPowerCut = undefined;
-        };
+        return crashInOperation(machine, 'some', random);
+      case 'kill-in-operation':
+        return crashInOperation(machine, 'all', random);
+      case 'bare-quorum':
+        if (this.#hasBareQuorum) return undefined;
+        this.#hasBareQuorum = true;
+        return keepBareQuorum(this.#cluster, random);
+      case 'busy-process':
+        return makeBusy(this.#cluster.members, random);
       case 'pause':
         machine.pause();
         return () => machine.resume();
@@ -182,12 +189,15 @@ export class FaultInjector {
         return this.#flip(machine, random);
       case 'damaged-pages':
         return this.#damagePages(machine, random);
-      case 'replace-member':
-        if (this.#operator.isBusy) return undefined;
-        // Operators can lose a cluster by removing a healthy member while another may be lost, so the damaged one goes
-        // first.
-        void this.#operator.replace(this.#damaged() ?? machine);
+      case 'replace-member': {
+        // Operators can lose a cluster by removing a healthy member while another may be lost, so a damaged one goes
+        // first. One that replaces itself is left alone.
+        const [target = machine] = this.#damaged();
+        if (!this.#mayLoseData(target) || this.#cluster.members.some(({ hasLostDisk }) => hasLostDisk))
+          return undefined;
+        void this.#operator.replace(target);
         return () => {};
+      }
       case 'move-leader':
         void this.#operator.moveLeader();
         return () => {};
@@ -201,7 +211,7 @@ export class FaultInjector {
       case 'pause-in-snapshot':
         return this.#pauseInSnapshot(random);
       case 'add-learner':
-        if (this.#operator.isBusy || this.#damaged()) return undefined;
+        if (this.#operator.isBusy || this.#damaged().length > 0) return undefined;
         void this.#operator.visitAsLearner(1_000 + random.below(8_000));
         return () => {};
       case 'fill-space':
@@ -335,32 +345,52 @@ export class FaultInjector {
     };
   }
 
-  /** Damages the database of the same member again and again, for the reason given below. */
+  #mayLoseData(machine: SimulatedMember): boolean {
+    return !this.#operator.isBusy && mayLoseData(this.#cluster, machine);
+  }
+
+  /** A member whose pages were damaged never counts as sound again, so it is the first choice. */
   #damagePages(drawn: SimulatedMember, random: SeededRandom): (() => void) | undefined {
-    const { members, repairs } = this.#cluster;
-    const known = members.find(({ hasDamagedPages }) => hasDamagedPages);
-    const machine = known ?? drawn;
-    if (!repairs || this.#operator.isBusy || members.some(({ isGone }) => isGone) || (this.#hasFlipped && !known)) {
-      return undefined;
-    }
-    this.#hasFlipped = true;
+    const machine = this.#damaged().find(({ hasDamagedPages }) => hasDamagedPages) ?? drawn;
+    if (!this.#cluster.repairs || !this.#mayLoseData(machine)) return undefined;
     machine.hasDamagedPages = true;
     if (random.below(4) === 0) machine.crash('some', 'pages of its database are damaged');
     flipDatabaseBits(machine.disk, random);
     return () => {};
   }
 
-  /** Damages at most one member per run, since a cluster's guarantees hold only while a minority is damaged. */
   #flip(machine: SimulatedMember, random: SeededRandom): (() => void) | undefined {
-    if (this.#hasFlipped || this.#operator.isBusy || this.#cluster.members.some(({ isGone }) => isGone))
-      return undefined;
+    if (!this.#mayLoseData(machine) || machine.hasLostDisk) return undefined;
     const end = this.#takeDown([machine], () => machine.crash('all', 'bits of its files are flipped'));
     if (flipBits(machine.disk, random)) {
-      this.#hasFlipped = true;
       machine.isDamaged = true;
+      this.#cluster.damagedIds.add(machine.id);
     }
     return end;
   }
+}
+
+/** Crashes at one of the next operations, or of the next syncs: a process is most exposed there, and they are few. */
+function crashInOperation({ trouble }: SimulatedMember, survival: Survival, random: SeededRandom): () => void {
+  const directory = directories[diskPart(random)];
+  const isAtSync = random.oneIn(2);
+  let left = random.below(isAtSync ? 4 : 20);
+  trouble.crashesAt = ({ kind, path }) => {
+    const counts = path.startsWith(directory) && (isAtSync ? kind.startsWith('sync') : kind !== 'read');
+    return counts && left-- === 0 ? survival : undefined;
+  };
+  return () => {
+    trouble.crashesAt = undefined;
+  };
+}
+
+function makeBusy(machines: readonly SimulatedMember[], random: SeededRandom): () => void {
+  const lateMsMax = 2 + random.below(20);
+  const busy = machines.filter(() => !random.oneIn(4));
+  for (const machine of busy) machine.lateMs = () => (random.oneIn(2) ? between(random, 0, lateMsMax) : 0);
+  return () => {
+    for (const machine of busy) machine.lateMs = undefined;
+  };
 }
 
 function diskPart(random: SeededRandom): DiskPart {

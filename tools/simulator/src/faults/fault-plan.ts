@@ -7,7 +7,13 @@ export const faultKinds = [
   'power-cut',
   /** The power fails before or after a certain disk operation. */
   'power-cut-in-operation',
+  /** The process is killed before or after a certain disk operation, and the next one finds unsynced data. */
+  'kill-in-operation',
   'power-cut-of-all',
+  /** Only as many members run as a quorum needs, and they keep changing. */
+  'bare-quorum',
+  /** Processes are late, so that what arrives within some milliseconds is handled as one batch. */
+  'busy-process',
   /** Nothing of the process runs for a while, then everything that has become due at once. */
   'pause',
   'isolate',
@@ -59,15 +65,36 @@ export interface PlannedFault {
   readonly kind: FaultKind;
   readonly atMs: number;
   readonly lastsMs: number;
+  /** If given, the fault waits from `atMs` on until a member reaches this mark, and mostly hits that member. */
+  readonly after?: Trigger;
 }
 
-const laterKinds: ReadonlySet<FaultKind> = new Set(['old-member', 'stop', 'late-proposals']);
+/** The marks after which faults are aimed. */
+export const triggers = [
+  'a member starts',
+  'a vote is granted',
+  'a leader is elected',
+  'the members change',
+  'entries are overwritten',
+  'a segment begins',
+  'a snapshot begins',
+  'a snapshot is recorded',
+  'a snapshot is received',
+  'a received snapshot is installed',
+] as const;
 
-/** How long the cluster gets to start before the first fault. */
-const firstMs = 3_000;
+export type Trigger = (typeof triggers)[number];
+
+/** Faults that change how everything else goes, and last until all faults end. */
+const lasting: ReadonlySet<FaultKind> = new Set(['bare-quorum', 'busy-process']);
+
+/** How long the cluster gets to start before the first fault, in most runs. */
+const firstMs = 2_000;
 
 /** The relative probability of each kind, if it is not 10. */
 const weights: Partial<Record<FaultKind, number>> = {
+  'kill-in-operation': 20,
+  'bare-quorum': 5,
   'power-cut-of-all': 4,
   'flipped-bits': 4,
   'failing-sync': 4,
@@ -78,7 +105,7 @@ const weights: Partial<Record<FaultKind, number>> = {
   'failing-read': 4,
   backlog: 2,
   'old-member': 6,
-  'damaged-pages': 30,
+  'damaged-pages': 15,
 };
 
 /**
@@ -91,30 +118,35 @@ export function planFaults(
   only: readonly FaultKind[] | undefined = undefined,
   hasRepairs = false,
 ): PlannedFault[] {
-  // Its own random numbers, so that the recorded seeds still find the bugs that they are known for.
-  const upgrades = random.fork('upgrades');
-  const drawnKinds = faultKinds.filter((kind) =>
-    kind === 'damaged-pages' ? hasRepairs : (laterKinds.has(kind) ? upgrades : random).below(2) === 0,
-  );
-  const kinds = only ?? drawnKinds;
+  const odds = 2 + random.below(3);
+  const kinds = only ?? faultKinds.filter((kind) => (kind === 'damaged-pages' ? hasRepairs : random.oneIn(odds)));
   const drawn = kinds.flatMap((kind) => Array.from({ length: weights[kind] ?? 10 }, () => kind));
-  if (drawn.length === 0) return [];
+  if (drawn.length === 0 || durationMs === 0) return [];
+  const marks = triggers.filter(() => random.oneIn(3));
+  const fromMs = random.oneIn(8) ? 0 : firstMs;
   // When searching for something specific, cause it often.
-  const count = (only ? 20 : 3) + random.below(20);
+  const count = (only ? 20 : 5) + random.below(25);
   const faults = Array.from({ length: count }, () => {
     const kind = drawn[random.below(drawn.length)] as FaultKind;
     // Pauses are most interesting when they outlast leases and elections.
-    const isLong = random.below(kind === 'pause' || kind === 'hung-disk' ? 2 : 4) === 0;
+    const isLong = random.oneIn(kind === 'pause' || kind === 'hung-disk' ? 2 : 5);
+    const lastsMs = isLong ? 3_000 + random.below(12_000) : 50 + random.below(3_000);
+    const after =
+      marks.length > 0 && !lasting.has(kind) && random.oneIn(2) ? marks[random.below(marks.length)] : undefined;
+    // A fault that waits for a mark may be ready for the very first start.
+    const atMs = fromMs + random.below(Math.max(1, durationMs - fromMs));
     return {
       kind,
-      atMs: firstMs + random.below(Math.max(1, durationMs - firstMs)),
-      lastsMs: isLong ? 3_000 + random.below(12_000) : 50 + random.below(3_000),
+      atMs: after && fromMs === 0 && random.oneIn(3) ? 0 : atMs,
+      lastsMs: lasting.has(kind) ? durationMs : lastsMs,
+      ...(after ? { after } : {}),
     };
   });
   faults.sort((a, b) => a.atMs - b.atMs);
   return faults.map((fault, at) => ({ number: at + 1, ...fault }));
 }
 
-export function describeFault({ number, kind, atMs, lastsMs }: PlannedFault): string {
-  return `${number}: ${kind} at ${(atMs / 1000).toFixed(3)} s for ${(lastsMs / 1000).toFixed(3)} s`;
+export function describeFault({ number, kind, atMs, lastsMs, after }: PlannedFault): string {
+  const when = after ? `when ${after} after` : 'at';
+  return `${number}: ${kind} ${when} ${(atMs / 1000).toFixed(3)} s for ${(lastsMs / 1000).toFixed(3)} s`;
 }

@@ -164,8 +164,10 @@ export class Operator {
   async #add(): Promise<void> {
     // The recommended way: add a learner first, and promote it once it has caught up.
     const isLearner = this.#random.below(4) !== 0;
-    const { id } = await this.#join(isLearner);
+    const machine = await this.#join(isLearner);
     if (!isLearner) return;
+    const { id } = machine;
+    machine.isPromoted = true;
     while (!(await this.#attempt(({ membershipRequests }) => membershipRequests.promote(id), 'member-not-learner'))) {
       await this.#sleep(retryMs);
     }

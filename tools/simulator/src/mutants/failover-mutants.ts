@@ -10,7 +10,15 @@ const lateProposals: Scenario = { seed: 1, kinds: ['late-proposals'], settings: 
 
 function drills(promise: string): Scenario {
   const shortLog = { snapshotEntries: 50, catchUpEntries: 5, walSegmentBytes: 8192 };
-  const settings = { ...fewClients, ...shortLog, electionMs: 500, thinkMsMax: 500, priorities: 1, drills: 1 };
+  const settings = {
+    ...fewClients,
+    ...shortLog,
+    electionMs: 500,
+    thinkMsMax: 500,
+    priorities: 1,
+    drills: 1,
+    faultsMs: 0,
+  };
   return { seed: 1, kinds: undefined, settings, promises: [promise] };
 }
 

@@ -36,7 +36,12 @@ export const fewClients = {
   readers: 0,
   pastReaders: 0,
   txnClients: 0,
+  burstClients: 0,
   users: 0,
+  diskLosses: 0,
+  drills: 0,
+  backups: 0,
+  repairs: 0,
 } satisfies Partial<Settings>;
 
 /** A bug to introduce into our code. */

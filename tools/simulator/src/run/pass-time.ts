@@ -6,5 +6,6 @@ export async function passTime(clock: VirtualClock, ms: number, violations: Viol
   const endMs = clock.monotonicMs() + ms;
   while (clock.monotonicMs() < endMs && !violations.first) {
     await clock.advance(Math.min(100, endMs - clock.monotonicMs()));
+    await violations.runChecks();
   }
 }

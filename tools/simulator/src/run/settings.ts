@@ -11,8 +11,12 @@ export interface Settings {
   readonly snapshotEntries: number;
   readonly catchUpEntries: number;
   readonly walSegmentBytes: number;
+  /** How many segments and `.snap` files are kept. */
+  readonly walSegmentsMax: number;
+  readonly snapshotFilesMax: number;
   readonly databaseCacheBytes: number;
   readonly batchIntervalMs: number;
+  readonly batchOperationsMax: number;
   readonly compactionBatchMax: number;
   /** Far more than the clients write. Only the operator's task of filling the database reaches it. */
   readonly quotaBytes: number;
@@ -24,13 +28,18 @@ export interface Settings {
   readonly readers: number;
   readonly pastReaders: number;
   readonly txnClients: number;
+  readonly burstClients: number;
+  /** The largest value in a burst, in bytes. */
+  readonly valueBytesMax: number;
+  /** A copy of a disk is recovered in one of so many new situations; see `DiskCheck`. */
+  readonly recoveryOdds: number;
   /** The number of users whose permissions an administrator keeps changing. If it is 0, authentication stays off. */
   readonly users: number;
   /** How often a member loses its disk or log, and replaces itself. The run lasts until all that has happened. */
   readonly diskLosses: number;
   /** 1 if the members have different leader priorities. */
   readonly priorities: number;
-  /** If above 0, so many rounds of `FailoverDrills` replace the faults, without `users` and before `diskLosses`. */
+  /** How many rounds of `FailoverDrills` come before the faults. */
   readonly drills: number;
   /** 1 if the cluster backs itself up continuously, which changes when databases are committed. */
   readonly backups: number;
@@ -57,35 +66,41 @@ function pick<T>(random: SeededRandom, choices: readonly [T, ...T[]]): T {
 
 export function settingsOf(random: SeededRandom): Settings {
   return {
-    members: pick(random, [3, 3, 3, 4, 5, 5]),
-    faultsMs: 20_000 + random.below(20_000),
+    members: pick(random, [1, 2, 3, 3, 3, 3, 3, 3, 4, 5, 5]),
+    faultsMs: 10_000 + random.below(20_000),
     heartbeatMs: 100,
     electionMs: pick(random, [500, 1000, 1000]),
     preVote: random.below(4) !== 0,
-    snapshotEntries: pick(random, [20, 50, 100, 300, 10_000]),
-    catchUpEntries: pick(random, [5, 20, 100]),
-    walSegmentBytes: pick(random, [8, 16, 64]) * 1024,
-    databaseCacheBytes: pick(random, [64, 512, 4096]) * 1024,
-    batchIntervalMs: pick(random, [10, 100, 100, 500]),
-    compactionBatchMax: pick(random, [5, 50, 1000]),
+    snapshotEntries: pick(random, [1, 1, 5, 20, 50, 300, 10_000]),
+    catchUpEntries: pick(random, [0, 1, 5, 20, 100]),
+    walSegmentBytes: pick(random, [1, 4, 16, 64]) * 1024,
+    walSegmentsMax: pick(random, [1, 3, 5]),
+    snapshotFilesMax: pick(random, [1, 2, 5]),
+    databaseCacheBytes: pick(random, [16, 64, 512, 4096]) * 1024,
+    batchIntervalMs: pick(random, [10, 100, 500, 500]),
+    batchOperationsMax: pick(random, [1, 20, 10_000, 10_000, 10_000]),
+    compactionBatchMax: pick(random, [1, 5, 50, 1000]),
     quotaBytes: 3 * 2 ** 20,
-    keyClients: 2 + random.below(4),
-    watchers: 1 + random.below(3),
-    leaseHolders: 1 + random.below(2),
-    lockers: 2 + random.below(2),
-    readers: random.below(3),
+    keyClients: 1 + random.below(4),
+    watchers: random.below(3),
+    leaseHolders: random.below(3),
+    lockers: pick(random, [0, 0, 2, 3]),
+    readers: pick(random, [0, 0, 1, 2]),
     pastReaders: random.below(2),
     txnClients: random.below(2),
-    thinkMsMax: pick(random, [50, 200, 500]),
+    burstClients: random.below(3),
+    valueBytesMax: pick(random, [1, 300, 1500]),
+    recoveryOdds: 4,
+    thinkMsMax: pick(random, [50, 200, 500, 500]),
     driftMax: pick(random, [0, 0.02, 0.1]),
     leaseTtlSecondsMax: pick(random, [8, 20, 40]),
     leaseCheckpointSeconds: pick(random, [1, 3, 300]),
     users: pick(random, [0, 0, 1, 3]),
-    diskLosses: 0,
+    diskLosses: pick(random, [0, 0, 0, 0, 0, 0, 1, 2, 3]),
     priorities: pick(random.fork('priorities'), [0, 0, 1]),
-    drills: 0,
-    backups: 0,
-    repairs: 0,
+    drills: random.oneIn(12) ? 1 : 0,
+    backups: random.oneIn(5) ? 1 : 0,
+    repairs: random.oneIn(4) ? 1 : 0,
     backupDays: 0,
   };
 }

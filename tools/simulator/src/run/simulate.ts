@@ -1,3 +1,4 @@
+import { listenToMarks } from '@quorate/ports';
 import { SeededRandom, VirtualClock } from '@quorate/simulated-ports';
 import { BackupDays } from '../backup-days/backup-days.ts';
 import { World } from '../backup-days/world.ts';
@@ -15,7 +16,7 @@ import { type Violation, Violations } from '../checks/violation.ts';
 import { makeClients } from '../clients/make-clients.ts';
 import { Observed } from '../clients/observed.ts';
 import { SimulatedCluster } from '../cluster/simulated-cluster.ts';
-import { DiskLosses, otherLosses } from '../faults/disk-losses.ts';
+import { DiskLosses } from '../faults/disk-losses.ts';
 import { FailoverDrills } from '../faults/failover-drills.ts';
 import { FaultInjector } from '../faults/fault-injector.ts';
 import { type FaultKind, type PlannedFault, planFaults } from '../faults/fault-plan.ts';
@@ -51,6 +52,10 @@ export interface RunResult {
   readonly terms: number;
   readonly undecidedHistories: number;
   readonly faultCounts: ReadonlyMap<string, number>;
+  /** How often each coverage mark was reached. */
+  readonly marks: ReadonlyMap<string, number>;
+  /** How many copies of disks were recovered. */
+  readonly recoveries: number;
 }
 
 /** Runs a cluster and its clients, from the first start to the final checks. The seed alone determines everything. */
@@ -58,13 +63,9 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
   const { seed, faults, kinds, trace: listener } = options;
   const random = new SeededRandom(seed);
   const settings = { ...settingsOf(random.fork('settings')), ...options.settings };
-  // The drills write without credentials.
-  if (settings.drills > 0) settings.users = 0;
   if (settings.backupDays > 0) return simulateBackupDays(random, settings, listener);
-  const drawn =
-    settings.drills > 0 ? [] : planFaults(random.fork('plan'), settings.faultsMs, kinds, settings.repairs > 0);
-  const possible = drawn.filter(({ kind }) => settings.diskLosses === 0 || !otherLosses.includes(kind));
-  const plan = possible.filter(({ number }) => !faults || faults.includes(number));
+  const drawn = planFaults(random.fork('plan'), settings.faultsMs, kinds, settings.repairs > 0);
+  const plan = drawn.filter(({ number }) => !faults || faults.includes(number));
   const clock = new VirtualClock();
   const violations = new Violations();
   const trace = new Trace(clock, listener);
@@ -82,22 +83,32 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
   const observed = new Observed();
   const operator = new Operator(cluster);
   const injector = new FaultInjector(cluster, operator);
-  const losses = settings.diskLosses > 0 ? new DiskLosses(cluster) : undefined;
+  const losses = settings.diskLosses > 0 ? new DiskLosses(cluster, operator) : undefined;
   const clients = makeClients(cluster, observed, settings);
   trace.tell('run', () => `seed ${seed}: ${JSON.stringify(settings)}`);
   const onStray = (error: unknown) => violations.addError('no stray rejection', error);
   process.on('unhandledRejection', onStray);
+  const marks = new Map<string, number>();
+  const onMark = (name: string) => {
+    marks.set(name, (marks.get(name) ?? 0) + 1);
+    const { acting } = cluster;
+    if (!acting) return;
+    trace.tell(acting.name, () => `reaches "${name}"`);
+    cluster.disks.reached(acting, name);
+    injector.reached(acting, name);
+  };
   let undecidedHistories = 0;
   try {
     await checkSharing(random.fork('sharing'));
-    injector.start(plan);
-    const hasDrills = settings.drills > 0;
-    if (!hasDrills) losses?.start();
+    listenToMarks(onMark);
+    // No request may fail in a drill, so the faults wait for its end. Fewer than three members have no failover.
+    const hasDrills = settings.drills > 0 && settings.members >= 3;
+    injector.supervise();
     for (const client of clients.all) client.start();
     if (hasDrills) await new FailoverDrills(cluster).run(settings.drills);
-    else await passTime(clock, settings.faultsMs, violations);
-    // No request may fail in a drill, so a member must not lose its disk during one.
-    if (hasDrills) losses?.start();
+    injector.start(plan);
+    losses?.start();
+    await passTime(clock, settings.faultsMs, violations);
     trace.tell('run', () => 'faults end');
     injector.heal();
     await losses?.finish();
@@ -110,6 +121,7 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
       await checkBackups(cluster.backups, history, random.fork('restores'));
     }
     if (!violations.first) {
+      cluster.acting = undefined;
       for (const { leases } of clients.leases) {
         for (const lease of leases) checkNotExpiredEarly(history, lease, 1 + settings.driftMax);
       }
@@ -123,6 +135,7 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
   } catch (error) {
     violations.addError('no exception', error);
   } finally {
+    listenToMarks(undefined);
     process.off('unhandledRejection', onStray);
   }
   const { first } = violations;
@@ -139,6 +152,8 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
     terms: safety.terms,
     undecidedHistories,
     faultCounts: new Map([...injector.counts, ...(losses?.counts ?? [])]),
+    marks,
+    recoveries: cluster.disks.recoveries,
   };
 }
 
@@ -168,5 +183,7 @@ async function simulateBackupDays(
     terms: entries.filter(({ request }) => request.kind === 'nothing').length,
     undecidedHistories: 0,
     faultCounts: world.counts,
+    marks: new Map(),
+    recoveries: 0,
   };
 }

@@ -1,0 +1,126 @@
+import type { DiskOperation, SeededRandom, SimulatedDisk } from '@quorate/simulated-ports';
+import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
+import type { SimulatedMember } from '../cluster/simulated-member.ts';
+import {
+  type Committed,
+  checkDatabase,
+  checkElections,
+  checkKept,
+  checkLog,
+  checkPromises,
+} from './disk-invariants.ts';
+import { type RecoveredDisk, recoverDisk } from './recovered-disk.ts';
+import { Violation } from './violation.ts';
+
+/** The longest time between two recoveries of all disks, in milliseconds. */
+const roundMsMax = 6_000;
+
+/** How many operations after a mark count as a situation of their own. */
+const stepsMax = 6;
+
+/** What a machine has done last. */
+interface Recent {
+  earlier: string;
+  mark: string;
+  /** Operations that changed its disk since the mark. */
+  steps: number;
+}
+
+/**
+ * Crashes copies of the members' disks while the members go on, and checks what a start would find there. A log that
+ * reads back differently is thus found long before it decides an election.
+ *
+ * A recovery costs as much as a hundred requests, so they are spent on what is rare: the nth time that a run is in the
+ * same situation, which is a disk operation and the last two marks, the chance of one falls with the square of n.
+ */
+export class DiskCheck {
+  /** How many disks were recovered. */
+  recoveries = 0;
+  readonly #cluster: SimulatedCluster;
+  readonly #random: SeededRandom;
+  readonly #recent = new Map<SimulatedMember, Recent>();
+  readonly #situations = new Map<string, number>();
+  /** Whether a disk has changed since the last round. */
+  #hasChanged = false;
+  #committed: Committed = { index: 0, term: 0, voters: [] };
+
+  constructor(cluster: SimulatedCluster) {
+    this.#cluster = cluster;
+    this.#random = cluster.random.fork('disk check');
+    this.#scheduleRound();
+  }
+
+  reached(machine: SimulatedMember, mark: string): void {
+    const { earlier = '', mark: last = '' } = this.#recent.get(machine) ?? {};
+    this.#recent.set(machine, { earlier: last === mark ? earlier : last, mark, steps: 0 });
+  }
+
+  /** Call it before an operation takes effect. */
+  operates(machine: SimulatedMember, { kind, path }: DiskOperation): void {
+    const recent = this.#recent.get(machine);
+    if (!recent || kind === 'read' || kind === 'open' || kind === 'lock') return;
+    this.#hasChanged = true;
+    const step = Math.min(recent.steps++, stepsMax);
+    // A crash finds the most unsynced data before a sync, and the result of a sync before the next operation.
+    const situation = `${recent.earlier}, ${recent.mark}, ${step}, ${kind === 'sync'}, ${path.includes('wal')}`;
+    const count = (this.#situations.get(situation) ?? 0) + 1;
+    this.#situations.set(situation, count);
+    if (!this.#random.oneIn(Math.min(2 ** 32, this.#cluster.settings.recoveryOdds * count * count))) return;
+    const recover = this.#copy(machine, `before a ${kind} of ${path}`);
+    if (recover) this.#cluster.violations.checkLater(recover);
+  }
+
+  #scheduleRound(): void {
+    this.#cluster.clock.setTimer(this.#random.below(roundMsMax), () => {
+      if (this.#hasChanged) this.#round();
+      this.#hasChanged = false;
+      this.#scheduleRound();
+    });
+  }
+
+  /** The power fails everywhere at once. */
+  #round(): void {
+    for (const { member } of this.#cluster.members) {
+      const { index = 0, term = 0, confState } = member?.state.consistentIndex ?? {};
+      if (index > this.#committed.index && confState) this.#committed = { index, term, voters: confState.voters };
+    }
+    const committed = this.#committed;
+    const copies = this.#cluster.members.flatMap((machine) => this.#copy(machine, 'with all others') ?? []);
+    this.#cluster.violations.checkLater(async () => {
+      const disks: RecoveredDisk[] = [];
+      for (const recover of copies) disks.push(await recover());
+      checkElections(disks, committed);
+    });
+  }
+
+  /** Copies a disk now, and returns its check. Undefined if a fault has taken data from it. */
+  #copy(machine: SimulatedMember, when: string): (() => Promise<RecoveredDisk>) | undefined {
+    const { clock, promises, safety, history } = this.#cluster;
+    const { options } = machine;
+    if (!options || machine.isGone || machine.mayLackData) return undefined;
+    const disk = machine.disk.copy();
+    const promised = promises.of(machine.id);
+    const random = this.#random.fork(`copy ${this.#random.word()}`);
+    const recover = async (how: string, crashed: SimulatedDisk) => {
+      const who = `${machine.name}, ${how} at ${(atMs / 1000).toFixed(6)} s ${when},`;
+      this.recoveries++;
+      // Its marks must cause no fault.
+      this.#cluster.acting = undefined;
+      const recovered = await recoverDisk(crashed, { ...options, random }).catch((error) => {
+        throw new Violation('a member starts again', `${who} does not: ${String(error)}`);
+      });
+      checkPromises(who, recovered, promised);
+      checkLog(who, recovered, safety);
+      checkDatabase(who, recovered, history);
+      return { who, recovered };
+    };
+    const atMs = clock.monotonicMs();
+    return async () => {
+      const killed = random.oneIn(3) ? await recover('killed', disk) : undefined;
+      disk.crash('some', random);
+      const { recovered } = await recover(killed ? 'started and without power after a kill' : 'without power', disk);
+      if (killed) checkKept(killed.who, killed.recovered, recovered);
+      return recovered;
+    };
+  }
+}

@@ -1,0 +1,62 @@
+import type { MemberOptions } from '@quorate/member';
+import { bootMember } from '@quorate/member/internal';
+import { silentLogger } from '@quorate/ports';
+import type { Entry, HardState } from '@quorate/protocol';
+import { type SimulatedDisk, VirtualClock } from '@quorate/simulated-ports';
+import { outcome } from './backup-check.ts';
+import type { LogPosition } from './raft-safety.ts';
+import { contentOf } from './restored-content.ts';
+
+/** What a member starts with. */
+export interface RecoveredDisk {
+  readonly memberId: bigint;
+  readonly hardState: HardState;
+  /** Where the log begins. */
+  readonly snapshot: LogPosition;
+  readonly entries: readonly Entry[];
+  readonly last: LogPosition;
+  /** The last entry in the database. */
+  readonly appliedIndex: number;
+  readonly revision: number;
+  /** The live keys, as `keyLine` writes them. */
+  readonly keys: readonly string[];
+}
+
+/** Opens a member's files as its start does, without a repair, and kills it. Rejects if the member would not start. */
+export async function recoverDisk(disk: SimulatedDisk, usual: MemberOptions): Promise<RecoveredDisk> {
+  const clock = new VirtualClock();
+  const { sharing: _sharing, repair: _repair, ...options } = usual;
+  const failure = Promise.withResolvers<never>();
+  const delegate = { expired() {}, checkpoint: async () => {}, fail: failure.reject };
+  const booting = bootMember({ ...options, disk, clock, logger: silentLogger }, delegate);
+  const { log, state, storage } = await outcome(Promise.race([booting, failure.promise]), clock);
+  const [first, index] = [storage.firstIndex(), storage.lastIndex()];
+  const recovered = {
+    memberId: log.memberId,
+    hardState: storage.initialState().hardState,
+    snapshot: { index: first - 1, term: storage.term(first - 1) ?? 0 },
+    entries: storage.entries(first, index + 1, Number.POSITIVE_INFINITY),
+    last: { index, term: storage.term(index) ?? 0 },
+    appliedIndex: state.consistentIndex.index,
+    revision: state.store.revision,
+    keys: contentOf(state.backend.database).keys,
+  };
+  disk.kill();
+  return recovered;
+}
+
+/** Whether the log has this entry, or begins after it. */
+export function includes({ snapshot, entries }: RecoveredDisk, { index, term }: LogPosition): boolean {
+  if (index <= snapshot.index) return index < snapshot.index || term === snapshot.term;
+  return entries[index - snapshot.index - 1]?.term === term;
+}
+
+export function describeLog({
+  hardState: { term, vote, commit },
+  snapshot,
+  last,
+  appliedIndex,
+}: RecoveredDisk): string {
+  const log = `entries after ${snapshot.term}/${snapshot.index} up to ${last.term}/${last.index}`;
+  return `term ${term}, vote ${vote}, commit ${commit}, ${log}, database at ${appliedIndex}`;
+}
