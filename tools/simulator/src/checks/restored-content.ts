@@ -103,7 +103,8 @@ export function leaseKey(id: bigint): Uint8Array {
 
 /** What one list of lines lacks and has too much; undefined if they are equal. */
 export function differenceOf(expected: readonly string[], found: readonly string[]): string | undefined {
-  const lacking = [...new Set(expected).difference(new Set(found))];
-  const extra = [...new Set(found).difference(new Set(expected))];
+  const [expectedLines, foundLines] = [new Set(expected), new Set(found)];
+  const lacking = expected.filter((line) => !foundLines.has(line));
+  const extra = found.filter((line) => !expectedLines.has(line));
   return lacking.length + extra.length === 0 ? undefined : `lacks [${lacking.join(' ')}] and has [${extra.join(' ')}]`;
 }
