@@ -190,3 +190,30 @@ it('a page cache respects a small limit', async () => {
   reader.close();
   await db.close();
 });
+
+it.each(['a kill', 'a failed sync'])(
+  'a commit that is read after %s is durable before the pages of the one before are reused',
+  async (end) => {
+    const disk = newDisk();
+    const db = await Database.open({ disk, path });
+    await fill(db, 3);
+    let syncs = 0;
+    const fault = end === 'a kill' ? ({ kind: 'power-cut-before' } as const) : ({ kind: 'fail', code: 'io' } as const);
+    disk.faults = ({ kind }) => (kind === 'sync' && ++syncs === 2 ? fault : undefined);
+    await expect(fill(db, 1)).rejects.toMatchObject({ code: 'write-failed' });
+    disk.kill();
+    const { transactionId } = await Database.open({ disk, path });
+    expect(transactionId).toBe(5);
+    disk.crash('none');
+    expect((await Database.open({ disk, path })).transactionId).toBe(transactionId);
+  },
+);
+
+it('the name of a file is durable once it has been opened, even if the process that renamed it was killed', async () => {
+  const disk = newDisk();
+  await (await Database.open({ disk, path: 'd/received' })).close();
+  await disk.rename('d/received', path);
+  await fill(await Database.open({ disk, path }), 1);
+  disk.crash('none');
+  expect((await Database.open({ disk, path })).transactionId).toBe(2);
+});

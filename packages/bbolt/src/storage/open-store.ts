@@ -7,7 +7,7 @@ import type { Meta } from '../format/meta.ts';
 import type { PageBitmap } from '../pages/page-bitmap.ts';
 import { PageReader } from '../walk/page-reader.ts';
 import { walkTree } from '../walk/walk-tree.ts';
-import { createFile } from './create-file.ts';
+import { createFile, directoryOf } from './create-file.ts';
 import { PageStore } from './page-store.ts';
 import { readFreelist } from './read-freelist.ts';
 import { readMetas, requireFileBytes } from './read-metas.ts';
@@ -106,8 +106,22 @@ async function readStore(
   requireFileBytes(file, fileBytes, meta);
   const store = new PageStore(meta, { file, fileBytes, cacheBytes, noSync });
   await findFreePages(store, meta, readOnly, scan);
+  if (!created && !readOnly && !noSync) await settle(options.disk, file, meta.pageSize);
   const report: OpenReport = { created, freelistWasSynced: !created && meta.freelist !== undefined };
   return { store, report: damage === undefined ? report : { ...report, damagedMeta: damage } };
+}
+
+/**
+ * Makes what was read durable. After a kill, the newest meta page and the file's name may be only in the system's
+ * cache. The next commit reuses the pages of the meta before, so a power cut would then leave no intact commit. The
+ * metas are written again, because after a failed sync the system takes them for stored.
+ */
+async function settle(disk: Disk, file: DiskFile, pageSize: number): Promise<void> {
+  const metas = new Uint8Array(2 * pageSize);
+  await file.read(metas, 0);
+  await file.write(metas, 0);
+  await file.sync();
+  await disk.syncDirectory(directoryOf(file.path));
 }
 
 /**
