@@ -95,10 +95,17 @@ export function parentOf(path: string): string {
 
 /** Creates a directory and any missing parents, and makes their names durable. */
 export async function makeDurableDirectory(disk: Disk, path: string): Promise<void> {
-  const missing: string[] = [];
-  for (let at = path; at !== parentOf(at) && (await disk.kind(at)) === undefined; at = parentOf(at)) missing.push(at);
+  const parent = parentOf(path);
+  if (path === parent) return;
+  if ((await disk.kind(path)) === 'directory') {
+    // The process that created it may have died before its sync. The parent may be one that we cannot read or sync.
+    await disk.syncDirectory(parent).catch(() => {});
+    return;
+  }
+  // One at a time, so that only the innermost directory that exists can lack a durable name.
+  await makeDurableDirectory(disk, parent);
   await disk.makeDirectory(path);
-  for (const made of missing.reverse()) await disk.syncDirectory(parentOf(made));
+  await disk.syncDirectory(parent);
 }
 
 /** Added to every error message about a member's damaged or incomplete files. */

@@ -31,3 +31,26 @@ it('a member whose log is gone refuses to start each time, and leaves the place 
   await leader.start();
   expect(await leader.get('a')).toBe('1');
 });
+
+it('a member that is killed at any point of its first start keeps later writes through a power cut', async () => {
+  for (let killedAt = 1; ; killedAt++) {
+    const cluster = new TestCluster(1);
+    const [member] = cluster.members;
+    if (!member) throw new Error('no member');
+    member.disk.faults = ({ number }) => (number === killedAt ? { kind: 'power-cut-after' } : undefined);
+    if (
+      await member.start().then(
+        () => true,
+        () => false,
+      )
+    )
+      return;
+    member.disk.kill();
+    await cluster.start();
+    await member.put('a', '1');
+    member.crash();
+    await member.start();
+    expect(await member.get('a'), `killed at operation ${killedAt}`).toBe('1');
+    await member.stop();
+  }
+});
