@@ -38,7 +38,7 @@ export async function openLog(
     const [lock] = opened;
     const segments = segmentsFrom(directory, await listSegments(disk, directory), from.index);
     const contents = new LogContents(directory, from);
-    const end = await replaySegments(disk, segments, (reader) => contents.visit(reader));
+    const end = contents.endOf(await replaySegments(disk, segments, (reader) => contents.visit(reader)));
     contents.checkSnapshotFound();
     const { metadata, hardState, entries, lastIndex } = contents;
     if (lock === undefined) throw new Error('a log that was read is locked');

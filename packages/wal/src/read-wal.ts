@@ -30,7 +30,8 @@ export interface ReadWalOptions {
 export async function readWal({ disk, directory, from }: ReadWalOptions): Promise<WalListing> {
   const segments = segmentsFrom(directory, await listSegments(disk, directory), from.index);
   const contents = new LogContents(directory, from);
-  const { segment, offset, torn } = await replaySegments(disk, segments, (reader) => contents.visit(reader));
+  const end = await replaySegments(disk, segments, (reader) => contents.visit(reader));
+  const { segment, offset, torn } = contents.endOf(end);
   contents.checkSnapshotFound();
   const { metadata, hardState, entries, snapshots } = contents;
   if (metadata === undefined) throw new Error('a log that was read has metadata');

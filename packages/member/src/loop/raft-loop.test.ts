@@ -11,10 +11,12 @@ import { RaftLoop, type RaftLoopDelegate } from './raft-loop.ts';
  * `@quorate/wal`.
  */
 class HandLog {
+  readonly written: { readonly commit: number | undefined; readonly entries: number }[] = [];
   readonly #ends: (() => void)[] = [];
 
   append(hardState: HardState | undefined, entries: readonly Entry[]): Promise<void> {
     if (hardState === undefined && entries.length === 0) return Promise.resolve();
+    this.written.push({ commit: hardState?.commit, entries: entries.length });
     return new Promise((resolve) => this.#ends.push(resolve));
   }
 
@@ -174,6 +176,22 @@ describe('the raft loop', () => {
     expect(steps).toEqual(['record', 'install']);
     expect(storage.lastIndex()).toBe(9);
     expect(sent.map(({ index }) => index)).toEqual([9]);
+  });
+
+  it('writes the commit index that makes a snapshot count before the entries that came with it', async () => {
+    const confState = { voters: [1n], votersOutgoing: [], learners: [], learnersNext: [], autoLeave: false };
+    const snapshot = { data: new Uint8Array(0), metadata: { index: 9, term: 1, confState } };
+    const work = appendWork([Entry.create({ term: 1, index: 10 })], answer(10));
+    Object.assign(work.messages[0] ?? {}, { snapshot, term: 1, commit: 10 });
+    const { clock, log, loop } = setUp([work]);
+    loop.turn();
+    await clock.runTurns();
+    log.endNext();
+    await clock.runTurns();
+    expect(log.written).toEqual([
+      { commit: 9, entries: 0 },
+      { commit: 10, entries: 1 },
+    ]);
   });
 
   it('accepts no entries while too many bytes of committed ones wait to be applied', () => {

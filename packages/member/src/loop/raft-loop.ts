@@ -354,9 +354,14 @@ export class RaftLoop {
     try {
       await this.#appending.flush();
       await this.#delegate.recordSnapshot(snapshot);
+      const hardState = hardStateOf(message);
+      // If the write of the entries tears, the snapshot that they follow must count, or etcd cannot read the log.
+      if (hardState && message.entries.length > 0) {
+        await this.#log.append({ ...hardState, commit: snapshot.metadata.index }, []);
+      }
       // A snapshot record beyond the stored commit index does not count, so without this a crash would leave a database
       // ahead of its log.
-      await this.#log.append(hardStateOf(message), message.entries);
+      await this.#log.append(hardState, message.entries);
       await this.#applying.idle();
       // The next start completes the installation.
       if (this.#stopped) return;

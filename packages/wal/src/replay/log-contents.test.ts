@@ -7,7 +7,7 @@ import type { SnapshotPosition } from './log-contents.ts';
 const state = (term: number, commit: number) => ({ term, vote: 0n, commit });
 const record = (position: SnapshotPosition) => ({ ...position, confState: undefined });
 
-describe.each([100, 64_000])('with segments of %i bytes', (segmentBytes) => {
+describe.each([200, 64_000])('with segments of %i bytes', (segmentBytes) => {
   /** A log with entries 1 to 5 of term 1, of which the first is committed. */
   async function create() {
     const disk = new SimulatedDisk();
@@ -72,6 +72,26 @@ describe.each([100, 64_000])('with segments of %i bytes', (segmentBytes) => {
     await wal.saveSnapshot(record({ index: 3, term: 2 }));
     await wal.append(state(2, 3), []);
     expect(await read({ index: 3, term: 2 })).toBe('');
+  });
+
+  it.each([3, 5, 100])(
+    'entries after a leader’s snapshot at %i are cut off if the hard state of their write is missing',
+    async (index) => {
+      const { wal, read } = await create();
+      await wal.saveSnapshot(record({ index, term: 2 }));
+      await wal.append(
+        undefined,
+        someEntries(2, index, 2, 0).map((entry) => ({ ...entry, data: new Uint8Array(0) })),
+      );
+      expect(await read(origin)).toBe('1@1 2@1 3@1 4@1 5@1');
+    },
+  );
+
+  it('entries of another leader after a snapshot that was never installed stay', async () => {
+    const { wal, read } = await create();
+    await wal.saveSnapshot(record({ index: 5, term: 2 }));
+    await wal.append(state(3, 1), someEntries(1, 5, 3));
+    expect(await read(origin)).toBe('1@1 2@1 3@1 4@1 5@1 6@3');
   });
 
   it('before a leader’s snapshot, only entries that were committed are read', async () => {

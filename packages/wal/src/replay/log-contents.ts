@@ -3,6 +3,7 @@ import { Entry, HardState, WalSnapshot } from '@quorate/protocol';
 import type { RecordReader } from '../record/record-reader.ts';
 import { RecordType } from '../record/record-type.ts';
 import { WalError } from '../wal-error.ts';
+import type { LogEnd } from './segment-replay.ts';
 
 /** The log position of a snapshot, which replaces the log up to there. */
 export interface SnapshotPosition {
@@ -44,6 +45,13 @@ export class LogContents {
   /** The term of the last entry that was written at or below the snapshot. */
   #termBelow: number | undefined;
   #received: Received | undefined;
+  /**
+   * Entries right after the record of a leader's snapshot, and where they begin. etcd and earlier releases write them
+   * before the hard state that makes the snapshot count. Without that, they continue a log that the member never had.
+   */
+  #unconfirmed: { readonly entries: Entry[]; readonly offset: number; readonly crc: number } | undefined;
+  /** The checksum of the last record. */
+  #crc = 0;
 
   constructor(directory: string, from: SnapshotPosition) {
     this.#directory = directory;
@@ -61,15 +69,39 @@ export class LogContents {
   }
 
   visit(reader: RecordReader): void {
+    const { type, bytes, dataStart, dataEnd, offset } = reader;
+    const entry = type === RecordType.Entry ? Entry.decode(bytes, dataStart, dataEnd) : undefined;
+    if (entry !== undefined && this.#continuesReceived(entry)) {
+      this.#unconfirmed ??= { entries: [], offset, crc: this.#crc };
+      this.#unconfirmed.entries.push(entry);
+      return;
+    }
+    if (this.#unconfirmed !== undefined) for (const each of this.#unconfirmed.entries) this.#takeEntry(each);
+    this.#unconfirmed = undefined;
+    this.#crc = reader.crc;
+    if (entry !== undefined) this.#takeEntry(entry);
+    else this.#takeRecord(reader);
+  }
+
+  /** Where the log ends, given where its records do. Entries that lack their hard state are part of a torn write. */
+  endOf(records: LogEnd): LogEnd {
+    if (this.#unconfirmed === undefined) return records;
+    return { segment: records.segment, offset: this.#unconfirmed.offset, crc: this.#unconfirmed.crc, torn: true };
+  }
+
+  #continuesReceived({ index, term }: Entry): boolean {
+    const received = this.#received;
+    if (received === undefined || received.isFollowed || term < received.term) return false;
+    return index === received.index + 1 + (this.#unconfirmed?.entries.length ?? 0);
+  }
+
+  #takeRecord(reader: RecordReader): void {
     const { bytes, dataStart, dataEnd } = reader;
     switch (reader.type) {
       case RecordType.Crc:
         return;
       case RecordType.Metadata:
         this.#takeMetadata(bytes.slice(dataStart, dataEnd));
-        return;
-      case RecordType.Entry:
-        this.#takeEntry(Entry.decode(bytes, dataStart, dataEnd));
         return;
       case RecordType.State:
         this.#takeState(HardState.decode(bytes, dataStart, dataEnd), dataEnd - dataStart);
