@@ -399,6 +399,18 @@ describe('three members', () => {
     expect(leader.member.term).toBe(term);
   });
 
+  it('stop if they lead and a follower acknowledges entries that they do not have', async () => {
+    const cluster = new TestCluster(3);
+    await cluster.start();
+    const { leader } = cluster;
+    const { term, committedIndex } = leader.member.status();
+    const from = cluster.followers[0]?.id ?? 0n;
+    const response = { type: MessageType.MsgAppResp, from, to: leader.id, term, index: committedIndex + 100 };
+    cluster.network.deliver(from, RaftMessage.create(response));
+    await cluster.clock.advance(100);
+    expect(leader.end).toMatchObject({ error: { message: expect.stringContaining('lacks committed entries') } });
+  });
+
   it('are not led to a term that no other can follow', async () => {
     const cluster = new TestCluster(3);
     await cluster.start();

@@ -155,3 +155,11 @@ describe('a leader', () => {
     expect(leader.raw.basicStatus().transfereeId).toBe(0n);
   });
 });
+
+it('a leader stops at an acknowledgement beyond its log, because it must lack committed entries', () => {
+  const { raw, storage } = new Group(3).elect(1);
+  const { term } = raw.basicStatus().hardState;
+  const index = storage.lastIndex();
+  raw.step(message(MsgAppResp, 2, 1, { term, index }));
+  expect(() => raw.step(message(MsgAppResp, 2, 1, { term, index: index + 1 }))).toThrow('broken invariant');
+});

@@ -229,6 +229,10 @@ export class Leader {
       replicator.rejected(progress, response);
       return;
     }
+    assert(
+      response.index <= this.#log.lastIndex(),
+      'no follower acknowledges more than its leader has: this leader lacks committed entries',
+    );
     if (!replicator.acknowledged(progress, response.index)) return;
     const isSelf = progress.id === this.#id;
     if (this.#commit()) {
