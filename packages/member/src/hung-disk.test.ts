@@ -165,3 +165,27 @@ it('a new leader renews no lease that an earlier leader has revoked, however far
   }
   expect(lessor.count).toBe(0);
 });
+
+it('a follower whose log hangs applies and counts the writes of one heartbeat at most', async () => {
+  const cluster = new TestCluster(3);
+  await cluster.start();
+  const { leader } = cluster;
+  const [hung] = cluster.followers;
+  if (!hung) throw new Error('no follower');
+  await leader.put('before', 'v');
+  await cluster.clock.advance(1_000);
+  const before = hung.member.status().committedIndex;
+  const release = hang(hung, '/member/wal');
+  // Ten writes in a heartbeat.
+  for (let at = 0; at < 100; at++) {
+    await leader.put(`k${at}`, 'v');
+    await cluster.clock.advance(10);
+  }
+  const { committedIndex, appliedIndex } = hung.member.status();
+  expect(appliedIndex - before).toBeLessThanOrEqual(11);
+  expect(committedIndex).toBe(appliedIndex);
+  await expect(hung.put('own', 'v')).rejects.toThrow('timed out');
+  release();
+  expect(await hung.get('k99')).toBe('v');
+  expect(hung.member.status().committedIndex).toBe(leader.member.status().committedIndex);
+});

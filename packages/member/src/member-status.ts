@@ -1,5 +1,5 @@
-import type { RawNode } from '@quorate/raft';
 import type { Leadership } from './leadership/leadership.ts';
+import type { MemberParts } from './member-parts.ts';
 import type { MemberState } from './state/member-state.ts';
 
 /** The status of a member. */
@@ -24,11 +24,10 @@ export function memberStatus(
     readonly leadership: Leadership;
     readonly state: MemberState;
   },
-  node: RawNode,
-  pendingProposals: number,
+  { node, loop, writes }: MemberParts,
 ): MemberStatus {
   const { id, clusterId, leadership, state } = member;
-  const { term, commit } = node.basicStatus().hardState;
+  const { term } = node.basicStatus().hardState;
   return {
     memberId: id,
     clusterId,
@@ -36,9 +35,9 @@ export function memberStatus(
     isLeader: leadership.isLeader,
     isLearner: state.membership.get(id)?.isLearner ?? false,
     term,
-    committedIndex: commit,
+    committedIndex: loop.reportedCommit(state.consistentIndex.index),
     appliedIndex: state.consistentIndex.index,
-    pendingProposals,
+    pendingProposals: writes.size,
     leaderChangesSeen: leadership.changesSeen,
   };
 }

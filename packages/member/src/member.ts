@@ -256,7 +256,7 @@ export class Member {
   }
 
   status(): MemberStatus {
-    return memberStatus(this, this.#parts.node, this.#parts.writes.size);
+    return memberStatus(this, this.#parts);
   }
 
   /** Raft's own status, for diagnostics. */

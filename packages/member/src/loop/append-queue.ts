@@ -37,6 +37,8 @@ export class AppendQueue {
   readonly #options: AppendQueueOptions;
   /** Appends that the log is writing. */
   readonly #unfinished: RaftMessage[] = [];
+  /** For each append with entries that is deferred or being written, when its first entry arrived. */
+  readonly #arrivalsMs: number[] = [];
   #last: Promise<void> = Promise.resolve();
   /** When the log last finished an append, or began one after it had none. */
   #progressMs = 0;
@@ -59,6 +61,12 @@ export class AppendQueue {
     return this.#unfinished.length === 0 ? 0 : this.#options.clock.monotonicMs() - this.#progressMs;
   }
 
+  /** For how long the oldest entry that is not durable has been waiting, in milliseconds. */
+  get unwrittenMs(): number {
+    const [arrivalMs] = this.#arrivalsMs;
+    return arrivalMs === undefined ? 0 : this.#options.clock.monotonicMs() - arrivalMs;
+  }
+
   /**
    * Call it with each message from another member, and the commit index before it. Only an append that ends with news
    * of a commit needs no prompt response. With any other, the leader replicates, probes or helps to catch up.
@@ -72,6 +80,9 @@ export class AppendQueue {
   /** Takes over an append without a snapshot. */
   add(append: RaftMessage): void {
     const mayWait = this.#mayWait(append);
+    if (append.entries.length > 0 && !this.#deferred?.entries.length) {
+      this.#arrivalsMs.push(this.#options.clock.monotonicMs());
+    }
     this.#deferredBytes += bytesOf(append.entries);
     this.#deferred = this.#deferred ? merge(this.#deferred, append) : append;
     if (!mayWait || ++this.#deferredAppends >= deferredAppendsMax || this.#deferredBytes >= deferredBytesMax) {
@@ -106,7 +117,9 @@ export class AppendQueue {
 
   readonly #finished = (): void => {
     this.#progressMs = this.#options.clock.monotonicMs();
-    this.#options.appended(this.#unfinished.shift() as RaftMessage);
+    const append = this.#unfinished.shift() as RaftMessage;
+    if (append.entries.length > 0) this.#arrivalsMs.shift();
+    this.#options.appended(append);
   };
 
   #mayWait({ term, vote, commit, entries, responses }: RaftMessage): boolean {

@@ -64,7 +64,8 @@ export interface RaftLoopOptions {
  * Drives a raft node with asynchronous storage writes (thesis section 10.2). Everything that arrives in a turn of the
  * event loop is processed as one batch. Appends go to the log, which syncs one batch while the next one gathers.
  * Whatever depends on an append (acknowledgements, votes, the node's own progress) is delivered once the append is
- * durable. Committed entries are applied at once, on a follower even before its own log has them.
+ * durable. Committed entries are applied at once, on a follower even before its own log has them, but only for one tick
+ * after the oldest entry that is still missing there.
  */
 export class RaftLoop {
   readonly #node: RawNode;
@@ -82,6 +83,7 @@ export class RaftLoop {
   #hardState: HardState;
   /** The commit index of the last append that has finished. */
   #loggedCommit: number;
+  #reportedCommit = 0;
   #isStarted = false;
   #tickTimer: Timer | undefined;
   #turnScheduled = false;
@@ -150,6 +152,20 @@ export class RaftLoop {
   /** The last entry known to be committed. */
   get committedIndex(): number {
     return this.#hardState.commit;
+  }
+
+  /**
+   * The commit index for operators, who choose by it which member to recover a cluster from. While the log hangs, it
+   * stops with the applied index.
+   */
+  reportedCommit(appliedIndex: number): number {
+    const commit = this.#isLogOverdue ? appliedIndex : this.#node.committedIndex;
+    this.#reportedCommit = Math.max(this.#reportedCommit, commit);
+    return this.#reportedCommit;
+  }
+
+  get #isLogOverdue(): boolean {
+    return this.#appending.unwrittenMs > this.#tickMs;
   }
 
   /** For how long the log has had something to write and finished nothing, in milliseconds. */
@@ -270,7 +286,9 @@ export class RaftLoop {
   #roomToApply(entries: readonly Entry[]): Promise<void> | undefined {
     if (this.#stopped) return undefined;
     const isTooEarly = entries.some(({ type, index }) => type !== EntryType.EntryNormal && index > this.#loggedCommit);
-    return isTooEarly ? this.#appending.flush() : this.#delegate.roomToApply(entries);
+    if (isTooEarly) return this.#appending.flush();
+    const written = this.#isLogOverdue ? this.writeAhead(entries.at(-1)?.index ?? 0) : undefined;
+    return written ?? this.#delegate.roomToApply(entries);
   }
 
   #apply({ entries, responses }: RaftMessage): void {
