@@ -1,6 +1,6 @@
 import { type Disk, type DiskFile, parentOf } from '@quorate/ports';
 import { HardState, WalSnapshot } from '@quorate/protocol';
-import { lockLog, type OpenedLog } from './open-log.ts';
+import { lockLog, lockName, type OpenedLog } from './open-log.ts';
 import { RecordBuffer } from './record/record-buffer.ts';
 import { RecordType } from './record/record-type.ts';
 import { formatSegmentName, listSegments } from './segment/segment-list.ts';
@@ -15,12 +15,15 @@ export async function createLog(
 ): Promise<OpenedLog> {
   await checkFree(disk, directory);
   const temporary = `${directory}.tmp`;
-  await disk.removeTree(temporary);
   await disk.makeDirectory(temporary);
   const opened: DiskFile[] = [];
   try {
     const lock = await lockLog(disk, temporary);
     opened.push(lock);
+    // Only the lock shows that these were left by a crash, and do not belong to another process that is starting.
+    for (const name of await disk.list(temporary)) {
+      if (!name.startsWith(lockName)) await disk.removeTree(`${temporary}/${name}`);
+    }
     const tail = await disk.open(`${temporary}/${formatSegmentName({ sequence: 0, firstIndex: 0 })}`, 'create-new');
     opened.push(tail);
     await tail.truncate(segmentBytes);

@@ -1,1 +1,2 @@
+export { lockLog } from './open-log.ts';
 export { committedEntries, segmentsWith } from './replay/committed-entries.ts';

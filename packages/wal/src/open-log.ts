@@ -82,7 +82,7 @@ async function settleTail(tail: DiskFile, end: LogEnd, segmentBytes: number): Pr
 }
 
 /** etcd silently ignores names that end like this. */
-const lockName = 'lock.tmp';
+export const lockName = 'lock.tmp';
 
 /**
  * Locks a log against other processes until the returned file is closed. There is one lock for the whole log, whereas

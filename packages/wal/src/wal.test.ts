@@ -48,6 +48,20 @@ describe('a new log', () => {
     await expect(create()).rejects.toMatchObject({ code: 'exists' });
   });
 
+  it('is created by only one of two processes, whenever the second one starts', async () => {
+    for (let steps = 0; steps < 150; steps += 3) {
+      await disk.removeTree(directory);
+      const first = create();
+      first.catch(() => {});
+      for (let step = 0; step < steps; step++) await undefined;
+      const created = (await Promise.allSettled([first, create()])).filter((each) => each.status === 'fulfilled');
+      expect(created).toHaveLength(1);
+      await created[0]?.value.append(undefined, someEntries(1, 0, 1));
+      await created[0]?.value.close();
+      expect((await readWal({ disk, directory, from: origin })).entries).toHaveLength(1);
+    }
+  });
+
   it('replaces only an empty directory or one with leftovers of a failed creation', async () => {
     disk.place(`${directory}/notes.txt`, Uint8Array.of(1));
     await expect(create()).rejects.toMatchObject({ code: 'exists', message: expect.stringContaining('notes.txt') });

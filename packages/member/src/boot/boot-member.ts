@@ -7,6 +7,7 @@ import { bytesAllowed, limits } from '@quorate/sharing';
 import { type ClusterMember, findReceivedDatabase, foundingLog, purgeReceivedDatabases } from '@quorate/snapshot';
 import { emptyFingerprint, isFingerprint } from '@quorate/snapshot/internal';
 import { hasWal } from '@quorate/wal';
+import { lockLog } from '@quorate/wal/internal';
 import { addPublishedFromFiles } from '../apply/published-attributes.ts';
 import { FatalMemberError, IncompleteLogError, mismatchAdvice } from '../member-error.ts';
 import type { MemberOptions } from '../member-options.ts';
@@ -41,8 +42,8 @@ export async function bootMember(options: MemberOptions, delegate: StateDelegate
   const layout = dataLayout(options.dataDirectory, options.walDirectory);
   await makeDurableDirectory(disk, layout.snapDirectory);
   await makeDurableDirectory(disk, parentOf(layout.walDirectory));
-  await removeLeftovers(options, layout);
   const isRestart = await hasWal(disk, layout.walDirectory);
+  await removeLeftovers(disk, layout, isRestart);
   const log = isRestart ? await openLog(options, layout) : await createLog(options, layout);
   try {
     await requireLogOfRestore(disk, layout, log);
@@ -101,6 +102,7 @@ async function createLog(options: MemberOptions, layout: DataLayout): Promise<Bo
 
 /** Opens and locks the log of a member that has run before. */
 export async function openLog(options: MemberOptions, layout: DataLayout): Promise<BootedLog> {
+  await requireUnlockedDatabase(options.disk, layout);
   const log = await openBootLog(logPlace(options, layout), (memberId) => firstEntries(options, memberId));
   if (log.repaired) {
     options.logger.warn('truncated an incomplete record at the end of the log, as left behind by a crash', {
@@ -112,11 +114,26 @@ export async function openLog(options: MemberOptions, layout: DataLayout): Promi
   return log;
 }
 
-/** A crash may leave behind incomplete files from a defragmentation or a transfer. */
-async function removeLeftovers(options: MemberOptions, layout: DataLayout): Promise<void> {
-  for (const name of await options.disk.list(layout.snapDirectory)) {
-    if (name.startsWith('db.tmp') || name.startsWith('tmp'))
-      await options.disk.remove(`${layout.snapDirectory}/${name}`);
+/** etcd does not take our lock on the log, and opening the log of a running etcd would cut off what it appends. */
+async function requireUnlockedDatabase(disk: Disk, { databasePath }: DataLayout): Promise<void> {
+  if ((await disk.kind(databasePath)) !== 'file') return;
+  const file = await disk.open(databasePath, 'read');
+  await file.lock().finally(() => file.close());
+}
+
+/**
+ * A crash may leave behind incomplete files from a defragmentation or a transfer. They go before the log is opened,
+ * because they may have filled the disk. Only the locks tell them from the files of a running member.
+ */
+async function removeLeftovers(disk: Disk, layout: DataLayout, hasLog: boolean): Promise<void> {
+  const names = (await disk.list(layout.snapDirectory)).filter((name) => /^(db\.)?tmp/.test(name));
+  if (names.length === 0) return;
+  await requireUnlockedDatabase(disk, layout);
+  const lock = hasLog ? await lockLog(disk, layout.walDirectory) : undefined;
+  try {
+    for (const name of names) await disk.remove(`${layout.snapDirectory}/${name}`);
+  } finally {
+    await lock?.close();
   }
 }
 
