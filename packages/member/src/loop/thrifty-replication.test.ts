@@ -64,12 +64,17 @@ it.each<[string, (reserve: TestMember) => Promise<unknown>]>([
   ['a defragmentation', ({ member: { state } }) => Promise.all([state.flush(), state.defragment('/data/db.tmp')])],
 ])('%s does not put the database ahead of a log that hangs', async (_, store) => {
   const { cluster, leader, reserve } = await setUp();
-  reserve.disk.hangs = ({ path }) => (path.endsWith('.wal') ? new Promise(() => {}) : undefined);
+  let hangs = false;
+  reserve.disk.hangs = ({ path }) => {
+    if (!path.endsWith('.wal')) return undefined;
+    hangs = true;
+    return new Promise(() => {});
+  };
   await leader.put('key', 'value');
   await cluster.clock.advance(1);
   expect(reserve.peek('key')).toBe('value');
   // Begins the write that hangs, so that the next one does not reach the disk.
-  await cluster.clock.advance(200);
+  await cluster.clock.runUntil(() => hangs, 200);
   await reserve.put('later', 'value');
   store(reserve).catch(() => {});
   await cluster.clock.advance(2000);
