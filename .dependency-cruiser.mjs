@@ -41,6 +41,7 @@ export const layers = {
     'mvcc-store',
     'lease',
     'auth',
+    'backup',
   ],
   'client-core': ['protocol'],
   client: ['protocol', 'certificates', 'client-core'],

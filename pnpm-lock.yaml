@@ -554,6 +554,9 @@ importers:
       '@quorate/auth':
         specifier: workspace:^
         version: link:../auth
+      '@quorate/backup':
+        specifier: workspace:^
+        version: link:../backup
       '@quorate/bbolt':
         specifier: workspace:^
         version: link:../bbolt

@@ -136,3 +136,11 @@ export interface MemberOptions {
 export function requestTimeoutMsOf({ electionMs }: Pick<MemberOptions, 'electionMs'>): number {
   return 5000 + 2 * electionMs;
 }
+
+/** Default size limit of the database in bytes, as in etcd. */
+export const quotaBytesDefault = 2 * 1024 * 1024 * 1024;
+
+/** The size by which background tasks pace themselves: the quota, or the default one if there is no limit. */
+export function finiteQuotaBytes(quotaBytes: number): number {
+  return Number.isFinite(quotaBytes) ? quotaBytes : quotaBytesDefault;
+}

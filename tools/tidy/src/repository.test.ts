@@ -8,6 +8,7 @@ import { generatedCode } from './rules/generated-code.ts';
 import { internalEntryPoints } from './rules/internal-entry-points.ts';
 import { type Layers, layersAgree } from './rules/layers-agree.ts';
 import { longTimerCalls } from './rules/long-timers.ts';
+import { oneAssembly } from './rules/one-assembly.ts';
 import { packageHygiene } from './rules/package-hygiene.ts';
 import { passedSharing } from './rules/passed-sharing.ts';
 import { rootScripts } from './rules/root-scripts.ts';
@@ -32,6 +33,10 @@ describe('in this repository', () => {
 
   it('all parts of the server use its scheduler and its budgets', () => {
     expect(passedSharing(repository)).toEqual([]);
+  });
+
+  it('the server and the simulator get their members from one function', () => {
+    expect(oneAssembly(repository)).toEqual([]);
   });
 
   it('the layer table and the manifests agree', async () => {

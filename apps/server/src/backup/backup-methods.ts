@@ -17,6 +17,7 @@ import {
   StatusCode,
   unary,
 } from '@quorate/grpc-server';
+import type { MemberBackups } from '@quorate/member/internal';
 import { keyText } from '@quorate/mvcc-store/internal';
 import {
   BackupDiffResponse,
@@ -30,7 +31,6 @@ import {
   services,
 } from '@quorate/protocol';
 import { callingCluster } from './calling-cluster.ts';
-import type { MemberBackups } from './member-backups.ts';
 import { collectPage } from './page.ts';
 
 const service = services['quoratepb.Backup'];

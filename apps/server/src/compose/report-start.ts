@@ -11,6 +11,10 @@ import { platformNames, quorateCommit, quorateVersion } from '../version.ts';
 /** Logs the configuration in effect. */
 export function reportStart(config: ServerConfig, isRestart: boolean, logger: Logger): void {
   logger.info('starting an etcd server', startFields(config, isRestart));
+  if (isRestart && config.discovery?.by === 'service') {
+    const fields = { 'wal-dir': config.walDir };
+    logger.warn('discovery token is ignored since cluster already initialized; valid logs are found', fields);
+  }
 }
 
 /** The fields of the log line `starting an etcd server`: the configuration in effect, under etcd's names. */

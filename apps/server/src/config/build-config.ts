@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { parseGoDuration } from '@quorate/go-duration';
+import { quotaBytesDefault } from '@quorate/member/internal';
 import { ConfigError } from './config-error.ts';
 import { discoverySettings } from './discovery-settings.ts';
 import type { EtcdUrl } from './etcd-url.ts';
@@ -8,14 +9,7 @@ import type { FlagName, FlagValues } from './flags.ts';
 import { type InitialCluster, readInitialCluster } from './initial-cluster.ts';
 import { parseLogLevel } from './log-level.ts';
 import { parsePrefixQuotas } from './prefix-quotas.ts';
-import {
-  type AutoCompaction,
-  type LogRotation,
-  type LogSettings,
-  quotaBytesDefault,
-  type ServerConfig,
-  type TlsVersion,
-} from './server-config.ts';
+import type { AutoCompaction, LogRotation, LogSettings, ServerConfig, TlsVersion } from './server-config.ts';
 
 /**
  * Five times as long as in etcd, which saves a twentieth of the CPU time at low rates. The log makes writes durable.

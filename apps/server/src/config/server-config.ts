@@ -3,9 +3,6 @@ import type { DiscoverySettings } from './discovery-settings.ts';
 import type { EtcdUrl } from './etcd-url.ts';
 import type { FeatureGates } from './feature-gates.ts';
 
-/** Default size limit of the database in bytes, as in etcd. */
-export const quotaBytesDefault = 2 * 1024 * 1024 * 1024;
-
 /** The TLS flags for either client listeners or peers. Empty strings and lists mean "not given". */
 export interface TransportSecurity {
   /** Certificate and key that this member uses as a server. */

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
+import type { MemberBackups } from '@quorate/member/internal';
 import { expect, it } from 'vitest';
-import type { MemberBackups } from '../backup/member-backups.ts';
 import { backupMetrics } from './backup-metrics.ts';
 
 it('the alerts for backups name metrics that exist', () => {

@@ -1,7 +1,8 @@
-import { Member, type MemberEnd, type MemberOptions, type PeerTransport } from '@quorate/member';
-import { silentLogger } from '@quorate/ports';
+import type { MemberEnd } from '@quorate/member';
+import type { MemberSettings } from '@quorate/member/internal';
 import { SimulatedDisk, VirtualClock } from '@quorate/simulated-ports';
 import { restoreSnapshot } from '@quorate/snapshot';
+import { runAlone } from '../cluster/run-alone.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { SimulatedMember } from '../cluster/simulated-member.ts';
 import { outcome } from './backup-check.ts';
@@ -10,17 +11,6 @@ import { Violation } from './violation.ts';
 /** Time for a single member to apply its log and elect itself, in milliseconds. */
 const electionMsMax = 60_000;
 
-const noPeers: PeerTransport = {
-  setHandler() {},
-  send() {},
-  sendSnapshot: (_message, body) => body.close(),
-  addPeer() {},
-  updatePeer() {},
-  removePeer() {},
-  activeSinceMs: () => undefined,
-  stop: async () => {},
-};
-
 /**
  * Tries on copies of the disks what operators do after a disaster: forcing a new cluster of a member or a former one,
  * and starting a restored database with the old log. Throws a Violation.
@@ -28,16 +18,11 @@ const noPeers: PeerTransport = {
 export async function checkRecoveries(cluster: SimulatedCluster): Promise<void> {
   const [running] = cluster.running;
   if (!running?.life) return;
-  const {
-    onApplied: _onApplied,
-    onLeaderChanged: _onLeaderChanged,
-    repair: _repair,
-    ...usual
-  } = cluster.optionsOf(running, running.life);
+  const settings = cluster.settingsOf(running);
   const onCopyOf = ({ disk: original }: SimulatedMember) => {
     const disk = new SimulatedDisk();
     for (const path of original.paths()) disk.place(path, original.contents(path) ?? new Uint8Array(0));
-    return { ...usual, disk, clock: new VirtualClock(), logger: silentLogger, createTransport: () => noPeers };
+    return { settings, disk, clock: new VirtualClock() };
   };
   await checkOldLogRefused(onCopyOf(running));
   // Former members were learners or voters, and may or may not know that they were removed.
@@ -51,32 +36,34 @@ function hasLog({ disk }: SimulatedMember): boolean {
   return disk.paths().some((path) => path.startsWith('/data/member/wal/') && path.endsWith('.wal'));
 }
 
-type Options = MemberOptions & { readonly clock: VirtualClock };
+interface Copy {
+  readonly settings: MemberSettings;
+  readonly disk: SimulatedDisk;
+  readonly clock: VirtualClock;
+}
 
-async function checkOldLogRefused(options: Options): Promise<void> {
-  const { disk, clock } = options;
+async function checkOldLogRefused({ settings, disk, clock }: Copy): Promise<void> {
   const dataDirectory = '/restored';
   await restoreSnapshot({ disk, snapshotPath: '/data/member/snap/db', skipHashCheck: true, dataDirectory });
-  const opening = Member.open({ ...options, dataDirectory, walDirectory: '/data/member/wal' }, () => {});
+  const opening = runAlone({ ...settings, dataDirectory, walDirectory: '/data/member/wal' }, { disk, clock });
   const result = await outcome(opening, clock).then(() => 'it starts', String);
   if (!result.includes('do not belong together')) throw new Violation('a restore refuses the old log', result);
 }
 
-async function checkForced({ name, isGone }: SimulatedMember, options: Options): Promise<void> {
-  const { clock } = options;
+async function checkForced({ name, isGone }: SimulatedMember, { settings, disk, clock }: Copy): Promise<void> {
   let end: MemberEnd | undefined;
-  const opening = Member.open({ ...options, forceNewCluster: true }, (how) => {
+  const opening = runAlone({ ...settings, forceNewCluster: true }, { disk, clock }, (how) => {
     end = how;
   });
-  const member = await outcome(opening, clock).catch((error) => {
+  const running = await outcome(opening, clock).catch((error) => {
     // It may also have been replaced because its files are damaged.
     if (!isGone) throw error;
   });
-  if (!member) return;
-  member.start();
+  if (!running) return;
+  const { member } = running;
   const leadsAlone = () => member.leadership.isLeader && member.state.membership.list().length === 1;
   for (let ms = 0; ms < electionMsMax && !end && !leadsAlone(); ms += 500) await clock.advance(500);
   const problem = end?.kind === 'failed' ? String(end.error) : leadsAlone() ? undefined : 'it does not lead alone';
-  await outcome(member.stop(), clock);
+  await outcome(running.stop(), clock);
   if (problem) throw new Violation('a forced cluster works or is refused', `${name}: ${problem}`);
 }

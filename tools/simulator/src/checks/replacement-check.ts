@@ -17,7 +17,7 @@ export class ReplacementCheck {
     this.#cluster = cluster;
   }
 
-  startsEmpty({ name }: SimulatedMember, id: bigint): void {
+  starts({ name }: SimulatedMember, id: bigint): void {
     if (!this.lostIds.has(id)) return;
     this.#cluster.violations.add('a member that lost its log gets a new id', `${name} starts as ${id} again`);
   }

@@ -13,7 +13,12 @@ const slowThinkMsMax = 1_500;
 
 /** Errors from applying a request, or from refusing it before it was proposed. In both cases it had no effect. */
 const refusals: ReadonlySet<string> = new Set(['StoreError', 'LeaseError', 'AuthError']);
-const refusalCodes: ReadonlySet<string> = new Set(['too-many-requests', 'request-too-large', 'not-primary-lessor']);
+const refusalCodes: ReadonlySet<string> = new Set([
+  'too-many-requests',
+  'request-too-large',
+  'not-primary-lessor',
+  'prefix-quota-exceeded',
+]);
 
 /**
  * Whether an error guarantees that the request had no effect. After any other error, it may still take effect later.

@@ -1,13 +1,11 @@
 import { zstdCompressSync, zstdDecompressSync } from 'node:zlib';
-import { type BackupTarget, BackupWriter, type Compression, DatabaseSource, FolderTarget } from '@quorate/backup';
+import { type BackupTarget, type Compression, FolderTarget } from '@quorate/backup';
 import type { Member } from '@quorate/member';
-import { silentLogger } from '@quorate/ports';
+import type { BackupStorage } from '@quorate/member/internal';
 import { type SeededRandom, SimulatedDisk, type VirtualClock } from '@quorate/simulated-ports';
 import { endRevisionOf, stateBuckets, stateLine } from '../checks/restored-content.ts';
 import type { Life } from './member-life.ts';
 
-/** Time between two copies of the database in milliseconds, short enough for several in a run. */
-const copyEveryMs = 10_000;
 /** Longest time that the place for backups needs for an object, in milliseconds. */
 const latencyMsMax = 800;
 
@@ -42,21 +40,14 @@ export class Backups {
   }
 
   /** A member has started, and may have to write backups. `revisionNow` is the newest of the cluster. */
-  opened(life: Life, member: Member, revisionNow: () => number): void {
-    const { clock } = life;
+  opened(member: Member, revisionNow: () => number): void {
     if (this.#seen.has(member.id)) this.forgottenAt.push(revisionNow());
     this.#seen.add(member.id);
     member.state.store.onRestore(() => this.forgottenAt.push(revisionNow()));
-    new BackupWriter({
-      source: new DatabaseSource({ clusterId: '000000000000c1a5', store: member.state.store, log: member }),
-      target: this.#seenBy(life, member),
-      clock,
-      copyEveryMs,
-      random: this.#random,
-      compression: compressionNow,
-      logger: silentLogger,
-      isResponsible: () => member.leadership.isLeader,
-    }).start();
+  }
+
+  storageOf(life: Life, member: Member): BackupStorage {
+    return { target: this.#seenBy(life, member), compression: compressionNow, requireSpace() {} };
   }
 
   /** A member has applied a request, and has not counted its entry yet. */

@@ -1,8 +1,9 @@
-import type { Damage, Member } from '@quorate/member';
+import type { Member } from '@quorate/member';
+import type { Defragmenter } from '@quorate/member/internal';
 import type { ProcessClock } from './process-clock.ts';
 import type { NetworkProcess } from './simulated-network.ts';
 
-/** One run of a member's process, from start to end. */
+/** One run of a member. After a repair, the next one is in the same process and has the same clock. */
 export interface Life {
   readonly clock: ProcessClock;
   readonly number: number;
@@ -16,6 +17,11 @@ export interface Life {
   readonly callers: Set<(error: Error) => void>;
   /** Whether its disk has had a fault during this run, so that the process may end by itself. */
   hadDiskFault: boolean;
-  /** Why the member has ended before, if it is started again in the same process. */
-  readonly damage?: Damage | undefined;
+  /** Resolved when the member serves clients. Until then their calls wait. */
+  readonly serving: PromiseWithResolvers<void>;
+  defragmenter?: Defragmenter;
+  /** Whether it has no data, and waits to found the cluster. */
+  isFounding?: boolean;
+  /** Of the data that its log begins with. */
+  fingerprint?: string | undefined;
 }

@@ -3,10 +3,10 @@ import {
   type ClusterMember,
   clusterMember,
   type Member,
-  MemberMeasures,
-  type MemberOptions,
-  type PeerTransport,
+  type MemberBootstrap,
 } from '@quorate/member';
+import type { InitialCluster, Machine, MemberSettings } from '@quorate/member/internal';
+import type { LogFields, Logger } from '@quorate/ports';
 import { MessageType } from '@quorate/protocol';
 import { describeMessage } from '@quorate/raft';
 import type { SeededRandom, VirtualClock } from '@quorate/simulated-ports';
@@ -22,11 +22,11 @@ import type { Settings } from '../run/settings.ts';
 import type { Trace } from '../trace/trace.ts';
 import { Backups } from './backups.ts';
 import type { Life } from './member-life.ts';
+import { memberSettings } from './member-settings.ts';
 import { Repairs } from './repairs.ts';
-import { type MachineHost, SimulatedMember } from './simulated-member.ts';
+import { simulatedMachine } from './simulated-machine.ts';
+import { type MachineHost, type MemberProcess, SimulatedMember } from './simulated-member.ts';
 import { SimulatedNetwork } from './simulated-network.ts';
-import { simulatedPasswords } from './simulated-passwords.ts';
-import { SimulatedTransport } from './simulated-transport.ts';
 
 const clusterId = 0xc1a5n;
 
@@ -38,6 +38,13 @@ export interface ClusterParts {
   readonly violations: Violations;
   readonly history: AgreedHistory;
   readonly safety: RaftSafety;
+}
+
+/** What a run with lost disks watches and changes. */
+interface ReplacementWatch {
+  readonly check: { starts(machine: SimulatedMember, id: bigint): void };
+  readonly unmounted: ReadonlySet<SimulatedMember>;
+  logged(machine: SimulatedMember, life: Life, message: string, fields: LogFields): void;
 }
 
 /** The machines of a cluster and the network between them. */
@@ -54,9 +61,8 @@ export class SimulatedCluster implements MachineHost {
   readonly members: SimulatedMember[] = [];
   /** Undefined if the cluster is not backed up. */
   readonly backups: Backups | undefined;
-  autoReplace: MachineHost['autoReplace'];
-  /** Undefined if members do not repair their databases. */
-  readonly repairs: Repairs | undefined;
+  autoReplace: ReplacementWatch | undefined;
+  readonly repairs: Repairs;
   readonly safety: RaftSafety;
   readonly promises: DiskPromises;
   readonly disks: DiskCheck;
@@ -65,8 +71,8 @@ export class SimulatedCluster implements MachineHost {
   acting: SimulatedMember | undefined;
   readonly #snapshots: SnapshotCheck;
   readonly #once: OnceCheck;
-  /** The information about the cluster that a member gets when it starts without a log. */
-  readonly #bootstraps = new Map<bigint, MemberOptions['bootstrap']>();
+  /** The flags of each machine that was told which cluster it belongs to. */
+  readonly #initialClusters = new Map<SimulatedMember, InitialCluster>();
   #nextId = 1n;
 
   constructor(parts: ClusterParts) {
@@ -82,7 +88,7 @@ export class SimulatedCluster implements MachineHost {
     this.disks = new DiskCheck(this);
     this.#once = new OnceCheck(parts.violations);
     this.backups = parts.settings.backups > 0 ? new Backups(parts.clock, parts.random.fork('backups')) : undefined;
-    this.repairs = parts.settings.repairs > 0 ? new Repairs(this) : undefined;
+    this.repairs = new Repairs(parts.random.fork('repairs'));
     this.#snapshots = new SnapshotCheck(parts.clock, parts.violations, parts.settings.catchUpEntries);
     this.network = new SimulatedNetwork(parts.clock, parts.random.fork('network'), (message, fate) => {
       this.safety.see(message);
@@ -96,7 +102,8 @@ export class SimulatedCluster implements MachineHost {
     });
     const founders = Array.from({ length: parts.settings.members }, () => this.newMember());
     const members = founders.map(({ id, url }) => clusterMember({ id, peerUrls: [url] }));
-    for (const { id } of founders) this.#bootstraps.set(id, { state: 'new', memberId: id, clusterId, members });
+    for (const machine of founders)
+      this.#tell(machine, members, { state: 'new', memberId: machine.id, clusterId, members });
   }
 
   /** Creates a machine that is not part of the cluster yet. */
@@ -116,13 +123,18 @@ export class SimulatedCluster implements MachineHost {
 
   /** Starts a machine, after the cluster has added its member. */
   join(member: SimulatedMember, members: readonly ClusterMember[]): void {
-    this.#bootstraps.set(member.id, { state: 'existing', memberId: member.id, clusterId, members });
+    this.#tell(member, members);
     member.start();
+  }
+
+  #tell(machine: SimulatedMember, members: readonly ClusterMember[], founding?: MemberBootstrap): void {
+    const named = members.map(({ peerUrls }) => [this.byUrls(peerUrls)?.name ?? '', peerUrls] as const);
+    this.#initialClusters.set(machine, { members: new Map(named), founding });
   }
 
   /** Whether a machine has been told which cluster it belongs to. */
   wasTold(member: SimulatedMember): boolean {
-    return this.#bootstraps.has(member.id);
+    return this.#initialClusters.has(member);
   }
 
   get running(): SimulatedMember[] {
@@ -149,7 +161,7 @@ export class SimulatedCluster implements MachineHost {
 
   /** Adds the callbacks of a process that has ended. */
   lifeEnded(life: Life): void {
-    this.#ended += life.clock.callbacks;
+    if (life.clock.isDead) this.#ended += life.clock.callbacks;
     if (life.endpoint) this.#snapshots.forget(life.endpoint.id);
   }
 
@@ -157,6 +169,7 @@ export class SimulatedCluster implements MachineHost {
   opened(machine: SimulatedMember, life: Life, member: Member): void {
     const { store, consistentIndex, watchHub } = member.state;
     const { name } = machine;
+    this.autoReplace?.check.starts(machine, member.id);
     let next = store.revision + 1;
     store.onRestore(() => {
       next = store.revision + 1;
@@ -170,85 +183,67 @@ export class SimulatedCluster implements MachineHost {
       next = revision + 1;
       this.history.applied(name, revision, changes, consistentIndex, this.clock.monotonicMs());
     });
-    this.backups?.opened(life, member, () => this.history.lastRevision);
+    this.backups?.opened(member, () => this.history.lastRevision);
     this.trace.tell(name, () => `runs at revision ${store.revision}, ${watchHub.counts.streams} streams`);
   }
 
-  optionsOf(machine: SimulatedMember, life: Life): MemberOptions {
-    const { settings } = this;
-    const bootstrap = this.#bootstraps.get(machine.id);
-    if (!bootstrap) throw new Error(`${machine.name} was told of no cluster`);
+  settingsOf(machine: SimulatedMember): MemberSettings {
+    // The operator keeps the flags of a machine that joins up to date.
+    const members = this.leader?.member?.state.membership.list() ?? [];
+    const isFounder = this.#initialClusters.get(machine)?.founding !== undefined;
+    if (!isFounder && members.some(({ peerUrls }) => peerUrls.includes(machine.url))) this.#tell(machine, members);
+    const initialCluster = this.#initialClusters.get(machine);
+    if (!initialCluster) throw new Error(`${machine.name} was told of no cluster`);
+    return memberSettings(this.settings, machine, initialCluster);
+  }
+
+  portsOf(machine: SimulatedMember, process: MemberProcess): Machine {
+    return simulatedMachine(this, machine, process);
+  }
+
+  /** Passes the lines that a member logs to the trace and the checks. */
+  loggerOf(machine: SimulatedMember, process: MemberProcess): Logger {
+    const watched = watchedLogger(machine.name, this.clock, this.violations);
+    const say: Logger['info'] = (message, fields = {}) => {
+      const { life } = process;
+      watched.info(message, fields);
+      if (life.clock.isDead) return;
+      const detail = fields.reason ?? fields.error ?? fields['member-id'] ?? '';
+      this.trace.tell(machine.name, () => `logs "${message}" ${detail}`);
+      if (message === 'starting auto compaction') {
+        this.history.compactRevision = Math.max(this.history.compactRevision, Number(fields.revision));
+      }
+      if ('suspected-member-id' in fields && !this.members.some(({ isDamaged }) => isDamaged)) {
+        this.violations.add('healthy members agree', `${machine.name} logs "${message}" ${JSON.stringify(fields)}`);
+      }
+      this.autoReplace?.logged(machine, life, message, fields);
+    };
+    return { debug() {}, info: say, warn: say, error: say };
+  }
+
+  hooksOf(machine: SimulatedMember, process: MemberProcess): NonNullable<Machine['hooks']> {
     return {
-      clock: life.clock,
-      random: this.random.fork(`member ${machine.id} ${life.number}`),
-      disk: machine.disk,
-      logger: watchedLogger(machine.name, this.clock, this.violations),
-      createTransport: (): PeerTransport =>
-        new SimulatedTransport(this.network, machine.id, life, machine.isOld ? [] : announcedEntryKinds),
-      remote: this.#remoteOf(life),
-      auth: { tokens: { simpleTtlMs: 300_000 }, passwords: simulatedPasswords, passwordChecksMax: 1 },
-      measures: new MemberMeasures(),
+      onOpening: (options) => {
+        if (!process.life.clock.isDead) machine.options = options;
+      },
       onApplied: (kind) => {
+        const { life } = process;
         if (machine.isOld && announcedEntryKinds.includes(kind)) {
           this.violations.add('members get only entries that they can apply', `${machine.name} gets ${kind}`);
         }
         const member = life.member ?? life.stopping;
         if (member) this.history.requestApplied(kind, member.state.store.revision);
         if (member && !life.clock.isDead) this.#once.applied(member, kind);
-        if (life.member && !life.clock.isDead) this.backups?.applied(life.member);
+        if (member && !life.clock.isDead) this.backups?.applied(member);
       },
       onLeaderChanged: (leaderId, isLeader) => {
+        const { life } = process;
         this.trace.tell(
           machine.name,
           () => `follows m${leaderId}${isLeader ? ', itself' : ''} in term ${life.member?.term}`,
         );
         if (isLeader && life.member) this.safety.leads(machine.id, life.member.term);
       },
-      name: machine.name,
-      clientUrls: [`http://${machine.name}:2379`],
-      dataDirectory: '/data',
-      bootstrap,
-      heartbeatMs: settings.heartbeatMs,
-      electionMs: settings.electionMs,
-      preVote: settings.preVote,
-      leaderPriority: machine.priority,
-      electionTickAdvance: true,
-      requestBytesMax: 1_572_864,
-      quotaBytes: settings.quotaBytes,
-      snapshotEntries: settings.snapshotEntries,
-      catchUpEntries: settings.catchUpEntries,
-      walSegmentsMax: settings.walSegmentsMax,
-      snapshotFilesMax: settings.snapshotFilesMax,
-      learnersMax: 1,
-      strictReconfigCheck: true,
-      walSegmentBytes: settings.walSegmentBytes,
-      databaseCacheBytes: settings.databaseCacheBytes,
-      batchIntervalMs: settings.batchIntervalMs,
-      batchOperationsMax: settings.batchOperationsMax,
-      compactionBatchMax: settings.compactionBatchMax,
-      // Few keys are deleted at a time, and yet some deletions should take several turns.
-      deletionBatchMax: Math.ceil(settings.compactionBatchMax / 5),
-      compactionPauseMs: 10,
-      leaseCheckpointSeconds: settings.leaseCheckpointSeconds,
-      ...this.repairs?.optionsOf(machine, life),
-    };
-  }
-
-  #remoteOf(life: Life): MemberOptions['remote'] {
-    const ask = <T>(urls: readonly string[], question: (member: Member) => Promise<T>): Promise<T> => {
-      const callee = this.byUrls(urls);
-      const { endpoint } = life;
-      if (!callee || !endpoint) return Promise.reject(new Error('unknown member'));
-      return this.network.call(endpoint, callee.id, () =>
-        callee.member ? question(callee.member) : Promise.reject(new Error('not running')),
-      );
-    };
-    return {
-      serverVersion: (urls) => ask(urls, async () => '3.7.1'),
-      renewLease: (urls, id) => ask(urls(), (member) => member.leases.renewHere(id)),
-      leaseTimeToLive: (urls, id, keys) =>
-        ask(urls(), async (member) => (await member.leases.timeToLiveHere(id, keys)).lease),
-      promote: (urls, id) => ask(urls, (member) => member.membershipRequests.promoteHere(id)),
     };
   }
 }

@@ -1,4 +1,11 @@
-import { type Damage, Member, type MemberEnd, type MemberOptions } from '@quorate/member';
+import type { Member, MemberEnd, MemberOptions } from '@quorate/member';
+import {
+  type Machine,
+  type MemberSettings,
+  type RunningMember,
+  runMember,
+  type Witness,
+} from '@quorate/member/internal';
 import type { Clock } from '@quorate/ports';
 import { type SeededRandom, SimulatedDisk, type Survival, type VirtualClock } from '@quorate/simulated-ports';
 import type { DiskCheck } from '../checks/disk-check.ts';
@@ -10,15 +17,20 @@ import type { Life } from './member-life.ts';
 import { ProcessClock, type Skew } from './process-clock.ts';
 import type { SimulatedNetwork } from './simulated-network.ts';
 
-/** If a member takes longer than this to stop, its process is killed. */
-const stopMsMax = 10_000;
+/** Why a member that was added may refuse to start: the others are down, or do not all know of it yet. */
+const tooEarlyToJoin = /cannot fetch cluster info|error validating peerURLs|running cluster has no member with/;
 
 /** The error of a call whose process died. Nobody knows whether the call took effect. */
 export class ConnectionLost extends Error {
   override readonly name = 'ConnectionLost';
 }
 
-export type OpenMember = (options: MemberOptions) => Promise<Member>;
+/** A process, in which a member may start several times. */
+export interface MemberProcess {
+  life: Life;
+  /** Returns the life for a start of the member, which ends the one before. */
+  beginLife(): Life;
+}
 
 /** What a machine needs from the cluster that it belongs to. */
 export interface MachineHost {
@@ -32,13 +44,8 @@ export interface MachineHost {
   readonly disks: Pick<DiskCheck, 'operates'>;
   /** The machine whose process ran last. */
   acting: SimulatedMember | undefined;
-  /** Decides with which identity a member opens its files, if it may replace itself. */
-  readonly autoReplace:
-    | { open(machine: SimulatedMember, life: Life, options: MemberOptions, open: OpenMember): Promise<Member> }
-    | undefined;
-  optionsOf(machine: SimulatedMember, life: Life): MemberOptions;
-  /** Called when a member has opened its files. */
-  opened(machine: SimulatedMember, life: Life, member: Member): void;
+  settingsOf(machine: SimulatedMember): MemberSettings;
+  portsOf(machine: SimulatedMember, process: MemberProcess): Machine;
   lifeEnded(life: Life): void;
 }
 
@@ -63,7 +70,7 @@ export class SimulatedMember {
   hasDamagedPages = false;
   /** Whether its disk was emptied or taken away, or its log damaged, and it has not come back from that. */
   hasLostDisk = false;
-  /** What it was last started with. */
+  /** What its files were last opened with. */
   options: MemberOptions | undefined;
   /** Makes its process busy; see `ProcessClock.lateMs`. */
   lateMs: (() => number) | undefined;
@@ -75,9 +82,12 @@ export class SimulatedMember {
   snapshotsInstalled = 0;
   /** How many faults currently prevent it from starting. */
   heldDown = 0;
+  /** What its member has left outside its data directory. */
+  witness: Witness | undefined;
   readonly #cluster: MachineHost;
   #life: Life | undefined;
   #lives = 0;
+  #running: RunningMember | undefined;
 
   constructor(cluster: MachineHost, id: bigint) {
     this.#cluster = cluster;
@@ -96,9 +106,9 @@ export class SimulatedMember {
     this.disk = new SimulatedDisk({ clock: device, latencyMs: this.trouble.latencyMs });
     this.disk.hangs = (operation) => {
       const hung = this.trouble.hangs(operation);
-      const life = this.#life;
+      const clock = this.#life?.clock;
       // An operation that was hanging when its process died must not complete in the next process.
-      return hung && new Promise((resolve) => void hung.then(() => this.#life === life && resolve()));
+      return hung && new Promise((resolve) => void hung.then(() => this.#life?.clock === clock && resolve()));
     };
   }
 
@@ -121,13 +131,36 @@ export class SimulatedMember {
   }
 
   /** Starts the process. It either joins the cluster after some time, or refuses to start. */
-  start(damage?: Damage): void {
+  start(): void {
     if (this.isGone || this.#life || this.heldDown > 0) return;
     const clock = new ProcessClock(this.#cluster.clock, this.skew);
     clock.lateMs = () => this.lateMs?.() ?? 0;
     clock.onRun = () => {
       this.#cluster.acting = this;
     };
+    let starts = 0;
+    const process: MemberProcess = {
+      life: this.#begin(clock),
+      beginLife: () => {
+        if (starts++ === 0 || clock.isDead) return process.life;
+        this.#disconnect(process.life);
+        process.life = this.#begin(clock);
+        return process.life;
+      },
+    };
+    this.disk.faults = this.trouble.faults;
+    const settings = this.#cluster.settingsOf(this);
+    clock.nextTurn(() => {
+      runMember(settings, this.#cluster.portsOf(this, process), (end) => this.#ended(process.life, end)).then(
+        (running) => {
+          if (!clock.isDead) this.#running = running;
+        },
+        (error) => this.#refused(process.life, error),
+      );
+    });
+  }
+
+  #begin(clock: ProcessClock): Life {
     const life: Life = {
       clock,
       number: ++this.#lives,
@@ -135,21 +168,12 @@ export class SimulatedMember {
       member: undefined,
       endpoint: undefined,
       callers: new Set(),
-      damage,
+      serving: Promise.withResolvers(),
       hadDiskFault: this.trouble.isFull || this.trouble.syncsFail || this.trouble.readsFail,
     };
     this.#life = life;
-    this.disk.faults = this.trouble.faults;
     this.#cluster.trace.tell(this.name, () => `starts (life ${life.number})`);
-    const options = this.#cluster.optionsOf(this, life);
-    this.options = options;
-    clock.nextTurn(() => {
-      const open: OpenMember = (given) => Member.open(given, (end) => this.#ended(life, end));
-      (this.#cluster.autoReplace?.open(this, life, options, open) ?? open(options)).then(
-        (member) => this.#opened(life, member),
-        (error) => this.#refused(life, error),
-      );
-    });
+    return life;
   }
 
   /**
@@ -167,7 +191,7 @@ export class SimulatedMember {
   /** Ends the process as SIGTERM does. */
   stop(): void {
     const life = this.#life;
-    if (life?.member) this.#stopEmbedded(life, life.member);
+    if (life?.member) this.#stopEmbedded(life);
   }
 
   /** Causes a disk problem after which the process may end by itself. */
@@ -201,11 +225,13 @@ export class SimulatedMember {
     if (!life || !member) throw new ConnectionLost('not running');
     const { promise, resolve, reject } = Promise.withResolvers<T>();
     life.callers.add(reject);
-    life.clock.run(() => {
-      Promise.resolve()
-        .then(() => action(member))
-        .then(resolve, reject);
-    });
+    void life.serving.promise.then(() =>
+      life.clock.run(() => {
+        Promise.resolve()
+          .then(() => action(member))
+          .then(resolve, reject);
+      }),
+    );
     const result = await promise.finally(() => life.callers.delete(reject));
     await new Promise<void>((done) => clock.setTimer(back, done));
     return result;
@@ -224,32 +250,23 @@ export class SimulatedMember {
     else this.disk.crash(survival, this.#cluster.random.fork(`crash ${this.name} ${this.disk.operationCount}`));
   }
 
-  #opened(life: Life, member: Member): void {
-    if (this.#life !== life) return;
-    life.member = member;
-    this.#cluster.opened(this, life, member);
-    member.start();
-    void member.publish();
-  }
-
   #refused(life: Life, error: unknown): void {
     if (this.#life !== life) return;
     this.#cluster.trace.tell(this.name, () => `does not start: ${String(error)}`);
     this.#end(life);
     this.disk.kill();
     if (this.isDamaged) this.isGone = true;
+    else if (this.isLeaving || tooEarlyToJoin.test(String(error))) return;
     else if (this.hasDamagedPages && String(error).includes('no other member has sent its own')) return;
     else if (!life.hadDiskFault) this.#cluster.violations.addError('a member starts again', error);
   }
 
   #ended(life: Life, end: MemberEnd): void {
     if (this.#life !== life) return;
+    // A start after a repair has failed.
+    if (end.kind === 'failed' && !life.member && !life.stopping) return void this.#refused(life, end.error);
     this.#cluster.trace.tell(this.name, () => `ends: ${end.kind === 'removed' ? 'removed' : String(end.error)}`);
-    if (end.kind === 'damaged' && life.member) {
-      this.#stopEmbedded(life, life.member, () => this.start(end.damage));
-      return;
-    }
-    if (end.kind === 'failed' && life.member && life.number % 2 === 0) this.#stopEmbedded(life, life.member);
+    if (end.kind === 'failed' && life.member && life.number % 2 === 0) this.#stopEmbedded(life);
     else this.#endProcess(life);
     if (end.kind === 'removed') {
       this.isGone = true;
@@ -264,22 +281,30 @@ export class SimulatedMember {
   }
 
   /** The member is part of a larger process, which stops it and later starts a new one. */
-  #stopEmbedded(life: Life, member: Member, onStopped?: () => void): void {
-    life.member = undefined;
-    life.stopping = member;
+  #stopEmbedded({ clock }: Life): void {
+    const running = this.#running;
+    if (!running) return;
     this.#cluster.trace.tell(this.name, () => 'is stopped by the process that it is part of');
-    this.#cluster.clock.setTimer(stopMsMax, () => this.#endProcess(life));
+    const lifeNow = () => (this.#life?.clock === clock ? this.#life : undefined);
+    this.#cluster.clock.setTimer(running.stopMsMax, () => {
+      const life = lifeNow();
+      if (life) this.#endProcess(life);
+    });
     const stopped = () => {
-      if (this.#life !== life) return;
-      this.#end(life);
-      onStopped?.();
+      const life = lifeNow();
+      if (life) this.#end(life);
     };
-    life.clock.nextTurn(() => void member.stop().then(stopped, stopped));
+    clock.nextTurn(() => void running.stop().then(stopped, stopped));
   }
 
   #end(life: Life): void {
     this.#life = undefined;
+    this.#running = undefined;
     life.clock.kill();
+    this.#disconnect(life);
+  }
+
+  #disconnect(life: Life): void {
     this.#cluster.lifeEnded(life);
     if (life.endpoint) this.#cluster.network.detach(life.endpoint);
     for (const caller of [...life.callers]) caller(new ConnectionLost('the member died'));

@@ -25,8 +25,6 @@ export type Wiretap = (message: RaftMessage, fate: 'sent' | 'lost' | 'blocked') 
 const snapshotTimeoutMs = 10_000;
 const snapshotChunkMs = 0.5;
 const snapshotRepeatMsMax = 3_000;
-/** How long to wait for a member's answer to a call, in milliseconds. */
-const callMsMax = 1500;
 
 /** Carries messages between members as bytes. They may arrive late, twice, out of order, or not at all. */
 export class SimulatedNetwork {
@@ -120,21 +118,6 @@ export class SimulatedNetwork {
     if (times.length === 0) return;
     const bytes = RaftMessage.encode(message);
     for (const delayMs of times) this.#clock.setTimer(delayMs, () => this.#arrive(from, to, bytes));
-  }
-
-  /** A call between members that is not a raft message. Rejects if either direction is blocked or a process is dead. */
-  async call<T>(from: NetworkProcess, to: bigint, call: () => Promise<T>): Promise<T> {
-    await this.#travel(from.id, to);
-    const callee = this.#endpoints.get(to);
-    const { promise, resolve, reject } = Promise.withResolvers<T>();
-    callee?.clock.run(() => {
-      call().then(resolve, reject);
-    });
-    // A call to a dead or paused process hangs until the caller gives up.
-    const timer = this.#clock.setTimer(callMsMax, () => reject(new Error('no answer')));
-    const result = await promise.finally(() => timer.cancel());
-    await this.#travel(to, from.id);
-    return result;
   }
 
   /** Sends a MsgSnap with its database. Both members and the connection must last until it is complete. */

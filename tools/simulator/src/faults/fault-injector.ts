@@ -352,7 +352,7 @@ export class FaultInjector {
   /** A member whose pages were damaged never counts as sound again, so it is the first choice. */
   #damagePages(drawn: SimulatedMember, random: SeededRandom): (() => void) | undefined {
     const machine = this.#damaged().find(({ hasDamagedPages }) => hasDamagedPages) ?? drawn;
-    if (!this.#cluster.repairs || !this.#mayLoseData(machine)) return undefined;
+    if (!this.#mayLoseData(machine)) return undefined;
     machine.hasDamagedPages = true;
     if (random.below(4) === 0) machine.crash('some', 'pages of its database are damaged');
     flipDatabaseBits(machine.disk, random);

@@ -131,7 +131,7 @@ export class Operator {
 
   async defragment(machine: SimulatedMember): Promise<void> {
     await machine
-      .call((member) => member.state.defragment('/data/member/snap/db.tmp.defragmentation'))
+      .call(() => machine.life?.defragmenter?.defragment())
       .catch((error) =>
         this.#cluster.trace.tell('operator', () => `cannot defragment ${machine.name}: ${String(error)}`),
       );

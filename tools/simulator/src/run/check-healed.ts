@@ -72,7 +72,6 @@ export async function checkHealed(run: HealedRun): Promise<void> {
 /** Checks that all damage to databases is found and repaired, and that no member is lost over it. */
 async function checkRepaired(run: HealedRun): Promise<void> {
   const { clock, cluster, violations } = run;
-  if (!cluster.repairs) return;
   const areWhole = () => allRun(run) && cluster.running.every(({ member }) => !member?.state.damage.found);
   await until(run, 'whole again without an operator', 3 * recoveryMsMax, areWhole);
   await passTime(clock, scrubMsMax, violations);

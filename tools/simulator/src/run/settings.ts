@@ -58,6 +58,21 @@ export interface Settings {
    * short enough to happen during a run.
    */
   readonly leaseCheckpointSeconds: number;
+  /** The memory that each member may use, from which its budgets follow. */
+  readonly memoryBytes: number;
+  /** The remaining settings are flags of the members, and 0 switches each off. This one limits two prefixes. */
+  readonly prefixQuotaBytes: number;
+  readonly versionHold: number;
+  /** Automatic compaction keeps a time, or else a number of revisions. */
+  readonly retentionMs: number;
+  readonly retentionRevisions: number;
+  readonly autoDefragRatio: number;
+  readonly startDefragBytes: number;
+  readonly initialCorruptCheck: number;
+  /** Time between two comparisons of the members' keys, and of the hashes of their compactions. */
+  readonly corruptCheckMs: number;
+  /** `diskLosses` implies it. */
+  readonly autoReplace: number;
 }
 
 function pick<T>(random: SeededRandom, choices: readonly [T, ...T[]]): T {
@@ -102,6 +117,22 @@ export function settingsOf(random: SeededRandom): Settings {
     backups: random.oneIn(5) ? 1 : 0,
     repairs: random.oneIn(4) ? 1 : 0,
     backupDays: 0,
+    ...flagsOf(random.fork('flags')),
+  };
+}
+
+function flagsOf(random: SeededRandom) {
+  return {
+    memoryBytes: pick(random, [200, 200, 1024, 16_384]) * 2 ** 20,
+    prefixQuotaBytes: pick(random, [0, 0, 1000, 8000]),
+    versionHold: pick(random, [0, 0, 0, 1]),
+    retentionMs: pick(random, [0, 0, 0, 1000, 5000]),
+    retentionRevisions: pick(random, [0, 0, 1, 50]),
+    autoDefragRatio: pick(random, [0, 0, 0.5, 0.9]),
+    startDefragBytes: pick(random, [0, 0, 1, 65_536]),
+    initialCorruptCheck: pick(random, [0, 0, 1]),
+    corruptCheckMs: pick(random, [0, 0, 1000, 5000]),
+    autoReplace: pick(random, [0, 0, 1]),
   };
 }
 

@@ -113,7 +113,7 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
     injector.heal();
     await losses?.finish();
     if (cluster.backups) cluster.backups.isUnreliable = false;
-    if (cluster.repairs) cluster.repairs.isUnreliable = false;
+    cluster.repairs.isUnreliable = false;
     await checkHealed({ clock, cluster, operator, clients, observed, history, violations });
     if (cluster.backups && !violations.first) {
       // The longest pause after a failure, and the time in which changes are stored.

@@ -5,7 +5,7 @@ import { splitArguments } from './long-timers.ts';
 
 /** Where a member and a proxy get their one `Sharing`, and the default for programs that open a member themselves. */
 const creators = new Set([
-  'apps/server/src/compose/start-member.ts',
+  'packages/member/src/assembly/start-member.ts',
   'apps/server/src/grpc-proxy/grpc-proxy-command.ts',
   'packages/member/src/state/member-state.ts',
 ]);

@@ -5,6 +5,7 @@ import { generatedCode } from './generated-code.ts';
 import { internalEntryPoints } from './internal-entry-points.ts';
 import { layersAgree } from './layers-agree.ts';
 import { longTimerCalls } from './long-timers.ts';
+import { oneAssembly } from './one-assembly.ts';
 import { packageHygiene } from './package-hygiene.ts';
 import { passedSharing } from './passed-sharing.ts';
 import { rootScripts } from './root-scripts.ts';
@@ -40,6 +41,17 @@ describe('the core is not allowed to', () => {
     });
     expect(forbiddenInCore(repository)).toEqual([]);
   });
+});
+
+it('neither the server nor the simulator assembles a member', () => {
+  const repository = inventRepository({
+    'apps/server/src/a.ts': 'await Member.open(options);\nawait runMember(settings);\nmember.publish();\n',
+    'apps/server/src/a.test.ts': 'await Member.open(options);\n',
+    'tools/simulator/src/a.ts': 'new BackupWriter(options);\n',
+    'packages/member/src/a.ts': 'await Member.open(options);\n',
+  });
+  const expected = ['apps/server/src/a.ts:1', 'apps/server/src/a.ts:3', 'tools/simulator/src/a.ts:1'];
+  expect(places(oneAssembly(repository))).toEqual(expected);
 });
 
 describe('a timer is not set for a delay that may be too long', () => {

@@ -1,6 +1,7 @@
 import { nobody } from '@quorate/auth';
 import type { Call } from '@quorate/grpc-server';
 import type { Member } from '@quorate/member';
+import { Defragmenter } from '@quorate/member/internal';
 import { NodeClock } from '@quorate/node-ports';
 import { silentLogger } from '@quorate/ports';
 import {
@@ -17,7 +18,6 @@ import {
 } from '@quorate/protocol';
 import { Sharing } from '@quorate/sharing';
 import { expect, it } from 'vitest';
-import { Defragmenter } from '../../defragmentation/defragmenter.ts';
 import { createEtcdBackend } from './etcd-backend.ts';
 
 const tookEffectAt = 5;

@@ -1,10 +1,10 @@
 import { nobody } from '@quorate/auth';
 import type { Call } from '@quorate/grpc-server';
 import type { Member } from '@quorate/member';
+import type { Defragmenter } from '@quorate/member/internal';
 import { Sharing } from '@quorate/sharing';
 import { VirtualClock } from '@quorate/simulated-ports';
 import { expect, it } from 'vitest';
-import type { Defragmenter } from '../../defragmentation/defragmenter.ts';
 import type { CallIdentity } from './call-identity.ts';
 import { MemberMaintenanceBackend } from './maintenance-backend.ts';
 

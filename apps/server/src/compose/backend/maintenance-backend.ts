@@ -1,5 +1,6 @@
 import type { Call, DatabaseCopy, MaintenanceBackend } from '@quorate/grpc-server';
 import { type Member, MemberError } from '@quorate/member';
+import type { Defragmenter } from '@quorate/member/internal';
 import {
   AlarmAction,
   type AlarmMember,
@@ -23,7 +24,6 @@ import {
 } from '@quorate/protocol';
 import { databaseDamagedPrefix } from '@quorate/protocol/internal';
 import type { Place, Sharing } from '@quorate/sharing';
-import type { Defragmenter } from '../../defragmentation/defragmenter.ts';
 import type { CallIdentity } from './call-identity.ts';
 
 export interface MaintenanceOptions {

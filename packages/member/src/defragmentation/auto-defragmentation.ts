@@ -1,16 +1,22 @@
-import { statfs } from 'node:fs/promises';
-import type { Member } from '@quorate/member';
 import { isCompacting } from '@quorate/mvcc-store';
 import type { Clock, Logger } from '@quorate/ports';
 import { AlarmType } from '@quorate/protocol';
-import type { ServerConfig } from '../config/server-config.ts';
-import { AutoDefragmenter } from '../defragmentation/auto-defragmenter.ts';
-import type { Defragmenter } from '../defragmentation/defragmenter.ts';
+import type { Member } from '../member.ts';
+import { AutoDefragmenter } from './auto-defragmenter.ts';
+import type { Defragmenter } from './defragmenter.ts';
+
+interface AutoDefragmentationSettings {
+  readonly autoDefragRatio?: number;
+  readonly autoDefragGainBytesMin?: number;
+  readonly quotaBytes: number;
+}
 
 export interface AutoDefragmentationParts {
   readonly member: Member;
   /** Whether another member is reachable. */
   readonly isReachable: (memberId: bigint) => boolean;
+  /** The free space on the disk of the database. */
+  readonly freeBytes: () => Promise<number>;
   readonly defragmenter: Defragmenter;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -18,18 +24,18 @@ export interface AutoDefragmentationParts {
 
 /** Creates a member's automatic defragmenter; undefined if automatic defragmentation is off. */
 export function autoDefragmenter(
-  { autoDefragRatio: ratio, dataDir, quotaBackendBytes }: ServerConfig,
-  { member, isReachable, defragmenter, clock, logger }: AutoDefragmentationParts,
+  { autoDefragRatio: ratio = 0, autoDefragGainBytesMin, quotaBytes }: AutoDefragmentationSettings,
+  { member, isReachable, freeBytes, defragmenter, clock, logger }: AutoDefragmentationParts,
 ): AutoDefragmenter | undefined {
   if (ratio === 0) return undefined;
   const { state, leadership } = member;
   return new AutoDefragmenter({
     clock,
     logger,
-    quotaBytes: quotaBackendBytes ?? Number.POSITIVE_INFINITY,
+    quotaBytes,
     defragment: () => defragmenter.defragment(),
     outlook: async () => {
-      const { bavail, bsize } = await statfs(dataDir);
+      const freeDiskBytes = await freeBytes();
       const { database } = state.backend;
       const memberIds = state.membership.list().map(({ id }) => id);
       const hasAlarm = state.alarms.list(AlarmType.None).length > 0;
@@ -37,7 +43,8 @@ export function autoDefragmenter(
         ratio,
         memberId: member.id,
         memberIds,
-        freeDiskBytes: bavail * bsize,
+        freeDiskBytes,
+        gainBytesMin: autoDefragGainBytesMin,
         sizeBytes: database.sizeBytes(),
         bytesInUse: database.sizeInUseBytes(),
         isCompacting: isCompacting(state.backend),

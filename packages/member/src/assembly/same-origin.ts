@@ -1,6 +1,6 @@
-import { FatalMemberError } from '@quorate/member';
 import type { Clock, Timer } from '@quorate/ports';
 import { hexId } from '@quorate/protocol';
+import { FatalMemberError } from '../member-error.ts';
 
 /** Pause between two comparisons while the member waits for a quorum, in milliseconds. */
 const pollMs = 1000;

@@ -1,19 +1,25 @@
-import type { Member } from '@quorate/member';
 import type { Clock, Logger } from '@quorate/ports';
 import { CompactionRequest } from '@quorate/protocol';
-import { AutoCompactor } from '../compaction/auto-compactor.ts';
-import { PeriodicSchedule } from '../compaction/periodic-schedule.ts';
-import { RevisionSchedule } from '../compaction/revision-schedule.ts';
-import { quotaBytesDefault, type ServerConfig } from '../config/server-config.ts';
+import type { Member } from '../member.ts';
+import { finiteQuotaBytes } from '../member-options.ts';
+import { AutoCompactor } from './auto-compactor.ts';
+import { PeriodicSchedule } from './periodic-schedule.ts';
+import { RevisionSchedule } from './revision-schedule.ts';
+
+/** How a member automatically compacts old revisions. */
+export type AutoCompaction =
+  | { readonly mode: 'off' }
+  | { readonly mode: 'periodic'; readonly retentionMs: number }
+  | { readonly mode: 'revision'; readonly retentionRevisions: number };
 
 /** Creates a member's automatic compactor; undefined if automatic compaction is off. */
 export function autoCompactor(
-  { autoCompaction: policy, quotaBackendBytes }: ServerConfig,
+  { autoCompaction: policy, quotaBytes }: { readonly autoCompaction?: AutoCompaction; readonly quotaBytes: number },
   member: Member,
   clock: Clock,
   logger: Logger,
 ): AutoCompactor | undefined {
-  if (policy.mode === 'off') return undefined;
+  if (policy === undefined || policy.mode === 'off') return undefined;
   const { state, leadership } = member;
   const revision = () => state.store.revision;
   const schedule =
@@ -24,7 +30,7 @@ export function autoCompactor(
           revision,
           retentionRevisions: policy.retentionRevisions,
           bytesInUse: () => state.backend.database.sizeInUseBytes(),
-          quotaBytes: quotaBackendBytes ?? quotaBytesDefault,
+          quotaBytes: finiteQuotaBytes(quotaBytes),
         });
   const target = {
     isLeader: () => leadership.isLeader,

@@ -1,7 +1,7 @@
-import { quotaBytesDefault } from '../config/server-config.ts';
+import { finiteQuotaBytes } from '../member-options.ts';
 
 /** Minimum number of bytes to free; for less, copying the database is not worthwhile. */
-const gainBytesMin = 16 * 1024 * 1024;
+const gainBytesMinDefault = 16 * 1024 * 1024;
 
 /**
  * Fraction of the quota that must not be in use. Writes during the copy take free pages, but those that they free
@@ -29,6 +29,8 @@ const turnMsMin = 2_000;
 export interface DefragmentationOutlook {
   /** `--auto-defrag-ratio`. */
   readonly ratio: number;
+  /** The least that it must free; 16 MiB by default. */
+  readonly gainBytesMin?: number | undefined;
   readonly sizeBytes: number;
   readonly bytesInUse: number;
   /** Whether a compaction is still removing records. */
@@ -48,8 +50,7 @@ export interface DefragmentationOutlook {
 
 /** Length of a member's turn in milliseconds. All members have the same quota, so it is the same for all of them. */
 export function turnMsOf(quotaBytes: number): number {
-  const bytes = Number.isFinite(quotaBytes) ? quotaBytes : quotaBytesDefault;
-  return Math.max(turnMsMin, Math.round((bytes / copyBytesPerSecond) * 1000));
+  return Math.max(turnMsMin, Math.round((finiteQuotaBytes(quotaBytes) / copyBytesPerSecond) * 1000));
 }
 
 /**
@@ -58,7 +59,15 @@ export function turnMsOf(quotaBytes: number): number {
  * clocks may differ by half a turn.
  */
 export function defragmentationVerdict(outlook: DefragmentationOutlook): 'go' | string {
-  const { ratio, sizeBytes, bytesInUse, quotaBytes, freeDiskBytes, msSinceLast } = outlook;
+  const {
+    ratio,
+    sizeBytes,
+    bytesInUse,
+    quotaBytes,
+    freeDiskBytes,
+    msSinceLast,
+    gainBytesMin = gainBytesMinDefault,
+  } = outlook;
   if (bytesInUse >= ratio * sizeBytes) return 'enough of the file is in use';
   if (sizeBytes - bytesInUse < gainBytesMin) return 'it would free too little';
   if (bytesInUse > quotaBytes * (1 - quotaPartFreeMin)) return 'nearly all of the quota is in use';

@@ -3,35 +3,56 @@ import {
   type BackupTarget,
   BackupVerifier,
   BackupWriter,
+  type Compression,
   DatabaseSource,
+  type EncryptionKey,
   lastCheck,
-  openTarget,
   PastMoments,
   reachableSpans,
   readCatalogs,
   type VerifierStatus,
 } from '@quorate/backup';
-import { readKeyFile } from '@quorate/backup/internal';
-import type { Member } from '@quorate/member';
-import { NodeDisk, NodeRandom } from '@quorate/node-ports';
-import type { Clock } from '@quorate/ports';
+import type { Clock, Disk, Logger, Random } from '@quorate/ports';
 import { BackupStatusResponse, hex16 } from '@quorate/protocol';
-import type { BackupSettings } from '../config/server-config.ts';
-import type { RootLogger } from '../logging/root-logger.ts';
-import { reportNewFolder } from './report-new-folder.ts';
-import { spaceCheck } from './require-space.ts';
+import type { Member } from '../member.ts';
 
 /** How long a member that stops waits for the target, in milliseconds. Containers usually get ten seconds to stop. */
 const flushMsMax = 5000;
 
+/** Where and how the cluster is backed up. */
+export interface BackupSettings {
+  readonly to: string;
+  readonly keepMs: number;
+  /** The most that the backups may take, in bytes; no limit if undefined. */
+  readonly sizeBytesMax?: number | undefined;
+  /** Time between two checks of the newest backup; 0 for none. */
+  readonly verifyEveryMs: number;
+  /** Empty if the backups are not encrypted. */
+  readonly keyFile: string;
+  /** Longest time between two base backups, in milliseconds; a day by default. For tests. */
+  readonly copyEveryMs?: number;
+}
+
+/** What backups need from outside the member. */
+export interface BackupStorage {
+  readonly target: BackupTarget;
+  readonly key?: EncryptionKey | undefined;
+  readonly compression?: Compression;
+  /** Throws if the member's disk has too little space for a restored copy. */
+  readonly requireSpace: () => void;
+}
+
 export interface MemberBackupsOptions {
   readonly settings: BackupSettings;
+  readonly storage: BackupStorage;
   readonly dataDir: string;
   readonly member: Member;
   /** Whether another member is reachable. */
   readonly isReachable: (memberId: bigint) => boolean;
   readonly clock: Clock;
-  readonly log: RootLogger;
+  readonly random: Random;
+  readonly disk: Disk;
+  readonly log: { named(caller: string): Logger };
 }
 
 interface Parts {
@@ -43,7 +64,6 @@ interface Parts {
   readonly verifier: BackupVerifier;
   /** 0 if the verifier is switched off. */
   readonly verifyEveryMs: number;
-  readonly moments: PastMoments;
 }
 
 /**
@@ -55,38 +75,25 @@ export class MemberBackups {
   readonly #parts: Parts;
   readonly #openedMs: number;
 
-  private constructor(parts: Parts) {
-    this.#parts = parts;
-    this.#openedMs = parts.clock.monotonicMs();
-    this.moments = parts.moments;
-  }
-
-  /** Rejects if the target or the key is not usable as written. Whether the target responds is found out later. */
-  static async open(options: MemberBackupsOptions): Promise<MemberBackups> {
-    const { settings, dataDir, member, isReachable, clock, log } = options;
-    const { to: url, keepMs, verifyEveryMs, keyFile, sizeBytesMax } = settings;
-    const disk = new NodeDisk();
-    const target = await openTarget(url, { disk, loadS3: () => import('@quorate/backup-s3') });
-    // Not awaited: a mount that does not respond must not keep the member from starting.
-    void reportNewFolder(url, dataDir, log.named('backup/report-new-folder.ts')).catch(() => undefined);
-    const key = await readKeyFile('--backup-key-file', keyFile);
+  constructor({ settings, storage, dataDir, member, isReachable, clock, random, disk, log }: MemberBackupsOptions) {
+    const { to: url, keepMs, verifyEveryMs, sizeBytesMax, copyEveryMs } = settings;
     const clusterId = hex16(member.clusterId);
     const { store, damage } = member.state;
     const source = new DatabaseSource({ clusterId, store, log: member, requireIntact: () => damage.requireNone() });
     const writer = new BackupWriter({
-      target,
+      ...storage,
+      ...(copyEveryMs ? { copyEveryMs } : {}),
       clock,
       keepMs,
       sizeBytesMax,
-      key,
-      random: new NodeRandom(),
+      random,
       logger: log.named('backup/backup-writer.ts'),
       source,
       // Unless its keys differ from the others', a damaged member still has the right changes, or fails to read them.
       isResponsible: () => member.leadership.isLeader && !damage.found?.trustedIds,
       memory: { disk, path: `${dataDir}/backup-place` },
     });
-    const restoring = { target, clusterId, key, disk, clock, source, requireSpace: spaceCheck(dataDir) };
+    const restoring = { ...storage, clusterId, disk, clock, source };
     const verifier = new BackupVerifier({
       ...restoring,
       folder: `${dataDir}/verified-backup`,
@@ -95,17 +102,9 @@ export class MemberBackups {
       logger: log.named('backup/backup-verifier.ts'),
       isResponsible: () => !damage.found && verifies(member, isReachable),
     });
-    const moments = new PastMoments({ ...restoring, sharing: store.sharing, folder: `${dataDir}/restored-moment` });
-    return new MemberBackups({
-      url,
-      target,
-      clusterId,
-      clock,
-      writer,
-      verifier,
-      verifyEveryMs,
-      moments,
-    });
+    this.moments = new PastMoments({ ...restoring, sharing: store.sharing, folder: `${dataDir}/restored-moment` });
+    this.#parts = { url, target: storage.target, clusterId, clock, writer, verifier, verifyEveryMs };
+    this.#openedMs = clock.monotonicMs();
   }
 
   get status(): Required<BackupStatus> {

@@ -1,6 +1,6 @@
 import { formatGoDuration } from '@quorate/go-duration';
-import type { Member } from '@quorate/member';
 import type { Clock, Logger } from '@quorate/ports';
+import type { Member } from '../member.ts';
 
 export interface DefragmenterOptions {
   readonly clock: Clock;

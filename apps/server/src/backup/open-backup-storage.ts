@@ -1,0 +1,20 @@
+import { openTarget } from '@quorate/backup';
+import { readKeyFile } from '@quorate/backup/internal';
+import type { BackupStorage } from '@quorate/member/internal';
+import { NodeDisk } from '@quorate/node-ports';
+import type { BackupSettings } from '../config/server-config.ts';
+import type { RootLogger } from '../logging/root-logger.ts';
+import { reportNewFolder } from './report-new-folder.ts';
+import { spaceCheck } from './require-space.ts';
+
+/** Rejects if the target or the key is not usable as written. Whether the target responds is found out later. */
+export async function openBackupStorage(
+  { to, keyFile }: BackupSettings,
+  dataDir: string,
+  log: RootLogger,
+): Promise<BackupStorage> {
+  const target = await openTarget(to, { disk: new NodeDisk(), loadS3: () => import('@quorate/backup-s3') });
+  // Not awaited: a mount that does not respond must not keep the member from starting.
+  void reportNewFolder(to, dataDir, log.named('backup/report-new-folder.ts')).catch(() => undefined);
+  return { target, key: await readKeyFile('--backup-key-file', keyFile), requireSpace: spaceCheck(dataDir) };
+}

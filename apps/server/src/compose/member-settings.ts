@@ -1,0 +1,66 @@
+import { clusterMember, type MemberBootstrap } from '@quorate/member';
+import type { InitialCluster, MemberSettings } from '@quorate/member/internal';
+import { authOptions } from '../auth/token-settings.ts';
+import { urlTexts } from '../config/etcd-url.ts';
+import type { ServerConfig } from '../config/server-config.ts';
+import { foundingCluster } from '../identity/member-id.ts';
+import type { RootLogger } from '../logging/root-logger.ts';
+
+/** The member's settings from the flags. Rejects if the keys for tokens cannot be read. */
+export async function memberSettings(config: ServerConfig, log: RootLogger): Promise<MemberSettings> {
+  const { featureGates } = config;
+  return {
+    name: config.name,
+    clientUrls: urlTexts(config.advertiseClientUrls),
+    peerUrls: urlTexts(config.initialAdvertisePeerUrls),
+    initialCluster: initialClusterOf(config),
+    auth: await authOptions(config, log.named('auth/auth-options.ts')),
+    dataDirectory: config.dataDir,
+    walDirectory: config.dedicatedWalDir.replace(/(?<=.)\/+$/, ''),
+    forceNewCluster: config.forceNewCluster,
+    heartbeatMs: config.heartbeatIntervalMs,
+    electionMs: config.electionTimeoutMs,
+    preVote: config.preVote,
+    leaderPriority: config.leaderPriority ?? 0,
+    electionTickAdvance: config.initialElectionTickAdvance,
+    requestBytesMax: config.requestBytesMax,
+    quotaBytes: config.quotaBackendBytes ?? Number.POSITIVE_INFINITY,
+    prefixQuotas: config.prefixQuotas ?? [],
+    snapshotEntries: config.snapshotCount,
+    catchUpEntries: config.snapshotCatchupEntries,
+    walSegmentsMax: config.walFilesMax,
+    snapshotFilesMax: config.snapshotFilesMax,
+    learnersMax: config.learnersMax,
+    strictReconfigCheck: config.strictReconfigCheck,
+    warningApplyMs: config.warningApplyDurationMs,
+    compactionBatchMax: config.compactionBatchLimit,
+    compactionPauseMs: config.compactionSleepIntervalMs,
+    batchIntervalMs: config.backendBatchIntervalMs,
+    batchOperationsMax: config.backendBatchLimit,
+    unsafeNoFsync: config.unsafeNoFsync,
+    downgradeCheckMs: config.downgradeCheckTimeMs,
+    holdsClusterVersion: config.holdClusterVersion === true,
+    prioritisesLeaseRevoke: featureGates.PriorityRequest,
+    autoRepair: config.autoRepair,
+    autoReplace: config.autoReplace,
+    initialCorruptCheck: featureGates.InitialCorruptCheck,
+    corruptCheckMs: config.corruptCheckTimeMs,
+    compactHashCheckMs: featureGates.CompactHashCheck ? config.compactHashCheckTimeMs : undefined,
+    autoCompaction: config.autoCompaction,
+    autoDefragRatio: config.autoDefragRatio,
+    startDefragBytes: config.bootstrapDefragThresholdMegabytes * 1024 ** 2,
+    backup: config.backup,
+  };
+}
+
+export function initialClusterOf(config: ServerConfig): InitialCluster {
+  const members = new Map([...config.initialCluster].map(([name, urls]) => [name, urlTexts(urls)]));
+  return { members, founding: config.initialClusterState === 'new' ? founding(config) : undefined };
+}
+
+function founding(config: ServerConfig): MemberBootstrap | undefined {
+  if (!config.initialCluster.has(config.name)) return undefined;
+  const { clusterId, members } = foundingCluster(config.initialCluster, config.initialClusterToken);
+  const self = members.find(({ name }) => name === config.name);
+  return self && { state: 'new', memberId: self.id, clusterId, members: members.map((each) => clusterMember(each)) };
+}

@@ -1,0 +1,154 @@
+import { announcedEntryKinds, type Member } from '@quorate/member';
+import type { Network } from '@quorate/member/internal';
+import { HttpPeerTransport, PeerHttp } from '@quorate/peer';
+import type { Clock, Disk, Failpoints } from '@quorate/ports';
+import { clusterVersionMin, etcdVersion, hexId } from '@quorate/protocol';
+import type { Sharing } from '@quorate/sharing';
+import { hasWal } from '@quorate/wal';
+import { urlTexts } from '../config/etcd-url.ts';
+import type { ServerConfig } from '../config/server-config.ts';
+import { findFounders, resolveHost } from '../discovery/find-founders.ts';
+import { verifyBootstrap } from '../identity/verify-bootstrap.ts';
+import type { RootLogger } from '../logging/root-logger.ts';
+import { MemoryWatch } from '../process/memory-watch.ts';
+import { databaseRequests } from '../repair/database-request.ts';
+import { answerReplaceRequest } from '../replacement/replace-request.ts';
+import { MemberTls } from '../tls/member-tls.ts';
+import { MemberTracing } from '../tracing/member-tracing.ts';
+import { ClientSide } from './client-side.ts';
+import { versionsOf } from './endpoints.ts';
+import { requireFreePorts } from './listen-addresses.ts';
+import { initialClusterOf } from './member-settings.ts';
+import { offerServices } from './offer-services.ts';
+import { peerLocalAddress } from './peer-local-address.ts';
+import { peerRequests } from './peer-requests.ts';
+import { PeerSide } from './peer-side.ts';
+import { remoteMembers } from './remote-members.ts';
+import { foundingText, remotePeers } from './remote-peers.ts';
+import { reportExposure } from './report-exposure.ts';
+import { reportQuorum } from './report-quorum.ts';
+import { reportRenaming, reportRestoredPeerUrl } from './report-renaming.ts';
+import { reportStart } from './report-start.ts';
+
+interface Surroundings {
+  readonly clock: Clock;
+  readonly disk: Disk;
+  readonly sharing: Sharing;
+  readonly log: RootLogger;
+  readonly failpoints: Failpoints | undefined;
+}
+
+/** Binds the peer port, and connects one start of a member to its peers and clients. */
+export async function openNetwork(config: ServerConfig, surroundings: Surroundings): Promise<Network> {
+  const { clock, disk, sharing, log, failpoints } = surroundings;
+  const logger = log.named('compose/open-network.ts');
+  const tls = new MemberTls(config, log);
+  const tracing =
+    config.tracing && (await MemberTracing.open(config.tracing, clock, log.named('tracing/member-tracing.ts')));
+  const clients = new ClientSide(config, tls.clientListener, sharing, log.named('compose/client-side.ts'), failpoints);
+  const peerSide = new PeerSide(log.named('compose/peer-side.ts'), sharing);
+  const memory = new MemoryWatch({ sharing, clock, logger: log.named('process/memory-watch.ts') });
+  let closeServices: (() => void) | undefined;
+  const close = async () => {
+    await peerSide.close();
+    memory.stop();
+    closeServices?.();
+    tls.close();
+    await tracing?.close();
+  };
+  try {
+    const { listenClientUrls, listenClientHttpUrls, listenMetricsUrls, socketReusePort } = config;
+    await requireFreePorts([...listenClientUrls, ...listenClientHttpUrls, ...listenMetricsUrls], socketReusePort);
+    reportStart(config, await hasWal(disk, config.walDir), logger);
+    await peerSide.listen(config.listenPeerUrls, tls.peerListener, socketReusePort);
+  } catch (error) {
+    await close();
+    throw error;
+  }
+  memory.start();
+  const { peerDialer } = tls;
+  const http = new PeerHttp({
+    clock,
+    localAddress: peerLocalAddress(config, log.named('compose/peer-local-address.ts')),
+    ...(peerDialer ? { tls: () => peerDialer.options() } : {}),
+  });
+  const peerUrls = urlTexts(config.initialAdvertisePeerUrls);
+  const self = { serverVersion: etcdVersion, minClusterVersion: clusterVersionMin, peerUrls };
+  /** Set when the member has opened its files. */
+  let transport: HttpPeerTransport;
+  return {
+    createTransport(ids) {
+      transport = new HttpPeerTransport({
+        identity: { ...ids, ...self, entryKinds: announcedEntryKinds },
+        clock,
+        http,
+        readTimeoutMs: config.raftReadTimeoutMs,
+        writeTimeoutMs: config.raftWriteTimeoutMs,
+        logger: log.named('peer/transport.ts'),
+        ...(failpoints ? { failpoints } : {}),
+      });
+      return tracing?.transport(transport) ?? transport;
+    },
+    remote: remoteMembers(http, () => transport.peerCount),
+    peers: remotePeers(http, self, tls.clientDialer),
+    async discover() {
+      const found = await findFounders(config, logger);
+      await verifyBootstrap(found, resolveHost);
+      return initialClusterOf(found);
+    },
+    fingerprintOf: (id) => transport.fingerprintOf(id),
+    onFounding: (isFounding) => peerSide.explainStart(isFounding ? foundingText : undefined),
+    onDefragmenting(isUnderWay) {
+      if (config.featureGates.StopGRPCServiceOnDefrag) clients.health.setServing(!isUnderWay);
+    },
+    wrapLog: (wal, measures) => tracing?.log(measures)(wal) ?? wal,
+    async listen(services) {
+      memory.checkKeys(services.member.state.store.keyCount);
+      reportMember(config, services.member, transport, log);
+      closeServices = await offerServices(config, services, { clock, sharing, log, tls, tracing, transport, clients });
+    },
+    servePeers(member) {
+      const version = () => JSON.stringify({ ...versionsOf(member), etcdserver: member.version.offeredVersion });
+      peerSide.serve(
+        transport,
+        {
+          ...peerRequests(member, version, failpoints),
+          ...databaseRequests(config, member),
+          replace: (lost, request) => answerReplaceRequest(member, config.autoReplace === true, lost, request),
+        },
+        config.requestBytesMax,
+      );
+    },
+    serveClients(member) {
+      logger.info('ready to serve client requests');
+      clients.serve();
+      reportExposure(config, member.state.auth.isEnabled, log.named('compose/report-exposure.ts'));
+    },
+    onStopping: () => clients.health.setServing(false),
+    drainClients: (graceMs) => clients.shutdown(graceMs),
+    close,
+  };
+}
+
+/** Logs who the member is and what is odd about that, and from now on whom it misses for a quorum. */
+function reportMember(config: ServerConfig, member: Member, transport: HttpPeerTransport, log: RootLogger): void {
+  const { membership } = member.state;
+  const stored = membership.get(member.id);
+  reportRenaming(stored, config, log.named('compose/report-renaming.ts'));
+  reportRestoredPeerUrl(stored, config.initialAdvertisePeerUrls, log.named('compose/report-renaming.ts'));
+  log.named('compose/open-network.ts').info('starting local etcd server', {
+    'local-member-id': hexId(member.id),
+    'cluster-id': hexId(member.clusterId),
+    'local-server-version': etcdVersion,
+  });
+  reportQuorum(
+    {
+      localId: member.id,
+      members: () => membership.list(),
+      isReachable: (id) => transport.activeSinceMs(id) !== undefined,
+      onLeaderLost: (listener) => member.leadership.onLeaderLost(listener),
+      initialCluster: config.initialCluster,
+    },
+    log.named('compose/report-quorum.ts'),
+  );
+}

@@ -1,0 +1,50 @@
+import { decodeMembers, encodeMember } from '@quorate/member';
+import type { Peers } from '@quorate/member/internal';
+import { PeerClient, PeerError, type PeerHttp, type PeerIdentity } from '@quorate/peer';
+import { etcdSnapshot } from '../repair/etcd-snapshot.ts';
+import { refusalStatus } from '../replacement/replace-request.ts';
+import type { ClientTls } from '../tls/client-tls.ts';
+
+/** What a founder without data answers to its peers, with the status 503. */
+export const foundingText = 'the member waits for the other founders';
+
+/** What a member says about itself before it knows its ids. */
+export type OwnIdentity = Pick<PeerIdentity, 'serverVersion' | 'minClusterVersion' | 'peerUrls'>;
+
+/** Sends the requests of a start, a repair or a comparison to other members. `tls` is for their client ports. */
+export function remotePeers(http: PeerHttp, self: OwnIdentity, tls: ClientTls | undefined): Peers {
+  const client = new PeerClient(http);
+  return {
+    async view(urls, timeoutMs) {
+      try {
+        const { members, ...cluster } = await client.members(urls, timeoutMs);
+        return { ...cluster, members: decodeMembers(members) };
+      } catch (error) {
+        if (error instanceof PeerError && error.message.includes(foundingText)) return 'founding';
+        throw error;
+      }
+    },
+    catchUp: (urls, timeoutMs) => client.catchUp(urls, timeoutMs),
+    replace: (urls, lost, timeoutMs) =>
+      client.replace(urls, encodeMember(lost), timeoutMs).then(
+        () => undefined,
+        (error) => {
+          const { status, message } = error as PeerError;
+          if (status === 404) return { isFinal: true, reason: 'another member runs etcd or an earlier release' };
+          if (status !== refusalStatus.final && status !== refusalStatus.notYet) throw error;
+          return { isFinal: status === refusalStatus.final, reason: message.trim() };
+        },
+      ),
+    hashOf: (urls, { clusterId, fingerprint }, revision, timeoutMs) =>
+      new PeerClient(http, fingerprint).hashKv(urls, clusterId, revision, timeoutMs),
+    async *fetchDatabase(urls, request, signal) {
+      const { indexMin, ...ids } = request;
+      try {
+        yield* client.database({ urls, identity: { ...self, ...ids }, indexMin, signal });
+      } catch (error) {
+        if (!(error instanceof PeerError) || error.status !== 404) throw error;
+        yield* etcdSnapshot(urls, request, signal, { http, tls });
+      }
+    },
+  };
+}

@@ -1,0 +1,86 @@
+import type { Logger } from '@quorate/ports';
+import type { Sharing } from '@quorate/sharing';
+import type { BackupSettings, BackupStorage, MemberBackups } from '../backup/member-backups.ts';
+import type { MemberHash } from '../corruption/hash-comparison.ts';
+import type { DatabaseRequest, RepairOptions } from '../damage/repair-options.ts';
+import type { Defragmenter } from '../defragmentation/defragmenter.ts';
+import type { RaftLogWriter } from '../loop/raft-log-writer.ts';
+import type { Member } from '../member.ts';
+import type { MemberMeasures } from '../member-measures.ts';
+import type { MemberOptions } from '../member-options.ts';
+import type { ClusterView, RejoinPeers, Witness } from '../replacement/rejoin-options.ts';
+import type { InitialCluster } from './member-settings.ts';
+
+/** All that differs between a real member and a simulated one. Nothing behind it decides anything. */
+export interface Machine extends Pick<MemberOptions, 'clock' | 'random' | 'disk'> {
+  /** For tests. They change nothing by being there. */
+  readonly hooks?: Pick<MemberOptions, 'failpoints' | 'onApplied' | 'onLeaderChanged'> & {
+    onOpening?(options: MemberOptions): void;
+  };
+  /** `caller` names the part of the member that logs. */
+  readonly log: { named(caller: string): Logger };
+  /** The memory that the member may use, in bytes. */
+  readonly memoryBytes: number;
+  readonly mounts: Mounts;
+  /** The free space on the disk of a directory, in bytes. */
+  freeBytes(directory: string): Promise<number>;
+  /** Rejects if the target is not usable as written. Whether it responds is found out later. */
+  openBackupStorage(settings: BackupSettings, member: Member): Promise<BackupStorage>;
+  /** Binds the peer port. Called for each start of the member, after the network of the last one was closed. */
+  openNetwork(sharing: Sharing): Promise<Network>;
+}
+
+/** What tells an empty directory from the mount point of a disk that is missing. */
+export interface Mounts {
+  isMounted(directory: string): Promise<boolean>;
+  findWitness(directory: string): Promise<Witness | undefined>;
+  /** Leaves a witness beside a directory that holds the member's data, if that would prove anything. */
+  record(directory: string, otherUrls: Witness['otherUrls']): Promise<void>;
+}
+
+/** Requests to another member, by its peer URLs. They reject if it refuses or does not respond in time. */
+export interface Peers extends Pick<RepairOptions, 'fetchDatabase'> {
+  /** `founding` if it has no data, and waits to found the cluster. */
+  view(urls: readonly string[], timeoutMs: number): Promise<ClusterView | 'founding'>;
+  /** Resolves when it has applied all that a quorum has committed. */
+  catchUp(urls: readonly string[], timeoutMs: number): Promise<void>;
+  replace(...request: [...Parameters<RejoinPeers['replace']>, timeoutMs: number]): ReturnType<RejoinPeers['replace']>;
+  hashOf(
+    urls: readonly string[],
+    asker: Pick<DatabaseRequest, 'clusterId' | 'fingerprint'>,
+    revision: number,
+    timeoutMs: number,
+  ): Promise<MemberHash>;
+}
+
+/** What clients can use of a member. */
+export interface Services {
+  readonly member: Member;
+  readonly defragmenter: Defragmenter;
+  readonly backups: MemberBackups | undefined;
+}
+
+/** The connections of one start of a member. Its methods from `listen` on are called in this order. */
+export interface Network extends Pick<MemberOptions, 'createTransport' | 'remote'> {
+  readonly peers: Peers;
+  /** Completes and checks the initial cluster with DNS or a discovery service. Only for a member without data. */
+  discover?(): Promise<InitialCluster>;
+  /** The fingerprint that another member has announced. */
+  fingerprintOf(id: bigint): string | undefined;
+  /** Called with whether the others must get `founding` as this member's view. */
+  onFounding(isFounding: boolean): void;
+  onDefragmenting?(isUnderWay: boolean): void;
+  /** Wraps the log, for traces. */
+  wrapLog?(log: RaftLogWriter, measures: MemberMeasures): RaftLogWriter;
+
+  /** Binds the client ports, where requests wait. The member's files are open, but it does not run yet. */
+  listen(services: Services): Promise<void>;
+  servePeers(member: Member): void;
+  serveClients(member: Member): void;
+  /** Tells clients that the member is about to stop. */
+  onStopping?(): void;
+  /** Refuses new calls, and resolves when the open ones have ended, or were ended after `graceMs`. */
+  drainClients(graceMs: number): Promise<void>;
+  /** Also called after a start that has failed. */
+  close(): Promise<void>;
+}

@@ -1,0 +1,43 @@
+import type { BackupSettings } from '../backup/member-backups.ts';
+import type { AutoCompaction } from '../compaction/auto-compaction.ts';
+import type { MemberBootstrap, MemberOptions } from '../member-options.ts';
+
+/** What the flags say to a member without data. */
+export interface InitialCluster {
+  /** The peer URLs of each member, by its name. */
+  readonly members: ReadonlyMap<string, readonly string[]>;
+  /** Undefined if the flags say to join a cluster, or do not name this member. */
+  readonly founding: MemberBootstrap | undefined;
+}
+
+/** The options that come from the machine, or that the member derives. */
+type Derived =
+  | ('clock' | 'random' | 'disk' | 'logger' | 'failpoints' | 'onApplied' | 'onLeaderChanged')
+  | ('createTransport' | 'remote' | 'wrapLog' | 'sharing' | 'measures' | 'bootstrap' | 'repair');
+
+/** Everything that an operator decides about a member. Any combination is valid. */
+export interface MemberSettings extends Omit<MemberOptions, Derived> {
+  /** `--initial-advertise-peer-urls` */
+  readonly peerUrls: readonly string[];
+  readonly initialCluster: InitialCluster;
+  /** `--auto-repair`; on by default. */
+  readonly autoRepair?: boolean | undefined;
+  /** `--auto-replace` */
+  readonly autoReplace?: boolean | undefined;
+  /** The gate `InitialCorruptCheck`. */
+  readonly initialCorruptCheck?: boolean;
+  /** `--corrupt-check-time`, in milliseconds; never if 0 or absent. */
+  readonly corruptCheckMs?: number;
+  /** `--compact-hash-check-time` under the gate `CompactHashCheck`, in milliseconds; never if absent. */
+  readonly compactHashCheckMs?: number | undefined;
+  readonly autoCompaction?: AutoCompaction;
+  /** `--auto-defrag-ratio`; never if 0 or absent. */
+  readonly autoDefragRatio?: number;
+  /** `--bootstrap-defrag-threshold-megabytes`, in bytes; never if 0 or absent. */
+  readonly startDefragBytes?: number;
+  readonly backup?: BackupSettings | undefined;
+  /** The least that an automatic defragmentation must free, in bytes. For tests, whose databases are small. */
+  readonly autoDefragGainBytesMin?: number;
+  /** Repairs within 24 hours. For tests, which damage a disk more often than an operator would accept. */
+  readonly repairsMax?: number;
+}

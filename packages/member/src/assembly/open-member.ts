@@ -1,0 +1,170 @@
+import { limits, type Sharing } from '@quorate/sharing';
+import { hasWal } from '@quorate/wal';
+import { dataLayout } from '../boot/data-layout.ts';
+import type { Damage } from '../damage/database-damage.ts';
+import type { RepairOptions } from '../damage/repair-options.ts';
+import { Member } from '../member.ts';
+import type { MemberEnd } from '../member-end.ts';
+import { MemberMeasures } from '../member-measures.ts';
+import type { MemberBootstrap, MemberOptions } from '../member-options.ts';
+import { openOrRejoin } from '../replacement/open-or-rejoin.ts';
+import type { PeerTransport } from '../transport/peer-transport.ts';
+import { bootstrapOf, urlsOf, viewOf } from './bootstrap.ts';
+import type { Machine, Network } from './machine.ts';
+import type { MemberSettings } from './member-settings.ts';
+
+/** Reads 2 GiB in 35 minutes, and costs far less than one percent of a core. */
+const scrubBytesPerSecond = 1024 * 1024;
+
+/** For a repair: time for a member to show that it responds, and then to hash its keys, in milliseconds. */
+const answerMsMax = 5_000;
+const hashMsMax = 600_000;
+
+/** For a replacement: time limit for asking a member for its view, in milliseconds. */
+const viewTimeoutMs = 2000;
+
+/** Time limit for a request that needs a quorum, in milliseconds: longer than the other member's own by default. */
+const quorumTimeoutMs = 8000;
+
+/** A member that was added, and has a log, gets all that it needs from there or from the leader. */
+const withoutFlags: MemberBootstrap = { state: 'existing', memberId: 0n, clusterId: 0n, members: [] };
+
+/** What one start of a member works with. */
+export interface Start {
+  readonly settings: MemberSettings;
+  readonly machine: Machine;
+  readonly network: Network;
+  readonly sharing: Sharing;
+  /** Why the member is opened again. */
+  readonly damage: Damage | undefined;
+  readonly onEnd: (end: MemberEnd) => void;
+}
+
+/** A member whose files are open, but which is not running yet. */
+export interface OpenedMember {
+  readonly member: Member;
+  /** Whether the member has run before. */
+  readonly isRestart: boolean;
+  /** Of the data that its log begins with, if that is known. */
+  readonly fingerprint: string | undefined;
+  readonly isReachable: (memberId: bigint) => boolean;
+}
+
+/** Determines which cluster the member belongs to, and opens its files. It repairs or replaces them if it may. */
+export async function openMember(start: Start): Promise<OpenedMember> {
+  const { settings, machine, network, sharing, onEnd } = start;
+  const { clock, random, disk } = machine;
+  const measures = new MemberMeasures();
+  let transport: PeerTransport | undefined;
+  let fingerprint: string | undefined;
+  let isRestart = false;
+  const options: Omit<MemberOptions, 'bootstrap'> = {
+    databaseCacheBytes: sharing.bytesMax(limits.pageCache),
+    scrubBytesPerSecond,
+    ...settings,
+    ...machine.hooks,
+    clock,
+    random,
+    disk,
+    measures,
+    logger: machine.log.named('member/member.ts'),
+    remote: network.remote,
+    repair: repairs(settings) ? repairOptions(start) : undefined,
+    wrapLog: (log) => network.wrapLog?.(log, measures) ?? log,
+    createTransport(identity) {
+      ({ fingerprint } = identity);
+      transport = network.createTransport(identity);
+      return transport;
+    },
+  };
+  const open = (identity: MemberBootstrap | undefined) => {
+    isRestart = identity === undefined;
+    // With a log, this matters only to a founder that crashed before its first entries were written.
+    const bootstrap = identity ?? settings.initialCluster.founding ?? withoutFlags;
+    machine.hooks?.onOpening?.({ ...options, bootstrap });
+    return Member.open({ ...options, sharing, bootstrap }, onEnd);
+  };
+  const member =
+    settings.autoReplace && !settings.forceNewCluster
+      ? await openWithAutoReplace(start, open)
+      : await open(await identityUnlessLogged(start));
+  return { member, isRestart, fingerprint, isReachable: (id) => transport?.activeSinceMs(id) !== undefined };
+}
+
+/** Whether the member replaces a damaged database. It is opened again for that, which would force another cluster. */
+export function repairs({ autoRepair, forceNewCluster }: MemberSettings): boolean {
+  return autoRepair !== false && !forceNewCluster;
+}
+
+async function identityUnlessLogged({ settings, machine, network }: Start): Promise<MemberBootstrap | undefined> {
+  const { walDirectory } = dataLayout(settings.dataDirectory, settings.walDirectory);
+  if (await hasWal(machine.disk, walDirectory)) return undefined;
+  const initial = (await network.discover?.()) ?? settings.initialCluster;
+  const logger = machine.log.named('assembly/bootstrap.ts');
+  return bootstrapOf({ name: settings.name, initial, walDirectory, peers: network.peers, logger });
+}
+
+/** Opens a member that replaces itself if it has lost its log. `open` gets undefined if the log is there. */
+async function openWithAutoReplace(
+  { settings, machine, network }: Start,
+  open: (identity: MemberBootstrap | undefined) => Promise<Member>,
+): Promise<Member> {
+  const { clock, disk, mounts } = machine;
+  const { peers } = network;
+  const { dataDirectory, walDirectory = '' } = settings;
+  const directories = walDirectory === '' ? [dataDirectory] : [dataDirectory, walDirectory];
+  const member = await openOrRejoin(
+    {
+      clock,
+      disk,
+      logger: machine.log.named('replacement/open-or-rejoin.ts'),
+      dataDirectory,
+      walDirectory,
+      peers: {
+        view: (urls) => peers.view(urls, viewTimeoutMs),
+        confirmedView: (urls) => peers.catchUp(urls, quorumTimeoutMs).then(() => viewOf(peers, urls, viewTimeoutMs)),
+        replace: (urls, lost) => peers.replace(urls, lost, quorumTimeoutMs),
+      },
+      async initialSettings() {
+        const initial = (await network.discover?.()) ?? settings.initialCluster;
+        return { ...urlsOf(settings.name, initial), founding: initial.founding };
+      },
+      isMounted: (directory) => mounts.isMounted(directory),
+      findWitness: async () => (await Promise.all(directories.map((each) => mounts.findWitness(each)))).find(Boolean),
+      onFounding: (isFounding) => network.onFounding(isFounding),
+    },
+    open,
+  );
+  const { membership } = member.state;
+  const leaveWitnesses = async () => {
+    const otherUrls = membership.list().flatMap(({ id, peerUrls }) => (id === member.id ? [] : [peerUrls]));
+    for (const directory of directories) await mounts.record(directory, otherUrls);
+  };
+  let recorded = leaveWitnesses();
+  membership.onChange = () => {
+    recorded = recorded.then(leaveWitnesses);
+  };
+  await recorded;
+  return member;
+}
+
+function repairOptions({ settings, machine, network: { peers }, damage }: Start): RepairOptions {
+  const { name, initialCluster, peerUrls, backup, repairsMax } = settings;
+  const key = backup?.keyFile ? ` --key-file ${backup.keyFile}` : '';
+  return {
+    damage,
+    ...(repairsMax === undefined ? {} : { repairsMax }),
+    knownPeerUrls: urlsOf(name, initialCluster).otherUrls.filter((urls) => !urls.some((url) => peerUrls.includes(url))),
+    restoreCommand: backup && `quoratectl backup restore --from '${backup.to}'${key} --data-dir NEW`,
+    freeBytes: () => machine.freeBytes(dataLayout(settings.dataDirectory).snapDirectory),
+    fetchDatabase: (...request) => peers.fetchDatabase(...request),
+    async hashOf(urls, request, revision, signal) {
+      signal.throwIfAborted();
+      const hash = peers.view(urls, answerMsMax).then(() => peers.hashOf(urls, request, revision, hashMsMax));
+      const aborted = Promise.withResolvers<never>();
+      const abort = () => aborted.reject(signal.reason);
+      signal.addEventListener('abort', abort);
+      return Promise.race([hash, aborted.promise]).finally(() => signal.removeEventListener('abort', abort));
+    },
+  };
+}

@@ -1,0 +1,152 @@
+import { Sharing } from '@quorate/sharing';
+import { MemberBackups } from '../backup/member-backups.ts';
+import { dataLayout } from '../boot/data-layout.ts';
+import { autoCompactor } from '../compaction/auto-compaction.ts';
+import { CorruptionChecks } from '../corruption/corruption-checks.ts';
+import type { Damage } from '../damage/database-damage.ts';
+import { autoDefragmenter } from '../defragmentation/auto-defragmentation.ts';
+import { defragmentAtStart } from '../defragmentation/defragment-at-start.ts';
+import { Defragmenter } from '../defragmentation/defragmenter.ts';
+import type { Member } from '../member.ts';
+import type { MemberEnd } from '../member-end.ts';
+import { DataFilesWatch } from './data-files-watch.ts';
+import type { Machine, Network } from './machine.ts';
+import type { MemberSettings } from './member-settings.ts';
+import { type OpenedMember, openMember, repairs, type Start } from './open-member.ts';
+import { SameOrigin } from './same-origin.ts';
+import { stopMember } from './stop-member.ts';
+
+/** Time for a member to hash its keys, in milliseconds, unless a check allows more; as in etcd. */
+const hashTimeoutMs = 7000;
+
+export interface StartedMember {
+  /** Resolves when clients are served, which requires a quorum. */
+  readonly ready: Promise<void>;
+  /** Transfers leadership, finishes pending requests and closes everything. */
+  stop(): Promise<void>;
+}
+
+/** One start of a member. `damage` is why it has ended before. If it rejects, it leaves nothing open. */
+export async function startMember(
+  settings: MemberSettings,
+  machine: Machine,
+  damage: Damage | undefined,
+  onEnd: (end: MemberEnd) => void,
+): Promise<StartedMember> {
+  const sharing = new Sharing({ clock: machine.clock, processBytes: machine.memoryBytes });
+  const network = await machine.openNetwork(sharing);
+  const ended = Promise.withResolvers<MemberEnd>();
+  const start = { settings, machine, network, sharing, damage, onEnd: ended.resolve };
+  let opened: OpenedMember | undefined;
+  try {
+    opened = await openMember(start);
+    const started = await startOpened(start, opened, ended.promise);
+    void ended.promise.then(onEnd);
+    return started;
+  } catch (error) {
+    // The first error says what is wrong.
+    await opened?.member.stop().catch(() => {});
+    await network.close();
+    throw error;
+  }
+}
+
+async function startOpened(start: Start, opened: OpenedMember, ended: Promise<MemberEnd>): Promise<StartedMember> {
+  const { settings, machine, network, onEnd } = start;
+  const { clock, random, disk, log } = machine;
+  const { member, isRestart, isReachable, fingerprint } = opened;
+  const {
+    dataDirectory: dataDir,
+    walDirectory: walDir,
+    databasePath,
+  } = dataLayout(settings.dataDirectory, settings.walDirectory);
+  const fail = (error: Error) => onEnd({ kind: 'failed', error });
+
+  const defragmenting = { clock, databasePath, logger: log.named('defragmentation/defragment-at-start.ts') };
+  await defragmentAtStart(member, settings.startDefragBytes ?? 0, defragmenting);
+  const corruption = corruptionChecks(start, opened);
+  if (isRestart && settings.initialCorruptCheck) await corruption.compareWithPeers();
+  const backups =
+    settings.backup &&
+    new MemberBackups({
+      clock,
+      disk,
+      random,
+      log,
+      settings: settings.backup,
+      storage: await machine.openBackupStorage(settings.backup, member),
+      dataDir,
+      member,
+      isReachable,
+    });
+  const defragmenter = new Defragmenter(member, {
+    ...defragmenting,
+    logger: log.named('defragmentation/defragmenter.ts'),
+    onDefragmenting: (isUnderWay) => network.onDefragmenting?.(isUnderWay),
+  });
+  await network.listen({ member, defragmenter, backups });
+
+  const origin = new SameOrigin({
+    clock,
+    memberId: member.id,
+    fingerprint,
+    fingerprintOf: (id) => network.fingerprintOf(id),
+    voterIds: () => member.state.membership.voters().map(({ id }) => id),
+    onRefused: fail,
+  });
+  const tasks = [
+    corruption,
+    origin,
+    autoCompactor(settings, member, clock, log.named('compaction/auto-compactor.ts')),
+    autoDefragmenter(settings, {
+      member,
+      defragmenter,
+      isReachable,
+      clock,
+      logger: log.named('defragmentation/auto-defragmenter.ts'),
+      freeBytes: () => machine.freeBytes(dataDir),
+    }),
+    new DataFilesWatch({ clock, disk, dataDir, walDir, onMissing: fail }),
+    backups,
+  ];
+  member.start();
+  for (const task of tasks) task?.start();
+  network.servePeers(member);
+
+  let hasFailed = false;
+  void ended.then(({ kind }) => {
+    hasFailed = kind === 'failed';
+  });
+  const endTasks = async () => {
+    // A member that has failed may be in the middle of an entry.
+    if (!hasFailed && !member.hasFailed) await backups?.flush();
+    for (const task of tasks) task?.stop();
+  };
+  let stopping: Promise<void> | undefined;
+  return { ready: announce(member, origin, network), stop: () => (stopping ??= stopMember(member, network, endTasks)) };
+}
+
+function corruptionChecks(
+  { settings, machine, network }: Start,
+  { member, fingerprint }: OpenedMember,
+): CorruptionChecks {
+  const { corruptCheckMs, compactHashCheckMs } = settings;
+  const asker = { clusterId: member.clusterId, fingerprint };
+  return new CorruptionChecks(member, {
+    clock: machine.clock,
+    logger: machine.log.named('member/corruption.ts'),
+    hashOf: (urls, revision, timeoutMs = hashTimeoutMs) => network.peers.hashOf(urls, asker, revision, timeoutMs),
+    repairsDivergence: settings.autoReplace === true && repairs(settings),
+    ...(corruptCheckMs ? { periodicMs: corruptCheckMs } : {}),
+    ...(compactHashCheckMs === undefined ? {} : { compactionMs: compactHashCheckMs }),
+  });
+}
+
+/** Serves clients once the member has published itself, which requires a quorum, and the cluster has a version. */
+async function announce(member: Member, origin: SameOrigin, network: Network): Promise<void> {
+  // A member that was removed or stopped while waiting never serves clients.
+  if (!(await member.publish())) return new Promise(() => {});
+  await member.version.decided();
+  if (!origin.confirm()) return new Promise(() => {});
+  network.serveClients(member);
+}

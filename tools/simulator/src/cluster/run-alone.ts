@@ -1,0 +1,54 @@
+import type { Member, MemberEnd } from '@quorate/member';
+import { type MemberSettings, type Network, type RunningMember, runMember } from '@quorate/member/internal';
+import { type Clock, type Disk, silentLogger } from '@quorate/ports';
+import { SeededRandom } from '@quorate/simulated-ports';
+
+const nobody = (): never => {
+  throw new Error('there is no other member');
+};
+const refuse = async () => nobody();
+
+const noNetwork: Omit<Network, 'listen'> = {
+  createTransport: () => ({
+    setHandler() {},
+    send() {},
+    sendSnapshot: (_message, body) => body.close(),
+    addPeer() {},
+    updatePeer() {},
+    removePeer() {},
+    activeSinceMs: () => undefined,
+    async stop() {},
+  }),
+  remote: { serverVersion: refuse, renewLease: refuse, leaseTimeToLive: refuse, promote: refuse },
+  peers: { view: refuse, catchUp: refuse, replace: refuse, hashOf: refuse, fetchDatabase: nobody },
+  fingerprintOf: () => undefined,
+  onFounding() {},
+  servePeers() {},
+  serveClients() {},
+  async drainClients() {},
+  async close() {},
+};
+
+/** Runs a member that reaches nobody, on a copy of a disk. It leaves out whatever would wait for the others. */
+export async function runAlone(
+  settings: MemberSettings,
+  ports: { readonly clock: Clock; readonly disk: Disk },
+  onEnd: (end: MemberEnd) => void = () => {},
+): Promise<RunningMember & { readonly member: Member }> {
+  const opened = Promise.withResolvers<Member>();
+  const running = await runMember(
+    { ...settings, autoRepair: false, autoReplace: false, backup: undefined },
+    {
+      ...ports,
+      random: new SeededRandom(1),
+      log: { named: () => silentLogger },
+      memoryBytes: Number.POSITIVE_INFINITY,
+      mounts: { isMounted: refuse, findWitness: refuse, record: refuse },
+      freeBytes: async () => Number.POSITIVE_INFINITY,
+      openBackupStorage: refuse,
+      openNetwork: async () => ({ ...noNetwork, listen: async ({ member }) => opened.resolve(member) }),
+    },
+    onEnd,
+  );
+  return { ...running, member: await opened.promise };
+}

@@ -1,0 +1,91 @@
+import { announcedEntryKinds, type Member } from '@quorate/member';
+import type { Machine, Mounts, Network } from '@quorate/member/internal';
+import type { Logger } from '@quorate/ports';
+import type { Settings } from '../run/settings.ts';
+import type { Backups } from './backups.ts';
+import type { Life } from './member-life.ts';
+import type { MemberProcess, SimulatedMember } from './simulated-member.ts';
+import { type PeerCluster, SimulatedPeers } from './simulated-peers.ts';
+import { SimulatedTransport } from './simulated-transport.ts';
+
+/** How often a member that stops looks whether its calls have ended, in milliseconds. */
+const drainLookMs = 5;
+
+export interface MachineCluster extends PeerCluster {
+  readonly settings: Settings;
+  readonly members: readonly SimulatedMember[];
+  readonly backups: Backups | undefined;
+  readonly autoReplace: { readonly unmounted: ReadonlySet<SimulatedMember> } | undefined;
+  loggerOf(machine: SimulatedMember, process: MemberProcess): Logger;
+  hooksOf(machine: SimulatedMember, process: MemberProcess): NonNullable<Machine['hooks']>;
+  /** Called when a member has opened its files. */
+  opened(machine: SimulatedMember, life: Life, member: Member): void;
+}
+
+/** What the simulator gives a member in place of a real machine. */
+export function simulatedMachine(cluster: MachineCluster, machine: SimulatedMember, process: MemberProcess): Machine {
+  const logger = cluster.loggerOf(machine, process);
+  return {
+    clock: process.life.clock,
+    random: cluster.random.fork(`member ${machine.id} ${process.life.number}`),
+    disk: machine.disk,
+    log: { named: () => logger },
+    hooks: cluster.hooksOf(machine, process),
+    memoryBytes: cluster.settings.memoryBytes,
+    mounts: mountsOf(cluster, machine, process),
+    freeBytes: async () => (machine.trouble.isFull ? 0 : Number.POSITIVE_INFINITY),
+    openBackupStorage: async (_settings, member) =>
+      cluster.backups?.storageOf(process.life, member) ?? Promise.reject(new Error('the run has no backups')),
+    openNetwork: async () => networkOf(cluster, machine, process.beginLife()),
+  };
+}
+
+/** The data of every second machine is on the file system of its parent directory, where a witness outlives it. */
+function mountsOf({ autoReplace, members }: MachineCluster, machine: SimulatedMember, process: MemberProcess): Mounts {
+  return {
+    async isMounted() {
+      if (!autoReplace?.unmounted.has(machine)) return true;
+      process.life.hadDiskFault = true;
+      return false;
+    },
+    findWitness: async () => machine.witness,
+    async record(_directory, otherUrls) {
+      if (members.indexOf(machine) % 2 === 1) machine.witness = { path: '/.data.quorate', otherUrls };
+    },
+  };
+}
+
+function networkOf(cluster: MachineCluster, machine: SimulatedMember, life: Life): Network {
+  const peers = new SimulatedPeers(cluster, machine, life);
+  cluster.repairs.starts(machine);
+  return {
+    createTransport({ memberId, fingerprint }) {
+      if (!life.clock.isDead) machine.id = memberId;
+      life.fingerprint = fingerprint;
+      return new SimulatedTransport(cluster.network, memberId, life, machine.isOld ? [] : announcedEntryKinds);
+    },
+    remote: peers.remote,
+    peers,
+    fingerprintOf: (id) => cluster.members.find((other) => other.id === id)?.life?.fingerprint,
+    onFounding(isFounding) {
+      life.isFounding = isFounding;
+    },
+    async listen({ member, defragmenter }) {
+      // Nothing continues in a process that has died meanwhile.
+      if (life.clock.isDead) await new Promise(() => {});
+      Object.assign(life, { member, defragmenter });
+      cluster.opened(machine, life, member);
+    },
+    servePeers() {},
+    serveClients: () => life.serving.resolve(),
+    async drainClients(graceMs) {
+      if (life.member) life.stopping = life.member;
+      life.member = undefined;
+      const untilMs = life.clock.monotonicMs() + graceMs;
+      while (life.callers.size > 0 && life.clock.monotonicMs() < untilMs) {
+        await new Promise<void>((resolve) => life.clock.setTimer(drainLookMs, resolve));
+      }
+    },
+    async close() {},
+  };
+}
