@@ -1,9 +1,26 @@
-import { defineConfig } from 'vitest/config';
+import { writeFileSync } from 'node:fs';
+import { defineConfig, type Plugin } from 'vitest/config';
 
 const conditions = ['@quorate/source', 'node', 'import', 'default'];
 
+/** Set by `npm run mutate`: the source to test in place of a file. */
+const mutant = process.env.QUORATE_MUTANT && JSON.parse(process.env.QUORATE_MUTANT);
+
+const mutantPlugin: Plugin = {
+  name: 'mutant',
+  enforce: 'pre',
+  // Vitest's cache knows a file by its text on the disk.
+  configureVitest: ({ defineCacheKeyGenerator }) => defineCacheKeyGenerator(({ id }) => id !== mutant.path && ''),
+  load(path) {
+    if (path !== mutant.path) return undefined;
+    writeFileSync(mutant.loadedPath, '');
+    return mutant.source;
+  },
+};
+
 /** Every package's tests run on the sources of its neighbours, so that no build is needed before them. */
 export default defineConfig({
+  plugins: mutant ? [mutantPlugin] : [],
   resolve: { conditions },
   ssr: { resolve: { conditions, externalConditions: ['node', 'import', 'default'] } },
   test: {
