@@ -27,7 +27,8 @@ export async function* pastChanges(
   signal: AbortSignal,
 ): AsyncGenerator<readonly WatchEvent[], void, undefined> {
   const status = await client.maintenance.status({ signal }).catch(() => undefined);
-  const watcher = client.watch(keys, { startRevision: first, fragment: true, signal });
+  // No fragments: the time that etcd needs to split a response grows with the square of its events.
+  const watcher = client.watch(keys, { startRevision: first, signal });
   let isComplete = false;
   const end = () => {
     isComplete = true;
