@@ -46,7 +46,7 @@ export class RemoteStore implements Store {
   }
 
   watch(selector: KeySelector, options: WatchOptions = {}): Watcher {
-    return new ResumingWatcher(this.#calls.watch, selector, options);
+    return new ResumingWatcher(this.#calls.watch, this.#calls.kv, selector, options);
   }
 
   session(options: SessionOptions = {}): Promise<Session> {

@@ -260,6 +260,8 @@ describe('the examples of the README and the docstrings of the packed client', (
     const failed: string[] = [];
     const work = async () => {
       for (let example = waiting.shift(); example !== undefined; example = waiting.shift()) {
+        // A service runs until it is stopped. The client's own tests run it.
+        if (example.code.includes("'SIGTERM'")) continue;
         const { exitCode, output } = await project.run(`${example.name}.${ending}`, node);
         if (exitCode !== 0) failed.push(`${example.name}: exit status ${exitCode}\n${output}`);
       }

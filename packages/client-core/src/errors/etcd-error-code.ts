@@ -35,6 +35,8 @@ export type ClientErrorCode =
   | 'prefix-quota-exceeded'
   /** Every endpoint answered with a revision older than one already seen. */
   | 'stale-read'
+  /** The cluster is not the one that a watch has followed: it was started empty, restored or replaced. */
+  | 'history-changed'
   /** A transaction ran into too many conflicts. */
   | 'conflict'
   /** Someone else holds the lock. */

@@ -15,7 +15,8 @@ export interface CacheOptions {
 export interface CacheEvents {
   event: [WatchEvent];
   /**
-   * The range was read again because the history in between had been compacted. The differences were emitted as events.
+   * The range was read again, because the history in between had been compacted, or the cluster was started empty,
+   * restored or replaced. The differences were emitted as events. The revision may be lower than before.
    */
   resync: [revision: number];
   /**

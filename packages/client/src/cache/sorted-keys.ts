@@ -57,7 +57,8 @@ export class SortedKeys {
     }
     for (const [id, kv] of target.#byId) {
       const before = this.#byId.get(id);
-      if (before?.modRevision === kv.modRevision) continue;
+      // A restored cluster uses revisions again.
+      if (before?.modRevision === kv.modRevision && Buffer.compare(before.value, kv.value) === 0) continue;
       changes.push({ type: 'put', key: kv.key, kv, prevKv: before, revision: kv.modRevision });
     }
     return changes.sort((one, other) => one.revision - other.revision);

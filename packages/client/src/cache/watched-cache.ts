@@ -1,5 +1,5 @@
 import { EventEmitter } from 'node:events';
-import { backoffMs, isTransient } from '@quorate/client-core';
+import { backoffMs, type EtcdErrorCode, isTransient } from '@quorate/client-core';
 import type { KeyValue } from '@quorate/protocol';
 import { sleep } from '../connection/sleep.ts';
 import { isEtcdError } from '../errors/etcd-error.ts';
@@ -7,6 +7,7 @@ import { abortedError, closedError } from '../errors/local-errors.ts';
 import { type BytesLike, toBytes } from '../kv/bytes.ts';
 import { type KeyRange, type KeySelector, toKeyRange } from '../kv/key-range.ts';
 import type { Store } from '../store.ts';
+import { type ContinuingOptions, SeenHistory } from '../watch/seen-history.ts';
 import type { WatchEvent } from '../watch/watch-options.ts';
 import type { Watcher } from '../watch/watcher.ts';
 import type { Cache, CacheEvents, CacheOptions } from './cache.ts';
@@ -14,6 +15,9 @@ import { SortedKeys } from './sorted-keys.ts';
 
 /** Pause before asking a lagging member for its progress again. */
 const progressPauseMs = 20;
+
+/** Errors after which the range is read again, besides the transient ones. */
+const reloadCodes: ReadonlySet<EtcdErrorCode> = new Set(['timeout', 'history-changed', 'future-revision'] as const);
 
 /** A cache that reads its range once and then follows it with a watch. */
 export class WatchedCache extends EventEmitter<CacheEvents> implements Cache {
@@ -30,8 +34,8 @@ export class WatchedCache extends EventEmitter<CacheEvents> implements Cache {
   #isStale = true;
   /** `stale` was emitted, and no `current` since. */
   #isToldStale = false;
-  #isCatchingUp = false;
-  #interruptions = 0;
+  /** Aborted when the watch that is catching up is interrupted. */
+  #catchingUp: AbortController | undefined;
   #waiting: { readonly revision: number; readonly resolve: () => void }[] = [];
 
   constructor(store: Store, selector: KeySelector, options: CacheOptions) {
@@ -95,14 +99,14 @@ export class WatchedCache extends EventEmitter<CacheEvents> implements Cache {
     let failures = 0;
     while (!this.#signal.aborted) {
       try {
-        await this.#load();
+        const seen = await this.#load();
         failures = 0;
-        await this.#follow();
+        await this.#follow(seen);
         break;
       } catch (error) {
         if (this.#signal.aborted) break;
         if (isEtcdError(error) && error.code === 'compacted') continue;
-        if (!isEtcdError(error) || (!isTransient(error.code) && error.code !== 'timeout')) {
+        if (!isEtcdError(error) || !(isTransient(error.code) || reloadCodes.has(error.code))) {
           this.#fail(error instanceof Error ? error : new Error(String(error)));
           break;
         }
@@ -122,31 +126,35 @@ export class WatchedCache extends EventEmitter<CacheEvents> implements Cache {
   }
 
   /** Reads the range. After the first time, also emits what has changed since the last known state. */
-  async #load(): Promise<void> {
+  async #load(): Promise<SeenHistory> {
+    const seen = new SeenHistory();
     const found = new SortedKeys();
     let revision = 0;
     for await (const page of this.#store.kv.pages(this.#selector, { signal: this.#signal })) {
       revision = page.revision;
+      seen.addPage(page);
       for (const kv of page.kvs) if (this.#filter(kv)) found.set(copyOf(kv));
     }
     const changes = this.#isReady ? this.#keys.changesTo(found, revision) : [];
     this.#keys.replace(found);
+    // It is lower than before if the cluster was restored.
+    this.#revision = revision;
     this.#moveTo(revision);
     for (const change of changes) this.emit('event', change);
     if (this.#isReady) this.emit('resync', revision);
     if (!this.#isReady) this.#becomeCurrent();
     this.#isReady = true;
     this.#ready.resolve();
+    return seen;
   }
 
   #becomeStale(reason: Error): void {
     this.#isStale = true;
-    this.#interruptions++;
+    this.#catchingUp?.abort();
     if (!this.#isToldStale) {
       this.#isToldStale = true;
       this.emit('stale', reason);
     }
-    if (this.#isReady && !this.#isCatchingUp) void this.#catchUp();
   }
 
   #becomeCurrent(): void {
@@ -158,27 +166,29 @@ export class WatchedCache extends EventEmitter<CacheEvents> implements Cache {
 
   /** Reads the store's current revision and waits until the watch has reached it. */
   async #catchUp(): Promise<void> {
-    this.#isCatchingUp = true;
-    let failures = 0;
-    while (!this.#signal.aborted) {
-      const interruptions = this.#interruptions;
+    this.#catchingUp?.abort();
+    this.#catchingUp = new AbortController();
+    const signal = AbortSignal.any([this.#signal, this.#catchingUp.signal]);
+    for (let attempts = 1; !signal.aborted; attempts++) {
       try {
-        const options = { limit: 1, keysOnly: true, signal: this.#signal, connectTimeoutMs: Number.POSITIVE_INFINITY };
-        await this.waitFor((await this.#store.kv.range(this.#selector, options)).revision);
-        if (interruptions === this.#interruptions) break;
+        const options = { limit: 1, keysOnly: true, signal, connectTimeoutMs: Number.POSITIVE_INFINITY };
+        await this.waitFor((await this.#store.kv.range(this.#selector, options)).revision, { signal });
+        break;
       } catch {
-        failures++;
-        await sleep(backoffMs(failures), this.#signal).catch(() => undefined);
+        await sleep(backoffMs(attempts), signal).catch(() => undefined);
       }
     }
-    this.#isCatchingUp = false;
-    if (!this.#signal.aborted) this.#becomeCurrent();
+    if (!signal.aborted) this.#becomeCurrent();
   }
 
-  async #follow(): Promise<void> {
-    const watcher = this.#store.watch(this.#selector, { startRevision: this.#revision + 1, signal: this.#signal });
+  async #follow(seen: SeenHistory): Promise<void> {
+    const options: ContinuingOptions = { startRevision: this.#revision + 1, signal: this.#signal, seen };
+    const watcher = this.#store.watch(this.#selector, options);
     this.#watcher = watcher;
     watcher.on('interrupted', (error) => this.#becomeStale(error));
+    watcher.on('created', () => {
+      if (this.#isStale) void this.#catchUp();
+    });
     try {
       for await (const { events, revision } of watcher.batches()) {
         const changes = events.flatMap((event) => this.#apply(event) ?? []);
@@ -187,6 +197,7 @@ export class WatchedCache extends EventEmitter<CacheEvents> implements Cache {
       }
     } finally {
       this.#watcher = undefined;
+      this.#catchingUp?.abort();
     }
   }
 

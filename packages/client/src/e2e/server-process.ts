@@ -148,6 +148,13 @@ export class ServerProcess implements AsyncDisposable {
     await this.ready();
   }
 
+  /** Kills the server and starts it with the same cluster id, but without its data. */
+  async restartEmpty(): Promise<void> {
+    await this.kill();
+    rmSync(join(this.#folder, 'data'), { recursive: true });
+    await this.restart();
+  }
+
   async [Symbol.asyncDispose](): Promise<void> {
     this.thaw();
     await this.kill();

@@ -35,8 +35,8 @@ export async function* observeLeader(
       }
       return;
     } catch (error) {
-      // The history in between was compacted, so start again from the current state.
-      if (!isEtcdError(error) || error.code !== 'compacted') throw error;
+      // The history in between was compacted or is gone, so start again from the current state.
+      if (!isEtcdError(error) || (error.code !== 'compacted' && error.code !== 'history-changed')) throw error;
     }
   }
 }

@@ -23,7 +23,7 @@ const nothing = new Uint8Array();
  * destination.
  *
  * @throws {EtcdError} if either cluster fails permanently, e.g. `compacted` if the copy could not keep up with the
- *   source
+ *   source, or `history-changed` if the source was started empty or restored
  */
 export async function copyMirror(source: Store, destination: Kv, options: CopyOptions = {}): Promise<number> {
   const { signal, callOptions = {}, operationsMax = operationsMaxDefault } = options;

@@ -40,15 +40,21 @@ export interface Registration extends EventEmitter<RegistrationEvents>, AsyncDis
  * Registers a service: writes a key with a lease, and writes it again whenever the lease is lost or the key is deleted,
  * however long an outage lasts. Rejects with `EtcdError` if the first attempt fails. Give each instance its own key.
  *
+ * Keep it and its client in a `const`, and close both when the service stops. With `await using`, the key would be
+ * deleted at the end of the block or module, even though a server keeps running.
+ *
  * @param store a client or a namespace
  * @example
  * ```ts
  * import { EtcdClient, register } from '@quorate/client';
  *
- * await using client = new EtcdClient({ endpoints: 'http://127.0.0.1:2379' });
- * await using registration = await register(client, 'services/mail/1', '10.0.0.7:25', { ttlSeconds: 5 });
+ * const client = new EtcdClient({ endpoints: 'http://127.0.0.1:2379' });
+ * const registration = await register(client, 'services/mail/1', '10.0.0.7:25', { ttlSeconds: 5 });
  * registration.on('retry', (error) => console.error(error.message));
- * console.log(registration.isRegistered);
+ *
+ * // When the service stops:
+ * await registration.close();
+ * await client.close();
  * ```
  */
 export async function register(

@@ -150,7 +150,7 @@ export async function guardPlace(
       }
       return false;
     } catch (error) {
-      if (!isEtcdError(error) || error.code !== 'compacted') return false;
+      if (!isEtcdError(error) || (error.code !== 'compacted' && error.code !== 'history-changed')) return false;
     }
     try {
       const now = await store.kv.range(key, { ...patient, signal });

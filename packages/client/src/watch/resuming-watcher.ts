@@ -9,12 +9,14 @@ import {
   WatchCreateRequest,
 } from '@quorate/protocol';
 import { notice } from '../connection/call-events.ts';
-import type { EtcdError } from '../errors/etcd-error.ts';
+import { type EtcdError, isEtcdError } from '../errors/etcd-error.ts';
 import { abortedError, closedError, describeValue, invalidArgument } from '../errors/local-errors.ts';
 import { type KeySelector, toKeyRange } from '../kv/key-range.ts';
+import type { KvCalls } from '../kv/kv-calls.ts';
 import { BatchQueue } from './batch-queue.ts';
+import { type ContinuingOptions, SeenHistory } from './seen-history.ts';
 import type { WatchCalls, WatchHandle, WatchListener } from './watch-calls.ts';
-import type { WatchBatch, WatchEvent, WatcherEvents, WatchOptions } from './watch-options.ts';
+import type { WatchBatch, WatchEvent, WatcherEvents } from './watch-options.ts';
 import type { Watcher } from './watcher.ts';
 
 const bufferedEventsMaxDefault = 4096;
@@ -39,15 +41,18 @@ export class ResumingWatcher extends EventEmitter<WatcherEvents> implements Watc
     }
 
     created(header: ResponseHeader): void {
-      this.#watcher.#onCreated(header);
+      if (this.#watcher.#seen.isEmpty) this.#watcher.#onCreated(header);
+      else void this.#watcher.#verify(header);
     }
 
     events(events: readonly Event[], header: ResponseHeader): void {
-      this.#watcher.#onEvents(events, header);
+      if (this.#watcher.#held === undefined) this.#watcher.#onEvents(events, header);
+      else this.#watcher.#held.push(() => this.#watcher.#onEvents(events, header));
     }
 
     canceled(error: EtcdError): void {
-      this.#watcher.#onCanceled(error);
+      if (this.#watcher.#held === undefined) this.#watcher.#onCanceled(error);
+      else this.#watcher.#held.push(() => this.#watcher.#onCanceled(error));
     }
 
     interrupted(error: EtcdError): void {
@@ -56,6 +61,10 @@ export class ResumingWatcher extends EventEmitter<WatcherEvents> implements Watc
   };
 
   readonly #calls: WatchCalls;
+  readonly #kv: KvCalls;
+  readonly #seen: SeenHistory;
+  /** Responses that wait for the cluster to be verified, which takes at most two calls. */
+  #held: (() => void)[] | undefined;
   #request: WatchCreateRequest;
   readonly #requireLeader: boolean;
   readonly #bufferedEventsMax: number;
@@ -81,7 +90,7 @@ export class ResumingWatcher extends EventEmitter<WatcherEvents> implements Watc
   #revision = 0;
   #isIterated = false;
 
-  constructor(calls: WatchCalls, selector: KeySelector, options: WatchOptions) {
+  constructor(calls: WatchCalls, kv: KvCalls, selector: KeySelector, options: ContinuingOptions) {
     super();
     const { key, rangeEnd } = toKeyRange(selector);
     const { skip, startRevision = 0 } = options;
@@ -89,6 +98,8 @@ export class ResumingWatcher extends EventEmitter<WatcherEvents> implements Watc
       throw invalidArgument(`startRevision must be a whole number, got ${describeValue(startRevision)}`);
     }
     this.#calls = calls;
+    this.#kv = kv;
+    this.#seen = options.seen ?? new SeenHistory();
     this.#request = WatchCreateRequest.create({
       key,
       rangeEnd,
@@ -164,7 +175,31 @@ export class ResumingWatcher extends EventEmitter<WatcherEvents> implements Watc
     this.#handle = this.#calls.open(request, this.#requireLeader, new ResumingWatcher.#Listener(this));
   }
 
+  /** Continues the watch only on the history that it has followed so far. */
+  async #verify(header: ResponseHeader): Promise<void> {
+    const handle = this.#handle;
+    const held: (() => void)[] = [() => this.#onCreated(header)];
+    this.#held = held;
+    const { key, rangeEnd, filters } = this.#request;
+    const reported = filters.length === 0 ? this.#nextRevision - 1 : undefined;
+    const error = await this.#seen
+      .verify(this.#kv, { key, rangeEnd }, header, reported)
+      .catch((reason: unknown) => reason);
+    if (handle !== this.#handle) return;
+    this.#held = undefined;
+    if (isEtcdError(error) && error.code === 'history-changed') {
+      this.#finish(error);
+    } else if (isEtcdError(error) && this.#requireLeader && (isTransient(error.code) || error.code === 'timeout')) {
+      handle?.cancel();
+      this.#onInterrupted(error);
+    } else {
+      // The server itself ends a watch that is compacted or forbidden. One that needs no leader cannot wait for reads.
+      for (const deliver of held) if (handle === this.#handle) deliver();
+    }
+  }
+
   #onCreated(header: ResponseHeader): void {
+    this.#seen.addHeader(header);
     this.#state = 'watching';
     this.#failures = 0;
     this.#refusedTokens = 0;
@@ -178,6 +213,7 @@ export class ResumingWatcher extends EventEmitter<WatcherEvents> implements Watc
   }
 
   #onEvents(received: readonly Event[], header: ResponseHeader): void {
+    this.#seen.addHeader(header);
     if (received.length === 0) {
       this.#onProgress(header);
       return;
@@ -188,6 +224,7 @@ export class ResumingWatcher extends EventEmitter<WatcherEvents> implements Watc
     }
     const last = events.at(-1);
     if (last === undefined) return;
+    this.#seen.addEvents(events);
     this.#deliveredRevision = last.revision;
     this.#advance(last.revision);
     this.#deliver({ events, revision: last.revision, header });
@@ -211,6 +248,7 @@ export class ResumingWatcher extends EventEmitter<WatcherEvents> implements Watc
 
   #onInterrupted(error: EtcdError): void {
     this.#handle = undefined;
+    this.#held = undefined;
     const isTooLarge = error.code === 'message-too-large';
     if (wantsToken(error.code)) this.#refusedTokens++;
     if (this.#calls.closed.aborted) this.#finish();

@@ -11,8 +11,8 @@ export interface WatchOptions {
   readonly progressNotify?: boolean | undefined;
   /**
    * Have the server split large responses into several messages, which the client joins again. By default, the client
-   * only asks for this after a message exceeded `receiveBytesMax`. etcd 3.5 is slow at splitting (a third of a second
-   * for 10 000 events), and sends messages of any size.
+   * only asks for this after a message exceeded `receiveBytesMax`. etcd sends messages of any size, and the time that
+   * it needs to split one grows with the square of its events.
    */
   readonly fragment?: boolean | undefined;
   /** Switch to another member if the current one loses its leader. Defaults to `true`. */
@@ -71,7 +71,7 @@ export interface WatcherEvents {
   created: [startRevision: number];
   /** The stream broke, for this reason. The watch resumes where it stopped as soon as possible. */
   interrupted: [Error];
-  /** The watch failed permanently, e.g. with a `CompactedError` or `permission-denied`. */
+  /** The watch failed permanently, e.g. with a `CompactedError`, `history-changed` or `permission-denied`. */
   error: [Error];
   /** The watch has ended, after `close()` or an error. */
   end: [];

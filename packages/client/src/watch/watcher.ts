@@ -4,7 +4,7 @@ import type { WatchBatch, WatchEvent, WatcherEvents } from './watch-options.ts';
 /**
  * A watch on a key or a range. It lasts until it is closed. Read it either with `for await` or with `on('event', …)`,
  * not both. If the connection breaks, the watch resumes after the last revision seen, so that no event is lost or
- * reported twice.
+ * reported twice. If the cluster was started empty, restored or replaced meanwhile, it fails with `history-changed`.
  *
  * @example
  * ```ts

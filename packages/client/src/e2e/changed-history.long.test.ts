@@ -1,0 +1,60 @@
+import { once } from 'node:events';
+import { describe, expect, it } from 'vitest';
+import { EtcdClient } from '../client.ts';
+import { text } from '../kv/bytes.ts';
+import { prefix } from '../kv/key-range.ts';
+import { ServerProcess } from './server-process.ts';
+import { serversUnderTest } from './server-program.ts';
+import { TcpProxy } from './tcp-proxy.ts';
+
+const servers = serversUnderTest().filter((kind) => kind === 'etcd' || kind === 'quorate');
+
+/** Each is written, one put for each `key=value`, before and after the data is lost. */
+const histories = {
+  'lower/': [['a=1', 'b=2', 'b=3'], ['c=1']],
+  'same/': [['a=1'], ['a=2']],
+  'higher/': [['a=1'], ['b=1', 'c=1', 'd=1']],
+  'fewer/': [
+    ['a=1', 'b=1'],
+    ['b=0', 'b=1', 'c=1'],
+  ],
+} as const;
+
+describe.each(servers)('after %s was started empty', (kind) => {
+  it.each(Object.entries(histories))(
+    'a cache of %s reloads, and its mirror fails',
+    async (start, [before, after]) => {
+      await using server = await ServerProcess.start(kind);
+      await using proxy = await TcpProxy.start(server.port);
+      await using client = new EtcdClient({ endpoints: proxy.endpoint });
+      const write = async (pairs: readonly string[]) => {
+        await using writer = new EtcdClient({ endpoints: server.endpoint });
+        for (const pair of pairs) await writer.kv.put(start + pair.charAt(0), pair.slice(2));
+      };
+      const watcher = client.watch(prefix(start)).on('event', () => undefined);
+      await watcher.created;
+      await write(before);
+      await using cache = client.cache(prefix(start));
+      const mirror = client.mirror({ prefix: start });
+      await cache.ready;
+      for await (const page of mirror.base()) expect(page.more).toBe(false);
+      await expect.poll(() => watcher.revision).toBe(before.length + 1);
+      const [current, failed] = [once(cache, 'current'), once(watcher, 'error')];
+
+      proxy.refuse();
+      await server.restartEmpty();
+      await write(after);
+      proxy.refuse(false);
+
+      await current;
+      const expected = new Map(after.map((pair) => [start + pair.charAt(0), pair.slice(2)]));
+      expect(new Map(cache.list().map(({ key, value }) => [text(key), text(value)]))).toEqual(expected);
+      expect(cache.revision).toBe(after.length + 1);
+      await expect(mirror.updates().next()).rejects.toMatchObject({ code: 'history-changed' });
+      // A watch has not read the range, so it does not know how many keys there are.
+      if (start === 'fewer/') await watcher.close();
+      else expect(await failed).toMatchObject([{ code: 'history-changed' }]);
+    },
+    120_000,
+  );
+});
