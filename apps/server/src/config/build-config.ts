@@ -46,7 +46,7 @@ export function buildConfig(values: FlagValues, given: ReadonlySet<FlagName>): S
     ...housekeeping(values),
     ...security(values),
     enablePprof: values['enable-pprof'],
-    metrics: values.metrics === 'extensive' ? 'extensive' : 'basic',
+    metrics: values.metrics.trim().toLowerCase() === 'extensive' ? 'extensive' : 'basic',
     metricsNames: values['metrics-names'],
     log: logSettings(values),
     tracing: values['enable-distributed-tracing']

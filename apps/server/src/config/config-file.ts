@@ -109,7 +109,7 @@ function advice(flag: FlagName, value?: string): string {
  */
 function toFlagInput(kind: FlagKind<unknown>, path: string, value: YamlValue): FlagInput | undefined {
   if (isScalar(value) && value.value === null) return undefined;
-  const input = inputOf(kind.fileType, value);
+  const input = (path.toLowerCase() === 'quota-prefix' ? pairsIn(value) : undefined) ?? inputOf(kind.fileType, value);
   if (input === undefined) throw wrongType(path, kind.fileType, value);
   if (typeof input !== 'string') return input;
   try {
@@ -126,11 +126,28 @@ function toFlagInput(kind: FlagKind<unknown>, path: string, value: YamlValue): F
   return input;
 }
 
+/** Reads a map, or a list with maps, as items `name=value`. */
+function pairsIn(node: YamlValue): string[] | undefined {
+  if (isScalar(node)) return undefined;
+  const textOf = (value: YamlValue) => (isScalar(value) ? String(value.value ?? '') : '');
+  return (Array.isArray(node) ? node : [node]).flatMap((item: YamlValue) =>
+    item instanceof Map ? [...item].map(([name, value]) => `${name}=${textOf(value)}`) : [textOf(item)],
+  );
+}
+
 function wrongType(path: string, fileType: keyof typeof typeNames, value: YamlValue): ConfigError {
-  const advice = isScalar(value) ? rightNotation(fileType, value) : undefined;
+  if (!isScalar(value)) {
+    const found =
+      value instanceof Map ? 'a map' : ['list', 'urls'].includes(fileType) ? 'a list of other things' : 'a list';
+    return new ConfigError(
+      'invalid',
+      `${path} in the configuration file must be ${plainNames[fileType]}, not ${found}`,
+    );
+  }
+  const advice = rightNotation(fileType, value) ?? plainNames[fileType];
   return new ConfigError(
     'invalid',
-    `error unmarshaling JSON: while decoding JSON: json: cannot unmarshal ${describe(value)} into Go struct field configYAML.Config.${path} of type ${typeNames[fileType]}${advice === undefined ? '' : `; write ${advice}`}`,
+    `error unmarshaling JSON: while decoding JSON: json: cannot unmarshal ${describe(value)} into Go struct field configYAML.Config.${path} of type ${typeNames[fileType]}; write ${advice}`,
   );
 }
 
@@ -154,6 +171,17 @@ const typeNames = {
   list: '[]string',
 };
 
+const plainNames: typeof typeNames = {
+  string: 'one text, with commas between any items',
+  urls: 'a list of URLs',
+  bool: 'true or false',
+  number: 'a whole number',
+  ratio: 'a number like 0.5',
+  size: 'a size like 4GiB',
+  duration: 'a number of nanoseconds',
+  list: 'a list of texts',
+};
+
 function inputOf(type: keyof typeof typeNames, node: YamlValue): FlagInput | undefined {
   if (!isScalar(node)) {
     if (!Array.isArray(node)) return undefined;
@@ -170,6 +198,8 @@ function inputOf(type: keyof typeof typeNames, node: YamlValue): FlagInput | und
     case 'bool':
       return typeof value === 'boolean' ? String(value) : undefined;
     case 'number':
+      // The flag decides whether it takes a unit.
+      if (typeof value === 'string' && /^[\d.]+\s*[a-z]+$/i.test(value)) return value;
       return Number.isInteger(value) ? String(value) : undefined;
     case 'size':
       return typeof value === 'string' || typeof value === 'number' ? String(value) : undefined;

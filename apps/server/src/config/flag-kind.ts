@@ -67,6 +67,17 @@ const outOfRange = () => 'value out of range';
 const signedKind = integerKind(-(2 ** 63), 2 ** 63, outOfRange);
 const unsignedKind = integerKind(0, 2 ** 64, outOfRange);
 
+/** etcd's numbers of bytes, which may also have a unit. */
+const bytesKind = (integers: FlagKind<number>): FlagKind<number> => ({
+  ...integers,
+  parse(text) {
+    if (parseGoInteger(text) !== undefined) return integers.parse(text);
+    const bytes = /[a-z]/i.test(text) ? parseSize(text) : undefined;
+    if (bytes === undefined) throw new FlagValueError('parse error; it must be a number of bytes, or a size like 8GiB');
+    return integers.parse(BigInt(bytes).toString());
+  },
+});
+
 const ratioKind: FlagKind<number> = {
   isBoolean: false,
   fileType: 'ratio',
@@ -129,6 +140,10 @@ export const flag = {
   signed: (value: number, help: string) => ({ kind: signedKind, default: String(value), help }),
   /** An integer of 0 or more. */
   unsigned: (value: number, help: string) => ({ kind: unsignedKind, default: String(value), help }),
+  /** A number of bytes, possibly with a unit. */
+  bytes: (value: number, help: string) => ({ kind: bytesKind(unsignedKind), default: String(value), help }),
+  /** Like `bytes`, but it may be negative. */
+  signedBytes: (value: number, help: string) => ({ kind: bytesKind(signedKind), default: String(value), help }),
   /** An integer from `min` to `max`. */
   bounded: (value: number, min: number, max: number, help: string) => ({
     kind: integerKind(min, max, () => `it must be from ${min} to ${max}`),

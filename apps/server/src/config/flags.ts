@@ -23,9 +23,9 @@ const member = {
     memoryBytesMin,
     `Memory that this member may use, such as 2GiB, and at least ${memoryBytesMin / 1024 ** 2}MiB; by default, as much as the machine or the container has. Not in etcd.`,
   ),
-  'quota-backend-bytes': flag.signed(
+  'quota-backend-bytes': flag.signedBytes(
     0,
-    'Size limit of the database in bytes; 0 means 2 GiB, a negative number no limit.',
+    'Size limit of the database, in bytes or like 8GiB; 0 means 2 GiB, a negative number no limit.',
   ),
   'quota-prefix': flag.list(
     '',
@@ -35,7 +35,7 @@ const member = {
   'backend-batch-interval': flag.duration('0s', 'Maximum time between database commits; 0 means 500ms.'),
   'backend-batch-limit': flag.signed(0, 'Maximum number of operations between database commits; 0 means 10000.'),
   'max-txn-ops': flag.unsigned(128, 'Maximum number of operations in a transaction.'),
-  'max-request-bytes': flag.unsigned(1_572_864, 'Maximum size of a request in bytes.'),
+  'max-request-bytes': flag.bytes(1_572_864, 'Maximum size of a request, in bytes or like 4MiB.'),
   'max-concurrent-streams': flag.uint32(
     0xffff_ffff,
     'Maximum number of open streams on a client connection; 0 and values above 20000 mean 20000.',

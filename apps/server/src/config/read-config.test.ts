@@ -109,8 +109,8 @@ describe('the command line', () => {
     [['--nmae=x'], 'flag provided but not defined: -nmae; did you mean --name?'],
     [['--datadir=x'], 'flag provided but not defined: -datadir; did you mean --data-dir?'],
     [
-      ['--quota-backend-bytes=8G'],
-      'invalid value "8G" for flag -quota-backend-bytes: parse error; it must be a whole number, without a unit',
+      ['--quota-backend-bytes=8Gigs'],
+      'invalid value "8Gigs" for flag -quota-backend-bytes: parse error; it must be a number of bytes, or a size like 8GiB',
     ],
     [['--experimental-name=a'], 'flag provided but not defined: -experimental-name'],
     [
@@ -572,6 +572,13 @@ peer-transport-security:
     ['heartbeat-interval: 0', '--heartbeat-interval must be >0 (set to 0ms)'],
     ['name: [1', 'error converting YAML to JSON: yaml:'],
     ['name: 5', 'json: cannot unmarshal number into Go struct field configYAML.Config.name of type string; write "5"'],
+    [
+      'initial-cluster: {a: b}',
+      'initial-cluster in the configuration file must be one text, with commas between any items, not a map',
+    ],
+    ['snapshot-count: 5k', 'it must be a whole number of 0 or more, without a unit'],
+    ['quota-prefix: {a/: }', 'invalid value "a/=" for --quota-prefix: the size must be above 0'],
+    ['cipher-suites: [TLS_RSA_WITH_RC4_128_SHA]', 'no other suite is left'],
     ['name: 0123', 'of type string; write "0123"'],
     ['snapshot-count: "5"', 'of type uint64; write 5 without quotes'],
     ['grpc-keepalive-min-time: 5s', 'of type time.Duration; write 5000000000, the duration in nanoseconds'],
@@ -592,6 +599,30 @@ peer-transport-security:
   ])('%j is refused', async (text, reason) => {
     const result = await plan(['--config-file=c.yml'], file(text));
     expect(result).toMatchObject({ action: 'refuse', reason: expect.stringContaining(reason) });
+  });
+
+  const quota = { prefixQuotas: [{ prefix: new TextEncoder().encode('a/'), limitBytes: 4096 }] };
+  it.each([
+    ['quota-backend-bytes: 8GiB', { quotaBackendBytes: 8 * 1024 ** 3 }],
+    ['quota-backend-bytes: -1', { quotaBackendBytes: undefined }],
+    ['max-request-bytes: 1.5 MiB', { requestBytesMax: 1_572_864 }],
+    ['quota-prefix:\n  a/: 4KiB', quota],
+    ['quota-prefix:\n  - a/: 4096', quota],
+    ['quota-prefix: [a/=4KiB]', quota],
+    ['metrics: EXTENSIVE', { metrics: 'extensive' }],
+  ])('%j is read', async (text, config) => {
+    expect(await plan(['--config-file=c.yml'], file(text))).toMatchObject({ config });
+  });
+
+  it.each([
+    ['metrics: extended', 'unknown value "extended" for --metrics; using basic'],
+    [
+      'cipher-suites: [TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256, TLS_ECDHE_RSA_WITH_3DES_EDE_CBC_SHA, TLS_ECDHE_RSA_WITH_RC4_128_SHA]',
+      'skipping cipher suites that are not supported: TLS_ECDHE_RSA_WITH_3DES_EDE_CBC_SHA, TLS_ECDHE_RSA_WITH_RC4_128_SHA',
+    ],
+  ])('%j starts a member with a warning', async (text, message) => {
+    const notices = expect.arrayContaining([expect.objectContaining({ level: 'warn', message })]);
+    expect(await plan(['--config-file=c.yml'], file(text))).toMatchObject({ action: 'serve', notices });
   });
 
   it('with all old keys of the sample from etcd starts a member', async () => {

@@ -1,4 +1,5 @@
 import { withoutSecrets } from '../logging/without-secrets.ts';
+import { skippedSuitesWarning } from '../tls/cipher-suites.ts';
 import { buildConfig } from './build-config.ts';
 import { type CommandLine, parseCommandLine } from './command-line.ts';
 import { ConfigError, type ConfigNotice } from './config-error.ts';
@@ -172,6 +173,16 @@ function adviceFor(config: ServerConfig, values: FlagValues, given: ReadonlySet<
       level: 'warn',
       message: '--memory-mlock has no effect, because Node.js cannot lock memory',
       fields: { 'what-to-do': 'set MemorySwapMax=0 in the systemd unit, or disable swap on the machine' },
+    });
+  }
+  const skipped = skippedSuitesWarning(config.cipherSuites);
+  if (skipped !== undefined) notices.push({ level: 'warn', message: skipped });
+  // etcd starts with any value.
+  if (![config.metrics, ''].includes(values.metrics.trim().toLowerCase())) {
+    notices.push({
+      level: 'warn',
+      message: `unknown value "${values.metrics}" for --metrics; using basic`,
+      fields: { 'what-to-do': 'write basic or extensive' },
     });
   }
   for (const [name, message] of deprecatedFlags) if (given.has(name)) notices.push({ level: 'warn', message });

@@ -18,8 +18,8 @@ export const proxyFlags = {
   namespace: flag.string('', 'Prefix added to every key.'),
   'enable-pprof': flag.boolean(false, 'Serve profiles under /debug/pprof.'),
   'data-dir': flag.string('default.proxy', 'Directory for the certificate that --auto-tls generates.'),
-  'max-send-bytes': flag.unsigned(1_572_864, 'Maximum size in bytes of messages sent to members.'),
-  'max-recv-bytes': flag.unsigned(2_147_483_647, 'Maximum size in bytes of messages received from members.'),
+  'max-send-bytes': flag.bytes(1_572_864, 'Maximum size in bytes of messages sent to members.'),
+  'max-recv-bytes': flag.bytes(2_147_483_647, 'Maximum size in bytes of messages received from members.'),
   'dial-keepalive-time': flag.duration(
     '6s',
     'Interval between pings that detect an unresponsive member; 0 disables them.',

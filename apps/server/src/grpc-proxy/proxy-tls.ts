@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { Logger } from '@quorate/ports';
 import { ConfigError } from '../config/config-error.ts';
 import type { TlsVersion } from '../config/server-config.ts';
+import { skippedSuitesWarning } from '../tls/cipher-suites.ts';
 import { ClientTls } from '../tls/client-tls.ts';
 import { selfSignedFiles } from '../tls/self-signed.ts';
 import { ServerTls } from '../tls/server-tls.ts';
@@ -47,6 +48,8 @@ export function clientTls(values: ProxyValues, host: string, log: Logger): Serve
   if (!isGiven && !values['auto-tls']) return undefined;
   const folder = join(values['data-dir'], 'fixtures', 'proxy');
   const files = isGiven ? given : selfSignedFiles(folder, [host], values['self-signed-cert-validity']);
+  const skipped = skippedSuitesWarning(values['listen-cipher-suites']);
+  if (skipped !== undefined) log.warn(skipped);
   return new ServerTls(
     {
       sources: {

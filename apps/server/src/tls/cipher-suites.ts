@@ -2,7 +2,7 @@ import { DEFAULT_CIPHERS } from 'node:tls';
 import { allowShortKeys } from '@quorate/certificates';
 import { TlsSetupError } from './tls-error.ts';
 
-/** OpenSSL's names for the TLS 1.2 suites that Go supports, except those that OpenSSL has dropped (RC4, triple DES). */
+/** OpenSSL's names for the TLS 1.2 suites that Go supports. */
 const opensslNames: Readonly<Record<string, string>> = {
   TLS_RSA_WITH_AES_128_CBC_SHA: 'AES128-SHA',
   TLS_RSA_WITH_AES_256_CBC_SHA: 'AES256-SHA',
@@ -25,17 +25,38 @@ const opensslNames: Readonly<Record<string, string>> = {
   TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256: 'ECDHE-RSA-CHACHA20-POLY1305',
 };
 
+/** Suites that Go supports and OpenSSL has dropped. etcd starts with them, so they are skipped. */
+const droppedSuites = [
+  'TLS_RSA_WITH_RC4_128_SHA',
+  'TLS_RSA_WITH_3DES_EDE_CBC_SHA',
+  'TLS_ECDHE_ECDSA_WITH_RC4_128_SHA',
+  'TLS_ECDHE_RSA_WITH_RC4_128_SHA',
+  'TLS_ECDHE_RSA_WITH_3DES_EDE_CBC_SHA',
+];
+
+/** The warning about suites that `opensslCiphers` skips, if there are any. */
+export function skippedSuitesWarning(suites: readonly string[]): string | undefined {
+  const skipped = suites.filter((suite) => droppedSuites.includes(suite));
+  return skipped.length === 0 ? undefined : `skipping cipher suites that are not supported: ${skipped.join(', ')}`;
+}
+
 /** The suites of TLS 1.3. As in Go, they are always enabled, and the fastest is preferred. */
 const tls13Suites = ['TLS_AES_128_GCM_SHA256', 'TLS_AES_256_GCM_SHA384', 'TLS_CHACHA20_POLY1305_SHA256'];
 
 /**
  * Returns the cipher list for OpenSSL, by default with the TLS 1.2 suites of Node.js. Throws a `TlsSetupError` for an
- * unknown suite.
+ * unknown suite, or if none of them is supported.
  */
 export function opensslCiphers(suites: readonly string[]): string {
   const defaults = DEFAULT_CIPHERS.split(':').filter((name) => !tls13Suites.includes(name));
+  if (suites.length > 0 && suites.every((suite) => droppedSuites.includes(suite))) {
+    throw new TlsSetupError(
+      'cipher',
+      'RC4 and triple DES are not supported, and no other suite is left; add one with AES',
+    );
+  }
   const chosen = suites.flatMap((suite) => {
-    if (tls13Suites.includes(suite)) return [];
+    if (tls13Suites.includes(suite) || droppedSuites.includes(suite)) return [];
     const name = opensslNames[suite];
     if (name === undefined) throw new TlsSetupError('cipher', `unexpected TLS cipher suite "${suite}"`);
     return [name];
