@@ -1,5 +1,5 @@
 import Papa from 'papaparse';
-import { bytesOf, encodingOf, type FoundEntry, Mistake } from './entry.ts';
+import { bytesOf, encodingOf, type FoundEntry, isLease, Mistake, type ReadOptions } from './entry.ts';
 
 /** The row that names the columns. */
 export interface CsvHeader {
@@ -49,7 +49,11 @@ export function csvHeader(text: string): CsvHeader | undefined {
 }
 
 /** The entries in the rows below the header. Columns with other names are left out. */
-export function csvEntries(text: string, { offset: start, delimiter, isSpaced, names }: CsvHeader): FoundEntry[] {
+export function csvEntries(
+  text: string,
+  { offset: start, delimiter, isSpaced, names }: CsvHeader,
+  options: ReadOptions,
+): FoundEntry[] {
   const [keyAt = 0, valueAt = 0, encodingAt = 0] = ['key', 'value', 'encoding'].map((name) => {
     if (names.indexOf(name) !== names.lastIndexOf(name)) throw new Mistake(start, `the column ${name} is there twice`);
     return names.indexOf(name);
@@ -75,9 +79,11 @@ export function csvEntries(text: string, { offset: start, delimiter, isSpaced, n
     const [key, value] = [cells[keyAt], cells[valueAt]];
     if (key === undefined || value === undefined)
       throw new Mistake(offset, `the ${key === undefined ? 'key' : 'value'} is missing`);
-    const encoding = encodingOf(cells[encodingAt]?.trim() ?? '', offset);
+    const encoding = encodingOf(cells[encodingAt]?.trim() || (options.encoding ?? ''), offset);
     entries.push({
       offset,
+      isAssumedText: encodingAt < 0 && options.encoding === undefined,
+      hasLease: isLease(cells[names.indexOf('lease')]),
       key: bytesOf(fromCell(key), encoding, offset),
       value: bytesOf(fromCell(value), encoding, offset),
     });

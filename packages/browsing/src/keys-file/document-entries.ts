@@ -1,43 +1,111 @@
 import { toBase64 } from '../base64.ts';
 import type { Document, Part } from './documents.ts';
-import { bytesOf, type Encoding, encodingOf, type FoundEntry, Mistake, quoted } from './entry.ts';
+import {
+  bytesOf,
+  type Encoding,
+  encodingOf,
+  type FoundEntry,
+  isLease,
+  Mistake,
+  quoted,
+  type ReadOptions,
+} from './entry.ts';
 
 type Fields = ReadonlyMap<string, Part>;
 
-const rowNames = ['key', 'value', 'encoding'];
+/** A key, its value and what the file says about them. */
+interface Pair {
+  readonly offset: number;
+  readonly fields: Fields;
+}
+
 const responseNames = ['header', 'encoding', 'kvs', 'more', 'count'];
-const pairNames = ['key', 'value', 'create_revision', 'mod_revision', 'version', 'lease'];
+const storedNames = ['create_revision', 'mod_revision', 'version', 'lease'];
+const pairNames = ['key', 'value', ...storedNames];
+
+/** A map with one of these is a response, a misspelt entry or a Kubernetes object, and not a map of keys. */
+const reservedNames = /^(key|value|kvs|header|apiVersion)$/i;
 
 /**
- * The entries of a document: a single exported key, or a response that `get` has printed. A response in JSON is in
- * base64, as etcdctl prints it, unless it names another encoding.
+ * The entries of documents: responses that `get` has printed, their `kvs` in a list or one by one, exported keys, or
+ * maps from keys to values. JSON with the fields of a response is in base64, as etcdctl prints it, unless it or the
+ * user names another encoding.
  */
-export function documentEntries({ root, isJson }: Document): FoundEntry[] {
-  if (root.kind === 'list') return root.items.flatMap((item) => documentEntries({ root: item, isJson }));
-  const isRow = root.kind === 'fields' && root.fields.has('key');
-  const fields = fieldsOf(root, isRow ? rowNames : responseNames);
-  const named = fields.get('encoding');
-  const declared = named && encodingOf(textOf(named, 'the encoding'), named.offset);
-  if (isRow) return [entryOf(root.offset, fields, declared ?? 'text', false)];
+export function documentEntries(documents: readonly Document[], options: ReadOptions): FoundEntry[] {
+  const entries: FoundEntry[][] = [];
+  const loose: Pair[] = [];
+  const add = (part: Part, isJson: boolean): void => {
+    if (part.kind === 'list') {
+      for (const item of part.items) add(item, isJson);
+    } else if (part.kind === 'fields' && part.fields.has('key')) {
+      const pair = { offset: part.offset, fields: fieldsOf(part, [...pairNames, 'encoding']) };
+      const encoding = encodingIn(pair.fields);
+      if (encoding === undefined && storedNames.some((name) => pair.fields.has(name))) loose.push(pair);
+      else entries.push([entryOf(pair, encoding ?? options.encoding, false)]);
+    } else {
+      entries.push(responseEntries(part, isJson, options));
+    }
+  };
+  for (const { root, isJson } of documents) {
+    if (root.kind === 'fields' && isMapOfKeys(root.fields)) entries.push(mapEntries(root.fields, options));
+    else add(root, isJson);
+  }
+  const isJson = documents.every((document) => document.isJson);
+  return [...entries.flat(), ...storedEntries(loose, undefined, isJson, options)];
+}
 
-  const list = fields.get('kvs');
+function isMapOfKeys(fields: Fields): boolean {
+  const names = [...fields.keys()];
+  return !names.some((name) => reservedNames.test(name)) && names.some((name) => !responseNames.includes(name));
+}
+
+function mapEntries(map: Fields, { encoding }: ReadOptions): FoundEntry[] {
+  return [...map].map(([text, value]) => {
+    const { offset } = value;
+    const fields = new Map<string, Part>().set('key', { offset, kind: 'text', text }).set('value', value);
+    return entryOf({ offset, fields }, encoding, false);
+  });
+}
+
+function responseEntries(root: Part, isJson: boolean, options: ReadOptions): FoundEntry[] {
+  const fields = fieldsOf(root, responseNames);
+  const [list, more] = [fields.get('kvs'), fields.get('more')];
   if (list === undefined && fields.has('header')) return [];
   if (list?.kind !== 'list') throw new Mistake((list ?? root).offset, 'kvs must be a list of keys with their values');
+  if (more !== undefined && 'text' in more && more.text.toLowerCase() === 'true') {
+    options.warn?.(
+      'The file says "more": true, so it has only the first keys of its range. Export it without --limit.',
+    );
+  }
   const pairs = list.items.map((item) => ({ offset: item.offset, fields: fieldsOf(item, pairNames) }));
+  return storedEntries(pairs, encodingIn(fields), isJson, options);
+}
+
+/** The entries in the `kvs` of a response. */
+function storedEntries(
+  pairs: readonly Pair[],
+  declared: Encoding | undefined,
+  isJson: boolean,
+  options: ReadOptions,
+): FoundEntry[] {
   // `{ base64: … }` only occurs where all else is text.
   const hasWrapped = pairs.some((pair) => [...pair.fields.values()].some((part) => wrapped(part) !== undefined));
-  const encoding = declared ?? (isJson && !hasWrapped ? 'base64' : 'text');
+  const known = declared ?? options.encoding ?? (hasWrapped ? 'text' : undefined);
+  const encoding = known ?? (isJson ? 'base64' : undefined);
   // etcdctl leaves out an empty value, and with --keys-only all values. What names its encoding leaves out none.
   const omitsEmpty = declared === undefined && pairs.some((pair) => pair.fields.has('value'));
-  const entries = pairs.map((pair) =>
-    entryOf(pair.offset, pair.fields, encoding, omitsEmpty && pair.fields.has('version')),
-  );
+  const entries = pairs.map((pair) => entryOf(pair, encoding, omitsEmpty && pair.fields.has('version')));
   const [first] = entries;
-  if (first && declared === undefined && encoding === 'base64' && entries.every(mayBeText)) {
+  if (first && known === undefined && encoding === 'base64' && entries.every(mayBeText)) {
     const problem = `${quoted(toBase64(first.key))} may be text or base64`;
-    throw new Mistake(first.offset, `${problem}: add "encoding": "text" or "encoding": "base64" beside "kvs"`);
+    throw new Mistake(first.offset, `${problem}: add "encoding": "text" or "encoding": "base64" beside "kvs"`, true);
   }
   return entries;
+}
+
+function encodingIn(fields: Fields): Encoding | undefined {
+  const named = fields.get('encoding');
+  return named && encodingOf(textOf(named, 'the encoding'), named.offset);
 }
 
 /**
@@ -49,8 +117,9 @@ function mayBeText({ key, value }: FoundEntry): boolean {
   return isName && value.length % 3 === 0 && new TextDecoder().decode(key).includes('\ufffd');
 }
 
-function entryOf(offset: number, fields: Fields, encoding: Encoding, mayLackValue: boolean): FoundEntry {
-  const [key, value] = [fields.get('key'), fields.get('value')];
+function entryOf({ offset, fields }: Pair, known: Encoding | undefined, mayLackValue: boolean): FoundEntry {
+  const [key, value, lease] = [fields.get('key'), fields.get('value'), fields.get('lease')];
+  const encoding = known ?? 'text';
   if (key === undefined) throw new Mistake(offset, 'the key is missing');
   if (value === undefined && !mayLackValue) {
     throw new Mistake(
@@ -60,6 +129,8 @@ function entryOf(offset: number, fields: Fields, encoding: Encoding, mayLackValu
   }
   return {
     offset: key.offset,
+    isAssumedText: known === undefined && wrapped(key) === undefined,
+    hasLease: lease !== undefined && 'text' in lease && isLease(lease.text),
     key: bytesIn(key, 'the key', encoding),
     value: value === undefined ? new Uint8Array(0) : bytesIn(value, 'the value', encoding),
   };
@@ -68,9 +139,9 @@ function entryOf(offset: number, fields: Fields, encoding: Encoding, mayLackValu
 function bytesIn(part: Part, what: string, encoding: Encoding): FoundEntry['key'] {
   const inner = wrapped(part);
   if (inner !== undefined) return bytesOf(textOf(inner, 'base64'), 'base64', inner.offset);
-  const advice = '. To write keys and values as text, export with -w yaml. If all are text, add "encoding": "text"';
+  const advice = '. To write keys and values as text, export with -w yaml';
   if (part.kind === 'literal' && encoding === 'base64')
-    throw new Mistake(part.offset, `${part.text} is not base64${advice}`);
+    throw new Mistake(part.offset, `${part.text} is not base64${advice}`, true);
   return bytesOf(textOf(part, what), encoding, part.offset, advice);
 }
 

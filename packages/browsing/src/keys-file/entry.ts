@@ -9,6 +9,19 @@ export interface FileEntry {
 /** An entry, and where it is in the text of its file. */
 export interface FoundEntry extends FileEntry {
   readonly offset: number;
+  /** Whether it was read as text only because nothing names an encoding. */
+  readonly isAssumedText: boolean;
+  readonly hasLease: boolean;
+}
+
+/** How a file is read. */
+export interface ReadOptions {
+  /** For keys whose encoding the file does not name. */
+  readonly encoding?: Encoding | undefined;
+  /** How the user sets `encoding`, for error messages. */
+  readonly encodingAdvice?: string;
+  /** Called for what the file has, or lacks, that the result does not show. */
+  readonly warn?: ((text: string) => void) | undefined;
 }
 
 /** How a file writes keys and values. The file says which: `prod` is valid as both. */
@@ -18,10 +31,13 @@ export type Encoding = 'text' | 'base64';
 export class Mistake extends Error {
   /** In the text of the file. */
   readonly offset: number;
+  /** Whether naming the encoding may be the remedy. */
+  readonly needsEncoding: boolean;
 
-  constructor(offset: number, problem: string) {
+  constructor(offset: number, problem: string, needsEncoding = false) {
     super(problem);
     this.offset = offset;
+    this.needsEncoding = needsEncoding;
   }
 }
 
@@ -40,9 +56,24 @@ export function bytesOf(text: string, encoding: Encoding, offset: number, advice
     if (!text.isWellFormed()) throw new Mistake(offset, 'the text has half of a surrogate pair');
     return encoder.encode(text);
   }
-  // `atob` would skip spaces and accept missing padding, and so take most words for base64.
-  if (text.length % 4 === 0 && /^[A-Za-z0-9+/]*={0,2}$/.test(text)) return fromBase64(text);
-  throw new Mistake(offset, `${quoted(text)} is not base64${advice}`);
+  if (isBase64(text)) return fromBase64(text);
+  throw new Mistake(offset, `${quoted(text)} is not base64${advice}`, true);
+}
+
+/** `atob` would skip spaces and accept missing padding, and so take most words for base64. */
+export function isBase64(text: string): boolean {
+  return text.length % 4 === 0 && /^[A-Za-z0-9+/]*={0,2}$/.test(text);
+}
+
+/** Whether a key is more likely base64 than a word that happens to be valid as such. */
+export function looksEncoded(text: string): boolean {
+  if (!isBase64(text)) return false;
+  return text.endsWith('=') || /^[^\p{C}\ufffd]+$/u.test(new TextDecoder().decode(fromBase64(text)));
+}
+
+/** Whether the field `lease` names one. */
+export function isLease(text: string | undefined): boolean {
+  return !['', '0', 'null'].includes(text?.trim() ?? '');
 }
 
 /** Enough of a text to find it in its file. */

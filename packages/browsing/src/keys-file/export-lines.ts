@@ -1,5 +1,6 @@
 import { toBase64 } from '../base64.ts';
 import { csvLines } from './csv.ts';
+import { type Encoding, looksEncoded } from './entry.ts';
 
 /** How exported keys are written. `json` has one object a line. */
 export type ExchangeFormat = 'json' | 'csv';
@@ -13,7 +14,7 @@ interface Pair {
 interface Row {
   readonly key: string;
   readonly value: string;
-  readonly encoding?: 'base64';
+  readonly encoding?: Encoding;
 }
 
 const columns = ['key', 'value', 'encoding'] as const;
@@ -36,7 +37,8 @@ const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
 function rowOf({ key, value }: Pair): Row {
   try {
-    return { key: decoder.decode(key), value: decoder.decode(value) };
+    const row = { key: decoder.decode(key), value: decoder.decode(value) };
+    return looksEncoded(row.key) ? { ...row, encoding: 'text' } : row;
   } catch {
     return { key: toBase64(key), value: toBase64(value), encoding: 'base64' };
   }

@@ -83,6 +83,10 @@ it.each([
   'key,value,encoding\r\n/a,1\n',
   '[{"key":"/a","value":"1"}]',
   'kvs:\r- key: /a\r  value: 1\r',
+  '{"/a":"1"}',
+  '/a: 1',
+  '[{"key":"L2E=","create_revision":2,"mod_revision":2,"version":1,"value":"MQ=="}]',
+  '{"key":"L2E=","version":1,"value":"MQ=="}',
 ])('%j is read', (file) => {
   expect(read(file)).toEqual(['/a=1']);
 });
@@ -128,7 +132,10 @@ it.each([
   ['{"key":"/a","value":null}', 'line 1: the value must be text'],
   ['{"key":"","value":""}', 'line 1: the key is empty'],
   ['{"key":"/a","value":"\\ud800"}', 'line 1: the text has half of a surrogate pair'],
-  ['{"key":"YQ==","version":1,"value":"Yg=="}', 'line 1: "version" is an unknown field'],
+  ['{"key":"YQ==","ttl":1,"value":"Yg=="}', 'line 1: "ttl" is an unknown field'],
+  ['{"Key":"/a","Value":"1"}', 'line 1: "Key" is an unknown field'],
+  ['[{"name":"/a","text":"1"}]', 'line 1: "name" is an unknown field'],
+  ['{"/a":{"b":"1"}}', 'line 1: the value must be text'],
   ['{"key":"/a","value":"61","encoding":"hex"}', 'line 1: the encoding must be text or base64, not "hex"'],
   ['["/a"]', 'line 1: this has no fields'],
   ['// keys\n{}', 'line 1: this is not valid JSON: JSON has no comments'],
@@ -142,6 +149,45 @@ it.each([
   ['', 'line 1: the file has no keys'],
 ])('mistake %# is refused with its line and cause', (file, message) => {
   expect(() => read(file)).toThrow(message);
+});
+
+describe('JSON from etcdctl that was cut down or converted', () => {
+  it.each([
+    '[{"key":"L251bQ==","value":"MQ=="}]',
+    '{"key":"L251bQ==","value":"MQ=="}',
+    '{"L251bQ==":"MQ=="}',
+    'header: {}\nkvs:\n- key: L251bQ==\n  version: 1\n  value: MQ==',
+    '- key: L251bQ==\n  version: 1\n  value: MQ==',
+    'key,version,value\nL251bQ==,1,MQ==',
+  ])('%j needs its encoding named', (text) => {
+    const file = Buffer.from(text);
+    expect(() => readEntries(file, { encodingAdvice: 'Choose' })).toThrow('"L251bQ==" would be "/num". Choose');
+    const first = (encoding: 'text' | 'base64') =>
+      Object.values(readEntries(file, { encoding })[0] ?? {}).map((bytes) => Buffer.from(bytes).toString());
+    expect(first('base64')).toEqual(['/num', '1']);
+    expect(first('text')).toEqual(['L251bQ==', 'MQ==']);
+  });
+
+  it('is told from words, also if a key is binary or none is padded', () => {
+    expect(read('user: name\nhost: /app/env')).toEqual(['user=name', 'host=/app/env']);
+    expect(() => read('key,value\n//79,\nL2Fi,')).toThrow('line 3: the keys look like base64');
+  });
+
+  it.each(['json', 'csv'] as const)('is not mistaken for our own %s', (format) => {
+    const pairs = [{ key: Buffer.from('L2Fi'), value: Buffer.from('') }];
+    expect(read(fileStart[format] + linesOf(pairs, format))).toEqual(['L2Fi=']);
+  });
+});
+
+it.each([
+  [json({ key: 'YQ==', value: '', lease: 7 }, { key: 'Yg==', value: '', lease: 0 }), ['a key that had one']],
+  ['key,value,lease\n/a,1,7\n/b,1,8\n/c,1,', ['2 keys that had one']],
+  ['{"kvs":[{"key":"YQ==","value":""}],"more":true}', ['only the first keys']],
+  ['{"kvs":[{"key":"YQ==","value":""}],"more":false}', []],
+])('%j is read with the warnings %j', (text, expected) => {
+  const warnings: string[] = [];
+  readEntries(Buffer.from(text), { warn: (warning) => warnings.push(warning) });
+  expect(warnings).toEqual(expected.map((part) => expect.stringContaining(part)));
 });
 
 it('no exported cell is a formula', () => {

@@ -1,19 +1,29 @@
 import { decodeText } from '@quorate/protocol/internal';
+import { fromBase64 } from '../base64.ts';
 import { csvEntries, csvHeader } from './csv.ts';
 import { documentEntries } from './document-entries.ts';
 import { jsonDocuments, yamlDocuments } from './documents.ts';
-import { type FileEntry, type FoundEntry, Mistake, quoted } from './entry.ts';
+import { type FileEntry, type FoundEntry, isBase64, looksEncoded, Mistake, quoted, type ReadOptions } from './entry.ts';
 
 /**
- * Reads a file with keys: one that `linesOf` has written, the output of `get` with `-w json` or `-w yaml`, or any CSV
- * file with the columns `key` and `value`. Throws an `Error` that names the line and the cause.
+ * Reads a file with keys: one that `linesOf` has written, the output of `get` with `-w json` or `-w yaml` or its
+ * `kvs`, a map from keys to values, or any CSV file with the columns `key` and `value`.
+ * Throws an `Error` that names the line and the cause.
  */
-export function readEntries(file: Uint8Array): FileEntry[] {
+export function readEntries(file: Uint8Array, options: ReadOptions = {}): FileEntry[] {
   const text = decodeText(file, true);
   const lineAt = (offset: number) => text.slice(0, offset).split(/\r\n?|\n/).length;
   try {
     const offsets = new Map<string, number>();
-    return entriesIn(text).map(({ key, value, offset }) => {
+    const entries = entriesIn(text, options);
+    refuseHiddenBase64(entries);
+    const leased = entries.filter(({ hasLease }) => hasLease).length;
+    if (leased > 0) {
+      options.warn?.(
+        `Leases are not imported: ${leased === 1 ? 'a key' : `${leased} keys`} that had one will not expire.`,
+      );
+    }
+    return entries.map(({ key, value, offset }) => {
       if (key.length === 0) throw new Mistake(offset, 'the key is empty');
       const name = key.join();
       const first = offsets.get(name);
@@ -25,21 +35,35 @@ export function readEntries(file: Uint8Array): FileEntry[] {
     });
   } catch (error) {
     if (!(error instanceof Mistake)) throw error;
-    throw new Error(`line ${lineAt(error.offset)}: ${error.message}`);
+    const { encoding, encodingAdvice } = options;
+    const advice = error.needsEncoding && encoding === undefined && encodingAdvice ? `. ${encodingAdvice}` : '';
+    throw new Error(`line ${lineAt(error.offset)}: ${error.message}${advice}`);
   }
 }
 
-function entriesIn(text: string): FoundEntry[] {
+/** etcdctl's JSON is still in base64 after it was cut down or converted, but nothing in it says so any more. */
+function refuseHiddenBase64(entries: readonly FoundEntry[]): void {
+  const decoder = new TextDecoder();
+  const keys = entries
+    .filter((entry) => entry.isAssumedText)
+    .map(({ key, offset }) => ({ text: decoder.decode(key), offset }));
+  const found = keys.every(({ text }) => isBase64(text)) ? keys.find(({ text }) => looksEncoded(text)) : undefined;
+  if (found === undefined) return;
+  const decoded = quoted(decoder.decode(fromBase64(found.text)));
+  throw new Mistake(found.offset, `the keys look like base64: ${quoted(found.text)} would be ${decoded}`, true);
+}
+
+function entriesIn(text: string, options: ReadOptions): FoundEntry[] {
   if (text.slice(0, 2).includes('\0')) throw new Mistake(0, 'this is not UTF-8: save the file as UTF-8');
   const start = /^[ \t]*([^#\s].*)/m.exec(text)?.[1] ?? '';
   const isJson = /^\s*([[{]|\/[/*]\s)/.test(text);
   // The text of a value in YAML can look like a header.
   const header = isJson || /^(---|%|(header|encoding|kvs):)/.test(start) ? undefined : csvHeader(text);
-  if (header !== undefined) return csvEntries(text, header);
-  const isYaml = /^([-%{]|[^\s,;]+:(\s|$))/.test(start);
+  if (header !== undefined) return csvEntries(text, header, options);
+  const isYaml = /^([-%{]|([^\s,;]+|"[^"]*"|'[^']*'):(\s|$))/.test(start);
   const documents = isJson ? [...jsonDocuments(text)] : isYaml ? [...yamlDocuments(text)] : [];
   if (documents.length === 0) {
     throw new Mistake(0, 'the file has no keys: it is neither JSON, nor YAML, nor CSV with the columns key and value');
   }
-  return documents.flatMap(documentEntries);
+  return documentEntries(documents, options);
 }

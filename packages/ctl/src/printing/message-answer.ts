@@ -74,6 +74,6 @@ export function keyValueFields(out: TextWriter, prefix: string, pair: KeyValue):
 
 /** Prints a key and its value on separate lines. */
 export function keyValueLines(out: TextWriter, pair: KeyValue): void {
-  out.bytesLine(pair.key);
+  out.keyLine(pair.key);
   out.bytesLine(pair.value);
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { TextWriter } from './text-writer.ts';
+import { Name, TextWriter } from './text-writer.ts';
 
 /** A ConfigMap without data, named `a`. */
 const object = Buffer.from('k8s\0\x0a\x0f\x0a\x02v1\x12\x09ConfigMap\x12\x05\x0a\x03\x0a\x01a', 'latin1');
@@ -21,6 +21,18 @@ it('shows Kubernetes objects as YAML on a terminal', async () => {
 
 it('does not let a key reverse the direction of the text', async () => {
   expect(await printed(true, Buffer.from('user\u202egnp.exe'))).toBe('user\\u{202e}gnp.exe\n');
+});
+
+it.each([
+  [true, 'a\\nroot\nb\\nc\n'],
+  [false, 'a\nroot\nb\nc\n'],
+])('keeps names and keys in their lines only on a terminal: %s', async (isTerminal, expected) => {
+  let text = '';
+  const out = new TextWriter();
+  out.line(new Name('a\nroot'));
+  out.keyLine(Buffer.from('b\nc'));
+  await out.printTo({ isTerminal, columns: 80, write: (data) => (text += Buffer.from(data).toString()) });
+  expect(text).toBe(expected);
 });
 
 it('gives a pipe the bytes', async () => {

@@ -2,12 +2,13 @@ import { visibleText } from '@quorate/ports/internal';
 import type { CtlOutput } from '../ctl-io.ts';
 import type { ReadObject } from '../format/object-reader.ts';
 import { hexBytes } from '../text/hex-bytes.ts';
+import { visibleKey } from '../text/visible-key.ts';
 
 /**
  * A piece of output: text, raw bytes, or a function that makes it when it is printed. Use the latter for everything
  * that can be long, so that the whole output never exists in memory.
  */
-export type OutputPart = string | Uint8Array | Colour | (() => string | Iterable<string>);
+export type OutputPart = string | Uint8Array | Colour | Name | (() => string | Iterable<string>);
 
 /** Changes the colour of what follows, on terminals only. */
 export class Colour {
@@ -19,6 +20,15 @@ export class Colour {
 
   private constructor(sequence: string) {
     this.sequence = sequence;
+  }
+}
+
+/** A name or a key. On terminals it stays in its line, so that it cannot pose as two. */
+export class Name {
+  readonly text: string | Uint8Array;
+
+  constructor(text: string | Uint8Array) {
+    this.text = text;
   }
 }
 
@@ -45,7 +55,12 @@ export class TextWriter {
     this.put(...parts, '\n');
   }
 
-  /** Adds a line with a key or a value. */
+  /** Adds a line with a key. */
+  keyLine(key: Uint8Array): void {
+    this.line(this.isHex ? () => hexBytes(key) : new Name(key));
+  }
+
+  /** Adds a line with a value. */
   bytesLine(bytes: Uint8Array): void {
     this.line(this.isHex ? () => hexBytes(bytes) : bytes);
   }
@@ -96,6 +111,10 @@ export class TextWriter {
 function* piecesOf(part: OutputPart, isForTerminal: boolean): Generator<string | Uint8Array, void, undefined> {
   if (part instanceof Colour) {
     if (isForTerminal) yield part.sequence;
+    return;
+  }
+  if (part instanceof Name) {
+    yield isForTerminal ? visibleKey(part.text) : part.text;
     return;
   }
   const made = typeof part === 'function' ? part() : part;

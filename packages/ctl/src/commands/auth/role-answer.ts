@@ -8,7 +8,7 @@ import {
 } from '@quorate/protocol';
 import { field, headerFields, messageAnswer } from '../../printing/message-answer.ts';
 import type { Answer } from '../../printing/print.ts';
-import type { TextWriter } from '../../printing/text-writer.ts';
+import { Name, type OutputPart, type TextWriter } from '../../printing/text-writer.ts';
 import { goQuote } from '../../text/go-quote.ts';
 
 /** A role with its permissions. */
@@ -18,7 +18,7 @@ export function roleAnswer(role: string, response: AuthRoleGetResponse): Answer 
     perm.filter(({ permType }) => permType === type || permType === PermissionType.Readwrite);
   return messageAnswer(AuthRoleGetResponse, response, {
     simple: (out) => {
-      out.line(`Role ${role}`);
+      out.line('Role ', new Name(role));
       out.line('KV Read:');
       for (const permission of those(PermissionType.Read)) permissionLine(out, permission);
       out.line('KV Write:');
@@ -37,15 +37,15 @@ export function roleAnswer(role: string, response: AuthRoleGetResponse): Answer 
 
 function permissionLine(out: TextWriter, { key, rangeEnd }: Permission): void {
   if (rangeEnd.length === 0) {
-    out.line('\t', key);
+    out.line('\t', new Name(key));
     return;
   }
   out.put('\t', ...rangeParts(key, rangeEnd));
-  if (key.length > 0 && Buffer.from(prefixEnd(key)).equals(rangeEnd)) out.put(' (prefix ', key, ')');
+  if (key.length > 0 && Buffer.from(prefixEnd(key)).equals(rangeEnd)) out.put(' (prefix ', new Name(key), ')');
   out.line();
 }
 
 /** Formats a range as `[from, to)`, or as `[from, <open ended>` if it has no upper bound. */
-export function rangeParts(key: Uint8Array, rangeEnd: Uint8Array): (string | Uint8Array)[] {
-  return isOpenEnd(rangeEnd) ? ['[', key, ', <open ended>'] : ['[', key, ', ', rangeEnd, ')'];
+export function rangeParts(key: Uint8Array, rangeEnd: Uint8Array): OutputPart[] {
+  return ['[', new Name(key), ', ', ...(isOpenEnd(rangeEnd) ? ['<open ended>'] : [new Name(rangeEnd), ')'])];
 }

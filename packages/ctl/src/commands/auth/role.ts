@@ -13,6 +13,7 @@ import { Cluster } from '../../connection/cluster.ts';
 import { badArguments } from '../../ctl-error.ts';
 import { doneAnswer, headerFields, messageAnswer } from '../../printing/message-answer.ts';
 import { print } from '../../printing/print.ts';
+import { Name } from '../../printing/text-writer.ts';
 import { goQuote } from '../../text/go-quote.ts';
 import { roleAnswer } from './role-answer.ts';
 
@@ -50,7 +51,7 @@ export async function roleList(context: CommandContext): Promise<void> {
     context,
     messageAnswer(AuthRoleListResponse, response, {
       simple: (out) => {
-        for (const role of response.roles) out.line(role);
+        for (const role of response.roles) out.line(new Name(role));
       },
       fields: (out) => {
         headerFields(out, response.header);

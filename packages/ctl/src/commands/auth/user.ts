@@ -18,6 +18,7 @@ import { badArguments } from '../../ctl-error.ts';
 import { writeText } from '../../ctl-io.ts';
 import { doneAnswer, messageAnswer } from '../../printing/message-answer.ts';
 import { print } from '../../printing/print.ts';
+import { Name } from '../../printing/text-writer.ts';
 import { roleAnswer } from './role-answer.ts';
 
 const auth = services['etcdserverpb.Auth'];
@@ -36,8 +37,8 @@ export async function userGet(context: CommandContext): Promise<void> {
   using cluster = await Cluster.connect(context);
   const response = await cluster.read(auth.UserGet, AuthUserGetRequest.create({ name }));
   if (!context.flags.bool('detail')) {
-    const simple = `User: ${name}\nRoles:${response.roles.map((role) => ` ${role}`).join('')}`;
-    await print(context, messageAnswer(AuthUserGetResponse, response, { simple: (out) => out.line(simple) }));
+    const simple = ['User: ', new Name(name), '\nRoles:', ...response.roles.flatMap((role) => [' ', new Name(role)])];
+    await print(context, messageAnswer(AuthUserGetResponse, response, { simple: (out) => out.line(...simple) }));
     return;
   }
   writeText(context.io.stdout, `User: ${name}\n`);
@@ -56,7 +57,7 @@ export async function userList(context: CommandContext): Promise<void> {
     context,
     messageAnswer(AuthUserListResponse, response, {
       simple: (out) => {
-        for (const name of response.users) out.line(name);
+        for (const name of response.users) out.line(new Name(name));
       },
     }),
   );

@@ -19,6 +19,7 @@ export const diffCommand: CommandSpec = {
     intFlag('to-rev', 0, 'Revision of the keys to compare with (default: the latest)'),
     stringFlag('to-cluster', '', 'Saved cluster to compare with', { completes: 'clusters' }),
     stringFlag('to-file', '', 'File to compare with, as `import` reads it'),
+    stringFlag('encoding', '', 'How the file writes keys and values, unless it says so itself: text or base64'),
     boolFlag('keys-only', 'Show only which keys differ'),
     boolFlag('exit-code', 'End with status 1 if anything differs'),
   ],

@@ -60,7 +60,7 @@ function placeOf(flags: Flags, names: readonly string[]): string {
 async function otherKeys(context: CommandContext, cluster: Cluster, start: string): Promise<readonly Pair[]> {
   const { flags } = context;
   const file = flags.string('to-file');
-  if (file !== '') return readKeysFile(file, context.io);
+  if (file !== '') return readKeysFile(file, context.io, flags.string('encoding'));
   const name = flags.string('to-cluster');
   const revision = flags.number('to-rev');
   if (name === '') return keysBelow(context, cluster, start, revision);

@@ -14,12 +14,18 @@ import { systemReason } from '../../text/system-reason.ts';
 export async function readKeysFile(
   path: string,
   { stdin }: Pick<CtlIo, 'stdin'>,
+  encoding = '',
+  warn?: (text: string) => void,
 ): Promise<readonly Pick<KeyValue, 'key' | 'value'>[]> {
+  if (encoding !== '' && encoding !== 'text' && encoding !== 'base64')
+    throw badArguments('--encoding must be text or base64');
   const file = await (path === '-' ? buffer(stdin) : readFile(path)).catch((error: unknown) => {
     throw badArguments(`open ${path}: ${systemReason(error)}`);
   });
   try {
-    return readEntries(file).map(({ key, value }) => ({ key: Buffer.from(key), value: Buffer.from(value) }));
+    const encodingAdvice = 'Say how the file is written with --encoding base64 or --encoding text';
+    const entries = readEntries(file, { encoding: encoding || undefined, encodingAdvice, warn });
+    return entries.map(({ key, value }) => ({ key: Buffer.from(key), value: Buffer.from(value) }));
   } catch (error) {
     throw badArguments(`${path === '-' ? 'standard input' : path}, ${(error as Error).message}`);
   }

@@ -17,7 +17,7 @@ export async function delDryRun(context: CommandContext): Promise<void> {
     ...answer,
     simple: (out) => {
       for (const pair of response.kvs) {
-        out.bytesLine(pair.key);
+        out.keyLine(pair.key);
         if (prevKv) out.bytesLine(pair.value);
       }
     },

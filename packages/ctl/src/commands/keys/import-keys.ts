@@ -2,7 +2,7 @@ import { RangeRequest, services } from '@quorate/protocol';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { badArguments } from '../../ctl-error.ts';
-import { TextWriter } from '../../printing/text-writer.ts';
+import { Name, TextWriter } from '../../printing/text-writer.ts';
 import { keyCount } from '../../text/key-count.ts';
 import type { Pair } from '../diff/named-keys.ts';
 import { readKeysFile } from '../diff/read-keys-file.ts';
@@ -17,7 +17,7 @@ export async function importKeys(context: CommandContext): Promise<void> {
   const [path] = args;
   if (path === undefined || args.length > 1) throw badArguments('import takes one file');
   const isTried = flags.bool('dry-run');
-  const pairs = await readKeysFile(path, io);
+  const pairs = await readKeysFile(path, io, flags.string('encoding'), (text) => io.stderr.write(`Warning: ${text}\n`));
   using cluster = await Cluster.connect(context);
   let written = 0;
   for (let start = 0; start < pairs.length; start += keysAtOnceMax) {
@@ -27,7 +27,7 @@ export async function importKeys(context: CommandContext): Promise<void> {
     for (const [index, change] of changes.entries()) {
       if (change === undefined) continue;
       written++;
-      out.line(`${change} `, some[index]?.key ?? '');
+      out.line(`${change} `, new Name(some[index]?.key ?? ''));
     }
     await out.printTo(io.stdout);
   }

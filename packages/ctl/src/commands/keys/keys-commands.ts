@@ -38,7 +38,10 @@ export const keysCommands: readonly CommandSpec[] = [
       '$ get --prefix staging/ -w yaml | sed s,staging/,production/, | import -',
       '$ get --prefix config/ --rev 100 -w yaml | import -     as they were at revision 100',
     ].join('\n'),
-    flags: [boolFlag('dry-run', 'Show the keys that would be written, and write nothing')],
+    flags: [
+      boolFlag('dry-run', 'Show the keys that would be written, and write nothing'),
+      stringFlag('encoding', '', 'How the file writes keys and values, unless it says so itself: text or base64'),
+    ],
     formats: ['simple'],
     load: async () => (await import('./import-keys.ts')).importKeys,
   },

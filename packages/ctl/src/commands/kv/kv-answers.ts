@@ -23,7 +23,7 @@ export function rangeAnswer(response: RangeResponse, valueOnly = false): Answer 
   return messageAnswer(RangeResponse, response, {
     simple: (out) => {
       for (const pair of kvs) {
-        if (!valueOnly) out.bytesLine(pair.key);
+        if (!valueOnly) out.keyLine(pair.key);
         out.bytesLine(pair.value);
       }
     },

@@ -3,6 +3,7 @@ import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { field, headerFields, idField, messageAnswer } from '../../printing/message-answer.ts';
 import { type Answer, print } from '../../printing/print.ts';
+import { Name } from '../../printing/text-writer.ts';
 import { goQuote } from '../../text/go-quote.ts';
 import { isSerializable } from '../kv/range-request.ts';
 import { withHexIds } from './hex-ids.ts';
@@ -28,7 +29,7 @@ function memberListAnswer(response: MemberListResponse): Answer {
   return {
     ...messageAnswer(MemberListResponse, response, {
       simple: (out) => {
-        for (const row of rows) out.line(row.join(', '));
+        for (const row of rows) out.line(new Name(row.join(', ')));
       },
       fields: (out) => {
         headerFields(out, header);

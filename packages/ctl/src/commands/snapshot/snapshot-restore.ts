@@ -63,6 +63,6 @@ export async function snapshotRestore(context: CommandContext): Promise<void> {
       },
     ]);
   } catch (error) {
-    throw snapshotFailure(error);
+    throw snapshotFailure(error, snapshotPath);
   }
 }

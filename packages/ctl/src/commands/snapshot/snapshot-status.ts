@@ -24,7 +24,7 @@ export async function snapshotStatus(context: CommandContext): Promise<void> {
     const onProgress = (done: number, total: number | undefined) => bar.show(done, total);
     status = await databaseSnapshotStatus(disk, path, { clock: new NodeClock(), onProgress });
   } catch (error) {
-    throw snapshotFailure(error);
+    throw snapshotFailure(error, path);
   }
   bar[Symbol.dispose]();
   await print(context, statusAnswer(status));

@@ -50,7 +50,7 @@ async function usageOfFile(context: CommandContext, request: UsageRequest, count
     await using file = await counters.openFile(path);
     await show(context, file.usage(request), async (key) => file.value(key));
   } catch (error) {
-    throw (await import('../snapshot/file-failure.ts')).snapshotFailure(error);
+    throw (await import('../snapshot/file-failure.ts')).snapshotFailure(error, path);
   }
 }
 
