@@ -20,6 +20,9 @@ it.each([
   ['/registry/pods/shop/web', ['/registry/pods/', '/registry/pods/shop/']],
   ['/registry/services/specs/shop/web', ['/registry/services/specs/', '/registry/services/specs/shop/']],
   ['/registry/a.io/widgets/shop/one', ['/registry/a.io/widgets/', '/registry/a.io/widgets/shop/']],
+  ['/kubernetes.io/pods/shop/web', ['/kubernetes.io/pods/', '/kubernetes.io/pods/shop/']],
+  ['/kubernetes.io/a.io/widgets/shop/one', ['/kubernetes.io/a.io/widgets/', '/kubernetes.io/a.io/widgets/shop/']],
+  ['/openshift.io/routes/shop/web', ['/openshift.io/routes/', '/openshift.io/routes/shop/']],
   ['/registry/a.io/one', ['/registry/a.io/']],
 ])('the levels of %s', (key, levels) => {
   expect(levelsOf(key)).toEqual(levels);

@@ -3,8 +3,8 @@ const dot = 0x2e;
 
 const bytesOf = (text: string) => Uint8Array.from(text, (character) => character.charCodeAt(0));
 
-/** Kubernetes' keys are `/registry/RESOURCE/[NAMESPACE/]NAME`. */
-const registry = bytesOf('/registry/');
+/** Kubernetes' keys are `/registry/RESOURCE/[NAMESPACE/]NAME`. OpenShift has two other roots. */
+const roots = ['/registry/', '/kubernetes.io/', '/openshift.io/'].map(bytesOf);
 /** Has two resources below it, as an API group has. The names of groups contain a dot. */
 const services = bytesOf('services/');
 
@@ -24,8 +24,11 @@ export function prefixLength(bytes: Uint8Array, start: number, end: number, from
 
 /** 0 if it is not a key of Kubernetes. */
 function endOfResource(bytes: Uint8Array, start: number, end: number): number {
-  if (!startsWith(bytes, start, end, registry)) return 0;
-  const nameStart = start + registry.length;
+  if (bytes[start] !== slash) return 0;
+  let nameStart = 0;
+  for (const root of roots)
+    if (bytes[start + 1] === root[1] && startsWith(bytes, start, end, root)) nameStart = start + root.length;
+  if (nameStart === 0) return 0;
   const nameEnd = after(slash, bytes, nameStart, end);
   const isGroup = after(dot, bytes, nameStart, nameEnd) !== 0 || startsWith(bytes, nameStart, end, services);
   return (isGroup && after(slash, bytes, nameEnd, end)) || nameEnd;
