@@ -85,6 +85,13 @@ groups:
           summary: A prefix on {{ $labels.instance }} has reached {{ $value | humanizePercentage }} of its quota
           description: At 100 % its writes are rejected. "quoratectl doctor" names it. Compact, delete keys, or raise --quota-prefix.
 
+      - alert: QuoratePrefixQuotaRefusing
+        expr: increase(quorate_prefix_quota_refusals_total[10m]) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: The quota of a prefix on {{ $labels.instance }} has refused writes
+          description: Large values are refused before it is full. "quoratectl doctor" names it. Compact, delete keys, or raise --quota-prefix.
+
       - alert: QuorateCertificateExpiring
         expr: quorate_certificate_remaining_seconds < 28 * 86400 >= 2 * 86400
         labels: { severity: warning }

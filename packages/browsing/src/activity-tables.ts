@@ -5,8 +5,8 @@ import {
   type ActivityStatusResponse,
   weightOf,
 } from '@quorate/protocol/internal';
-import { formatBytes, formatCount, formatDuration, formatMs } from './checks/format.ts';
-import { laggingRevisions } from './checks/watch-findings.ts';
+import { heldMany, laggingRevisions } from './checks/client-findings.ts';
+import { formatBytes, formatCount, formatDuration, formatMs, formatTime } from './checks/format.ts';
 
 export type MemberActivity = Omit<ActivityStatusResponse, 'header'>;
 
@@ -21,6 +21,8 @@ export interface ActivityRow {
   readonly isPart: boolean;
   /** Whether it needs attention. */
   readonly standsOut: boolean;
+  /** For a client that has leases without keys: where they were granted, and to whom. */
+  readonly emptyLeases?: { readonly member: MemberActivity; readonly caller: ActivityCaller; readonly count: number };
 }
 
 export interface ActivityTable {
@@ -46,6 +48,9 @@ const partShareMin = 0.1;
 
 /** Only this many of the latest slow requests are shown, of all members together. */
 const slowRequestsMax = 10;
+
+/** Fewer watches are only shown among the clients. */
+const heldShownMin = 100;
 
 const callerHeadings = ['Member', 'User', 'Certificate', 'Address'];
 
@@ -73,17 +78,28 @@ export function activityTables(members: readonly MemberActivity[], options: Acti
       subjectText(request, options),
     ]),
   );
+  const holders = ranked(members, 'holders', (each) => each.leases + each.emptyLeases + each.watches)
+    .filter(([, { leases, watches }]) => leases > 0 || watches >= heldShownMin)
+    .map(([member, { caller, leases, emptyLeases: count, watches }]) => ({
+      ...row(
+        [...who(member, caller), ...[leases, count, watches].map((each) => (each === 0 ? '' : formatCount(each)))],
+        Math.max(count, watches) >= heldMany,
+      ),
+      ...(caller && count > 0 && { emptyLeases: { member, caller, count } }),
+    }));
   const loadNumbers = ['Conns', 'Time', 'Req/s', 'In/s', 'Out/s', 'Watches', 'Lag'];
   return [
     table('Clients', callerHeadings, loadNumbers, 'Mainly', clientRows(members, who, options)),
     table('Lagging watches', callerHeadings, ['Revisions', 'Unsent'], 'Key', lagging),
+    table('Leases and watches', callerHeadings, ['Leases', 'Without keys', 'Watches'], '', holders),
     table('Busiest prefixes', ['Prefix'], ['Reads/s', 'Writes/s', 'In/s', 'Out/s'], '', prefixRows(members, options)),
     table('Slow requests', callerHeadings, ['Ago', 'Took', 'Sent'], 'Request', slow.slice(0, slowRequestsMax)),
   ].filter(({ rows }) => rows.length > 0);
 }
 
 /** One line about all clients of a member. */
-export function activitySummary({ total, windowMs }: MemberActivity): string {
+export function activitySummary({ total, windowMs, endMs }: MemberActivity): string {
+  if (windowMs === 0) return 'nothing is known of that time. A member remembers the last six hours, until it restarts';
   const { requests = 0, receivedBytes = 0, sentBytes = 0, timeUs = 0, watches = 0 } = total ?? {};
   const seconds = windowMs / 1000;
   return [
@@ -91,7 +107,9 @@ export function activitySummary({ total, windowMs }: MemberActivity): string {
     `${rate(requests / seconds)} req/s`,
     `${formatBytes(receivedBytes / seconds)}/s in`,
     `${formatBytes(sentBytes / seconds)}/s out`,
-    `${formatCount(watches)} ${watches === 1 ? 'watch' : 'watches'}`,
+    endMs > 0
+      ? `in the ${formatDuration(windowMs / 1000)} until ${formatTime(new Date(endMs))}`
+      : `${formatCount(watches)} ${watches === 1 ? 'watch' : 'watches'}`,
   ].join(', ');
 }
 
@@ -166,7 +184,7 @@ function prefixRows(members: readonly MemberActivity[], { text, partsMax }: Acti
 }
 
 /** The entries of one list of all members, the highest rank first. */
-function ranked<List extends 'clients' | 'lagging' | 'slowRequests'>(
+function ranked<List extends 'clients' | 'holders' | 'lagging' | 'slowRequests'>(
   members: readonly MemberActivity[],
   list: List,
   rankOf: (entry: MemberActivity[List][number], member: MemberActivity) => number,

@@ -1,6 +1,7 @@
 /** The checks of the console and of `quoratectl doctor`. Unlike `internal`, this entry point loads no library. */
 
 export { type ActivityTable, activitySummary, activityTables, type MemberActivity } from './activity-tables.ts';
+export { callerText, holderOf } from './checks/client-findings.ts';
 export { type ClusterSource, isUnknownMethod } from './checks/cluster-source.ts';
 export {
   type Alarm,
@@ -8,6 +9,7 @@ export {
   type ClusterView,
   endpointOf,
   type Gap,
+  isInCluster,
   leaderOf,
   type MemberStatus,
   type MemberView,

@@ -89,9 +89,9 @@ export async function usageView(usage: UsageResponse, { keyText, readValue }: Us
     prefixes,
     largestKeys,
     rewrittenKeys,
-    quotas: usage.quotas.map(({ prefix, usedBytes, limitBytes }) => ({
-      text: `${nameOf(prefix)} takes ${formatBytes(usedBytes)}, ${shareText(usedBytes, limitBytes)}.`,
-      isNearlyFull: usedBytes >= limitBytes * fullShare,
+    quotas: usage.quotas.map(({ prefix, usedBytes, limitBytes, refusals }) => ({
+      text: `${nameOf(prefix)} takes ${formatBytes(usedBytes)}, ${shareText(usedBytes, limitBytes)}.${refusals > 0 ? ` It has lately refused ${plural(refusals, 'write')}.` : ''}`,
+      isNearlyFull: refusals > 0 || usedBytes >= limitBytes * fullShare,
     })),
     growth: growthMs > 0 ? `Growth is what was written in the last ${period}.` : undefined,
   };

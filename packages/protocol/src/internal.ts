@@ -4,10 +4,13 @@ export { exponentialBackoffMs } from './exponential-backoff.ts';
 export type {
   ActivityCaller,
   ActivityClient,
+  ActivityHolder,
   ActivityLag,
   ActivityLoad,
   ActivityPrefix,
+  ActivityRevokeRequest,
   ActivitySlowRequest,
+  ActivityStatusRequest,
   ActivityStatusResponse,
 } from './gen/activity.ts';
 export { keyAfter } from './key-after.ts';

@@ -151,6 +151,14 @@ describe(`alerts${remark}`, () => {
     await expectAlerts(['QuoratePrefixQuotaLow'], [member], fill, async () => {});
   });
 
+  it.concurrent('a value that does not fit into the quota of its prefix', async () => {
+    if (!canTest) return;
+    await using member = await MemberProcess.single({ flags: ['--quota-prefix=a=64KiB'] });
+    const body = JSON.stringify({ key: 'YQ==', value: Buffer.alloc(100_000).toString('base64') });
+    const write = () => fetch(`${member.endpoint}/v3/kv/put`, { method: 'POST', body });
+    await expectAlerts(['QuoratePrefixQuotaRefusing'], [member], write, async () => {});
+  });
+
   it.concurrent('certificates that are replaced with ones that expire soon', async () => {
     if (!canTest) return;
     using files = new TlsFiles();

@@ -1,7 +1,11 @@
 import { execFile, execFileSync } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync, readFileSync, statSync } from 'node:fs';
+import { request } from 'node:https';
 import { join } from 'node:path';
+import { json } from 'node:stream/consumers';
 import { promisify } from 'node:util';
+import { freePort } from '@quorate/real-etcd';
 import { describe, expect, it } from 'vitest';
 import { gateway, put } from './browser/gateway.ts';
 import { PeerNetwork } from './network/peer-network.ts';
@@ -184,5 +188,71 @@ describe.concurrent('quoratectl doctor', () => {
     await expect
       .poll(() => doctor(member, root, '--command-timeout=2s'), patience)
       .toEqual([1, like(/^critical: There is no leader at .* nobody can log in/)]);
+  });
+});
+
+describe.concurrent('a member that', () => {
+  it.for(['quorate', 'etcd'] as const)(
+    'is %s, and serves HTTP on its own port, is checked',
+    async (kind, { expect }) => {
+      const http = `http://127.0.0.1:${await freePort()}`;
+      await using member = await MemberProcess.single({ kind, flags: [`--listen-client-http-urls=${http}`] });
+      const advice = like(/^unchecked: Could not read the metrics .* serves gRPC but no metrics.*--metrics-endpoints/);
+      expect(await doctor(member)).toEqual(kind === 'etcd' ? [2, advice] : [0]);
+      expect(await doctor(member, `--metrics-endpoints=${http}/metrics`)).toEqual([0]);
+    },
+  );
+
+  it('has no CA for client URLs still reaches the others for the console', async ({ expect }) => {
+    using files = new TlsFiles();
+    const options = (name: string) => {
+      const path = files.issue(name, 30);
+      return { scheme: 'https', flags: [`--cert-file=${path}`, `--key-file=${path}`] } as const;
+    };
+    await using cluster = await Cluster.start([options('one'), options('two')]);
+    const status = async ({ endpoint }: MemberProcess, headers = {}) => {
+      const sent = request(`${endpoint}/v3/maintenance/status`, {
+        method: 'POST',
+        ca: readFileSync(files.ca),
+        headers,
+      });
+      const [response] = await once(sent.end('{}'), 'response');
+      return (await json(response)) as { header: { member_id: string } };
+    };
+    const [first, second] = cluster.members as [MemberProcess, MemberProcess];
+    const { member_id } = (await status(second)).header;
+    expect(await status(first, { 'quorate-member': BigInt(member_id).toString(16) })).toMatchObject({
+      header: { member_id },
+    });
+  });
+
+  it('refuses writes well below the quota of their prefix is reported until there is room', async ({ expect }) => {
+    await using member = await MemberProcess.single({ flags: ['--quota-prefix=blobs/=400KiB'] });
+    const write = () => put(member.endpoint, 'blobs/a', Buffer.alloc(105_000));
+    for (let n = 0; n < 3; n++) await write();
+    expect(await doctor(member)).toEqual([0]);
+    await expect(write()).rejects.toThrow('prefix quota exceeded');
+    expect(await doctor(member)).toEqual([
+      1,
+      like(/^warning: The keys below blobs\/ .* 76 %.* rejected: 1 write in the last/),
+    ]);
+    await ctl(member, 'compaction', '--physical', '4');
+    await expect.poll(() => doctor(member), patience).toEqual([0]);
+  });
+
+  it('holds many empty leases for a client names it, and the command revokes only those', async ({ expect }) => {
+    await using member = await MemberProcess.single({});
+    const grant = () => gateway(member.endpoint, 'lease/grant', { TTL: 600 });
+    for (let n = 0; n < 110; n++) await Promise.all(Array.from({ length: 10 }, grant));
+    await gateway(member.endpoint, 'kv/put', { key: 'YQ==', lease: (await grant()).ID });
+    const holders = JSON.parse((await ctl(member, 'top', '-w', 'json')).stdout)[0].holders as { emptyLeases: number }[];
+    expect(holders.reduce((sum, { emptyLeases }) => sum + emptyLeases, 0)).toBe(1100);
+    const prune = async (...flags: string[]) => (await ctl(member, 'lease', 'prune', '127.0.0.1', ...flags)).stdout;
+    await expect.poll(() => prune('--dry-run'), patience).toBe('1,100 leases without keys would be revoked\n');
+    expect((await ctl(member, 'doctor')).stdout).toMatch(
+      /holds 1,100 leases without keys for a client at 127.0.0.1.*\n.*lease prune 127.0.0.1/,
+    );
+    expect(await prune()).toBe('1,100 leases without keys revoked\n');
+    expect((await ctl(member, 'lease', 'list')).stdout).toMatch(/^found 1 leases/);
   });
 });

@@ -1,6 +1,7 @@
 import { keyText } from '@quorate/mvcc-store/internal';
 import {
-  type ActivityClient,
+  type ActivityCaller,
+  type ActivityHolder,
   type ActivityLag,
   type ActivityPrefix,
   type ActivityStatusResponse,
@@ -9,8 +10,9 @@ import {
 } from '@quorate/protocol/internal';
 import type { Slices } from '@quorate/sharing';
 import type { Activity } from './activity.ts';
-import { type ClientLoad, clientOf, type MeteredConnection } from './client-table.ts';
-import { Load } from './load.ts';
+import { ClientSums, largest, loadOf, sliceLength } from './client-sums.ts';
+import { clientOf, type MeteredConnection } from './client-table.ts';
+import type { Load } from './load.ts';
 import type { PrefixTable } from './prefix-table.ts';
 import { keyBytesMax } from './request-keys.ts';
 
@@ -18,24 +20,12 @@ import { keyBytesMax } from './request-keys.ts';
 const entriesMax = 50;
 const partsMax = 5;
 
-/** Connections or watch streams that are handled in about a millisecond. */
-const sliceLength = 200;
+/** A connection with this many leases and watches is listed by itself. */
+const heldByConnectionMin = 100;
 
 export type ActivityReport = Omit<ActivityStatusResponse, 'header' | 'name'>;
 
 type Connections = Map<MeteredConnection, Load>;
-
-interface Client extends ClientLoad {
-  readonly byKind: Map<string, SimilarConnections>;
-}
-
-/** Connections of a client that mainly do the same, and the address and cost of the busiest one. */
-interface SimilarConnections {
-  readonly load: Load;
-  count: number;
-  address: string;
-  costMax: number;
-}
 
 /** Adds up the last two periods, and looks at the watches that are open. */
 export function* activityReport(activity: Activity): Slices<ActivityReport> {
@@ -45,34 +35,68 @@ export function* activityReport(activity: Activity): Slices<ActivityReport> {
     periods.map((period) => period.prefixes),
     periods.map((period) => period.innerPrefixes),
   );
-  const total = new Load();
+  const sums = new ClientSums();
   const connections: Connections = new Map();
-  const clients = new Map<string, Client>();
-  // The counts are copied before the first pause, because they keep changing.
-  for (const { clients: table } of periods) {
-    total.add(table.others);
-    for (const [connection, load] of table.connections) loadOf(connections, connection).add(load);
-    for (const [id, { caller, load, connectionCount }] of table.clients) {
-      const client = clientIn(clients, { id, caller });
-      client.load.add(load);
-      client.connectionCount = Math.max(client.connectionCount, connectionCount);
-    }
-  }
+  for (const { clients } of periods) sums.addTable(clients, connections);
   const lagging = yield* addWatches(activity, connections);
-  let handled = 0;
-  for (const [{ caller }, load] of connections) {
-    addConnection(clientIn(clients, clientOf(caller)), caller.address, load);
-    if (++handled % sliceLength === 0) yield;
-  }
-  for (const { load } of clients.values()) total.add(load);
+  yield* sums.addConnections(connections);
+  sums.keepTop(entriesMax, partsMax);
   return {
     windowMs,
-    total: total.toMessage(),
-    clients: largest(clients.values(), entriesMax, ({ load }) => load.cost).map(clientMessage),
+    endMs: 0,
+    total: sums.total.toMessage(),
+    clients: sums.toMessages(),
     prefixes,
     lagging: largest(lagging, entriesMax, ({ revisions }) => revisions),
     slowRequests: activity.slowRequests.map(({ request }) => request),
+    holders: yield* holdersOf(activity, connections),
   };
+}
+
+/** The clients of the minute that was `agoMs` ago, or of all minutes since. */
+export function pastReport({ clock, history }: Activity, agoMs: number, untilNow: boolean): Partial<ActivityReport> {
+  const [nowMs, wallMs] = [clock.monotonicMs(), clock.wallMs()];
+  const past = history.at(nowMs - agoMs, untilNow);
+  if (past === undefined) return { endMs: Math.round(wallMs) };
+  const { startMs, endMs, sums } = past;
+  sums.keepTop(entriesMax, partsMax);
+  return {
+    windowMs: Math.max(1, Math.round(endMs - startMs)),
+    endMs: Math.round(wallMs - (nowMs - endMs)),
+    total: sums.total.toMessage(),
+    clients: sums.toMessages(),
+  };
+}
+
+function* holdersOf(activity: Activity, connections: Connections): Slices<ActivityHolder[]> {
+  const none = { leases: 0, emptyLeases: 0, watches: 0 };
+  const byConnection = new Map<ActivityCaller, typeof none>();
+  const countsOf = (caller: ActivityCaller) => {
+    const counts = byConnection.get(caller) ?? { ...none };
+    byConnection.set(caller, counts);
+    return counts;
+  };
+  for (const [{ caller }, { watches }] of connections) if (watches > 0) countsOf(caller).watches += watches;
+  yield* activity.leases.each((caller, isEmpty) => {
+    const counts = countsOf(caller);
+    counts.leases++;
+    if (isEmpty) counts.emptyLeases++;
+  });
+  const holders = new Map<unknown, ActivityHolder>();
+  let handled = 0;
+  for (const [connection, counts] of byConnection) {
+    const isLarge = counts.leases + counts.watches >= heldByConnectionMin;
+    const { id, caller } = isLarge ? { id: connection, caller: connection } : clientOf(connection);
+    const { leases, emptyLeases, watches } = holders.get(id) ?? none;
+    holders.set(id, {
+      caller,
+      leases: leases + counts.leases,
+      emptyLeases: emptyLeases + counts.emptyLeases,
+      watches: watches + counts.watches,
+    });
+    if (++handled % sliceLength === 0) yield;
+  }
+  return largest(holders.values(), entriesMax, ({ leases, emptyLeases, watches }) => leases + emptyLeases + watches);
 }
 
 function* addWatches(activity: Activity, connections: Connections): Slices<ActivityLag[]> {
@@ -93,43 +117,6 @@ function* addWatches(activity: Activity, connections: Connections): Slices<Activ
     if (revisions > 0 || isStuck) lagging.push({ caller: meter.caller, key, revisions, unsentBytes });
   }
   return lagging;
-}
-
-function loadOf(connections: Connections, connection: MeteredConnection): Load {
-  const load = connections.get(connection) ?? new Load();
-  connections.set(connection, load);
-  return load;
-}
-
-function clientIn(clients: Map<string, Client>, { id, caller }: ReturnType<typeof clientOf>): Client {
-  const client = clients.get(id) ?? { caller, load: new Load(), connectionCount: 0, byKind: new Map() };
-  clients.set(id, client);
-  return client;
-}
-
-function addConnection(client: Client, address: string, load: Load): void {
-  client.load.add(load);
-  client.connectionCount++;
-  const { cost } = load;
-  // Otherwise, the lag would be shown beside the address of a connection that keeps up.
-  const kind = `${load.lagRevisions > 0} ${load.kind}`;
-  const similar = client.byKind.get(kind) ?? { load: new Load(), count: 0, address, costMax: cost };
-  client.byKind.set(kind, similar);
-  similar.load.add(load);
-  similar.count++;
-  if (cost <= similar.costMax) return;
-  similar.address = address;
-  similar.costMax = cost;
-}
-
-function clientMessage({ caller, load, connectionCount, byKind }: Client): ActivityClient {
-  const busiest = largest(byKind.values(), partsMax, (each) => each.load.cost);
-  return {
-    caller,
-    load: load.toMessage(),
-    connectionCount,
-    connections: busiest.map((each) => ({ address: each.address, load: each.load.toMessage(), count: each.count })),
-  };
 }
 
 function busiestPrefixes(outer: readonly PrefixTable[], inner: readonly PrefixTable[]): ActivityPrefix[] {
@@ -157,8 +144,4 @@ function summed(tables: readonly PrefixTable[]): Iterable<ActivityPrefix> {
     });
   }
   return sums.values();
-}
-
-function largest<Item>(items: Iterable<Item>, count: number, sizeOf: (item: Item) => number): Item[] {
-  return [...items].sort((a, b) => sizeOf(b) - sizeOf(a)).slice(0, count);
 }

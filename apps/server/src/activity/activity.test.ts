@@ -6,7 +6,7 @@ import { beforeEach, expect, it } from 'vitest';
 import { MetricRegistry } from '../metrics/metric-registry.ts';
 import { nameMetrics } from '../metrics/name-metrics.ts';
 import { Activity, periodMs } from './activity.ts';
-import { activityReport } from './activity-report.ts';
+import { activityReport, pastReport } from './activity-report.ts';
 
 let clock: VirtualClock;
 let activity: Activity;
@@ -174,4 +174,55 @@ it('metrics have running totals for at most 20 names, as text', async () => {
   expect(lines).toContain(String.raw`quorate_user_requests_total{certificate="a\\x0ab",user="\"\\x1b"} 3`);
   expect(lines).toContain(String.raw`quorate_prefix_reads_total{prefix="\\xfe\"/"} 3`);
   expect(lines).toContain(String.raw`quorate_prefix_history_bytes{prefix="\\xff/"} 3`);
+});
+
+it('remembers the busiest clients of each minute for six hours', async () => {
+  const busy = (address: string, key: string) => {
+    for (let host = 0; host < 20; host++) connect(`10.1.0.${host}:1`).put('quiet/a');
+    connect(address).list(key, `${key}0`);
+  };
+  const pass = (minutes: number) => clock.advance(minutes * 60_000);
+  const past = (minutes: number, untilNow = false) => pastReport(activity, minutes * 60_000, untilNow);
+  busy('10.0.0.1:1', 'early/');
+  await pass(10);
+  busy('10.0.0.2:1', 'late/');
+  await pass(2);
+
+  expect(report().clients).toEqual([]);
+  const { clients = [], total, windowMs } = past(11.5);
+  expect([clients.length, total?.requests, windowMs]).toEqual([5, 21, 60_000]);
+  expect(clients[0]).toMatchObject({ load: { operation: 'list' }, connections: [{ address: '10.0.0.1:1' }] });
+  expect(past(5).clients).toEqual([]);
+  const since = past(60, true).clients?.slice(0, 2);
+  expect(since?.map(({ caller }) => caller?.address)).toEqual(['10.0.0.1', '10.0.0.2']);
+  await pass(355);
+  expect(past(366.5).windowMs).toBeUndefined();
+  expect(past(356.5).clients?.[0]?.caller?.address).toBe('10.0.0.2');
+});
+
+it('knows who holds leases after their clients have fallen silent', async () => {
+  const keyCounts = new Map<bigint, number>();
+  activity = new Activity(clock, (id) => keyCounts.get(id));
+  activity.start();
+  let id = 0n;
+  const grant = (client: ReturnType<typeof connect>, keys = 0) => {
+    keyCounts.set(++id, keys);
+    activity.addLease(client.call('LeaseGrant'), id);
+  };
+  const leaker = connect('10.0.0.1:7', undefined, 'ada');
+  for (let n = 0; n < 200; n++) grant(leaker, n % 2);
+  for (let port = 10; port < 13; port++) grant(connect(`10.0.0.1:${port}`));
+  keyCounts.delete(1n);
+  await clock.advance(60_000);
+  grant(leaker);
+
+  expect(report().holders).toMatchObject([
+    { caller: { user: 'ada', address: '10.0.0.1:7' }, leases: 200, emptyLeases: 100 },
+    { caller: { user: '', address: '10.0.0.1' }, leases: 3, emptyLeases: 3 },
+  ]);
+  const chosen = (client: string, caller?: { user: string; commonName: string; address: string }) =>
+    allAtOnce(activity.leases.chosenBy({ client, caller, dryRun: false }, clock.monotonicMs())).length;
+  // The newest is about to get its key.
+  expect(['ada', '10.0.0.1:7', '10.0.0.1', '10.0.0.', ''].map((client) => chosen(client))).toEqual([99, 99, 102, 0, 0]);
+  expect(chosen('', { user: '', commonName: '', address: '10.0.0.1' })).toBe(3);
 });

@@ -2,7 +2,9 @@ import type { Call, CallObserver, SlowCall, StreamCall } from '@quorate/grpc-ser
 import type { Clock, Timer } from '@quorate/ports';
 import type { WatchSource } from '@quorate/protocol';
 import { type ActivityCaller, type ActivitySlowRequest, prefixLength, weightOf } from '@quorate/protocol/internal';
+import { ClientHistory } from './client-history.ts';
 import { ClientTable, type MeteredConnection } from './client-table.ts';
+import { LeaseHolders, type LeaseKeyCount } from './lease-holders.ts';
 import { Load } from './load.ts';
 import { PrefixTable } from './prefix-table.ts';
 import { noKey, RequestKeys } from './request-keys.ts';
@@ -54,19 +56,22 @@ export class Activity implements CallObserver {
   readonly slowRequests: { readonly kind: string; readonly request: ActivitySlowRequest }[] = [];
   /** Called with each period when it is over. */
   onPeriod: ((period: Period) => void) | undefined = undefined;
-  readonly #clock: Clock;
+  readonly history: ClientHistory = new ClientHistory();
+  readonly leases: LeaseHolders;
+  readonly clock: Clock;
   readonly #keys = new RequestKeys();
   /** The state of a linear congruential generator. */
   #random = 1;
   #timer: Timer | undefined;
 
-  constructor(clock: Clock) {
-    this.#clock = clock;
+  constructor(clock: Clock, leaseKeyCount: LeaseKeyCount = () => undefined) {
+    this.leases = new LeaseHolders(leaseKeyCount);
+    this.clock = clock;
     this.current.startedMs = this.previous.startedMs = clock.monotonicMs();
   }
 
   start(): void {
-    this.#timer = this.#clock.setTimer(periodMs, () => {
+    this.#timer = this.clock.setTimer(periodMs, () => {
       this.#nextPeriod();
       this.start();
     });
@@ -78,7 +83,7 @@ export class Activity implements CallObserver {
 
   /** The time that both periods cover. */
   get windowMs(): number {
-    return this.#clock.monotonicMs() - this.previous.startedMs;
+    return this.clock.monotonicMs() - this.previous.startedMs;
   }
 
   count(call: Call, request: unknown, requests: number, receivedBytes: number, sentBytes: number): void {
@@ -122,6 +127,12 @@ export class Activity implements CallObserver {
     call.onEnd(() => this.watchStreams.delete(call));
   }
 
+  /** Remembers who was granted a lease. */
+  addLease(call: Call, id: bigint): void {
+    const caller = this.meterOf(call)?.caller;
+    if (caller !== undefined) this.leases.add(id, caller, this.clock.monotonicMs());
+  }
+
   addSlowCall({ call, path, request, durationMs, response, responseBytes }: SlowCall): void {
     const caller = call && this.meterOf(call)?.caller;
     if (call === undefined || caller === undefined || waitingPaths.has(path)) return;
@@ -131,7 +142,7 @@ export class Activity implements CallObserver {
     if (oldest !== undefined) this.slowRequests.splice(this.slowRequests.indexOf(oldest), 1);
     const slow = {
       caller,
-      atMs: Math.round(this.#clock.wallMs()),
+      atMs: Math.round(this.clock.wallMs()),
       durationMs: Math.round(durationMs),
       operation,
       key: Uint8Array.from(key.subarray(0, length)),
@@ -165,11 +176,13 @@ export class Activity implements CallObserver {
     this.previous = this.current;
     this.current = next;
     this.periodNumber++;
-    next.startedMs = this.#clock.monotonicMs();
+    next.startedMs = this.clock.monotonicMs();
     next.messages = 0;
     next.clients = new ClientTable();
     next.prefixes.clear();
     next.innerPrefixes.clear();
+    this.history.add(this.previous.clients, this.previous.startedMs, next.startedMs);
+    this.leases.forgetEnded();
     this.onPeriod?.(this.previous);
   }
 }

@@ -3,7 +3,7 @@ import type { HttpPeerTransport } from '@quorate/peer';
 import type { Clock } from '@quorate/ports';
 import type { Sharing } from '@quorate/sharing';
 import { Activity } from '../activity/activity.ts';
-import { activityMethod } from '../activity/activity-method.ts';
+import { activityMethods } from '../activity/activity-methods.ts';
 import { AuditLog } from '../audit/audit-log.ts';
 import { backupMethods } from '../backup/backup-methods.ts';
 import type { ServerConfig } from '../config/server-config.ts';
@@ -33,7 +33,7 @@ import { createEtcdBackend } from './backend/etcd-backend.ts';
 import { buildMethod } from './build-method.ts';
 import type { ClientSide } from './client-side.ts';
 import { endpointsBackend } from './endpoints.ts';
-import { otherMembers } from './other-members.ts';
+import { gatewayFinder, otherMembers } from './other-members.ts';
 import { supportMethods } from './support-methods.ts';
 
 interface Surroundings {
@@ -59,7 +59,7 @@ export async function offerServices(
   const auditLog =
     config.auditLog &&
     new AuditLog(new RotatingFile(config.auditLog.path, config.auditLog.rotation), log.named('audit/audit-log.ts'));
-  const activity = new Activity(clock);
+  const activity = new Activity(clock, (id) => member.state.lessor.lookup(id)?.keys.size);
   const backend = createEtcdBackend(member, {
     activity,
     auditLog,
@@ -74,10 +74,10 @@ export async function offerServices(
   const identity = new CallIdentity(member, config.clientTls.clientCertAuth, log.named('compose/call-identity.ts'));
   const usage = new MemberUsage(member, clock);
   const services = clients.createServices(backend, activity, tracing, [
-    activityMethod(activity, { name: config.name, member, backend, identity, auditLog }),
+    ...activityMethods(activity, { name: config.name, member, backend, identity, auditLog }),
     buildMethod(backend),
     usageMethod(usage, member, backend, identity),
-    ...supportMethods(backend, { config, member, identity, tls, log }),
+    ...supportMethods(backend, { config, member, identity, tls, log, metricsText: () => scrape() }),
     ...(backups ? backupMethods(backups, backend) : []),
   ]);
   const health = new HealthCounts();
@@ -97,9 +97,10 @@ export async function offerServices(
     ...runtime.groups,
     absentMetrics(),
   ];
-  const endpoints = endpointsBackend(member, health, scrapeMetrics(metrics), backups);
+  const scrape: () => string = scrapeMetrics(metrics);
+  const endpoints = endpointsBackend(member, health, scrape, backups);
   const history = new MetricsHistory(metrics, clock);
-  const others = otherMembers(member, tls.clientDialer);
+  const others = otherMembers(member, tls.clientDialer, gatewayFinder(config, transport.http, clock));
   await clients.listen(backend, endpoints, member.requestTimeoutMs, others, history.handle);
   if (config.console !== 'off') history.start();
   usage.start();

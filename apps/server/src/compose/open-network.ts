@@ -20,6 +20,7 @@ import { versionsOf } from './endpoints.ts';
 import { requireFreePorts } from './listen-addresses.ts';
 import { initialClusterOf } from './member-settings.ts';
 import { offerServices } from './offer-services.ts';
+import { ownGateway } from './other-members.ts';
 import { peerLocalAddress } from './peer-local-address.ts';
 import { peerRequests } from './peer-requests.ts';
 import { PeerSide } from './peer-side.ts';
@@ -114,6 +115,7 @@ export async function openNetwork(config: ServerConfig, surroundings: Surroundin
         {
           ...peerRequests(member, version, failpoints),
           ...databaseRequests(config, member),
+          gateway: () => ownGateway(config, tls.clientListener),
           replace: (lost, request) => answerReplaceRequest(member, config.autoReplace === true, lost, request),
         },
         config.requestBytesMax,

@@ -7,7 +7,7 @@ import type { RootLogger } from '../logging/root-logger.ts';
 import type { MemberTls } from '../tls/member-tls.ts';
 import type { CallIdentity } from './backend/call-identity.ts';
 
-const { Certificates, Report } = services['quoratepb.Support'];
+const { Certificates, Metrics, Report } = services['quoratepb.Support'];
 
 export interface SupportSources {
   readonly config: ServerConfig;
@@ -15,12 +15,13 @@ export interface SupportSources {
   readonly identity: CallIdentity;
   readonly tls: MemberTls;
   readonly log: RootLogger;
+  readonly metricsText: () => string;
 }
 
 /** The service `quoratepb.Support`. */
 export function supportMethods(
   backend: EtcdBackend,
-  { config, member, identity, tls, log }: SupportSources,
+  { config, member, identity, tls, log, metricsText }: SupportSources,
 ): AnyMethod[] {
   return [
     unary(Certificates, async (_request, _raw, call) => {
@@ -31,6 +32,10 @@ export function supportMethods(
         .certificates()
         .map((each) => (isRoot || each.use !== 'client' ? each : { ...each, subject: '', source: '' }));
       return fillHeader(backend.member, Certificates.response.create({ certificates }));
+    }),
+    unary(Metrics, async (_request, _raw, call) => {
+      await backend.maintenance.status(call);
+      return fillHeader(backend.member, Metrics.response.create({ text: metricsText() }));
     }),
     unary(Report, async (_request, _raw, call) => {
       member.admission.permissions.requireAdministrator(await identity.of(call));

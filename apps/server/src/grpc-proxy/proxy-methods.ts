@@ -76,7 +76,8 @@ export class ProxyMethods {
     ];
     const paths = new Set(own.map(({ path }) => path));
     // Support reports and answers about clients, backups and usage would have keys outside of a namespace.
-    if (this.#options.space !== undefined) paths.add(services['quoratepb.Support'].Report.path);
+    if (this.#options.space !== undefined)
+      paths.add(services['quoratepb.Support'].Report.path).add(services['quoratepb.Support'].Metrics.path);
     const left = [
       'grpc.health.v1.Health',
       ...(this.#options.space === undefined ? [] : ['quoratepb.Activity', 'quoratepb.Backup', 'quoratepb.Usage']),

@@ -1,7 +1,7 @@
 import type { Member } from '@quorate/member';
 import type { CountedUsage, UsageQuery } from '@quorate/mvcc-store';
 import type { Clock, Timer } from '@quorate/ports';
-import type { KeyUsage } from '@quorate/protocol';
+import type { KeyUsage, PrefixQuotaUsage } from '@quorate/protocol';
 import type { Account } from '@quorate/sharing';
 
 /** How often the revision is noted, and for how long the notes are kept. Growth is measured from the oldest. */
@@ -17,7 +17,11 @@ export class MemberUsage {
   readonly #member: Pick<Member, 'state' | 'prefixQuotas'>;
   readonly #clock: Clock;
   /** Oldest first. */
-  readonly #marks: { readonly atMs: number; readonly revision: number }[] = [];
+  readonly #marks: {
+    readonly atMs: number;
+    readonly revision: number;
+    readonly quotas: readonly PrefixQuotaUsage[];
+  }[] = [];
   #timer: Timer | undefined;
   #top: readonly KeyUsage[] = [];
   #topAtMs = Number.NEGATIVE_INFINITY;
@@ -28,7 +32,11 @@ export class MemberUsage {
   }
 
   start(): void {
-    this.#marks.push({ atMs: this.#clock.monotonicMs(), revision: this.#member.state.store.revision });
+    this.#marks.push({
+      atMs: this.#clock.monotonicMs(),
+      revision: this.#member.state.store.revision,
+      quotas: this.#member.prefixQuotas.list(),
+    });
     if (this.#marks.length > growthMsMax / markIntervalMs) this.#marks.shift();
     // Writes that enter through other members fill a prefix too.
     this.#member.prefixQuotas.warn();
@@ -51,6 +59,15 @@ export class MemberUsage {
     const growthSince = mark && Math.max(mark.revision, store.compactRevision);
     const growthMs = mark === undefined ? 0 : Math.ceil(this.#clock.monotonicMs() - mark.atMs);
     return { ...(await store.usage({ ...query, growthSince }, isAbandoned, account)), growthMs };
+  }
+
+  /** The quotas of prefixes, each with the refusals that it may still be causing: recent, and since it last shrank. */
+  quotas(): PrefixQuotaUsage[] {
+    return this.#member.prefixQuotas.list().map((quota, at) => {
+      const shrank = this.#marks.findLastIndex(({ quotas }) => (quotas[at]?.usedBytes ?? 0) > quota.usedBytes);
+      const before = this.#marks[shrank + 1]?.quotas[at] ?? quota;
+      return { ...quota, refusals: quota.refusals - before.refusals };
+    });
   }
 
   /** The largest prefixes as last counted. If that is a while ago, counts them again in the background. */

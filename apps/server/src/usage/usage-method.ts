@@ -32,7 +32,7 @@ export function usageMethod(
       dbSize,
       dbSizeInUse,
       dbSizeQuota,
-      quotas: member.prefixQuotas.list().filter((quota) => covers(within, quota.prefix)),
+      quotas: usage.quotas().filter((quota) => covers(within, quota.prefix)),
       isPartial: !covers(within, query.prefix),
     });
     return fillHeader(backend.member, response);

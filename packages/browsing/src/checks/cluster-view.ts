@@ -1,3 +1,4 @@
+import type { ActivityHolder } from '@quorate/protocol/internal';
 import { readMetrics } from './metrics-text.ts';
 
 /** A member from the cluster's member list, with its last status. */
@@ -19,6 +20,8 @@ export interface MemberView {
   readonly certificates?: readonly Certificate[] | undefined;
   readonly prefixQuotas?: readonly PrefixQuota[] | undefined;
   readonly laggingWatches?: readonly LaggingWatch[] | undefined;
+  /** The clients with the most leases and watches. */
+  readonly holders?: readonly ActivityHolder[] | undefined;
 }
 
 /** The slowest watch of a stream that is behind. Its key is left out, because findings go into support bundles. */
@@ -33,6 +36,8 @@ export interface PrefixQuota {
   readonly prefix: string;
   readonly usedBytes: number;
   readonly limitBytes: number;
+  /** Writes that were refused lately. */
+  readonly refusals?: number;
 }
 
 /** What fills the fullest database, in sentences, and the steps that help. */
@@ -117,6 +122,15 @@ export function leaderOf(members: readonly MemberView[]): MemberView | undefined
   const terms = members.flatMap(({ status }) => (status && status.leaderId !== '0' ? [status] : []));
   const newest = terms.sort((a, b) => b.term - a.term)[0];
   return newest && members.find(({ id }) => id === newest.leaderId);
+}
+
+/** Whether a member takes part in Raft, as far as the others tell: it leads them, or is connected to one of them. */
+export function isInCluster({ id }: MemberView, { members }: ClusterView): boolean {
+  const name = 'etcd_network_active_peers';
+  const links = members
+    .flatMap(({ metrics = '' }) => readMetrics(metrics, new Set([name])).get(name) ?? [])
+    .filter(({ labels }) => labels.Remote === id);
+  return links.length > 0 ? links.some(({ value }) => value > 0) : leaderOf(members)?.id === id;
 }
 
 /** The client URL of a member that responds, preferably of the one that listed the others. */

@@ -64,6 +64,21 @@ it('missing members are reported with the consequences', () => {
   ).toMatch(/^critical: There is no leader/);
 });
 
+it('a member that is connected to the others is not called down, and not to be replaced', () => {
+  const metrics = (third: number) =>
+    `etcd_network_active_peers{Local="1",Remote="2"} 1\netcd_network_active_peers{Local="1",Remote="3"} ${third}\n`;
+  const hidden = { ...silent(2), error: 'x509: certificate signed by unknown authority' };
+  expect(textsOf([{ ...member(1), metrics: metrics(1) }, hidden, silent(3)])).toEqual([
+    expect.stringMatching(
+      /^warning: m2 and m3 are connected to the other members, but cannot be asked from here: x509/,
+    ),
+  ]);
+  expect(textsOf([{ ...member(1), metrics: metrics(0) }, hidden, silent(3)])).toEqual([
+    expect.stringMatching(/^warning: m2 is connected/),
+    expect.stringMatching(/^warning: m3 is not responding. If one more fails/),
+  ]);
+});
+
 it('different builds of one version are worth a note', () => {
   const [one, other] = [{ build: '0.1.0 (aaaaaaaa)' }, { build: '0.1.0 (bbbbbbbb)' }];
   expect(textsOf([member(1, one), member(2, one), member(3, one)])).toEqual([]);

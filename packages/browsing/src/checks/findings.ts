@@ -1,6 +1,7 @@
 import { alarmFindings } from './alarm-findings.ts';
 import { backupFindings } from './backup-findings.ts';
 import { certificateFindings } from './certificate-findings.ts';
+import { clientFindings } from './client-findings.ts';
 import { type ClusterView, metricOf, nameOf, namesOf } from './cluster-view.ts';
 import { quoratectl } from './commands.ts';
 import { damageFindings } from './damage-findings.ts';
@@ -9,7 +10,6 @@ import { formatMs, plural } from './format.ts';
 import { gapFindings } from './gap-findings.ts';
 import { quorumFindings } from './quorum-findings.ts';
 import { spaceFindings } from './space-findings.ts';
-import { watchFindings } from './watch-findings.ts';
 
 /**
  * How many entries a member may lag behind. Smaller differences can result from asking the members at different times.
@@ -45,7 +45,7 @@ export function findingsOf(view: ClusterView, logSyncMs: (memberId: string) => n
     ...gapFindings({ ...view, gaps }),
     ...versionFindings(view),
     ...lagFindings(view),
-    ...watchFindings(view),
+    ...clientFindings(view),
     ...diskFindings(view, logSyncMs),
   ];
   const order = { critical: 0, warning: 1, unchecked: 2, note: 3 };

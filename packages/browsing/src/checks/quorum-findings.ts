@@ -1,4 +1,12 @@
-import { type ClusterView, leaderOf, type MemberView, namesOf, quorumOf, votersOf } from './cluster-view.ts';
+import {
+  type ClusterView,
+  isInCluster,
+  leaderOf,
+  type MemberView,
+  namesOf,
+  quorumOf,
+  votersOf,
+} from './cluster-view.ts';
 import { joinFlags, quoratectl } from './commands.ts';
 import type { Finding } from './finding.ts';
 
@@ -6,11 +14,20 @@ import type { Finding } from './finding.ts';
 export function quorumFindings(view: ClusterView): Finding[] {
   const { members } = view;
   const voters = votersOf(members);
-  const silent = voters.filter((member) => member.status === undefined && !member.isRefusing);
+  const missing = members.filter((member) => member.status === undefined && !member.isRefusing);
+  const hidden = missing.filter((member) => member.clientUrls.length > 0 && isInCluster(member, view));
+  const silent = voters.filter((member) => missing.includes(member) && !hidden.includes(member));
   const quorum = quorumOf(voters.length);
   const spare = voters.length - silent.length - quorum;
   const names = namesOf(silent);
   const findings: Finding[] = [];
+  if (hidden.length > 0) {
+    const reason = hidden[0]?.error?.replace(/\.$/, '');
+    findings.push({
+      level: 'warning',
+      text: `${namesOf(hidden)} ${hidden.length === 1 ? 'is' : 'are'} connected to the other members, but cannot be asked from here${reason ? `: ${reason}` : ''}. Check the advertised client URLs and their certificates.`,
+    });
+  }
   if (spare < 0 && view.hasCommitted) {
     findings.push({
       level: 'warning',
@@ -77,6 +94,7 @@ function memberFindings(member: MemberView, view: ClusterView): Finding[] {
     ];
   }
   if (status !== undefined || member.isRefusing || !isLearner) return [];
+  if (member.clientUrls.length > 0 && isInCluster(member, view)) return [];
   if (member.clientUrls.length === 0) {
     const text = `${member.name} was replaced, and waits to be started with its usual flags and an empty data directory.`;
     return [{ level: 'warning', text }];

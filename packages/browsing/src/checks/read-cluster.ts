@@ -1,3 +1,4 @@
+import { readClients } from './client-findings.ts';
 import { type ClusterSource, isUnknownMethod } from './cluster-source.ts';
 import {
   type Alarm,
@@ -10,7 +11,6 @@ import {
 } from './cluster-view.ts';
 import { hexId } from './format.ts';
 import { readPrefixQuotas, readSpace } from './read-space.ts';
-import { readLaggingWatches } from './watch-findings.ts';
 
 interface HeaderJson {
   readonly cluster_id?: string;
@@ -109,8 +109,8 @@ async function viewOf(source: ClusterSource, member: MemberJson, gaps: Gap[]): P
   // Before 3.6, the status lacks the quota.
   const quotaBytes = status.quotaBytes || metricOf({ ...responding, metrics }, 'etcd_server_quota_backend_bytes');
   // They lead only to a note, so a user who may not see them must not get another exit status.
-  const laggingWatches = await readLaggingWatches(source, { ...responding, metrics }).catch(() => undefined);
-  return { ...responding, status: { ...status, quotaBytes }, metrics, certificates, prefixQuotas, laggingWatches };
+  const clients = await readClients(source, { ...responding, metrics }).catch(() => undefined);
+  return { ...responding, status: { ...status, quotaBytes }, metrics, certificates, prefixQuotas, ...clients };
 }
 
 async function certificatesOf(source: ClusterSource, member: MemberView): Promise<readonly Certificate[]> {

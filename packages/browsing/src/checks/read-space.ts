@@ -19,7 +19,7 @@ interface SizesJson {
 interface UsageJson {
   readonly total?: SizesJson;
   readonly rewritten_keys?: readonly SizesJson[];
-  readonly quotas?: readonly { prefix?: string; used_bytes?: string; limit_bytes?: string }[];
+  readonly quotas?: readonly { prefix?: string; used_bytes?: string; limit_bytes?: string; refusals?: string }[];
   readonly is_partial?: boolean;
 }
 
@@ -32,10 +32,11 @@ export async function readPrefixQuotas(source: ClusterSource, { id, status }: Me
       if (isUnknownMethod(error)) return {};
       throw error;
     });
-  return quotas.map(({ prefix, used_bytes = 0, limit_bytes = 0 }) => ({
+  return quotas.map(({ prefix, used_bytes = 0, limit_bytes = 0, refusals = 0 }) => ({
     prefix: source.keyText(fromBase64(prefix ?? '')),
     usedBytes: Number(used_bytes),
     limitBytes: Number(limit_bytes),
+    refusals: Number(refusals),
   }));
 }
 

@@ -107,18 +107,26 @@ function wasteFindings(view: ClusterView): Finding[] {
   ];
 }
 
-/** One finding for each prefix that is near its `--quota-prefix`, with the figures of the strictest member. */
+/**
+ * One finding for each prefix that is near its `--quota-prefix` or refuses writes, which large values do long before it
+ * is full. It has the figures of the strictest member.
+ */
 function prefixFindings(view: ClusterView): Finding[] {
-  const near = view.members
+  const all = view.members
     .flatMap(({ prefixQuotas = [] }) => prefixQuotas)
     .map((quota) => ({ ...quota, share: quota.usedBytes / quota.limitBytes }))
-    .filter(({ share }) => share >= quotaShareMax)
     .sort((a, b) => b.share - a.share);
-  return near
-    .filter(({ prefix }, at) => near.findIndex((other) => other.prefix === prefix) === at)
-    .map(({ prefix, share, limitBytes }) => ({
-      level: share >= 1 ? 'critical' : 'warning',
-      text: `The keys below ${prefix} and their history take ${formatShare(share)} of their quota of ${formatBytes(limitBytes)}. Writes that would exceed it are rejected. See what fills it: history needs a compaction, and other keys a deletion first. Or raise --quota-prefix.`,
-      command: quoratectl(view, `usage ${prefix.startsWith('-') ? '-- ' : ''}${quoted(prefix)}`),
-    }));
+  return [...Map.groupBy(all, ({ prefix }) => prefix)].flatMap(([prefix, quotas]): Finding[] => {
+    const { share = 0, limitBytes = 0 } = quotas[0] ?? {};
+    const refusals = quotas.reduce((sum, quota) => sum + (quota.refusals ?? 0), 0);
+    if (share < quotaShareMax && refusals === 0) return [];
+    const lately = refusals > 0 ? `: ${plural(refusals, 'write')} in the last ten minutes` : '';
+    return [
+      {
+        level: share >= 1 ? 'critical' : 'warning',
+        text: `The keys below ${prefix} and their history take ${formatShare(share)} of their quota of ${formatBytes(limitBytes)}. Writes that would exceed it are rejected${lately}. See what fills it: history needs a compaction, and other keys a deletion first. Or raise --quota-prefix.`,
+        command: quoratectl(view, `usage ${prefix.startsWith('-') ? '-- ' : ''}${quoted(prefix)}`),
+      },
+    ];
+  });
 }

@@ -5,6 +5,7 @@ import { diffCommand } from '../commands/diff/diff-command.ts';
 import { doctorCommand } from '../commands/doctor/doctor-command.ts';
 import { endpointVersionCommand } from '../commands/endpoint/endpoint-commands.ts';
 import { delWithDryRun, keysCommands } from '../commands/keys/keys-commands.ts';
+import { leasePruneCommand } from '../commands/lease/lease-commands.ts';
 import { memberWithReplace } from '../commands/member/member-commands.ts';
 import {
   snapshotCommand,
@@ -54,6 +55,8 @@ export function quoratectl(works: ProgramWorks): Tool {
         ...clusterCommands.map((command) => {
           if (command.name === 'defrag') return defragBoth(command, works);
           if (command.name === 'member') return memberWithReplace(command);
+          if (command.name === 'lease')
+            return { ...command, subcommands: [...(command.subcommands ?? []), leasePruneCommand] };
           if (command.name === 'endpoint')
             return { ...command, subcommands: [...(command.subcommands ?? []), endpointVersionCommand] };
           return command.name === 'del' ? delWithDryRun(command) : command;

@@ -18,6 +18,7 @@ const servedByLearners: ReadonlySet<string> = new Set([
   services['quoratepb.Activity'].Status.path,
   services['quoratepb.Build'].Status.path,
   services['quoratepb.Support'].Certificates.path,
+  services['quoratepb.Support'].Metrics.path,
   services['quoratepb.Support'].Report.path,
 ]);
 

@@ -67,6 +67,7 @@ const routes = {
   'election/leader': election.Leader,
   'election/resign': election.Resign,
   'election/observe': election.Observe,
+  'activity/revoke': services['quoratepb.Activity'].RevokeEmptyLeases,
   'activity/status': services['quoratepb.Activity'].Status,
   'backup/status': backup.Status,
   'backup/range': backup.Range,
@@ -75,6 +76,7 @@ const routes = {
   'usage/status': services['quoratepb.Usage'].Status,
   'build/status': services['quoratepb.Build'].Status,
   'support/certificates': services['quoratepb.Support'].Certificates,
+  'support/metrics': services['quoratepb.Support'].Metrics,
   'support/report': services['quoratepb.Support'].Report,
 } as const;
 

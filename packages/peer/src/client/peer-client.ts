@@ -69,6 +69,11 @@ export class PeerClient {
     return etcdserver;
   }
 
+  /** Gets the document that says how to reach a member's JSON gateway. etcd responds with status 404. */
+  async gateway(urls: readonly string[], timeoutMs: number): Promise<unknown> {
+    return documentIn(await this.#ask(urls, { path: '/members/gateway', method: 'GET', headers: {} }, timeoutMs));
+  }
+
   /** Asks the leader to renew a lease. Resolves with its TTL in seconds, or undefined if the lease does not exist. */
   async renewLease(urls: readonly string[], id: bigint, timeoutMs: number): Promise<number | undefined> {
     const request = {

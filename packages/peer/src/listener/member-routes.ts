@@ -61,6 +61,12 @@ export class MemberRoutes {
     response.writeHead(200).end(this.#requests.version());
   }
 
+  gateway(response: ServerResponse): void {
+    if (this.#requests.gateway === undefined) throw new PeerRequestError(404, '404 page not found');
+    response.setHeader('Content-Type', 'application/json');
+    response.writeHead(200).end(this.#requests.gateway());
+  }
+
   async promote(request: IncomingMessage, response: ServerResponse, id: string): Promise<void> {
     if (!/^\d{1,20}$/.test(id)) throw new PeerRequestError(404, `member ${id} not found in cluster`);
     const members = await this.#requests.promote(BigInt(id), request.headers.authorization);

@@ -70,6 +70,8 @@ function findRoute(
       return { method: 'POST', route: (req, res) => member.replace(req, res) };
     case '/members/database':
       return { method: 'GET', route: (req, res) => sendDatabase(options, req, res, third) };
+    case '/members/gateway':
+      return { method: 'GET', route: (_req, res) => member.gateway(res) };
     case '/members/hashkv':
       return { method: 'GET', route: (req, res) => member.hashKv(req, res) };
     case '/leases':

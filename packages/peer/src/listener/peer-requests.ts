@@ -18,6 +18,8 @@ export interface PeerRequests {
   members(): string;
   /** Returns the versions as a JSON document. */
   version(): string;
+  /** Returns a JSON document that says how to reach this member's JSON gateway. Not in etcd. */
+  gateway?(): string;
   /**
    * Promotes a learner; resolves with the members as a JSON list. `authorization` is the request's header, if it has
    * one.

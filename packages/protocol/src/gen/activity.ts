@@ -12,10 +12,15 @@ import { readString, utf8Size, writeString } from '../wire/text.ts';
 import { varintSize, writeVarint } from '../wire/write-varint.ts';
 import { ResponseHeader, readResponseHeader, sizeResponseHeader, writeResponseHeader } from './rpc.ts';
 
-export interface ActivityStatusRequest {}
+export interface ActivityStatusRequest {
+  /** If not 0, asks for the minute that was this long ago. Of the past, only the total and the top clients are known. */
+  agoMs: number;
+  /** Adds all minutes since then. */
+  untilNow: boolean;
+}
 
 export function readActivityStatusRequest(bytes: Uint8Array, start: number, end: number): ActivityStatusRequest {
-  const message: ActivityStatusRequest = {};
+  const message: ActivityStatusRequest = { agoMs: 0, untilNow: false };
   let position = start;
   let tag = 0;
   try {
@@ -28,6 +33,14 @@ export function readActivityStatusRequest(bytes: Uint8Array, start: number, end:
         position = cursor.position;
       }
       switch (tag) {
+        case 8:
+          message.agoMs = readInt64(bytes, position, end);
+          position = cursor.position;
+          break;
+        case 16:
+          message.untilNow = readBool(bytes, position, end);
+          position = cursor.position;
+          break;
         default:
           position = skipUnknown(ActivityStatusRequest, bytes, position, end, tag);
       }
@@ -38,12 +51,26 @@ export function readActivityStatusRequest(bytes: Uint8Array, start: number, end:
   return message;
 }
 
-export function sizeActivityStatusRequest(_message: ActivityStatusRequest): number {
-  return 0;
+export function sizeActivityStatusRequest(message: ActivityStatusRequest): number {
+  let size = 0;
+  if (message.agoMs !== 0) {
+    size += 1 + varintSize(message.agoMs);
+  }
+  if (message.untilNow) {
+    size += 2;
+  }
+  return size;
 }
 
-export function writeActivityStatusRequest(_message: ActivityStatusRequest, _out: Uint8Array, offset: number): number {
-  return offset;
+export function writeActivityStatusRequest(message: ActivityStatusRequest, out: Uint8Array, offset: number): number {
+  let at = offset;
+  if (message.agoMs !== 0) {
+    out[at++] = 8; at = writeVarint(out, at, message.agoMs);
+  }
+  if (message.untilNow) {
+    out[at++] = 16; out[at++] = message.untilNow ? 1 : 0;
+  }
+  return at;
 }
 
 let fieldsOfActivityStatusRequest: readonly FieldDescriptor[] | undefined;
@@ -51,10 +78,13 @@ let fieldsOfActivityStatusRequest: readonly FieldDescriptor[] | undefined;
 export const ActivityStatusRequest: MessageCodec<ActivityStatusRequest> = {
   typeName: 'quoratepb.ActivityStatusRequest',
   get fields() {
-    fieldsOfActivityStatusRequest ??= [];
+    fieldsOfActivityStatusRequest ??= [
+    describeField(1, 'ago_ms', 'agoMs', 'agoMs', 'int64', { integer: 'counter' }),
+    describeField(2, 'until_now', 'untilNow', 'untilNow', 'bool'),
+    ];
     return fieldsOfActivityStatusRequest;
   },
-  create: () => ({}),
+  create: (init = {}) => ({ agoMs: init.agoMs ?? 0, untilNow: init.untilNow ?? false }),
   decode(bytes, start = 0, end = bytes.length) {
     checkPart(bytes, start, end);
     return readActivityStatusRequest(bytes, start, end);
@@ -64,6 +94,323 @@ export const ActivityStatusRequest: MessageCodec<ActivityStatusRequest> = {
   encode(message) {
     const out = allocate(sizeActivityStatusRequest(message));
     return checkFull(out, writeActivityStatusRequest(message, out, 0));
+  },
+};
+
+/** Chooses leases by whom they were granted to. One of client and caller is required. */
+export interface ActivityRevokeRequest {
+  /** A host, a host and port, or a user or certificate name. */
+  client: string;
+  /** If set, it must match too: its user and certificate name exactly, and its address as a host or with the port. */
+  caller: ActivityCaller | undefined;
+  /** Only counts them. */
+  dryRun: boolean;
+}
+
+export function readActivityRevokeRequest(bytes: Uint8Array, start: number, end: number): ActivityRevokeRequest {
+  const message: ActivityRevokeRequest = { client: '', caller: undefined, dryRun: false };
+  let position = start;
+  let tag = 0;
+  try {
+    while (position < end) {
+      tag = bytes[position] as number;
+      if (tag < 0x80) {
+        position++;
+      } else {
+        tag = readTag(bytes, position, end);
+        position = cursor.position;
+      }
+      switch (tag) {
+        case 10: {
+          const length = readLength(bytes, position, end);
+          position = cursor.position;
+          message.client = readString(bytes, position, length);
+          position += length;
+          break;
+        }
+        case 18: {
+          const length = readLength(bytes, position, end);
+          position = cursor.position;
+          message.caller = readActivityCaller(bytes, position, position + length, message.caller);
+          position += length;
+          break;
+        }
+        case 24:
+          message.dryRun = readBool(bytes, position, end);
+          position = cursor.position;
+          break;
+        default:
+          position = skipUnknown(ActivityRevokeRequest, bytes, position, end, tag);
+      }
+    }
+  } catch (error) {
+    throw located(error, ActivityRevokeRequest, tag);
+  }
+  return message;
+}
+
+export function sizeActivityRevokeRequest(message: ActivityRevokeRequest): number {
+  let size = 0;
+  if (message.client !== '') {
+    size += 1 + delimitedSize(utf8Size(message.client));
+  }
+  if (message.caller !== undefined) {
+    size += 1 + delimitedSize(sizeActivityCaller(message.caller));
+  }
+  if (message.dryRun) {
+    size += 2;
+  }
+  return size;
+}
+
+export function writeActivityRevokeRequest(message: ActivityRevokeRequest, out: Uint8Array, offset: number): number {
+  let at = offset;
+  if (message.client !== '') {
+    out[at++] = 10; at = writeString(out, at, message.client);
+  }
+  if (message.caller !== undefined) {
+    out[at++] = 18; at = writeVarint(out, at, sizeActivityCaller(message.caller)); at = writeActivityCaller(message.caller, out, at);
+  }
+  if (message.dryRun) {
+    out[at++] = 24; out[at++] = message.dryRun ? 1 : 0;
+  }
+  return at;
+}
+
+let fieldsOfActivityRevokeRequest: readonly FieldDescriptor[] | undefined;
+
+export const ActivityRevokeRequest: MessageCodec<ActivityRevokeRequest> = {
+  typeName: 'quoratepb.ActivityRevokeRequest',
+  get fields() {
+    fieldsOfActivityRevokeRequest ??= [
+    describeField(1, 'client', 'client', 'client', 'string'),
+    describeField(2, 'caller', 'caller', 'caller', 'message', { message: ActivityCaller }),
+    describeField(3, 'dry_run', 'dryRun', 'dryRun', 'bool'),
+    ];
+    return fieldsOfActivityRevokeRequest;
+  },
+  create: (init = {}) => ({ client: init.client ?? '', caller: init.caller, dryRun: init.dryRun ?? false }),
+  decode(bytes, start = 0, end = bytes.length) {
+    checkPart(bytes, start, end);
+    return readActivityRevokeRequest(bytes, start, end);
+  },
+  size: sizeActivityRevokeRequest,
+  write: (message, out, offset) => checkRoom(out, writeActivityRevokeRequest(message, out, offset)),
+  encode(message) {
+    const out = allocate(sizeActivityRevokeRequest(message));
+    return checkFull(out, writeActivityRevokeRequest(message, out, 0));
+  },
+};
+
+export interface ActivityRevokeResponse {
+  header: ResponseHeader | undefined;
+  leases: number;
+  /** Whether there are more than one call revokes. */
+  more: boolean;
+}
+
+export function readActivityRevokeResponse(bytes: Uint8Array, start: number, end: number): ActivityRevokeResponse {
+  const message: ActivityRevokeResponse = { header: undefined, leases: 0, more: false };
+  let position = start;
+  let tag = 0;
+  try {
+    while (position < end) {
+      tag = bytes[position] as number;
+      if (tag < 0x80) {
+        position++;
+      } else {
+        tag = readTag(bytes, position, end);
+        position = cursor.position;
+      }
+      switch (tag) {
+        case 10: {
+          const length = readLength(bytes, position, end);
+          position = cursor.position;
+          message.header = readResponseHeader(bytes, position, position + length, message.header);
+          position += length;
+          break;
+        }
+        case 16:
+          message.leases = readInt64(bytes, position, end);
+          position = cursor.position;
+          break;
+        case 24:
+          message.more = readBool(bytes, position, end);
+          position = cursor.position;
+          break;
+        default:
+          position = skipUnknown(ActivityRevokeResponse, bytes, position, end, tag);
+      }
+    }
+  } catch (error) {
+    throw located(error, ActivityRevokeResponse, tag);
+  }
+  return message;
+}
+
+export function sizeActivityRevokeResponse(message: ActivityRevokeResponse): number {
+  let size = 0;
+  if (message.header !== undefined) {
+    size += 1 + delimitedSize(sizeResponseHeader(message.header));
+  }
+  if (message.leases !== 0) {
+    size += 1 + varintSize(message.leases);
+  }
+  if (message.more) {
+    size += 2;
+  }
+  return size;
+}
+
+export function writeActivityRevokeResponse(message: ActivityRevokeResponse, out: Uint8Array, offset: number): number {
+  let at = offset;
+  if (message.header !== undefined) {
+    out[at++] = 10; at = writeVarint(out, at, sizeResponseHeader(message.header)); at = writeResponseHeader(message.header, out, at);
+  }
+  if (message.leases !== 0) {
+    out[at++] = 16; at = writeVarint(out, at, message.leases);
+  }
+  if (message.more) {
+    out[at++] = 24; out[at++] = message.more ? 1 : 0;
+  }
+  return at;
+}
+
+let fieldsOfActivityRevokeResponse: readonly FieldDescriptor[] | undefined;
+
+export const ActivityRevokeResponse: MessageCodec<ActivityRevokeResponse> = {
+  typeName: 'quoratepb.ActivityRevokeResponse',
+  get fields() {
+    fieldsOfActivityRevokeResponse ??= [
+    describeField(1, 'header', 'header', 'header', 'message', { message: ResponseHeader }),
+    describeField(2, 'leases', 'leases', 'leases', 'int64', { integer: 'counter' }),
+    describeField(3, 'more', 'more', 'more', 'bool'),
+    ];
+    return fieldsOfActivityRevokeResponse;
+  },
+  create: (init = {}) => ({ header: init.header, leases: init.leases ?? 0, more: init.more ?? false }),
+  decode(bytes, start = 0, end = bytes.length) {
+    checkPart(bytes, start, end);
+    return readActivityRevokeResponse(bytes, start, end);
+  },
+  size: sizeActivityRevokeResponse,
+  write: (message, out, offset) => checkRoom(out, writeActivityRevokeResponse(message, out, offset)),
+  encode(message) {
+    const out = allocate(sizeActivityRevokeResponse(message));
+    return checkFull(out, writeActivityRevokeResponse(message, out, 0));
+  },
+};
+
+/** A connection with many leases or watches, or the other connections of a client together. */
+export interface ActivityHolder {
+  caller: ActivityCaller | undefined;
+  /** Granted through this member since it started. The connection may be closed. */
+  leases: number;
+  /** Those of them that have no keys. */
+  emptyLeases: number;
+  watches: number;
+}
+
+export function readActivityHolder(bytes: Uint8Array, start: number, end: number): ActivityHolder {
+  const message: ActivityHolder = { caller: undefined, leases: 0, emptyLeases: 0, watches: 0 };
+  let position = start;
+  let tag = 0;
+  try {
+    while (position < end) {
+      tag = bytes[position] as number;
+      if (tag < 0x80) {
+        position++;
+      } else {
+        tag = readTag(bytes, position, end);
+        position = cursor.position;
+      }
+      switch (tag) {
+        case 10: {
+          const length = readLength(bytes, position, end);
+          position = cursor.position;
+          message.caller = readActivityCaller(bytes, position, position + length, message.caller);
+          position += length;
+          break;
+        }
+        case 16:
+          message.leases = readInt64(bytes, position, end);
+          position = cursor.position;
+          break;
+        case 24:
+          message.emptyLeases = readInt64(bytes, position, end);
+          position = cursor.position;
+          break;
+        case 32:
+          message.watches = readInt64(bytes, position, end);
+          position = cursor.position;
+          break;
+        default:
+          position = skipUnknown(ActivityHolder, bytes, position, end, tag);
+      }
+    }
+  } catch (error) {
+    throw located(error, ActivityHolder, tag);
+  }
+  return message;
+}
+
+export function sizeActivityHolder(message: ActivityHolder): number {
+  let size = 0;
+  if (message.caller !== undefined) {
+    size += 1 + delimitedSize(sizeActivityCaller(message.caller));
+  }
+  if (message.leases !== 0) {
+    size += 1 + varintSize(message.leases);
+  }
+  if (message.emptyLeases !== 0) {
+    size += 1 + varintSize(message.emptyLeases);
+  }
+  if (message.watches !== 0) {
+    size += 1 + varintSize(message.watches);
+  }
+  return size;
+}
+
+export function writeActivityHolder(message: ActivityHolder, out: Uint8Array, offset: number): number {
+  let at = offset;
+  if (message.caller !== undefined) {
+    out[at++] = 10; at = writeVarint(out, at, sizeActivityCaller(message.caller)); at = writeActivityCaller(message.caller, out, at);
+  }
+  if (message.leases !== 0) {
+    out[at++] = 16; at = writeVarint(out, at, message.leases);
+  }
+  if (message.emptyLeases !== 0) {
+    out[at++] = 24; at = writeVarint(out, at, message.emptyLeases);
+  }
+  if (message.watches !== 0) {
+    out[at++] = 32; at = writeVarint(out, at, message.watches);
+  }
+  return at;
+}
+
+let fieldsOfActivityHolder: readonly FieldDescriptor[] | undefined;
+
+export const ActivityHolder: MessageCodec<ActivityHolder> = {
+  typeName: 'quoratepb.ActivityHolder',
+  get fields() {
+    fieldsOfActivityHolder ??= [
+    describeField(1, 'caller', 'caller', 'caller', 'message', { message: ActivityCaller }),
+    describeField(2, 'leases', 'leases', 'leases', 'int64', { integer: 'counter' }),
+    describeField(3, 'empty_leases', 'emptyLeases', 'emptyLeases', 'int64', { integer: 'counter' }),
+    describeField(4, 'watches', 'watches', 'watches', 'int64', { integer: 'counter' }),
+    ];
+    return fieldsOfActivityHolder;
+  },
+  create: (init = {}) => ({ caller: init.caller, leases: init.leases ?? 0, emptyLeases: init.emptyLeases ?? 0, watches: init.watches ?? 0 }),
+  decode(bytes, start = 0, end = bytes.length) {
+    checkPart(bytes, start, end);
+    return readActivityHolder(bytes, start, end);
+  },
+  size: sizeActivityHolder,
+  write: (message, out, offset) => checkRoom(out, writeActivityHolder(message, out, offset)),
+  encode(message) {
+    const out = allocate(sizeActivityHolder(message));
+    return checkFull(out, writeActivityHolder(message, out, 0));
   },
 };
 
@@ -86,10 +433,14 @@ export interface ActivityStatusResponse {
    * a kind. They may be older than the window.
    */
   slowRequests: ActivitySlowRequest[];
+  /** Who has the most leases and watches now. */
+  holders: ActivityHolder[];
+  /** For the past: when the window ended, in milliseconds since the Unix epoch. The window is 0 if nothing is known. */
+  endMs: number;
 }
 
 export function readActivityStatusResponse(bytes: Uint8Array, start: number, end: number): ActivityStatusResponse {
-  const message: ActivityStatusResponse = { header: undefined, name: '', windowMs: 0, total: undefined, clients: [], prefixes: [], lagging: [], slowRequests: [] };
+  const message: ActivityStatusResponse = { header: undefined, name: '', windowMs: 0, total: undefined, clients: [], prefixes: [], lagging: [], slowRequests: [], holders: [], endMs: 0 };
   let position = start;
   let tag = 0;
   try {
@@ -155,6 +506,17 @@ export function readActivityStatusResponse(bytes: Uint8Array, start: number, end
           position += length;
           break;
         }
+        case 74: {
+          const length = readLength(bytes, position, end);
+          position = cursor.position;
+          message.holders.push(readActivityHolder(bytes, position, position + length));
+          position += length;
+          break;
+        }
+        case 80:
+          message.endMs = readInt64(bytes, position, end);
+          position = cursor.position;
+          break;
         default:
           position = skipUnknown(ActivityStatusResponse, bytes, position, end, tag);
       }
@@ -191,6 +553,12 @@ export function sizeActivityStatusResponse(message: ActivityStatusResponse): num
   for (const item of message.slowRequests) {
     size += 1 + delimitedSize(sizeActivitySlowRequest(item));
   }
+  for (const item of message.holders) {
+    size += 1 + delimitedSize(sizeActivityHolder(item));
+  }
+  if (message.endMs !== 0) {
+    size += 1 + varintSize(message.endMs);
+  }
   return size;
 }
 
@@ -220,6 +588,12 @@ export function writeActivityStatusResponse(message: ActivityStatusResponse, out
   for (const item of message.slowRequests) {
     out[at++] = 66; at = writeVarint(out, at, sizeActivitySlowRequest(item)); at = writeActivitySlowRequest(item, out, at);
   }
+  for (const item of message.holders) {
+    out[at++] = 74; at = writeVarint(out, at, sizeActivityHolder(item)); at = writeActivityHolder(item, out, at);
+  }
+  if (message.endMs !== 0) {
+    out[at++] = 80; at = writeVarint(out, at, message.endMs);
+  }
   return at;
 }
 
@@ -237,10 +611,12 @@ export const ActivityStatusResponse: MessageCodec<ActivityStatusResponse> = {
     describeField(6, 'prefixes', 'prefixes', 'prefixes', 'message', { repeated: true, message: ActivityPrefix }),
     describeField(7, 'lagging', 'lagging', 'lagging', 'message', { repeated: true, message: ActivityLag }),
     describeField(8, 'slow_requests', 'slowRequests', 'slowRequests', 'message', { repeated: true, message: ActivitySlowRequest }),
+    describeField(9, 'holders', 'holders', 'holders', 'message', { repeated: true, message: ActivityHolder }),
+    describeField(10, 'end_ms', 'endMs', 'endMs', 'int64', { integer: 'counter' }),
     ];
     return fieldsOfActivityStatusResponse;
   },
-  create: (init = {}) => ({ header: init.header, name: init.name ?? '', windowMs: init.windowMs ?? 0, total: init.total, clients: init.clients ?? [], prefixes: init.prefixes ?? [], lagging: init.lagging ?? [], slowRequests: init.slowRequests ?? [] }),
+  create: (init = {}) => ({ header: init.header, name: init.name ?? '', windowMs: init.windowMs ?? 0, total: init.total, clients: init.clients ?? [], prefixes: init.prefixes ?? [], lagging: init.lagging ?? [], slowRequests: init.slowRequests ?? [], holders: init.holders ?? [], endMs: init.endMs ?? 0 }),
   decode(bytes, start = 0, end = bytes.length) {
     checkPart(bytes, start, end);
     return readActivityStatusResponse(bytes, start, end);

@@ -1,11 +1,11 @@
 // Written by tools/protogen from the services of proto/; change that and run it again.
 import type { MethodDescriptor } from '../codec.ts';
-import { ActivityStatusRequest, ActivityStatusResponse } from './activity.ts';
+import { ActivityRevokeRequest, ActivityRevokeResponse, ActivityStatusRequest, ActivityStatusResponse } from './activity.ts';
 import { BackupDiffRequest, BackupDiffResponse, BackupRangeRequest, BackupRangeResponse, BackupRecoverRequest, BackupRecoverResponse, BackupStatusRequest, BackupStatusResponse } from './backup.ts';
 import { BuildStatusRequest, BuildStatusResponse } from './build.ts';
 import { HealthCheckRequest, HealthCheckResponse, HealthListRequest, HealthListResponse } from './health.ts';
 import { AlarmRequest, AlarmResponse, AuthDisableRequest, AuthDisableResponse, AuthEnableRequest, AuthEnableResponse, AuthRoleAddRequest, AuthRoleAddResponse, AuthRoleDeleteRequest, AuthRoleDeleteResponse, AuthRoleGetRequest, AuthRoleGetResponse, AuthRoleGrantPermissionRequest, AuthRoleGrantPermissionResponse, AuthRoleListRequest, AuthRoleListResponse, AuthRoleRevokePermissionRequest, AuthRoleRevokePermissionResponse, AuthStatusRequest, AuthStatusResponse, AuthUserAddRequest, AuthUserAddResponse, AuthUserChangePasswordRequest, AuthUserChangePasswordResponse, AuthUserDeleteRequest, AuthUserDeleteResponse, AuthUserGetRequest, AuthUserGetResponse, AuthUserGrantRoleRequest, AuthUserGrantRoleResponse, AuthUserListRequest, AuthUserListResponse, AuthUserRevokeRoleRequest, AuthUserRevokeRoleResponse, AuthenticateRequest, AuthenticateResponse, CompactionRequest, CompactionResponse, DefragmentRequest, DefragmentResponse, DeleteRangeRequest, DeleteRangeResponse, DowngradeRequest, DowngradeResponse, HashKVRequest, HashKVResponse, HashRequest, HashResponse, LeaseGrantRequest, LeaseGrantResponse, LeaseKeepAliveRequest, LeaseKeepAliveResponse, LeaseLeasesRequest, LeaseLeasesResponse, LeaseRevokeRequest, LeaseRevokeResponse, LeaseTimeToLiveRequest, LeaseTimeToLiveResponse, Member, MemberAddRequest, MemberAddResponse, MemberListRequest, MemberListResponse, MemberPromoteRequest, MemberPromoteResponse, MemberRemoveRequest, MemberRemoveResponse, MemberUpdateRequest, MemberUpdateResponse, MoveLeaderRequest, MoveLeaderResponse, PutRequest, PutResponse, RangeRequest, RangeResponse, RangeStreamResponse, SnapshotRequest, SnapshotResponse, StatusRequest, StatusResponse, TxnRequest, TxnResponse, WatchRequest, WatchResponse } from './rpc.ts';
-import { SupportCertificatesRequest, SupportCertificatesResponse, SupportReportRequest, SupportReportResponse } from './support.ts';
+import { SupportCertificatesRequest, SupportCertificatesResponse, SupportMetricsRequest, SupportMetricsResponse, SupportReportRequest, SupportReportResponse } from './support.ts';
 import { UsageRequest, UsageResponse } from './usage.ts';
 import { CampaignRequest, CampaignResponse, LeaderRequest, LeaderResponse, ProclaimRequest, ProclaimResponse, ResignRequest, ResignResponse } from './v3electionpb.ts';
 import { LockRequest, LockResponse, UnlockRequest, UnlockResponse } from './v3lockpb.ts';
@@ -23,6 +23,15 @@ export const services = {
       name: 'Status',
       request: ActivityStatusRequest,
       response: ActivityStatusResponse,
+      clientStreaming: false,
+      serverStreaming: false,
+    }),
+    RevokeEmptyLeases: method({
+      path: '/quoratepb.Activity/RevokeEmptyLeases',
+      service: 'quoratepb.Activity',
+      name: 'RevokeEmptyLeases',
+      request: ActivityRevokeRequest,
+      response: ActivityRevokeResponse,
       clientStreaming: false,
       serverStreaming: false,
     }),
@@ -103,6 +112,15 @@ export const services = {
       name: 'Report',
       request: SupportReportRequest,
       response: SupportReportResponse,
+      clientStreaming: false,
+      serverStreaming: false,
+    }),
+    Metrics: method({
+      path: '/quoratepb.Support/Metrics',
+      service: 'quoratepb.Support',
+      name: 'Metrics',
+      request: SupportMetricsRequest,
+      response: SupportMetricsResponse,
       clientStreaming: false,
       serverStreaming: false,
     }),

@@ -292,6 +292,150 @@ export const SupportCertificate: MessageCodec<SupportCertificate> = {
   },
 };
 
+export interface SupportMetricsRequest {}
+
+export function readSupportMetricsRequest(bytes: Uint8Array, start: number, end: number): SupportMetricsRequest {
+  const message: SupportMetricsRequest = {};
+  let position = start;
+  let tag = 0;
+  try {
+    while (position < end) {
+      tag = bytes[position] as number;
+      if (tag < 0x80) {
+        position++;
+      } else {
+        tag = readTag(bytes, position, end);
+        position = cursor.position;
+      }
+      switch (tag) {
+        default:
+          position = skipUnknown(SupportMetricsRequest, bytes, position, end, tag);
+      }
+    }
+  } catch (error) {
+    throw located(error, SupportMetricsRequest, tag);
+  }
+  return message;
+}
+
+export function sizeSupportMetricsRequest(_message: SupportMetricsRequest): number {
+  return 0;
+}
+
+export function writeSupportMetricsRequest(_message: SupportMetricsRequest, _out: Uint8Array, offset: number): number {
+  return offset;
+}
+
+let fieldsOfSupportMetricsRequest: readonly FieldDescriptor[] | undefined;
+
+export const SupportMetricsRequest: MessageCodec<SupportMetricsRequest> = {
+  typeName: 'quoratepb.SupportMetricsRequest',
+  get fields() {
+    fieldsOfSupportMetricsRequest ??= [];
+    return fieldsOfSupportMetricsRequest;
+  },
+  create: () => ({}),
+  decode(bytes, start = 0, end = bytes.length) {
+    checkPart(bytes, start, end);
+    return readSupportMetricsRequest(bytes, start, end);
+  },
+  size: sizeSupportMetricsRequest,
+  write: (message, out, offset) => checkRoom(out, writeSupportMetricsRequest(message, out, offset)),
+  encode(message) {
+    const out = allocate(sizeSupportMetricsRequest(message));
+    return checkFull(out, writeSupportMetricsRequest(message, out, 0));
+  },
+};
+
+export interface SupportMetricsResponse {
+  header: ResponseHeader | undefined;
+  text: string;
+}
+
+export function readSupportMetricsResponse(bytes: Uint8Array, start: number, end: number): SupportMetricsResponse {
+  const message: SupportMetricsResponse = { header: undefined, text: '' };
+  let position = start;
+  let tag = 0;
+  try {
+    while (position < end) {
+      tag = bytes[position] as number;
+      if (tag < 0x80) {
+        position++;
+      } else {
+        tag = readTag(bytes, position, end);
+        position = cursor.position;
+      }
+      switch (tag) {
+        case 10: {
+          const length = readLength(bytes, position, end);
+          position = cursor.position;
+          message.header = readResponseHeader(bytes, position, position + length, message.header);
+          position += length;
+          break;
+        }
+        case 18: {
+          const length = readLength(bytes, position, end);
+          position = cursor.position;
+          message.text = readString(bytes, position, length);
+          position += length;
+          break;
+        }
+        default:
+          position = skipUnknown(SupportMetricsResponse, bytes, position, end, tag);
+      }
+    }
+  } catch (error) {
+    throw located(error, SupportMetricsResponse, tag);
+  }
+  return message;
+}
+
+export function sizeSupportMetricsResponse(message: SupportMetricsResponse): number {
+  let size = 0;
+  if (message.header !== undefined) {
+    size += 1 + delimitedSize(sizeResponseHeader(message.header));
+  }
+  if (message.text !== '') {
+    size += 1 + delimitedSize(utf8Size(message.text));
+  }
+  return size;
+}
+
+export function writeSupportMetricsResponse(message: SupportMetricsResponse, out: Uint8Array, offset: number): number {
+  let at = offset;
+  if (message.header !== undefined) {
+    out[at++] = 10; at = writeVarint(out, at, sizeResponseHeader(message.header)); at = writeResponseHeader(message.header, out, at);
+  }
+  if (message.text !== '') {
+    out[at++] = 18; at = writeString(out, at, message.text);
+  }
+  return at;
+}
+
+let fieldsOfSupportMetricsResponse: readonly FieldDescriptor[] | undefined;
+
+export const SupportMetricsResponse: MessageCodec<SupportMetricsResponse> = {
+  typeName: 'quoratepb.SupportMetricsResponse',
+  get fields() {
+    fieldsOfSupportMetricsResponse ??= [
+    describeField(1, 'header', 'header', 'header', 'message', { message: ResponseHeader }),
+    describeField(2, 'text', 'text', 'text', 'string'),
+    ];
+    return fieldsOfSupportMetricsResponse;
+  },
+  create: (init = {}) => ({ header: init.header, text: init.text ?? '' }),
+  decode(bytes, start = 0, end = bytes.length) {
+    checkPart(bytes, start, end);
+    return readSupportMetricsResponse(bytes, start, end);
+  },
+  size: sizeSupportMetricsResponse,
+  write: (message, out, offset) => checkRoom(out, writeSupportMetricsResponse(message, out, offset)),
+  encode(message) {
+    const out = allocate(sizeSupportMetricsResponse(message));
+    return checkFull(out, writeSupportMetricsResponse(message, out, 0));
+  },
+};
+
 export interface SupportReportRequest {}
 
 export function readSupportReportRequest(bytes: Uint8Array, start: number, end: number): SupportReportRequest {

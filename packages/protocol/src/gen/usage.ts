@@ -335,10 +335,12 @@ export interface PrefixQuotaUsage {
   prefix: Uint8Array;
   usedBytes: number;
   limitBytes: number;
+  /** Writes that this member has refused in the last ten minutes, or since the prefix last shrank. */
+  refusals: number;
 }
 
 export function readPrefixQuotaUsage(bytes: Uint8Array, start: number, end: number): PrefixQuotaUsage {
-  const message: PrefixQuotaUsage = { prefix: emptyBytes, usedBytes: 0, limitBytes: 0 };
+  const message: PrefixQuotaUsage = { prefix: emptyBytes, usedBytes: 0, limitBytes: 0, refusals: 0 };
   const { buffer, byteOffset } = bytes;
   let position = start;
   let tag = 0;
@@ -367,6 +369,10 @@ export function readPrefixQuotaUsage(bytes: Uint8Array, start: number, end: numb
           message.limitBytes = readInt64(bytes, position, end);
           position = cursor.position;
           break;
+        case 32:
+          message.refusals = readInt64(bytes, position, end);
+          position = cursor.position;
+          break;
         default:
           position = skipUnknown(PrefixQuotaUsage, bytes, position, end, tag);
       }
@@ -388,6 +394,9 @@ export function sizePrefixQuotaUsage(message: PrefixQuotaUsage): number {
   if (message.limitBytes !== 0) {
     size += 1 + varintSize(message.limitBytes);
   }
+  if (message.refusals !== 0) {
+    size += 1 + varintSize(message.refusals);
+  }
   return size;
 }
 
@@ -402,6 +411,9 @@ export function writePrefixQuotaUsage(message: PrefixQuotaUsage, out: Uint8Array
   if (message.limitBytes !== 0) {
     out[at++] = 24; at = writeVarint(out, at, message.limitBytes);
   }
+  if (message.refusals !== 0) {
+    out[at++] = 32; at = writeVarint(out, at, message.refusals);
+  }
   return at;
 }
 
@@ -414,10 +426,11 @@ export const PrefixQuotaUsage: MessageCodec<PrefixQuotaUsage> = {
     describeField(1, 'prefix', 'prefix', 'prefix', 'bytes'),
     describeField(2, 'used_bytes', 'usedBytes', 'usedBytes', 'int64', { integer: 'counter' }),
     describeField(3, 'limit_bytes', 'limitBytes', 'limitBytes', 'int64', { integer: 'counter' }),
+    describeField(4, 'refusals', 'refusals', 'refusals', 'int64', { integer: 'counter' }),
     ];
     return fieldsOfPrefixQuotaUsage;
   },
-  create: (init = {}) => ({ prefix: init.prefix ?? emptyBytes, usedBytes: init.usedBytes ?? 0, limitBytes: init.limitBytes ?? 0 }),
+  create: (init = {}) => ({ prefix: init.prefix ?? emptyBytes, usedBytes: init.usedBytes ?? 0, limitBytes: init.limitBytes ?? 0, refusals: init.refusals ?? 0 }),
   decode(bytes, start = 0, end = bytes.length) {
     checkPart(bytes, start, end);
     return readPrefixQuotaUsage(bytes, start, end);

@@ -1,14 +1,35 @@
-import type { MemberActivity } from '@quorate/browsing/internal/checks';
+import { holderOf, type MemberActivity } from '@quorate/browsing/internal/checks';
+import type { ActivityCaller } from '@quorate/protocol/internal';
 import { fromBase64 } from '../gateway/bytes.ts';
 import { type CallOptions, call } from '../gateway/call.ts';
 
 /** A message as the gateway sends it: integers as text, bytes in base64, and without empty fields. */
 type Json = Readonly<Record<string, unknown>>;
 
+/** Which time is shown: the minute that was `minutesAgo`, or all since. 0 is the present. */
+export interface ShownTime {
+  readonly minutesAgo: number;
+  readonly untilNow: boolean;
+}
+
+/** The activity of the member with this id, in hexadecimal. */
+export type ShownActivity = MemberActivity & { readonly id: string };
+
+/** Revokes a client's leases without keys. Rejects with a `GatewayError`. */
+export async function revokeEmptyLeases(member: string, { user, commonName, address }: ActivityCaller): Promise<void> {
+  const request = { caller: { user, common_name: commonName, address } };
+  while ((await call<Json>('activity/revoke', request, { member })).more === true);
+}
+
 /** Asks a member what its clients do. Rejects with a `GatewayError`. */
-export async function readActivity(options: CallOptions): Promise<MemberActivity> {
-  const json = await call<Json>('activity/status', {}, options);
+export async function readActivity(id: string, time: ShownTime, options: CallOptions): Promise<ShownActivity> {
+  const request = { ago_ms: Math.round(time.minutesAgo * 60_000), until_now: time.untilNow };
+  const json = await call<Json>('activity/status', request, { ...options, member: id });
+  if (request.ago_ms > 0 && json.end_ms === undefined) throw new Error('it does not remember its clients');
   return {
+    id,
+    endMs: number(json.end_ms),
+    holders: list(json.holders).map(holderOf),
     name: text(json.name),
     windowMs: number(json.window_ms),
     total: loadOf(json.total),

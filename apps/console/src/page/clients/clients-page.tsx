@@ -1,23 +1,22 @@
-import {
-  type ActivityTable,
-  activitySummary,
-  activityTables,
-  type MemberActivity,
-} from '@quorate/browsing/internal/checks';
+import { type ActivityTable, activitySummary, activityTables, callerText } from '@quorate/browsing/internal/checks';
 import { useState } from 'preact/hooks';
 import { utf8 } from '../gateway/bytes.ts';
 import { GatewayError, permissionDenied } from '../gateway/call.ts';
 import { listMembers } from '../gateway/members.ts';
 import { keyText } from '../gateway/visible-text.ts';
-import { hexId } from '../parts/format.ts';
-import { Empty, Loading, Problem } from '../parts/parts.tsx';
+import { hexId, plural } from '../parts/format.ts';
+import { Confirm, Empty, Loading, Problem } from '../parts/parts.tsx';
 import { useInterval } from '../shell/use-interval.ts';
-import { readActivity } from './activity.ts';
+import { mayAdminister } from '../users/own-rights.ts';
+import { readActivity, revokeEmptyLeases, type ShownActivity, type ShownTime } from './activity.ts';
 
 const refreshMs = 2_000;
 
 /** A member that is down must not hold up the others for long. */
 const timeoutMs = 3_000;
+
+/** Members remember six hours. */
+const minutesAgoMax = 360;
 
 /** Rows of a table that are shown at first, so that all tables fit on a screen or two. */
 const rowsAtFirst = 12;
@@ -25,8 +24,10 @@ const rowsAtFirst = 12;
 /** gRPC's codes from a server that does not have the method: over the gateway, and over gRPC. */
 const unknownMethod = [5, 12];
 
+type EmptyLeases = NonNullable<ActivityTable['rows'][number]['emptyLeases']>;
+
 interface Sample {
-  readonly members: readonly MemberActivity[];
+  readonly members: readonly ShownActivity[];
   readonly failures: readonly { readonly name: string; readonly error: Error }[];
 }
 
@@ -35,15 +36,20 @@ export function ClientsPage() {
   const [sample, setSample] = useState<Sample>();
   const [error, setError] = useState<Error>();
   const [isPaused, setPaused] = useState(false);
+  const [time, setTime] = useState<ShownTime>({ minutesAgo: 0, untilNow: false });
   useInterval(async (signal) => {
     if (isPaused) return;
     try {
-      setSample(await takeSample(signal));
+      setSample(await takeSample(time, signal));
       setError(undefined);
     } catch (reason) {
       if (!signal.aborted) setError(reason as Error);
     }
   }, refreshMs);
+  const choose = (change: Partial<ShownTime>) => {
+    setTime({ ...time, ...change });
+    setPaused(false);
+  };
   const isDenied = sample?.failures.some((failure) => codeOf(failure.error) === permissionDenied);
   return (
     <>
@@ -55,6 +61,32 @@ export function ClientsPage() {
           </button>
         )}
       </div>
+      {!isDenied && (
+        <div class="activity-time">
+          <label>
+            Minutes ago
+            <input
+              type="number"
+              min={0}
+              max={minutesAgoMax}
+              defaultValue="0"
+              onInput={({ currentTarget }) =>
+                choose({ minutesAgo: Math.min(Math.max(Number(currentTarget.value) || 0, 0), minutesAgoMax) })
+              }
+            />
+          </label>
+          <label>
+            Show
+            <select
+              disabled={time.minutesAgo === 0}
+              onChange={({ currentTarget }) => choose({ untilNow: currentTarget.value === 'since' })}
+            >
+              <option value="minute">that minute</option>
+              <option value="since">everything since</option>
+            </select>
+          </label>
+        </div>
+      )}
       {error && <Problem error={error} />}
       {sample === undefined && !error && <Loading what="clients" />}
       {isDenied ? (
@@ -66,11 +98,11 @@ export function ClientsPage() {
   );
 }
 
-async function takeSample(signal: AbortSignal): Promise<Sample> {
+async function takeSample(time: ShownTime, signal: AbortSignal): Promise<Sample> {
   const { members = [] } = await listMembers({ signal });
   const results = await Promise.all(
     members.map(({ ID = '0', name = hexId(ID) }) =>
-      readActivity({ member: hexId(ID), signal, timeoutMs }).catch((error: Error) => ({ name, error })),
+      readActivity(hexId(ID), time, { signal, timeoutMs }).catch((error: Error) => ({ name, error })),
     ),
   );
   return {
@@ -81,6 +113,7 @@ async function takeSample(signal: AbortSignal): Promise<Sample> {
 
 function Activity({ members, failures }: Sample) {
   const tables = activityTables(members, { text, nowMs: Date.now(), partsMax: 5 });
+  const [revoked, setRevoked] = useState<EmptyLeases>();
   return (
     <>
       <ul class="activity-members">
@@ -100,19 +133,40 @@ function Activity({ members, failures }: Sample) {
           </li>
         ))}
       </ul>
-      {members.length > 0 && (
+      {members.some(({ endMs }) => endMs === 0) && (
         <p class="muted">
           Rates cover the last 5 to 10 seconds. Time is the share of a member's time. Lag is in revisions.
         </p>
       )}
       {tables.map((table) => (
-        <Table key={table.title} {...table} />
+        <Table key={table.title} {...table} onRevoke={setRevoked} />
       ))}
+      {revoked && (
+        <Confirm
+          title={`Revoke ${plural(revoked.count, 'lease')} without keys?`}
+          action="Revoke"
+          isDangerous
+          onClose={() => setRevoked(undefined)}
+          onConfirm={() => revokeEmptyLeases((revoked.member as ShownActivity).id, revoked.caller)}
+        >
+          <p>
+            This revokes all leases without keys that {text(revoked.member.name)} has granted to{' '}
+            {text(callerText(revoked.caller))}. If it still needs one, as a session between two locks does, it gets an
+            error.
+          </p>
+        </Confirm>
+      )}
     </>
   );
 }
 
-function Table({ title, columns, rows }: ActivityTable) {
+function Table({
+  title,
+  columns,
+  rows,
+  onRevoke,
+}: ActivityTable & { readonly onRevoke: (leases: EmptyLeases) => void }) {
+  const hasActions = mayAdminister() && rows.some(({ emptyLeases }) => emptyLeases);
   const [showsAll, setShowsAll] = useState(false);
   const classOf = (at: number) => (columns[at]?.isNumber ? 'number' : 'mono');
   return (
@@ -127,18 +181,30 @@ function Table({ title, columns, rows }: ActivityTable) {
                   {heading}
                 </th>
               ))}
+              {hasActions && <th>Action</th>}
             </tr>
           </thead>
           <tbody>
-            {rows.slice(0, showsAll ? undefined : rowsAtFirst).map(({ cells, isPart, standsOut }, index) => (
-              <tr key={index} class={`${isPart ? 'part' : ''} ${standsOut ? 'stands-out' : ''}`}>
-                {cells.map((cell, at) => (
-                  <td key={columns[at]?.heading} class={classOf(at)}>
-                    {cell}
-                  </td>
-                ))}
-              </tr>
-            ))}
+            {rows
+              .slice(0, showsAll ? undefined : rowsAtFirst)
+              .map(({ cells, isPart, standsOut, emptyLeases }, index) => (
+                <tr key={index} class={`${isPart ? 'part' : ''} ${standsOut ? 'stands-out' : ''}`}>
+                  {cells.map((cell, at) => (
+                    <td key={columns[at]?.heading} class={classOf(at)}>
+                      {cell}
+                    </td>
+                  ))}
+                  {hasActions && (
+                    <td>
+                      {emptyLeases && (
+                        <button type="button" class="quiet" onClick={() => onRevoke(emptyLeases)}>
+                          Revoke empty leases
+                        </button>
+                      )}
+                    </td>
+                  )}
+                </tr>
+              ))}
           </tbody>
         </table>
       </div>

@@ -1,4 +1,4 @@
-import { findingsOf, formatShare } from '@quorate/browsing/internal/checks';
+import { findingsOf, formatShare, isInCluster } from '@quorate/browsing/internal/checks';
 import { useState } from 'preact/hooks';
 import { lostSinceMs } from '../gateway/connection.ts';
 import { visibleText } from '../gateway/visible-text.ts';
@@ -135,7 +135,7 @@ function Members({ view }: { readonly view: ClusterView }) {
               <span class="muted mono">{member.id}</span>
               <span class="muted">{member.clientUrls.join(' ') || member.peerUrls.join(' ')}</span>
             </th>
-            <MemberStatusCells member={member} isLeader={leader?.id === member.id} />
+            <MemberStatusCells member={member} view={view} isLeader={leader?.id === member.id} />
             <td class="last">
               <MemberActions member={member} view={view} onError={setError} />
             </td>
@@ -146,7 +146,15 @@ function Members({ view }: { readonly view: ClusterView }) {
   );
 }
 
-function MemberStatusCells({ member, isLeader }: { readonly member: MemberView; readonly isLeader: boolean }) {
+function MemberStatusCells({
+  member,
+  view,
+  isLeader,
+}: {
+  readonly member: MemberView;
+  readonly view: ClusterView;
+  readonly isLeader: boolean;
+}) {
   const { status, error, isLearner, name } = member;
   if (status === undefined) {
     return (
@@ -155,7 +163,12 @@ function MemberStatusCells({ member, isLeader }: { readonly member: MemberView; 
           <span class="badge warning">{isLearner ? 'Learner, never started' : 'Never started'}</span>
         ) : (
           <>
-            <span class="badge critical">No response</span> {error}
+            {isInCluster(member, view) ? (
+              <span class="badge warning">Connected, status unknown</span>
+            ) : (
+              <span class="badge critical">No response</span>
+            )}{' '}
+            {error}
           </>
         )}
       </td>

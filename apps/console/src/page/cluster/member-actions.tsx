@@ -1,4 +1,4 @@
-import { damageOf } from '@quorate/browsing/internal/checks';
+import { damageOf, isInCluster } from '@quorate/browsing/internal/checks';
 import { useState } from 'preact/hooks';
 import { mayAdminister, ownRights } from '../users/own-rights.ts';
 import { type ClusterView, leaderOf, type MemberView } from './cluster-state.ts';
@@ -21,7 +21,11 @@ function changesFor(member: MemberView, view: ClusterView): readonly QuestionNam
   const isLeader = leaderOf(view.members)?.id === member.id;
   const canRemove = view.members.length > 1;
   if (member.status === undefined)
-    return !canRemove ? [] : member.clientUrls.length > 0 ? ['replace', 'remove'] : ['remove'];
+    return !canRemove
+      ? []
+      : member.clientUrls.length > 0 && !isInCluster(member, view)
+        ? ['replace', 'remove']
+        : ['remove'];
   return [
     ...(member.isLearner ? (['promote'] as const) : isLeader || damageOf(member) ? [] : (['lead'] as const)),
     'defragment',

@@ -18,7 +18,7 @@ type UsageJson = Numbers<'growth_ms' | 'compact_revision' | 'db_size' | 'db_size
   readonly total?: KeyUsageJson;
   readonly largest_keys?: readonly KeyUsageJson[];
   readonly rewritten_keys?: readonly KeyUsageJson[];
-  readonly quotas?: readonly (Numbers<'used_bytes' | 'limit_bytes'> & { readonly prefix?: string })[];
+  readonly quotas?: readonly (Numbers<'used_bytes' | 'limit_bytes' | 'refusals'> & { readonly prefix?: string })[];
   readonly is_partial?: boolean;
 };
 
@@ -56,6 +56,7 @@ function usageOf(json: UsageJson): UsageResponse {
       prefix: fromBase64(quota.prefix ?? ''),
       usedBytes: Number(quota.used_bytes ?? 0),
       limitBytes: Number(quota.limit_bytes ?? 0),
+      refusals: Number(quota.refusals ?? 0),
     })),
     isPartial: json.is_partial === true,
   };

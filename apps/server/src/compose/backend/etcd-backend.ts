@@ -40,7 +40,7 @@ export function createEtcdBackend(member: Member, options: EtcdBackendOptions): 
           member.admission.permissions.requireRead(caller, key, rangeEnd);
         }),
     },
-    lease: new MemberLeaseBackend(member, identity),
+    lease: new MemberLeaseBackend(member, identity, options.activity),
     cluster: new MemberClusterBackend(member, identity, () => options.clock.wallMs()),
     maintenance: new MemberMaintenanceBackend(member, identity, options),
     auth: createAuthBackend(member, identity),

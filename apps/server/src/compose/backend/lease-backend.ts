@@ -14,6 +14,7 @@ import {
   ResponseHeader,
 } from '@quorate/protocol';
 import type { Slices } from '@quorate/sharing';
+import type { Activity } from '../../activity/activity.ts';
 import type { CallIdentity } from './call-identity.ts';
 
 /** Ids chosen by the server are positive as signed 64-bit integers. */
@@ -34,10 +35,12 @@ function* checkEach<T>(items: readonly T[], check: (item: T) => void): Slices<vo
 export class MemberLeaseBackend implements LeaseBackend {
   readonly #member: Member;
   readonly #identity: CallIdentity;
+  readonly #activity: Activity | undefined;
 
-  constructor(member: Member, identity: CallIdentity) {
+  constructor(member: Member, identity: CallIdentity, activity?: Activity) {
     this.#member = member;
     this.#identity = identity;
+    this.#activity = activity;
   }
 
   async grant(request: LeaseGrantRequest, raw: Uint8Array, call: Call): Promise<LeaseGrantResponse> {
@@ -45,6 +48,7 @@ export class MemberLeaseBackend implements LeaseBackend {
     const { id, ttl, revision } = await (request.id === 0n
       ? this.#grantWithNewId(request.ttl, caller, call)
       : this.#member.propose('leaseGrant', request, raw, caller, call));
+    this.#activity?.addLease(call, id);
     return LeaseGrantResponse.create({ header: ResponseHeader.create({ revision }), id, ttl });
   }
 

@@ -1,4 +1,4 @@
-import { stringFlag } from '../../arguments/flag-spec.ts';
+import { stringFlag, stringsFlag } from '../../arguments/flag-spec.ts';
 import type { CommandSpec } from '../../command-spec.ts';
 
 export const doctorCommand: CommandSpec = {
@@ -15,6 +15,7 @@ export const doctorCommand: CommandSpec = {
       '',
       'also write the findings and the status, metrics, settings and recent log of every member to this .tar.gz file, without values and secrets',
     ),
+    stringsFlag('metrics-endpoints', [], 'where members that run etcd serve /metrics, if not at their client URLs'),
   ],
   formats: ['json', 'simple', 'yaml'],
   load: async () => (await import('./doctor.ts')).doctor,

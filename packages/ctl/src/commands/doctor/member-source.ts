@@ -56,12 +56,41 @@ export class MemberSource implements ClusterSource {
   }
 
   async fetchText(path: string, memberId: string): Promise<string> {
-    return fetchPage(await this.#endpointOf(memberId), `/${path}`, this.#settings.tls, this.#signal());
+    const endpoint = await this.#endpointOf(memberId);
+    const fetchFrom = (url: string) => fetchPage(url, `/${path}`, this.#settings.tls, this.#signal());
+    if (path !== 'metrics') {
+      return fetchFrom(endpoint).catch((error) => {
+        throw isOnlyGrpc(error) ? new Error(`Not Found: ${endpoint} serves only gRPC`) : error;
+      });
+    }
+    const given = await Promise.allSettled(this.#metricsEndpoints.map(fetchFrom));
+    const own = `etcd_server_id{server_id="${memberId}"}`;
+    for (const page of given) if (page.status === 'fulfilled' && page.value.includes(own)) return page.value;
+    try {
+      return await fetchFrom(endpoint);
+    } catch (error) {
+      const { text } = await this.call<{ text?: string }>('support/metrics', {}, memberId).catch(() => ({
+        text: undefined,
+      }));
+      if (text !== undefined) return text;
+      const failed = given.findIndex((page) => page.status === 'rejected');
+      const page = given[failed];
+      if (page?.status === 'rejected') throw new Error(`${this.#metricsEndpoints[failed]}: ${page.reason.message}`);
+      if (!isOnlyGrpc(error) && !/^4\d\d /.test((error as Error).message)) throw error;
+      throw new Error(
+        `${endpoint} serves gRPC but no metrics, as with --listen-client-http-urls. Name that URL, or the one in --listen-metrics-urls, with --metrics-endpoints`,
+      );
+    }
+  }
+
+  /** With or without the path. */
+  get #metricsEndpoints(): readonly string[] {
+    return this.#context.flags.strings('metrics-endpoints').map((url) => url.replace(/\/(metrics)?$/, ''));
   }
 
   /** The metrics of those of the given endpoints that respond. */
   async givenMetrics(): Promise<EndpointMetrics[]> {
-    const pages = this.#cluster.endpoints.map((endpoint) =>
+    const pages = [...this.#cluster.endpoints, ...this.#metricsEndpoints].map((endpoint) =>
       fetchPage(endpoint, '/metrics', this.#settings.tls, this.#signal()).then(
         (text) => [{ endpoint, text }],
         () => [],
@@ -90,6 +119,11 @@ export class MemberSource implements ClusterSource {
     const timeoutMs = Math.max(0, Math.ceil(flags.milliseconds('command-timeout')));
     return AbortSignal.any([io.interrupted, AbortSignal.timeout(Math.min(timeoutMs, hostTimerMsMax))]);
   }
+}
+
+/** Whether a request over HTTP/1.1 failed as it does at a port that serves only gRPC. */
+function isOnlyGrpc(error: unknown): boolean {
+  return /^(ECONNRESET|EPIPE|HPE_)|NO_APPLICATION_PROTOCOL/.test(String((error as { code?: unknown }).code));
 }
 
 /** The message of a call without a response says nothing, but its hint has the cause. */

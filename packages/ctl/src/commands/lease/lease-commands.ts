@@ -43,3 +43,18 @@ export const leaseCommand: CommandSpec = {
     },
   ],
 };
+
+/** `lease prune`, which etcd's tool does not have. */
+export const leasePruneCommand: CommandSpec = {
+  name: 'prune',
+  parameters: '<client>',
+  short: "Revokes a client's leases that have no keys",
+  long: [
+    'Revokes the leases without keys that were granted to a client, on all members. Name the client as `top` shows it: by',
+    'its host and port, its host, its user or its certificate. Needs the role root.',
+    '',
+  ].join('\n'),
+  flags: [boolFlag('dry-run', 'Count the leases, and revoke nothing')],
+  formats: ['simple'],
+  load: async () => (await import('./lease-prune.ts')).leasePrune,
+};

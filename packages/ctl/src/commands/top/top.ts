@@ -2,7 +2,7 @@ import { setTimeout } from 'node:timers/promises';
 import { hostTimerMsMax } from '@quorate/ports';
 import { keyText } from '@quorate/ports/internal';
 import { hexId, services } from '@quorate/protocol';
-import type { ActivityStatusResponse } from '@quorate/protocol/internal';
+import type { ActivityStatusRequest, ActivityStatusResponse } from '@quorate/protocol/internal';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster, chosenEndpoints } from '../../connection/cluster.ts';
 import { CtlError, exitCode, isUnimplemented } from '../../ctl-error.ts';
@@ -26,13 +26,17 @@ export async function top(context: CommandContext): Promise<number> {
   const intervalMs = flags.milliseconds('interval');
   if (intervalMs < intervalMsMin)
     throw new CtlError(exitCode.badArguments, `--interval must be at least ${intervalMsMin}ms`);
+  const [agoMs, sinceMs] = [flags.milliseconds('ago'), flags.milliseconds('since')];
+  if (agoMs !== 0 && sinceMs !== 0) throw new CtlError(exitCode.badArguments, 'choose --ago or --since');
+  const request = Status.request.create({ agoMs: Math.ceil(Math.abs(agoMs || sinceMs)), untilNow: sinceMs !== 0 });
+  const isOnce = flags.bool('once') || request.agoMs > 0;
   using cluster = await Cluster.connect(context);
   const endpoints = await chosenEndpoints(cluster, flags.bool('cluster'));
-  const take = (signal: AbortSignal) => takeSample(cluster, endpoints, signal);
+  const take = (signal: AbortSignal) => takeSample(cluster, endpoints, request, signal);
   const sample = await take(io.interrupted);
   const [failure] = sample.failures;
   if (failure !== undefined && sample.members.length === 0) throw failure.error;
-  if (io.stdout.isTerminal && io.env.TERM !== 'dumb' && outputFormat(context) === 'simple' && !flags.bool('once')) {
+  if (io.stdout.isTerminal && io.env.TERM !== 'dumb' && outputFormat(context) === 'simple' && !isOnce) {
     await showLive(io, sample, take, intervalMs);
     return exitCode.ok;
   }
@@ -49,12 +53,25 @@ export async function top(context: CommandContext): Promise<number> {
   return failure === undefined ? exitCode.ok : exitCode.error;
 }
 
-async function takeSample(cluster: Cluster, endpoints: readonly string[], signal: AbortSignal): Promise<Sample> {
+async function takeSample(
+  cluster: Cluster,
+  endpoints: readonly string[],
+  request: ActivityStatusRequest,
+  signal: AbortSignal,
+): Promise<Sample> {
   const ask = (endpoint: string) =>
-    cluster.read(Status, Status.request.create(), { endpoint, signal }).catch((error: unknown) => {
-      if (!(error instanceof CtlError)) throw error;
-      return { endpoint, error: explained(error, endpoint) };
-    });
+    cluster
+      .read(Status, request, { endpoint, signal })
+      .then((response) => {
+        // Earlier releases ignore the time.
+        if (request.agoMs > 0 && response.endMs === 0)
+          throw new CtlError(exitCode.badFeature, `${endpoint} does not remember its clients`);
+        return response;
+      })
+      .catch((error: unknown) => {
+        if (!(error instanceof CtlError)) throw error;
+        return { endpoint, error: explained(error, endpoint) };
+      });
   const results = await Promise.all(endpoints.map(ask));
   // A member may have several endpoints.
   const members = new Map<bigint | undefined, ActivityStatusResponse>();

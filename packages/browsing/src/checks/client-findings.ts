@@ -1,0 +1,116 @@
+import type { ActivityCaller, ActivityHolder } from '@quorate/protocol/internal';
+import type { ClusterSource } from './cluster-source.ts';
+import { type ClusterView, type MemberView, metricOf, nameOf } from './cluster-view.ts';
+import { quoratectl, quoted } from './commands.ts';
+import type { Finding } from './finding.ts';
+import { formatCount, plural } from './format.ts';
+
+/** A watch stands out if it is this many revisions behind. Fewer are normal during a burst of writes. */
+export const laggingRevisions = 1000;
+
+/** A client with this many watches, or leases without keys, may be leaking them. Kubernetes has hundreds at most. */
+export const heldMany = 1000;
+
+interface HolderJson {
+  readonly caller?: Partial<Record<'user' | 'common_name' | 'address', string>>;
+  readonly leases?: string;
+  readonly empty_leases?: string;
+  readonly watches?: string;
+}
+
+interface LagJson {
+  readonly caller?: { readonly address?: string };
+  readonly revisions?: string;
+  readonly unsent_bytes?: string;
+}
+
+/**
+ * Watch streams that are far behind or whose clients do not read, the worst first, and who holds leases and watches.
+ * Asks only if the metrics suggest that there is something to find. Needs the role root.
+ */
+export async function readClients(
+  source: ClusterSource,
+  member: MemberView,
+): Promise<Pick<MemberView, 'laggingWatches' | 'holders'>> {
+  const hasSlow = Boolean(metricOf(member, 'etcd_debugging_mvcc_slow_watcher_total'));
+  const hasMany = ['mvcc_watcher', 'lease_granted'].some(
+    (name) => (metricOf(member, `etcd_debugging_${name}_total`) ?? 0) >= heldMany,
+  );
+  if (member.status?.build === undefined || !(hasSlow || hasMany)) return {};
+  type Json = { lagging?: readonly LagJson[]; holders?: readonly HolderJson[] };
+  const { lagging = [], holders = [] } = await source.call<Json>('activity/status', {}, member.id);
+  const laggingWatches = lagging
+    .filter(({ revisions = 0, unsent_bytes = 0 }) => Number(revisions) >= laggingRevisions || Number(unsent_bytes) > 0)
+    .map(({ caller, revisions = 0 }) => ({
+      address: caller?.address ?? 'a unix socket',
+      revisions: Number(revisions),
+    }));
+  return { laggingWatches, holders: holders.map(holderOf) };
+}
+
+/** Reads a holder in the gateway's JSON. */
+export function holderOf({ caller = {}, leases, empty_leases, watches }: HolderJson): ActivityHolder {
+  const { user = '', common_name: commonName = '', address = '' } = caller;
+  return {
+    caller: { user, commonName, address },
+    leases: Number(leases ?? 0),
+    emptyLeases: Number(empty_leases ?? 0),
+    watches: Number(watches ?? 0),
+  };
+}
+
+/** Names a client in a sentence: `ada at 10.0.0.7:4000`. */
+export function callerText({ user, commonName, address }: Partial<ActivityCaller> = {}): string {
+  return `${user || commonName || 'a client'} at ${address || 'a unix socket'}`;
+}
+
+/** These are notes, because one sample cannot tell a leak from a need, or a stuck watch from one that is catching up. */
+export function clientFindings(view: ClusterView): Finding[] {
+  return [...lagFindings(view), ...view.members.flatMap((member) => leakFindings(view, member))];
+}
+
+function leakFindings(view: ClusterView, member: MemberView): Finding[] {
+  const byClient = Map.groupBy(member.holders ?? [], ({ caller }) => callerText(hostOf(caller)));
+  // A client with a pool of connections leaks on each of them.
+  const holders = [...byClient.values()].flatMap((all) => {
+    const large = all.filter((each) => Math.max(each.emptyLeases, each.watches) >= heldMany);
+    const sum = (field: 'emptyLeases' | 'watches') => all.reduce((total, each) => total + each[field], 0);
+    return large.length === 1
+      ? large
+      : [{ caller: hostOf(all[0]?.caller), emptyLeases: sum('emptyLeases'), watches: sum('watches') }];
+  });
+  return holders.flatMap(({ caller, emptyLeases, watches }) => {
+    const has = (what: string) =>
+      `${nameOf(member)} holds ${what} for ${callerText(caller)}. If that grows, the client leaks them.`;
+    const findings: Finding[] = [];
+    if (emptyLeases >= heldMany) {
+      const client = caller?.address || caller?.user || caller?.commonName;
+      const command = client ? `lease prune ${client.startsWith('-') ? '-- ' : ''}${quoted(client)}` : 'top --cluster';
+      findings.push({
+        level: 'note',
+        text: has(`${formatCount(emptyLeases)} leases without keys`),
+        command: quoratectl(view, command),
+      });
+    }
+    if (watches >= heldMany) {
+      const text = `${has(`${formatCount(watches)} watches`)} They end when it is restarted.`;
+      findings.push({ level: 'note', text, command: quoratectl(view, 'top --cluster') });
+    }
+    return findings;
+  });
+}
+
+/** Without the port. IPv6 addresses are in brackets. */
+function hostOf(caller: ActivityCaller | undefined): ActivityCaller | undefined {
+  return caller && { ...caller, address: caller.address.replace(/:\d+$/, '') };
+}
+
+function lagFindings(view: ClusterView): Finding[] {
+  return view.members.flatMap((member): Finding[] => {
+    const [worst, ...others] = member.laggingWatches ?? [];
+    if (worst === undefined) return [];
+    const more = others.length > 0 ? `, the worst of ${formatCount(others.length + 1)} that lag` : '';
+    const text = `A watch from ${worst.address} is ${plural(worst.revisions, 'revision')} behind at ${nameOf(member)}${more}. If that persists, its client reads too slowly or is stuck.`;
+    return [{ level: 'note', text, command: quoratectl(view, 'top --cluster') }];
+  });
+}
