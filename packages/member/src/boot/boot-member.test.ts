@@ -54,3 +54,17 @@ it('a member that is killed at any point of its first start keeps later writes t
     await member.stop();
   }
 });
+
+it.each([false, true])('writes wait for a sync unless unsafeNoFsync is set: %s', async (unsafeNoFsync) => {
+  const cluster = new TestCluster(1, { unsafeNoFsync });
+  await cluster.start();
+  const { leader } = cluster;
+  const operations: string[] = [];
+  leader.disk.faults = ({ kind, path }) => void (path.endsWith('.wal') && operations.push(kind));
+  await leader.put('a', '1');
+  expect(operations.length).toBeGreaterThan(0);
+  expect(operations.every((kind) => kind === 'write')).toBe(unsafeNoFsync);
+  await leader.stop();
+  await leader.start();
+  expect(await leader.get('a')).toBe('1');
+});

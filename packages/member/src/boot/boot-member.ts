@@ -67,7 +67,7 @@ export async function bootMember(options: MemberOptions, delegate: StateDelegate
 function logPlace(options: MemberOptions, layout: DataLayout): LogPlace {
   const { measures } = options;
   return {
-    disk: options.disk,
+    disk: options.unsafeNoFsync ? withoutSyncs(options.disk) : options.disk,
     directory: layout.walDirectory,
     clock: options.clock,
     // A single request may be larger than any limit.
@@ -84,6 +84,20 @@ function logPlace(options: MemberOptions, layout: DataLayout): LogPlace {
       measures.logBytes += bytes;
     },
   };
+}
+
+/** A disk whose files are never synced, for `--unsafe-no-fsync`. */
+function withoutSyncs(disk: Disk): Disk {
+  const replacing = <Target extends object>(target: Target, replaced: Partial<Record<keyof Target, unknown>>) =>
+    new Proxy(target, {
+      get(_, name) {
+        const value: unknown = Reflect.get(Object.hasOwn(replaced, name) ? replaced : target, name);
+        return typeof value === 'function' ? value.bind(target) : value;
+      },
+    });
+  const open: Disk['open'] = async (path, mode) =>
+    replacing(await disk.open(path, mode), { sync: async () => {}, writeDurably: undefined });
+  return replacing(disk, { open });
 }
 
 /** A member that was added gets its first entries from the leader, even if its flags have changed since. */
