@@ -12,6 +12,9 @@ export interface Founder {
 /** The term of the first entries. They count as committed without an election. */
 export const foundingTerm = 1;
 
+/** An encoded change begins with its id, `08 00`. etcd 3.7 leaves that out, and tools compare logs byte for byte. */
+const zeroIdBytes = 2;
+
 /**
  * The first entries in the log of every founding member: one configuration change for each founder. All members must
  * write the same entries, so the founders must be in the same order everywhere.
@@ -22,7 +25,9 @@ export function foundingEntries(founders: readonly Founder[]): Entry[] {
       type: EntryType.EntryConfChange,
       term: foundingTerm,
       index: at + 1,
-      data: ConfChange.encode(ConfChange.create({ type: ConfChangeType.ConfChangeAddNode, nodeId: id, context })),
+      data: ConfChange.encode(ConfChange.create({ type: ConfChangeType.ConfChangeAddNode, nodeId: id, context })).slice(
+        zeroIdBytes,
+      ),
     }),
   );
 }

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { Database } from '@quorate/bbolt';
 import { NodeDisk } from '@quorate/node-ports';
-import { Entry, InternalRaftRequest, PutRequest, RequestHeader, WalMetadata } from '@quorate/protocol';
+import { ConfChange, Entry, InternalRaftRequest, PutRequest, RequestHeader, WalMetadata } from '@quorate/protocol';
 import { findRealEtcd } from '@quorate/real-etcd';
 import { readWal, validSnapshotRecords, Wal } from '@quorate/wal';
 import { afterAll, beforeAll, expect, it } from 'vitest';
@@ -169,7 +169,9 @@ testBesideEtcd.each([
     const directory = join(dataDirectory, 'member/wal');
     const { metadata, hardState, entries } = await readWal({ disk, directory, from: { index: 0, term: 0 } });
     const snapshots = await validSnapshotRecords(disk, directory);
-    return { ids: WalMetadata.decode(metadata), hardState, entries, snapshots };
+    // Before 3.7, etcd also encodes their id, which is 0.
+    const changes = entries.map((entry) => ({ ...entry, data: ConfChange.decode(entry.data) }));
+    return { ids: WalMetadata.decode(metadata), hardState, changes, snapshots };
   };
   expect(await logOf(ours)).toEqual(await logOf(theirs));
   expect(await contentOf(join(ours, 'member/snap/db'))).toEqual(await contentOf(join(theirs, 'member/snap/db')));
