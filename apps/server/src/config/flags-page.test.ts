@@ -42,8 +42,11 @@ const earlierTables: Readonly<Record<string, FlagTable>> = {
   'the gateway': gatewayCommand.flags,
 };
 
+/** `--help` prints etcd's default for these, but a member without them is stricter. */
+const stricterIfUnset = new Set(['cors', 'host-whitelist']);
+
 function rowOf([name, { default: value, help }]: [string, FlagDefinition<unknown>]): string {
-  return `| \`--${name}\` | ${value === '' ? '' : `\`${value}\``} | ${help} |`;
+  return `| \`--${name}\` | ${value === '' || stricterIfUnset.has(name) ? '' : `\`${value}\``} | ${help} |`;
 }
 
 function section([title, flags]: [string, FlagTable]): string {

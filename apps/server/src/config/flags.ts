@@ -160,11 +160,11 @@ const security = {
   'cipher-suites': flag.list('', 'TLS 1.2 cipher suites, by their IANA names.'),
   cors: flag.list(
     '*',
-    'Origins whose pages may call this server; without the flag, only its own, except for health checks and /version.',
+    'Origins whose pages may call this server; * allows all, but only if you set it. Unset, other sites can read only health checks and /version.',
   ),
   'host-whitelist': flag.list(
     '*',
-    'Host names accepted in HTTP requests without TLS; without the flag, all but those of DNS rebinding.',
+    'Host names accepted in HTTP requests without TLS; * allows all, but only if you set it. Unset, requests that look like DNS rebinding are refused.',
   ),
   'tls-min-version': flag.string('TLS1.2', 'Minimum TLS version: TLS1.2 or TLS1.3.'),
   'tls-max-version': flag.string('', 'Maximum TLS version; the newest supported if empty.'),
