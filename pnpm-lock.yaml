@@ -989,6 +989,9 @@ importers:
       fast-check:
         specifier: 4.10.2
         version: 4.10.2
+      rolldown:
+        specifier: 1.2.19
+        version: 1.2.19
 
   tools/tidy:
     devDependencies:

@@ -2,9 +2,9 @@ export type { Machine, Mounts, Network, Peers, Services } from './assembly/machi
 export type { InitialCluster, MemberSettings } from './assembly/member-settings.ts';
 export { type RunningMember, runMember } from './assembly/run-member.ts';
 export type { BackupStorage, MemberBackups } from './backup/member-backups.ts';
+export { bootMember } from './boot/boot-member.ts';
 export { Defragmenter } from './defragmentation/defragmenter.ts';
 export { quotaBytesDefault } from './member-options.ts';
 export type { ClusterView, Witness } from './replacement/rejoin-options.ts';
-export { bootMember } from './boot/boot-member.ts';
 export { refusalOf } from './replacement/replacements.ts';
 export { hasRun, isMarkedForPromotion, markedForPromotion } from './replacement/successor.ts';
