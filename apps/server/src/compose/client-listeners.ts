@@ -31,6 +31,7 @@ export class ClientListeners {
   readonly #stops: (() => void)[] = [];
   /** For the gRPC server that these listeners serve. */
   readonly onDisconnect: NonNullable<GrpcServerOptions['onDisconnect']>;
+  readonly onError: NonNullable<GrpcServerOptions['onError']>;
 
   /** Throws if the process may not open enough files. */
   constructor(options: ClientListenersOptions) {
@@ -46,6 +47,9 @@ export class ClientListeners {
       }),
     );
     this.#connections = new ConnectionBudget(limit, () => rejections.add());
+    const failed = new RepeatedWarning((count, last) => logger.error('failed to finish a request', { ...last, count }));
+    this.onError = (error, { method, peer }) =>
+      failed.add({ method: method.path, 'remote-addr': peer.address, error, stacktrace: (error as Error)?.stack });
     const disconnected = new RepeatedWarning((count, last) =>
       logger.warn('disconnected a client that broke a limit or the protocol', { ...last, count }),
     );

@@ -100,6 +100,7 @@ export class ClientSide {
       slowCalls: this.#slowCalls(activity),
       observer: activity,
       onDisconnect: this.#listeners.onDisconnect,
+      onError: this.#listeners.onError,
     });
     this.#grpc = grpc;
     const { clientVersions, watchMeasures } = services;

@@ -8,7 +8,9 @@ import type { ProxyValues } from './proxy-flags.ts';
 /** Creates the proxy's gRPC server from the flags. */
 export function createServer(
   values: ProxyValues,
-  services: Pick<GrpcServerOptions, 'methods' | 'gates' | 'mapError' | 'onDisconnect'> & { readonly sharing: Sharing },
+  services: Pick<GrpcServerOptions, 'methods' | 'gates' | 'mapError' | 'onDisconnect' | 'onError'> & {
+    readonly sharing: Sharing;
+  },
   logger: Logger,
 ): GrpcServer {
   const logsCalls = values['experimental-enable-grpc-logging'];

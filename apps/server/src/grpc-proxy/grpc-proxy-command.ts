@@ -97,6 +97,7 @@ async function startProxy(values: ProxyValues, log: RootLogger): Promise<Running
       mapError: toEtcdError,
       sharing,
       onDisconnect: listeners.onDisconnect,
+      onError: listeners.onError,
     },
     logger,
   );

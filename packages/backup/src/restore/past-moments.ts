@@ -190,6 +190,7 @@ export class PastMoments {
     const opened = this.#opened;
     this.#opened = undefined;
     opened?.memory?.release();
-    await opened?.close();
+    // Nobody waits for this after the last request, and a temporary copy that fails must not end the member.
+    await opened?.close().catch(() => {});
   }
 }

@@ -57,10 +57,14 @@ export function createHttp1Server(options: Http1Options): Server {
   if (options.onUpgrade !== undefined) {
     const { onUpgrade, checkUpgrade } = options;
     server.on('upgrade', (incoming, socket, head) => {
-      const request = toHttpRequest(incoming, options.clientOf(incoming.socket), new AbortController().signal);
-      const refusal = request && checkUpgrade?.(request);
-      if (refusal !== undefined) endWith(socket, refusal);
-      else if (request === undefined || !onUpgrade(request, socket, head)) endWith(socket, { status: 400 });
+      try {
+        const request = toHttpRequest(incoming, options.clientOf(incoming.socket), new AbortController().signal);
+        const refusal = request && checkUpgrade?.(request);
+        if (refusal !== undefined) endWith(socket, refusal);
+        else if (request === undefined || !onUpgrade(request, socket, head)) endWith(socket, { status: 400 });
+      } catch (error) {
+        endWith(socket, failure(error));
+      }
     });
   }
   return server;
@@ -83,8 +87,12 @@ async function answer(options: Http1Options, incoming: IncomingMessage, outgoing
     await send(incoming, outgoing, response);
   } catch (error) {
     if (outgoing.headersSent) outgoing.destroy();
-    else await send(incoming, outgoing, plainText(500, `${error instanceof Error ? error.message : String(error)}\n`));
+    else await send(incoming, outgoing, failure(error));
   }
+}
+
+function failure(error: unknown): HttpResponse {
+  return plainText(500, `${error instanceof Error ? error.message : String(error)}\n`);
 }
 
 function toHttpRequest(incoming: IncomingMessage, client: Http1Client, signal: AbortSignal): HttpRequest | undefined {

@@ -5,12 +5,15 @@ import { compressedPrefixOf } from './prefix.ts';
 /** Compresses the messages of an answer. Keeps them in order, although large ones are compressed asynchronously. */
 export class CompressedOutput {
   readonly #send: (framed: readonly Uint8Array[]) => void;
+  readonly #fail: (error: unknown) => void;
   #last: Promise<void> | undefined = undefined;
   /** Uncompressed size of the messages being compressed, in bytes. */
   pendingBytes = 0;
 
-  constructor(send: (framed: readonly Uint8Array[]) => void) {
+  /** `fail` must make sure that nothing more reaches the client, which would otherwise miss a message. */
+  constructor(send: (framed: readonly Uint8Array[]) => void, fail: (error: unknown) => void) {
     this.#send = send;
+    this.#fail = fail;
   }
 
   write(message: EncodedMessage): void {
@@ -23,8 +26,7 @@ export class CompressedOutput {
     this.pendingBytes += bytes.length;
     const before = this.#last;
     this.#after(async () => {
-      await before;
-      const done = await compressed;
+      const [done] = await Promise.all([compressed, before]);
       this.pendingBytes -= bytes.length;
       this.#send([compressedPrefixOf(done.length), done]);
     });
@@ -38,9 +40,11 @@ export class CompressedOutput {
   }
 
   #after(step: () => Promise<void>): void {
-    const last = step().finally(() => {
-      if (this.#last === last) this.#last = undefined;
-    });
+    const last = step()
+      .catch(this.#fail)
+      .finally(() => {
+        if (this.#last === last) this.#last = undefined;
+      });
     this.#last = last;
   }
 }

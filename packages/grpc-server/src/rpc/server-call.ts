@@ -10,6 +10,9 @@ import type { ServerCore } from './server-core.ts';
 /**
  * A call being served: its end, deadline, cancellation and counters. Each transport has a subclass that sends the bytes
  * to the client.
+ *
+ * Calls are answered and ended from timers, promises and the loop that applies the log, where an exception would end
+ * the process. So these methods throw nothing but a violated invariant; see `ServerCore.contain`.
  */
 export abstract class ServerCall implements StreamCall, Expiring {
   readonly core: ServerCore;
@@ -113,9 +116,14 @@ export abstract class ServerCall implements StreamCall, Expiring {
 
   write(message: EncodedMessage): boolean {
     if (this.#ended) return true;
-    const bytes = this.#countSent(message);
-    this.core.observer?.count(this, this.decodedRequest, 0, 0, bytes);
-    return this.deliver(message);
+    try {
+      const bytes = this.#countSent(message);
+      this.core.observer?.count(this, this.decodedRequest, 0, 0, bytes);
+      return this.deliver(message);
+    } catch (error) {
+      this.abort(error);
+      return true;
+    }
   }
 
   #countSent(message: EncodedMessage): number {
@@ -128,9 +136,13 @@ export abstract class ServerCall implements StreamCall, Expiring {
   /** Sends the single answer of a unary call and ends the call. */
   respond(message: EncodedMessage): void {
     if (this.#endHandling()) return;
-    this.#countSent(message);
-    this.#close(undefined, message);
-    this.finishWith(message);
+    try {
+      this.#countSent(message);
+      this.#close(undefined, message);
+      this.finishWith(message);
+    } catch (error) {
+      this.abort(error);
+    }
   }
 
   /** Sends the single answer of a unary call as the client takes it, and then ends the call. */
@@ -142,9 +154,7 @@ export abstract class ServerCall implements StreamCall, Expiring {
     this.core.metrics.sent(this.registered.slot, message.length);
     this.deliverStreamed(message).then(
       () => {
-        if (this.#ended) return;
-        this.#close(undefined, message.summary);
-        this.finish(undefined);
+        if (!this.#ended) this.#conclude(undefined, message.summary);
       },
       (error) => this.fail(error),
     );
@@ -157,17 +167,31 @@ export abstract class ServerCall implements StreamCall, Expiring {
   }
 
   end(): void {
-    if (this.#ended) return;
-    this.#close(undefined);
-    this.finish(undefined);
+    if (!this.#ended) this.#conclude(undefined);
   }
 
   fail(error: unknown): void {
-    if (this.#endHandling()) return;
-    const status = this.core.mapError(error);
-    this.#close(status);
-    this.finish(status);
+    if (!this.#endHandling()) this.#conclude(this.core.mapError(error));
   }
+
+  #conclude(status: RpcError | undefined, response?: EncodedMessage): void {
+    this.#close(status, response);
+    try {
+      this.finish(status);
+    } catch (error) {
+      this.abort(error);
+    }
+  }
+
+  /** Gives up a call whose response cannot be sent. */
+  protected abort(error: unknown): void {
+    this.core.contain(error, this);
+    this.cancel(new RpcError(StatusCode.Internal, 'grpc: the response could not be sent', { cause: error }));
+    this.reset();
+  }
+
+  /** Tells the client that the call has failed, in case its status did not get through. */
+  protected reset(): void {}
 
   /** The handler has answered. Returns true if that is too late. */
   #endHandling(): boolean {
@@ -186,8 +210,7 @@ export abstract class ServerCall implements StreamCall, Expiring {
     this.#cancelReason = reason;
     // A handler that watches the signal stops by itself, perhaps without an answer.
     if (this.#abort !== undefined) this.isHandling = false;
-    this.#close(reason);
-    this.finish(reason);
+    this.#conclude(reason);
     this.#abort?.abort(reason);
   }
 
@@ -202,11 +225,22 @@ export abstract class ServerCall implements StreamCall, Expiring {
     this.#deadlineSlot?.delete(this);
     const { core, registered } = this;
     core.metrics.handled(registered.slot, error?.code ?? StatusCode.OK);
-    if (registered.name.kind === 'unary') {
-      core.observer?.count(this, this.decodedRequest, 1, this.#requestBytes, this.#responseBytes);
+    try {
+      if (registered.name.kind === 'unary') {
+        core.observer?.count(this, this.decodedRequest, 1, this.#requestBytes, this.#responseBytes);
+      }
+      if (core.isTimed) this.#reportDuration(error, response);
+    } catch (thrown) {
+      core.contain(thrown, this);
     }
-    if (core.isTimed) this.#reportDuration(error, response);
-    if (this.#endListeners !== undefined) for (const listener of this.#endListeners) listener();
+    if (this.#endListeners === undefined) return;
+    for (const listener of this.#endListeners) {
+      try {
+        listener();
+      } catch (thrown) {
+        core.contain(thrown, this);
+      }
+    }
   }
 
   #reportDuration(error: RpcError | undefined, response: EncodedMessage | undefined): void {

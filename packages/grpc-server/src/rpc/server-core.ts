@@ -1,6 +1,6 @@
 import { RpcError, toRpcError } from '../status/rpc-error.ts';
 import { StatusCode } from '../status/status-code.ts';
-import type { StreamCall } from './call.ts';
+import type { Call, StreamCall } from './call.ts';
 import { CallMetrics } from './call-metrics.ts';
 import { DeadlineWheel } from './deadline-wheel.ts';
 import { withInterceptors } from './interceptors.ts';
@@ -24,6 +24,7 @@ export class ServerCore {
   readonly isTimed: boolean;
   /** Set once the server stops. Streams that were on their way by then still arrive. */
   streamRefusal: ((path: string) => RpcError | undefined) | undefined;
+  readonly #onError: GrpcServerOptions['onError'];
   readonly #methods = new Map<string, RegisteredMethod>();
   readonly #services = new Set<string>();
   readonly #openStreams = new Set<StreamCall>();
@@ -36,6 +37,7 @@ export class ServerCore {
     this.slowCalls = options.slowCalls;
     this.observer = options.observer;
     this.onHandled = options.onHandled;
+    this.#onError = options.onError;
     this.isTimed = options.timesCalls === true || options.slowCalls !== undefined || options.onHandled !== undefined;
     for (const method of options.methods) this.#register(withInterceptors(method, options.interceptors ?? []));
   }
@@ -50,6 +52,12 @@ export class ServerCore {
     const name = { path: definition.path, kind: definition.kind, ...split };
     this.#methods.set(definition.path, { name, definition, slot: this.metrics.addMethod(name) });
     this.#services.add(split.service);
+  }
+
+  /** Reports an error that concerns one call only. A violated invariant concerns the process, and is thrown again. */
+  contain(error: unknown, call: Call): void {
+    if (error instanceof Error && error.name === 'InvariantError') throw error;
+    this.#onError?.(error, call);
   }
 
   find(path: string): RegisteredMethod | undefined {

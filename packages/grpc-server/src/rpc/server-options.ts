@@ -45,6 +45,11 @@ export interface GrpcServerOptions {
    * often or not reading. A hostile client can trigger this any number of times.
    */
   readonly onDisconnect?: (peer: Peer, reason: string) => void;
+  /**
+   * Called with an error that occurs outside the handler, while a response is sent or a call is counted or ended. The
+   * server goes on.
+   */
+  readonly onError?: (error: unknown, call: Call) => void;
   /** @deprecated Wrap the handlers of `methods`. These run around all unary ones, the first one outermost. */
   readonly interceptors?: readonly UnaryInterceptor[];
   /** @deprecated Use `slowCalls`, `timesCalls` or `GrpcServer.metrics`. Called with the outcome of every call. */

@@ -254,9 +254,12 @@ export class Http2Call extends ServerCall implements StreamHandler<ServerStream>
   protected override deliver(message: EncodedMessage): boolean {
     if (this.#encoding === 'identity') return this.#send(framedParts(message));
     // Like grpc-go, compress the answer if the client compressed its request.
-    this.#compressed ??= new CompressedOutput((framed) => {
-      if (this.#send(framed)) this.#release();
-    });
+    this.#compressed ??= new CompressedOutput(
+      (framed) => {
+        if (this.#send(framed)) this.#release();
+      },
+      (error) => this.abort(error),
+    );
     this.#compressed.write(message);
     return this.#writable;
   }
@@ -284,6 +287,10 @@ export class Http2Call extends ServerCall implements StreamHandler<ServerStream>
     if (this.#compressed === undefined) this.#end(status);
     else this.#compressed.whenSent(() => this.#end(status));
     this.#release();
+  }
+
+  protected override reset(): void {
+    this.#stream.reset(ErrorCode.InternalError);
   }
 
   protected override handlerDone(): void {

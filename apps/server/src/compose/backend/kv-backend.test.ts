@@ -2,7 +2,7 @@ import { nobody } from '@quorate/auth';
 import type { Call } from '@quorate/grpc-server';
 import type { Member } from '@quorate/member';
 import { silentLogger } from '@quorate/ports';
-import { RangeRequest, TxnRequest } from '@quorate/protocol';
+import { PutRequest, RangeRequest, TxnRequest } from '@quorate/protocol';
 import { VirtualClock } from '@quorate/simulated-ports';
 import { expect, it, vi } from 'vitest';
 import type { CallIdentity } from './call-identity.ts';
@@ -33,4 +33,19 @@ it.each(['Range', 'Txn'])('a streamed %s that is cut off is logged with its clie
   onCutOff.mock.lastCall?.[0]('stalled');
   const fields = { remote: '127.0.0.1:4000', user: 'ada', 'response type': path, 'response size': 5e6 };
   expect(warn.mock.calls).toEqual([['cut off a streamed response', { ...fields, cause: 'stalled' }]]);
+});
+
+it('an error in a write fails its request, also if the caller is identified later', async () => {
+  const error = new TypeError('a bug');
+  const write = () => {
+    throw error;
+  };
+  const member = { write, state: { damage: { requireNotOutvoted: () => {} } } } as unknown as Member;
+  const identity = { of: async () => nobody } as unknown as CallIdentity;
+  const backend = new MemberKvBackend(member, identity, new VirtualClock(), silentLogger);
+  const call = { peer: {} } as Call;
+  const put = new Promise((respond, fail) =>
+    backend.put(PutRequest.create(), new Uint8Array(), call, { respond, fail }),
+  );
+  await expect(put).rejects.toBe(error);
 });

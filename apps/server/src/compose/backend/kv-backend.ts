@@ -248,10 +248,9 @@ export class MemberKvBackend implements KvBackend {
     const caller = this.#identity.of(call);
     if (!(caller instanceof Promise)) this.#member.write(kind, request, raw, caller, answer);
     else {
-      caller.then(
-        (known) => this.#member.write(kind, request, raw, known, answer),
-        (error) => answer.failed(error),
-      );
+      caller
+        .then((known) => this.#member.write(kind, request, raw, known, answer))
+        .catch((error) => answer.failed(error));
     }
   }
 }
