@@ -1,4 +1,5 @@
 # A merge to main either updates the pull request "Release", which collects the changesets, or, when that one was merged, publishes.
+# Nothing is pushed before every artifact has passed the acceptance test, and every job can be repeated.
 name: Release
 
 on:
@@ -17,7 +18,9 @@ jobs:
       contents: write
       pull-requests: write
     outputs:
-      has-changesets: ${{ steps.changesets.outputs.hasChangesets }}
+      # Whether the server's version is new, and whether that of any package is.
+      product: ${{ steps.pending.outputs.product }}
+      anything: ${{ steps.pending.outputs.anything }}
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
@@ -32,40 +35,120 @@ jobs:
           commit: Release
         env:
           GITHUB_TOKEN: ${{ secrets.GITHUB_TOKEN }}
+      - id: pending
+        if: steps.changesets.outputs.hasChangesets == 'false'
+        run: node scripts/publish.mjs pending >> "$GITHUB_OUTPUT"
+        env:
+          GH_TOKEN: ${{ github.token }}
 
-  publish:
+  build:
     needs: prepare
-    if: needs.prepare.outputs.has-changesets == 'false'
+    if: needs.prepare.outputs.anything == 'true'
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
-    environment: release
+    timeout-minutes: 30
     permissions:
-      contents: write
-      # npm trusts this workflow by its identity, and signs where the packages come from. There is no token to lose.
-      id-token: write
+      contents: read
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
           node-version: 24
-      # Publishes the packages whose versions are new, and the product if the server's is.
-      - run: |
-          npm install --global npm@11
-          npm run release -- --publish
-        env:
-          GH_TOKEN: ${{ github.token }}
-      - id: site
-        run: if [ -d site ]; then echo built=true; else echo built=false; fi >> "$GITHUB_OUTPUT"
-      - if: steps.site.outputs.built == 'true'
-        uses: actions/upload-pages-artifact@v4
+      - run: npm run release
+      - uses: actions/upload-artifact@v4
+        with: { name: release, path: build/release, overwrite: true }
+      - uses: actions/upload-artifact@v4
+        with: { name: site, path: site, overwrite: true }
+
+  # On a machine of each kind, which also builds the images, because their build runs what it has built.
+  accept:
+    needs: build
+    strategy:
+      matrix:
+        include:
+          - { arch: amd64, file: x64, runner: ubuntu-24.04 }
+          - { arch: arm64, file: arm64, runner: ubuntu-24.04-arm }
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 45
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@v5
         with:
-          path: site
-    outputs:
-      site: ${{ steps.site.outputs.built }}
+          # npm installs from a clone of this repository.
+          fetch-depth: 0
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 24
+      - uses: actions/download-artifact@v5
+        with: { name: release, path: build/release }
+      - name: Build the chart's image and the one that stands in for etcd's
+        shell: bash
+        run: |
+          own=$(deploy/container/image-name.sh)
+          images=()
+          for target in quorate etcd; do
+            image=$(deploy/container/image-name.sh $target | sed -n 1p)-${{ matrix.arch }}
+            docker build --file deploy/container/Containerfile --target $target --tag "$image" \
+              --build-arg "QUORATE_COMMIT=$GITHUB_SHA" \
+              --label "org.opencontainers.image.version=${own##*:}" \
+              --label "org.opencontainers.image.revision=$GITHUB_SHA" \
+              --label "org.opencontainers.image.created=$(date --utc +%FT%TZ)" .
+            docker run --rm --entrypoint quorate "$image" --version
+            mkdir -p "$RUNNER_TEMP/images/$target"
+            docker export "$(docker create "$image")" | sudo tar --extract --directory "$RUNNER_TEMP/images/$target"
+            images+=("$image")
+          done
+          docker save --output "$RUNNER_TEMP/images-${{ matrix.arch }}.tar" "${images[@]}"
+      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends dnsmasq-base
+      - run: npm run build
+      - name: Acceptance test
+        run: |
+          tar --extract --file build/release/*-linux-${{ matrix.file }}.tar.gz --directory "$RUNNER_TEMP"
+          cd tools/e2e
+          sudo env "PATH=$GITHUB_WORKSPACE/node_modules/.bin:$PATH" \
+            "QUORATE_EXECUTABLE=$RUNNER_TEMP/quorate-linux-${{ matrix.file }}" \
+            "QUORATE_IMAGES=$RUNNER_TEMP/images" \
+            "QUORATE_PACKAGES=$GITHUB_WORKSPACE/build/release" \
+            vitest run src/acceptance.long src/release.long src/git-install.long --testNamePattern=acceptance --maxWorkers=1
+      - uses: actions/upload-artifact@v4
+        with:
+          name: images-${{ matrix.arch }}
+          path: ${{ runner.temp }}/images-${{ matrix.arch }}.tar
+          overwrite: true
+
+  publish:
+    needs: accept
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    environment: release
+    permissions:
+      contents: read
+      packages: write
+      # npm trusts this workflow by its identity, and signs where the packages come from. There is no token to lose.
+      id-token: write
+    env:
+      GH_TOKEN: ${{ github.token }}
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 24
+      - name: Refuse to move tags back to an older release
+        run: git fetch --depth=1 origin main && git diff --exit-code --stat HEAD FETCH_HEAD -- '*/CHANGELOG.md'
+      - uses: actions/download-artifact@v5
+        with: { name: release, path: build/release }
+      - uses: actions/download-artifact@v5
+        with: { pattern: images-*, merge-multiple: true, path: build/images }
+      - run: npm install --global npm@11
+      - run: node scripts/publish.mjs packages build/release
+      - run: |
+          own=$(deploy/container/image-name.sh)
+          echo "$GH_TOKEN" | docker login "${own%%/*}" --username "$GITHUB_ACTOR" --password-stdin
+          node scripts/publish.mjs images build/images
 
   site:
-    needs: publish
-    if: needs.publish.outputs.site == 'true'
+    needs: [prepare, publish]
+    if: needs.prepare.outputs.product == 'true'
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     permissions:
@@ -75,55 +158,29 @@ jobs:
       name: github-pages
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
+      - uses: actions/download-artifact@v5
+        with: { name: site, path: site }
+      # A deployment fails if it finds an artifact of the same name from an earlier attempt.
+      - uses: actions/upload-pages-artifact@v4
+        with:
+          name: pages-${{ github.run_attempt }}
+          path: site
       - id: deployment
         uses: actions/deploy-pages@v4
+        with:
+          artifact_name: pages-${{ github.run_attempt }}
 
-  # The chart's image and the one that stands in for etcd's, on a machine of each kind, because the build runs what it has built.
-  image:
-    needs: publish
-    if: needs.publish.outputs.site == 'true'
-    strategy:
-      matrix:
-        include:
-          - { arch: amd64, runner: ubuntu-24.04 }
-          - { arch: arm64, runner: ubuntu-24.04-arm }
-    runs-on: ${{ matrix.runner }}
-    timeout-minutes: 30
-    permissions:
-      contents: read
-      packages: write
-    steps:
-      - uses: actions/checkout@v5
-      - run: |
-          own=$(deploy/container/image-name.sh)
-          echo "$TOKEN" | docker login "${own%%/*}" --username "$GITHUB_ACTOR" --password-stdin
-          for target in quorate etcd; do
-            image=$(deploy/container/image-name.sh $target | sed -n 1p)-${{ matrix.arch }}
-            docker build --file deploy/container/Containerfile --target $target --tag "$image" \
-              --build-arg "QUORATE_COMMIT=$GITHUB_SHA" \
-              --label "org.opencontainers.image.version=${own##*:}" \
-              --label "org.opencontainers.image.revision=$GITHUB_SHA" \
-              --label "org.opencontainers.image.created=$(date --utc +%FT%TZ)" .
-            docker push "$image"
-          done
-        env:
-          TOKEN: ${{ github.token }}
-
-  image-for-both:
-    needs: image
+  # Last, because the release on GitHub is what tells later runs that this version is complete.
+  announce:
+    needs: site
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     permissions:
-      contents: read
-      packages: write
+      contents: write
     steps:
       - uses: actions/checkout@v5
-      - run: |
-          own=$(deploy/container/image-name.sh)
-          echo "$TOKEN" | docker login "${own%%/*}" --username "$GITHUB_ACTOR" --password-stdin
-          for target in quorate etcd; do
-            mapfile -t names < <(deploy/container/image-name.sh $target)
-            docker buildx imagetools create "${names[@]/#/--tag=}" "${names[0]}-amd64" "${names[0]}-arm64"
-          done
+      - uses: actions/download-artifact@v5
+        with: { name: release, path: build/release }
+      - run: node scripts/publish.mjs announce build/release
         env:
-          TOKEN: ${{ github.token }}
+          GH_TOKEN: ${{ github.token }}
