@@ -6,6 +6,8 @@ import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { freePort } from '@quorate/real-etcd';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { npmPrograms } from './acceptance/artifact.ts';
+import { describeAcceptance } from './acceptance/describe-acceptance.ts';
 import { hasManyCases } from './programs/cases.ts';
 import { inRepository } from './programs/repository.ts';
 import { EmptyProject, type NodeRelease } from './release/empty-project.ts';
@@ -68,12 +70,10 @@ describe('installed from git with npm', () => {
     }
   });
 
-  it('has both programs', async () => {
-    expect((await project.run('node_modules/.bin/quorate', 22, ['--version'])).output).toMatch(
-      /^Git SHA: [\da-f]{8}.*^Quorate Version/ms,
-    );
-    expect((await project.run('node_modules/.bin/quoratectl', 24, ['version'])).output).toContain('API version');
-  });
+  describeAcceptance('its programs', () => ({
+    ...npmPrograms(project.path('node_modules/.bin'), project.node(22)),
+    lacksOptionalPackages: true,
+  }));
 });
 
 // npx builds the clone with the same code of npm as the installation above.

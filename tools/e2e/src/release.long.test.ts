@@ -1,8 +1,9 @@
 import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { dirname } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { npmPrograms } from './acceptance/artifact.ts';
+import { describeAcceptance } from './acceptance/describe-acceptance.ts';
 import { MemberProcess } from './process/member-process.ts';
 import { hasManyCases } from './programs/cases.ts';
 import { inRepository } from './programs/repository.ts';
@@ -30,8 +31,8 @@ beforeAll(async () => {
     esbuild: '0.28.2',
     '@opentelemetry/api': pinnedVersion('@opentelemetry/api', 'packages/client/package.json'),
   });
-  await project.addNodes();
-}, 5 * minutes);
+  await project.addNodes([22, 24, 'unsupported']);
+}, 15 * minutes);
 
 afterAll(() => project[Symbol.dispose]());
 
@@ -122,12 +123,18 @@ it(
   10 * minutes,
 );
 
-it('the packed programs start', async () => {
-  const run = promisify(execFile);
-  const bin = project.path('node_modules', '.bin');
-  const env = { PATH: `${dirname(process.execPath)}:/usr/bin:/bin` };
-  expect((await run(`${bin}/quorate`, ['--version'], { env })).stdout).toMatch(/^etcd Version: 3\.7\.1\n/);
-  expect((await run(`${bin}/quoratectl`, ['version'], { env })).stdout).toMatch(/3\.7\.1\nAPI version: 3\.7\n/);
+for (const node of nodes) {
+  describeAcceptance(`the packed programs on Node ${node}`, () =>
+    npmPrograms(project.path('node_modules/.bin'), project.node(node)),
+  );
+}
+
+it('a Node that is too old is told which one is needed', async () => {
+  project.write('embed.mjs', `await (await import('@quorate/server')).startMember();`);
+  for (const name of ['node_modules/.bin/quorate', 'node_modules/.bin/quoratectl', 'embed.mjs']) {
+    const output = expect.stringMatching(/needs Node(\.js)? 22\.15 or newer.*22\.0\.0/);
+    expect(await project.run(name, 'unsupported')).toEqual({ exitCode: 1, output });
+  }
 });
 
 it('the examples of the README of raft have the right types, and run', async () => {

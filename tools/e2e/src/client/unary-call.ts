@@ -1,6 +1,7 @@
 import {
   type CallOptions,
   type ChannelCredentials,
+  type ChannelOptions,
   Client,
   credentials,
   Metadata,
@@ -23,7 +24,7 @@ export interface UnaryMethod<Request, Response> {
 }
 
 /** Opens a channel that reconnects quickly to an endpoint (`http://host:port`, or `https://…` with certificates). */
-export function openChannel(endpoint: string, certificates?: ClientCertificates): Client {
+export function openChannel(endpoint: string, certificates?: ClientCertificates, options: ChannelOptions = {}): Client {
   return new Client(endpoint.replace(/^https?:\/\//, ''), credentialsOf(certificates), {
     'grpc.initial_reconnect_backoff_ms': 20,
     'grpc.max_reconnect_backoff_ms': 200,
@@ -32,6 +33,7 @@ export function openChannel(endpoint: string, certificates?: ClientCertificates)
     'grpc.use_local_subchannel_pool': 1,
     // grpc-js sends this as the TLS server name, which Node does not allow to be an IP address.
     ...(certificates === undefined ? {} : { 'grpc.ssl_target_name_override': 'localhost' }),
+    ...options,
   });
 }
 

@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { chmodSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import type { Artifact } from '../acceptance/artifact.ts';
 import { LogCollector } from '../process/log-collector.ts';
 import { inRepository } from '../programs/repository.ts';
 
@@ -31,9 +32,15 @@ export interface Image {
 /** Lays out the files of a stage of the Containerfile in the folder `root`. */
 export function makeImage(target: 'quorate' | 'etcd', executable: string, root: string): Image {
   execFileSync(inRepository('deploy/container/root-filesystem.sh'), [executable, root]);
-  // Container runtimes provide these two. The server gives the second to flock(1).
-  mkdirSync(join(root, 'proc'));
-  mkdirSync(join(root, 'dev'));
+  return imageAt(target, root);
+}
+
+/** The image whose files are in the folder `root`. */
+export function imageAt(target: 'quorate' | 'etcd', root: string): Image {
+  // Container runtimes provide these. The server gives /dev/null to flock(1).
+  for (const name of ['proc', 'dev']) mkdirSync(join(root, name), { recursive: true });
+  writeFileSync(join(root, 'etc/resolv.conf'), '');
+  writeFileSync(join(root, 'etc/hosts'), '127.0.0.1 localhost\n::1 localhost\n');
   writeFileSync(join(root, 'dev/null'), '');
   chmodSync(join(root, 'dev/null'), 0o666);
   const text = instructionsOf(target);
@@ -51,6 +58,35 @@ export function makeImage(target: 'quorate' | 'etcd', executable: string, root: 
     entryPoint: words(after('ENTRYPOINT')),
     command: words(after('CMD')),
     health: words(after('HEALTHCHECK')),
+  };
+}
+
+/** Runs the programs of an image as its user and with nothing but its files, in this machine's network. Needs root. */
+export function imageArtifact({ root, user, workingDirectory, environment }: Image): Artifact {
+  const [uid, gid] = user.split(':');
+  const script = `mkdir -p "$0$1" && for path in "$1" /proc /etc/resolv.conf; do mount --rbind "$path" "$0$path" || exit; done
+    shift && exec env "$@"`;
+  const variables = Object.entries(environment).map(([name, value]) => `${name}=${value}`);
+  const enter = [
+    '/usr/bin/unshare',
+    `--root=${root}`,
+    `--wd=${workingDirectory}`,
+    `--setgid=${gid}`,
+    `--setuid=${uid}`,
+  ];
+  return {
+    command: (program, folder) => [
+      'unshare',
+      '--mount',
+      'sh',
+      '-c',
+      script,
+      root,
+      folder,
+      ...variables,
+      ...enter,
+      program,
+    ],
   };
 }
 

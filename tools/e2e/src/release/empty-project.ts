@@ -9,14 +9,16 @@ import { inRepository } from '../programs/repository.ts';
 const execute = promisify(execFile);
 const minuteMs = 60_000;
 
+const { engines } = JSON.parse(readFileSync(inRepository('package.json'), 'utf8'));
+
 /** How long a program may run before it is killed. */
 const runMsMax = 60_000;
 
 /**
  * The Node versions that the packages support besides the pinned one. They are installed from npm packages that contain
- * only the program.
+ * only the program. Node 22 is the oldest version that `engines` allows.
  */
-const otherNodes = { 22: '22.23.3', 24: '24.21.0' } as const;
+const otherNodes = { 22: /[\d.]+/.exec(engines.node)?.[0], 24: '24.21.0', unsupported: '22.0.0' };
 
 /** A release of Node. */
 export type NodeRelease = keyof typeof otherNodes | 'pinned';
@@ -56,9 +58,9 @@ export class EmptyProject implements Disposable {
   }
 
   /** Installs other Node releases in a separate folder, so that their `.bin/node` does not end up in the project's. */
-  async addNodes(): Promise<void> {
-    const packages = Object.entries(otherNodes).map(
-      ([release, version]) => `node${release}@npm:node-${process.platform}-${process.arch}@${version}`,
+  async addNodes(releases: readonly (keyof typeof otherNodes)[] = [22, 24]): Promise<void> {
+    const packages = releases.map(
+      (release) => `node${release}@npm:node-${process.platform}-${process.arch}@${otherNodes[release]}`,
     );
     await this.npmInstall(['--no-save', '--prefix', this.path('nodes'), ...packages]);
   }
@@ -83,9 +85,12 @@ export class EmptyProject implements Disposable {
 
   /** Runs a file on a Node release, for at most {@link runMsMax} milliseconds. */
   run(name: string, node: NodeRelease = 'pinned', args: readonly string[] = []): Promise<Run> {
-    const program =
-      node === 'pinned' ? process.execPath : this.path('nodes', 'node_modules', `node${node}`, 'bin/node');
-    return this.#run(program, [name, ...args]);
+    return this.#run(this.node(node), [name, ...args]);
+  }
+
+  /** The path of a Node release. */
+  node(release: NodeRelease): string {
+    return release === 'pinned' ? process.execPath : this.path('nodes', 'node_modules', `node${release}`, 'bin/node');
   }
 
   [Symbol.dispose](): void {

@@ -1,5 +1,6 @@
 import { execFile, spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { inRepository } from '../programs/repository.ts';
 import { EmptyProject } from './empty-project.ts';
@@ -12,10 +13,14 @@ export class PackedProject extends EmptyProject {
   /** The packages' tarballs by name, as npm takes them for dependencies. */
   tarballs: Readonly<Record<string, string>> = {};
 
-  /** Packs all published packages, and installs the tarballs with npm, together with the given third-party packages. */
+  /**
+   * Packs all published packages, and installs the tarballs with npm, together with the given third-party packages. The
+   * release workflow names a folder with the tarballs that it is about to publish, in `QUORATE_PACKAGES`.
+   */
   static async create(others: Readonly<Record<string, string>> = {}): Promise<PackedProject> {
     const project = new PackedProject();
-    project.tarballs = await pack(project.path());
+    const given = process.env.QUORATE_PACKAGES;
+    project.tarballs = given ? packedIn(given) : await pack(project.path());
     const dependencies = { ...project.tarballs, ...others };
     project.write(
       'package.json',
@@ -24,6 +29,12 @@ export class PackedProject extends EmptyProject {
     await project.npmInstall();
     return project;
   }
+}
+
+function packedIn(folder: string): Record<string, string> {
+  const nameOf = (file: string) => `@quorate/${/^quorate-(.*?)-\d+\.\d+\./.exec(file)?.[1]}`;
+  const files = readdirSync(folder).filter((file) => file.endsWith('.tgz'));
+  return Object.fromEntries(files.map((file) => [nameOf(file), `file:${resolve(folder, file)}`]));
 }
 
 /** Packs all published packages into a folder. */

@@ -38,7 +38,7 @@ interface ExportRequest {
       spans: {
         traceId: Uint8Array;
         spanId: Uint8Array;
-        parentSpanId: Uint8Array;
+        parentSpanId: Uint8Array | null;
         name: string;
         attributes: Attribute[];
         events: { name: string }[];
@@ -125,7 +125,7 @@ function spansIn({ resourceSpans }: ExportRequest): CollectedSpan[] {
         scope: scope.name,
         traceId: Buffer.from(span.traceId).toString('hex'),
         id: Buffer.from(span.spanId).toString('hex'),
-        parentId: Buffer.from(span.parentSpanId).toString('hex'),
+        parentId: Buffer.from(span.parentSpanId ?? []).toString('hex'),
         name: span.name,
         attributes: valuesOf(span.attributes),
         events: span.events.map(({ name }) => name),
