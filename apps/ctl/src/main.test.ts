@@ -14,6 +14,6 @@ it('an old Node.js is told which one is needed', () => {
   const program = join(import.meta.dirname, 'main.ts');
   const words = ['--conditions=@quorate/source', '--import', pretend, program, 'version'];
   const { status, stderr } = spawnSync(process.execPath, words, { encoding: 'utf8' });
-  expect(stderr).toBe('quoratectl needs Node 22 or newer; this is Node 20.20.2\n');
+  expect(stderr).toBe('quoratectl needs Node 22.15 or newer; this is Node 20.20.2\n');
   expect(status).toBe(1);
 });

@@ -3,16 +3,16 @@
 import nodeModule from 'node:module';
 import { join } from 'node:path';
 
-const nodeMajorMin = 22;
+// The versions of `engines` in package.json: the first with Zstandard.
 const { node } = process.versions;
-if (Number(node.split('.')[0]) < nodeMajorMin) {
-  process.stderr.write(`quoratectl needs Node ${nodeMajorMin} or newer; this is Node ${node}\n`);
+const [major = 0, minor = 0] = node.split('.').map(Number);
+if (major < 22 || (major === 22 && minor < 15) || (major === 23 && minor < 8)) {
+  process.stderr.write(`quoratectl needs Node ${major === 23 ? '23.8' : '22.15'} or newer; this is Node ${node}\n`);
   process.exit(1);
 }
 
 // Startup is most of a short command's run time, so keep the compiled code. By default, Node.js puts it into the shared
 // temporary directory, where another user could plant code for this one to run.
 const { HOME: home, XDG_CACHE_HOME: cacheHome = home && join(home, '.cache') } = process.env;
-// Node.js 22.0 has no such cache either.
-if (cacheHome) nodeModule.enableCompileCache?.(join(cacheHome, 'quorate', 'compiled'));
+if (cacheHome) nodeModule.enableCompileCache(join(cacheHome, 'quorate', 'compiled'));
 void import('./start.ts').then(({ start }) => start());

@@ -1,11 +1,11 @@
 #!/usr/bin/env node
 
-/** The oldest Node version that supports the syntax and APIs used by the server. */
-const nodeMajorMin = 22;
-
-const nodeMajor = Number(process.versions.node.split('.')[0]);
-if (nodeMajor < nodeMajorMin) {
-  process.stderr.write(`quorate needs Node ${nodeMajorMin} or newer; this is Node ${process.versions.node}\n`);
+// The versions of `engines` in package.json: the first with Zstandard.
+const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
+if (major < 22 || (major === 22 && minor < 15) || (major === 23 && minor < 8)) {
+  process.stderr.write(
+    `quorate needs Node ${major === 23 ? '23.8' : '22.15'} or newer; this is Node ${process.versions.node}\n`,
+  );
   process.exit(1);
 }
 

@@ -38,7 +38,7 @@ export class EtcdClient extends RemoteStore implements AsyncDisposable {
    */
   constructor(options: ClientOptions | Connection) {
     if (typeof Promise.withResolvers !== 'function') {
-      throw new Error(`@quorate/client needs Node.js 22 or newer, and this is ${process.version}`);
+      throw new Error(`@quorate/client needs Node.js 22.15 or newer, and this is ${process.version}`);
     }
     const connection = isConnection(options) ? options : createConnection(options);
     const { transport } = connection;

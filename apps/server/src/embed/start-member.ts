@@ -1,3 +1,4 @@
+import zlib from 'node:zlib';
 import { SimulatedDisk } from '@quorate/simulated-ports';
 import { serveMember } from '../compose/start-member.ts';
 import { ConfigError } from '../config/config-error.ts';
@@ -47,8 +48,8 @@ export interface EmbeddedMember extends AsyncDisposable {
  * ```
  */
 export async function startMember(options: StartMemberOptions = {}): Promise<EmbeddedMember> {
-  if (typeof Promise.withResolvers !== 'function') {
-    throw new Error(`@quorate/server needs Node.js 22 or newer, and this is ${process.version}`);
+  if (typeof zlib.zstdCompress !== 'function') {
+    throw new Error(`@quorate/server needs Node.js 22.15 or newer (23.8 in that line), and this is ${process.version}`);
   }
   const [clientPort, peerPort] = await freePorts([0, 0]);
   const firstUrlIn = (flag: string) => options.flags?.[flag]?.toString().split(',')[0] || undefined;

@@ -1,4 +1,4 @@
-import { crc32 } from 'node:zlib';
+import zlib from 'node:zlib';
 import type { Random } from '@quorate/ports';
 import { BackupError, DamagedObjectError } from '../backup-error.ts';
 import type { Compression } from './compression.ts';
@@ -52,14 +52,14 @@ export async function encodePiece(blocks: readonly Uint8Array[], format: PieceFo
   header.writeUInt16BE(version, 8);
   header.writeUInt16BE(salt.length, 10);
   const parts: Uint8Array[] = [header, salt];
-  const headerCrc = crc32(Buffer.concat(parts));
+  const headerCrc = zlib.crc32(Buffer.concat(parts));
   for (const [number, block] of blocks.entries()) {
     const isLast = number === blocks.length - 1;
     const compressed = await format.compression.compress(block);
     const stored = key?.encrypt(compressed, number, contextOf(isLast)) ?? compressed;
     const blockHeader = Buffer.alloc(blockHeaderBytes);
     blockHeader.writeUInt32BE((stored.length | (isLast ? lastMark : 0)) >>> 0);
-    blockHeader.writeUInt32BE(crc32(stored, headerCrc), 4);
+    blockHeader.writeUInt32BE(zlib.crc32(stored, headerCrc), 4);
     parts.push(blockHeader, stored);
   }
   return Buffer.concat(parts);
@@ -82,7 +82,7 @@ export async function* decodePiece(
   let at = headerBytes + bytes.readUInt16BE(10);
   if (![headerBytes, headerBytes + saltBytes].includes(at) || at > bytes.length) throw damaged('has a damaged header');
   const salt = bytes.subarray(headerBytes, at);
-  const headerCrc = itsVersion === 1 ? 0 : crc32(bytes.subarray(0, at));
+  const headerCrc = itsVersion === 1 ? 0 : zlib.crc32(bytes.subarray(0, at));
   let key: PieceKey | undefined;
   for (let number = 0; ; number++) {
     if (at + blockHeaderBytes > bytes.length) throw damaged('ends too early');
@@ -92,7 +92,7 @@ export async function* decodePiece(
     const end = start + (length & ~lastMark);
     const stored = bytes.subarray(start, end);
     // Zeros have a matching checksum, but no block is empty.
-    if (stored.length === 0 || crc32(stored, headerCrc) !== bytes.readUInt32BE(at + 4)) {
+    if (stored.length === 0 || zlib.crc32(stored, headerCrc) !== bytes.readUInt32BE(at + 4)) {
       throw damaged(`is damaged between bytes ${at} and ${start + stored.length}`);
     }
     // No checksum covers the mark of the last block.

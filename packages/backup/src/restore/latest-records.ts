@@ -1,4 +1,4 @@
-import { crc32 } from 'node:zlib';
+import zlib from 'node:zlib';
 
 /** The table doubles when this share of its slots is taken. */
 const loadMax = 0.7;
@@ -33,7 +33,7 @@ export class LatestRecords {
    * whether a record with the same hash is of this key.
    */
   replace(key: Uint8Array, record: RecordId | undefined, isOfKey: (id: RecordId) => boolean): RecordId | undefined {
-    const hash = crc32(key);
+    const hash = zlib.crc32(key);
     const mask = this.#mains.length - 1;
     let slot = hash & mask;
     for (; this.#mains[slot] !== 0; slot = (slot + 1) & mask) {

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { crc32 } from 'node:zlib';
+import zlib from 'node:zlib';
 import type { Backend, Store } from '@quorate/mvcc-store';
 import type { Clock } from '@quorate/ports';
 import { mainOf } from '@quorate/protocol';
@@ -121,7 +121,8 @@ export class DatabaseSource implements BackupSource {
     const appliedIndex = this.#log?.appliedIndex ?? 0;
     for (let index = appliedIndex; index > Math.max(0, appliedIndex - stampEntriesMax); index--) {
       const request = this.#log?.requestAt(index);
-      if (request !== undefined && request.length > 0) return { index, crc: crc32(request), origin: this.#log?.origin };
+      if (request !== undefined && request.length > 0)
+        return { index, crc: zlib.crc32(request), origin: this.#log?.origin };
     }
     return undefined;
   }
@@ -130,7 +131,7 @@ export class DatabaseSource implements BackupSource {
     if (this.#log === undefined) return undefined;
     if (index > this.#log.appliedIndex) return false;
     const request = this.#log.requestAt(index);
-    if (request !== undefined) return request.length > 0 && crc32(request) === crc;
+    if (request !== undefined) return request.length > 0 && zlib.crc32(request) === crc;
     // A restored cluster has the last record of the one that it comes from, so that record must not decide.
     return origin === this.#log.origin ? undefined : false;
   }

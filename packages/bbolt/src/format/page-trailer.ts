@@ -1,4 +1,4 @@
-import { crc32 } from 'node:zlib';
+import zlib from 'node:zlib';
 import { type CompiledCrc, compileCrc32 } from '@quorate/crc32c';
 
 /**
@@ -19,7 +19,7 @@ let compiled: CompiledCrc | null | undefined;
 function checksumOf(bytes: Uint8Array): number {
   const end = bytes.length - trailerBytes;
   if (compiled === undefined) compiled = compileCrc32() ?? null;
-  return compiled ? compiled(bytes, 0, 0, end) : crc32(bytes.subarray(0, end));
+  return compiled ? compiled(bytes, 0, 0, end) : zlib.crc32(bytes.subarray(0, end));
 }
 
 /**

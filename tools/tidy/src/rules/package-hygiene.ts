@@ -33,14 +33,17 @@ export function packageHygiene(repository: Repository): Finding[] {
   return findings;
 }
 
+/** Those with Zstandard, which backups need. */
+const nodeVersions = '^22.15.0 || >=23.8.0';
+
 function manifestProblems(manifest: Manifest): string[] {
   const problems: string[] = [];
   if (manifest.name?.startsWith('@quorate/') !== true) problems.push('is not named @quorate/…');
   if (manifest.license !== 'Apache-2.0') problems.push('does not say that the licence is Apache-2.0');
   if (manifest.type !== 'module') problems.push('is not of type module');
   if ((manifest.description ?? '').length < 20) problems.push('has no description');
-  if (manifest.private !== true && manifest.engines?.node !== '>=22')
-    problems.push('is published without engines.node >=22');
+  if (manifest.private !== true && manifest.engines?.node !== nodeVersions)
+    problems.push(`is published without engines.node ${nodeVersions}`);
   return problems;
 }
 

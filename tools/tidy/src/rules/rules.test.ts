@@ -112,7 +112,7 @@ describe('a package', () => {
       license: 'Apache-2.0',
       type: 'module',
       description: 'Does what an example of a package does.',
-      engines: { node: '>=22' },
+      engines: { node: '^22.15.0 || >=23.8.0' },
       exports: {},
     }),
     'packages/a/README.md': 'word '.repeat(100),
