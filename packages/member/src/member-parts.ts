@@ -37,7 +37,7 @@ import { ForwardedProposals } from './write-path/forwarded-proposals.ts';
 import { PendingWrites } from './write-path/pending-writes.ts';
 import { PrefixQuotas } from './write-path/prefix-quotas.ts';
 import { ProposalFence } from './write-path/proposal-fence.ts';
-import { RequestIds } from './write-path/request-ids.ts';
+import { RequestIds, randomOfStart } from './write-path/request-ids.ts';
 import { SpaceQuota } from './write-path/space-quota.ts';
 import { WritePath } from './write-path/write-path.ts';
 import { WriteTimeouts } from './write-path/write-timeouts.ts';
@@ -121,7 +121,8 @@ export function memberParts(
     unappliedEntries,
   });
 
-  const ids = new RequestIds(memberId, options.random);
+  const random = randomOfStart(options, memberId, log.snapshot.index + log.entries.length);
+  const ids = new RequestIds(memberId, random);
   const reads = new LinearizableReads({
     clock,
     logger,
@@ -143,7 +144,7 @@ export function memberParts(
   const quota = new SpaceQuota({ memberId, state, quotaBytes: options.quotaBytes, sharing: state.store.sharing });
   const prefixQuotas = new PrefixQuotas(options.prefixQuotas ?? [], store, logger);
   const fence: ProposalFence = new ProposalFence({
-    random: options.random,
+    random,
     pendingWrites: () => pending.list(),
     applied: () => applier.progress,
   });

@@ -20,7 +20,7 @@ export class TestMember {
   #member: Member | undefined;
   end: MemberEnd | undefined;
   leaderPriority = 0;
-  /** How often it has been started. Each process has random numbers of its own. */
+  /** How often it has been started. */
   starts = 0;
 
   constructor(cluster: TestCluster, id: bigint) {
@@ -157,11 +157,11 @@ export class TestCluster {
     return promise;
   }
 
-  optionsOf({ id, disk, leaderPriority, starts }: TestMember): MemberOptions {
+  optionsOf({ id, disk, leaderPriority }: TestMember): MemberOptions {
     const isFounder = this.#founders.some((founder) => founder.id === id);
     return {
       clock: this.clock,
-      random: this.#random.fork(starts > 1 ? `member ${id} ${starts}` : `member ${id}`),
+      random: this.#random.fork(`member ${id}`),
       disk,
       logger: silentLogger,
       createTransport: () => this.network.transport(id),

@@ -1,4 +1,5 @@
 import { MessageType, PutRequest, type RaftMessage } from '@quorate/protocol';
+import { SeededRandom } from '@quorate/simulated-ports';
 import { expect, it } from 'vitest';
 import type { MemberOptions } from '../member-options.ts';
 import { TestCluster, type TestMember } from '../testdata/test-cluster.ts';
@@ -80,6 +81,31 @@ it('proposals that arrive twice and in reverse are applied once each, also from 
   }
   for (const message of [...held.toReversed(), ...held]) cluster.network.release(message);
   expect(await applied()).toBe(4);
+});
+
+it('a member that restarts with the same random numbers writes at once, and gets no answer of its last start', async () => {
+  const { cluster, follower, other, holdProposals, applied } = await setUp();
+  const held = holdProposals();
+  void put(follower, 'before');
+  await cluster.clock.advance(10);
+  cluster.network.intercept = undefined;
+  follower.crash();
+  await follower.start();
+  await cluster.clock.advance(500);
+  const lost = holdProposals();
+  const results = ['a', 'b', 'c', 'd'].map((key) => put(follower, key));
+  await cluster.clock.advance(10);
+  for (const message of [...held, ...held, ...lost, ...lost]) cluster.network.release(message);
+  expect(await cluster.finish(Promise.all(results))).toEqual([3, 4, 5, 6]);
+  expect([await applied(), other.peek('before')]).toEqual([5, '']);
+});
+
+it('members that have the same random numbers all write', async () => {
+  const elections = new SeededRandom(1);
+  const random = { below: (bound: number) => elections.below(bound), bytes: (size: number) => new Uint8Array(size) };
+  const { follower, other } = await setUp({ random });
+  for (const member of [follower, other, follower, other]) await member.put('a', '');
+  expect(other.member.state.store.revision).toBe(5);
 });
 
 it('a write that may be in a snapshot fails instead of being applied twice, and later ones are safe again', async () => {

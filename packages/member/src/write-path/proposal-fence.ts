@@ -14,7 +14,7 @@ export interface AppliedProgress {
 }
 
 export interface ProposalFenceOptions {
-  readonly random: Random;
+  readonly random: Pick<Random, 'bytes'>;
   /** Oldest first. */
   readonly pendingWrites: () => readonly Write[];
   readonly applied: () => AppliedProgress;

@@ -1,7 +1,24 @@
-import type { Random } from '@quorate/ports';
+import { createHash } from 'node:crypto';
+import type { Clock, Random } from '@quorate/ports';
 
 const twoTo32 = 2 ** 32;
 const twoTo48 = 2 ** 48;
+
+/**
+ * Random bytes for ids that must differ from those of other members and of earlier starts. A program may pass the same
+ * seeded `random` to all of them, so the bytes also depend on the member, the time, and the end of its log.
+ */
+export function randomOfStart(
+  { random, clock }: { readonly random: Random; readonly clock: Clock },
+  memberId: bigint,
+  lastIndex: number,
+): Pick<Random, 'bytes'> {
+  const start = [memberId, lastIndex, clock.wallMs(), clock.monotonicMs()].join();
+  return {
+    bytes: (length) =>
+      createHash('shake256', { outputLength: length }).update(random.bytes(length)).update(start).digest(),
+  };
+}
 
 /**
  * Generates ids that are unique among a cluster's requests: the low 16 bits of the member's id, as in etcd, followed by
@@ -18,7 +35,7 @@ export class RequestIds {
   readonly #base: number;
   #last = 0;
 
-  constructor(memberId: bigint, random: Random) {
+  constructor(memberId: bigint, random: Pick<Random, 'bytes'>) {
     this.#member = Number(BigInt.asUintN(16, memberId));
     this.#base = random.bytes(6).reduce((value, byte) => value * 256 + byte, 0);
   }
