@@ -2,6 +2,10 @@
 # deploy/README.md.
 replicaCount: 3
 
+# The name of the stateful set, with which all other names begin. Default: RELEASE-quorate, or the release's name if it
+# contains "quorate". Never change it for an installed release, which would start empty on new volumes.
+fullnameOverride: ""
+
 image:
   repository: ghcr.io/quorate/quorate
   # Defaults to the chart's appVersion.

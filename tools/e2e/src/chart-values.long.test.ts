@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { readConfig } from '@quorate/server';
 import { afterAll, describe, expect, it } from 'vitest';
+import { renderIn } from './deploy/api-server.ts';
 import { findHelm, parseManifests, problemsOf, render } from './deploy/manifests.ts';
 import { find } from './deploy/pod.ts';
 
@@ -81,10 +82,10 @@ describe(`the chart${helm ? '' : ' (SKIPPED: no helm)'}`, () => {
   });
 
   it.each(['a'.repeat(37), 'a'.repeat(38), 'a'.repeat(44), 'a'.repeat(53), '123', '1e3', 'true', 'my.db'])(
-    'makes valid objects for a release called %s',
+    'makes valid objects for a new release called %s',
     async (release) => {
       if (!helm) return;
-      const manifests = parseManifests(render(helm, [], [], release));
+      const manifests = await renderIn([], helm, release);
       expect((await Promise.all(manifests.map(problemsOf))).flatMap((found) => found ?? [])).toEqual([]);
       for (const { kind, metadata } of manifests) {
         expect(metadata.name).toMatch(/^[a-z]([a-z\d-]*[a-z\d])?$/);
@@ -96,6 +97,25 @@ describe(`the chart${helm ? '' : ' (SKIPPED: no helm)'}`, () => {
       if (/^[a-z]{1,44}$/.test(release)) expect(set.metadata.name).toBe(`${release}-quorate`);
     },
   );
+
+  it.each([
+    [['statefulsets/1db-quorate'], '1db-quorate'],
+    [['persistentvolumeclaims/data-1db-quorate-0'], '1db-quorate'],
+    [['statefulsets/q1db-quorate-6a8b225b', 'persistentvolumeclaims/data-1db-quorate-0'], 'q1db-quorate-6a8b225b'],
+  ])('keeps the names of a release that starts with a digit and has %s', async (objects, name) => {
+    if (!helm) return;
+    const manifests = await renderIn(objects, helm, '1db');
+    expect(find(manifests, 'StatefulSet').metadata.name).toBe(name);
+    expect(find(manifests, 'CronJob').metadata.name).toBe(`${name}-backup`);
+    expect(manifests.filter(({ metadata }) => !metadata.name.startsWith(name))).toEqual([]);
+  });
+
+  it('asks for the name of such a release if it cannot see the cluster', () => {
+    if (!helm) return;
+    expect(() => render(helm, [], [], '1db')).toThrow(/fullnameOverride.* 1db-quorate or q1db-quorate-6a8b225b/);
+    const manifests = parseManifests(render(helm, ['fullnameOverride=1db-quorate'], [], '1db'));
+    expect(find(manifests, 'StatefulSet').metadata.name).toBe('1db-quorate');
+  });
 
   it('binds the claim of its snapshots at once, by a job that an upgrade replaces, and ends stuck jobs', () => {
     if (!helm) return;

@@ -1,11 +1,34 @@
-{{/* A name of at most 52 characters, the limit for a StatefulSet and a CronJob, that is valid for a service too. A name that has to be changed gets a hash, so that it stays unique. */}}
-{{- define "quorate.validName" -}}
-{{- if regexMatch "^[a-z][a-z0-9-]{0,51}$" . }}{{ . }}
-{{- else }}{{ regexReplaceAll "^[0-9]" . "q${0}" | replace "." "-" | trunc 43 | trimAll "-" }}-{{ sha256sum . | trunc 8 }}{{ end }}
+{{/* A name that starts with a letter, has no dots and at most 52 characters. A hash keeps it unique. */}}
+{{- define "quorate.hashedName" -}}
+{{ regexReplaceAll "^[0-9]" . "q${0}" | replace "." "-" | trunc 43 | trimAll "-" }}-{{ sha256sum . | trunc 8 }}
 {{- end }}
 
+{{/* The name of a job or a cron job, which may have 52 characters. */}}
+{{- define "quorate.jobName" -}}
+{{ if le (len .) 52 }}{{ . }}{{ else }}{{ include "quorate.hashedName" . }}{{ end }}
+{{- end }}
+
+{{/*
+The name of the stateful set and its service, and the start of all other names. A new release gets one that every
+Kubernetes accepts. An installed release keeps its own: under another name, it would start empty on new volumes.
+*/}}
 {{- define "quorate.name" -}}
-{{ include "quorate.validName" (contains .Chart.Name .Release.Name | ternary .Release.Name (printf "%s-%s" .Release.Name .Chart.Name)) }}
+{{- $plain := contains .Chart.Name .Release.Name | ternary .Release.Name (printf "%s-%s" .Release.Name .Chart.Name) }}
+{{- if not (or .Values.fullnameOverride (regexMatch "^[a-z][a-z0-9-]{0,51}$" $plain)) }}
+{{- $hashed := include "quorate.hashedName" $plain }}
+{{- $namespace := .Release.Namespace }}
+{{- $name := $hashed }}
+{{- if lookup "apps/v1" "StatefulSet" $namespace $hashed }}
+{{- else if lookup "apps/v1" "StatefulSet" $namespace $plain }}{{ $name = $plain }}
+{{- else if lookup "v1" "PersistentVolumeClaim" $namespace (printf "data-%s-0" $hashed) }}
+{{- else if lookup "v1" "PersistentVolumeClaim" $namespace (printf "data-%s-0" $plain) }}{{ $name = $plain }}
+{{- else if and (regexMatch "^[0-9][a-z0-9-]{0,51}$" $plain) (not (lookup "apps/v1" "StatefulSet" $namespace "")) }}
+{{- fail (printf "Without access to the cluster, the name of this release's objects is not known. Set fullnameOverride to the name of its stateful set, %s or %s. For a new release, choose the second." $plain $hashed) }}
+{{- end }}
+{{- /* So that the cluster is asked only once. */}}
+{{- $_ := set .Values "fullnameOverride" $name }}
+{{- end }}
+{{- .Values.fullnameOverride | default $plain }}
 {{- end }}
 
 {{- define "quorate.selector" -}}

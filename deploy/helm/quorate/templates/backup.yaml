@@ -50,7 +50,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: {{ include "quorate.validName" (printf "%s-claim-%s" $name (sha256sum $pod | trunc 6)) }}
+  name: {{ include "quorate.jobName" (printf "%s-claim-%s" $name (sha256sum $pod | trunc 6)) }}
   labels: {{- include "quorate.labels" . | nindent 4 }}
 spec:
   template:
@@ -61,7 +61,7 @@ spec:
 apiVersion: batch/v1
 kind: CronJob
 metadata:
-  name: {{ include "quorate.validName" (printf "%s-backup" $name) }}
+  name: {{ include "quorate.jobName" (printf "%s-backup" $name) }}
   labels: {{- include "quorate.labels" . | nindent 4 }}
 spec:
   schedule: {{ .Values.backup.schedule | quote }}
