@@ -59,6 +59,7 @@ export interface MemberParts {
   readonly successors: Successors;
   readonly succession: Succession;
   readonly admission: Admission;
+  readonly support: EntrySupport;
   readonly quota: SpaceQuota;
   readonly prefixQuotas: PrefixQuotas;
   readonly ids: RequestIds;
@@ -158,6 +159,7 @@ export function memberParts(
       if (kind !== 'confChange') measures.requests.observe(kind, succeeded, seconds);
     },
   });
+  const support = new EntrySupport({ ...common, transport });
   const writes = new WritePath({
     clock,
     ids,
@@ -168,7 +170,7 @@ export function memberParts(
     quota,
     prefixQuotas,
     state,
-    support: new EntrySupport({ ...common, transport }),
+    support,
     requestBytesMax: options.requestBytesMax,
     prioritisesLeaseRevoke: options.prioritisesLeaseRevoke,
     unappliedEntries,
@@ -261,6 +263,8 @@ export function memberParts(
   });
   const membershipRequests = new MembershipRequests({
     ...common,
+    support,
+    barrier,
     node,
     transport,
     leadership,
@@ -268,6 +272,9 @@ export function memberParts(
   });
   const replacements = new Replacements({
     ...common,
+    get learnersMax() {
+      return support.learnersMax;
+    },
     barrier,
     propose: (change) => writes.proposeConfChange(change),
     isReachable: (id) => transport.activeSinceMs(id) !== undefined,
@@ -295,6 +302,7 @@ export function memberParts(
     successors,
     succession,
     admission,
+    support,
     quota,
     prefixQuotas,
     ids,

@@ -230,6 +230,11 @@ export class Member {
     return { ...hash, isCopy: this.databaseNotes.copy !== undefined };
   }
 
+  /** Whether another member runs etcd, or has not connected yet and so may. */
+  get mayHaveEtcdPeer(): boolean {
+    return this.#parts.support.mayIncludeEtcd;
+  }
+
   /** Whether the member has failed, possibly in the middle of an entry. */
   get hasFailed(): boolean {
     return this.#hasFailed;

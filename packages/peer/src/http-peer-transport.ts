@@ -4,7 +4,13 @@ import { type Clock, type Failpoints, type Logger, silentLogger } from '@quorate
 import { hexId, MessageType, type PeerHandler, type RaftMessage, type SnapshotBody } from '@quorate/protocol';
 import { limits } from '@quorate/sharing';
 import type { PeerHttp } from './http/peer-request.ts';
-import { announcedFingerprint, isSameCluster, type PeerIdentity, senderOf } from './identity/peer-identity.ts';
+import {
+  announcedFingerprint,
+  isSameCluster,
+  outdatedEtcd,
+  type PeerIdentity,
+  senderOf,
+} from './identity/peer-identity.ts';
 import type { PeerCounters } from './peer-counters.ts';
 import { isBetweenMembers } from './peer-messages.ts';
 import { observePeer, type PeerObserver } from './peer-observer.ts';
@@ -183,6 +189,18 @@ export class HttpPeerTransport {
   /** Whether a request comes from such a member, according to its headers. */
   isFromPeer({ headers }: IncomingMessage): boolean {
     return isSameCluster(headers, this.identity.clusterId) && this.hasPeer(senderOf(headers) ?? 0n);
+  }
+
+  /** Warns once if a member runs a release of etcd whose data can come to differ from this one's. */
+  warnIfOutdated(id: bigint, { headers }: IncomingMessage): void {
+    const [peer, outdated] = [this.#peers.get(id), outdatedEtcd(headers)];
+    if (!peer || !outdated || peer.outdatedVersion === outdated.version) return;
+    peer.outdatedVersion = outdated.version;
+    this.#options.logger.warn('a member runs an etcd that applies some writes which this member refuses', {
+      'remote-peer-id': hexId(id),
+      'remote-peer-version': outdated.version,
+      advice: `upgrade it to ${outdated.wanted} or later, or let clients use only Quorate members`,
+    });
   }
 
   /** Attaches a connection to the peer that requested it; returns false if there is no such peer. */

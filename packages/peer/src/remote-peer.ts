@@ -40,6 +40,8 @@ export class RemotePeer {
   readonly counters = new PeerCounters();
   /** The kinds of log entries that the peer announced when it last connected; `etcd` if it runs etcd. */
   entryKinds: ReadonlySet<string> | 'etcd' | undefined;
+  /** The release of etcd that was last reported as outdated. */
+  outdatedVersion: string | undefined;
   /** The fingerprint in the peer's latest request, and when that arrived. */
   announced: { readonly fingerprint: string | undefined; readonly atMs: number } | undefined;
   readonly #handler: PeerHandler;

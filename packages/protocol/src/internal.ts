@@ -13,6 +13,7 @@ export type {
   ActivityStatusRequest,
   ActivityStatusResponse,
 } from './gen/activity.ts';
+export { readTxnRequest } from './gen/rpc.ts';
 export { keyAfter } from './key-after.ts';
 export { prefixLength, startsWith } from './prefix-length.ts';
 export { type SpaceAdvice, type SpaceUsage, spaceAdvice } from './space-advice.ts';

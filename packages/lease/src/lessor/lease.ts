@@ -7,6 +7,8 @@ export class Lease {
   readonly id: bigint;
   /** Granted time to live in seconds. */
   readonly ttl: number;
+  /** The time to live that the log gave it. It is stored, because members may have different minimums. */
+  readonly loggedTtl: number;
   /** Seconds left at the last checkpoint; 0 if there was none, which means the full `ttl`. */
   checkpointedTtl: number;
   /**
@@ -26,9 +28,10 @@ export class Lease {
   /** Called when the lease is revoked, or when this member stops being the primary. */
   readonly #endListeners: ((isRevoked: boolean) => void)[] = [];
 
-  constructor(id: bigint, ttl: number, checkpointedTtl: number) {
+  constructor(id: bigint, loggedTtl: number, checkpointedTtl: number, minTtlSeconds = 0) {
     this.id = id;
-    this.ttl = ttl;
+    this.ttl = Math.max(loggedTtl, minTtlSeconds);
+    this.loggedTtl = loggedTtl;
     this.checkpointedTtl = checkpointedTtl;
   }
 
@@ -53,8 +56,8 @@ function recordKey(id: bigint): Uint8Array {
   return bytes;
 }
 
-export function saveLease(backend: Backend, { id, ttl, checkpointedTtl }: Lease): void {
-  const record = LeaseRecord.create({ id, ttl, remainingTtl: checkpointedTtl });
+export function saveLease(backend: Backend, { id, loggedTtl, checkpointedTtl }: Lease): void {
+  const record = LeaseRecord.create({ id, ttl: loggedTtl, remainingTtl: checkpointedTtl });
   backend.put('lease', recordKey(id), LeaseRecord.encode(record));
 }
 
@@ -70,7 +73,7 @@ export function readLeases(backend: Backend, minTtlSeconds: number): Lease[] {
   const leases: Lease[] = [];
   backend.bucket('lease').forEach((_, value) => {
     const { id, ttl, remainingTtl } = LeaseRecord.decode(value as Uint8Array);
-    leases.push(new Lease(id, Math.max(ttl, minTtlSeconds), remainingTtl));
+    leases.push(new Lease(id, ttl, remainingTtl, minTtlSeconds));
   });
   return leases;
 }

@@ -25,8 +25,9 @@ const itemBytes = 100;
 export class Lessor implements LeaseKeeper {
   /** Counts lease operations since this member started, for metrics. */
   readonly counters = { granted: 0, renewed: 0, revoked: 0, ttls: new Histogram(ttlBounds) };
+  /** No lease expires sooner here. Raise a grant to it before it is logged, so that this holds under any leader. */
+  readonly minTtlSeconds: number;
   readonly #clock: Clock;
-  readonly #minTtlSeconds: number;
   readonly #expiry: Expiry;
   readonly #checkpoints: Checkpoints;
   readonly #failpoints: Failpoints | undefined;
@@ -41,7 +42,7 @@ export class Lessor implements LeaseKeeper {
     const { clock, minTtlSeconds, checkpointIntervalSeconds = checkpointIntervalSecondsDefault } = options;
     this.#clock = clock;
     this.#failpoints = options.failpoints;
-    this.#minTtlSeconds = minTtlSeconds;
+    this.minTtlSeconds = minTtlSeconds;
     this.#expiry = new Expiry(clock, minTtlSeconds * 1000, options.onExpired);
     this.#checkpoints = new Checkpoints(clock, checkpointIntervalSeconds, options.onCheckpoint);
     this.#reads = (options.sharing ?? new Sharing({ clock })).reads;
@@ -66,7 +67,7 @@ export class Lessor implements LeaseKeeper {
     if (id === 0n) throw new LeaseError('lease-not-found');
     if (ttlSeconds > ttlSecondsMax) throw new LeaseError('ttl-too-large');
     if (this.#leases.has(id)) throw new LeaseError('lease-exists');
-    const lease = new Lease(id, Math.max(ttlSeconds, this.#minTtlSeconds), 0);
+    const lease = new Lease(id, ttlSeconds, 0, this.minTtlSeconds);
     this.#leases.set(id, lease);
     saveLease(this.#backend, lease);
     this.counters.granted++;
@@ -255,7 +256,7 @@ export class Lessor implements LeaseKeeper {
   }
 
   #read(): void {
-    for (const lease of readLeases(this.#backend, this.#minTtlSeconds)) this.#leases.set(lease.id, lease);
+    for (const lease of readLeases(this.#backend, this.minTtlSeconds)) this.#leases.set(lease.id, lease);
   }
 
   async #list<Item>(

@@ -18,16 +18,6 @@ export interface ApplierTargets {
   readonly onClusterVersion: (version: string) => void;
 }
 
-/** Requests that are refused while the CORRUPT alarm is raised. */
-const refusedWhenCorrupt: ReadonlySet<RequestKind> = new Set([
-  'put',
-  'deleteRange',
-  'txn',
-  'compaction',
-  'leaseGrant',
-  'leaseRevoke',
-]);
-
 /**
  * Executes the requests from the log one by one. The result must be the same on every member, so it may depend only on
  * earlier entries. Errors are results too.
@@ -69,9 +59,8 @@ export class Applier {
       permissions,
       quota,
     } = this.#targets;
-    if (refusedWhenCorrupt.has(logged.kind) && alarms.isActive(AlarmType.Corrupt)) throw new MemberError('corrupt');
     const cost = costOf(logged.kind, logged.request);
-    if (cost > 0 && alarms.isActive(AlarmType.Nospace)) throw new MemberError('no-space');
+    alarms.requireAllowed(logged.kind, cost);
     permissions.requireLogged(logged);
     this.#hadRoom = cost === 0 || quota.hasRoomFor(cost);
     return this.#dispatch(logged, index, isAwaited);
@@ -89,7 +78,7 @@ export class Applier {
           store.deleteRangeSliced(isAwaited ? logged.request : { ...logged.request, prevKv: false }),
         );
       case 'txn':
-        return this.#continue(store.writeTxnSliced(logged.request));
+        return this.#continue(store.writeTxnSliced(logged.request, isAwaited));
       case 'compaction':
         return { ...store.compact(logged.request.revision), revision: store.revision };
       case 'leaseGrant':

@@ -32,6 +32,8 @@ function requestsAt({ strictReconfigCheck = true, members = 3, down = [], back =
     clock: new VirtualClock(),
     logger: silentLogger,
     strictReconfigCheck,
+    support: { learnersMax: 1 },
+    barrier: async () => {},
     propose: async ({ nodeId }: { nodeId: bigint }) => {
       proposed.push(nodeId);
       return [];

@@ -6,6 +6,7 @@ import type { Leadership } from '../leadership/leadership.ts';
 import { MemberError } from '../member-error.ts';
 import type { MemberMeasures } from '../member-measures.ts';
 import type { PeerTransport, RemoteMembers } from '../transport/peer-transport.ts';
+import type { EntrySupport } from '../version/entry-support.ts';
 import type { Membership } from './membership.ts';
 
 /** The share of the leader's log that a learner must have to become a voter. */
@@ -29,6 +30,9 @@ export interface MembershipRequestsOptions {
   readonly requestTimeoutMs: number;
   readonly strictReconfigCheck: boolean;
   readonly measures: MemberMeasures;
+  readonly support: Pick<EntrySupport, 'learnersMax'>;
+  /** Resolves when everything committed at the time of the call has been applied here. */
+  readonly barrier: () => Promise<void>;
   /** Proposes a change through the log; resolves with the members after the change. */
   readonly propose: (change: Omit<ConfChange, 'id'>) => Promise<readonly ClusterMember[]>;
 }
@@ -47,7 +51,7 @@ export class MembershipRequests {
 
   /** Adds a member that has not started yet; resolves with all members. */
   async add(member: ClusterMember): Promise<readonly ClusterMember[]> {
-    const { membership, strictReconfigCheck, propose } = this.#options;
+    const { membership, strictReconfigCheck, support, barrier, propose } = this.#options;
     if (strictReconfigCheck) {
       if (!member.isLearner && !membership.isReadyFor('add')) throw this.#refusal('add', 'not-enough-started-members');
       // The new member counts as not connected. A single member may always add another one, or no cluster could ever
@@ -57,7 +61,12 @@ export class MembershipRequests {
         throw this.#refusal('add', 'unhealthy');
       }
     }
-    return propose(additionOf(member));
+    if (!member.isLearner) return propose(additionOf(member));
+    // A learner too many stays out of the log, because etcd applies its own limit there, which may be higher.
+    await barrier();
+    const { learnersMax } = support;
+    membership.validate({ kind: 'add', member, learnersMax });
+    return propose(additionOf(member, learnersMax));
   }
 
   /** Removes a member permanently; resolves with the remaining ones. */
@@ -173,11 +182,13 @@ export function quorumOf(voters: number): number {
   return Math.floor(voters / 2) + 1;
 }
 
-export function additionOf(member: ClusterMember): Omit<ConfChange, 'id'> {
+/** A learner's entry carries the limit on learners, so that members with different flags decide alike. */
+export function additionOf(member: ClusterMember, learnersMax?: number): Omit<ConfChange, 'id'> {
+  const limit = learnersMax === undefined ? {} : { learnersMax };
   return {
     type: member.isLearner ? ConfChangeType.ConfChangeAddLearnerNode : ConfChangeType.ConfChangeAddNode,
     nodeId: member.id,
-    context: new TextEncoder().encode(encodeConfigChangeContext({ member, isPromote: false })),
+    context: new TextEncoder().encode(encodeConfigChangeContext({ member, isPromote: false, ...limit })),
   };
 }
 

@@ -4,7 +4,7 @@ import { MemberError } from '../member-error.ts';
 
 /** A change of the cluster's membership, used both to propose and to apply it. */
 export type MembershipChange =
-  | { readonly kind: 'add'; readonly member: ClusterMember }
+  | { readonly kind: 'add'; readonly member: ClusterMember; readonly learnersMax?: number | undefined }
   | { readonly kind: 'promote'; readonly id: bigint }
   | { readonly kind: 'remove'; readonly id: bigint }
   | { readonly kind: 'update'; readonly id: bigint; readonly peerUrls: readonly string[] };
@@ -20,7 +20,10 @@ export class Membership {
   readonly #removed = new Set<bigint>();
   readonly #learnersMax: number;
 
-  /** `learnersMax` is `--max-learners`: how many learners the cluster may hold at a time. */
+  /**
+   * `learnersMax` is this member's `--max-learners`. It counts only for additions that carry no limit of their own: those
+   * from etcd and from earlier releases, whose members each apply their own flag.
+   */
   constructor(learnersMax: number) {
     this.#learnersMax = learnersMax;
   }
@@ -56,7 +59,7 @@ export class Membership {
     if (change.kind === 'add') {
       if (this.#members.has(id)) throw new MemberError('member-id-exists');
       this.#refuseUsedUrls(change.member.peerUrls, undefined);
-      if (change.member.isLearner) this.#refuseLearnerTooMany();
+      if (change.member.isLearner) this.#refuseLearnerTooMany(change.learnersMax ?? this.#learnersMax);
       return;
     }
     const member = this.#members.get(id);
@@ -135,9 +138,9 @@ export class Membership {
     }
   }
 
-  #refuseLearnerTooMany(): void {
+  #refuseLearnerTooMany(learnersMax: number): void {
     const learners = [...this.#members.values()].filter((member) => member.isLearner).length;
-    if (learners >= this.#learnersMax) throw new MemberError('too-many-learners');
+    if (learners >= learnersMax) throw new MemberError('too-many-learners');
   }
 }
 
@@ -147,11 +150,11 @@ export function membershipChangeOf(change: ConfChange): MembershipChange {
   switch (change.type) {
     case ConfChangeType.ConfChangeAddNode:
     case ConfChangeType.ConfChangeAddLearnerNode: {
-      const { member, isPromote } = decodeConfigChangeContext(context);
+      const { member, isPromote, learnersMax } = decodeConfigChangeContext(context);
       const isLearner = change.type === ConfChangeType.ConfChangeAddLearnerNode;
       return isPromote
         ? { kind: 'promote', id: change.nodeId }
-        : { kind: 'add', member: { ...member, id: change.nodeId, isLearner } };
+        : { kind: 'add', member: { ...member, id: change.nodeId, isLearner }, learnersMax };
     }
     case ConfChangeType.ConfChangeRemoveNode:
       return { kind: 'remove', id: change.nodeId };

@@ -33,6 +33,7 @@ import {
   writeVarint,
   writeVarint64,
 } from '@quorate/protocol';
+import { readTxnRequest } from '@quorate/protocol/internal';
 
 /** The requests that go through the log, by their field in InternalRaftRequest. */
 export interface LoggedRequests extends AuthRequests {
@@ -89,6 +90,7 @@ const fieldNumbers: Readonly<Record<RequestKind, number>> = {
 const kinds = Object.keys(fieldNumbers) as RequestKind[];
 
 const headerTag = tagOf(100, wireType.delimited);
+const txnTag = tagOf(fieldNumbers.txn, wireType.delimited);
 /** Tag of the id, in the header and in old envelopes that have no header. */
 const idTag = tagOf(1, wireType.varint);
 
@@ -173,6 +175,7 @@ export function unwrapRequest(data: Uint8Array): UnwrappedRequest {
     envelope = InternalRaftRequest.decode(data);
   } catch (error) {
     if (!(error instanceof DecodeError)) throw error;
+    if (error.code === 'TOO_DEEP') return unwrapDeepTxn(data);
     // etcd up to 3.5 writes v2 requests without an envelope; they never decode as an InternalRaftRequest.
     return { kind: 'v2', request: V2Request.decode(data) };
   }
@@ -185,6 +188,31 @@ export function unwrapRequest(data: Uint8Array): UnwrappedRequest {
   return { kind: 'unsupported' };
 }
 
-function callerOf({ header }: InternalRaftRequest): Caller {
+/**
+ * Messages that a txn in the log may nest beyond the limit for clients: 500 levels of txns in all. etcd accepts as many
+ * levels as `--max-txn-ops`, which is 128 by default.
+ */
+const extraDepth = 800;
+
+/** Decodes a txn from an etcd member that is nested more deeply than this member's clients may. */
+function unwrapDeepTxn(data: Uint8Array): UnwrappedRequest {
+  let request: TxnRequest | undefined;
+  let header: RequestHeader | undefined;
+  try {
+    for (let end = 0; end < data.length; ) {
+      const tag = readTag(data, end, data.length);
+      const length = readLength(data, cursor.position, data.length);
+      const start = cursor.position;
+      end = start + length;
+      if (tag === headerTag) header = RequestHeader.decode(data, start, end);
+      else if (tag === txnTag) request = readTxnRequest(data, start, end, -extraDepth);
+    }
+  } catch (error) {
+    if (!(error instanceof DecodeError)) throw error;
+  }
+  return request && header ? { kind: 'txn', request, caller: callerOf({ header }) } : { kind: 'unsupported' };
+}
+
+function callerOf({ header }: Pick<InternalRaftRequest, 'header'>): Caller {
   return header ? { name: header.username, revision: header.authRevision } : nobody;
 }

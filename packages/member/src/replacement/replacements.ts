@@ -82,7 +82,7 @@ export class Replacements {
     }
     for (let attempt = 1; ; attempt++) {
       try {
-        await propose(additionOf(successor)).catch(unless('member-id-exists'));
+        await propose(additionOf(successor, this.#options.learnersMax)).catch(unless('member-id-exists'));
         return successor;
       } catch (error) {
         if (attempt < additionsMax) continue;

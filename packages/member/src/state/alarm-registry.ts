@@ -1,4 +1,6 @@
 import { AlarmMember, AlarmType } from '@quorate/protocol';
+import type { RequestKind } from '../entry/request-envelope.ts';
+import { MemberError } from '../member-error.ts';
 
 /** The database bucket that holds the alarms. Each key is an encoded AlarmMember; values are empty. */
 export interface AlarmBucket {
@@ -8,6 +10,16 @@ export interface AlarmBucket {
 }
 
 const noValue = new Uint8Array(0);
+
+/** Requests that are refused while the CORRUPT alarm is raised. */
+const refusedWhenCorrupt: ReadonlySet<RequestKind> = new Set([
+  'put',
+  'deleteRange',
+  'txn',
+  'compaction',
+  'leaseGrant',
+  'leaseRevoke',
+]);
 
 /**
  * The raised alarms, by kind and member. They go through the log, so every member has the same ones, and are stored in
@@ -64,6 +76,21 @@ export class AlarmRegistry {
   /** Whether an alarm of this kind is raised for any member. */
   isActive(kind: AlarmType): boolean {
     return (this.#alarms.get(kind)?.size ?? 0) > 0;
+  }
+
+  /** Whether an alarm is raised that forbids some requests. */
+  get isAnyActive(): boolean {
+    return this.isActive(AlarmType.Nospace) || this.isActive(AlarmType.Corrupt);
+  }
+
+  /**
+   * Requires that no alarm forbids a request that adds `costBytes` to the database.
+   *
+   * @throws MemberError `corrupt`, `no-space`
+   */
+  requireAllowed(kind: RequestKind, costBytes: number): void {
+    if (refusedWhenCorrupt.has(kind) && this.isActive(AlarmType.Corrupt)) throw new MemberError('corrupt');
+    if (costBytes > 0 && this.isActive(AlarmType.Nospace)) throw new MemberError('no-space');
   }
 
   #ofKind(kind: AlarmType): Map<bigint, AlarmMember> {

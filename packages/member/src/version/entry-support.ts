@@ -51,8 +51,10 @@ export interface EntrySupportOptions {
   readonly memberId: bigint;
   readonly clock: Clock;
   readonly logger: Logger;
-  readonly state: Pick<MemberState, 'auth'> & { readonly membership: Pick<Membership, 'list'> };
+  readonly state: Pick<MemberState, 'auth' | 'clusterStore'> & { readonly membership: Pick<Membership, 'list'> };
   readonly transport: Pick<PeerTransport, 'entryKindsOf'>;
+  /** `--max-learners`. */
+  readonly learnersMax: number;
 }
 
 /**
@@ -64,6 +66,24 @@ export class EntrySupport {
 
   constructor(options: EntrySupportOptions) {
     this.#options = options;
+  }
+
+  /** Whether a member runs etcd, or has not connected since this one started and so may. */
+  get mayIncludeEtcd(): boolean {
+    const { memberId, state, transport } = this.#options;
+    if (transport.entryKindsOf === undefined) return false;
+    const others = state.membership.list().filter((member) => member.id !== memberId);
+    return others.some((member) => {
+      const known = transport.entryKindsOf?.(member.id);
+      return known === 'etcd' || (known === undefined && isStarted(member));
+    });
+  }
+
+  /** The limit on learners to propose with. etcd 3.5 has no flag for it, and refuses a second one. */
+  get learnersMax(): number {
+    const { state, learnersMax } = this.#options;
+    const isFixed = state.clusterStore.clusterVersion?.startsWith('3.5.') && this.mayIncludeEtcd;
+    return isFixed ? Math.min(1, learnersMax) : learnersMax;
   }
 
   /** Whether every member can apply entries of this kind. For callers that have an older form to fall back to. */

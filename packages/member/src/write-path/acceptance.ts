@@ -5,6 +5,7 @@ import { limits } from '@quorate/sharing';
 import type { Permissions } from '../admission/permissions.ts';
 import type { LoggedRequests, RequestKind } from '../entry/request-envelope.ts';
 import { MemberError } from '../member-error.ts';
+import type { AlarmRegistry } from '../state/alarm-registry.ts';
 import type { EntrySupport } from '../version/entry-support.ts';
 import type { PendingWrites } from './pending-writes.ts';
 import { costOf, type ProposeAlarm, type SpaceQuota } from './space-quota.ts';
@@ -34,8 +35,11 @@ export interface AcceptanceOptions {
   readonly permissions: Pick<Permissions, 'admit'>;
   /** Resolves when everything committed at the time of the call has been applied here. */
   readonly barrier: () => Promise<void>;
-  readonly support: Pick<EntrySupport, 'admit'>;
-  readonly state: { readonly store: Pick<Store, 'requireFewReads' | 'requireSendableDeletion'> };
+  readonly support: Pick<EntrySupport, 'admit' | 'mayIncludeEtcd'>;
+  readonly state: {
+    readonly store: Pick<Store, 'requireFewReads' | 'requireSendableDeletion'>;
+    readonly alarms: Pick<AlarmRegistry, 'isAnyActive' | 'requireAllowed'>;
+  };
   readonly quota: Pick<SpaceQuota, 'admits'>;
   readonly pending: PendingWrites;
   /** Number of entries that are committed but not yet applied. */
@@ -59,8 +63,21 @@ export class Acceptance {
   permit<K extends RequestKind>(kind: K, request: LoggedRequests[K], caller: Caller): Promise<unknown> | undefined {
     const { permissions, barrier, support } = this.#options;
     const permitted = permissions.admit(kind, request, caller, barrier);
-    const supported = support.admit(kind);
+    const supported = support.admit(kind) ?? this.#admitUnderAlarms(kind, request);
     return permitted || supported ? Promise.all([permitted, supported]) : undefined;
+  }
+
+  /** etcd 3.5 heeds only the alarm that changed last, so beside etcd a request that any alarm forbids is not logged. */
+  #admitUnderAlarms<K extends RequestKind>(kind: K, request: LoggedRequests[K]): Promise<void> | undefined {
+    const { state, support, barrier } = this.#options;
+    if (!state.alarms.isAnyActive) return undefined;
+    const costBytes = costOf(kind, request);
+    try {
+      state.alarms.requireAllowed(kind, costBytes);
+      return undefined;
+    } catch {
+      return support.mayIncludeEtcd ? barrier().then(() => state.alarms.requireAllowed(kind, costBytes)) : undefined;
+    }
   }
 
   /**

@@ -12,7 +12,7 @@ function refuse(): never {
 }
 
 function stateWith(store: WritePathOptions['state']['store']): WritePathOptions['state'] {
-  return { store } as WritePathOptions['state'];
+  return { store, alarms: { isAnyActive: false, requireAllowed: () => {} } };
 }
 
 const clock = new VirtualClock();
@@ -27,7 +27,7 @@ function pathWith(options: Partial<WritePathOptions>): WritePath {
     requestBytesMax: 1000,
     pending: new PendingWrites({ clock, ids, timeoutMs: 1000, bytesMax: 2 ** 27, timeouts, onAnswered: () => {} }),
     permissions: { admit: () => undefined },
-    support: { admit: () => undefined },
+    support: { admit: () => undefined, mayIncludeEtcd: false },
     quota: { admits: () => true },
     unappliedEntries: () => 0,
     onQueued: () => {},

@@ -4,6 +4,7 @@ import { ConfChange } from '@quorate/protocol';
 import type { RawNode } from '@quorate/raft';
 import type { ClusterMember } from '@quorate/snapshot';
 import type { AppliedResults } from '../entry/applied-results.ts';
+import { portableRequest } from '../entry/portable-request.ts';
 import { type LoggedRequests, type RequestKind, wrapRequest } from '../entry/request-envelope.ts';
 import { MemberError } from '../member-error.ts';
 import { Acceptance, type AcceptanceOptions } from './acceptance.ts';
@@ -151,8 +152,10 @@ export class WritePath {
       return;
     }
     const number = ids.next();
-    const data = wrapRequest(kind, raw, ids.lowOf(number), ids.highOf(number), caller);
-    if (data.length > requestBytesMax) listener.failed(new MemberError('request-too-large'));
+    const portable = portableRequest(kind, request, raw);
+    const data = wrapRequest(kind, portable, ids.lowOf(number), ids.highOf(number), caller);
+    const addedBytes = Math.max(0, portable.length - raw.length);
+    if (data.length - addedBytes > requestBytesMax) listener.failed(new MemberError('request-too-large'));
     else this.#queued(number, kind, request, caller, data, reads, listener, term);
   }
 

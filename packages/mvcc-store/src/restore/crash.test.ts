@@ -78,3 +78,12 @@ it('after a power cut, the store has the state of one of its commits, and compac
   expect(recovered).toBeGreaterThan(100);
   expect(resumed).toBeGreaterThan(0);
 });
+
+it('an interrupted compaction to revision 0 is resumed, so that the same requests are refused as before', async () => {
+  const interrupted = await openTestStore();
+  interrupted.store.compact(0);
+  const { store, database, clock } = await interrupted.reopen();
+  expect(store.compactRevision).toBe(0);
+  expect(() => store.txn(txn([], [range('a', '', { revision: -1 }), put('a', 'v')]))).toThrow('compacted');
+  await clock.runUntil(() => !isCompactionUnfinished(database), 10_000);
+});

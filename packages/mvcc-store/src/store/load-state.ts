@@ -32,7 +32,7 @@ export function loadState(
 ): [StoreState, Compactor] {
   const { backend, clock, failpoints, leases = noLeases, logger = silentLogger } = options;
   const state = new StoreState(backend, index, options.valueCacheBytesMax ?? valueCacheBytesMaxDefault);
-  const { scheduled = 0, finished = -1 } = readCompactMarks(backend);
+  const { scheduled = -1, finished = -1 } = readCompactMarks(backend);
   state.compactRevision = finished;
   state.gaplessFrom = restored.gaplessFrom;
   // The revision must not go backwards, even if a compaction removed the newest record because it was a tombstone.
@@ -44,7 +44,7 @@ export function loadState(
   const batchMax = options.compactionBatchMax ?? compactionBatchMaxDefault;
   const pauseMs = options.compactionPauseMs ?? compactionPauseMsDefault;
   const compactor = new Compactor(state, { clock, turns, logger, failpoints, counters, batchMax, pauseMs });
-  if (scheduled > finished && scheduled !== 0) {
+  if (scheduled > finished) {
     logger.info('resume scheduled compaction', { compactRevision: scheduled });
     compactor.schedule(scheduled).catch(() => {});
   }

@@ -200,12 +200,15 @@ export class Store {
     return allAtOnce(this.writeTxnSliced(request));
   }
 
-  /** The same in slices, with the conditions of {@link deleteRangeSliced}. */
-  *writeTxnSliced(request: TxnRequest): Generator<void, TxnResult> {
+  /**
+   * The same in slices, with the conditions of {@link deleteRangeSliced}. Unless `isAwaited`, nobody wants the result:
+   * the revisions of its ranges are checked, but their results are empty.
+   */
+  *writeTxnSliced(request: TxnRequest, isAwaited = true): Generator<void, TxnResult> {
     const state = this.#state;
     const decided = decideTxn(state, request);
-    checkTxn(state, this.#leases, decided);
-    const result = yield* this.#write((writing) => runTxn(state, writing, decided));
+    checkTxn(state, this.#leases, decided, isAwaited);
+    const result = yield* this.#write((writing) => runTxn(state, writing, decided, isAwaited));
     this.#counters.countTxn(decided.operations, result.responses);
     return result;
   }

@@ -35,16 +35,17 @@ export function decideTxn(state: StoreState, request: TxnRequest): DecidedTxn {
 }
 
 /**
- * Checks everything that depends on the state before any operation runs, so that none fails half-way.
+ * Checks everything that depends on the state before any operation runs, so that none fails half-way. The sort order
+ * matters only if the ranges are read: etcd 3.5 logs and applies txns with an unknown one.
  *
  * @throws StoreError `compacted`, `future-revision`, `invalid-sort-option`, `key-not-found`, `lease-not-found`
  */
-export function checkTxn(state: StoreState, leases: LeaseKeeper, txn: DecidedTxn): void {
+export function checkTxn(state: StoreState, leases: LeaseKeeper, txn: DecidedTxn, readsRanges = true): void {
   let nestedSeen = 0;
   for (const { request } of txn.operations) {
     switch (request?.case) {
       case 'requestRange':
-        requireKnownOrder(request.value);
+        if (readsRanges) requireKnownOrder(request.value);
         checkRangeRevision(state, request.value);
         break;
       case 'requestPut':
@@ -52,7 +53,7 @@ export function checkTxn(state: StoreState, leases: LeaseKeeper, txn: DecidedTxn
         requireKeyToKeep(request.value, state);
         break;
       case 'requestTxn':
-        checkTxn(state, leases, txn.nested[nestedSeen++] as DecidedTxn);
+        checkTxn(state, leases, txn.nested[nestedSeen++] as DecidedTxn, readsRanges);
         break;
     }
   }
@@ -114,7 +115,12 @@ export function* readTxn(
 }
 
 /** Runs the operations in order, in slices. Each sees the writes of those before it. Returns the result at the end. */
-export function* runTxn(state: StoreState, writing: Writing, txn: DecidedTxn): Generator<void, TxnResult> {
+export function* runTxn(
+  state: StoreState,
+  writing: Writing,
+  txn: DecidedTxn,
+  readsRanges: boolean,
+): Generator<void, TxnResult> {
   const responses: OperationResult[] = [];
   let nestedSeen = 0;
   /** Shared by all puts that return nothing else, because they have the same revision. */
@@ -122,6 +128,10 @@ export function* runTxn(state: StoreState, writing: Writing, txn: DecidedTxn): G
   for (const { request } of txn.operations) {
     switch (request?.case) {
       case 'requestRange': {
+        if (!readsRanges) {
+          responses.push({ case: 'range', value: { revision: writing.readRevision, kvs: [], count: 0, more: false } });
+          break;
+        }
         const scan = new RangeScan(state, request.value, writing.readRevision);
         scan.step(Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY);
         responses.push({ case: 'range', value: scan.result() });
@@ -138,9 +148,11 @@ export function* runTxn(state: StoreState, writing: Writing, txn: DecidedTxn): G
       case 'requestDeleteRange':
         responses.push({ case: 'deleteRange', value: yield* applyDeleteRange(state, writing, request.value) });
         break;
-      case 'requestTxn':
-        responses.push({ case: 'txn', value: yield* runTxn(state, writing, txn.nested[nestedSeen++] as DecidedTxn) });
+      case 'requestTxn': {
+        const nested = txn.nested[nestedSeen++] as DecidedTxn;
+        responses.push({ case: 'txn', value: yield* runTxn(state, writing, nested, readsRanges) });
         break;
+      }
     }
   }
   return { revision: writing.readRevision, succeeded: txn.succeeded, responses };

@@ -8,6 +8,7 @@ import {
 } from '@quorate/protocol';
 import { type AnswerRoom, costOfAnswer, keysReadMax } from '../range/answer-size.ts';
 import { isReordered, needsAll } from '../range/range-order.ts';
+import { requireKnownOrder } from '../range/range-scan.ts';
 import type { StoreState } from '../state/store-state.ts';
 import { StoreError } from '../store-error.ts';
 import { rangeEndOf } from '../tree-index/key-text.ts';
@@ -29,7 +30,7 @@ const bytesPerRead = 2 * 1024;
  * with a hundred reads of all keys would occupy all members for minutes, or fill their memory.
  * Returns the time that the reads take, as a number of keys. With `memory`, the cost of the answer if that is more.
  *
- * @throws StoreError `too-many-operations`, `answer-beyond-memory`
+ * @throws StoreError `too-many-operations`, `answer-beyond-memory`, `invalid-sort-option`
  */
 export function requireFewReads(state: StoreState, request: TxnRequest, writes: boolean, memory?: AnswerRoom): number {
   const budget = new ReadBudget(state);
@@ -82,6 +83,8 @@ class ReadBudget {
   }
 
   #chargeRead(request: RangeRequest): void {
+    // Once the txn is in the log, only the member that responds would refuse it.
+    requireKnownOrder(request);
     const { key, rangeEnd, limit, countOnly, revision } = request;
     const readMax = countOnly ? 0 : limit > 0 && !needsAll(request) ? limit : Number.POSITIVE_INFINITY;
     this.#chargeRange(key, rangeEnd, readMax, isReordered(request) ? sortedKeyCost : 1, revision);

@@ -65,6 +65,21 @@ export function announcedKinds(headers: IncomingHttpHeaders): ReadonlySet<string
   return new Set((announced ?? '').split(',').filter((kind) => kind.length > 0));
 }
 
+/**
+ * By minor version of etcd 3, the first patch release that checks a log entry's permissions and alarms in full. Earlier
+ * ones apply some writes that later ones and Quorate refuse.
+ */
+const fullChecksSince: Readonly<Record<number, string>> = { 5: '3.5.36', 6: '3.6.14', 7: '3.7.1' };
+
+/** If a sender runs a release of etcd with such gaps: its version, and the first without them. */
+export function outdatedEtcd(
+  headers: IncomingHttpHeaders,
+): { readonly version: string; readonly wanted: string } | undefined {
+  const version = headerOf(headers, 'x-server-version') ?? '';
+  const wanted = fullChecksSince[parseVersion(version)?.minor ?? 0];
+  return announcedKinds(headers) === 'etcd' && wanted && isOlder(version, wanted) ? { version, wanted } : undefined;
+}
+
 function headerOf(headers: IncomingHttpHeaders, name: string): string | undefined {
   const value = headers[name];
   return Array.isArray(value) ? value[0] : value;

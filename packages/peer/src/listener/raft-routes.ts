@@ -73,6 +73,7 @@ export class RaftRoutes {
     });
     response.flushHeaders();
     response.socket?.setNoDelay(true);
+    this.#transport.warnIfOutdated(readerId, request);
     this.#transport.attach(readerId, kind, response, announcedKinds(request.headers));
   }
 

@@ -31,6 +31,7 @@ interface MemberDocument {
   readonly name?: string;
   readonly clientURLs?: readonly string[] | null;
   readonly isPromote?: boolean;
+  readonly learnersMax?: number;
 }
 
 function parse(text: string): unknown {
@@ -122,11 +123,14 @@ export function decodeMembers(text: string): ClusterMember[] {
 export interface ConfigChangeContext {
   readonly member: ClusterMember;
   readonly isPromote: boolean;
+  /** The `--max-learners` of the member that proposed a learner. etcd neither writes nor reads it. */
+  readonly learnersMax?: number;
 }
 
 /** The context of an entry that adds or promotes a member. */
-export function encodeConfigChangeContext({ member, isPromote }: ConfigChangeContext): string {
-  return `${encodeMember(member).slice(0, -1)},"isPromote":${isPromote}}`;
+export function encodeConfigChangeContext({ member, isPromote, learnersMax }: ConfigChangeContext): string {
+  const limit = learnersMax === undefined ? '' : `,"learnersMax":${learnersMax}`;
+  return `${encodeMember(member).slice(0, -1)},"isPromote":${isPromote}${limit}}`;
 }
 
 /**
@@ -135,5 +139,6 @@ export function encodeConfigChangeContext({ member, isPromote }: ConfigChangeCon
  */
 export function decodeConfigChangeContext(text: string): ConfigChangeContext {
   const document = parse(text);
-  return { member: memberOf(document), isPromote: (document as MemberDocument).isPromote ?? false };
+  const { isPromote = false, learnersMax } = document as MemberDocument;
+  return { member: memberOf(document), isPromote, ...(learnersMax === undefined ? {} : { learnersMax }) };
 }

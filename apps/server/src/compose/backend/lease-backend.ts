@@ -1,6 +1,6 @@
 import type { Caller } from '@quorate/auth';
 import type { Call, LeaseBackend } from '@quorate/grpc-server';
-import type { AppliedResults, Member } from '@quorate/member';
+import type { Member } from '@quorate/member';
 import {
   emptyBytes,
   LeaseGrantRequest,
@@ -43,11 +43,14 @@ export class MemberLeaseBackend implements LeaseBackend {
     this.#activity = activity;
   }
 
-  async grant(request: LeaseGrantRequest, raw: Uint8Array, call: Call): Promise<LeaseGrantResponse> {
+  async grant(asked: LeaseGrantRequest, _raw: Uint8Array, call: Call): Promise<LeaseGrantResponse> {
     const caller = await this.#identify(call);
-    const { id, ttl, revision } = await (request.id === 0n
-      ? this.#grantWithNewId(request.ttl, caller, call)
-      : this.#member.propose('leaseGrant', request, raw, caller, call));
+    const request = LeaseGrantRequest.create({
+      id: asked.id || this.#member.nextRequestId() & positiveIdMask,
+      ttl: Math.max(asked.ttl, this.#member.state.lessor.minTtlSeconds),
+    });
+    const raw = LeaseGrantRequest.encode(request);
+    const { id, ttl, revision } = await this.#member.propose('leaseGrant', request, raw, caller, call);
     this.#activity?.addLease(call, id);
     return LeaseGrantResponse.create({ header: ResponseHeader.create({ revision }), id, ttl });
   }
@@ -106,10 +109,5 @@ export class MemberLeaseBackend implements LeaseBackend {
     const caller = await this.#identity.of(call);
     this.#member.admission.permissions.requireIdentity(caller);
     return caller;
-  }
-
-  #grantWithNewId(ttl: number, caller: Caller, call: Call): Promise<AppliedResults['leaseGrant']> {
-    const request = LeaseGrantRequest.create({ ttl, id: this.#member.nextRequestId() & positiveIdMask });
-    return this.#member.propose('leaseGrant', request, LeaseGrantRequest.encode(request), caller, call);
   }
 }

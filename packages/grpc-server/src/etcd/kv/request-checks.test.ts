@@ -92,6 +92,22 @@ it('many puts may not write a key twice either, and may write keys that end alik
   expect(() => check([...keys.map((_, index) => put(`k${index}`)), put('k57')])).toThrow(duplicate);
 });
 
+it('beside etcd, a put may not overlap the deletes that etcd overlooks either', () => {
+  const checkStrictly = (success: RequestOp[]) => checkTxn(TxnRequest.create({ success }), 128, () => true);
+  for (const overlapping of [
+    [remove('cfg/', '\0'), put('cfg/a')],
+    [put('\xff\xff'), remove('\0', '\0')],
+    [nested([], [remove('cfg/', '\0')]), put('z')],
+    [nested([put('a')]), nested([remove('a')])],
+    [nested([nested([], [put('b')]), nested([remove('a', 'c')])])],
+  ]) {
+    expect(() => check(overlapping)).not.toThrow();
+    expect(() => checkStrictly(overlapping)).toThrow(duplicate);
+  }
+  expect(() => checkStrictly([remove('cfg/', '\0'), put('cfg')])).not.toThrow();
+  expect(() => checkStrictly([nested([put('a')], [remove('a', '\0')])])).not.toThrow();
+});
+
 it('requests that etcd accepts are accepted', () => {
   expect(() => check([put('a')], [put('a')])).not.toThrow();
   expect(() => check([put('c'), remove('a', 'c')])).not.toThrow();

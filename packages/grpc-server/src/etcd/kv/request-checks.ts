@@ -39,12 +39,12 @@ export function checkDeleteRange(request: DeleteRangeRequest): void {
 
 /**
  * Throws etcd's error for a transaction that has too many operations, contains an invalid operation, or writes a key
- * twice in one branch. `opsMax` is etcd's `--max-txn-ops`.
+ * twice in one branch. `opsMax` is etcd's `--max-txn-ops`. For `isStrict` see `checkOverlaps`.
  */
-export function checkTxn(request: TxnRequest, opsMax: number): void {
+export function checkTxn(request: TxnRequest, opsMax: number, isStrict?: () => boolean): void {
   checkOperations(request, opsMax, { total: 0 });
-  checkOverlaps(request.success);
-  checkOverlaps(request.failure);
+  checkOverlaps(request.success, isStrict);
+  checkOverlaps(request.failure, isStrict);
 }
 
 /** A nested transaction may use whatever its parent's longest list leaves of `opsMax`. */

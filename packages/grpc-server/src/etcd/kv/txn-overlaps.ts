@@ -1,4 +1,4 @@
-import type { DeleteRangeRequest, RequestOp, TxnRequest } from '@quorate/protocol';
+import { type DeleteRangeRequest, isOpenEnd, type RequestOp, type TxnRequest } from '@quorate/protocol';
 import { etcdError } from '../etcd-errors.ts';
 import { KeyRanges } from './key-ranges.ts';
 
@@ -7,6 +7,12 @@ interface Writes {
   readonly puts: Set<string>;
   readonly deletes: KeyRanges;
 }
+
+/** etcd's rules, or strict ones with the nested transactions taken from the first or from the last. */
+type Pass = 'etcd' | 'forward' | 'backward';
+
+/** Greater than every key, because keys have one character per byte. */
+const beyondAllKeys = '\u0100';
 
 const none: ReadonlySet<string> = new Set();
 
@@ -27,11 +33,16 @@ const hashes = new Int32Array(4 * hashedMax);
  * each one's puts checked against everything collected so far, and last the puts of the level itself. A nested put
  * followed by a nested delete therefore passes. So does every delete to the end of the key space (`range_end` of one
  * zero byte), because etcd treats that range as empty here.
+ *
+ * If `isStrict` returns true, neither passes. That protects members that run etcd: they can lose such a key in a
+ * compaction (etcd#22376), and crash if the put keeps the value or lease of a key that was just deleted.
  */
-export function checkOverlaps(operations: readonly RequestOp[]): void {
+export function checkOverlaps(operations: readonly RequestOp[], isStrict?: () => boolean): void {
   // One write cannot overlap itself, and most transactions have just one.
   if (operations.length < 2 && operations[0]?.request?.case !== 'requestTxn') return;
-  if (!haveDifferentHashes(operations)) writesOf(operations);
+  if (haveDifferentHashes(operations)) return;
+  const passes: readonly Pass[] = isStrict?.() ? ['forward', 'backward'] : ['etcd'];
+  for (const pass of passes) writesOf(operations, pass);
 }
 
 /** Whether all operations are puts of keys with different hashes. A fast check for bulk loads. */
@@ -59,13 +70,13 @@ function hashOf(key: Uint8Array): number {
   return hash | 0 || 1;
 }
 
-function writesOf(operations: readonly RequestOp[]): Writes {
+function writesOf(operations: readonly RequestOp[], pass: Pass): Writes {
   const writes: Writes = { puts: new Set(), deletes: new KeyRanges() };
   for (const { request } of operations) {
-    if (request?.case === 'requestDeleteRange') addDelete(writes, request.value);
+    if (request?.case === 'requestDeleteRange') addDelete(writes, request.value, pass);
   }
-  for (const { request } of operations) {
-    if (request?.case === 'requestTxn') addNested(writes, request.value);
+  for (const { request } of pass === 'backward' ? operations.toReversed() : operations) {
+    if (request?.case === 'requestTxn') addNested(writes, request.value, pass);
   }
   for (const { request } of operations) {
     if (request?.case === 'requestPut') addPut(writes, text(request.value.key), none);
@@ -73,14 +84,15 @@ function writesOf(operations: readonly RequestOp[]): Writes {
   return writes;
 }
 
-function addDelete(writes: Writes, { key, rangeEnd }: DeleteRangeRequest): void {
+function addDelete(writes: Writes, { key, rangeEnd }: DeleteRangeRequest, pass: Pass): void {
   const start = text(key);
-  writes.deletes.add(start, rangeEnd.length === 0 ? `${start}\0` : text(rangeEnd));
+  const end = pass !== 'etcd' && isOpenEnd(rangeEnd) ? beyondAllKeys : text(rangeEnd);
+  writes.deletes.add(start, rangeEnd.length === 0 ? `${start}\0` : end);
 }
 
-function addNested(writes: Writes, txn: TxnRequest): void {
-  const success = writesOf(txn.success);
-  const failure = writesOf(txn.failure);
+function addNested(writes: Writes, txn: TxnRequest, pass: Pass): void {
+  const success = writesOf(txn.success, pass);
+  const failure = writesOf(txn.failure, pass);
   for (const key of success.puts) addPut(writes, key, none);
   for (const key of failure.puts) addPut(writes, key, success.puts);
   writes.deletes.addAll(success.deletes);
