@@ -33,4 +33,5 @@ export {
 } from './checks/format.ts';
 export { type Histogram, histogramOf, quantileBetween, readMetrics, type Sample } from './checks/metrics-text.ts';
 export { readCluster } from './checks/read-cluster.ts';
+export { doubtOfLocalTime } from './local-time.ts';
 export { type UsageRow, type UsageView, usageView } from './usage-view.ts';

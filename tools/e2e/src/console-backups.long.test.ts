@@ -69,6 +69,13 @@ describe.runIf(hasBrowser)('the backups in the console', () => {
     await page.keyboard.press('Enter');
     await page.getByRole('button', { name: '/config/search/limits' }).click();
     await page.getByRole('region', { name: 'Value' }).getByText('100').waitFor();
+
+    const devTools = await page.context().newCDPSession(page);
+    await devTools.send('Emulation.setTimezoneOverride', { timezoneId: 'Europe/Berlin' });
+    await page.getByLabel('Moment', { exact: true }).fill('2026-10-25T02:30:01');
+    await page.getByText('This time occurs twice in your time zone').waitFor();
+    await page.getByRole('button', { name: /02:30:01 (GMT|UTC)\+1/ }).click();
+    await expect.poll(() => page.url()).toContain(`${Date.UTC(2026, 9, 25, 1, 30, 1)}`);
     expect(complaints).toEqual([]);
   });
 

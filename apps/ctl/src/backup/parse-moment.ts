@@ -1,4 +1,5 @@
 import { timeText } from '@quorate/backup';
+import { doubtOfLocalTime } from '@quorate/browsing/internal/checks';
 import { badArguments } from '@quorate/ctl/extend';
 
 const dayMs = 86_400_000;
@@ -18,15 +19,9 @@ export function parseMoment(text: string, nowMs: number): number {
   throw badArguments(`"${text}" is not a moment: write 2027-01-05T14:02, 2027-01-05T14:02:30Z or "5 minutes ago"`);
 }
 
-/** When summer time ends, local clocks show an hour twice. When it begins, they skip one. */
 function requireUnique(text: string, ms: number): number {
-  if (!/^[\d-]{10}[T ][\d:.]+$/.test(text)) return ms;
-  const shownMs = Date.parse(`${text.replace(' ', 'T')}Z`);
-  const offsetAt = (atMs: number) => -new Date(atMs).getTimezoneOffset() * 60_000;
-  const offsets = [...new Set([ms - dayMs, ms, ms + dayMs].map(offsetAt))];
-  const fitting = offsets.filter((offsetMs) => offsetAt(shownMs - offsetMs) === offsetMs);
-  if (fitting.length === 1) return ms;
-  const choices = offsets.map((offsetMs) => timeText(shownMs - offsetMs)).sort();
-  const what = fitting.length === 0 ? 'does not occur' : 'occurs twice';
-  throw badArguments(`"${text}" ${what} in this machine's time zone: write ${choices.join(' or ')}`);
+  const doubt = /^[\d-]{10}[T ][\d:.]+$/.test(text) ? doubtOfLocalTime(text) : undefined;
+  if (doubt === undefined) return ms;
+  const choices = doubt.choicesMs.map(timeText).join(' or ');
+  throw badArguments(`"${text}" ${doubt.problem} in this machine's time zone: write ${choices}`);
 }

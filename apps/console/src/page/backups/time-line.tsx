@@ -1,3 +1,4 @@
+import { doubtOfLocalTime } from '@quorate/browsing/internal/checks';
 import { useState } from 'preact/hooks';
 import type { RecoveryWindow } from './backups.ts';
 import { sharesOf, toTimeField } from './moments-in-spans.ts';
@@ -29,6 +30,13 @@ export function TimeLine({ spans, atMs, onChoose }: TimeLineProps) {
   const [windowMs, setWindowMs] = useState<number>(Number.POSITIVE_INFINITY);
   /** The moment under the handle while it is being dragged. */
   const [draggedMs, setDraggedMs] = useState<number>();
+  /** A typed time that fits no instant or two, until one is chosen. */
+  const [doubtful, setDoubtful] = useState<string>();
+  const doubt = doubtful === undefined ? undefined : doubtOfLocalTime(doubtful);
+  const choose = (chosenMs: number) => {
+    setDoubtful(undefined);
+    onChoose(chosenMs);
+  };
   const useful = windows.filter(({ ms }) => ms === Number.POSITIVE_INFINITY || ms < lastMs - firstMs);
   // A chosen moment stays in sight.
   const fromMs = Math.max(firstMs, Math.min(lastMs - windowMs, atMs ?? lastMs));
@@ -43,10 +51,12 @@ export function TimeLine({ spans, atMs, onChoose }: TimeLineProps) {
             step={1}
             min={toTimeField(firstMs)}
             max={toTimeField(lastMs)}
-            value={toTimeField(shownMs)}
+            value={doubtful ?? toTimeField(shownMs)}
             onChange={(event) => {
-              const typedMs = Date.parse(event.currentTarget.value);
-              if (!Number.isNaN(typedMs)) onChoose(typedMs);
+              const { value } = event.currentTarget;
+              if (Number.isNaN(Date.parse(value))) return;
+              if (doubtOfLocalTime(value) === undefined) choose(Date.parse(value));
+              else setDoubtful(value);
             }}
           />
         </label>
@@ -60,6 +70,16 @@ export function TimeLine({ spans, atMs, onChoose }: TimeLineProps) {
           </fieldset>
         )}
       </div>
+      {doubt && (
+        <div class="finding warning" role="alert">
+          <span>This time {doubt.problem} in your time zone, because the clocks change. Choose</span>
+          {doubt.choicesMs.map((each) => (
+            <button key={each} type="button" onClick={() => choose(each)}>
+              {new Date(each).toLocaleTimeString('en-GB', { timeZoneName: 'shortOffset' })}
+            </button>
+          ))}
+        </div>
+      )}
       <div class="track">
         <svg viewBox="0 0 1 1" preserveAspectRatio="none" aria-hidden="true">
           {sharesOf(spans, fromMs, lastMs).map(({ start, width }) => (
@@ -77,7 +97,7 @@ export function TimeLine({ spans, atMs, onChoose }: TimeLineProps) {
           onInput={(event) => setDraggedMs(Number(event.currentTarget.value))}
           onChange={(event) => {
             setDraggedMs(undefined);
-            onChoose(Number(event.currentTarget.value));
+            choose(Number(event.currentTarget.value));
           }}
         />
       </div>
