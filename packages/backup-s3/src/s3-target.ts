@@ -81,25 +81,36 @@ class S3Target implements BackupTarget {
     });
   }
 
-  list(prefix: string): Promise<readonly StoredObject[]> {
+  async list(prefix: string): Promise<readonly StoredObject[]> {
+    const pages = [];
+    for await (const page of this.listInPages(prefix)) pages.push(page);
+    return pages.flat();
+  }
+
+  async *listInPages(prefix: string): AsyncGenerator<readonly StoredObject[]> {
     const { Bucket, Key: Prefix } = this.#object(prefix);
-    return this.#explained('list', async (client) => {
-      const found: StoredObject[] = [];
-      const visited = new Set<string>();
-      for (let from = {}; ; ) {
-        const page = await client.send(new ListObjectsV2Command({ Bucket, Prefix, ...from }));
-        const { Contents = [], NextContinuationToken: token, IsTruncated = Boolean(token) } = page;
-        for (const { Key = '', Size = 0 } of Contents) {
-          found.push({ name: Key.slice(this.#location.prefix.length), sizeBytes: Size });
-        }
-        if (!IsTruncated) return found;
-        // A partial list must never pass for a whole one: a restore would miss the newest segments.
-        const next = token || Contents.at(-1)?.Key;
-        if (!next || visited.has(next)) throw new Error('the service does not return the next page of the list');
-        visited.add(next);
-        from = token ? { ContinuationToken: next } : { StartAfter: next };
+    const visited = new Set<string>();
+    for (let from = {}; ; ) {
+      const page = await this.#explained('list', (client) =>
+        client.send(new ListObjectsV2Command({ Bucket, Prefix, ...from })),
+      );
+      const { Contents = [], NextContinuationToken: token, IsTruncated = Boolean(token) } = page;
+      yield Contents.map(({ Key = '', Size = 0 }) => ({
+        name: Key.slice(this.#location.prefix.length),
+        sizeBytes: Size,
+      }));
+      if (!IsTruncated) return;
+      // A partial list must never pass for a whole one: a restore would miss the newest segments.
+      const next = token || Contents.at(-1)?.Key;
+      if (!next || visited.has(next)) {
+        throw new BackupError(
+          'target',
+          `${this.url}: cannot list: the service does not return the next page of the list`,
+        );
       }
-    });
+      visited.add(next);
+      from = token ? { ContinuationToken: next } : { StartAfter: next };
+    }
   }
 
   async remove(names: readonly string[]): Promise<void> {

@@ -8,6 +8,9 @@ import { NodeFile } from './node-file.ts';
 const fileMode = 0o600;
 const directoryMode = 0o700;
 
+/** Names that are read from a directory at a time, which takes about a millisecond. */
+const pageNamesMax = 1000;
+
 const { O_CREAT, O_EXCL, O_RDONLY, O_RDWR } = fs.constants;
 const openFlags: Readonly<Record<OpenMode, number>> = {
   read: O_RDONLY,
@@ -30,6 +33,20 @@ export class NodeDisk implements Disk {
   async list(path: string): Promise<string[]> {
     const names = await attempt('list', path, fs.promises.readdir(path));
     return names.sort();
+  }
+
+  async *listInPages(path: string): AsyncGenerator<string[]> {
+    let names: string[] = [];
+    try {
+      for await (const { name } of await fs.promises.opendir(path, { bufferSize: pageNamesMax })) {
+        if (names.push(name) < pageNamesMax) continue;
+        yield names.sort();
+        names = [];
+      }
+    } catch (error) {
+      throw toDiskError(error, 'list', path);
+    }
+    yield names.sort();
   }
 
   async kind(path: string): Promise<'file' | 'directory' | undefined> {

@@ -73,6 +73,8 @@ export interface Disk {
   open(path: string, mode: OpenMode): Promise<DiskFile>;
   /** Names (not paths) of the entries of a directory, sorted. Rejects with `not-found`. */
   list(path: string): Promise<string[]>;
+  /** The same for a directory that may have millions. Each page is sorted, and up to 1000 names come in one. */
+  listInPages?(path: string): AsyncIterable<string[]>;
   /** Whether the path is a file or a directory; undefined if it does not exist. */
   kind(path: string): Promise<'file' | 'directory' | undefined>;
   /** Creates a directory and any missing parents, with mode 0700. Does nothing if it exists. */

@@ -18,6 +18,25 @@ export interface BackupTarget {
   has(name: string): Promise<boolean>;
   /** All objects whose names begin with `prefix`, in no particular order. */
   list(prefix: string): Promise<readonly StoredObject[]>;
+  /**
+   * The same in pages, so that a long list needs little memory. The folders within a folder of a few entries come in
+   * the order of their names.
+   */
+  listInPages?(prefix: string): AsyncIterable<readonly StoredObject[]>;
   /** Removes objects. Does nothing for those that do not exist. */
   remove(names: readonly string[]): Promise<void>;
+}
+
+/** Objects that are read in one turn, which takes a few milliseconds. */
+const pageObjectsMax = 1000;
+
+/** Lists any target in pages. The segments of a timeline come after its base backups and notes. */
+export async function* pagesOf(target: BackupTarget, prefix: string): AsyncGenerator<readonly StoredObject[]> {
+  if (target.listInPages !== undefined) return yield* target.listInPages(prefix);
+  const objects = await target.list(prefix);
+  for (const wantsSegments of [false, true]) {
+    for (let at = 0; at < objects.length; at += pageObjectsMax) {
+      yield objects.slice(at, at + pageObjectsMax).filter(({ name }) => name.includes('/segments/') === wantsSegments);
+    }
+  }
 }

@@ -46,9 +46,15 @@ export class FolderTarget implements BackupTarget {
   }
 
   async list(prefix: string): Promise<readonly StoredObject[]> {
-    const found: StoredObject[] = [];
-    await this.#listInto(found, prefix.slice(0, prefix.lastIndexOf('/') + 1));
-    return found.filter(({ name }) => name.startsWith(prefix));
+    const pages = [];
+    for await (const page of this.listInPages(prefix)) pages.push(page);
+    return pages.flat();
+  }
+
+  async *listInPages(prefix: string): AsyncGenerator<readonly StoredObject[]> {
+    for await (const page of this.#pagesBelow(prefix.slice(0, prefix.lastIndexOf('/') + 1))) {
+      yield page.filter(({ name }) => name.startsWith(prefix));
+    }
   }
 
   async remove(names: readonly string[]): Promise<void> {
@@ -56,8 +62,8 @@ export class FolderTarget implements BackupTarget {
     for (const path of paths) await this.#gate.run(() => this.#disk.remove(path).catch(ignoreMissing));
     for (const folder of new Set(paths.map(parentOf))) {
       await this.#gate.run(async () => {
-        const isEmpty = (await this.#disk.list(folder).catch(ignoreMissing))?.length === 0;
-        if (isEmpty && folder !== this.#folder) await this.#disk.removeTree(folder);
+        for await (const names of this.#namesIn(folder)) if (names.length > 0) return;
+        if (folder !== this.#folder) await this.#disk.removeTree(folder);
       });
     }
   }
@@ -66,13 +72,30 @@ export class FolderTarget implements BackupTarget {
     return `${this.#folder}/${name}`;
   }
 
-  /** Adds the files below a folder, whose name ends with `/` unless it is empty. Segments are stored in between. */
-  async #listInto(found: StoredObject[], folder: string): Promise<void> {
-    const names = (await this.#gate.run(() => this.#disk.list(this.#pathOf(folder)).catch(ignoreMissing))) ?? [];
-    for (const name of names.filter((each) => !unfinished.test(each))) {
-      const size = await this.#gate.run(() => this.#sizeOf(this.#pathOf(`${folder}${name}`)));
-      if (size === 'directory') await this.#listInto(found, `${folder}${name}/`);
-      else if (size !== undefined) found.push({ name: `${folder}${name}`, sizeBytes: size });
+  /** The files below a folder, whose name ends with `/` unless it is empty. Segments are stored in between. */
+  async *#pagesBelow(folder: string): AsyncGenerator<readonly StoredObject[]> {
+    const pages = this.#namesIn(this.#pathOf(folder));
+    const next = async () => (await this.#gate.run(() => pages.next())).value;
+    try {
+      for (let names = await next(); names !== undefined; names = await next()) {
+        const found: StoredObject[] = [];
+        for (const name of names.filter((each) => !unfinished.test(each))) {
+          const size = await this.#gate.run(() => this.#sizeOf(this.#pathOf(`${folder}${name}`)));
+          if (size === 'directory') yield* this.#pagesBelow(`${folder}${name}/`);
+          else if (size !== undefined) found.push({ name: `${folder}${name}`, sizeBytes: size });
+        }
+        yield found;
+      }
+    } finally {
+      await pages.return();
+    }
+  }
+
+  async *#namesIn(path: string): AsyncGenerator<readonly string[], void> {
+    try {
+      yield* this.#disk.listInPages?.(path) ?? [await this.#disk.list(path)];
+    } catch (error) {
+      ignoreMissing(error);
     }
   }
 
