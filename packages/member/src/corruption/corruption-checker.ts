@@ -197,7 +197,7 @@ export class CorruptionChecker {
   }
 }
 
-function whyIncomparable(own: HashKvResult, other: MemberHash, askedRevision: number): string | undefined {
+export function whyIncomparable(own: HashKvResult, other: MemberHash, askedRevision: number): string | undefined {
   if (other.compactRevision !== own.compactRevision) {
     return `it is compacted at revision ${other.compactRevision}, and this member at ${own.compactRevision}`;
   }

@@ -1,9 +1,10 @@
 import type { Clock, Logger } from '@quorate/ports';
 import { AlarmAction, AlarmRequest, AlarmType } from '@quorate/protocol';
 import type { Member } from '../member.ts';
-import { backgroundHashMsMax, CorruptionChecker } from './corruption-checker.ts';
+import { backgroundHashMsMax, CorruptionChecker, type CorruptionCheckerOptions } from './corruption-checker.ts';
 import { DivergenceCheck } from './divergence-check.ts';
 import type { MemberHash } from './hash-comparison.ts';
+import { confirmKeys, type MajorityCheckOptions } from './majority-check.ts';
 import { RepeatedCheck } from './repeated-check.ts';
 
 /** Pause before each attempt to finish the initial check, in milliseconds. */
@@ -43,6 +44,7 @@ export class CorruptionChecks {
   readonly #clock: Clock;
   readonly #logger: Logger;
   readonly #checker: CorruptionChecker;
+  readonly #majority: MajorityCheckOptions;
   readonly #repeated: RepeatedCheck[] = [];
 
   constructor(member: Member, options: CorruptionChecksOptions) {
@@ -52,7 +54,7 @@ export class CorruptionChecks {
     this.#logger = logger;
     const askPeers = (revision: number) => this.#checker.askPeers(revision, backgroundHashMsMax);
     const divergence = options.repairsDivergence ? new DivergenceCheck({ member, clock, logger, askPeers }) : undefined;
-    this.#checker = new CorruptionChecker({
+    const checking: CorruptionCheckerOptions = {
       memberId: member.id,
       store: member.state.store,
       membership: member.state.membership,
@@ -62,7 +64,9 @@ export class CorruptionChecks {
       confirm: () => member.linearizableBarrier(),
       raiseAlarm: (memberId) => this.#raiseAlarm(memberId),
       repairIfOutvoted: (own, peers) => divergence?.reportIfOutvoted(own, peers, own.hashRevision) ?? false,
-    });
+    };
+    this.#checker = new CorruptionChecker(checking);
+    this.#majority = { ...checking, clock };
     if (divergence) {
       const check = () => divergence.check();
       this.#repeated.push(new RepeatedCheck({ clock, logger, intervalMs: divergenceMs, isDue: () => true, check }));
@@ -82,6 +86,14 @@ export class CorruptionChecks {
    */
   async compareWithPeers(): Promise<void> {
     if (!(await this.#checker.checkInitially())) this.#repeated.push(this.#restOfInitialCheck());
+  }
+
+  /**
+   * Resolves with true if a majority of the voters has this member's keys at a revision, and with false if a majority
+   * agrees on others. Rejects if neither is found. All voters read their whole database for it.
+   */
+  confirmKeys(revision: number): Promise<boolean> {
+    return confirmKeys(this.#majority, revision);
   }
 
   start(): void {

@@ -63,6 +63,29 @@ async function disarm(cluster: TestCluster, memberId: bigint): Promise<void> {
   await cluster.finish(cluster.leader.member.propose('alarm', request, AlarmRequest.encode(request)));
 }
 
+describe('a majority', () => {
+  it('confirms the keys of a member and outvotes one that differs, also at the revision of a compaction', async () => {
+    const { cluster, odd } = await startedCluster({});
+    const confirm = (asking: TestMember) =>
+      cluster.finish(checksOf(cluster, asking, {}).confirmKeys(asking.member.state.store.revision));
+    expect(await confirm(odd)).toBe(true);
+    changeRecord(odd);
+    expect([await confirm(cluster.leader), await confirm(odd)]).toEqual([true, false]);
+    await compact(cluster, odd.member.state.store.revision);
+    await cluster.clock.advance(500);
+    expect([await confirm(cluster.leader), await confirm(odd)]).toEqual([true, false]);
+  });
+
+  it('needs no third member if two agree, and is not found if they differ', async () => {
+    const { cluster, odd } = await startedCluster({});
+    cluster.network.isolate((cluster.followers[1] as TestMember).id);
+    const confirm = () => cluster.finish(checksOf(cluster, cluster.leader, {}).confirmKeys(6));
+    expect(await confirm()).toBe(true);
+    changeRecord(odd);
+    await expect(confirm()).rejects.toThrow(/no majority confirms the hash \d+ of revision 6 .*does not answer/);
+  });
+});
+
 describe('the periodic comparison', () => {
   it('raises no alarm while members write, lag, and are compacted', async () => {
     const { cluster, odd } = await startedCluster({ periodicMs: 700, compactionMs: 500 });
