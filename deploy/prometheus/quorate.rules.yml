@@ -141,7 +141,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} could not continue the earlier backups"
-          description: They were deleted or damaged, the cluster was restored, or changes were compacted before they were stored. "quoratectl backup list" shows the gap.
+          description: They were deleted or damaged, the cluster was restored or has lost its data, a clone writes to the same target, a member's data differed, or changes were compacted before they were stored. The log says which. "quoratectl backup list" shows the gap.
 
       - alert: QuorateBackupFailing
         expr: quorate_backup_failing == 1

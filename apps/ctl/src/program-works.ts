@@ -19,6 +19,7 @@ export const programWorks: ProgramWorks = {
     recover: async () => (await import('./backup/recover.ts')).recoverKeys,
     verify: async () => (await import('./backup/verify.ts')).verifyBackup,
     base: async () => (await import('./backup/base.ts')).takeBaseBackup,
+    remove: async () => (await import('./backup/remove.ts')).removeBackups,
     run: async () => (await import('./backup/run.ts')).runBackups,
   },
 };

@@ -1,7 +1,9 @@
 // For the server and the command line. Nothing here is covered by the promise of compatibility.
 
-export { newestKnown, sizeOf } from './catalog/catalog.ts';
-export { isFormat1, shortIdOf } from './catalog/names.ts';
+export { isSuspect, newestKnown, sizeOf } from './catalog/catalog.ts';
+export { everythingIn } from './catalog/expired.ts';
+export { isFormat1, shortIdOf, writerOfBase } from './catalog/names.ts';
+export { branchOf } from './catalog/plan.ts';
 export { isBefore, pointId } from './catalog/position.ts';
 export { currentTimelines, lastPointOf, spansOf, unreachable, type Window, windowsOf } from './catalog/spans.ts';
 export { readKeyFile } from './piece/read-key-file.ts';

@@ -11,7 +11,6 @@ import {
   type OpenMoment,
   openTarget,
   timeText,
-  type UntimedChanges,
 } from '@quorate/backup';
 import { openPoint, readKeyFile, storedWithinMs } from '@quorate/backup/internal';
 import type { EtcdClient } from '@quorate/client';
@@ -88,7 +87,7 @@ export async function withMoment<Result>(
       });
     const opened = await onceStored(moment, io, open);
     bar[Symbol.dispose]();
-    warnOfUntimed(io, opened.untimed);
+    warnOfDoubts(io, opened);
     // The open file stays readable.
     remove();
     return await work(opened).finally(() => opened.close());
@@ -115,8 +114,16 @@ export function warnOfDamage({ stderr }: CommandContext['io'], { message }: Erro
   stderr.write(`warning: ${message}; trying without it\n`);
 }
 
-/** Says so if a time may lack more than the last second's changes. */
-export function warnOfUntimed({ stderr }: CommandContext['io'], untimed: UntimedChanges | undefined): void {
+/** Says so if values may be wrong, or if a time may lack more than the last second's changes. */
+export function warnOfDoubts(
+  { stderr }: CommandContext['io'],
+  { untimed, isSuspect }: Pick<OpenMoment, 'untimed' | 'isSuspect'>,
+): void {
+  if (isSuspect) {
+    stderr.write(
+      'warning: a member that stored this point was later found to differ from the others, so some values may be wrong\n',
+    );
+  }
   if (untimed === undefined) return;
   const { fromMs, toMs, fromRevision, toRevision } = untimed;
   stderr.write(

@@ -1,12 +1,25 @@
 import { type ListedCatalog, lastCheck, readCatalogs, timeText } from '@quorate/backup';
-import { isBefore, lastPointOf, newestKnown, shortIdOf, sizeOf, spansOf, windowsOf } from '@quorate/backup/internal';
+import {
+  isBefore,
+  isSuspect,
+  lastPointOf,
+  newestKnown,
+  shortIdOf,
+  sizeOf,
+  spansOf,
+  windowsOf,
+} from '@quorate/backup/internal';
+import { quoted } from '@quorate/browsing/internal/checks';
 import { type CommandContext, print } from '@quorate/ctl/extend';
 import { backupPlace, chosenCluster, explained } from './backup-place.ts';
+import { describe, hasEnded, megabytes } from './remove.ts';
 
 const whereToLook = 'If there have been some, check that the target is right and its disk mounted.';
 const dayMs = 86_400_000;
 /** A shorter time says too little about the growth, in milliseconds. */
 const growthMsMin = 10_000;
+/** A timeline may be kept for ever, but a date has four digits. */
+const timeMsMax = Date.UTC(9999, 0);
 
 /** `backup list`: a line for each span that can be restored, oldest first. Between two lines there is a gap. */
 export function listBackups(context: CommandContext): Promise<void> {
@@ -20,6 +33,7 @@ export function listBackups(context: CommandContext): Promise<void> {
       ...[megabytes(span.growthBytesPerDay), span.lastPoint],
     ]);
     for (const warning of catalogs.flatMap(warningsOf)) context.io.stderr.write(`warning: ${warning}\n`);
+    for (const note of notesOn(catalogs, context.flags.string('from'))) context.io.stderr.write(`note: ${note}\n`);
     if (rows.length === 0) context.io.stderr.write(`${whereToLook}\n`);
     const headings = ['Cluster', 'From', 'To', 'From Revision', 'To Revision', 'Size', 'Verified'];
     await print(context, {
@@ -70,10 +84,28 @@ function warningsOf(catalog: ListedCatalog): readonly string[] {
   const [timeline, { end }, last] = [shortIdOf(catalog.history), newestKnown(catalog), windowsOf(catalog).at(-1)];
   const warnings =
     catalog.damaged.length > 0 ? [`timeline ${timeline} has ${catalog.damaged.length} damaged objects`] : [];
+  if (isSuspect(catalog))
+    warnings.push(`timeline ${timeline} is suspect: a member whose data differed has written to it`);
   if (last !== undefined && !isBefore(last.to, end)) return warnings;
   return [...warnings, `timeline ${timeline} has changes up to revision ${end.revision} that no base backup leads to`];
 }
 
-function megabytes(bytes: number): string {
-  return `${(bytes / 1e6).toFixed(1)} MB`;
+/** Says why each timeline that has ended is still there. */
+function* notesOn(catalogs: readonly ListedCatalog[], from: string): Generator<string> {
+  // Without a running member, the only timeline is probably about to be restored.
+  if (catalogs.length < 2 && from !== '') return;
+  for (const catalog of catalogs.filter(hasEnded)) {
+    const command = `quoratectl backup remove --timeline ${shortIdOf(catalog.history)}${from && ` --from ${quoted(from)}`}`;
+    yield `${describe(catalog)} ${whyKept(catalog, catalogs)}. If you will never restore it: ${command}`;
+  }
+}
+
+function whyKept(catalog: ListedCatalog, all: readonly ListedCatalog[]): string {
+  const inUse = all.filter((each) => each.history.clusterId === catalog.history.clusterId && !hasEnded(each));
+  if (inUse.length === 0) return 'does not expire while no cluster with its id stores backups here';
+  if (inUse.every(({ copies }) => copies.length === 0)) return 'is kept at least until the next one has a base backup';
+  const keepMs = catalog.copies.at(-1)?.keepMs ?? 0;
+  if (keepMs === 0) return 'is kept for --backup-keep';
+  const until = timeText(Math.min(newestKnown(catalog).atMs + keepMs, timeMsMax));
+  return `is kept until ${until} or longer, for the --backup-keep that it was written with`;
 }

@@ -1,7 +1,8 @@
 import { type RestoredBackup, restoreBackup, timeText } from '@quorate/backup';
 import { shortIdOf } from '@quorate/backup/internal';
 import { type CommandContext, fileFailure, newMemberOptions, ProgressBar } from '@quorate/ctl/extend';
-import { backupPlace, chosenMoment, explained, onceStored, warnOfDamage, warnOfUntimed } from './backup-place.ts';
+import { AlarmType } from '@quorate/protocol';
+import { backupPlace, chosenMoment, explained, onceStored, warnOfDamage, warnOfDoubts } from './backup-place.ts';
 
 import { withClient } from './cluster-keys.ts';
 
@@ -32,7 +33,7 @@ export function restoreFromBackup(context: CommandContext): Promise<void> {
       throw fileFailure(error);
     });
     bar[Symbol.dispose]();
-    warnOfUntimed(io, restored.untimed);
+    warnOfDoubts(io, restored);
     for (const warning of warningsOf(restored)) io.stderr.write(`warning: ${warning}\n`);
     if (
       flags.string('from') === '' &&
@@ -62,9 +63,11 @@ async function warnOfRunningCluster(context: CommandContext, { revision }: Resto
   );
 }
 
-function distanceOf({ revision, atMs, history, newest }: RestoredBackup): string {
+function distanceOf({ revision, atMs, history, newest, hasLaterState }: RestoredBackup): string {
   const write = `the newest known write (revision ${newest.revision}, stored ${timeText(newest.atMs)})`;
   if (newest.history.id !== history.id) return `${write} is in another timeline, ${shortIdOf(newest.history)}`;
+  if (hasLaterState)
+    return 'it has the newest keys, but the target has later records of users, roles, leases or alarms';
   if (newest.revision === revision) return 'it has the newest write in the target';
   const seconds = Math.max(0, Math.round((newest.atMs - atMs) / 1000));
   const time =
@@ -85,6 +88,11 @@ function* warningsOf(restored: RestoredBackup): Generator<string> {
       .map(({ point, atMs }) => (atMs === undefined ? point : `${point} (${timeText(atMs)})`));
     yield `users, roles or leases had ${earlierPoints.length + 1} different states at revision ${revision}, and this is the latest. ` +
       `Choose an earlier one with --point, oldest first: ${choices.join(', ')}`;
+  }
+  for (const alarm of restored.alarms ?? []) {
+    const name = alarm === AlarmType.Corrupt ? 'CORRUPT' : 'NOSPACE';
+    yield `the alarm ${name} was raised at this point and is restored with it, so the cluster will refuse writes. ` +
+      'Once it runs, clear the alarm with: quoratectl alarm disarm';
   }
   if (!hasExactState) {
     yield 'the backups do not have the users, roles and leases of exactly this point, so they are from an earlier one';

@@ -29,6 +29,7 @@ export function runBackups(context: CommandContext): Promise<void> {
         );
         io.stderr.write(`${new Date().toISOString()} ${[message, ...details].join(', ')}\n`);
       };
+      source.onWarning = say;
       let memory: BackupWriterOptions['memory'];
       try {
         memory = placeMemory(io.env, source.clusterId, target.url);

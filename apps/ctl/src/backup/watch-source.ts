@@ -1,6 +1,7 @@
 import { type BackupSource, type EntryBlocks, entryKind, type SourceCopy, type SourceView } from '@quorate/backup';
 import { allKeys, CompactedError, type EtcdClient, EtcdError, type WatchEvent } from '@quorate/client';
 import { hex16, KeyValue, LeaseRecord, mainOf, revisionKey, subOf, tombstoneKey } from '@quorate/protocol';
+import { compareEndpoints } from './compare-endpoints.ts';
 
 /** How long to wait for the events of a revision that may have none, in milliseconds. */
 const probeMsMax = 2000;
@@ -26,6 +27,11 @@ export class WatchSource implements BackupSource {
   #asked = 0;
   #answered = 0;
   #copies = 0;
+  /** The endpoint of the last copy, and those whose keys differed from a majority's when they were last compared. */
+  #copied: string | undefined;
+  #outvoted: readonly string[] = [];
+  /** Gets what an operator should know about the comparisons. */
+  onWarning: (message: string) => void = () => {};
 
   private constructor(client: EtcdClient, clusterId: string, revision: number, askedMs: number, sizeBytes: number) {
     this.seen = { fromMs: askedMs, toMs: Date.now() };
@@ -67,13 +73,32 @@ export class WatchSource implements BackupSource {
   async copy(): Promise<SourceCopy> {
     const client = this.#client;
     // Another member than the one that has told the revision may not have it yet. After a failure, the next is asked.
-    const endpoint = client.endpoints[this.#copies++ % client.endpoints.length];
+    const trusted = client.endpoints.filter((each) => !this.#outvoted.includes(each));
+    const endpoint = trusted[this.#copies++ % trusted.length];
+    this.#copied = endpoint;
     const { revision } = await client.kv.range('\0', { countOnly: true, endpoint });
     await this.refresh();
     async function* chunks(): AsyncGenerator<Uint8Array> {
       for await (const { bytes } of client.maintenance.snapshot({ endpoint })) yield bytes;
     }
     return { revision, chunks: chunks() };
+  }
+
+  /** Judges the member of the last copy. After it was outvoted, judges whether there is a majority to copy from. */
+  async confirm(revision: number): Promise<boolean> {
+    const copied = this.#copied;
+    const verdict = await compareEndpoints(this.#client, revision, copied);
+    if (verdict === undefined) {
+      this.onWarning('base backups are not compared between members, because --endpoints names no majority of them');
+      return true;
+    }
+    this.#outvoted = verdict.outvoted;
+    for (const endpoint of verdict.outvoted) {
+      this.onWarning(`${endpoint} has other keys than a majority: remove it from --endpoints, and replace that member`);
+    }
+    if (copied === undefined || !verdict.outvoted.includes(copied)) return true;
+    this.#copied = undefined;
+    return false;
   }
 }
 

@@ -28,6 +28,16 @@ export function backupMetrics(backups: MemberBackups): MetricGroup {
         () => backups.status.restarts,
       ),
       gauge('quorate_backup_size_bytes', 'Stored size of the backups of this cluster.', () => backups.status.sizeBytes),
+      gauge(
+        'quorate_backup_ended_bytes',
+        'The part of that in timelines that have ended, for instance before a restore.',
+        () => backups.status.endedBytes,
+      ),
+      gauge(
+        'quorate_backup_abandoned_bytes',
+        'Backups in the same target of cluster ids that no longer write there. They never expire.',
+        () => backups.status.abandonedBytes,
+      ),
       counter(
         'quorate_backup_evictions_total',
         'Times that backups were removed early because of --backup-size-limit.',

@@ -1,18 +1,22 @@
 import type { Clock } from '@quorate/ports';
-import type { BackupTarget, StoredObject } from '../target/backup-target.ts';
+import { type BackupTarget, pagesOf, type StoredObject } from '../target/backup-target.ts';
 import {
   type BaseFacts,
   type ChangesRange,
   damageNoteName,
   type History,
+  isFormat1,
   numberOf,
   type ParsedName,
   parseName,
   type SegmentFacts,
+  suspectNoteName,
+  tagDigits,
+  writerOfBase,
 } from './names.ts';
-import { comparePositions, laterOf, type Position } from './position.ts';
+import { comparePositions, isBefore, laterOf, type Position } from './position.ts';
 
-/** Names that are read in one turn, which takes a few milliseconds. */
+/** From this many names on, other work goes on between the pages of a listing. */
 const namesPerTurn = 1000;
 
 /** A segment: an object with changes. */
@@ -48,6 +52,14 @@ export interface UnusableObject extends StoredObject {
   readonly end: Position;
 }
 
+/** Segments that only recovery points before a base backup need, and not before the previous one. */
+export interface FoldedSegments {
+  readonly base: Copy;
+  count: number;
+  sizeBytes: number;
+  readonly writers: Set<string>;
+}
+
 /** The backups in one timeline. */
 export interface Catalog {
   readonly history: History;
@@ -61,8 +73,10 @@ export interface Catalog {
   readonly unfinished: readonly UnusableObject[];
   /** Segments and whole base backups that have the wrong size, lack a part, or are known to be unreadable. */
   readonly damaged: readonly UnusableObject[];
-  /** The names of notes about damage, and of requests for a base backup. */
+  /** The names of notes about damage and suspect members, and of requests for a base backup. */
   readonly notes: readonly string[];
+  /** In an outline, the segments that `changes` leaves out. */
+  readonly folded?: readonly FoldedSegments[];
 }
 
 /**
@@ -74,26 +88,51 @@ export function readCatalogs(
   clusterId?: string,
   clock?: Pick<Clock, 'nextTurn'>,
 ): Promise<readonly Catalog[]> {
-  return readCatalogsWithout(new Set(), target, clusterId, clock);
+  return readCatalogsWith({}, target, clusterId, clock);
 }
 
-/** The same for a reader that has found objects to be damaged. */
-export async function readCatalogsWithout(
-  damaged: ReadonlySet<string>,
+/**
+ * The same for a member, whose memory must not grow with the target. Segments are only counted if neither of a
+ * timeline's last two base backups needs them, so an outline shows only the newest recovery points.
+ */
+export function readOutlines(
+  target: BackupTarget,
+  clusterId: string | undefined,
+  clock: Pick<Clock, 'nextTurn'>,
+  signal?: AbortSignal,
+): Promise<readonly Catalog[]> {
+  return readCatalogsWith({ isOutline: true, signal }, target, clusterId, clock);
+}
+
+export interface ListingOptions {
+  /** Objects that the reader has found to be damaged. */
+  readonly damaged?: ReadonlySet<string>;
+  readonly isOutline?: boolean | undefined;
+  /** An outline shows this position too. */
+  readonly needed?: Position | undefined;
+  readonly signal?: AbortSignal | undefined;
+}
+
+export async function readCatalogsWith(
+  options: ListingOptions,
   target: BackupTarget,
   clusterId: string | undefined,
   clock: Pick<Clock, 'nextTurn'> | undefined,
 ): Promise<readonly Catalog[]> {
-  const objects = await target.list(clusterId === undefined ? '' : `${clusterId}/`);
   const collected = new Map<string, CatalogBuilder>();
-  for (const [index, object] of objects.entries()) {
-    if (clock && index % namesPerTurn === namesPerTurn - 1) await new Promise<void>((next) => clock.nextTurn(next));
-    const name = parseName(object.name);
-    if (name === undefined) continue;
-    const id = `${name.history.clusterId}/${name.history.id}`;
-    const builder = collected.get(id) ?? new CatalogBuilder(name.history, damaged);
-    collected.set(id, builder);
-    builder.add(name, object);
+  let count = 0;
+  for await (const page of pagesOf(target, clusterId === undefined ? '' : `${clusterId}/`)) {
+    options.signal?.throwIfAborted();
+    count += page.length;
+    if (clock && count >= namesPerTurn) await new Promise<void>((next) => clock.nextTurn(next));
+    for (const object of page) {
+      const name = parseName(object.name);
+      if (name === undefined) continue;
+      const id = `${name.history.clusterId}/${name.history.id}`;
+      const builder = collected.get(id) ?? new CatalogBuilder(name.history, options);
+      collected.set(id, builder);
+      builder.add(name, object);
+    }
   }
   return [...collected.values()]
     .map((builder) => builder.build())
@@ -114,8 +153,39 @@ export function newestKnown({ history, changes, copies, damaged }: Catalog): Omi
 }
 
 /** The stored size of everything in a timeline, in bytes. */
-export function sizeOf({ copies, changes, unfinished, damaged }: Catalog): number {
-  return [copies, changes, unfinished, damaged].flat().reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
+export function sizeOf({ copies, changes, unfinished, damaged, folded = [] }: Catalog): number {
+  return [copies, changes, unfinished, damaged, folded].flat().reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
+}
+
+export function segmentCountOf(catalogs: readonly Catalog[]): number {
+  const foldedCount = catalogs.flatMap(({ folded = [] }) => folded).reduce((sum, { count }) => sum + count, 0);
+  return catalogs.reduce((sum, { changes }) => sum + changes.length, foldedCount);
+}
+
+export function writersOf({ copies, changes, folded = [] }: Catalog): ReadonlySet<string> {
+  const ofFolded = folded.flatMap(({ writers }) => [...writers]);
+  return new Set([...copies.map(writerOfBase), ...changes.map(({ writer }) => writer), ...ofFolded]);
+}
+
+/** Whether a writer's member has turned out to differ from the others. Without a writer, whether any has. */
+export function isSuspect({ history, notes }: Pick<Catalog, 'history' | 'notes'>, writer = ''): boolean {
+  return notes.some((name) => name.startsWith(suspectNoteName(history, writer.slice(0, tagDigits))));
+}
+
+/** Whether only recovery points before a base backup need an object. */
+export function precedes({ end, runMs }: Pick<Changes, 'end' | 'runMs'>, base: BaseFacts): boolean {
+  return !isBefore(base.position, end) && runMs < base.runMs;
+}
+
+/** The index of the first of `count` items that meets a condition, which all later ones meet too; else `count`. */
+export function firstIndex(count: number, holds: (index: number) => boolean): number {
+  let [low, high] = [0, count];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (holds(middle)) high = middle;
+    else low = middle + 1;
+  }
+  return low;
 }
 
 type Listed<Kind> = Extract<ParsedName, { is: Kind }> & { readonly object: StoredObject };
@@ -123,23 +193,27 @@ type Listed<Kind> = Extract<ParsedName, { is: Kind }> & { readonly object: Store
 /** Sorts the objects of one timeline. */
 class CatalogBuilder {
   readonly #history: History;
-  readonly #damagedNames: ReadonlySet<string>;
+  readonly #options: ListingOptions;
   readonly #segments: Changes[] = [];
   readonly #truncated = new Set<string>();
   readonly #bases = new Map<string, Listed<'part'>[]>();
   readonly #checks: Check[] = [];
   readonly #notes = new Set<string>();
+  /** One for each base backup but the newest, from the first segment on. */
+  #folded: FoldedSegments[] | undefined;
+  /** The newest segment so far. It is never folded, because it shows the next writer whose timeline this is. */
+  #newest: Changes | undefined;
 
-  constructor(history: History, damagedNames: ReadonlySet<string>) {
+  constructor(history: History, options: ListingOptions) {
     this.#history = history;
-    this.#damagedNames = damagedNames;
+    this.#options = options;
   }
 
   add(parsed: ParsedName, object: StoredObject): void {
     if ('sizeBytes' in parsed && (parsed.sizeBytes ?? object.sizeBytes) !== object.sizeBytes)
       this.#truncated.add(object.name);
     // There may be millions, so each is one object.
-    if (parsed.is === 'segment') this.#segments.push(Object.assign(parsed.facts, object));
+    if (parsed.is === 'segment') this.#addSegment(Object.assign(parsed.facts, object));
     else if (parsed.is === 'note') this.#notes.add(object.name);
     else if (parsed.is === 'check')
       this.#checks.push({ name: object.name, revision: parsed.revision, atMs: parsed.atMs });
@@ -151,13 +225,53 @@ class CatalogBuilder {
   }
 
   build(): Catalog {
-    const [changes, copies]: [Changes[], Copy[]] = [[], []];
-    const [unfinished, damaged]: [UnusableObject[], UnusableObject[]] = [[], []];
-    for (const segment of this.#segments) {
+    const changes: Changes[] = [];
+    const { copies, unfinished, damaged } = this.#sortBases();
+    for (const segment of this.#newest === undefined ? this.#segments : [...this.#segments, this.#newest]) {
       const { name, sizeBytes, toMs, runMs, end } = segment;
       if (this.#isIntact(name)) changes.push(segment);
       else damaged.push({ name, sizeBytes, atMs: toMs, runMs, end });
     }
+    return {
+      history: this.#history,
+      copies,
+      changes: changes.sort((a, b) => comparePositions(a.start, b.start) || a.runMs - b.runMs),
+      checks: this.#checks.sort((a, b) => a.atMs - b.atMs),
+      unfinished,
+      damaged,
+      notes: [...this.#notes],
+      ...(this.#folded && { folded: this.#folded.filter(({ count }) => count > 0) }),
+    };
+  }
+
+  #addSegment(added: Changes): void {
+    if (!this.#options.isOutline || isFormat1(this.#history) || !this.#isIntact(added.name)) {
+      this.#segments.push(added);
+      return;
+    }
+    const newest = this.#newest;
+    const isNewest = !newest || (comparePositions(added.start, newest.start) || added.runMs - newest.runMs) > 0;
+    const segment = isNewest ? newest : added;
+    if (isNewest) this.#newest = added;
+    if (segment === undefined) return;
+    this.#folded ??= this.#sortBases()
+      .copies.filter(({ position }) => !isBefore(this.#options.needed ?? position, position))
+      .slice(0, -1)
+      .map((base) => ({ base, count: 0, sizeBytes: 0, writers: new Set() }));
+    const all = this.#folded;
+    const folded = all[firstIndex(all.length, (index) => precedes(segment, (all[index] as FoldedSegments).base))];
+    if (folded === undefined) {
+      this.#segments.push(segment);
+      return;
+    }
+    folded.count++;
+    folded.sizeBytes += segment.sizeBytes;
+    folded.writers.add(segment.writer);
+  }
+
+  #sortBases() {
+    const copies: Copy[] = [];
+    const [unfinished, damaged]: [UnusableObject[], UnusableObject[]] = [[], []];
     for (const parts of this.#bases.values()) {
       const last = parts.find(({ isLast }) => isLast);
       if (last?.number === parts.length - 1 && parts.every(({ object }) => this.#isIntact(object.name))) {
@@ -168,19 +282,12 @@ class CatalogBuilder {
         (last ? damaged : unfinished).push({ ...object, atMs: facts.atMs, runMs: facts.runMs, end: facts.position });
       }
     }
-    return {
-      history: this.#history,
-      copies: copies.sort((a, b) => comparePositions(a.position, b.position) || a.runMs - b.runMs),
-      changes: changes.sort((a, b) => comparePositions(a.start, b.start) || a.runMs - b.runMs),
-      checks: this.#checks.sort((a, b) => a.atMs - b.atMs),
-      unfinished,
-      damaged,
-      notes: [...this.#notes],
-    };
+    copies.sort((a, b) => comparePositions(a.position, b.position) || a.runMs - b.runMs);
+    return { copies, unfinished, damaged };
   }
 
   #isIntact(name: string): boolean {
-    if (this.#truncated.has(name) || this.#damagedNames.has(name)) return false;
+    if (this.#truncated.has(name) || this.#options.damaged?.has(name)) return false;
     return this.#notes.size === 0 || !this.#notes.has(damageNoteName(this.#history, name));
   }
 }

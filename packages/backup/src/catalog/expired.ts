@@ -1,6 +1,14 @@
-import type { StoredObject } from '../target/backup-target.ts';
-import { type Catalog, type Changes, type Copy, newestKnown } from './catalog.ts';
-import { baseRequestPrefix, damageNoteName, isFormat1 } from './names.ts';
+import { type BackupTarget, pagesOf, type StoredObject } from '../target/backup-target.ts';
+import {
+  type Catalog,
+  type Changes,
+  type Copy,
+  type FoldedSegments,
+  firstIndex,
+  newestKnown,
+  precedes,
+} from './catalog.ts';
+import { damageNoteName, folderOf, type History, headName, isFormat1, notesPrefix, parseName } from './names.ts';
 import { isBefore } from './position.ts';
 
 /** An unfinished base backup of another writer is given this long to finish, in milliseconds. */
@@ -25,6 +33,12 @@ export interface Retention {
 export interface Expired {
   /** Base backups come before their segments, so that an interrupted removal promises nothing that is gone. */
   readonly names: readonly string[];
+  /** In outlines: the segments before a base backup go too, except the timeline's last one. */
+  readonly folded?: readonly {
+    readonly history: History;
+    readonly base: Copy;
+    readonly keptName: string | undefined;
+  }[];
   /** Whether some are younger than `keepMs`, and go because of the size limit. */
   readonly isShortened: boolean;
 }
@@ -75,24 +89,61 @@ export function expired(catalogs: readonly Catalog[], retention: Retention): Exp
     remove(objects);
   };
   for (const catalog of limited) {
-    for (const base of catalog.copies) if (excessBytes > 0) evict(before(base, catalog));
+    const { copies } = catalog;
+    const older = (index: number) => before(copies[index] as Copy, catalog);
+    if (excessBytes > 0 && copies.length > 0) {
+      evict(older(firstIndex(copies.length - 1, (index) => remainingBytes(older(index)) >= excessBytes)));
+    }
     if (excessBytes > 0 && isReplaced(catalog)) evict(everythingIn(catalog));
   }
-  return { names: [...removed], isShortened: removed.size > expiredCount };
+  const folded = catalogs.flatMap(({ history, changes, folded = [] }) => {
+    const base = folded.findLast((each) => removed.has(foldedName(each)))?.base;
+    return base === undefined ? [] : [{ history, base, keptName: changes.at(-1)?.name }];
+  });
+  const names = [...removed].filter((name) => !name.startsWith(foldedMark));
+  return { names, folded, isShortened: removed.size > expiredCount };
+}
+
+export async function removeExpired(target: BackupTarget, { names, folded = [] }: Expired): Promise<void> {
+  if (names.length > 0) await target.remove(names);
+  for (const { history, base, keptName } of folded) {
+    for await (const page of pagesOf(target, `${folderOf(history)}/segments/`)) {
+      const old = page.filter(({ name }) => {
+        const parsed = parseName(name);
+        return parsed?.is === 'segment' && precedes(parsed.facts, base) && name !== keptName;
+      });
+      if (old.length > 0) await target.remove(old.map(({ name }) => name));
+    }
+  }
 }
 
 /** What only recovery points before a base backup need. */
-function before(base: Copy, { copies, changes, damaged }: Catalog): readonly StoredObject[] {
-  const isEarlier = ({ end, runMs }: Pick<Changes, 'end' | 'runMs'>) =>
-    !isBefore(base.position, end) && runMs < base.runMs;
+function before(base: Copy, { copies, changes, damaged, folded = [] }: Catalog): readonly StoredObject[] {
+  const isEarlier = (object: Pick<Changes, 'end' | 'runMs'>) => precedes(object, base);
   // The last segment shows the next writer that the timeline is its own.
   const segments = changes.slice(0, -1).filter(isEarlier);
-  return [...copies.slice(0, copies.indexOf(base)).flatMap(partsOf), ...segments, ...damaged.filter(isEarlier)];
+  const counted = folded.filter((each) => isEarlier({ end: each.base.position, runMs: each.base.runMs - 1 }));
+  const bases = copies.slice(0, copies.indexOf(base));
+  return [...bases.flatMap(partsOf), ...segments, ...counted.map(asObject), ...damaged.filter(isEarlier)];
 }
 
-function everythingIn({ copies, changes, checks, unfinished, damaged, notes }: Catalog): readonly StoredObject[] {
-  const empty = [...checks.map(({ name }) => name), ...notes].map((name) => ({ name, sizeBytes: 0 }));
-  return [...copies.flatMap(partsOf), ...changes, ...unfinished, ...damaged, ...empty];
+/** All objects of a timeline, in the order in which to remove them. */
+export function everythingIn(catalog: Catalog): readonly StoredObject[] {
+  const { history, copies, changes, checks, unfinished, damaged, notes, folded = [] } = catalog;
+  const others = [...checks.map(({ name }) => name), ...notes, ...(isFormat1(history) ? [] : [headName(history)])];
+  const empty = others.map((name) => ({ name, sizeBytes: 0 }));
+  return [...copies.flatMap(partsOf), ...changes, ...folded.map(asObject), ...unfinished, ...damaged, ...empty];
+}
+
+/** Folded segments count as one object, with a name that no real one has. */
+const foldedMark = 'before ';
+
+function foldedName({ base }: FoldedSegments): string {
+  return `${foldedMark}${base.parts[0]}`;
+}
+
+function asObject(folded: FoldedSegments): StoredObject {
+  return { name: foldedName(folded), sizeBytes: folded.sizeBytes };
 }
 
 /** The last part first, so that what remains of an interrupted removal is unfinished and not damaged. */
@@ -115,6 +166,6 @@ function merged({ history, changes }: Catalog): readonly Changes[] {
 /** Notes about damaged objects that are gone. */
 function staleNotes({ history, notes, damaged }: Catalog): readonly StoredObject[] {
   const needed = new Set(damaged.map(({ name }) => damageNoteName(history, name)));
-  const isStale = (name: string) => !needed.has(name) && !name.startsWith(baseRequestPrefix(history));
+  const isStale = (name: string) => !needed.has(name) && name.startsWith(`${notesPrefix(history)}damaged-`);
   return notes.filter(isStale).map((name) => ({ name, sizeBytes: 0 }));
 }

@@ -13,6 +13,8 @@ import type { Position } from './position.ts';
  *   verified/REVISION-AT_MS            says that REVISION was restored and compared
  *   notes/damaged-HASH                 says that the object whose name has this SHA-256 cannot be read
  *   notes/base-RANDOM                  asks the writer for a base backup
+ *   notes/suspect-TAG                  says that the member whose WRITER begins with TAG had other data than the rest
+ * CLUSTER.heads/NUMBER-BEGUN_MS-RANDOM names the newest segment of a timeline; only members read it
  * ```
  *
  * Format 1 is only read:
@@ -24,21 +26,23 @@ import type { Position } from './position.ts';
  *   verified/REVISION-AT_MS
  * ```
  *
- * CLUSTER is the cluster's id, RANDOM and WRITER are 8 random digits, all in hexadecimal. RAW is the length before
- * compression and SIZE the stored one, so that a listing shows a truncated object. The other fields are explained
- * below. The parts of a base backup, one after the other, are a snapshot as `etcdctl snapshot save` writes it.
+ * CLUSTER is the cluster's id, RANDOM is 8 random digits, and WRITER is 3 for the member and 5 random ones, all in
+ * hexadecimal. RAW is the length before compression and SIZE the stored one, so that a listing shows a truncated object.
+ * The other fields are explained below.
+ * The parts of a base backup, one after the other, are a snapshot as `etcdctl snapshot save` writes it.
  */
 const namePattern = /^([\da-f]{16})\/((?:(\d{6})-)?(\d{13})-[\da-f]{8})\/([a-z]+)\/(.+)$/;
 const segmentPattern = /^(\d+(?:-\d+){11})-(exact|gap|polled)-([\da-f]{8})$/;
 const basePattern = /^((\d+(?:-\d+){5})-[\da-f]{8})\/(\d{6})-(\d+)-(\d+)(\.last)?$/;
 const checkPattern = /^(\d{19})-(\d{13})$/;
-const notePattern = /^(damaged|base)-[\da-f]+$/;
+const notePattern = /^(damaged|base|suspect)-[\da-f]+$/;
 const changesPattern = /^(\d{19}-\d{19}-\d{13}-\d{13})-([\da-f]{8})$/;
 const copyPattern = /^((\d{19}-\d{13})-[\da-f]{8})\/(\d{6})(\.last)?$/;
 
 const revisionDigits = 19;
 const timeDigits = 13;
 const numberDigits = 6;
+export const tagDigits = 3;
 
 /** A timeline: the changes of one cluster. A restored cluster begins another one, even if it has the same id. */
 export interface History {
@@ -173,6 +177,28 @@ export function baseRequestPrefix(history: History): string {
   return `${notesPrefix(history)}base-`;
 }
 
+/** Without a tag, the prefix of all such notes. */
+export function suspectNoteName(history: History, tag = ''): string {
+  return `${notesPrefix(history)}suspect-${tag}`;
+}
+
+/** What the ids of a member's writers begin with. */
+export function memberTagOf(memberId: string): string {
+  return createHash('sha256').update(memberId).digest('hex').slice(0, tagDigits);
+}
+
+export function writerOfBase({ parts: [name = ''] }: { readonly parts: readonly string[] }): string {
+  return name.slice(0, name.lastIndexOf('/')).slice(-8);
+}
+
+export function headsPrefix(clusterId: string): string {
+  return `${clusterId}.heads/`;
+}
+
+export function headName({ clusterId, id }: History): string {
+  return `${headsPrefix(clusterId)}${id}`;
+}
+
 /** Reads a name; undefined if it is not one of ours. */
 export function parseName(name: string): ParsedName | undefined {
   const [, clusterId, id = '', number, begunMs, folder, rest = ''] = namePattern.exec(name) ?? [];
@@ -243,7 +269,7 @@ function numbersIn(text: string): number[] {
   return text.split('-').map(Number);
 }
 
-function folderOf({ clusterId, id }: History): string {
+export function folderOf({ clusterId, id }: History): string {
   return `${clusterId}/${id}`;
 }
 

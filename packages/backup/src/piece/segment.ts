@@ -21,6 +21,13 @@ export interface Summary {
   readonly compactions: readonly Compaction[];
   readonly gaps: readonly StateGap[];
   readonly stamp?: LogStamp | undefined;
+  /** The stamp of the segment before, which tells it from a clone's segment with the same end. */
+  readonly follows?: LogStamp | undefined;
+  /**
+   * The earlier timelines of the cluster's id that this one does not descend from, for instance because a member has
+   * started on an empty disk. Undefined in segments of an earlier release.
+   */
+  readonly rivals?: readonly string[] | undefined;
   /** For a polled cluster, the SHA-256 of the leases at `end`. */
   readonly stateHash?: string | undefined;
 }
@@ -52,6 +59,11 @@ export interface LogStamp {
   readonly crc: number;
   /** What the cluster was restored from, if it was. */
   readonly origin?: string | undefined;
+}
+
+/** Whether two stamps prove that they come from different logs. */
+export function contradict(a: LogStamp | undefined, b: LogStamp | undefined): boolean {
+  return a !== undefined && b !== undefined && a.index === b.index && a.crc !== b.crc;
 }
 
 export interface OpenSegment {

@@ -1,6 +1,6 @@
 import { BackupError } from '../backup-error.ts';
-import { type Catalog, newestKnown, readCatalogs } from '../catalog/catalog.ts';
-import { isFormat1, shortIdOf } from '../catalog/names.ts';
+import { type Catalog, isSuspect, newestKnown, readCatalogs } from '../catalog/catalog.ts';
+import { isFormat1, shortIdOf, writerOfBase } from '../catalog/names.ts';
 import { planPositions, type RestorePlan } from '../catalog/plan.ts';
 import {
   comparePositions,
@@ -27,6 +27,7 @@ import type { PieceFormat } from '../piece/piece.ts';
 import { SegmentReader } from '../piece/segment.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
 import { pointsAt } from './point-at-time.ts';
+import { requireOneBranch, rivalTimelines } from './rivals.ts';
 
 /** How long a writer takes to store the newest changes, or that there were none, in milliseconds. */
 export const storedWithinMs = 45_000;
@@ -60,6 +61,10 @@ export interface FoundMoment {
   readonly last: Position;
   /** Changes that are left out, although some may be from before the time that was asked for. */
   readonly untimed?: UntimedChanges | undefined;
+  /** The writer that the recovery point has named in place of the timeline, to choose between clones. */
+  readonly writer?: string | undefined;
+  /** Whether some of it was stored by a member whose data has turned out to differ from the others'. */
+  readonly isSuspect?: boolean;
 }
 
 export type ReadFormat = Omit<PieceFormat, 'random'>;
@@ -87,17 +92,25 @@ export async function findMomentIn(
     throw new BackupError('unreachable', `${target.url} has backups, but none of cluster ${clusterId}`);
   }
   const catalogs = ofCluster.filter(({ history }) => timeline === undefined || shortIdOf(history) === timeline);
+  const writer = catalogs.length === 0 ? timeline : undefined;
   const found =
     point !== undefined
-      ? catalogs.flatMap((catalog) => between(catalog, windowsOf(catalog), point, point))
+      ? (writer ? ofCluster.filter(({ history }) => !isFormat1(history)) : catalogs).flatMap((catalog) =>
+          between(catalog, windowsOf(catalog), point, point, writer),
+        )
       : revision !== undefined
         ? catalogs.flatMap((catalog) => atRevision(catalog, revision))
         : atMs !== undefined
           ? await atTime(catalogs, target, format, atMs)
-          : newest(catalogs);
+          : await newest(catalogs, target, format);
   const [first, second] = found;
   if (first === undefined) throw unreachable(nameOf(moment), ofCluster);
-  if (second === undefined) return first;
+  // A writer that has left a timeline has the position at which it did so in both.
+  if (point !== undefined && (second === undefined || writer !== undefined)) return first;
+  if (second === undefined) {
+    await requireOneBranch(first, revision === undefined && atMs === undefined, { target, format });
+    return first;
+  }
   const clusterIds = [...new Set(found.map((each) => each.clusterId))];
   const choices = `choose one with --point: ${found.map(describe).join('; ')}`;
   const where = clusterIds.length > 1 ? `of several clusters (${clusterIds.join(', ')})` : 'more than once';
@@ -123,14 +136,19 @@ function between(
   windows: readonly Window[],
   first: Position,
   last: Position,
+  writer?: string,
 ): readonly FoundMoment[] {
   const window = windows.find(({ from, to }) => !isBefore(first, from) && !isBefore(to, last));
   const plan = isFormat1(catalog.history)
     ? planFormat1(catalog, last.revision, last.step)
-    : window && planPositions(window, first, last);
+    : window && planPositions(window, first, last, writer);
   if (plan === undefined) return [];
   const [from, to] = [first, last].map(({ revision, step }) => ({ revision, step })) as [Position, Position];
-  return [{ revision: last.revision, clusterId: catalog.history.clusterId, catalog, plan, first: from, last: to }];
+  const writers = new Set([writerOfBase(plan.copy), ...plan.changes.map((segment) => segment.writer)]);
+  const doubts = { writer, isSuspect: [...writers].some((each) => isSuspect(catalog, each)) };
+  return [
+    { revision: last.revision, clusterId: catalog.history.clusterId, catalog, plan, first: from, last: to, ...doubts },
+  ];
 }
 
 function atRevision(catalog: Catalog, revision: number): readonly FoundMoment[] {
@@ -181,18 +199,29 @@ async function atTime(
 }
 
 /** Whoever asks for the newest state must not get an older one because something is missing. */
-function newest(catalogs: readonly Catalog[]): readonly FoundMoment[] {
+async function newest(
+  catalogs: readonly Catalog[],
+  target: BackupTarget,
+  format: ReadFormat,
+): Promise<readonly FoundMoment[]> {
   const byCluster = Map.groupBy(catalogs, ({ history }) => history.clusterId);
   const lastWindows = new Map(catalogs.map((catalog) => [catalog, windowsOf(catalog).at(-1)]));
+  // Several clusters are refused anyway, with their ids.
+  const rivals = byCluster.size === 1 ? await rivalTimelines(catalogs, { target, format }) : [];
+  if (rivals.length > 0) throw ambiguousNewest([...new Set([...currentTimelines(catalogs), ...rivals])], lastWindows);
   return [...byCluster.values()].flatMap((own) =>
     currentTimelines(own).flatMap((catalog, _, current) => {
       const window = lastWindows.get(catalog);
       const { end } = newestKnown(catalog);
-      // A member that has lost its disk starts empty, with the same cluster id.
-      const fuller = own.find((each) => (lastWindows.get(each)?.to.revision ?? 0) > end.revision);
-      if (current.length === 1 && fuller && catalog.copies[0]?.revision === 1)
-        throw ambiguousNewest([catalog, fuller], lastWindows);
-      if (window !== undefined && !isBefore(window.to, end)) return between(catalog, [window], window.to, window.to);
+      if (window !== undefined && !isBefore(window.to, end)) {
+        const found = between(catalog, [window], window.to, window.to);
+        if (!found[0]?.isSuspect || current.length > 1 || byCluster.size > 1) return found;
+        throw new BackupError(
+          'damaged',
+          "the newest state was stored by a member whose data has turned out to differ from the others', so some values may be wrong. " +
+            `If the cluster runs, wait for its next base backup. Otherwise choose it with --point ${lastPointOf(catalog, window)}`,
+        );
+      }
       if (current.length > 1) throw ambiguousNewest(current, lastWindows);
       const older = [catalog, ...own].find((each) => lastWindows.get(each) !== undefined);
       const last = older && lastWindows.get(older);
@@ -206,7 +235,7 @@ function newest(catalogs: readonly Catalog[]): readonly FoundMoment[] {
   );
 }
 
-/** One of several clusters has incomplete backups, or began empty. Its last point must not be the only advice. */
+/** Several timelines may have the state that is meant. The last point of one must not be the only advice. */
 function ambiguousNewest(
   current: readonly Catalog[],
   lastWindows: ReadonlyMap<Catalog, Window | undefined>,
@@ -220,5 +249,8 @@ function ambiguousNewest(
     return `${lastPointOf(catalog, window)} (${begun}, revision ${window.to.revision}, stored ${timeText(window.atMs)}${lack})`;
   });
   const advice = `choose one with --point: ${choices.join('; ')}`;
-  return new BackupError('ambiguous', `several clusters with the same id have written the newest state; ${advice}`);
+  return new BackupError(
+    'ambiguous',
+    `several clusters with the same id have written the newest state, for instance a clone, or a member that has started on an empty disk; ${advice}`,
+  );
 }

@@ -21,6 +21,8 @@ export interface OpenMoment {
   readonly clusterId?: string;
   /** Changes that are left out, although some may be from before the time that was asked for. */
   readonly untimed?: UntimedChanges | undefined;
+  /** Whether some of it was stored by a member whose data has turned out to differ from the others'. */
+  readonly isSuspect?: boolean;
   close(): Promise<void>;
 }
 
@@ -52,6 +54,7 @@ export async function openPoint(options: Parameters<typeof openMoment>[0] & Read
     historyId: history.id,
     clusterId: history.clusterId,
     untimed,
+    isSuspect: restored.isSuspect ?? false,
     async close() {
       await store.close();
       await backend.close();

@@ -89,7 +89,8 @@ export class PastMoments {
     const related = catalogs.filter(
       (each) => !own || each === own.catalog || !areOfDifferentClusters(each, own.catalog),
     );
-    return findMomentIn(related, target, format, moment);
+    const isNewest = moment.atMs === undefined && moment.revision === undefined && moment.point === undefined;
+    return findMomentIn(own && isNewest ? [own.catalog] : related, target, format, moment);
   }
 
   /** Closes the restored database. */

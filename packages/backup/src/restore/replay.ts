@@ -8,7 +8,7 @@ import { isFormat1 } from '../catalog/names.ts';
 import { isBefore, laterOf, type Position } from '../catalog/position.ts';
 import { Format1StateReplay } from '../format-1/state-replay.ts';
 import { entryKind, readEntries } from '../piece/entry.ts';
-import type { SegmentReader, StateGap } from '../piece/segment.ts';
+import { contradict, type SegmentReader, type StateGap, type Summary } from '../piece/segment.ts';
 import type { FoundMoment } from './moment.ts';
 import { RecordReplay } from './record-replay.ts';
 import { StateReplay } from './state-replay.ts';
@@ -85,8 +85,13 @@ export async function replay(database: Database, options: ReplayOptions): Promis
   /** The last gaps that begin before the first position and before the last one. */
   let [firstGap, lastGap]: (StateGap | undefined)[] = [];
   let [doneBytes, reached] = [0, copy.position];
+  let previous: { readonly name: string; readonly summary: Summary | undefined } | undefined;
   for (const segment of changes) {
     const { summary, blocks } = await reader.open(segment);
+    if (previous !== undefined && contradict(previous.summary?.stamp, summary?.follows)) {
+      throw new DamagedObjectError(previous.name, 'is of another cluster than the segment after it');
+    }
+    previous = { name: segment.name, summary };
     for await (const block of blocks) await write((transaction) => applyBlock(transaction, block));
     await write((transaction) => state.endSegment(transaction, segment.end));
     const gaps = summary?.gaps.filter(({ start, end }) => isBefore(reached, end) && isBefore(start, last)) ?? [];

@@ -1,9 +1,10 @@
 import type { Database } from '@quorate/bbolt';
 import type { Clock } from '@quorate/ports';
+import { AlarmMember, type AlarmType } from '@quorate/protocol';
 import { type Sharing, Turns } from '@quorate/sharing';
 import { type NewMemberOptions, type RestoredMember, restoreMember } from '@quorate/snapshot';
 import { BackupError, DamagedObjectError } from '../backup-error.ts';
-import { type Catalog, newestKnown, readCatalogsWithout } from '../catalog/catalog.ts';
+import { type Catalog, newestKnown, readCatalogsWith } from '../catalog/catalog.ts';
 import { type History, isFormat1, shortIdOf } from '../catalog/names.ts';
 import { isBefore, laterOf, type Position, parsePointId, pointId } from '../catalog/position.ts';
 import { windowsOf } from '../catalog/spans.ts';
@@ -11,6 +12,7 @@ import { format1Compaction } from '../format-1/find-point.ts';
 import { StoredMarks } from '../format-1/stored-marks.ts';
 import { type Compression, zstd } from '../piece/compression.ts';
 import type { EncryptionKey } from '../piece/encryption-key.ts';
+import { entryKind, readEntries, readNumber } from '../piece/entry.ts';
 import { SegmentReader, type Summary } from '../piece/segment.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
 import { fillDatabase, type RestoreProgress } from './fill-database.ts';
@@ -45,6 +47,8 @@ export interface RestoreBackupOptions extends NewMemberOptions, Moment {
 export interface ReadingOptions {
   /** Whether to leave out all earlier revisions. */
   readonly dropsHistory?: boolean;
+  /** Whether an outline of the target is enough, as it is for `point` and for the newest state. */
+  readonly isOutline?: boolean;
   /** On a member, the work waits for its turns. */
   readonly sharing?: Sharing | undefined;
   readonly clock?: Pick<Clock, 'nextTurn'>;
@@ -73,6 +77,12 @@ export interface RestoredBackup extends RestoredMember {
   readonly highestRevision: number;
   /** The newest write that the target knows of this cluster, restorable or not. */
   readonly newest: { readonly revision: number; readonly atMs: number; readonly history: History };
+  /** Whether the timeline may have later changes of users, roles, leases or alarms at its newest revision. */
+  readonly hasLaterState?: boolean;
+  /** Whether some of it was stored by a member whose data has turned out to differ from the others'. */
+  readonly isSuspect?: boolean;
+  /** The alarms that were raised at that point, and are restored with it. */
+  readonly alarms?: readonly AlarmType[];
   /** False if users, roles and leases are those of an earlier point, because no writer saw them at this one. */
   readonly hasExactState: boolean;
   /** The number of keys, and their bytes without the values. */
@@ -97,12 +107,18 @@ export async function restorePoint(options: RestoreBackupOptions & ReadingOption
   const { target, compression = zstd, key, allowsUnencrypted } = options;
   const format = { compression, key, allowsUnencrypted };
   const damaged = new Map<string, BackupError>();
+  const needed = options.point === undefined ? undefined : parsePointId(options.point);
   let moment: Moment = options;
   for (let attempt = 1; ; ) {
     try {
       // Only a raised revision depends on other clusters.
       const clusterId = options.isTemporary ? options.clusterId : undefined;
-      const catalogs = await readCatalogsWithout(new Set(damaged.keys()), target, clusterId, options.clock);
+      const catalogs = await readCatalogsWith(
+        { damaged: new Set(damaged.keys()), isOutline: options.isOutline, needed },
+        target,
+        clusterId,
+        options.clock,
+      );
       const found = await findMomentIn(catalogs, target, format, moment);
       // Another attempt must not end in another timeline.
       moment = { ...moment, timeline: shortIdOf(found.catalog.history) };
@@ -147,6 +163,7 @@ async function restoreFound(
   const compactRevision = raise > 0 || options.dropsHistory ? last.revision : spanMs === undefined ? compactedThen : 0;
   const totalBytes = plan.changes.reduce((sum, { sizeBytes }) => sum + sizeBytes, plan.copy.sizeBytes);
   const outcome = Promise.withResolvers<Replayed>();
+  const alarms: AlarmType[] = [];
   const complete = async (database: Database): Promise<void> => {
     const replayed = await replay(database, {
       found,
@@ -159,6 +176,7 @@ async function restoreFound(
       },
     });
     outcome.resolve(replayed);
+    alarms.push(...alarmsIn(database));
     // For a reader, the size of the file does not matter.
     if (!options.isTemporary) await shrink(database, replayed.removedBytes);
   };
@@ -173,8 +191,12 @@ async function restoreFound(
   );
   const { states, hasExactState, keyCount, keyBytes } = await outcome.promise;
   const position = laterOf(states.at(-1) ?? found.first, compaction ?? found.first);
+  const timeline = found.writer ?? shortIdOf(history);
   return {
     ...restored,
+    alarms,
+    isSuspect: found.isSuspect ?? false,
+    hasLaterState: !options.isTemporary && (await hasLaterState(found, reader)),
     raise,
     highestRevision,
     hasExactState,
@@ -182,10 +204,10 @@ async function restoreFound(
     keyBytes,
     history,
     revision: wanted.revision,
-    point: pointId({ revision: position.revision, step: position.step, timeline: shortIdOf(history) }),
+    point: pointId({ revision: position.revision, step: position.step, timeline }),
     atMs: timeOf(position, found, summary),
     earlierPoints: states.slice(0, -1).map((state) => ({
-      point: pointId({ ...state, timeline: shortIdOf(history) }),
+      point: pointId({ ...state, timeline }),
       atMs: summary !== undefined && isBefore(summary.start, state) ? timeOf(state, found, summary) : undefined,
     })),
     newest: newestWrite(catalogs.find((each) => each.history.clusterId === history.clusterId) ?? catalog),
@@ -214,6 +236,35 @@ function newestWrite(catalog: Catalog): RestoredBackup['newest'] {
   return { revision: end.revision, atMs: segment?.toMs ?? atMs, history: catalog.history };
 }
 
+/** Steps also pass without any change, so only the segments tell. */
+async function hasLaterState({ catalog, last }: FoundMoment, reader: SegmentReader): Promise<boolean> {
+  if (isFormat1(catalog.history) || newestKnown(catalog).end.revision > last.revision) return false;
+  try {
+    for (const segment of catalog.changes.filter(({ start, end }) => isBefore(laterOf(start, last), end))) {
+      for await (const block of (await reader.open(segment)).blocks) {
+        for (const { kind, key } of readEntries(block)) {
+          if (kind !== entryKind.position) continue;
+          if (isBefore(last, { revision: readNumber(key, 0), step: readNumber(key, 8) })) return true;
+        }
+      }
+    }
+    return catalog.damaged.some(({ end }) => isBefore(last, end));
+  } catch {
+    // The restore is complete, and does not need that segment.
+    return true;
+  }
+}
+
+function alarmsIn(database: Database): ReadonlySet<AlarmType> {
+  using transaction = database.beginRead();
+  const alarms = new Set<AlarmType>();
+  const cursor = transaction.bucket('alarm')?.cursor();
+  for (let isThere = cursor?.first(); cursor && isThere; isThere = cursor.next()) {
+    alarms.add(AlarmMember.decode(cursor.key).alarm);
+  }
+  return alarms;
+}
+
 /** Rewrites the file if much of it is free pages, or pages that the compaction has thinned out. */
 async function shrink(database: Database, removedBytes: number): Promise<void> {
   const unusedBytes = Math.max(removedBytes, database.sizeBytes() - database.sizeInUseBytes());
@@ -235,7 +286,7 @@ function withFollowing(
   const untilMs = (atMs ?? plan.changes.at(-1)?.toMs ?? plan.copy.atMs) + spanMs;
   const window = windowsOf(catalog).find(({ copies }) => copies.includes(plan.copy));
   const end = window?.changes.findLast(({ fromMs }) => fromMs <= untilMs)?.end;
-  const timeline = shortIdOf(catalog.history);
+  const timeline = found.writer ?? shortIdOf(catalog.history);
   if (end === undefined || end.revision <= revision) return Promise.resolve(found);
   const fromSameBase = catalogs.map((each) => (each === catalog ? { ...catalog, copies: [plan.copy] } : each));
   return findMomentIn(fromSameBase, target, format, { point: pointId({ ...end, timeline }) });

@@ -32,6 +32,19 @@ export interface BackupSource {
   hasApplied?(stamp: LogStamp): boolean | undefined;
   /** Resolves when the source has everything that its cluster has committed so far. */
   catchUp?(): Promise<void>;
+  /** What the cluster was restored from, if it was. */
+  readonly origin?: string | undefined;
+  /**
+   * Resolves with true if a majority of the members has the keys of a revision as this source has them, and with false
+   * if a majority has others. Rejects if that cannot be found out. It is called right after `copy`, with the copy's
+   * revision, and the base backup counts only if it is confirmed.
+   */
+  confirm?(revision: number): Promise<boolean>;
+  /** The member that this source reads, and the ids of all members. */
+  readonly memberId?: string | undefined;
+  memberIds?(): readonly string[] | undefined;
+  /** The members whose data is known to differ from the others', or is blamed for it. */
+  suspects?(): readonly string[];
   /** Whether so much has changed since a revision that it should be stored at once. */
   isPieceFull?(after: number): boolean;
   /** Changes up to a revision are stored or old, so the source need not have them at hand any more. */

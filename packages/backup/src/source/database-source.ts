@@ -43,7 +43,12 @@ export interface DatabaseSourceOptions {
   readonly log?: AppliedLog;
   /** Throws if the database is known to be damaged, so that no base backup is taken of it. */
   readonly requireIntact?: () => void;
+  /** Without it, base backups are not compared with other members. */
+  readonly peers?: Peers;
 }
+
+/** How the member's data compares with that of the others. `BackupSource` explains the functions. */
+export type Peers = Required<Pick<BackupSource, 'memberId' | 'memberIds' | 'suspects' | 'confirm'>>;
 
 /** Backs up a member beside its normal work: the newest changes as they are made, and others from its database. */
 export class DatabaseSource implements BackupSource {
@@ -51,6 +56,7 @@ export class DatabaseSource implements BackupSource {
   readonly #store: Store;
   readonly #log: AppliedLog | undefined;
   readonly #requireIntact: (() => void) | undefined;
+  readonly #peers: Peers | undefined;
   #countedStep: number;
   #followed: { readonly records: RecentRecords; readonly journal: StateJournal; isFollowing(): boolean };
   /** The newest record's revision, and the index that was applied before its entry. */
@@ -62,6 +68,7 @@ export class DatabaseSource implements BackupSource {
     this.#store = options.store;
     this.#log = options.log;
     this.#requireIntact = options.requireIntact;
+    this.#peers = options.peers;
     this.#countedStep = Math.trunc(options.clock?.wallMs() ?? Date.now());
     this.#followed = this.#follow();
     this.#store.onRestore(() => {
@@ -83,6 +90,26 @@ export class DatabaseSource implements BackupSource {
 
   get sizeBytes(): number {
     return this.#store.backend.database.sizeBytes();
+  }
+
+  get origin(): string | undefined {
+    return this.#log?.origin;
+  }
+
+  get memberId(): string | undefined {
+    return this.#peers?.memberId;
+  }
+
+  memberIds(): readonly string[] | undefined {
+    return this.#peers?.memberIds();
+  }
+
+  suspects(): readonly string[] {
+    return this.#peers?.suspects() ?? [];
+  }
+
+  async confirm(revision: number): Promise<boolean> {
+    return (await this.#peers?.confirm(revision)) ?? true;
   }
 
   isPieceFull(after: number): boolean {

@@ -5,7 +5,7 @@ import { DeleteRangeRequest, KeyValue, PutRequest, RangeRequest } from '@quorate
 import { Sharing } from '@quorate/sharing';
 import { SeededRandom, SimulatedDisk, VirtualClock } from '@quorate/simulated-ports';
 import { type RestoreBackupOptions, restoreBackup } from '../restore/restore-backup.ts';
-import { type AppliedLog, DatabaseSource } from '../source/database-source.ts';
+import { type AppliedLog, DatabaseSource, type Peers } from '../source/database-source.ts';
 import { stateBuckets } from '../source/state-journal.ts';
 import { BackupVerifier } from '../verify/backup-verifier.ts';
 import { BackupWriter, type BackupWriterOptions } from '../writer/backup-writer.ts';
@@ -52,8 +52,8 @@ export class LoggedCluster implements AppliedLog {
     return writer;
   }
 
-  restart(): void {
-    this.source = new DatabaseSource({ clusterId, store: this.store, log: this });
+  restart(peers?: Peers): void {
+    this.source = new DatabaseSource({ clusterId, store: this.store, log: this, ...(peers && { peers }) });
   }
 
   startVerifier(): BackupVerifier {

@@ -1,6 +1,6 @@
 import type { Timer } from '@quorate/ports';
 import { BackupError } from '../backup-error.ts';
-import { type Catalog, readCatalogs } from '../catalog/catalog.ts';
+import { type Catalog, readOutlines } from '../catalog/catalog.ts';
 import { zstd } from '../piece/compression.ts';
 import { findOwnTimeline } from '../writer/own-timeline.ts';
 import { QuietTimes } from './quiet-times.ts';
@@ -92,7 +92,7 @@ export class BackupVerifier {
   async #ask(): Promise<Catalog | undefined> {
     const { target, clusterId, clock, source, key, compression = zstd } = this.#options;
     this.#askedMs = clock.monotonicMs();
-    const catalogs = await readCatalogs(target, clusterId, clock);
+    const catalogs = await readOutlines(target, clusterId, clock);
     const format = { key, compression };
     const own =
       source === undefined ? catalogs[0] : (await findOwnTimeline(catalogs, { source, target, format }))?.catalog;

@@ -4,7 +4,7 @@ import type { Store } from '@quorate/mvcc-store';
 import { keyText } from '@quorate/mvcc-store/internal';
 import { type Clock, type Disk, type Logger, pause } from '@quorate/ports';
 import { BackupError } from '../backup-error.ts';
-import { type Catalog, readCatalogs } from '../catalog/catalog.ts';
+import { type Catalog, readOutlines } from '../catalog/catalog.ts';
 import { type History, shortIdOf } from '../catalog/names.ts';
 import { isBefore, type Position, pointId } from '../catalog/position.ts';
 import { windowsOf } from '../catalog/spans.ts';
@@ -74,6 +74,7 @@ export async function restoreAndCompare(
       ...(present === undefined ? { timeline } : { point: pointId({ ...present.position, timeline }) }),
       dataDirectory: folder,
       isTemporary: true,
+      isOutline: true,
       sharing: store.sharing,
       onDamage: (error, name) => damaged.set(name, error),
       onProgress: () => {
@@ -124,7 +125,7 @@ async function catalogOf(
   { target, clusterId, clock }: BackupVerifierOptions,
   { id }: History,
 ): Promise<Catalog | undefined> {
-  return (await readCatalogs(target, clusterId, clock)).find(({ history }) => history.id === id);
+  return (await readOutlines(target, clusterId, clock)).find(({ history }) => history.id === id);
 }
 
 async function untilStored(options: BackupVerifierOptions, history: History, position: Position): Promise<void> {

@@ -1,8 +1,18 @@
 import { Gate } from '@quorate/sharing';
-import { type Catalog, type Copy, readCatalogs, sizeOf } from '../catalog/catalog.ts';
-import { baseRequestPrefix, notesPrefix } from '../catalog/names.ts';
+import {
+  type Catalog,
+  type Copy,
+  isSuspect,
+  newestKnown,
+  readOutlines,
+  segmentCountOf,
+  sizeOf,
+} from '../catalog/catalog.ts';
+import { baseRequestPrefix, notesPrefix, writerOfBase } from '../catalog/names.ts';
+import { hasWritten } from '../catalog/plan.ts';
 import { isBefore, type Position } from '../catalog/position.ts';
-import { windowsOf } from '../catalog/spans.ts';
+import { type Window, windowsOf } from '../catalog/spans.ts';
+import { newestRunMs } from './begin-shipping.ts';
 import type { Shipping, WriterContext } from './shipping.ts';
 
 /** How often the timeline's notes are read, which is one request, in milliseconds. */
@@ -11,9 +21,13 @@ const notesEveryMs = 15_000;
 const listMsPerSegment = 100;
 const listMsMin = 30_000;
 const listMsMax = 3600_000;
+/** A timeline has ended if nothing was stored in it for this long, in milliseconds. Even idle writers store more often. */
+export const endedMsMin = 120_000;
 
 /** What a listing of the target says about the timeline that is being written. */
 export interface Coverage {
+  /** False until the first listing has ended. Until then, `isComplete` is what the last writer knew. */
+  readonly isListed: boolean;
   /** Whether everything that was shipped can be restored. */
   readonly isComplete: boolean;
   /** The newest position that can be restored, and when it was the newest. */
@@ -21,6 +35,10 @@ export interface Coverage {
   /** The newest intact base backup, and the bytes of changes after it. */
   readonly base: Copy | undefined;
   readonly changesBytes: number;
+  /** Who has written both. */
+  readonly writers: readonly string[];
+  /** Whether another writer has taken it, and not stored the changes around it. It may be a clone's. */
+  readonly isBaseUnproven: boolean;
   /** What had been shipped at the time of the listing. */
   readonly shippedBytes: number;
   /** Whether something newer than that base backup is damaged. */
@@ -32,8 +50,13 @@ export interface Coverage {
   readonly sizeBytes: number;
 }
 
-/** `hasBroken`: whether this listing is the first to show damage. */
-type OnListed = (catalogs: readonly Catalog[], hasBroken: boolean) => void;
+/**
+ * What a listing is the first to show about the timeline: damage, a segment of another cluster, or a note about a member
+ * whose data differs.
+ */
+export type Finding = 'damaged' | 'forked' | 'suspect';
+
+type OnListed = (catalogs: readonly Catalog[], finding: Finding | undefined) => void;
 
 /** Lists the target from time to time. Only what a listing shows counts as restorable. */
 export class Audit {
@@ -43,6 +66,7 @@ export class Audit {
   readonly #onListed: OnListed;
   /** One listing at a time, so that an older one never replaces a newer one. */
   readonly #gate = new Gate({ sizeMax: 1 });
+  readonly #firstAuthRevision: number;
   #notesAtMs = 0;
   #listAtMs = 0;
 
@@ -50,12 +74,16 @@ export class Audit {
     this.#context = context;
     this.shipping = shipping;
     this.coverage = coverage;
+    this.#firstAuthRevision = shipping.tail.authRevision;
     this.#onListed = onListed;
+    shipping.isCovered = () => this.isCovered;
   }
 
   /** Whether everything that was shipped can be restored, with its users and roles. */
   get isCovered(): boolean {
-    return this.coverage.isComplete && this.coverage.base?.authRevision === this.shipping.tail.authRevision;
+    const { isComplete, isListed, base } = this.coverage;
+    const { authRevision } = this.shipping.tail;
+    return isComplete && (isListed ? base?.authRevision : this.#firstAuthRevision) === authRevision;
   }
 
   get isDue(): boolean {
@@ -76,19 +104,40 @@ export class Audit {
   list(): Promise<readonly Catalog[]> {
     const { source, target, clock } = this.#context;
     const list = async (): Promise<readonly Catalog[]> => {
-      const { history, position, shippedBytes } = this.shipping;
-      const catalogs = await readCatalogs(target, source.clusterId, clock);
-      const segmentCount = catalogs.reduce((sum, { changes }) => sum + changes.length, 0);
+      const { history, position, shippedBytes, writer } = this.shipping;
+      const catalogs = await readOutlines(target, source.clusterId, clock);
+      const own = catalogs.find((each) => each.history.id === history.id);
+      const isForked = await this.shipping.hasForeignSegment(own?.changes ?? []);
+      if (!this.coverage.isListed) this.shipping.advanceRunMs(newestRunMs(catalogs));
       const wasWhole = isWhole(this.coverage);
-      this.coverage = coverageOf(catalogs, { history, position, shippedBytes });
+      this.coverage = coverageOf(catalogs, { history, position, shippedBytes, writer });
       this.#notesAtMs = clock.monotonicMs() + notesEveryMs;
-      this.#listAtMs = clock.monotonicMs() + Math.min(listMsMax, Math.max(listMsMin, listMsPerSegment * segmentCount));
+      this.#listAtMs = clock.monotonicMs() + listPauseMsOf(catalogs);
       // An emptied target is reported when the next segment is shipped.
-      this.#onListed(catalogs, wasWhole && !isWhole(this.coverage) && catalogs.length > 0);
+      const hasBroken = wasWhole && !isWhole(this.coverage) && catalogs.length > 0;
+      this.#onListed(
+        catalogs,
+        isForked ? 'forked' : own && isSuspect(own) ? 'suspect' : hasBroken ? 'damaged' : undefined,
+      );
       return catalogs;
     };
     return this.#gate.run(() => this.shipping.withoutMerges(list));
   }
+}
+
+export function listPauseMsOf(catalogs: readonly Catalog[]): number {
+  return Math.min(listMsMax, Math.max(listMsMin, listMsPerSegment * segmentCountOf(catalogs)));
+}
+
+/** The size of the timelines that nobody writes to any more, in bytes. */
+export function endedBytesOf(catalogs: readonly Catalog[], wallMs: number): number {
+  const ended = catalogs.filter((catalog) => newestKnown(catalog).atMs <= wallMs - endedMsMin);
+  return ended.reduce((sum, catalog) => sum + sizeOf(catalog), 0);
+}
+
+function isUnproven(window: Window, base: Copy, { position, writer }: Pick<Shipping, 'position' | 'writer'>): boolean {
+  const its = writerOfBase(base);
+  return its !== writer && isBefore(base.position, position) && !hasWritten(window.changes, its, base.position);
 }
 
 function isWhole({ isComplete, hasNewDamage }: Coverage): boolean {
@@ -98,7 +147,7 @@ function isWhole({ isComplete, hasNewDamage }: Coverage): boolean {
 /** `shipped` must be from before the listing. */
 export function coverageOf(
   catalogs: readonly Catalog[],
-  shipped: Pick<Shipping, 'history' | 'position' | 'shippedBytes'>,
+  shipped: Pick<Shipping, 'history' | 'position' | 'shippedBytes' | 'writer'>,
 ): Coverage {
   const own = catalogs.find(({ history }) => history.id === shipped.history.id);
   const { notes = [], damaged = [] } = own ?? {};
@@ -106,10 +155,13 @@ export function coverageOf(
   const base = last?.copies.at(-1);
   const since = last?.changes.filter(({ end }) => base !== undefined && isBefore(base.position, end)) ?? [];
   return {
+    isListed: true,
     isComplete: last !== undefined && !isBefore(last.to, shipped.position),
     restorable: last && { to: last.to, runMs: last.runMs, atMs: last.atMs },
     base,
     changesBytes: since.reduce((sum, { rawBytes }) => sum + rawBytes, 0),
+    writers: base === undefined ? [] : [...new Set([writerOfBase(base), ...since.map(({ writer }) => writer)])],
+    isBaseUnproven: last !== undefined && base !== undefined && isUnproven(last, base, shipped),
     shippedBytes: shipped.shippedBytes,
     hasNewDamage: damaged.some(({ runMs }) => runMs >= (base?.runMs ?? 0)),
     notes,

@@ -1,19 +1,22 @@
 import type { Clock, Logger, Random, Timer } from '@quorate/ports';
 import { BackupError } from '../backup-error.ts';
-import { type Catalog, readCatalogs } from '../catalog/catalog.ts';
-import { type Expired, expired } from '../catalog/expired.ts';
+import { type Catalog, readOutlines } from '../catalog/catalog.ts';
+import { type Expired, expired, removeExpired } from '../catalog/expired.ts';
+import { type History, memberTagOf, tagDigits } from '../catalog/names.ts';
 import { type Compression, zstd } from '../piece/compression.ts';
 import type { EncryptionKey } from '../piece/encryption-key.ts';
 import type { BackupSource } from '../source/backup-source.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
-import { Audit, type Coverage, coverageOf } from './audit.ts';
+import { Audit, type Coverage, coverageOf, endedBytesOf, endedMsMin, listPauseMsOf } from './audit.ts';
 import { BaseBackups } from './base-backups.ts';
-import { beginShipping, shippingFromNow } from './begin-shipping.ts';
+import { beginShipping, shippingFromHead, shippingFromNow } from './begin-shipping.ts';
 import { Job } from './job.ts';
 import { KnownPlace, type KnownPlaceOptions } from './known-place.ts';
-import { LeaderWatch } from './leader-watch.ts';
 import { lastMsOf, Marks } from './marks.ts';
+import { SavedPoint } from './saved-point.ts';
 import type { Shipping, WriterContext } from './shipping.ts';
+import { OutvotedError, Suspects } from './suspects.ts';
+import { WriterMemory } from './writer-memory.ts';
 
 /** How often the writer looks what is to be done, in milliseconds. It is also how exactly a time can be restored. */
 const tickMs = 1000;
@@ -21,6 +24,8 @@ const tickMs = 1000;
 const takeoverMsMax = 5 * 60_000;
 /** A member that stops still flushes this long after it has led, because the next leader may be stopping too. */
 const handedOverMsMax = 10_000;
+/** How long a writer that begins waits for the listing, before it goes by the head of the timeline, in milliseconds. */
+const listingMsMax = 1000;
 
 const minuteMs = 60_000;
 const dayMs = 24 * 60 * minuteMs;
@@ -31,6 +36,9 @@ const restartReasons = {
   replaced: 'the backup target no longer has the last segment, so it is listed again',
   damaged: 'a base backup or a segment is missing or damaged, so the backups start over with a base backup',
   unrelated: 'the last backup does not lead to the current data, so the backups start a new timeline',
+  forked:
+    'another cluster, such as a clone of this one, writes to the same timeline, so the backups start a new one; give each cluster a target of its own',
+  suspect: 'a member whose data differs has written backups, so they start a new timeline with a base backup',
   emptied: 'the target had backups of this cluster and has none any more, so the backups start over',
 } as const;
 
@@ -54,7 +62,7 @@ export interface BackupWriterOptions {
   readonly compression?: Compression;
   /**
    * Where to remember that the target had backups. With it, a folder whose disk is not mounted gets no new ones, and an
-   * emptied bucket is reported.
+   * emptied bucket is reported. A second file beside it keeps across a restart for how long changes have waited.
    */
   readonly memory?: KnownPlaceOptions;
 }
@@ -79,6 +87,12 @@ export interface BackupStatus {
   readonly restarts: number;
   /** The size of the cluster's backups in bytes, as last listed. */
   readonly sizeBytes?: number;
+  /**
+   * The bytes in timelines that nobody writes to any more, as last listed: of this cluster's id, and of other ids, which
+   * never expire.
+   */
+  readonly endedBytes?: number;
+  readonly abandonedBytes?: number;
   /** How often backups were removed early because of `sizeBytesMax`. */
   readonly evictions?: number;
   /** Why the last attempt failed; undefined if it succeeded. */
@@ -94,9 +108,10 @@ export class BackupWriter {
   readonly #context: WriterContext;
   readonly #place: KnownPlace | undefined;
   readonly #bases: BaseBackups;
-  readonly #leaderWatch: LeaderWatch;
+  readonly #saved: SavedPoint;
+  readonly #suspects: Suspects;
   readonly #limits: { readonly keepMs: number; readonly sizeBytesMax: number };
-  readonly #jobs: Readonly<Record<'ship' | 'base' | 'audit' | 'expiry', Job>>;
+  readonly #jobs: Readonly<Record<'ship' | 'base' | 'audit' | 'expiry' | 'suspects', Job>>;
   #timer: Timer | undefined;
   #isFlushing = false;
   /** Undefined while another member writes, or the target has not been listed yet. */
@@ -108,25 +123,35 @@ export class BackupWriter {
   #responsibleMs = Number.NEGATIVE_INFINITY;
   /** When the last attempt at a base backup began, by the writers' running time. */
   #baseBegunRunMs = 0;
+  /** A timeline that another cluster has written to. */
+  #forked: History | undefined;
+  #endedBytes = 0;
+  /** What the last listing of the whole target showed, and when the next one is due: at the earliest, and at the latest. */
+  #survey: { readonly abandonedBytes: number; readonly soonMs: number; readonly lateMs: number } | undefined;
   #restarts = 0;
   #evictions = 0;
 
   constructor(options: BackupWriterOptions) {
     const { source, target, clock, random, logger, key, compression = zstd, memory } = options;
     const { copyEveryMs: everyMs = dayMs, keepMs = 30 * dayMs, sizeBytesMax = Number.POSITIVE_INFINITY } = options;
-    const writer = Buffer.from(random.bytes(4)).toString('hex');
+    const digits = Buffer.from(random.bytes(4)).toString('hex');
+    const tag = source.memberId === undefined ? digits.slice(0, tagDigits) : memberTagOf(source.memberId);
     this.#options = options;
     this.#context = {
       source,
       target,
       clock,
       logger,
-      writer,
+      tag,
+      writer: `${tag}${digits.slice(tagDigits)}`,
+      isResponsible: options.isResponsible,
+      memory: new WriterMemory(memory, `${source.clusterId} ${target.url}`, logger),
       marks: new Marks(clock),
       format: { compression, random, key },
     };
     this.#place = memory && new KnownPlace(memory, this.#context);
-    this.#leaderWatch = new LeaderWatch(this.#context);
+    this.#saved = new SavedPoint(this.#context);
+    this.#suspects = new Suspects(this.#context);
     this.#limits = { keepMs, sizeBytesMax };
     this.#bases = new BaseBackups(this.#context, { everyMs, ...this.#limits });
     const job = (name: string, pauseMsMin: number, pauseMsMax: number) =>
@@ -136,6 +161,7 @@ export class BackupWriter {
       base: job('base backup', 4000, 5 * minuteMs),
       audit: job('listing', 2000, minuteMs),
       expiry: job('expiry', 10_000, 15 * minuteMs),
+      suspects: job('marking suspect backups', 2000, minuteMs),
     };
   }
 
@@ -154,6 +180,8 @@ export class BackupWriter {
       failures: jobs.reduce((sum, { failures }) => sum + failures, 0),
       restarts: this.#restarts,
       sizeBytes: coverage?.sizeBytes ?? 0,
+      endedBytes: shipping === undefined ? 0 : this.#endedBytes,
+      abandonedBytes: this.#survey?.abandonedBytes ?? 0,
       evictions: this.#evictions,
       problem: jobs.find(({ problem }) => problem !== undefined)?.problem,
     };
@@ -172,11 +200,15 @@ export class BackupWriter {
    */
   async flush(limitMs: number): Promise<boolean> {
     const { clock, logger, target, isResponsible } = this.#options;
-    if (!isResponsible() && clock.monotonicMs() - this.#responsibleMs > handedOverMsMax) return true;
+    const hasLed = isResponsible() || clock.monotonicMs() - this.#responsibleMs <= handedOverMsMax;
+    this.#pollSuspects();
+    if (!hasLed && this.#suspects.pending.length === 0) return true;
     this.#isFlushing = true;
     const limit = Promise.withResolvers<boolean>();
     const timer = clock.setTimer(limitMs, () => limit.resolve(false));
-    const isDone = await Promise.race([this.#flush(), limit.promise]);
+    const work = hasLed ? this.#flush() : this.#jobs.suspects.run(() => this.#suspects.store()).then(() => true);
+    const isDone = (await Promise.race([work, limit.promise])) || !hasLed;
+    if (isDone) await Promise.race([this.#audit?.shipping.announced(), limit.promise]);
     timer.cancel();
     this.#isFlushing = false;
     const problem = this.status.problem ?? `it takes longer than ${limitMs / 1000} s`;
@@ -187,46 +219,85 @@ export class BackupWriter {
   /** Ends the work. What is under way is abandoned; the next writer continues from what is stored. */
   stop(): void {
     this.#timer?.cancel();
+    this.#pollSuspects();
     for (const job of Object.values(this.#jobs)) job.stop();
   }
 
   #missingMs(): number | undefined {
     const { clock, marks } = this.#context;
     const [audit, nowMs] = [this.#audit, clock.monotonicMs()];
-    const { missingSinceMs } = this.#leaderWatch;
-    if (!this.#options.isResponsible()) return missingSinceMs === undefined ? undefined : nowMs - missingSinceMs;
+    if (!this.#options.isResponsible()) return this.#saved.lateMs;
     const unshippedMs = audit && marks.firstSeenAfter(audit.shipping.position);
     if (audit?.isCovered) {
       return unshippedMs === undefined ? undefined : Math.max(nowMs - unshippedMs, audit.shipping.inheritedAgeMs);
     }
     const restorable = audit?.coverage.restorable;
     const restorableAgeMs = restorable === undefined ? 0 : (audit?.shipping.runMs ?? 0) - restorable.runMs;
-    return Math.max(restorableAgeMs, nowMs - Math.min(unshippedMs ?? nowMs, this.#coveredMs ?? nowMs));
+    const sinceMs = Math.min(unshippedMs ?? nowMs, this.#coveredMs ?? nowMs, this.#saved.unsavedSinceMs ?? nowMs);
+    return Math.max(restorableAgeMs, nowMs - sinceMs);
   }
 
   #tick(): void {
     const { source, marks, clock } = this.#context;
-    const [jobs, audit, nowMs] = [this.#jobs, this.#audit, clock.monotonicMs()];
     marks.note(source);
     if (this.#isFlushing) return;
+    this.#pollSuspects();
+    this.#saved.tick();
+    const [jobs, audit, nowMs] = [this.#jobs, this.#audit, clock.monotonicMs()];
+    if (jobs.suspects.isReady && this.#suspects.pending.length > 0)
+      void jobs.suspects.run(() => this.#suspects.store());
     // Sources keep the last record that is stored. It shows the next writer that its data continues the timeline.
     if (!this.#options.isResponsible()) {
-      [this.#audit, this.#expired, this.#coveredMs] = [undefined, undefined, undefined];
+      [this.#audit, this.#expired, this.#coveredMs, this.#survey] = [undefined, undefined, undefined, undefined];
       source.release?.(marks.forgetOlderThan(nowMs - takeoverMsMax) - 1);
       this.#place?.learn();
-      this.#leaderWatch.tick();
-      for (const job of Object.values(jobs)) job.forgetProblem();
+      this.#saved.follow();
+      for (const job of [jobs.ship, jobs.base, jobs.audit, jobs.expiry]) job.forgetProblem();
       return;
     }
     this.#responsibleMs = nowMs;
-    this.#leaderWatch.reset();
-    if (audit?.isCovered || this.#coveredMs === undefined) this.#coveredMs = nowMs - (this.#missingMs() ?? 0);
+    const missingMs = this.#missingMs();
+    if (audit?.isCovered || this.#coveredMs === undefined) this.#coveredMs = nowMs - (missingMs ?? 0);
+    const restorable = audit?.isCovered ? audit.shipping.position : audit?.coverage.restorable?.to;
+    if (audit !== undefined) this.#saved.set(restorable, missingMs === undefined ? undefined : nowMs - missingMs);
     if (jobs.ship.isReady && (audit?.shipping.isDue ?? true)) void jobs.ship.run(() => this.#ship());
     if (audit === undefined) return;
     source.release?.(audit.shipping.position.revision - 1);
     if (jobs.audit.isReady && audit.isDue) void jobs.audit.run(() => audit.run());
     if (jobs.base.isReady) void this.#takeBaseIfDue();
     if (jobs.expiry.isReady && this.#expired !== undefined) void jobs.expiry.run(() => this.#expire());
+    if (audit.coverage.isListed) this.#surveyIfDue();
+  }
+
+  /** The writer begins again, and finds out then whether its timeline is affected. */
+  #pollSuspects(): void {
+    if (!this.#suspects.poll() || !this.#options.isResponsible()) return;
+    this.#audit = undefined;
+    this.#bases.wanted = 'the data of a member differs';
+  }
+
+  /** Lists other clusters' backups too: once a day, and more often while they may be what fills the target. */
+  #surveyIfDue(): void {
+    const { source, target, clock, logger } = this.#context;
+    const nowMs = clock.monotonicMs();
+    this.#survey ??= { abandonedBytes: 0, soonMs: nowMs + endedMsMin, lateMs: nowMs + endedMsMin };
+    const { abandonedBytes, soonMs, lateMs } = this.#survey;
+    const isUrgent = abandonedBytes > 0 || (this.#jobs.ship.problem ?? this.#jobs.base.problem) !== undefined;
+    if (nowMs < (isUrgent ? soonMs : lateMs)) return;
+    const running = { abandonedBytes, soonMs: nowMs + dayMs / 24, lateMs: nowMs + dayMs };
+    this.#survey = running;
+    readOutlines(target, undefined, clock).then(
+      (catalogs) => {
+        if (this.#survey !== running) return;
+        const ofOthers = catalogs.filter(({ history }) => history.clusterId !== source.clusterId);
+        // A cluster that runs expires its earlier timelines.
+        const byCluster = [...Map.groupBy(ofOthers, ({ history }) => history.clusterId).values()];
+        const gone = byCluster.filter((all) => all.every((each) => endedBytesOf([each], clock.wallMs()) > 0));
+        const soonMs = clock.monotonicMs() + Math.max(endedMsMin, listPauseMsOf(catalogs));
+        this.#survey = { ...running, abandonedBytes: endedBytesOf(gone.flat(), clock.wallMs()), soonMs };
+      },
+      (error) => logger.debug('the backups of other clusters cannot be listed', { error }),
+    );
   }
 
   async #flush(): Promise<boolean> {
@@ -249,10 +320,11 @@ export class BackupWriter {
       const result = await shipping.ship();
       if (result === 'current' || audit !== this.#audit) break;
       if (result === 'behind') continue;
+      if (result === 'forked') this.#forked = shipping.history;
       // The next start finds out whether another timeline is needed, and reports that.
       if (result !== 'diverged') this.#reportRestart(result, shipping.position.revision);
       if (result === 'lost') {
-        const next = await shippingFromNow(this.#context, shipping.history, shipping.runMs);
+        const next = await shippingFromNow(this.#context, shipping);
         this.#use(next, { ...audit.coverage, isComplete: false, shippedBytes: 0 });
         continue;
       }
@@ -264,21 +336,43 @@ export class BackupWriter {
   }
 
   async #begin(): Promise<Audit> {
-    const { source, target } = this.#context;
+    const { source, target, clock } = this.#context;
     this.#audit = undefined;
-    const catalogs = await readCatalogs(target, source.clusterId, this.#context.clock);
+    await this.#suspects.store();
+    await this.#suspects.requireCleared();
+    const abandoned = new AbortController();
+    const listing = readOutlines(target, source.clusterId, clock, abandoned.signal);
+    const slow = Promise.withResolvers<undefined>();
+    const timer = clock.setTimer(listingMsMax, () => slow.resolve(undefined));
+    const quick = await Promise.race([listing, slow.promise]).finally(() => timer.cancel());
+    const resumed = quick ? undefined : await shippingFromHead(this.#context, this.#forked).catch(() => undefined);
+    if (resumed !== undefined) {
+      abandoned.abort();
+      const { shipping, isCovered: isComplete } = resumed;
+      return this.#use(shipping, { ...coverageOf([], shipping), isListed: false, isComplete });
+    }
+    const catalogs = await listing;
     if (await this.#place?.check(catalogs)) this.#reportRestart('emptied');
-    const { shipping, isUnrelated } = await beginShipping(this.#context, catalogs);
-    if (isUnrelated) this.#reportRestart('unrelated');
+    const { shipping, reason } = await beginShipping(this.#context, catalogs, this.#forked);
+    if (reason !== undefined) this.#reportRestart(reason);
     return this.#use(shipping, coverageOf(catalogs, shipping));
   }
 
   #use(shipping: Shipping, coverage: Coverage): Audit {
-    this.#audit = new Audit(this.#context, shipping, coverage, (catalogs, hasBroken) => {
-      if (hasBroken) this.#reportRestart('damaged');
+    const { memory, clock } = this.#context;
+    const audit: Audit = new Audit(this.#context, shipping, coverage, (catalogs, finding) => {
+      if (audit !== this.#audit) return;
+      if (finding === 'forked') this.#forked = shipping.history;
+      // The next start reports a suspect member.
+      if (finding === 'damaged' || finding === 'forked') this.#reportRestart(finding);
+      if (finding === 'forked' || finding === 'suspect') this.#audit = undefined;
+      const others = catalogs.filter(({ history }) => history.id !== shipping.history.id);
+      this.#endedBytes = endedBytesOf(others, clock.wallMs());
+      if (audit.isCovered) memory.update({ timelineId: shipping.history.id });
       this.#findExpired(catalogs, shipping);
     });
-    return this.#audit;
+    this.#audit = audit;
+    return audit;
   }
 
   #reportRestart(reason: keyof typeof restartReasons, savedRevision?: number): void {
@@ -298,7 +392,12 @@ export class BackupWriter {
       this.#baseBegunRunMs = audit.shipping.runMs;
       // A folder that has lost its disk since the last segment must get nothing.
       if (this.#context.target.mayBeUnmounted) await this.#place?.check(await audit.list());
-      const name = await this.#bases.take(audit.shipping, audit.coverage, reason);
+      const name = await this.#bases.take(audit.shipping, audit.coverage, reason).catch((error) => {
+        if (!(error instanceof OutvotedError)) throw error;
+        this.#suspects.addSelf();
+        this.#audit = undefined;
+        throw error;
+      });
       // Shipping may have begun again meanwhile.
       const catalogs = await (this.#audit ?? audit).list();
       if (!catalogs.some(({ copies }) => copies.some(({ parts }) => parts.includes(name)))) {
@@ -316,18 +415,19 @@ export class BackupWriter {
     const isInProgress = (name: string) => this.#bases.isInProgress(name);
     const retention = { timelineId: history.id, runMs, wallMs: clock.wallMs(), ...this.#limits, isInProgress };
     const found = expired(catalogs, retention);
-    this.#expired = found.names.length > 0 || this.#jobs.expiry.problem !== undefined ? found : undefined;
+    const isEmpty = found.names.length === 0 && found.folded?.length === 0;
+    this.#expired = isEmpty && this.#jobs.expiry.problem === undefined ? undefined : found;
   }
 
   async #expire(): Promise<void> {
     const { target, logger } = this.#context;
-    const { names = [], isShortened } = this.#expired ?? {};
+    const found = this.#expired;
     this.#expired = undefined;
-    if (names.length === 0) return;
-    await target.remove(names);
+    if (found === undefined || found.names.length + (found.folded?.length ?? 0) === 0) return;
+    await removeExpired(target, found);
     // They may have failed because the target was full.
     for (const job of [this.#jobs.ship, this.#jobs.base]) job.wake();
-    if (!isShortened) return;
+    if (!found.isShortened) return;
     this.#evictions++;
     logger.warn('the backups have reached their size limit, so the oldest were removed early', {
       'backup-to': target.url,

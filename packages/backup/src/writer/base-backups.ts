@@ -1,8 +1,10 @@
+import { BackupError } from '../backup-error.ts';
 import type { Copy } from '../catalog/catalog.ts';
-import { baseFolder, partName } from '../catalog/names.ts';
+import { baseFolder, memberTagOf, partName } from '../catalog/names.ts';
 import { encodePiece } from '../piece/piece.ts';
 import type { Coverage } from './audit.ts';
 import type { Shipping, WriterContext } from './shipping.ts';
+import { OutvotedError } from './suspects.ts';
 
 /** Size of a part before it is compressed, in bytes. It is held in memory. */
 const partBytes = 16 * 1024 * 1024;
@@ -31,6 +33,8 @@ export class BaseBackups {
   /** Requests that were served. A target may refuse to remove them. */
   #served: readonly string[] = [];
   #restUntilMs = 0;
+  /** A reason for the next one that the target does not show. */
+  wanted: string | undefined;
 
   constructor(context: WriterContext, options: BaseBackupOptions) {
     this.#context = context;
@@ -43,12 +47,18 @@ export class BaseBackups {
 
   /** Why one is due, for the log; undefined if none is. */
   reasonFor(shipping: Shipping, coverage: Coverage): string | undefined {
-    const { base, isComplete, hasNewDamage, requests } = coverage;
+    const { base, isListed, isComplete, hasNewDamage, requests, writers } = coverage;
+    if (!isListed) return undefined;
     if (base === undefined || !isComplete) return 'no base backup leads to the newest changes';
     if (base.authRevision !== shipping.tail.authRevision) return 'users or roles have changed';
     if (requests.some((name) => !this.#served.includes(name))) return 'it was requested';
+    if (this.wanted !== undefined) return this.wanted;
     if (this.#context.clock.monotonicMs() < this.#restUntilMs) return undefined;
     if (hasNewDamage) return 'the target has a damaged object';
+    if (coverage.isBaseUnproven) return 'the last one may be of another cluster';
+    // It may have been removed for its wrong data.
+    const tags = [this.#context.tag, ...(this.#context.source.memberIds?.()?.map(memberTagOf) ?? [''])];
+    if (writers.some((writer) => !tags.some((tag) => writer.startsWith(tag)))) return 'a writer is no longer a member';
     if (shipping.runMs - base.runMs >= this.#options.everyMs) return 'the last one is old';
     return this.#isOutgrown(base, shipping, coverage) ? 'much has changed since the last one' : undefined;
   }
@@ -62,12 +72,18 @@ export class BaseBackups {
     return changesBytes > bytesMax || base.rawBytes > sizeBytes + bytesMax;
   }
 
-  /** Stores a base backup in parts, and returns the name of the last one, with which it counts. */
+  /**
+   * Stores a base backup in parts, and returns the name of the last one, with which it counts. That one waits until
+   * a majority has confirmed the keys. Rejects with OutvotedError if it has others.
+   */
   async take(shipping: Shipping, { requests }: Coverage, reason: string): Promise<string> {
     const { source, target, format, marks, clock, logger, writer } = this.#context;
     const startedMs = clock.monotonicMs();
     const { end, authRevision } = shipping.tail;
     const { revision, step = revision === end.revision ? end.step : 0, chunks } = await source.copy();
+    const { wanted } = this;
+    const confirming = source.confirm?.(revision);
+    confirming?.catch(() => {});
     marks.note(source);
     const facts = {
       position: { revision, step },
@@ -85,6 +101,8 @@ export class BaseBackups {
         const part = await encodePiece(blocks, format);
         const rawBytes = blocks.reduce((sum, { length }) => sum + length, 0);
         const name = partName(folder, { number: names.length, rawBytes, sizeBytes: part.length, isLast });
+        if (isLast && (await confirming) === false) throw new OutvotedError(revision);
+        if (shipping.isForked) throw new BackupError('different', 'another cluster has written to the timeline');
         names.push(name);
         await target.put(name, part);
         sizeBytes += part.length;
@@ -93,11 +111,13 @@ export class BaseBackups {
       this.#folders = this.#folders.slice(0, -1);
       // In a full target, they would keep the changes out. The last part goes first, in case that it has arrived.
       if (names.length > 0) await target.remove(names.reverse()).catch(() => {});
-      throw error;
+      // The members must not hash for the next attempt as well.
+      throw (await confirming?.catch(() => true)) === false ? new OutvotedError(revision) : error;
     }
     const tookMs = Math.round(clock.monotonicMs() - startedMs);
     this.#restUntilMs = clock.monotonicMs() + tookMs;
     this.#served = requests;
+    if (this.wanted === wanted) this.wanted = undefined;
     if (requests.length > 0) await target.remove(requests).catch(() => {});
     const fields = { 'backup-to': target.url, 'size-bytes': sizeBytes, 'took-ms': tookMs, reason };
     logger.info('backed up the whole database', fields);

@@ -1,45 +1,134 @@
-import { type Catalog, newestKnown } from '../catalog/catalog.ts';
-import { type History, isFormat1, newTimeline, numberOf } from '../catalog/names.ts';
+import { assert } from '@quorate/ports';
+import { type Catalog, isSuspect, newestKnown } from '../catalog/catalog.ts';
+import { type History, isFormat1, newTimeline, notesPrefix, numberOf } from '../catalog/names.ts';
 import { reportDamage } from '../verify/checks.ts';
-import { findOwnTimeline } from './own-timeline.ts';
+import { readHeads } from './heads.ts';
+import {
+  findOwnTimeline,
+  ignoreUnreadable,
+  readEnd,
+  readSegmentEnd,
+  relationTo,
+  type SegmentEnd,
+} from './own-timeline.ts';
 import { tailOf } from './read-batch.ts';
 import { Shipping, type WriterContext } from './shipping.ts';
 
-/**
- * Continues the cluster's timeline, or else begins one. `isUnrelated` says that the newest timeline in the target has
- * keys and does not lead to the source's data.
- */
+export interface Begun {
+  readonly shipping: Shipping;
+  /**
+   * Why it has a new timeline, if that is worth a warning. `unrelated`: the newest one in the target has keys and does
+   * not lead to the source's data. `suspect`: a member whose data differs has written to its own.
+   */
+  readonly reason?: 'unrelated' | 'suspect' | undefined;
+}
+
+/** Continues the cluster's timeline, or else begins one. `forked` is one that another cluster has written to. */
 export async function beginShipping(
   context: WriterContext,
   catalogs: readonly Catalog[],
-): Promise<{ readonly shipping: Shipping; readonly isUnrelated: boolean }> {
+  forked: History | undefined,
+): Promise<Begun> {
   const { source, target, format, clock } = context;
-  const runMs = catalogs.reduce(
-    (ms, each) => (isFormat1(each.history) ? ms : Math.max(ms, newestKnown(each).runMs)),
-    0,
+  const runMs = newestRunMs(catalogs);
+  const end = await findOwnTimeline(
+    catalogs.filter(({ history }) => isLater(history, forked)),
+    context,
   );
-  const end = await findOwnTimeline(catalogs, context);
-  if (end?.summary !== undefined) {
-    const { catalog, segment, summary, lastRecord, damaged } = end;
-    const { history } = catalog;
-    await reportDamage(target, history, damaged).catch(() => {});
-    const tail = tailOf(summary, lastRecord, segment.authRevision);
-    return { shipping: new Shipping(context, { history, tail, runMs, lastName: segment.name }), isUnrelated: false };
+  const hasSuspects = end !== undefined && isSuspect(end.catalog);
+  if (end?.summary !== undefined && !hasSuspects) {
+    await reportDamage(target, end.history, end.damaged).catch(() => {});
+    return { shipping: shippingAfter(context, end, runMs) };
   }
   const [newest] = catalogs;
   const number = (newest === undefined ? 0 : numberOf(newest.history)) + 1;
   const random = Buffer.from(format.random.bytes(4)).toString('hex');
-  const shipping = await shippingFromNow(context, newTimeline(source.clusterId, number, clock.wallMs(), random), runMs);
-  return { shipping, isUnrelated: end === undefined && newest !== undefined && newestKnown(newest).end.revision > 1 };
+  const rivals = end === undefined ? await rivalsOf(context, catalogs, forked) : (end.summary?.rivals ?? []);
+  const history = newTimeline(source.clusterId, number, clock.wallMs(), random);
+  const shipping = await shippingFromNow(context, { history, runMs, rivals });
+  const isUnrelated = end === undefined && newest !== undefined && newestKnown(newest).end.revision > 1;
+  return { shipping, reason: hasSuspects ? 'suspect' : isUnrelated && !forked ? 'unrelated' : undefined };
+}
+
+/**
+ * Continues the cluster's timeline without a listing, if its head says where. `isCovered` is what the last writer knew
+ * of it.
+ */
+export async function shippingFromHead(
+  context: WriterContext,
+  forked: History | undefined,
+): Promise<{ readonly shipping: Shipping; readonly isCovered: boolean } | undefined> {
+  let runMs = 0;
+  for await (const { history, segment, isCovered } of readHeads(context)) {
+    runMs = Math.max(runMs, segment.runMs);
+    const end = await readSegmentEnd(history, segment, context).catch(ignoreUnreadable);
+    if (end === undefined || !isLater(history, forked)) return undefined;
+    if ((await relationTo(context.source, end)) !== 'own') continue;
+    const notes = (await context.target.list(notesPrefix(history))).map(({ name }) => name);
+    if (isSuspect({ history, notes })) return undefined;
+    return { shipping: shippingAfter(context, end, runMs), isCovered: isCovered && notes.length === 0 };
+  }
+  return undefined;
 }
 
 /** Ships what follows the source's newest position. None of it can be restored until there is a base backup. */
-export async function shippingFromNow(context: WriterContext, history: History, runMs: number): Promise<Shipping> {
+export async function shippingFromNow(
+  context: WriterContext,
+  { history, runMs, rivals }: Pick<Shipping, 'history' | 'runMs' | 'rivals'>,
+): Promise<Shipping> {
   const { source } = context;
   const view = await source.open();
   const { revision, step = 0, compactRevision = source.compactRevision } = view;
   view.close();
   const tail = { end: { revision, step }, compactRevision, hasState: true, authRevision: source.authRevision ?? 0 };
-  const start = { history, runMs, tail: { ...tail, mark: undefined, lastRecord: undefined }, lastName: undefined };
+  const start = { history, runMs, tail: { ...tail, rivals, mark: undefined, lastRecord: undefined }, last: undefined };
   return new Shipping(context, start);
+}
+
+/** For how long writers have run so far. */
+export function newestRunMs(catalogs: readonly Catalog[]): number {
+  return catalogs.reduce((ms, each) => (isFormat1(each.history) ? ms : Math.max(ms, newestKnown(each).runMs)), 0);
+}
+
+function shippingAfter(context: WriterContext, end: SegmentEnd, runMs: number): Shipping {
+  const { history, segment, summary, lastRecord } = end;
+  assert(summary !== undefined, 'only a timeline of format 2 is continued');
+  return new Shipping(context, {
+    history,
+    runMs,
+    tail: tailOf(summary, lastRecord, segment.authRevision),
+    last: segment,
+  });
+}
+
+function isLater(history: History, than: History | undefined): boolean {
+  return than === undefined || numberOf(history) > numberOf(than);
+}
+
+/**
+ * The timelines whose newest state a restore must not pass over in favour of one that the source begins: the last one
+ * that can be restored, unless the source descends from it, and those that the same holds for there.
+ */
+async function rivalsOf(
+  context: WriterContext,
+  catalogs: readonly Catalog[],
+  forked: History | undefined,
+): Promise<readonly string[]> {
+  const { source, memory } = context;
+  const previous = catalogs.find(({ copies }) => copies.length > 0);
+  if (previous === undefined) return [];
+  const end = await readEnd(previous, context).catch(ignoreUnreadable);
+  const { stamp, rivals = [] } = end?.summary ?? {};
+  const isForked = forked !== undefined && catalogs.some(({ history }) => history.id === forked.id);
+  // Whoever has restored the cluster has made the choice.
+  if (!isForked && source.origin !== undefined && source.origin !== stamp?.origin) return [];
+  const { revision } = newestKnown(previous).end;
+  const relation = end ? await relationTo(source, end) : source.revision < revision ? 'foreign' : 'unknown';
+  // A member that still has its disk remembers the timeline.
+  const isStranger = stamp !== undefined && memory.isDurable && memory.value.timelineId !== previous.history.id;
+  // A source without a log cannot say that it was restored.
+  const mayBeRestored = stamp === undefined && end?.segment.kind !== 'polled' && source.revision >= revision;
+  const isRival = revision > 1 && !mayBeRestored && (relation === 'foreign' || (relation === 'unknown' && isStranger));
+  const ids = [...rivals, ...(isRival ? [previous.history.id] : []), ...(isForked ? [forked.id] : [])];
+  return catalogs.map(({ history }) => history.id).filter((id) => ids.includes(id));
 }

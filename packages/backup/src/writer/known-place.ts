@@ -1,7 +1,7 @@
 import { type Disk, DiskError, parentOf } from '@quorate/ports';
 import { readFile, writeDurably } from '@quorate/snapshot';
 import { BackupError } from '../backup-error.ts';
-import { type Catalog, readCatalogs } from '../catalog/catalog.ts';
+import { type Catalog, readOutlines } from '../catalog/catalog.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
 import type { WriterContext } from './shipping.ts';
 
@@ -63,7 +63,7 @@ export class KnownPlace {
     // A target that does not respond is asked only once.
     this.#askAtMs = Number.POSITIVE_INFINITY;
     try {
-      await this.check(await readCatalogs(target, source.clusterId, clock));
+      await this.check(await readOutlines(target, source.clusterId, clock));
     } finally {
       this.#askAtMs = target.mayBeUnmounted ? nowMs : nowMs + askBucketEveryMs;
     }

@@ -1,7 +1,7 @@
 import { mainOf } from '@quorate/protocol';
 import { DamagedObjectError } from '../backup-error.ts';
 import type { Catalog, Changes } from '../catalog/catalog.ts';
-import { isFormat1 } from '../catalog/names.ts';
+import { type History, isFormat1 } from '../catalog/names.ts';
 import { comparePositions, isBefore } from '../catalog/position.ts';
 import { type BackupEntry, lastRecordIn } from '../piece/entry.ts';
 import { UnencryptedError } from '../piece/piece.ts';
@@ -9,26 +9,45 @@ import { SegmentReader, type Summary } from '../piece/segment.ts';
 import type { ReadFormat } from '../restore/moment.ts';
 import type { BackupSource } from '../source/backup-source.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
+import { timelinesMax } from './heads.ts';
 
-/** How many timelines of a cluster are tried, newest first, and how many of their last segments. */
-const timelinesMax = 8;
+/** How many of a timeline's last segments are tried. */
 const segmentsMax = 8;
 
-/** The end of a timeline. */
-export interface TimelineEnd {
-  readonly catalog: Catalog;
+/** What a segment says about the cluster that has stored it. */
+export interface SegmentEnd {
+  readonly history: History;
   readonly segment: Changes;
   /** Undefined in format 1. */
   readonly summary: Summary | undefined;
   readonly lastRecord: BackupEntry | undefined;
+}
+
+/** The end of a timeline. */
+export interface TimelineEnd extends SegmentEnd {
+  readonly catalog: Catalog;
   /** Later segments that cannot be read. */
   readonly damaged: readonly string[];
 }
 
-export interface OwnTimelineOptions {
-  readonly source: BackupSource;
+/** How a source relates to a segment. */
+export type Relation =
+  /** it provably continues the segment */
+  | 'own'
+  /** it is the same cluster, but the segment was read in another way, or from a member with other data */
+  | 'related'
+  /** it is provably another cluster, or one that has lost the segment's changes */
+  | 'foreign'
+  /** the log is too short to tell, and the last record is compacted */
+  | 'unknown';
+
+export interface Reading {
   readonly target: BackupTarget;
   readonly format: ReadFormat;
+}
+
+export interface OwnTimelineOptions extends Reading {
+  readonly source: BackupSource;
 }
 
 /**
@@ -39,35 +58,24 @@ export async function findOwnTimeline(
   catalogs: readonly Catalog[],
   options: OwnTimelineOptions,
 ): Promise<TimelineEnd | undefined> {
-  const { source } = options;
-  let hasCaughtUp = false;
   for (const [index, catalog] of catalogs.slice(0, timelinesMax).entries()) {
     const end = await readEnd(catalog, options).catch((error) => {
       // With a key that is wrong for the newest timeline, nothing is written. Earlier ones may have had another.
       const isOfOthers = error instanceof UnencryptedError || (index > 0 && error.code === 'key');
       if (!isOfOthers) throw error;
     });
-    if (end === undefined) continue;
-    if (await continues(source, end)) return end;
-    if (hasCaughtUp) continue;
-    // A new leader may not have applied all that the one before has stored.
-    await source.catchUp?.();
-    hasCaughtUp = true;
-    if (await continues(source, end)) return end;
+    if (end !== undefined && (await relationTo(options.source, end)) === 'own') return end;
   }
   return undefined;
 }
 
-async function readEnd(catalog: Catalog, { target, format }: OwnTimelineOptions): Promise<TimelineEnd | undefined> {
-  const reader = new SegmentReader(target, format, catalog.history);
+/** Undefined if none of the timeline's last segments can be read. */
+export async function readEnd(catalog: Catalog, options: Reading): Promise<TimelineEnd | undefined> {
   const newest = catalog.changes.toSorted((a, b) => comparePositions(b.end, a.end) || b.runMs - a.runMs);
   const damaged: string[] = [];
   for (const segment of newest.slice(0, segmentsMax)) {
     try {
-      const { summary, blocks } = await reader.open(segment);
-      let lastRecord: BackupEntry | undefined;
-      for await (const block of blocks) lastRecord = lastRecordIn([block]) ?? lastRecord;
-      return { catalog, segment, summary, lastRecord, damaged };
+      return { ...(await readSegmentEnd(catalog.history, segment, options)), catalog, damaged };
     } catch (error) {
       if (!(error instanceof DamagedObjectError)) throw error;
       damaged.push(segment.name);
@@ -76,21 +84,51 @@ async function readEnd(catalog: Catalog, { target, format }: OwnTimelineOptions)
   return undefined;
 }
 
-async function continues(
+export async function readSegmentEnd(
+  history: History,
+  segment: Changes,
+  { target, format }: Reading,
+): Promise<SegmentEnd> {
+  const { summary, blocks } = await new SegmentReader(target, format, history).open(segment);
+  let lastRecord: BackupEntry | undefined;
+  for await (const block of blocks) lastRecord = lastRecordIn([block]) ?? lastRecord;
+  return { history, segment, summary, lastRecord };
+}
+
+/** For `catch`: an object may be merged, expired, damaged or under another key, and then tells nothing. */
+export function ignoreUnreadable(error: { readonly code?: string }): undefined {
+  if (!['missing', 'damaged', 'key'].includes(error.code ?? '')) throw error;
+}
+
+export async function relationTo(source: BackupSource, end: SegmentEnd): Promise<Relation> {
+  const relation = await relationNow(source, end);
+  if (relation === 'own') return relation;
+  // A new leader may not have applied all that the one before has stored.
+  await source.catchUp?.();
+  return relationNow(source, end);
+}
+
+async function relationNow(
   source: BackupSource,
-  { catalog, segment, summary, lastRecord }: TimelineEnd,
-): Promise<boolean> {
+  { history, segment, summary, lastRecord }: SegmentEnd,
+): Promise<Relation> {
   const view = await source.open();
   try {
-    const isPolled = view.step === undefined;
-    if (!isFormat1(catalog.history) && isPolled !== (segment.kind === 'polled')) return false;
-    if (isBefore({ revision: view.revision, step: view.step ?? segment.end.step }, segment.end)) return false;
+    const isAlike = isFormat1(history) || (view.step === undefined) === (segment.kind === 'polled');
     const isInLog = summary?.stamp && source.hasApplied?.(summary.stamp);
-    if (isInLog !== undefined) return isInLog;
-    // Only a log tells a cluster from another one that had no keys yet. Without a log, every cluster continues that.
-    if (lastRecord === undefined) return segment.end.revision === 1 && !summary?.stamp && !source.stamp?.();
-    if (mainOf(lastRecord.key) > view.revision) return false;
-    return await view.contains(lastRecord.key, lastRecord.value);
+    const step = (isAlike ? view.step : undefined) ?? segment.end.step;
+    if (isInLog === false) return 'foreign';
+    if (isBefore({ revision: view.revision, step }, segment.end)) return isInLog ? 'related' : 'foreign';
+    if (lastRecord === undefined) {
+      // Only a log tells a cluster from another one that had no keys yet. Without a log, every cluster continues that.
+      const isEmpty = segment.end.revision === 1 && !summary?.stamp && !source.stamp?.();
+      return isAlike && (isInLog || isEmpty) ? 'own' : 'unknown';
+    }
+    const revision = mainOf(lastRecord.key);
+    if (revision > view.revision) return 'foreign';
+    if (await view.contains(lastRecord.key, lastRecord.value)) return isAlike ? 'own' : 'related';
+    if (revision <= source.compactRevision) return isInLog ? 'own' : 'unknown';
+    return isInLog ? 'related' : 'foreign';
   } finally {
     view.close();
   }

@@ -1,13 +1,17 @@
 import type { Clock, Logger } from '@quorate/ports';
-import { type History, type SegmentFacts, segmentName } from '../catalog/names.ts';
-import { comparePositions, type Position } from '../catalog/position.ts';
+import type { Changes } from '../catalog/catalog.ts';
+import { type History, headName, type SegmentFacts, segmentName } from '../catalog/names.ts';
+import { comparePositions, isBefore, type Position } from '../catalog/position.ts';
 import { EntryBlocks } from '../piece/entry.ts';
 import { encodePiece, type PieceFormat } from '../piece/piece.ts';
 import { encodeSummary } from '../piece/segment.ts';
 import type { BackupSource } from '../source/backup-source.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
+import { readHead, storeHead } from './heads.ts';
 import { lastMsOf, type Marks } from './marks.ts';
+import { ignoreUnreadable, readSegmentEnd, relationTo } from './own-timeline.ts';
 import { type Batch, readBatch, type Tail } from './read-batch.ts';
+import type { WriterMemory } from './writer-memory.ts';
 
 /** How long changes wait for others before they are stored. With the time that storing takes, stays below 10 s. */
 const shipAfterMs = 6000;
@@ -25,8 +29,11 @@ export interface WriterContext {
   readonly marks: Marks;
   readonly clock: Clock;
   readonly logger: Logger;
-  /** 8 random digits. */
+  readonly memory: WriterMemory;
+  readonly isResponsible: () => boolean;
+  /** The writer's id of 8 digits, and the first of them, which stand for the member. */
   readonly writer: string;
+  readonly tag: string;
 }
 
 /** Where shipping begins. */
@@ -36,7 +43,7 @@ export interface ShippingStart {
   /** For how long writers have run so far. */
   readonly runMs: number;
   /** The segment that `tail` is the end of; undefined if the next one continues none. */
-  readonly lastName: string | undefined;
+  readonly last: Changes | undefined;
 }
 
 /** What a call of `ship` has achieved. */
@@ -49,6 +56,8 @@ export type ShipResult =
   | 'lost'
   /** the source no longer continues what is stored: another cluster has taken its place */
   | 'diverged'
+  /** another cluster has written to the timeline: a clone of this one, or the one that this is a clone of */
+  | 'forked'
   /** the target no longer has the last segment: it was emptied, or another disk is mounted there */
   | 'replaced';
 
@@ -65,9 +74,19 @@ export class Shipping {
   tail: Tail;
   /** Bytes of changes that it has stored, before compression. */
   shippedBytes = 0;
+  /** Whether another cluster has written to the timeline, so that nothing more may be stored in it. */
+  isForked = false;
+  /** Whether what is stored can be restored, as far as the writer knows. */
+  isCovered = (): boolean => false;
   readonly #context: WriterContext;
-  readonly #runOffsetMs: number;
-
+  #runOffsetMs: number;
+  /** Segments that end after this position are compared with the source, if other writers have stored them. */
+  readonly #since: Position;
+  /** For each other writer, its last segment that was compared. */
+  readonly #compared = new Map<string, string>();
+  /** The segment that the head named when it was last stored, and the storing that is under way. */
+  #announcedName: string | undefined;
+  #announcing: Promise<void> | undefined;
   #lastName: string | undefined;
   /** When the source was last read, and when a segment was last stored, by the monotonic clock. */
   #readMs = Number.NEGATIVE_INFINITY;
@@ -81,11 +100,14 @@ export class Shipping {
   /** The clock's era before the small segments. */
   #eraBefore: number;
 
-  constructor(context: WriterContext, { history, tail, runMs, lastName }: ShippingStart) {
+  constructor(context: WriterContext, { history, tail, runMs, last }: ShippingStart) {
     this.#context = context;
     this.history = history;
     this.tail = tail;
-    this.#lastName = lastName;
+    this.#lastName = last?.name;
+    this.#announcedName = last?.name;
+    this.#since = last?.start ?? tail.end;
+    if (last !== undefined) this.#compared.set(last.writer, last.name);
     this.#runOffsetMs = runMs + 1 - context.clock.monotonicMs();
     this.#eraBefore = tail.mark?.era ?? 0;
   }
@@ -93,6 +115,19 @@ export class Shipping {
   /** For how long writers have run, in milliseconds. Only the monotonic clock advances it. */
   get runMs(): number {
     return Math.trunc(this.#context.clock.monotonicMs() + this.#runOffsetMs);
+  }
+
+  /** A listing may show a later running time than the head did. */
+  advanceRunMs(runMs: number): void {
+    this.#runOffsetMs += Math.max(0, runMs - this.runMs);
+  }
+
+  get writer(): string {
+    return this.#context.writer;
+  }
+
+  get rivals(): Tail['rivals'] {
+    return this.tail.rivals;
   }
 
   get position(): Position {
@@ -131,7 +166,11 @@ export class Shipping {
       this.#pending = { batch, encoded: await this.#encode(batch) };
     }
     const { batch, encoded } = this.#pending;
-    if (this.#lastName !== undefined && !(await target.has(this.#lastName))) return 'replaced';
+    if (this.#lastName !== undefined) {
+      const [isThere, isForked] = await Promise.all([target.has(this.#lastName), this.#hasForeignHead()]);
+      if (isForked) return 'forked';
+      if (!isThere) return 'replaced';
+    }
     await target.put(encoded.name, encoded.content);
     this.#pending = undefined;
     this.#lastName = encoded.name;
@@ -139,10 +178,25 @@ export class Shipping {
     this.tail = batch.tail;
     this.shippedBytes += encoded.facts.rawBytes;
     marks.forget(this.position);
+    this.#announce();
     this.#small.push({ batch, name: encoded.name, facts: encoded.facts });
     this.#merging = this.#mergeIfDue();
     await this.#merging;
     return batch.isComplete && !isRetry ? 'current' : 'behind';
+  }
+
+  /** Whether one of the timeline's segments proves that another cluster has written to it since this shipping began. */
+  async hasForeignSegment(segments: readonly Changes[]): Promise<boolean> {
+    const others = segments.filter(({ writer, end }) => writer !== this.#context.writer && isBefore(this.#since, end));
+    for (const segment of new Map(others.map((each) => [each.writer, each])).values()) {
+      if (await this.#isForeign(segment)) return true;
+    }
+    return false;
+  }
+
+  /** Resolves when the head names the last segment, or could not be stored. */
+  async announced(): Promise<void> {
+    while (this.#announcing !== undefined) await this.#announcing;
   }
 
   /** Runs a listing. One that overlaps with a merge may lack both the small segments and the large one. */
@@ -154,6 +208,41 @@ export class Shipping {
     } finally {
       this.#isListing = false;
     }
+  }
+
+  /** A clone of a running machine has even the same writer's id, so only the content tells. */
+  async #hasForeignHead(): Promise<boolean> {
+    const head = await readHead(this.#context, headName(this.history));
+    if (head === undefined || head.name === this.#announcedName || head.name === this.#lastName) return false;
+    return !(head.stamp && this.#context.source.hasApplied?.(head.stamp)) && this.#isForeign(head.segment);
+  }
+
+  async #isForeign(segment: Changes): Promise<boolean> {
+    const { source, isResponsible } = this.#context;
+    // A member that no longer leads may never apply what the next leader stores.
+    if (this.#compared.get(segment.writer) === segment.name || !isResponsible()) return false;
+    const end = await readSegmentEnd(this.history, segment, this.#context).catch(ignoreUnreadable);
+    if (end !== undefined && (await relationTo(source, end)) === 'foreign') {
+      this.isForked ||= isResponsible();
+      return this.isForked;
+    }
+    this.#compared.set(segment.writer, segment.name);
+    return false;
+  }
+
+  /** Stores the head beside the other work. Without it, the next leader and the audit need a listing. */
+  #announce(): void {
+    const [name, { stamp }] = [this.#lastName, this.tail];
+    if (name === undefined || this.#announcing !== undefined) return;
+    this.#announcing = storeHead(this.#context, this.history, { name, stamp, isCovered: this.isCovered() })
+      .then(() => {
+        this.#announcedName = name;
+      })
+      .catch((error) => this.#context.logger.debug('the head of the timeline could not be stored', { error }))
+      .finally(() => {
+        this.#announcing = undefined;
+        if (name !== this.#lastName) this.#announce();
+      });
   }
 
   async #encode({ summary, blocks, kind, tail }: Batch): Promise<Encoded> {
@@ -204,6 +293,7 @@ export class Shipping {
       );
       await target.put(name, content);
       this.#lastName = name;
+      this.#announce();
       await target.remove(small.map((segment) => segment.name).filter((each) => each !== name));
     } catch (error) {
       // The small ones are as good, and expiry removes those that are left beside the large one.
@@ -220,6 +310,7 @@ function mergedBatch(first: Batch, others: readonly Batch[]): Batch {
   const summary = {
     ...last.summary,
     start: first.summary.start,
+    follows: first.summary.follows,
     marks: [...first.summary.marks, ...others.flatMap(({ summary }) => summary.marks.slice(1))],
     compactions: [...first.summary.compactions, ...others.flatMap(({ summary }) => summary.compactions.slice(1))],
     gaps: batches.flatMap(({ summary }) => summary.gaps),

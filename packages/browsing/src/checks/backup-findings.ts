@@ -1,21 +1,33 @@
 import { type ClusterView, metricOf, namesOf } from './cluster-view.ts';
 import { quoratectl } from './commands.ts';
 import type { Finding } from './finding.ts';
-import { formatDuration } from './format.ts';
+import { formatBytes, formatDuration } from './format.ts';
 
 /** Changes may wait this long for their backup, in seconds, as in the alert. */
 const missingSecondsMax = 30;
 
-/** Whether members with `--backup-to` keep up. */
+/** Whether members with `--backup-to` keep up, and what else takes room in their target. */
 export function backupFindings(view: ClusterView): Finding[] {
   const { members } = view;
   const failing = members.filter((member) => metricOf(member, 'quorate_backup_failing') === 1);
-  const seconds = Math.max(0, ...members.map((member) => metricOf(member, 'quorate_backup_missing_seconds') ?? 0));
+  const most = (name: string) => Math.max(0, ...members.map((member) => metricOf(member, name) ?? 0));
+  const seconds = most('quorate_backup_missing_seconds');
+  const [ended, abandoned] = [most('quorate_backup_ended_bytes'), most('quorate_backup_abandoned_bytes')];
   const problems = [
     ...(failing.length > 0 ? [`Backups fail at ${namesOf(failing)}.`] : []),
     ...(seconds > missingSecondsMax ? [`The last ${formatDuration(seconds)} are not backed up.`] : []),
   ];
-  if (problems.length === 0) return [];
-  const text = `${problems.join(' ')} Check that the backup target can be reached and has space. The members' logs name the cause.`;
-  return [{ level: 'warning', text, command: quoratectl(view, 'backup list') }];
+  const advice = "Check that the backup target can be reached and has space. The members' logs name the cause.";
+  const notes = [
+    ended > 0 &&
+      problems.length > 0 &&
+      `Earlier timelines take ${formatBytes(ended)} of the backup target. Each is kept for the --backup-keep that it was written with.`,
+    abandoned > 0 &&
+      `The backup target has ${formatBytes(abandoned)} of clusters that no longer write to it, such as this one before a restore changed its id. These backups never expire.`,
+  ].filter((note) => note !== false);
+  const command = quoratectl(view, 'backup list');
+  return [
+    ...(problems.length > 0 ? [{ level: 'warning', text: `${problems.join(' ')} ${advice}`, command } as const] : []),
+    ...notes.map((note) => ({ level: 'note', text: `${note} The list says how to remove them.`, command }) as const),
+  ];
 }

@@ -264,3 +264,13 @@ it('a full file with room inside rejects writes only in etcd', () => {
     expect(shown(three({ ...roomy, ...full, build: 'b' }))).toEqual(like(/^critical: .*all writes are rejected/));
   }
 });
+
+it('backups that never expire are named, and earlier timelines if backups fail', () => {
+  const withMetrics = (metrics: string) =>
+    shown(three({}, { metrics: `quorate_backup_ended_bytes 2048\n${metrics}\n` }));
+  expect(withMetrics('quorate_backup_failing 0')).toEqual([]);
+  expect(withMetrics('quorate_backup_abandoned_bytes 4096')).toEqual(
+    like(/^note: .*4.* KiB of clusters .* never expire/),
+  );
+  expect(withMetrics('quorate_backup_failing 1').slice(1)).toEqual(like(/^note: Earlier timelines take 2/));
+});

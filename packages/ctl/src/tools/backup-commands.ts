@@ -12,6 +12,8 @@ export interface BackupWorks {
   readonly run: () => Promise<CommandRun>;
   /** Without it, there is no `backup base`. */
   readonly base?: () => Promise<CommandRun>;
+  /** Without it, there is no `backup remove`. */
+  readonly remove?: () => Promise<CommandRun>;
 }
 
 const pointFlags = [
@@ -91,6 +93,19 @@ export function backupCommand(works: BackupWorks): CommandSpec {
       },
       ...(works.base
         ? [{ name: 'base', short: 'Requests a base backup now, and waits for it', load: works.base }]
+        : []),
+      ...(works.remove
+        ? [
+            {
+              name: 'remove',
+              short: 'Deletes a timeline that has ended, or with --cluster all backups of a cluster',
+              flags: [
+                stringFlag('timeline', '', 'Id of the timeline, as list prints it'),
+                boolFlag('yes', 'Do not ask'),
+              ],
+              load: works.remove,
+            },
+          ]
         : []),
       {
         name: 'run',

@@ -78,6 +78,7 @@ async function startOpened(start: Start, opened: OpenedMember, ended: Promise<Me
       dataDir,
       member,
       isReachable,
+      confirmKeys: (revision) => corruption.confirmKeys(revision),
     });
   const defragmenter = new Defragmenter(member, {
     ...defragmenting,

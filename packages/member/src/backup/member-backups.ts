@@ -13,7 +13,7 @@ import {
   type VerifierStatus,
 } from '@quorate/backup';
 import type { Clock, Disk, Logger, Random } from '@quorate/ports';
-import { BackupStatusResponse, hex16 } from '@quorate/protocol';
+import { AlarmType, BackupStatusResponse, hex16 } from '@quorate/protocol';
 import type { Member } from '../member.ts';
 
 /** How long a member that stops waits for the target, in milliseconds. Containers usually get ten seconds to stop. */
@@ -49,6 +49,8 @@ export interface MemberBackupsOptions {
   readonly member: Member;
   /** Whether another member is reachable. */
   readonly isReachable: (memberId: bigint) => boolean;
+  /** Whether a majority has this member's keys at a revision. Rejects if that is not known. */
+  readonly confirmKeys: (revision: number) => Promise<boolean>;
   readonly clock: Clock;
   readonly random: Random;
   readonly disk: Disk;
@@ -75,11 +77,19 @@ export class MemberBackups {
   readonly #parts: Parts;
   readonly #openedMs: number;
 
-  constructor({ settings, storage, dataDir, member, isReachable, clock, random, disk, log }: MemberBackupsOptions) {
+  constructor(options: MemberBackupsOptions) {
+    const { settings, storage, dataDir, member, isReachable, confirmKeys, clock, random, disk, log } = options;
     const { to: url, keepMs, verifyEveryMs, sizeBytesMax, copyEveryMs } = settings;
     const clusterId = hex16(member.clusterId);
     const { store, damage } = member.state;
-    const source = new DatabaseSource({ clusterId, store, log: member, requireIntact: () => damage.requireNone() });
+    const peers = {
+      memberId: hex16(member.id),
+      memberIds: () => member.state.membership.list().map(({ id }) => hex16(id)),
+      suspects: () => suspectsOf(member).map(hex16),
+      confirm: confirmKeys,
+    };
+    const requireIntact = () => damage.requireNone();
+    const source = new DatabaseSource({ clusterId, store, log: member, peers, requireIntact });
     const writer = new BackupWriter({
       ...storage,
       ...(copyEveryMs ? { copyEveryMs } : {}),
@@ -172,6 +182,12 @@ export class MemberBackups {
     this.#parts.verifier.stop();
     void this.moments.stop();
   }
+}
+
+/** A member that was outvoted speaks for itself, and the leader for those that an alarm names. */
+function suspectsOf({ id, leadership, state: { alarms, damage } }: Member): readonly bigint[] {
+  const named = leadership.isLeader ? alarms.list(AlarmType.Corrupt).map(({ memberId }) => memberId) : [];
+  return damage.found?.trustedIds ? [id] : named;
 }
 
 /** Whether this member verifies the backups: the first that is reachable and does not lead, or else the leader. */

@@ -11,13 +11,13 @@ const names = { objects: 12, leases: 5, eventsOfLease: 3, users: 3 };
 /** Members that apply the same log, and the requests of a small Kubernetes cluster. */
 export class BackedUpCluster {
   readonly model: ClusterModel;
-  readonly members: readonly BackedUpMember[];
+  readonly members: BackedUpMember[];
   readonly #world: World;
   readonly #random: SeededRandom;
   /** Kubernetes compacts up to the revision that it saw a period ago. */
   #seenRevision = 0;
 
-  private constructor(world: World, model: ClusterModel, members: readonly BackedUpMember[]) {
+  private constructor(world: World, model: ClusterModel, members: BackedUpMember[]) {
     this.model = model;
     this.members = members;
     this.#world = world;
@@ -33,6 +33,41 @@ export class BackedUpCluster {
     const cluster: BackedUpCluster = new BackedUpCluster(world, model, members);
     cluster.heal();
     return cluster;
+  }
+
+  /** Starts a copy of a sound member as a cluster of its own, as a snapshot of its machine does. */
+  async clone(name: string): Promise<BackedUpCluster | undefined> {
+    const original = this.running.find(({ wrongIndex }) => wrongIndex === undefined);
+    if (original === undefined) return undefined;
+    const model = this.model.clone(name);
+    this.#world.models.push(model);
+    const member = await original.copy(model, `${name}.${original.name.slice(-2)}`);
+    const cluster: BackedUpCluster = new BackedUpCluster(this.#world, model, [member]);
+    cluster.heal();
+    return cluster;
+  }
+
+  /** One member, mostly the leader, will apply the next put wrongly. */
+  diverge(): void {
+    const odd = (this.#random.oneIn(4) ? undefined : this.leader) ?? this.#world.pick(this.members, this.#random);
+    if (this.members.length > 1 && this.members.every(({ wrongIndex }) => wrongIndex === undefined))
+      odd.wrongIndex = 'next';
+  }
+
+  /** A comparison finds the member that differs. It stops leading, and restarts with another member's database. */
+  async repair(): Promise<void> {
+    const odd = this.running.find(({ wrongIndex }) => wrongIndex !== undefined);
+    const donor = this.running.find((member) => member !== odd);
+    if (odd === undefined || donor === undefined) return;
+    odd.isOutvoted = true;
+    if (odd === this.leader) this.elect();
+    await this.#world.clock.advance(this.#random.below(5000));
+    odd.process?.writer.stop();
+    await this.#world.clock.runTurns();
+    odd.kill();
+    this.members[this.members.indexOf(odd)] = await donor.copy(this.model, odd.name, odd);
+    this.#world.count('repairs');
+    this.heal();
   }
 
   get running(): BackedUpMember[] {
@@ -54,8 +89,9 @@ export class BackedUpCluster {
   elect(): void {
     const { running } = this;
     for (const { process } of running) if (process !== undefined) process.isLeader = false;
-    if (running.length === 0) return;
-    const { name, process } = this.#world.pick(running, this.#random);
+    const fit = running.filter(({ isOutvoted }) => !isOutvoted);
+    if (fit.length === 0) return;
+    const { name, process } = this.#world.pick(fit, this.#random);
     if (process !== undefined) [process.isLeader, process.electedMs] = [true, this.#world.nowMs];
     this.#world.trace.tell(name, () => 'leads');
     this.#propose({ kind: 'nothing' });

@@ -1,7 +1,7 @@
 import { BackupVerifier, BackupWriter, DatabaseSource } from '@quorate/backup';
-import type { Database } from '@quorate/bbolt';
+import { Database } from '@quorate/bbolt';
 import { Backend, noLeases, Store } from '@quorate/mvcc-store';
-import type { Logger } from '@quorate/ports';
+import type { Disk, Logger } from '@quorate/ports';
 import { DeleteRangeRequest, PutRequest } from '@quorate/protocol';
 import { SimulatedDisk } from '@quorate/simulated-ports';
 import { outcome } from '../checks/backup-check.ts';
@@ -38,9 +38,15 @@ export class BackedUpMember {
   readonly name: string;
   appliedIndex = 0;
   process: BackupProcess | undefined;
+  /** `next`: it will apply the next put with another value. Otherwise the entry with which it did so. */
+  wrongIndex: number | 'next' | undefined;
+  /** Whether a comparison has shown that. */
+  isOutvoted = false;
   readonly #world: World;
   readonly #model: ClusterModel;
   readonly #store: Store;
+  /** Holds what the writer remembers. */
+  readonly #disk = new SimulatedDisk();
   /** The last entry of the last segment that it has stored, and the true time of that. */
   #shipped = { to: 0, atMs: 0 };
 
@@ -55,7 +61,31 @@ export class BackedUpMember {
     const { clock, violations } = world;
     const backend = new Backend({ database, clock, onFailure: (error) => violations.addError('no exception', error) });
     const opening = Store.open({ backend, clock, compactionPauseMs: 1, leases: { ...noLeases, has: () => true } });
-    return new BackedUpMember(world, model, name, await outcome(opening, clock));
+    const member = new BackedUpMember(world, model, name, await outcome(opening, clock));
+    await member.#disk.makeDirectory('/data');
+    return member;
+  }
+
+  /** A stopped member of `model` with a copy of this one's database, and of what `remembering` has on its disk. */
+  async copy(model: ClusterModel, name: string, remembering: BackedUpMember = this): Promise<BackedUpMember> {
+    const [{ clock }, disk, { appliedIndex }] = [this.#world, new SimulatedDisk(), this];
+    const copying = async () => {
+      await this.#store.backend.forceCommit();
+      const copy = await this.#store.backend.database.copy();
+      const chunks = [];
+      for await (const chunk of copy.chunks()) chunks.push(Buffer.from(chunk));
+      await writeFile(disk, '/db', Buffer.concat(chunks));
+      return Database.open({ disk, path: '/db' });
+    };
+    const member = await BackedUpMember.open(this.#world, model, name, await outcome(copying(), clock));
+    member.appliedIndex = appliedIndex;
+    for (const file of await remembering.#disk.list('/data')) {
+      const from = await remembering.#disk.open(`/data/${file}`, 'read');
+      const content = new Uint8Array(await from.size());
+      await from.read(content, 0);
+      await writeFile(member.#disk, `/data/${file}`, content);
+    }
+    return member;
   }
 
   get revision(): number {
@@ -68,7 +98,8 @@ export class BackedUpMember {
 
   requestAt(index: number): Uint8Array | undefined {
     if (index <= this.appliedIndex - logEntries) return undefined;
-    return Buffer.from(this.#model.at(index).request.kind === 'nothing' ? '' : `${this.#model.name} ${index}`);
+    const { request, author } = this.#model.at(index);
+    return Buffer.from(request.kind === 'nothing' ? '' : `${author} ${index}`);
   }
 
   async linearizableBarrier(): Promise<void> {}
@@ -81,16 +112,25 @@ export class BackedUpMember {
     const random = world.random.fork(`${this.name} at ${nowMs}`);
     const clock = new ProcessClock(world.calendar, { rate: 1, offsetMs: random.below(1e6), wallOffsetMs: 0 });
     const store = this.#store;
-    const source = new DatabaseSource({ clusterId, store, log: this });
-    const common = { ...format, source, clock, logger: this.#logger(), isResponsible: () => process.isLeader };
+    const memberId = this.name.slice(-2);
+    const peers = {
+      memberId,
+      memberIds: () => ['m1', 'm2', 'm3'],
+      suspects: () => (this.isOutvoted ? [memberId] : []),
+      confirm: async () => typeof this.wrongIndex !== 'number',
+    };
+    const source = new DatabaseSource({ clusterId, store, log: this, peers });
+    const isResponsible = () => process.isLeader && !this.isOutvoted;
+    const common = { ...format, source, clock, logger: this.#logger(), isResponsible };
     const observed = target.reachedBy(clock, {
       onPut: (name) => this.#notePut(process, name),
       onRemove: (names) => this.#noteRemoval(names),
       onList(prefix, atMs) {
-        if (!prefix.includes('/notes/')) process.listedMs = atMs;
+        if (prefix === `${clusterId}/`) process.listedMs = atMs;
       },
     });
-    const writer = new BackupWriter({ ...common, ...schedule, random, target: observed });
+    const memory = { disk: this.#disk, path: '/data/backup-place' };
+    const writer = new BackupWriter({ ...common, ...schedule, random, memory, target: observed });
     const verifier = new BackupVerifier({
       ...common,
       store,
@@ -123,7 +163,9 @@ export class BackedUpMember {
   #apply(request: Request): void {
     const store = this.#store;
     if (request.kind === 'put') {
-      const { key, value, lease } = request;
+      const { key, lease } = request;
+      const value = this.wrongIndex === 'next' ? 'wrong' : request.value;
+      if (this.wrongIndex === 'next') this.wrongIndex = this.appliedIndex + 1;
       store.put(PutRequest.create({ key: Buffer.from(key), value: Buffer.from(value), lease }));
     } else if (request.kind === 'delete') {
       store.deleteRange(DeleteRangeRequest.create({ key: Buffer.from(request.key) }));
@@ -141,23 +183,45 @@ export class BackedUpMember {
 
   /** Tells the model whose timeline it is, and whether the process can know when and how the changes were made. */
   #notePut(process: BackupProcess, name: string): void {
-    const { owners, violations, trace, target } = this.#world;
+    const { owners, writers, unmarked, tainted, violations, trace, target, nowMs } = this.#world;
     const model = this.#model;
     const [, timeline = '', folder, rest = ''] = name.split('/');
+    if (folder === undefined) return;
     trace.tell(this.name, () => `stores ${timeline.slice(-8)}/${folder}/${rest.replace(/^0+/, '')}`);
+    if (rest.startsWith('suspect-')) {
+      for (const each of unmarked) if (each.includes(timeline)) unmarked.delete(each);
+      target.damagedMs = nowMs;
+      return;
+    }
     const owner = owners.get(timeline) ?? model;
     owners.set(timeline, owner);
-    if (owner !== model) violations.add('a timeline has one cluster', `${this.name} stores ${name} of ${owner.name}`);
+    // Until one of them notices, a clone cannot be told from its original.
+    if (owner.lastSharedWith(model) < 0) {
+      violations.add('a timeline has one cluster', `${this.name} stores ${name} of ${owner.name}`);
+    }
+    if (folder === 'notes') return;
+    writers.set(rest.slice(-8), model);
+    const wrongIndex = typeof this.wrongIndex === 'number' ? this.wrongIndex : Number.POSITIVE_INFINITY;
+    if (name.endsWith('.last') && Number(rest.split('-')[1]) >= wrongIndex) {
+      violations.add('only confirmed base backups count', `${this.name} stores ${name} with a wrong value`);
+    }
     if (folder !== 'segments') return;
+    this.#world.storedMs.set(model, nowMs);
     const [revision = 0, step = 0, toRevision = 0, toStep = 0] = rest.split('-').map(Number);
     const [after, to] = [model.indexOf({ revision, step }), model.indexOf({ revision: toRevision, step: toStep })];
+    if (after < wrongIndex && wrongIndex <= to) {
+      unmarked.add(name);
+      tainted.add(timeline);
+    }
     const madeMs = model.entries[after + 1]?.atMs ?? Number.POSITIVE_INFINITY;
     // After damage, a writer goes back to changes that it has stored and forgotten.
     const knowsFromMs = Math.max(process.startedMs + firstTickMs, process.electedMs - takeoverMs, target.damagedMs);
     // A merge stores again what the process has just stored.
     const isMerged = this.#shipped.to === to && this.#shipped.atMs > Math.max(process.startedMs, target.damagedMs);
     const continuesDoubt = step === 0 && model.isInDoubt(after);
-    if ((madeMs <= knowsFromMs || continuesDoubt) && !isMerged) model.doubts.push({ after, to });
+    if ((madeMs <= knowsFromMs || continuesDoubt) && !isMerged) {
+      for (const each of this.#world.models) if (after <= each.lastSharedWith(model)) each.doubts.push({ after, to });
+    }
     this.#shipped = { to, atMs: this.#world.nowMs };
   }
 
@@ -174,4 +238,10 @@ export class BackedUpMember {
       this.#world.trace.tell(this.name, () => `${message} ${error}${reason}`);
     return { debug: say, info: say, warn: say, error: say };
   }
+}
+
+async function writeFile(disk: Disk, path: string, content: Uint8Array): Promise<void> {
+  const file = await disk.open(path, 'create');
+  await file.write(content, 0);
+  await file.close();
 }

@@ -5,12 +5,16 @@ import { BackedUpCluster } from './backed-up-cluster.ts';
 import type { BackedUpMember } from './backed-up-member.ts';
 import { dayMs, hourMs, minuteMs, periodMs } from './calendar.ts';
 import { ClusterModel } from './cluster-model.ts';
-import { checkGauge, newestOf, RetentionCheck } from './gauge-check.ts';
+import { checkGauge, knowsTarget, newestOf, RetentionCheck } from './gauge-check.ts';
 import { RestoreCheck, readPromises } from './restore-check.ts';
 import type { World } from './world.ts';
 
 /** How long a member that stops waits for its last changes to be stored, in milliseconds. */
 const flushMs = 10_000;
+/** Without further changes, all are stored after this many milliseconds. */
+const settleMs = 9000;
+/** In calm hours, a clone and its original notice each other within a few ticks, in milliseconds. */
+const partingMsMax = 6 * periodMs;
 /** The verifier waits up to six hours for a quiet time, and an hour after a failure. */
 const verifierPatienceMs = 8 * hourMs;
 /** Backups outlast `keepMs` by at most this: the time in which no writer ran, and steps of the clock. */
@@ -20,7 +24,7 @@ const denseDaysMax = 10;
 
 /** Days of a cluster's backups: troubled minutes, in which faults occur and overlap, and calm hours between them. */
 export class BackupDays {
-  readonly models: ClusterModel[] = [];
+  readonly models: ClusterModel[];
   readonly #world: World;
   readonly #restores: RestoreCheck;
   readonly #retention: RetentionCheck;
@@ -28,9 +32,12 @@ export class BackupDays {
   #clusters: BackedUpCluster[] = [];
   /** The last true time at which the target had trouble. */
   #troubledMs = 0;
+  /** Timelines with a wrong value of a cluster that is gone. */
+  readonly #unknowable = new Set<string>();
 
   constructor(world: World) {
     this.#world = world;
+    this.models = world.models;
     this.#restores = new RestoreCheck(world);
     this.#retention = new RetentionCheck(world);
   }
@@ -75,6 +82,26 @@ export class BackupDays {
     damage: () => this.#damage(),
     restore: () => this.#restore(),
     'second cluster': () => this.#toggleSecondCluster(),
+    clone: async () => {
+      if (this.#clusters.length > 1) return this.#clusters.pop()?.kill();
+      // With nothing left to store, both are at the end of the timeline.
+      if (this.#world.random.oneIn(2)) await this.#world.clock.advance(settleMs);
+      const clone = await this.#main.clone(`c${this.models.length + 1}`);
+      if (clone !== undefined) this.#clusters.push(clone);
+    },
+    divergence: () => (this.#world.random.oneIn(2) ? this.#main.diverge() : this.#main.repair()),
+    'lost disks': () => this.#loseDisks(),
+    'elections in an outage': async () => {
+      const world = this.#world;
+      world.target.lossPercent = 100;
+      for (let count = 0; count < 4; count++) {
+        await this.#pass(world.random.below(40_000), 10_000);
+        this.#main.elect();
+        await world.clock.advance(world.random.below(5000));
+        checkGauge(world, this.#main, await readPromises(world));
+      }
+      world.target.lossPercent = 0;
+    },
   };
 
   async #trouble(forMs: number): Promise<void> {
@@ -91,6 +118,7 @@ export class BackupDays {
       }
       await this.#pass(random.below(world.pick([3000, 20_000, 60_000])), world.pick([1000, 5000, 60_000]));
       await this.#check();
+      if (random.oneIn(3)) await this.#checkGreen();
       if (random.oneIn(5)) target.heal();
       for (const cluster of this.#clusters) if (!random.oneIn(3)) cluster.heal();
     }
@@ -101,11 +129,20 @@ export class BackupDays {
     const world = this.#world;
     if (!world.random.oneIn(5)) world.target.heal();
     for (const cluster of this.#clusters) cluster.heal();
+    if (!world.random.oneIn(5)) await this.#main.repair();
+    const [startMs, wasHealthy] = [world.nowMs, world.target.isHealthy];
     const endMs = Math.ceil((world.nowMs + forMs) / periodMs) * periodMs;
     world.calendar.calmUntil(endMs);
     while (world.nowMs < endMs) {
       await this.#pass(Math.min(2 * hourMs, endMs - world.nowMs), periodMs);
       await this.#check();
+    }
+    const late = [...world.target.objects].filter(
+      ([name, { storedMs }]) => name.includes('/segments/') && storedMs > startMs + partingMsMax,
+    );
+    for (const [timeline, segments] of Map.groupBy(late, ([name]) => name.split('/')[1])) {
+      const models = new Set(segments.map(([name]) => world.writers.get(name.slice(-8))));
+      if (wasHealthy && models.size > 1) throw new Violation('clones part ways', `two clusters write to ${timeline}`);
     }
   }
 
@@ -135,6 +172,39 @@ export class BackupDays {
     await this.#restores.any(all);
   }
 
+  /** If the gauge is green, a restore that names nothing gives the cluster, or makes the operator choose. */
+  async #checkGreen(): Promise<void> {
+    const world = this.#world;
+    await world.clock.advance(settleMs);
+    const { model, leader } = this.#main;
+    const process = leader?.process;
+    if (process?.writer.status.missingMs !== 0 || !knowsTarget(world, process) || world.calendar.isCalm) return;
+    // What another cluster has just stored shows in the gauge, or as a rival, after this one's next segment.
+    const othersMs = Math.max(...[...world.storedMs].map(([each, ms]) => (each === model ? 0 : ms)));
+    if (othersMs + settleMs < (world.storedMs.get(model) ?? 0)) await this.#checkNewest();
+  }
+
+  async #checkNewest(): Promise<void> {
+    const { target, owners, writers } = this.#world;
+    const { model } = this.#main;
+    const all = await readPromises(this.#world);
+    const modelsOf = (name: string) => [owners.get(name.split('/')[1] ?? ''), writers.get(name.slice(-8)) ?? model];
+    const hasOthers = (name: string) => modelsOf(name).some((each) => each !== model);
+    const ownSinceMs = model.entries.find(({ author }) => author === model.name)?.atMs ?? 0;
+    const isShared = [...target.objects].some(([name, { storedMs }]) => hasOthers(name) && storedMs >= ownSinceMs);
+    const isOld = (name = '') => (target.objects.get(name)?.storedMs ?? ownSinceMs) < ownSinceMs;
+    const isLost = all.some(
+      ({ window, ...each }) =>
+        each.model === model.lost && window.from.revision > 1 && isOld(window.copies[0].parts.at(-1)),
+    );
+    // A cluster that began empty, or is restored from the same point again, descends from none of the others.
+    const isStranger = all.some(
+      (each) => each.model !== model && (model.origin === undefined || each.model.origin === model.origin),
+    );
+    const mustChoose = isLost && target.damagedMs < ownSinceMs;
+    await this.#restores.newest(model, model.lastIndex, isShared || isStranger, mustChoose);
+  }
+
   /** Ends all faults. Without an operator, the backups must become whole, be verified, and keep to their limits. */
   async #checkHealing(): Promise<void> {
     const world = this.#world;
@@ -144,6 +214,8 @@ export class BackupDays {
     if (this.#clusters.length > 1) await this.#toggleSecondCluster();
     if (calendar.errorMs !== 0) calendar.step(-calendar.errorMs);
     target.heal();
+    this.#main.heal();
+    await this.#main.repair();
     const healedMs = world.nowMs;
     const status = () => this.#main.leader?.process?.verifier.status;
     const isVerified = () => status()?.problem === undefined && (status()?.ageMs ?? dayMs) < world.nowMs - healedMs;
@@ -161,10 +233,11 @@ export class BackupDays {
     if (newest?.last !== model.lastIndex || !(await this.#restores.byPoint(newest, newest.last))?.hasExactState) {
       throw fail(`entry ${model.lastIndex} cannot be restored exactly`);
     }
-    const isShared = [...target.objects].some(
-      ([name, { storedMs }]) => !name.includes(newest.catalog.history.id) && storedMs >= model.at(0).atMs,
+    await this.#checkNewest();
+    const [unmarked] = [...world.unmarked].filter(
+      (name) => target.objects.has(name) && !this.#unknowable.has(name.split('/')[1] ?? ''),
     );
-    await this.#restores.newest(model, model.lastIndex, isShared);
+    if (unmarked !== undefined) throw new Violation('what a member with wrong data has stored is marked', unmarked);
     const oldestMs = world.nowMs - schedule.keepMs - schedule.copyEveryMs - expiryLateMsMax;
     const [old] = [...target.objects].find(([, { storedMs }]) => storedMs < oldestMs) ?? [];
     if (old !== undefined) throw new Violation('old backups expire', old);
@@ -203,7 +276,7 @@ export class BackupDays {
     const isFlushed = await outcome(flushing, world.clock);
     member.kill();
     const reach = newestOf(await readPromises(world), cluster)?.last ?? -1;
-    const isKnown = process.listedMs > world.target.damagedMs;
+    const isKnown = knowsTarget(world, process) && member.wrongIndex === undefined;
     const isHealthy = world.target.isHealthy && world.nowMs - this.#troubledMs > periodMs;
     if (isKnown && (isFlushed ? reach < member.appliedIndex : isHealthy)) {
       const detail = `${member.name} says ${isFlushed}, with entry ${reach} of ${member.appliedIndex} stored`;
@@ -226,11 +299,24 @@ export class BackupDays {
 
   /** The cluster is lost. Its members are restored to some recovery point, of whichever timeline, and go on. */
   async #restore(): Promise<void> {
-    const old = this.#main;
     const restored = await this.#restoredCluster(3);
     if (restored === undefined) return;
-    old.kill();
-    this.#clusters[0] = restored;
+    this.#replaceMain(restored);
+  }
+
+  /** All members restart on empty disks, and clients write before the first base backup. */
+  async #loseDisks(): Promise<void> {
+    const model = this.#newModel();
+    model.lost = this.#main.model;
+    this.#replaceMain(await BackedUpCluster.start(this.#world, model, [undefined, undefined, undefined]));
+    for (let count = this.#world.pick([0, 3, 300]); count > 0; count--) this.#main.churn();
+  }
+
+  /** Nobody will find out any more whether a member of the old one differed. */
+  #replaceMain(cluster: BackedUpCluster): void {
+    this.#main.kill();
+    this.#clusters[0] = cluster;
+    for (const name of this.#world.unmarked) this.#unknowable.add(name.split('/')[1] ?? '');
   }
 
   /** A second cluster is a new one with the same peer URLs, or a rehearsal of a restore. */
@@ -244,7 +330,7 @@ export class BackupDays {
   async #restoredCluster(size: number): Promise<BackedUpCluster | undefined> {
     const world = this.#world;
     const first = world.target.flipped.size > 0 ? undefined : await this.#restores.any(await readPromises(world));
-    if (!first?.hasExactState || first.model.isInDoubt(first.index)) return undefined;
+    if (!first?.hasExactState || !first.isSound || first.model.isInDoubt(first.index)) return undefined;
     const databases: Database[] = [];
     while (databases.length < size) {
       const { disk, snapDirectory } = databases.length === 0 ? first : await this.#restores.otherMember(first);

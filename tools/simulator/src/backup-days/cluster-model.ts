@@ -17,6 +17,8 @@ export type Request =
 
 export interface Entry {
   readonly request: Request;
+  /** The cluster that has made it. A clone has entries of its original. */
+  readonly author: string;
   /** When it was applied, in true time. */
   readonly atMs: number;
   /** The store after it. */
@@ -38,7 +40,9 @@ type Versions<Value> = { readonly index: number; readonly line: string | undefin
 export class ClusterModel {
   readonly name: string;
   /** What it was restored from. */
-  readonly origin: string | undefined;
+  origin: string | undefined;
+  /** The cluster that was there before all disks were lost, unless one was restored since. */
+  lost: ClusterModel | undefined;
   /** The first stands for the data that the cluster began with. */
   readonly entries: Entry[];
   /** Ranges of the log that were stored by a member that had not seen them happen, or had to forget them. */
@@ -53,10 +57,27 @@ export class ClusterModel {
     const { revision, compactRevision } = origin?.model.at(origin.index) ?? { revision: 1, compactRevision: 0 };
     const raised = origin?.startRevision ?? revision;
     const store = { revision: raised, compactRevision: raised > revision ? raised : compactRevision };
-    this.entries = [{ request: { kind: 'nothing' }, atMs, changesState: false, ...store }];
+    this.entries = [{ request: { kind: 'nothing' }, author: name, atMs, changesState: false, ...store }];
     if (origin === undefined) return;
     inherit(origin.model.#keys, this.#keys, origin.index);
     inherit(origin.model.#state, this.#state, origin.index);
+  }
+
+  /** A copy that goes its own way from here. */
+  clone(name: string): ClusterModel {
+    const clone = new ClusterModel(name, 0);
+    clone.origin = this.origin;
+    clone.entries.length = 0;
+    for (const entry of this.entries) clone.entries.push(entry);
+    clone.doubts.push(...this.doubts);
+    for (const [key, versions] of this.#keys) clone.#keys.set(key, [...versions]);
+    for (const [key, versions] of this.#state) clone.#state.set(key, [...versions]);
+    return clone;
+  }
+
+  /** The last entry that it has in common with another cluster; -1 if neither is a clone of the other. */
+  lastSharedWith({ entries }: ClusterModel): number {
+    return countWhile(this.entries, (entry, index) => entries[index] === entry) - 1;
   }
 
   get lastIndex(): number {
@@ -127,7 +148,7 @@ export class ClusterModel {
       const { bucket, name, value } = request;
       setState(`${bucket} ${name}`, value && stateLine(bucket, Buffer.from(name), Buffer.from(value)));
     } else if (request.kind === 'compact') compactRevision = request.revision;
-    this.entries.push({ request, atMs, revision, compactRevision, changesState });
+    this.entries.push({ request, author: this.name, atMs, revision, compactRevision, changesState });
   }
 }
 
@@ -156,11 +177,11 @@ function inherit<Value>(from: Map<string, Versions<Value>>, to: Map<string, Vers
 }
 
 /** How many items at the start of a sorted list meet a condition. */
-function countWhile<Item>(items: readonly Item[], holds: (item: Item) => boolean): number {
+function countWhile<Item>(items: readonly Item[], holds: (item: Item, index: number) => boolean): number {
   let [low, high] = [0, items.length];
   while (low < high) {
     const middle = (low + high) >> 1;
-    if (holds(items[middle] as Item)) low = middle + 1;
+    if (holds(items[middle] as Item, middle)) low = middle + 1;
     else high = middle;
   }
   return low;

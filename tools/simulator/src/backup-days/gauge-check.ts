@@ -1,5 +1,6 @@
 import { Violation } from '../checks/violation.ts';
 import type { BackedUpCluster } from './backed-up-cluster.ts';
+import type { BackupProcess } from './backed-up-member.ts';
 import { hourMs, periodMs } from './calendar.ts';
 import type { Promised } from './restore-check.ts';
 import type { World } from './world.ts';
@@ -11,7 +12,14 @@ const keepSlackMs = 2 * hourMs;
 
 /** The window with the newest entry of a cluster that the listing promises. */
 export function newestOf(all: readonly Promised[], { model }: BackedUpCluster): Promised | undefined {
-  return all.filter((each) => each.model === model).sort((a, b) => b.last - a.last)[0];
+  const shared = all.map((each) => ({ ...each, last: Math.min(each.last, each.model.lastSharedWith(model)) }));
+  return shared.filter(({ first, last }) => first <= last).sort((a, b) => b.last - a.last)[0];
+}
+
+/** Damage is known from the next listing on. Until a new leader has one, it goes by what the last one knew. */
+export function knowsTarget({ target }: World, { listedMs, electedMs, writer }: BackupProcess): boolean {
+  const hasListed = listedMs >= electedMs && writer.status.sizeBytes > 0;
+  return target.damagedMs === Number.NEGATIVE_INFINITY || (listedMs > target.damagedMs && hasListed);
 }
 
 /** Checks that the leader's gauges promise no more than the listing. Throws a Violation. */
@@ -19,8 +27,7 @@ export function checkGauge(world: World, cluster: BackedUpCluster, all: readonly
   const { model, leader } = cluster;
   const { calendar, target, nowMs } = world;
   const process = leader?.process;
-  // Damage is known from the next listing on.
-  if (process === undefined || process.listedMs <= target.damagedMs) return;
+  if (process === undefined || !knowsTarget(world, process)) return;
   const { isWriting, missingMs, savedMs, savedRevision } = process.writer.status;
   const reach = newestOf(all, cluster)?.last ?? -1;
   const fail = (detail: string) => new Violation('the gauge is true', `${leader?.name} ${detail}; entry ${reach} is`);
@@ -32,9 +39,8 @@ export function checkGauge(world: World, cluster: BackedUpCluster, all: readonly
     throw fail(`says that all up to ${savedTimes.join(' or ')} is saved`);
   }
   const unsavedMs = model.entries[reach + 1]?.atMs ?? nowMs;
-  // A process cannot know for how long changes have waited before it ran, or before it first reached the target.
-  const knownMs =
-    isWriting && reach >= 0 ? Math.max(process.startedMs, process.electedMs - periodMs) : process.electedMs;
+  // A follower knows the times of single changes for a period. It counts from before them until it reaches the target.
+  const knownMs = Math.max(process.startedMs, isWriting ? process.electedMs - periodMs : 0);
   // If damage has left no recovery point, the gauge counts from the listing that showed it.
   const damagedMs = reach < 0 && target.damagedMs >= model.at(0).atMs ? process.listedMs : target.damagedMs;
   const ageMs = nowMs - Math.max(unsavedMs, knownMs, damagedMs);
@@ -58,10 +64,11 @@ export class RetentionCheck {
     const keptFromMs = nowMs - schedule.keepMs + keepSlackMs;
     this.#earlier = this.#earlier.filter(({ atMs, seenMs }) => atMs > keptFromMs && seenMs > target.damagedMs);
     for (const { timeline, index, atMs } of this.#earlier) {
-      if (all.some((each) => each.timeline === timeline && each.first <= index && index <= each.last)) continue;
+      const windows = all.filter((each) => each.timeline === timeline);
+      if (windows.some(({ first, last, isForked }) => isForked || (first <= index && index <= last))) continue;
       throw new Violation('nothing expires early', `entry ${index} of ${timeline} is gone after ${nowMs - atMs} ms`);
     }
-    for (const { timeline, model, last } of all) {
+    for (const { timeline, model, last } of all.filter(({ isForked }) => !isForked)) {
       this.#earlier.push({ timeline, index: last, atMs: model.at(last).atMs, seenMs: nowMs });
     }
   }

@@ -1,5 +1,15 @@
 import { BackupError, type ListedCatalog, type Moment, reachableSpans, readCatalogs } from '@quorate/backup';
-import { newestKnown, pointId, shortIdOf, spansOf, type Window, windowsOf } from '@quorate/backup/internal';
+import {
+  branchOf,
+  isBefore,
+  newestKnown,
+  pointId,
+  shortIdOf,
+  spansOf,
+  type Window,
+  windowsOf,
+  writerOfBase,
+} from '@quorate/backup/internal';
 import type { SeededRandom } from '@quorate/simulated-ports';
 import { differenceOf, endRevisionOf, type RestoredContent, restoreContent } from '../checks/restored-content.ts';
 import { Violation } from '../checks/violation.ts';
@@ -20,21 +30,36 @@ export interface Promised {
   readonly model: ClusterModel;
   readonly first: number;
   readonly last: number;
+  /** Whether clones have written to it side by side. For all but the first, `timeline` is the id of a writer. */
+  readonly isForked: boolean;
 }
 
 /** A restore that was found right, and the entry that it stands for. */
 export interface Checked extends RestoredContent {
   readonly model: ClusterModel;
   readonly index: number;
+  /** False if it may have a wrong value, and says so or cannot know yet. */
+  readonly isSound: boolean;
 }
 
-export async function readPromises({ target, owners }: World): Promise<readonly Promised[]> {
-  return (await readCatalogs(target)).flatMap((catalog) => {
-    const [model, timeline] = [owners.get(catalog.history.id) as ClusterModel, shortIdOf(catalog.history)];
-    return windowsOf(catalog).map((window) => {
-      return { catalog, timeline, window, model, first: model.indexOf(window.from), last: model.indexOf(window.to) };
-    });
-  });
+export async function readPromises({ target, writers }: World): Promise<readonly Promised[]> {
+  const modelOf = (writer: string) => writers.get(writer) as ClusterModel;
+  return (await readCatalogs(target)).flatMap((catalog) =>
+    windowsOf(catalog).flatMap((window) => {
+      const tip = branchOf(window).at(-1);
+      const model = modelOf(tip?.writer ?? writerOfBase(window.copies[0]));
+      const isOfClone = (writer: string, end: Window['to']) =>
+        modelOf(writer) !== model && modelOf(writer).indexOf(end) > model.lastSharedWith(modelOf(writer));
+      const others = window.changes.filter(({ writer, end }) => isOfClone(writer, end));
+      const promised = (each: ClusterModel, timeline: string, to: Window['to']): Promised => {
+        const indexes = { first: each.indexOf(window.from), last: each.indexOf(to) };
+        return { catalog, timeline, window: { ...window, to }, model: each, ...indexes, isForked: others.length > 0 };
+      };
+      const tips = [...new Map(others.map((each) => [each.writer, each])).values()];
+      const branches = tips.map(({ writer, end }) => promised(modelOf(writer), writer, end));
+      return [promised(model, shortIdOf(catalog.history), window.to), ...branches];
+    }),
+  );
 }
 
 /** Restores what a listing promises, and compares it with the model. Its methods throw a Violation. */
@@ -55,7 +80,7 @@ export class RestoreCheck {
     // Faults have left their traces in the last entries.
     const index = last - this.#random.below(Math.min(last - first, this.#random.oneIn(3) ? last : 100) + 1);
     const way = this.#random.below(4);
-    if (way === 0) return this.byPoint(promised, index);
+    if (way === 0 || promised.isForked) return this.byPoint(promised, index);
     return way === 1 ? this.#byRevision(promised, index, all) : this.#byTime(promised, index, all);
   }
 
@@ -69,10 +94,14 @@ export class RestoreCheck {
   }
 
   /** Restores without naming anything. Of several clusters that write, none may be chosen silently. */
-  async newest(model: ClusterModel, index: number, mayBeAmbiguous: boolean): Promise<void> {
+  async newest(model: ClusterModel, index: number, mayBeAmbiguous: boolean, mustBe = false): Promise<void> {
     const found = await this.#restore({}, mayBeAmbiguous);
     if (found === undefined) return;
-    if (found.model !== model)
+    this.#world.count('default restores');
+    if (mustBe)
+      throw new Violation('a lost disk makes the operator choose', `${found.point} of ${model.name} was taken`);
+    if (found.isSuspect) throw new Violation('the newest state is restored', `${found.point} is suspect`);
+    if (found.model.lastSharedWith(model) < index)
       throw new Violation('the newest state is restored', `${found.point} is not of ${model.name}`);
     this.#compare(found, index, 'the newest state');
   }
@@ -161,7 +190,12 @@ export class RestoreCheck {
   /** Restores a member, and checks that it has what the model has at the point that the restore names. */
   async #restore(moment: Moment, mayBeAmbiguous: boolean, mayBeUnreachable = false): Promise<Checked | undefined> {
     const world = this.#world;
-    const { target, format, owners } = world;
+    const { target, format, tainted, unmarked } = world;
+    const all = await readPromises(world);
+    const candidates = all.filter(
+      ({ timeline }) => (moment.point?.slice(0, 8) ?? moment.timeline ?? timeline) === timeline,
+    );
+    const isTainted = candidates.some(({ catalog }) => tainted.has(catalog.history.id));
     const what = JSON.stringify(moment);
     const bump = this.#random.oneIn(2) ? { bumpRevision } : {};
     let hasReadFlipped = false;
@@ -172,18 +206,22 @@ export class RestoreCheck {
     const content = await restoreContent({ ...format, ...moment, ...bump, target, onDamage }).catch((error) => {
       if (!(error instanceof BackupError)) throw error;
       const excuses: Partial<Record<string, boolean>> = {
-        ambiguous: mayBeAmbiguous,
+        ambiguous: mayBeAmbiguous || (!moment.point && (isTainted || candidates.some(({ isForked }) => isForked))),
         unreachable: mayBeUnreachable,
-        damaged: hasReadFlipped,
+        damaged: hasReadFlipped || isTainted,
       };
       if (!excuses[error.code]) throw new Violation('what is promised can be restored', `${what}: ${error.message}`);
       world.count(`refused as ${error.code}`);
     });
     world.trace.tell('check', () => `${what} gives ${content?.point} ${content?.digest}`);
     if (content === undefined) return undefined;
-    const model = owners.get(content.history.id) as ClusterModel;
     const [, revision = 0, step = 0] = content.point.split('-').map(Number);
-    const found = { ...content, model, index: model.indexOf({ revision, step }) };
+    const position = { revision, step };
+    const own = all.filter(({ timeline }) => timeline === content.point.slice(0, 8));
+    const { model } = own.find(({ window }) => !isBefore(window.to, position)) ?? (own.at(-1) as Promised);
+    const isUnmarked = [...unmarked].some((name) => name.includes(content.history.id));
+    const isSound = !isUnmarked && !(content.isSuspect && tainted.has(content.history.id));
+    const found = { ...content, model, isSound, index: model.indexOf(position) };
     this.#compare(found, found.index, what);
     this.#checkRaise(found);
     if (!hasReadFlipped && this.#random.oneIn(3)) await this.otherMember(found);
@@ -196,7 +234,9 @@ export class RestoreCheck {
     const { revision, compactRevision } = model.at(index);
     const fail = (promise: string, detail: string) => new Violation(promise, `${what} gave ${point}, which ${detail}`);
     const keys = found.revision === revision ? differenceOf(model.keysAt(index), found.keys) : `is not ${revision}`;
-    if (keys !== undefined) throw fail('a recovery point has its keys', keys);
+    if (keys !== undefined && found.isSound) throw fail('a recovery point has its keys', keys);
+    if (keys !== undefined)
+      this.#world.count(found.isSuspect ? 'wrong and marked as suspect' : 'wrong before it is known');
     if (missingLeases.length > 0) throw fail('no key outlives its lease', `lacks lease ${missingLeases.join()}`);
     if (!hasExactState && !model.isInDoubt(index)) throw fail('states are exact unless nobody saw them', 'is not');
     if (!hasExactState) return;

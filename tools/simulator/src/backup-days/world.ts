@@ -22,6 +22,15 @@ export class World {
   readonly verifyEveryMs: number;
   /** The cluster that has begun each timeline, by the timeline's id. */
   readonly owners: Map<string, ClusterModel> = new Map();
+  /** The cluster of each writer, by the id in the names of its objects. */
+  readonly writers: Map<string, ClusterModel> = new Map();
+  /** Segments with a wrong value, by name, until their timeline is marked as suspect. */
+  readonly unmarked: Set<string> = new Set();
+  /** The ids of the timelines that have had such segments. */
+  readonly tainted: Set<string> = new Set();
+  /** The last true time at which each cluster has stored a segment. */
+  readonly storedMs: Map<ClusterModel, number> = new Map();
+  readonly models: ClusterModel[] = [];
   /** How often each fault has occurred, and each outcome of a check. */
   readonly counts: Map<string, number> = new Map();
 

@@ -1,0 +1,55 @@
+import { type ListedCatalog, readCatalogs, timeText } from '@quorate/backup';
+import { everythingIn, newestKnown, shortIdOf, sizeOf, storedWithinMs } from '@quorate/backup/internal';
+import { badArguments, type CommandContext, CtlError, exitCode, isConfirmed } from '@quorate/ctl/extend';
+import { backupPlace, chosenCluster, explained } from './backup-place.ts';
+
+/** `backup remove`: deletes a timeline that has ended, or all timelines of a cluster that is gone. */
+export function removeBackups(context: CommandContext): Promise<void> {
+  const { flags, io } = context;
+  return explained(async () => {
+    const [timeline, { clusterId }] = [flags.string('timeline').toLowerCase(), chosenCluster(context)];
+    // A variable without a value must not mean all timelines.
+    if (timeline === '' && (clusterId === undefined || flags.isGiven('timeline'))) {
+      throw badArguments('say what to remove with --timeline or --cluster; "backup list" shows both');
+    }
+    const { target } = await backupPlace(context);
+    const read = async () => {
+      const all = await readCatalogs(target, clusterId);
+      const chosen = all.filter(({ history }) => timeline === '' || shortIdOf(history) === timeline);
+      const what = timeline === '' ? `backups of cluster ${clusterId}` : `timeline ${timeline}`;
+      if (chosen.length === 0) throw new CtlError(exitCode.error, `${target.url} has no ${what}`);
+      for (const catalog of chosen.filter((each) => !hasEnded(each))) {
+        const hint = 'Stop the cluster that writes it, wait a minute, and try again.';
+        throw new CtlError(exitCode.error, `${describe(catalog)} is still in use`, hint);
+      }
+      return chosen;
+    };
+    let catalogs = await read();
+    for (const catalog of catalogs) io.stdout.write(`remove ${describe(catalog)}\n`);
+    if (!flags.bool('yes')) {
+      if (!(await isConfirmed(io, 'Delete these backups for good?')))
+        throw new CtlError(exitCode.error, 'nothing was removed');
+      const shown = catalogs.map(({ history }) => history.id);
+      // Its cluster may have started while the question was open.
+      catalogs = (await read()).filter(({ history }) => shown.includes(history.id));
+    }
+    for (const catalog of catalogs) await target.remove(everythingIn(catalog).map(({ name }) => name));
+    io.stdout.write(`Removed ${megabytes(catalogs.reduce((sum, each) => sum + sizeOf(each), 0))} from ${target.url}\n`);
+  });
+}
+
+/** Whether its writer has missed storing even that nothing has changed. A clock may have been far ahead. */
+export function hasEnded(catalog: ListedCatalog): boolean {
+  const silentMs = Date.now() - newestKnown(catalog).atMs;
+  return silentMs > storedWithinMs || silentMs < -86_400_000;
+}
+
+export function describe(catalog: ListedCatalog): string {
+  const { history } = catalog;
+  const facts = `${megabytes(sizeOf(catalog))}, last written ${timeText(newestKnown(catalog).atMs)}`;
+  return `timeline ${shortIdOf(history)} of cluster ${history.clusterId} (${facts})`;
+}
+
+export function megabytes(bytes: number): string {
+  return `${(bytes / 1e6).toFixed(1)} MB`;
+}

@@ -1,0 +1,253 @@
+import { SimulatedDisk } from '@quorate/simulated-ports';
+import { describe, expect, it } from 'vitest';
+import { readCatalogs } from './catalog/catalog.ts';
+import { LoggedCluster } from './testdata/logged-cluster.ts';
+
+const second = 1000;
+const minute = 60 * second;
+
+/** The recovery points that the default restore offers in place of choosing one. */
+async function choicesOf(cluster: LoggedCluster): Promise<readonly string[]> {
+  const error = await cluster.restore().catch((failure) => failure);
+  expect(error).toMatchObject({ code: 'ambiguous' });
+  return error.message.match(/[\da-f]{8}-\d+-\d+/g);
+}
+
+async function contentsOfChoices(cluster: LoggedCluster) {
+  const contents = (await choicesOf(cluster)).map(async (point) => (await cluster.restore({ point })).content);
+  return new Set(await Promise.all(contents));
+}
+
+describe('a member whose data differs', () => {
+  /** Two members of a cluster of three. The third has the data of `right`. */
+  async function members() {
+    const right = await LoggedCluster.create();
+    const odd = await LoggedCluster.create({ beside: right });
+    odd.requestAt = right.requestAt;
+    const state = { leader: odd, suspects: [] as string[], isThirdDown: false, memberIds: ['right', 'odd', 'third'] };
+    const writers = Object.entries({ right, odd }).map(([memberId, member]) => {
+      member.restart({
+        memberId,
+        memberIds: () => state.memberIds,
+        suspects: () => state.suspects.filter((id) => id === memberId),
+        async confirm() {
+          if (state.isThirdDown) throw new Error('no majority');
+          return member.content.join() === right.content.join();
+        },
+      });
+      return member.start({ isResponsible: () => state.leader === member });
+    });
+    const put = (key: string, oddValue = 'right') => [right.put(key, 'right'), odd.put(key, oddValue)];
+    return { right, odd, state, put, writers, clock: right.clock };
+  }
+
+  it('stores no base backup and turns red, and the next leader takes one at once', async () => {
+    const { right, state, put, writers, clock } = await members();
+    put('a', 'wrong');
+    put('b');
+    await clock.advance(minute);
+    expect(right.target.named('.last')).toEqual([]);
+    expect(writers[1]?.status.problem).toContain('a majority has other keys');
+    expect(writers[1]?.status.missingMs).toBeGreaterThan(50 * second);
+    state.leader = right;
+    await clock.advance(3 * second);
+    expect(writers[0]?.status).toMatchObject({ missingMs: 0, problem: undefined });
+    expect(await right.restore()).toMatchObject({ content: right.content, isSuspect: false });
+  });
+
+  it('has no base backup counted while no majority responds', async () => {
+    const { right, state, put, writers, clock } = await members();
+    state.isThirdDown = true;
+    put('a');
+    await clock.advance(10 * second);
+    expect(writers[1]?.status).toMatchObject({ problem: 'no majority', copiedMs: undefined });
+    state.isThirdDown = false;
+    await clock.advance(20 * second);
+    expect((await right.restore()).content).toEqual(right.content);
+  });
+
+  async function afterWrongSegment() {
+    const cluster = await members();
+    await cluster.clock.advance(5 * second);
+    cluster.put('a', 'wrong');
+    cluster.put('b');
+    await cluster.clock.advance(10 * second);
+    cluster.state.leader = cluster.right;
+    await cluster.clock.advance(5 * second);
+    return cluster;
+  }
+
+  it('has its segments marked when that is found, so that no default restore gives them', async () => {
+    const { right, odd, state, writers, clock } = await afterWrongSegment();
+    right.target.onPut = (name) => (name.includes('/000002-') ? new Error('down') : 0);
+    state.suspects = ['odd'];
+    await clock.advance(minute);
+    expect(writers[0]?.status.missingMs).toBeGreaterThan(30 * second);
+    const error = await right.restore().catch((failure) => failure);
+    expect(error.message).toContain('some values may be wrong');
+    const point = error.message.split(' ').at(-1);
+    expect(await right.restore({ point })).toMatchObject({ content: odd.content, isSuspect: true });
+    right.target.onPut = () => 0;
+    await clock.advance(minute);
+    expect(writers[0]?.status).toMatchObject({ missingMs: 0, restarts: 1 });
+    expect(await right.restore()).toMatchObject({ content: right.content, isSuspect: false });
+  });
+
+  it('is made up for by a base backup when it is removed without anybody saying why', async () => {
+    const { right, state, clock } = await afterWrongSegment();
+    state.memberIds = ['right', 'third'];
+    await clock.advance(40 * second);
+    expect((await right.restore()).content).toEqual(right.content);
+  });
+
+  it('is not continued by a leader that has another last record', async () => {
+    const { right, state, put, clock } = await members();
+    await clock.advance(5 * second);
+    put('a', 'wrong');
+    await clock.advance(10 * second);
+    state.leader = right;
+    await clock.advance(5 * second);
+    expect((await right.restore()).content).toEqual(right.content);
+  });
+});
+
+describe('a clone', () => {
+  /** Both have the same data and log so far, and all of it is stored. */
+  async function cloned() {
+    const original = await LoggedCluster.create();
+    const clone = await LoggedCluster.create({ beside: original });
+    const writer = original.start();
+    await original.clock.advance(2 * second);
+    for (const cluster of [original, clone]) cluster.put('shared', '');
+    await original.clock.advance(10 * second);
+    const [{ appliedIndex }, own] = [original, clone.requestAt];
+    clone.requestAt = (index) => (index <= appliedIndex ? original.requestAt(index) : own(index));
+    const write = async (seconds: number) => {
+      for (let count = 0; count < seconds; count++) {
+        original.put(`original ${count}`, '');
+        clone.put(`clone ${count}`, '');
+        await original.clock.advance(second);
+      }
+    };
+    return { original, clone, writer, write };
+  }
+
+  it.each([0, 3000])('ends up in another timeline than its original (a put takes %i ms)', async (putMs) => {
+    const { original, clone, writer, write } = await cloned();
+    original.target.onPut = () => putMs;
+    const writers = [writer, clone.start()];
+    await original.clock.advance(2 * second);
+    await write(30);
+    await original.clock.advance(minute);
+    expect(writers.some(({ status }) => status.restarts > 0)).toBe(true);
+    expect(writers.map(({ status }) => status.missingMs)).toEqual([0, 0]);
+    expect([...(await contentsOfChoices(original))]).toEqual(expect.arrayContaining([original.content, clone.content]));
+  });
+
+  it('that has shared a timeline unnoticed, as with an earlier release, leaves both histories restorable', async () => {
+    const { original, clone, writer, write } = await cloned();
+    const { target } = original;
+    const list = target.list.bind(target);
+    const writers = [writer, clone.start()];
+    await original.clock.advance(2 * second);
+    target.onPut = (name) => (name.includes('.heads/') ? new Error('not stored') : 0);
+    target.list = () => Promise.reject(new Error('not listed'));
+    await target.remove(target.named('.heads/'));
+    await write(20);
+    await original.clock.advance(10 * second);
+    for (const each of writers) each.stop();
+    target.list = list;
+    expect(await readCatalogs(target)).toHaveLength(1);
+    expect(await contentsOfChoices(original)).toEqual(new Set([original.content, clone.content]));
+    await expect(original.restore({ revision: 10 })).rejects.toMatchObject({ code: 'ambiguous' });
+    expect((await original.restore({ revision: 1 })).content).toEqual([]);
+  });
+});
+
+describe('after a lost disk', () => {
+  async function emptied(writes: number) {
+    const original = await LoggedCluster.create();
+    const writer = original.start();
+    await original.write(30);
+    await original.clock.advance(10 * second);
+    writer.stop();
+    const empty = await LoggedCluster.create({ beside: original });
+    for (let count = 0; count < writes; count++) empty.put('new', `${count}`);
+    return { original, empty };
+  }
+
+  it.each([1, 100])(
+    'a restore shows both timelines, if %i writes came before the first base backup',
+    async (writes) => {
+      const { original, empty } = await emptied(writes);
+      empty.start();
+      await empty.clock.advance(10 * second);
+      expect(await contentsOfChoices(original)).toEqual(new Set([empty.content, original.content]));
+    },
+  );
+
+  it('it does so although log and history are too short to prove anything, until the cluster is restored', async () => {
+    const { original, empty } = await emptied(100);
+    const disk = new SimulatedDisk();
+    await disk.makeDirectory('/data');
+    empty.compact();
+    const { requestAt } = empty;
+    empty.requestAt = (index) => (index > 90 ? requestAt(index) : undefined);
+    const writer = empty.start({ memory: { disk, path: '/data/place' } });
+    await empty.clock.advance(10 * second);
+    const [, point = ''] = await choicesOf(original);
+    writer.stop();
+    const { cluster } = await original.restore({ point, bumpRevision: 1000 });
+    cluster.start();
+    await cluster.clock.advance(10 * second);
+    expect((await cluster.restore()).content).toEqual(original.content);
+  });
+});
+
+describe('while the target is down', () => {
+  it.each(['leader changes', 'restarts'])('%s do not make the missing changes younger', async (what) => {
+    const cluster = await LoggedCluster.create();
+    const { target, clock } = cluster;
+    const disk = new SimulatedDisk();
+    await disk.makeDirectory('/data');
+    let leader = 0;
+    // All follow one source here, so none may drop what another needs.
+    cluster.source.release = () => {};
+    const start = (id: number) =>
+      cluster.start({ isResponsible: () => leader === id, memory: { disk, path: `/data/${id}` } });
+    const writers = [0, 1, 2].map(start);
+    await cluster.write(60);
+    leader = 1;
+    await cluster.write(1);
+    expect(writers[1]?.status.missingMs).toBeLessThan(20 * second);
+    await cluster.write(20);
+    const down = () => Promise.reject(new Error('down'));
+    Object.assign(target, { put: down, get: down, has: down, list: down });
+    const downMs = clock.monotonicMs();
+    for (let change = 0; change < 5; change++) {
+      await cluster.write(30);
+      leader = (leader + 1) % 3;
+      if (what === 'restarts') writers.splice(leader, 1, start(leader))[0]?.stop();
+      await cluster.write(2);
+      const excessMs = (writers[leader]?.status.missingMs ?? 0) - (clock.monotonicMs() - downMs);
+      expect(excessMs).toBeGreaterThanOrEqual(0);
+      expect(excessMs).toBeLessThan(20 * second);
+    }
+  });
+});
+
+it('a restore says which alarms it brings back, and whether roles changed later at the newest revision', async () => {
+  const cluster = await LoggedCluster.create();
+  cluster.store.backend.put('alarm', Uint8Array.of(0x08, 0x01, 0x10, 0x01), new Uint8Array(0));
+  cluster.start();
+  await cluster.write(3);
+  await cluster.clock.advance(10 * second);
+  const { point } = await cluster.restore();
+  cluster.appliedIndex++;
+  await cluster.clock.advance(10 * second);
+  expect(await cluster.restore({ point })).toMatchObject({ alarms: [1], hasLaterState: false });
+  cluster.setRole('later');
+  await cluster.clock.advance(10 * second);
+  expect(await cluster.restore({ point })).toMatchObject({ hasLaterState: true });
+  expect(await cluster.restore()).toMatchObject({ hasLaterState: false });
+});

@@ -1,0 +1,143 @@
+import { newestKnown, readOutlines, segmentCountOf } from '../catalog/catalog.ts';
+import { headName, isFormat1 } from '../catalog/names.ts';
+import { endOfRevision, isBefore, type Position } from '../catalog/position.ts';
+import { windowsOf } from '../catalog/spans.ts';
+import { type Head, readHead, readHeads } from './heads.ts';
+import { findOwnTimeline } from './own-timeline.ts';
+import type { WriterContext } from './shipping.ts';
+
+/** How often a follower reads the head of the timeline while it has newer changes, in milliseconds. */
+const headEveryMs = 10_000;
+/** A follower reports changes that have waited this long, in milliseconds. Large targets are listed less often. */
+const patienceMs = 120_000;
+const patienceMsPerSegment = 100;
+/** A wait of this many milliseconds is longer than usual, and is remembered across a restart. */
+const rememberedMsMin = 20_000;
+
+/**
+ * The newest position that this member knows to be restorable, whether it leads or not. A new leader counts from it.
+ * It also lets a follower notice that the leader does not back up, because it lacks the flag, is etcd, or has another
+ * target. No gauge of that leader would tell.
+ */
+export class SavedPoint {
+  /** Since when there has been a later position, by the monotonic clock; undefined if there is none. */
+  unsavedSinceMs: number | undefined;
+  readonly #context: WriterContext;
+  #position: Position = { revision: 0, step: 0 };
+  /** The head that was last found to be this cluster's. */
+  #headName: string | undefined;
+  #isLate = false;
+  #askAtMs = 0;
+  #listAtMs = 0;
+
+  constructor(context: WriterContext) {
+    const { memory, clock } = context;
+    this.#context = context;
+    void memory.settled.then(() => {
+      const wallMs = memory.value.unsavedSinceMs;
+      if (wallMs !== undefined) this.unsavedSinceMs = clock.monotonicMs() - Math.max(0, clock.wallMs() - wallMs);
+    });
+  }
+
+  /** What a follower reports as missing, in milliseconds. */
+  get lateMs(): number | undefined {
+    return this.#isLate && this.#ageMs >= patienceMs ? this.#ageMs : undefined;
+  }
+
+  get #ageMs(): number {
+    const nowMs = this.#context.clock.monotonicMs();
+    return nowMs - (this.unsavedSinceMs ?? nowMs);
+  }
+
+  /** Call it regularly. */
+  tick(): void {
+    const { source, clock, memory } = this.#context;
+    const position = { revision: source.revision, step: source.step ?? 0 };
+    if (isBefore(this.#position, position)) this.unsavedSinceMs ??= clock.monotonicMs();
+    const ageMs = this.#ageMs;
+    const [wallMs, storedMs = Number.POSITIVE_INFINITY] = [clock.wallMs() - ageMs, memory.value.unsavedSinceMs];
+    if (ageMs >= rememberedMsMin && Math.abs(wallMs - storedMs) > rememberedMsMin) {
+      memory.update({ unsavedSinceMs: Math.round(wallMs) });
+    }
+    if (ageMs < rememberedMsMin && memory.value.unsavedSinceMs !== undefined && this.#position.revision > 0) {
+      memory.update({ unsavedSinceMs: undefined });
+    }
+  }
+
+  /** This member leads, and knows better. */
+  set(position: Position | undefined, unsavedSinceMs: number | undefined): void {
+    this.#position = position ?? this.#position;
+    this.unsavedSinceMs = unsavedSinceMs;
+  }
+
+  /** Call it regularly while another member leads. An idle cluster costs no requests. */
+  follow(): void {
+    const { clock, logger } = this.#context;
+    if (this.#ageMs < headEveryMs || clock.monotonicMs() < this.#askAtMs) return;
+    // A target that does not respond is asked only once.
+    this.#askAtMs = Number.POSITIVE_INFINITY;
+    this.#ask()
+      .catch((error) => {
+        logger.debug('the newest recovery point is unknown', { error });
+        return true;
+      })
+      .then((isSettled) => this.#judge(isSettled));
+  }
+
+  /** Resolves with whether there is no other way left to find a newer recovery point. */
+  async #ask(): Promise<boolean> {
+    const context = this.#context;
+    const isOwn = (head: Head | undefined): head is Head => {
+      if (!head?.isCovered || head.stamp === undefined) return false;
+      // Under load, the log reaches back only a moment.
+      if (!(context.source.hasApplied?.(head.stamp) ?? head.history.id === context.memory.value.timelineId))
+        return false;
+      this.#headName = headName(head.history);
+      context.memory.update({ timelineId: head.history.id });
+      this.#learn(head.segment.end);
+      return true;
+    };
+    const isKnown = this.#headName !== undefined && isOwn(await readHead(context, this.#headName));
+    if (isKnown && this.#ageMs < rememberedMsMin) return false;
+    for await (const head of readHeads(context)) if (isOwn(head)) break;
+    if (this.#ageMs < patienceMs || context.clock.monotonicMs() < this.#listAtMs) return false;
+    await this.#list();
+    return true;
+  }
+
+  /** A leader of an earlier release stores no head. */
+  async #list(): Promise<void> {
+    const { source, target, clock, memory } = this.#context;
+    const catalogs = await readOutlines(target, source.clusterId, clock);
+    this.#listAtMs = clock.monotonicMs() + Math.max(patienceMs, patienceMsPerSegment * segmentCountOf(catalogs)) / 4;
+    // This member may have no proof at hand. A timeline that is ahead of it is certainly another cluster's.
+    const plausible = catalogs.slice(0, 1).find((each) => newestKnown(each).end.revision <= source.revision);
+    const proven = (await findOwnTimeline(catalogs, this.#context))?.catalog;
+    if (proven !== undefined) memory.update({ timelineId: proven.history.id });
+    const own = proven ?? plausible;
+    const to = own && windowsOf(own).at(-1)?.to;
+    // Format 1 has no steps.
+    if (own && to) this.#learn(isFormat1(own.history) ? endOfRevision(to.revision) : to);
+  }
+
+  #learn(position: Position): void {
+    const { marks, isResponsible } = this.#context;
+    if (isResponsible() || isBefore(position, this.#position)) return;
+    const sinceMs = marks.firstSeenAfter(position);
+    // Marks reach back only some minutes.
+    if (sinceMs === undefined || isBefore(this.#position, position)) this.set(position, sinceMs);
+  }
+
+  #judge(isSettled: boolean): void {
+    const { clock, logger, target, isResponsible } = this.#context;
+    const isLate = (isSettled || this.#isLate) && this.#ageMs >= patienceMs && !isResponsible();
+    this.#askAtMs = clock.monotonicMs() + headEveryMs;
+    if (isLate && !this.#isLate) {
+      logger.warn('the leader has not backed up the last few minutes', {
+        'backup-to': target.url,
+        'what-to-do': "read the leader's log, and check that it has --backup-to with the same target",
+      });
+    }
+    this.#isLate = isLate;
+  }
+}

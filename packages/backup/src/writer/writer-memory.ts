@@ -1,0 +1,47 @@
+import { type Logger, parentOf } from '@quorate/ports';
+import { readFile, writeDurably } from '@quorate/snapshot';
+import type { KnownPlaceOptions } from './known-place.ts';
+
+/** What a member knows about its backups, and cannot read from a target that does not respond. */
+export interface Remembered {
+  /** The timeline that its data was last found to belong to. */
+  readonly timelineId?: string | undefined;
+  /** Since when changes have been waiting, by the wall clock, if that is long. */
+  readonly unsavedSinceMs?: number | undefined;
+  /** Members whose data differs, until the target has a note about them. */
+  readonly suspects?: readonly string[] | undefined;
+}
+
+/** Keeps that across restarts, in a file beside the one of `KnownPlace`. Without options, only while the process runs. */
+export class WriterMemory {
+  value: Remembered = {};
+  /** Resolves when the file has been read, and all changes so far are written. Never rejects. */
+  settled: Promise<void>;
+  readonly isDurable: boolean;
+  readonly #write: () => Promise<void>;
+
+  /** `owner` names the cluster and the target. A file about others is ignored. */
+  constructor(options: KnownPlaceOptions | undefined, owner: string, logger: Logger) {
+    const [disk, path] = [options?.disk, `${options?.path}.state`];
+    this.isDurable = disk !== undefined;
+    this.#write = async () => {
+      const content = Buffer.from(JSON.stringify({ owner, value: this.value }));
+      if (disk === undefined) return;
+      await writeDurably(disk, parentOf(path), path, content).catch((error) =>
+        logger.warn('cannot record the state of the backups', { path, error }),
+      );
+    };
+    const read = async () => {
+      const stored = disk && JSON.parse(Buffer.from(await readFile(disk, path)).toString());
+      if (stored?.owner === owner) this.value = { ...stored.value, ...this.value };
+    };
+    this.settled = read().catch(() => {});
+  }
+
+  update(change: Remembered): void {
+    const value = { ...this.value, ...change };
+    if (JSON.stringify(value) === JSON.stringify(this.value)) return;
+    this.value = value;
+    this.settled = this.settled.then(this.#write);
+  }
+}

@@ -1,0 +1,184 @@
+import { execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { cp, mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { stopAndChange } from './damage/stop-and-change.ts';
+import { Cluster } from './process/cluster.ts';
+import { MemberProcess } from './process/member-process.ts';
+import { inRepository } from './programs/repository.ts';
+
+const program = inRepository('bin/quoratectl');
+const patience = { timeout: 120_000, interval: 1000 };
+const testMsMax = 600_000;
+let folder: string;
+
+beforeAll(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'quorate-backup-content-'));
+});
+afterAll(() => rm(folder, { recursive: true, force: true }));
+
+function until<Found>(probe: () => Found | Promise<Found>, check: (found: Found) => void): Promise<void> {
+  return vi.waitFor(async () => check(await probe()), patience);
+}
+
+/** Everything that the command prints. */
+function ctl(...words: string[]): Promise<string> {
+  return new Promise((resolve) => execFile(program, words, (_, stdout, stderr) => resolve(stdout + stderr)));
+}
+
+const at = ({ endpoint }: MemberProcess, ...words: string[]) => ctl(`--endpoints=${endpoint}`, ...words);
+const logOf = ({ log }: MemberProcess) =>
+  log
+    .parsed()
+    .map((line) => JSON.stringify(line))
+    .join('\n');
+
+async function lead(member: MemberProcess, { endpoints }: Cluster): Promise<void> {
+  const [, id = ''] = (await at(member, 'endpoint', 'status')).split(', ');
+  await until(
+    () => ctl(`--endpoints=${endpoints}`, 'move-leader', id),
+    (found) => expect(found).toContain('transferred'),
+  );
+}
+
+/** How the keys of a recovery point, by default the newest, differ from a member's. */
+const diff = (target: string, member: MemberProcess, ...flags: string[]) =>
+  at(member, 'backup', 'diff', `--from=${target}`, ...flags);
+
+it.concurrent(
+  'a leader with a wrong value stores no base backup, and the next one does',
+  async () => {
+    const target = join(folder, 'diverged');
+    await using cluster = await Cluster.start([{}, { kind: 'etcd' }, {}]);
+    const [odd, , sound] = cluster.members as [MemberProcess, MemberProcess, MemberProcess];
+    await at(odd, 'put', 'k', 'value');
+    await lead(sound, cluster);
+    await stopAndChange(odd);
+    odd.restart('quorate', [`--backup-to=${target}`]);
+    await odd.ready();
+    await lead(odd, cluster);
+    await until(
+      () => logOf(odd),
+      (found) => expect(found).toContain('a majority has other keys'),
+    );
+    expect(await (await fetch(`${odd.endpoint}/metrics`)).text()).toContain('quorate_backup_failing 1');
+    expect(await diff(target, sound)).toContain('no complete base backup');
+    await sound.stop();
+    sound.restart('quorate', [`--backup-to=${target}`]);
+    await sound.ready();
+    await lead(sound, cluster);
+    await until(
+      () => logOf(sound),
+      (found) => expect(found).toContain('backed up the whole database'),
+    );
+    expect(await diff(target, sound)).not.toMatch(/changed k|Error/);
+    expect(await diff(target, odd)).toContain('changed k');
+  },
+  testMsMax,
+);
+
+it.concurrent(
+  'backup run takes no base backup from the etcd member that differs',
+  async () => {
+    const target = join(folder, 'watched');
+    await using cluster = await Cluster.start([{ kind: 'etcd' }, { kind: 'etcd' }, { kind: 'etcd' }]);
+    const [odd, sound] = cluster.members as [MemberProcess, MemberProcess];
+    await at(odd, 'put', 'k', 'value');
+    await stopAndChange(odd);
+    odd.restart();
+    await odd.ready();
+    await at(odd, 'put', 'later', 'value');
+    const words = ['backup', 'run', `--to=${target}`, `--endpoints=${cluster.endpoints}`];
+    const child = spawn(program, words, {
+      env: { PATH: process.env.PATH, HOME: folder },
+      stdio: ['ignore', 'ignore', 'pipe'],
+    });
+    const ended = once(child, 'exit');
+    let printed = '';
+    child.stderr.on('data', (text) => {
+      printed += text;
+    });
+    try {
+      await until(
+        () => printed,
+        (found) => expect(found).toContain('backed up the whole database'),
+      );
+    } finally {
+      child.kill('SIGINT');
+      await ended;
+    }
+    expect(printed).toContain(`${odd.endpoint} has other keys than a majority`);
+    expect(await diff(target, sound)).not.toMatch(/changed k|Error/);
+    expect(await diff(target, odd)).toContain('changed k');
+  },
+  testMsMax,
+);
+
+it.concurrent(
+  'a clone and its original can both be restored, and the operator chooses',
+  async () => {
+    const target = join(folder, 'cloned');
+    const flags = [`--backup-to=${target}`];
+    await using original = await MemberProcess.single({ flags });
+    await using clone = await MemberProcess.prepare({ flags });
+    await at(original, 'put', 'shared', 'value');
+    await until(
+      () => ctl('backup', 'list', `--from=${target}`),
+      (found) => expect(found).toMatch(/, [12], 2, /),
+    );
+    original.signal('SIGSTOP');
+    await cp(original.dataDir, clone.dataDir, { recursive: true }).finally(() => original.signal('SIGCONT'));
+    clone.start([clone]);
+    await clone.ready();
+    await Promise.all([at(original, 'put', 'of', 'the original'), at(clone, 'put', 'of', 'the clone')]);
+    await until(
+      () => logOf(original) + logOf(clone),
+      (found) => expect(found).toContain('writes to the same timeline'),
+    );
+    for (const member of [original, clone]) {
+      const differences = async () => {
+        const points = (await diff(target, member)).match(/[\da-f]{8}-\d+-\d+/g) ?? [];
+        return Promise.all(
+          points.map(async (point) => / of$|Error/m.test(await diff(target, member, `--point=${point}`))),
+        );
+      };
+      await until(differences, (found) => expect(found).toEqual(expect.arrayContaining([true, false])));
+    }
+  },
+  testMsMax,
+);
+
+it.concurrent(
+  'after a lost disk, restore shows both timelines until one is removed',
+  async () => {
+    const target = join(folder, 'lost');
+    await using member = await MemberProcess.single({ flags: [`--backup-to=${target}`] });
+    const backup = (...words: string[]) => ctl('backup', ...words, `--from=${target}`);
+    for (const key of ['a', 'b', 'c']) await at(member, 'put', key, 'old');
+    await member.stop();
+    await member.wipe();
+    member.restart('quorate', [`--backup-to=${target}-elsewhere`]);
+    await member.ready();
+    await at(member, 'put', 'new', 'value');
+    await member.stop();
+    member.restart();
+    await until(
+      async () => (await backup('list')).match(/^[\da-f]{16}, /gm)?.length,
+      (found) => expect(found).toBe(2),
+    );
+    const restore = () => backup('restore', `--data-dir=${join(member.folder, 'restored')}`);
+    const refusal = await restore();
+    expect(refusal).toMatch(/choose one with --point: .*revision 2,.*revision 4,/);
+    const [current, old] = refusal.match(/[\da-f]{8}(?=-\d+-\d+)/g) ?? [];
+    expect(await backup('remove', `--timeline=${current}`, '--yes')).toContain('is still in use');
+    await until(
+      () => backup('list'),
+      (found) => expect(found).toMatch(new RegExp(`is kept until .* backup remove --timeline ${old}`)),
+    );
+    expect(await backup('remove', `--timeline=${old}`, '--yes')).toContain('Removed');
+    expect(await restore()).toContain('Restored revision 2');
+  },
+  testMsMax,
+);
