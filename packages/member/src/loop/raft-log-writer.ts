@@ -11,12 +11,15 @@ export interface RaftLogWriter {
   append(hardState: HardState | undefined, entries: readonly Entry[]): Promise<void>;
   /** Only while a failpoint delays an append: resolves when it continues. */
   readonly held?: Promise<void> | undefined;
-  /** Only with failpoints: passes those around an append, and writes nothing. */
+}
+
+export interface LogWithFailpoints extends RaftLogWriter {
+  /** Passes the failpoints around an append, and writes nothing. */
   passFailpoints?(): Promise<void>;
 }
 
 /** Wraps a log so that each append hits failpoints before and after. Appends still begin and complete in order. */
-export function logWithFailpoints(log: RaftLogWriter, failpoints: Failpoints): RaftLogWriter {
+export function logWithFailpoints(log: RaftLogWriter, failpoints: Failpoints): LogWithFailpoints {
   let begun: Promise<unknown> = Promise.resolve();
   /** Appends that have not begun. Without any, the next one begins at once, as it does without failpoints. */
   let waiting = 0;

@@ -21,7 +21,7 @@ import { limits, type Sharing } from '@quorate/sharing';
 import { AppendQueue, bytesOf, hardStateOf } from './append-queue.ts';
 import { ApplyQueue } from './apply-queue.ts';
 import { Hedge } from './hedge.ts';
-import { logWithFailpoints, type RaftLogWriter } from './raft-log-writer.ts';
+import { type LogWithFailpoints, logWithFailpoints, type RaftLogWriter } from './raft-log-writer.ts';
 
 /** Receives the work that the loop gets from raft. */
 export interface RaftLoopDelegate {
@@ -70,7 +70,7 @@ export interface RaftLoopOptions {
 export class RaftLoop {
   readonly #node: RawNode;
   readonly #storage: MemoryStorage;
-  readonly #log: RaftLogWriter;
+  readonly #log: LogWithFailpoints;
   readonly #clock: Clock;
   readonly #sharing: Sharing;
   readonly #tickMs: number;

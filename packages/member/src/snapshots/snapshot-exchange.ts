@@ -89,6 +89,7 @@ export class SnapshotExchange {
       if (!metadata.confState)
         throw new FatalMemberError('there is no cluster configuration to send with the database');
       const snapshot = RaftSnapshot.create({ data, metadata: { ...metadata, confState: metadata.confState } });
+      mark('a snapshot is sent');
       transport.sendSnapshot(
         { ...message, snapshot },
         {

@@ -129,6 +129,7 @@ export class Follower {
       log.commitTo(index);
       return false;
     }
+    mark('a snapshot is accepted');
     if (log.lastIndex() > index) mark('a snapshot replaces a longer log');
     log.restore(snapshot);
     tracker.use(restoreConfiguration(tracker, log.lastIndex(), confState));

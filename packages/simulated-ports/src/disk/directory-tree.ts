@@ -101,7 +101,7 @@ export class DirectoryTree {
   crash(survival: Survival, random: SeededRandom | undefined): void {
     const stopped = new Set<DirectoryNode>();
     for (const change of this.#pending) {
-      const keeps = survival === 'all' || (survival === 'some' && random?.below(2) === 0);
+      const keeps = survival === 'all' || (survival !== 'none' && random?.below(2) === 0);
       if (keeps && !change.edits.some(({ directory }) => stopped.has(directory))) applyDurably(change);
       else for (const { directory } of change.edits) stopped.add(directory);
     }

@@ -12,7 +12,9 @@ export type Survival =
   /** everything, as if the cache had been written back just in time */
   | 'all'
   /** some of it: each sector may be old or new, each size and directory entry too */
-  | 'some';
+  | 'some'
+  /** a part from the beginning: the writes to each file are torn between two of their sectors */
+  | 'torn';
 
 /** For each sector that a series of writes has changed, its page as it was before; undefined means zeros. */
 interface Unsynced {
@@ -119,12 +121,15 @@ export class FileNode {
       for (const [sector, content] of sectors) if (!before.has(sector)) before.set(sector, content);
     }
     const sizeBefore = this.#unsynced[0]?.sizeBefore ?? this.size;
-    const keeps = chooser(survival, random, before.size);
+    const changed = [...before]
+      .map(([sector, page]) => [sector, sectorIn(page, sector)] as const)
+      .filter(
+        ([sector, old]) => Buffer.compare(old, sectorIn(this.#pages.get(sector - (sector % pageBytes)), sector)) !== 0,
+      )
+      .sort(([a], [b]) => a - b);
+    const keeps = chooser(survival, random, changed.length);
     if (!keeps()) this.size = sizeBefore;
-    for (const [sector, content] of [...before].sort(([a], [b]) => a - b)) {
-      const within = sector % pageBytes;
-      if (!keeps()) this.#replacePage(sector).set((content ?? zeroPage).subarray(within, within + sectorBytes), within);
-    }
+    for (const [sector, old] of changed) if (!keeps()) this.#replacePage(sector).set(old, sector % pageBytes);
     this.#forgetBeyondSize();
     this.#unsynced = [{ sizeBefore: this.size, sectors: new Map() }];
     this.#doubtful = new Map();
@@ -186,19 +191,23 @@ export class FileNode {
   }
 }
 
+function sectorIn(page: Uint8Array | undefined, sector: number): Uint8Array {
+  return (page ?? zeroPage).subarray(sector % pageBytes, (sector % pageBytes) + sectorBytes);
+}
+
 /**
  * Returns a function that decides what survives a crash. It is called once for the size, then for each of the `count`
  * sectors in file order.
  */
 function chooser(survival: Survival, random: SeededRandom | undefined, count: number): () => boolean {
-  if (survival !== 'some') return () => survival === 'all';
+  if (survival === 'all' || survival === 'none') return () => survival === 'all';
   if (random === undefined) throw new Error('what survives a crash in part takes a random');
   // Independent random choices would almost never produce the most common outcomes for long writes: everything,
   // nothing, or everything up to or from some point.
-  const style = random.below(5);
+  const style = survival === 'torn' ? 3 : random.below(5);
   if (style === 0) return () => false;
   if (style === 1) return () => true;
   if (style === 2) return () => random.below(2) === 0;
-  let left = random.below(count + 2);
+  let left = survival === 'torn' ? 2 + random.below(Math.max(1, count - 1)) : random.below(count + 2);
   return () => left-- > 0 === (style === 3);
 }

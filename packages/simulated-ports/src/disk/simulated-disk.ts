@@ -71,7 +71,7 @@ export class SimulatedDisk implements Disk, FileDevice {
 
   /**
    * Simulates a power cut and a restart. Open files become invalid and locks are released. `survival` decides how much
-   * unsynced data is kept; for `some`, `random` chooses. Afterwards no more faults are injected.
+   * unsynced data is kept; for `some` and `torn`, `random` chooses. Afterwards no more faults are injected.
    */
   crash(survival: Survival, random?: SeededRandom): void {
     this.kill();

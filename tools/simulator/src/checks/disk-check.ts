@@ -1,6 +1,7 @@
-import type { DiskOperation, SeededRandom, SimulatedDisk } from '@quorate/simulated-ports';
+import type { DiskOperation, SeededRandom, SimulatedDisk, Survival } from '@quorate/simulated-ports';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { SimulatedMember } from '../cluster/simulated-member.ts';
+import { triggers } from '../faults/fault-plan.ts';
 import {
   type Committed,
   checkDatabase,
@@ -18,12 +19,16 @@ const roundMsMax = 6_000;
 /** How many operations after a mark count as a situation of their own. */
 const stepsMax = 6;
 
+/** After a rare mark, every sync among so many operations is torn. */
+const tornStepsMax = 16;
+
 /** What a machine has done last. */
 interface Recent {
-  earlier: string;
-  mark: string;
+  readonly earlier: string;
+  readonly mark: string;
   /** Operations that changed its disk since the mark. */
   steps: number;
+  tornStepsLeft: number;
 }
 
 /**
@@ -51,8 +56,10 @@ export class DiskCheck {
   }
 
   reached(machine: SimulatedMember, mark: string): void {
-    const { earlier = '', mark: last = '' } = this.#recent.get(machine) ?? {};
-    this.#recent.set(machine, { earlier: last === mark ? earlier : last, mark, steps: 0 });
+    const { earlier = '', mark: last = '', tornStepsLeft = 0 } = this.#recent.get(machine) ?? {};
+    const isRare = !triggers.some((common) => common === mark) && this.#isDrawn(mark, 1);
+    const recent = { earlier: last === mark ? earlier : last, mark, steps: 0 };
+    this.#recent.set(machine, { ...recent, tornStepsLeft: isRare ? tornStepsMax : tornStepsLeft });
   }
 
   /** Call it before an operation takes effect. */
@@ -60,14 +67,19 @@ export class DiskCheck {
     const recent = this.#recent.get(machine);
     if (!recent || kind === 'read' || kind === 'open' || kind === 'lock') return;
     this.#hasChanged = true;
-    const step = Math.min(recent.steps++, stepsMax);
     // A crash finds the most unsynced data before a sync, and the result of a sync before the next operation.
-    const situation = `${recent.earlier}, ${recent.mark}, ${step}, ${kind === 'sync'}, ${path.includes('wal')}`;
+    const operation = `${Math.min(recent.steps++, stepsMax)}, ${kind === 'sync'}, ${path.includes('wal')}`;
+    const isTorn = recent.tornStepsLeft-- > 0 && kind === 'sync';
+    const { settings, violations } = this.#cluster;
+    if (!isTorn && !this.#isDrawn(`${recent.earlier}, ${recent.mark}, ${operation}`, settings.recoveryOdds)) return;
+    const recover = this.#copy(machine, `before a ${kind} of ${path}`, isTorn ? 'torn' : 'some');
+    if (recover) violations.checkLater(recover);
+  }
+
+  #isDrawn(situation: string, odds: number): boolean {
     const count = (this.#situations.get(situation) ?? 0) + 1;
     this.#situations.set(situation, count);
-    if (!this.#random.oneIn(Math.min(2 ** 32, this.#cluster.settings.recoveryOdds * count * count))) return;
-    const recover = this.#copy(machine, `before a ${kind} of ${path}`);
-    if (recover) this.#cluster.violations.checkLater(recover);
+    return this.#random.oneIn(Math.min(2 ** 32, odds * count * count));
   }
 
   #scheduleRound(): void {
@@ -85,7 +97,7 @@ export class DiskCheck {
       if (index > this.#committed.index && confState) this.#committed = { index, term, voters: confState.voters };
     }
     const committed = this.#committed;
-    const copies = this.#cluster.members.flatMap((machine) => this.#copy(machine, 'with all others') ?? []);
+    const copies = this.#cluster.members.flatMap((machine) => this.#copy(machine, 'with all others', 'some') ?? []);
     this.#cluster.violations.checkLater(async () => {
       const disks: RecoveredDisk[] = [];
       for (const recover of copies) disks.push(await recover());
@@ -94,7 +106,7 @@ export class DiskCheck {
   }
 
   /** Copies a disk now, and returns its check. Undefined if a fault has taken data from it. */
-  #copy(machine: SimulatedMember, when: string): (() => Promise<RecoveredDisk>) | undefined {
+  #copy(machine: SimulatedMember, when: string, survival: Survival): (() => Promise<RecoveredDisk>) | undefined {
     const { clock, promises, safety, history } = this.#cluster;
     const { options } = machine;
     if (!options || machine.isGone || machine.mayLackData) return undefined;
@@ -116,8 +128,8 @@ export class DiskCheck {
     };
     const atMs = clock.monotonicMs();
     return async () => {
-      const killed = random.oneIn(3) ? await recover('killed', disk) : undefined;
-      disk.crash('some', random);
+      const killed = survival === 'some' && random.oneIn(3) ? await recover('killed', disk) : undefined;
+      disk.crash(survival, random);
       const { recovered } = await recover(killed ? 'started and without power after a kill' : 'without power', disk);
       if (killed) checkKept(killed.who, killed.recovered, recovered);
       return recovered;

@@ -1,34 +1,46 @@
 import { PutRequest } from '@quorate/protocol';
 import { Violation } from '../checks/violation.ts';
+import type { SimulatedMember } from '../cluster/simulated-member.ts';
 import { asRoot } from './as-root.ts';
 import { Client } from './client.ts';
 
-const putsMax = 50;
-const pauseMsMax = 3_000;
-/** After so many puts, bursts consist of one. */
-const writtenMax = 300;
+const putsMax = 40;
+/** After so many puts, bursts are short. */
+const writtenMax = 200;
+const laterPutsMax = 4;
 /** All values together stay far below the quota. */
-const bytesMax = 100_000;
+const bytesMax = 200_000;
+/** The least time between two bursts at the same kind of event, in milliseconds. */
+const restMs = 3_000;
 
 /**
- * Sends many puts at once, without waiting for earlier ones. A leader that is cut off gets a long tail of entries that
- * never commit, and writes to the log span several sectors.
+ * Sends many puts at once to a member that has just reached a mark or met a fault, without waiting for earlier ones. A
+ * leader that is cut off thus gets a long tail of entries that never commit, and writes to the log span several sectors.
  */
 export class BurstClient extends Client {
+  readonly #lastMs = new Map<string, number>();
   #written = 0;
   #bytes = 0;
+  #underWay = 0;
 
   protected async work(): Promise<void> {
-    const bursts: Promise<void>[] = [];
-    while (!this.isStopping) {
-      await this.sleep(this.random.below(pauseMsMax));
-      const burst = this.#burst(1 + this.random.below(this.#written < writtenMax ? 1 + this.random.below(putsMax) : 1));
-      bursts.push(burst.catch((error) => this.cluster.violations.addError('a client works', error)));
-    }
-    await Promise.all(bursts);
+    this.cluster.onEvent.push((machine, event) => this.#happened(machine, event));
+    while (!this.isStopping || this.#underWay > 0) await this.sleep(restMs / 10);
   }
 
-  async #burst(count: number): Promise<void> {
+  #happened(machine: SimulatedMember, event: string): void {
+    const { clock, violations } = this.cluster;
+    const isRested = clock.monotonicMs() - (this.#lastMs.get(event) ?? -restMs) >= restMs;
+    if (this.isStopping || !isRested || !machine.member || this.random.oneIn(2)) return;
+    this.#lastMs.set(event, clock.monotonicMs());
+    const countMax = this.#written < writtenMax ? 1 + this.random.below(putsMax) : laterPutsMax;
+    this.#underWay++;
+    this.#burst(machine, 1 + this.random.below(countMax))
+      .catch((error) => violations.addError('a client works', error))
+      .finally(() => this.#underWay--);
+  }
+
+  async #burst(machine: SimulatedMember, count: number): Promise<void> {
     const { history, settings } = this.cluster;
     const values = Array.from({ length: count }, () => {
       const bytes = this.#bytes < bytesMax ? this.random.below(settings.valueBytesMax) : 0;
@@ -36,6 +48,7 @@ export class BurstClient extends Client {
       return `${this.name}#${++this.#written}`.padEnd(bytes, '.');
     });
     const keyOf = (at: number) => `burst/${at}`;
+    this.changeEndpoint(machine);
     const results = await this.ask((member) =>
       Promise.allSettled(
         values.map((value, at) => {

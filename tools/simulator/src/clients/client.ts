@@ -95,9 +95,9 @@ export abstract class Client {
     return this.#endpoint ?? (members[0] as SimulatedMember);
   }
 
-  protected changeEndpoint(): void {
+  protected changeEndpoint(to?: SimulatedMember): void {
     const choice = this.cluster.members.filter(({ isGone }) => !isGone);
-    this.#endpoint = choice[this.random.below(Math.max(1, choice.length))];
+    this.#endpoint = to ?? choice[this.random.below(Math.max(1, choice.length))];
   }
 
   /** Sends a request to its current member. After a failure, switches to another. */

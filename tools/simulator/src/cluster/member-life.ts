@@ -17,8 +17,8 @@ export interface Life {
   readonly callers: Set<(error: Error) => void>;
   /** Whether its disk has had a fault during this run, so that the process may end by itself. */
   hadDiskFault: boolean;
-  /** Resolved when the member serves clients. Until then their calls wait. */
-  readonly serving: PromiseWithResolvers<void>;
+  /** Whether the member has published itself. Until then it answers no client. */
+  isServing?: boolean;
   defragmenter?: Defragmenter;
   /** Whether it has no data, and waits to found the cluster. */
   isFounding?: boolean;

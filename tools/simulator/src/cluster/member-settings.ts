@@ -42,7 +42,7 @@ export function memberSettings(
     deletionBatchMax: Math.ceil(settings.compactionBatchMax / 5),
     compactionPauseMs: 10,
     leaseCheckpointSeconds: settings.leaseCheckpointSeconds,
-    scrubBytesPerSecond: 10 * 2 ** 20,
+    ...(settings.repairs > 0 ? { scrubBytesPerSecond: 10 * 2 ** 20 } : {}),
     repairsMax: Number.POSITIVE_INFINITY,
     prefixQuotas: limitBytes > 0 ? limitedPrefixes.map((prefix) => ({ prefix: Buffer.from(prefix), limitBytes })) : [],
     holdsClusterVersion: settings.versionHold > 0,

@@ -23,7 +23,8 @@ export class ProcessClock implements Clock {
   readonly #skew: Skew;
   #wallJumpMs = 0;
   #state: 'running' | 'paused' | 'dead' = 'running';
-  #held: (() => void)[] = [];
+  /** What became due in a pause: from outside, and from its own timers and turns. */
+  #held: { readonly callback: () => void; readonly isInput: boolean }[] = [];
   #callbacks = 0;
   /** The callbacks that wait for a late turn. */
   #late: (() => void)[] = [];
@@ -71,9 +72,9 @@ export class ProcessClock implements Clock {
   setTimer(delayMs: number, callback: () => void): Timer {
     let isCancelled = false;
     const timer = this.#truth.setTimer(Math.max(0, delayMs) / this.#skew.rate + roundingMs, () =>
-      this.run(() => {
+      this.#run(() => {
         if (!isCancelled) callback();
-      }),
+      }, false),
     );
     return {
       cancel() {
@@ -87,18 +88,22 @@ export class ProcessClock implements Clock {
     const lateMs = this.#late.length > 0 ? 0 : (this.lateMs?.() ?? 0);
     if (lateMs > 0) {
       this.#truth.setTimer(lateMs, () => {
-        for (const late of this.#late.splice(0)) this.#truth.nextTurn(() => this.run(late));
+        for (const late of this.#late.splice(0)) this.#truth.nextTurn(() => this.#run(late, false));
       });
     }
     if (lateMs > 0 || this.#late.length > 0) this.#late.push(callback);
-    else this.#truth.nextTurn(() => this.run(callback));
+    else this.#truth.nextTurn(() => this.#run(callback, false));
   }
 
   /** Runs a callback in this process: now, when the process resumes, or never if it is dead. */
   run(callback: () => void): void {
+    this.#run(callback, true);
+  }
+
+  #run(callback: () => void, isInput: boolean): void {
     if (this.#state === 'dead') return;
     if (this.#state === 'paused') {
-      this.#held.push(callback);
+      this.#held.push({ callback, isInput });
       return;
     }
     this.#callbacks++;
@@ -115,13 +120,17 @@ export class ProcessClock implements Clock {
     if (this.#state === 'running') this.#state = 'paused';
   }
 
-  /** Runs the callbacks that became due during the pause, in order, each in its own turn. */
-  resume(): void {
+  /**
+   * Runs the callbacks that became due during the pause, each in its own turn. They keep their order, or all input
+   * comes first, as in an event loop that was held up while it read its sockets.
+   */
+  resume(isInputFirst = false): void {
     if (this.#state !== 'paused') return;
     this.#state = 'running';
     const held = this.#held;
+    if (isInputFirst) held.sort((a, b) => Number(b.isInput) - Number(a.isInput));
     this.#held = [];
-    for (const callback of held) this.#truth.nextTurn(() => this.run(callback));
+    for (const { callback, isInput } of held) this.#truth.nextTurn(() => this.#run(callback, isInput));
   }
 
   kill(): void {

@@ -68,6 +68,8 @@ export class SimulatedCluster implements MachineHost {
   readonly disks: DiskCheck;
   /** The ids of the members in whose files bits were flipped. */
   readonly damagedIds: Set<bigint> = new Set();
+  /** Called when a member reaches a mark, or a fault hits it. */
+  readonly onEvent: ((machine: SimulatedMember, event: string) => void)[] = [];
   acting: SimulatedMember | undefined;
   readonly #snapshots: SnapshotCheck;
   readonly #once: OnceCheck;

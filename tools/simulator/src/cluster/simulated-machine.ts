@@ -1,6 +1,6 @@
 import { announcedEntryKinds, type Member } from '@quorate/member';
 import type { Machine, Mounts, Network } from '@quorate/member/internal';
-import type { Logger } from '@quorate/ports';
+import { type Logger, pause } from '@quorate/ports';
 import type { Settings } from '../run/settings.ts';
 import type { Backups } from './backups.ts';
 import type { Life } from './member-life.ts';
@@ -77,13 +77,15 @@ function networkOf(cluster: MachineCluster, machine: SimulatedMember, life: Life
       cluster.opened(machine, life, member);
     },
     servePeers() {},
-    serveClients: () => life.serving.resolve(),
+    serveClients() {
+      life.isServing = true;
+    },
     async drainClients(graceMs) {
       if (life.member) life.stopping = life.member;
       life.member = undefined;
       const untilMs = life.clock.monotonicMs() + graceMs;
       while (life.callers.size > 0 && life.clock.monotonicMs() < untilMs) {
-        await new Promise<void>((resolve) => life.clock.setTimer(drainLookMs, resolve));
+        await pause(life.clock, drainLookMs);
       }
     },
     async close() {},

@@ -168,7 +168,6 @@ export class SimulatedMember {
       member: undefined,
       endpoint: undefined,
       callers: new Set(),
-      serving: Promise.withResolvers(),
       hadDiskFault: this.trouble.isFull || this.trouble.syncsFail || this.trouble.readsFail,
     };
     this.#life = life;
@@ -222,16 +221,14 @@ export class SimulatedMember {
     await new Promise<void>((resolve) => clock.setTimer(there, resolve));
     const life = this.#life;
     const member = life?.member;
-    if (!life || !member) throw new ConnectionLost('not running');
+    if (!life?.isServing || !member) throw new ConnectionLost('not running');
     const { promise, resolve, reject } = Promise.withResolvers<T>();
     life.callers.add(reject);
-    void life.serving.promise.then(() =>
-      life.clock.run(() => {
-        Promise.resolve()
-          .then(() => action(member))
-          .then(resolve, reject);
-      }),
-    );
+    life.clock.run(() => {
+      Promise.resolve()
+        .then(() => action(member))
+        .then(resolve, reject);
+    });
     const result = await promise.finally(() => life.callers.delete(reject));
     await new Promise<void>((done) => clock.setTimer(back, done));
     return result;
@@ -266,7 +263,7 @@ export class SimulatedMember {
     // A start after a repair has failed.
     if (end.kind === 'failed' && !life.member && !life.stopping) return void this.#refused(life, end.error);
     this.#cluster.trace.tell(this.name, () => `ends: ${end.kind === 'removed' ? 'removed' : String(end.error)}`);
-    if (end.kind === 'failed' && life.member && life.number % 2 === 0) this.#stopEmbedded(life);
+    if (end.kind === 'failed' && this.#running && life.number % 2 === 0) this.#stopEmbedded(life);
     else this.#endProcess(life);
     if (end.kind === 'removed') {
       this.isGone = true;

@@ -29,6 +29,8 @@ const snapshotRepeatMsMax = 3_000;
 /** Carries messages between members as bytes. They may arrive late, twice, out of order, or not at all. */
 export class SimulatedNetwork {
   weather: Weather = fairWeather;
+  /** Added to the delay of every message, in milliseconds. */
+  distanceMs = 0;
   /** Replaces the weather for forwarded proposals. */
   proposalWeather: Weather | undefined;
   /** Called once, when a member has started to receive a snapshot. */
@@ -117,7 +119,7 @@ export class SimulatedNetwork {
     this.#wiretap(message, times.length > 0 ? 'sent' : 'lost');
     if (times.length === 0) return;
     const bytes = RaftMessage.encode(message);
-    for (const delayMs of times) this.#clock.setTimer(delayMs, () => this.#arrive(from, to, bytes));
+    for (const delayMs of times) this.#clock.setTimer(this.distanceMs + delayMs, () => this.#arrive(from, to, bytes));
   }
 
   /** Sends a MsgSnap with its database. Both members and the connection must last until it is complete. */

@@ -99,8 +99,8 @@ export class FailoverDrills {
   /** Resolves with the leader once all members have followed it for a while. */
   async #settle(): Promise<SimulatedMember | undefined> {
     const cluster = this.#cluster;
-    const follows = ({ isGone, member }: SimulatedMember) =>
-      isGone || member?.leadership.leaderId === cluster.leader?.id;
+    const follows = ({ isGone, life, member }: SimulatedMember) =>
+      isGone || (life?.isServing && member?.leadership.leaderId === cluster.leader?.id);
     await this.#until('live again', () => cluster.leader !== undefined && cluster.members.every(follows));
     await passTime(cluster.clock, 1000, cluster.violations);
     return cluster.violations.first ? undefined : cluster.leader;

@@ -1,5 +1,6 @@
 import { TxnRequest } from '@quorate/protocol';
 import type { SeededRandom, Survival } from '@quorate/simulated-ports';
+import { HungLogCheck } from '../checks/hung-log-check.ts';
 import { LeaderCheck } from '../checks/leader-check.ts';
 import { type DiskPart, directories } from '../cluster/disk-trouble.ts';
 import { between, fairWeather, type Weather } from '../cluster/link-weather.ts';
@@ -11,6 +12,7 @@ import { flipBits, flipDatabaseBits } from './flip-bits.ts';
 import { mayBeMember, mayLoseData } from './may-lose-data.ts';
 import { OldMembers } from './old-member.ts';
 import type { Operator } from './operator.ts';
+import { Stalls } from './stalls.ts';
 
 /** An id that never belonged to a member. */
 const strangerId = 0xbadn;
@@ -34,11 +36,12 @@ export class FaultInjector {
   readonly #operator: Operator;
   readonly #random: SeededRandom;
   readonly #leaders: LeaderCheck;
+  readonly #hungLogs: HungLogCheck;
   readonly #oldMembers: OldMembers;
   readonly #open = new Set<() => void>();
   /** Faults that wait for a mark. */
   readonly #armed: PlannedFault[] = [];
-  #hasBareQuorum = false;
+  #stalls: Stalls | undefined;
   #isHealed = false;
 
   constructor(cluster: SimulatedCluster, operator: Operator) {
@@ -46,6 +49,7 @@ export class FaultInjector {
     this.#operator = operator;
     this.#random = cluster.random.fork('faults');
     this.#leaders = new LeaderCheck(cluster);
+    this.#hungLogs = new HungLogCheck(cluster);
     this.#oldMembers = new OldMembers(cluster);
   }
 
@@ -58,6 +62,7 @@ export class FaultInjector {
 
   /** A member has reached a mark. The fault that has waited longest for it follows at once, or within a few syncs. */
   reached(machine: SimulatedMember, mark: string): void {
+    this.#stalls?.reached(machine, mark);
     const at = this.#armed.findIndex(({ after }) => after === mark);
     const [fault] = at < 0 ? [] : this.#armed.splice(at, 1);
     if (!fault) return;
@@ -75,6 +80,7 @@ export class FaultInjector {
   /** Starts the processes, and restarts those that end, like a service manager. */
   supervise(): void {
     this.#leaders.look();
+    this.#hungLogs.look();
     for (const member of this.#cluster.members) if (this.#cluster.wasTold(member)) member.start();
     this.#replaceLost();
     this.#cluster.clock.setTimer(superviseMs, () => this.supervise());
@@ -97,7 +103,8 @@ export class FaultInjector {
     this.#cluster.trace.tell('fault', () => describeFault(fault));
     const machine = victim ?? this.#victim(random);
     const end = machine && this.#inject(fault.kind, machine, random);
-    if (end === undefined) return;
+    if (!machine || end === undefined) return;
+    for (const listener of this.#cluster.onEvent) listener(machine, fault.kind);
     this.counts.set(fault.kind, (this.counts.get(fault.kind) ?? 0) + 1);
     const endOnce = () => {
       if (!this.#open.delete(endOnce)) return;
@@ -132,9 +139,17 @@ export class FaultInjector {
       case 'kill-in-operation':
         return crashInOperation(machine, 'all', random);
       case 'bare-quorum':
-        if (this.#hasBareQuorum) return undefined;
-        this.#hasBareQuorum = true;
         return keepBareQuorum(this.#cluster, random);
+      case 'stalls':
+        this.#stalls = new Stalls(this.#cluster, random);
+        return () => {
+          this.#stalls = undefined;
+        };
+      case 'far-apart':
+        this.#cluster.network.distanceMs = 20 + random.below(130);
+        return () => {
+          this.#cluster.network.distanceMs = 0;
+        };
       case 'busy-process':
         return makeBusy(this.#cluster.members, random);
       case 'pause':

@@ -1,4 +1,5 @@
 import type { SeededRandom } from '@quorate/simulated-ports';
+import type { Settings } from '../run/settings.ts';
 
 export const faultKinds = [
   /** The process ends between two callbacks. */
@@ -14,6 +15,10 @@ export const faultKinds = [
   'bare-quorum',
   /** Processes are late, so that what arrives within some milliseconds is handled as one batch. */
   'busy-process',
+  /** Processes are held up right after they reach a mark. */
+  'stalls',
+  /** Messages take about as long as a heartbeat. */
+  'far-apart',
   /** Nothing of the process runs for a while, then everything that has become due at once. */
   'pause',
   'isolate',
@@ -79,6 +84,8 @@ export const triggers = [
   'a segment begins',
   'a snapshot begins',
   'a snapshot is recorded',
+  'a snapshot is sent',
+  'a snapshot is accepted',
   'a snapshot is received',
   'a received snapshot is installed',
 ] as const;
@@ -86,7 +93,7 @@ export const triggers = [
 export type Trigger = (typeof triggers)[number];
 
 /** Faults that change how everything else goes, and last until all faults end. */
-const lasting: ReadonlySet<FaultKind> = new Set(['bare-quorum', 'busy-process']);
+const lasting: ReadonlySet<FaultKind> = new Set(['bare-quorum', 'busy-process', 'stalls', 'far-apart']);
 
 /** How long the cluster gets to start before the first fault, in most runs. */
 const firstMs = 2_000;
@@ -94,7 +101,6 @@ const firstMs = 2_000;
 /** The relative probability of each kind, if it is not 10. */
 const weights: Partial<Record<FaultKind, number>> = {
   'kill-in-operation': 20,
-  'bare-quorum': 5,
   'power-cut-of-all': 4,
   'flipped-bits': 4,
   'failing-sync': 4,
@@ -114,34 +120,35 @@ const weights: Partial<Record<FaultKind, number>> = {
  */
 export function planFaults(
   random: SeededRandom,
-  durationMs: number,
+  { faultsMs: durationMs, repairs, extremePercent }: Settings,
   only: readonly FaultKind[] | undefined = undefined,
-  hasRepairs = false,
 ): PlannedFault[] {
+  if (durationMs === 0) return [];
   const odds = 2 + random.below(3);
-  const kinds = only ?? faultKinds.filter((kind) => (kind === 'damaged-pages' ? hasRepairs : random.oneIn(odds)));
-  const drawn = kinds.flatMap((kind) => Array.from({ length: weights[kind] ?? 10 }, () => kind));
-  if (drawn.length === 0 || durationMs === 0) return [];
+  const isDrawn = (kind: FaultKind) => {
+    if (lasting.has(kind)) return random.below(100) < extremePercent;
+    return kind === 'damaged-pages' ? repairs > 0 : random.oneIn(odds);
+  };
+  const kinds = only ?? faultKinds.filter(isDrawn);
+  const drawn = kinds.flatMap((kind) =>
+    Array.from({ length: lasting.has(kind) ? 0 : (weights[kind] ?? 10) }, () => kind),
+  );
   const marks = triggers.filter(() => random.oneIn(3));
   const fromMs = random.oneIn(8) ? 0 : firstMs;
   // When searching for something specific, cause it often.
-  const count = (only ? 20 : 5) + random.below(25);
-  const faults = Array.from({ length: count }, () => {
+  const count = drawn.length === 0 ? 0 : (only ? 20 : 5) + random.below(25);
+  const faults: Omit<PlannedFault, 'number'>[] = Array.from({ length: count }, () => {
     const kind = drawn[random.below(drawn.length)] as FaultKind;
     // Pauses are most interesting when they outlast leases and elections.
     const isLong = random.oneIn(kind === 'pause' || kind === 'hung-disk' ? 2 : 5);
     const lastsMs = isLong ? 3_000 + random.below(12_000) : 50 + random.below(3_000);
-    const after =
-      marks.length > 0 && !lasting.has(kind) && random.oneIn(2) ? marks[random.below(marks.length)] : undefined;
-    // A fault that waits for a mark may be ready for the very first start.
     const atMs = fromMs + random.below(Math.max(1, durationMs - fromMs));
-    return {
-      kind,
-      atMs: after && fromMs === 0 && random.oneIn(3) ? 0 : atMs,
-      lastsMs: lasting.has(kind) ? durationMs : lastsMs,
-      ...(after ? { after } : {}),
-    };
+    const after = marks.length > 0 && random.oneIn(2) ? marks[random.below(marks.length)] : undefined;
+    // A fault that waits for a mark may be ready for the very first start.
+    return after ? { kind, atMs: fromMs === 0 && random.oneIn(3) ? 0 : atMs, lastsMs, after } : { kind, atMs, lastsMs };
   });
+  for (const kind of kinds)
+    if (lasting.has(kind)) faults.push({ kind, atMs: fromMs + random.below(firstMs), lastsMs: durationMs });
   faults.sort((a, b) => a.atMs - b.atMs);
   return faults.map((fault, at) => ({ number: at + 1, ...fault }));
 }

@@ -1,4 +1,4 @@
-import { isStarted, MemberError } from '@quorate/member';
+import { MemberError } from '@quorate/member';
 import { AuthUserAddRequest } from '@quorate/protocol';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { SimulatedMember } from '../cluster/simulated-member.ts';
@@ -40,7 +40,8 @@ export class OldMembers {
     this.#cluster.clock.setTimer(askMs, () => this.#ask(machine));
     // Before that, the others still know the version that ran there.
     if (!machine.isRunning) return;
-    for (const other of this.#cluster.running) if (other !== machine && isPublished(other)) void this.#addUser(other);
+    for (const other of this.#cluster.running)
+      if (other !== machine && other.life?.isServing) void this.#addUser(other);
   }
 
   async #addUser(other: SimulatedMember): Promise<void> {
@@ -59,10 +60,4 @@ export class OldMembers {
     }
     this.#cluster.trace.tell(other.name, () => outcome);
   }
-}
-
-/** Until then a new member does not know the others, and a server answers no client. */
-function isPublished({ life }: SimulatedMember): boolean {
-  const self = life?.member?.state.membership.get(life.member.id);
-  return self !== undefined && isStarted(self);
 }

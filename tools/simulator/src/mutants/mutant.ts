@@ -27,6 +27,7 @@ export interface Scenario {
  */
 export const fewClients = {
   members: 3,
+  extremePercent: 0,
   faultsMs: 12_000,
   keyClients: 1,
   watchers: 1,

@@ -38,13 +38,15 @@ const quick = mutants.filter(({ name }) => quickNames.has(name));
 const kills = new Map<string, Kill>();
 
 /**
- * Keeps the table of known bugs up to date. With its bug, each scenario must break one of the guarantees it names.
- * Without the bug, the same run must keep them all.
+ * Keeps the table of known bugs up to date. With its bug, each scenario must break a guarantee. Which check notices
+ * first depends on the run, but a mere exception counts only if the scenario expects it. Without the bug, the same run
+ * must keep them all.
  */
 it.concurrent.for(quick)('$name is found', { timeout: 300_000 }, async (mutant, { expect }) => {
   const { seed, promises } = mutant.scenario;
   const kill = await runMutant(mutant, seed, ['--seeds', seedsMax]);
-  expect(promises).toContain(kill?.promise);
+  expect(kill).toBeDefined();
+  if (kill?.promise === 'no exception') expect(promises).toContain(kill.promise);
   if (kill) kills.set(mutant.name, kill);
 });
 

@@ -1,4 +1,5 @@
 import { backupMutants } from './backup-mutants.ts';
+import { durabilityMutants } from './durability-mutants.ts';
 import { etcdMutants } from './etcd-mutants.ts';
 import { failoverMutants } from './failover-mutants.ts';
 import type { Mutant } from './mutant.ts';
@@ -12,6 +13,7 @@ import { stressMutants } from './stress-mutants.ts';
 export const mutants: readonly Mutant[] = [
   ...etcdMutants,
   ...otherMutants,
+  ...durabilityMutants,
   ...stressMutants,
   ...failoverMutants,
   ...sharingMutants,

@@ -22,8 +22,8 @@ const leasesEndMsMax = 30_000;
 /** How long compactions and database commits may take to finish, in milliseconds. */
 const settleMs = 3_000;
 
-/** Time for the rest of one pass of the scrub and all of the next, in milliseconds. */
-const scrubMsMax = 5_000;
+/** Time for the rest of one pass of the scrub and all of the next, in milliseconds: with `repairs`, and by default. */
+const scrubMsMax = { fast: 5_000, usual: 30_000 };
 
 export interface HealedRun {
   readonly clock: VirtualClock;
@@ -56,6 +56,7 @@ export async function checkHealed(run: HealedRun): Promise<void> {
   );
   await until(run, 'all members catch up', recoveryMsMax, () => allAreEven(run));
   await until(run, 'all know the same members', recoveryMsMax, () => allKnowTheSame(run));
+  await until(run, 'all meter the same usage', recoveryMsMax, () => allMeterTheSame(run));
   checkNoKeyOutlivesItsLease(run);
   await until(run, 'watchers hear of everything', recoveryMsMax, () =>
     clients.watchers.every((watcher) => watcher.hasHeard(run.history.lastRevision)),
@@ -74,7 +75,8 @@ async function checkRepaired(run: HealedRun): Promise<void> {
   const { clock, cluster, violations } = run;
   const areWhole = () => allRun(run) && cluster.running.every(({ member }) => !member?.state.damage.found);
   await until(run, 'whole again without an operator', 3 * recoveryMsMax, areWhole);
-  await passTime(clock, scrubMsMax, violations);
+  if (!cluster.members.some(({ isDamaged, hasDamagedPages }) => isDamaged || hasDamagedPages)) return;
+  await passTime(clock, scrubMsMax[cluster.settings.repairs > 0 ? 'fast' : 'usual'], violations);
   await until(run, 'whole again without an operator', recoveryMsMax, areWhole);
   for (const { name, disk: original } of violations.first ? [] : cluster.running) {
     const disk = new SimulatedDisk();
@@ -139,6 +141,11 @@ function allAreEven({ cluster, history }: HealedRun): boolean {
 
 function hasCompacted({ cluster }: HealedRun): boolean {
   return cluster.running.every(({ member }) => member !== undefined && !isCompacting(member.state.backend));
+}
+
+/** Members count what a prefix takes as they apply and compact, and from scratch when they open a database. */
+function allMeterTheSame({ cluster }: HealedRun): boolean {
+  return new Set(cluster.running.map(({ member }) => member?.state.store.meteredBytes.join())).size <= 1;
 }
 
 function allKnowTheSame({ cluster }: HealedRun): boolean {

@@ -3,6 +3,11 @@ import { SeededRandom } from '@quorate/simulated-ports';
 /** Everything about a run except its faults. The seed decides all of it. */
 export interface Settings {
   readonly members: number;
+  /**
+   * The chance of each extreme setting and lasting fault. Some runs thus have nearly all of them, which independent
+   * draws would never give.
+   */
+  readonly extremePercent: number;
   /** How long faults occur, in simulated milliseconds. */
   readonly faultsMs: number;
   readonly heartbeatMs: number;
@@ -80,21 +85,25 @@ function pick<T>(random: SeededRandom, choices: readonly [T, ...T[]]): T {
 }
 
 export function settingsOf(random: SeededRandom): Settings {
+  const extremePercent = pick(random, [10, 30, 80]);
+  const extremeOr = (extreme: number, choices: readonly [number, ...number[]]) =>
+    random.below(100) < extremePercent ? extreme : pick(random, choices);
   return {
+    extremePercent,
     members: pick(random, [1, 2, 3, 3, 3, 3, 3, 3, 4, 5, 5]),
     faultsMs: 10_000 + random.below(20_000),
     heartbeatMs: 100,
     electionMs: pick(random, [500, 1000, 1000]),
     preVote: random.below(4) !== 0,
-    snapshotEntries: pick(random, [1, 1, 5, 20, 50, 300, 10_000]),
-    catchUpEntries: pick(random, [0, 1, 5, 20, 100]),
-    walSegmentBytes: pick(random, [1, 4, 16, 64]) * 1024,
-    walSegmentsMax: pick(random, [1, 3, 5]),
-    snapshotFilesMax: pick(random, [1, 2, 5]),
-    databaseCacheBytes: pick(random, [16, 64, 512, 4096]) * 1024,
+    snapshotEntries: extremeOr(0, [1, 5, 20, 50, 300, 10_000]),
+    catchUpEntries: extremeOr(0, [1, 5, 20, 100]),
+    walSegmentBytes: pick(random, [1, 4, 16, 64, 256]) * 1024,
+    walSegmentsMax: extremeOr(1, [3, 5]),
+    snapshotFilesMax: extremeOr(1, [2, 5]),
+    databaseCacheBytes: extremeOr(16, [64, 512, 4096]) * 1024,
     batchIntervalMs: pick(random, [10, 100, 500, 500]),
     batchOperationsMax: pick(random, [1, 20, 10_000, 10_000, 10_000]),
-    compactionBatchMax: pick(random, [1, 5, 50, 1000]),
+    compactionBatchMax: extremeOr(1, [5, 50, 1000]),
     quotaBytes: 3 * 2 ** 20,
     keyClients: 1 + random.below(4),
     watchers: random.below(3),
@@ -103,8 +112,8 @@ export function settingsOf(random: SeededRandom): Settings {
     readers: pick(random, [0, 0, 1, 2]),
     pastReaders: random.below(2),
     txnClients: random.below(2),
-    burstClients: random.below(3),
-    valueBytesMax: pick(random, [1, 300, 1500]),
+    burstClients: extremeOr(2, [0, 1, 1]),
+    valueBytesMax: extremeOr(1500, [1, 300]),
     recoveryOdds: 4,
     thinkMsMax: pick(random, [50, 200, 500, 500]),
     driftMax: pick(random, [0, 0.02, 0.1]),

@@ -64,7 +64,7 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
   const random = new SeededRandom(seed);
   const settings = { ...settingsOf(random.fork('settings')), ...options.settings };
   if (settings.backupDays > 0) return simulateBackupDays(random, settings, listener);
-  const drawn = planFaults(random.fork('plan'), settings.faultsMs, kinds, settings.repairs > 0);
+  const drawn = planFaults(random.fork('plan'), settings, kinds);
   const plan = drawn.filter(({ number }) => !faults || faults.includes(number));
   const clock = new VirtualClock();
   const violations = new Violations();
@@ -96,6 +96,7 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
     trace.tell(acting.name, () => `reaches "${name}"`);
     cluster.disks.reached(acting, name);
     injector.reached(acting, name);
+    for (const listener of cluster.onEvent) listener(acting, name);
   };
   let undecidedHistories = 0;
   try {
