@@ -11,9 +11,7 @@ import { publish } from './cluster/publish.ts';
 import { completeOptions, type GivenMemberOptions } from './complete-options.ts';
 import { bootRepairing } from './damage/boot-repairing.ts';
 import { DamageResponse } from './damage/damage-response.ts';
-import { DatabaseNotes } from './damage/database-notes.ts';
 import { giveDatabase } from './damage/give-database.ts';
-import { RepairHistory } from './damage/repair-history.ts';
 import type { DatabaseRequest } from './damage/repair-options.ts';
 import type { AppliedResults } from './entry/applied-results.ts';
 import type { LoggedRequests, RequestKind } from './entry/request-envelope.ts';
@@ -26,6 +24,7 @@ import { type MemberOptions, requestTimeoutMsOf } from './member-options.ts';
 import { type MemberParts, memberParts } from './member-parts.ts';
 import { type MemberStatus, memberStatus } from './member-status.ts';
 import { RaftWork } from './raft-work.ts';
+import { RecoveryState } from './recovery/recovery-state.ts';
 import type { Replacements } from './replacement/replacements.ts';
 import { PeerReceiver } from './snapshots/peer-receiver.ts';
 import type { MemberState } from './state/member-state.ts';
@@ -50,17 +49,17 @@ export class Member {
   readonly measures: MemberMeasures;
   /** Reports slow requests that do not go through the log: reads. */
   readonly slowApplies: SlowApplies;
-  readonly databaseNotes: DatabaseNotes;
+  /** The recovery state: what the log and the database cannot show. */
+  readonly databaseNotes: RecoveryState;
   readonly #options: MemberOptions;
   readonly #booted: BootedMember;
   readonly #parts: MemberParts;
   readonly #onEnd: (end: MemberEnd) => void;
-  readonly #repairs: RepairHistory;
   readonly #damageResponse: DamageResponse;
   #stopped = false;
   #hasFailed = false;
 
-  private constructor(options: MemberOptions, booted: BootedMember, repairs: RepairHistory, ends: MemberEnds) {
+  private constructor(options: MemberOptions, booted: BootedMember, recovery: RecoveryState, ends: MemberEnds) {
     const parts = memberParts(options, booted, ends.tell);
     this.#options = options;
     this.#booted = booted;
@@ -78,11 +77,10 @@ export class Member {
     this.version = parts.version;
     this.measures = options.measures;
     this.slowApplies = parts.slowApplies;
-    this.#repairs = repairs;
-    this.databaseNotes = new DatabaseNotes(options, booted.layout, booted.log);
+    this.databaseNotes = recovery;
     this.#damageResponse = new DamageResponse(options, {
       booted,
-      history: repairs,
+      recovery,
       snapshots: parts.snapshots,
       declareUnfit: (reason) => this.declareUnfitToLead(reason),
       countConnected: (members) => parts.membershipRequests.countConnected(members),
@@ -105,12 +103,14 @@ export class Member {
     const options = completeOptions(given);
     const ends = new MemberEnds(onEnd, options.repair !== undefined);
     const booted = await bootRepairing(options, ends);
-    const repairs = new RepairHistory(options, booted.layout);
-    // Only the count would be missing. A repair reads the file again.
-    if (options.repair) await repairs.load().catch(() => {});
-    const member = new Member(options, booted, repairs, ends);
+    const recovery = new RecoveryState(options, booted.layout);
+    const member = new Member(options, booted, recovery, ends);
     try {
-      await member.databaseNotes.follow(booted);
+      await recovery.load(booted.log);
+      // Only the count would be missing. A repair reads the file again.
+      if (options.repair) await recovery.countRepairs().catch(() => {});
+      const isAlone = options.forceNewCluster || !booted.isRestart || booted.state.membership.list().length === 1;
+      await recovery.follow({ state: booted.state, isAlone });
     } catch (error) {
       await Promise.allSettled([booted.log.wal.close(), booted.state.close()]);
       throw error;
@@ -215,7 +215,7 @@ export class Member {
 
   /** How often the member has replaced its damaged database in the last 24 hours. */
   get recentRepairs(): number {
-    return this.#repairs.count;
+    return this.databaseNotes.recentRepairs.length;
   }
 
   /** Copies the database for a member that repairs its own. Rejects if this one's is damaged or too old. */

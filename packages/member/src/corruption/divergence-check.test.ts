@@ -137,9 +137,9 @@ it("a leader's snapshot is a copy too, until all voters have the same keys", asy
   await other.stop();
   startChecks(cluster, late);
   await cluster.clock.advance(5000);
-  expect(late.disk.paths()).toContain(`${databasePath}.copied`);
+  expect(late.member.databaseNotes.copy?.from).toBe(cluster.leader.id.toString(16));
   await other.start();
-  await cluster.clock.runUntil(() => !late.disk.paths().includes(`${databasePath}.copied`), 60_000);
+  await cluster.clock.runUntil(() => !late.disk.paths().includes('/data/member/recovery'), 60_000);
   expect(await cluster.finish(late.member.hashForPeer(0))).toMatchObject({ isCopy: false });
 });
 

@@ -9,13 +9,12 @@ import { type DataLayout, dataLayout } from '../boot/data-layout.ts';
 import { membershipChangeOf } from '../cluster/membership.ts';
 import { FatalMemberError, IncompleteLogError, mismatchAdvice } from '../member-error.ts';
 import type { MemberOptions } from '../member-options.ts';
+import { RecoveryState } from '../recovery/recovery-state.ts';
 import type { StateDelegate } from '../state/member-state.ts';
 import type { Donor } from './choose-donors.ts';
 import { damageIn, problemIn } from './database-damage.ts';
-import { DatabaseNotes } from './database-notes.ts';
 import { fetchDatabase, fetchedPath, readPosition } from './fetch-database.ts';
 import { installDatabase } from './install-database.ts';
-import { RepairHistory } from './repair-history.ts';
 import type { RepairOptions } from './repair-options.ts';
 
 /** Attempts to fetch a database, one election timeout apart. After a power cut the others are starting too. */
@@ -38,7 +37,6 @@ export async function bootRepairing(options: MemberOptions, delegate: StateDeleg
   try {
     await requireLogNotBehind(options, layout, log);
     try {
-      await new RepairHistory(options, layout).requireRoom(repair.repairsMax);
       await fetchWithPatience(options, repair, layout, log);
     } catch (cause) {
       throw unrepaired(problem, cause, repair);
@@ -90,12 +88,13 @@ async function fetchWithPatience(
   const { memberId, clusterId, snapshot } = log;
   const request = { memberId, clusterId, fingerprint: startingFingerprint(log), indexMin: snapshot.index };
   const { signal } = new AbortController();
-  const noted = await new DatabaseNotes(options, layout, log).readDamage();
+  const recovery = await new RecoveryState(options, layout).load(log);
+  const noted = await recovery.readDamage();
   const peers = await knownPeers(options, layout, log, repair.damage?.trustedIds ?? noted?.trustedIds);
   const voters = peers.length + 1;
   for (let attempt = 1; ; attempt++) {
     try {
-      return await fetchDatabase(peers, { ...options, layout, repair, request, voters, signal });
+      return await fetchDatabase(peers, { ...options, layout, recovery, repair, request, voters, signal });
     } catch (error) {
       if (attempt === attemptsMax || peers.length === 0) throw error;
       await pause(options.clock, options.electionMs);
@@ -119,10 +118,11 @@ async function knownPeers(
     else if (change?.kind === 'update') peers.set(change.id, change.peerUrls);
   }
   peers.delete(memberId);
-  const all = trustedIds
-    ? [...peers].filter(([id]) => trustedIds.includes(id)).map(([, urls]) => urls)
-    : [...peers.values(), ...(repair?.knownPeerUrls ?? [])];
-  return [...new Map(all.map((peerUrls) => [peerUrls.join(), { peerUrls }])).values()];
+  const named = [...peers]
+    .filter(([id]) => trustedIds?.includes(id) ?? true)
+    .map(([id, peerUrls]) => ({ id, peerUrls }));
+  const all = [...(trustedIds ? [] : (repair?.knownPeerUrls ?? [])).map((peerUrls) => ({ peerUrls })), ...named];
+  return [...new Map(all.map((donor) => [donor.peerUrls.join(), donor])).values()];
 }
 
 function unrepaired(problem: string, cause: unknown, { restoreCommand }: RepairOptions): FatalMemberError {

@@ -5,6 +5,7 @@ const attemptsMax = 3;
 
 /** Another member, which may give its database. */
 export interface Donor {
+  readonly id?: bigint;
   readonly peerUrls: readonly string[];
   readonly isLearner?: boolean;
 }

@@ -6,10 +6,10 @@ import type { BootedMember } from '../boot/boot-member.ts';
 import type { MemberEnd } from '../member-end.ts';
 import { FatalMemberError } from '../member-error.ts';
 import type { MemberOptions } from '../member-options.ts';
+import type { RecoveryState } from '../recovery/recovery-state.ts';
 import type { LogSnapshots } from '../snapshots/log-snapshots.ts';
 import { type Damage, problemIn } from './database-damage.ts';
 import { fetchDatabase } from './fetch-database.ts';
-import type { RepairHistory } from './repair-history.ts';
 import type { RepairOptions } from './repair-options.ts';
 import { Scrubber } from './scrubber.ts';
 
@@ -21,7 +21,7 @@ const neededMsMax = 60_000;
 
 export interface DamageResponseParts {
   readonly booted: BootedMember;
-  readonly history: RepairHistory;
+  readonly recovery: RecoveryState;
   readonly snapshots: LogSnapshots;
   /** Makes this member give up leadership and avoid it, until the returned function is called. */
   readonly declareUnfit: (reason: string) => () => void;
@@ -119,15 +119,22 @@ export class DamageResponse {
   }
 
   async #fetch(repair: RepairOptions, { trustedIds }: Damage): Promise<void> {
-    const { booted, history, snapshots } = this.#parts;
+    const { booted, recovery, snapshots } = this.#parts;
     const { log, layout, state } = booted;
     const { memberId, clusterId } = log;
-    await history.requireRoom(repair.repairsMax);
     // From here on the member keeps its log, as long as that fits into memory.
     await snapshots.idle();
     const request = { memberId, clusterId, fingerprint: startingFingerprint(log), indexMin: snapshots.snapshotIndex };
     const peers = state.membership.list().filter(({ id }) => id !== memberId && (trustedIds?.includes(id) ?? true));
     const voters = state.membership.voters().length;
-    await fetchDatabase(peers, { ...this.#options, layout, repair, request, voters, signal: this.#stopped.signal });
+    await fetchDatabase(peers, {
+      ...this.#options,
+      layout,
+      recovery,
+      repair,
+      request,
+      voters,
+      signal: this.#stopped.signal,
+    });
   }
 }

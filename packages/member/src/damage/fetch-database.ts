@@ -1,11 +1,13 @@
 import { createHash } from 'node:crypto';
 import { Database } from '@quorate/bbolt';
 import type { Disk, Logger } from '@quorate/ports';
-import type { ConfState } from '@quorate/protocol';
+import { type ConfState, hexId } from '@quorate/protocol';
+import { repairsMaxDefault } from '@quorate/protocol/internal';
 import { type ClusterMember, decodeMember, findReceivedDatabase, saveReceivedDatabase } from '@quorate/snapshot';
 import { trailerBytes } from '@quorate/snapshot/internal';
 import type { DataLayout } from '../boot/data-layout.ts';
 import { clusterVersionKey } from '../cluster/cluster-store.ts';
+import type { RecoveryState } from '../recovery/recovery-state.ts';
 import { ConsistentIndex } from '../state/consistent-index.ts';
 import { chooseDonors, type Donor } from './choose-donors.ts';
 import { problemIn } from './database-damage.ts';
@@ -46,6 +48,7 @@ export interface FetchOptions {
   readonly disk: Disk;
   readonly logger: Logger;
   readonly layout: DataLayout;
+  readonly recovery: RecoveryState;
   readonly repair: RepairOptions;
   readonly request: DatabaseRequest;
   /** The number of voters, this member included. */
@@ -58,17 +61,22 @@ export interface FetchOptions {
  * the reason of each member if there is none.
  */
 export async function fetchDatabase(peers: readonly Donor[], options: FetchOptions): Promise<void> {
-  const { repair, request, voters, signal } = options;
+  const { repair, recovery, request, voters, signal } = options;
+  const repairs = await recovery.countRepairs();
+  if (repairs >= (repair.repairsMax ?? repairsMaxDefault)) {
+    const advice = `check the disk, then delete ${recovery.repairsPath} to allow more`;
+    throw new Error(`it was repaired ${repairs} times within 24 hours: ${advice}`);
+  }
   const hashOf = repair.hashOf?.bind(repair);
   if (peers.length > 0) await makeRoom(options);
   const donors = hashOf ? await chooseDonors(peers, voters, (urls, at) => hashOf(urls, request, at, signal)) : peers;
   const problems: string[] = [];
-  for (const { peerUrls: urls } of donors) {
+  for (const donor of donors) {
     signal.throwIfAborted();
     try {
-      return await fetchFrom(urls, options);
+      return await fetchFrom(donor, options);
     } catch (error) {
-      problems.push(`${urls.join(',')}: ${problemIn(error)}`);
+      problems.push(`${donor.peerUrls.join(',')}: ${problemIn(error)}`);
     }
   }
   throw new Error(
@@ -106,7 +114,7 @@ async function* whileSpaceLasts(chunks: AsyncIterable<Uint8Array>, { repair, lay
   }
 }
 
-async function fetchFrom(urls: readonly string[], options: FetchOptions): Promise<void> {
+async function fetchFrom({ id, peerUrls: urls }: Donor, options: FetchOptions): Promise<void> {
   const { disk, logger, layout, repair, request, signal } = options;
   const removeUnchecked = async () => {
     const left = await findReceivedDatabase(disk, layout.snapDirectory, uncheckedIndex);
@@ -119,6 +127,7 @@ async function fetchFrom(urls: readonly string[], options: FetchOptions): Promis
     const position = await readPosition(disk, path, true);
     const problem = whyUnusable(position, request);
     if (problem) throw new Error(problem);
+    await options.recovery.note({ donor: id === undefined ? undefined : hexId(id) });
     await disk.rename(path, fetchedPath(layout));
     await disk.syncDirectory(layout.snapDirectory);
     logger.info('fetched a database to replace the damaged one', { 'peer-urls': urls, index: position.index });

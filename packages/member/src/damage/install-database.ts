@@ -6,9 +6,8 @@ import { configurationOf } from '../boot/boot-member.ts';
 import type { DataLayout } from '../boot/data-layout.ts';
 import { FatalMemberError, mismatchAdvice } from '../member-error.ts';
 import type { MemberOptions } from '../member-options.ts';
-import { DatabaseNotes } from './database-notes.ts';
+import { RecoveryState } from '../recovery/recovery-state.ts';
 import { type DatabasePosition, damagedPath, fetchedPath, readPosition, whyUnusable } from './fetch-database.ts';
-import { RepairHistory } from './repair-history.ts';
 
 /**
  * Puts the fetched database in the place of the member's own. Resolves with false, and removes it, if it is of no use.
@@ -41,15 +40,14 @@ export async function installDatabase(options: MemberOptions, layout: DataLayout
     );
   }
   mark('a fetched database is installed');
-  await new RepairHistory(options, layout).add(index);
+  const recovery = await new RecoveryState(options, layout).load(log);
+  await recovery.countRepairs(index);
   if (!isInLog) await recordSnapshot(options, layout, log, position);
   if ((await disk.kind(databasePath)) === 'file') {
     await disk.rename(databasePath, damagedPath(layout));
     await disk.syncDirectory(snapDirectory);
   }
-  const notes = new DatabaseNotes(options, layout, log);
-  await notes.noteCopy();
-  await notes.forgetDamage();
+  await recovery.note({ copy: { from: recovery.notes.donor }, donor: undefined, wrong: undefined });
   await disk.rename(fetchedPath(layout), databasePath);
   await disk.syncDirectory(snapDirectory);
   logger.warn('replaced the damaged database with that of another member', {

@@ -142,7 +142,7 @@ export class SnapshotExchange {
   async #check(path: string, from: bigint): Promise<CheckedDatabase> {
     const { disk, logger } = this.#options;
     try {
-      return await checkDatabase(disk, path);
+      return { ...(await checkDatabase(disk, path)), from };
     } catch (error) {
       // The error's advice is for damage to this member's own files.
       const problem = problemIn(error);

@@ -39,6 +39,8 @@ export interface StateCopy {
 export interface CheckedDatabase {
   readonly keys: RestoredKeys;
   readonly scan: OpeningScan;
+  /** The member that sent it. */
+  readonly from?: bigint;
 }
 
 /** Reads a database that is to replace the member's. Rejects if it is damaged. */
@@ -61,7 +63,7 @@ export class MemberState {
   readonly watchHub: WatchHub;
   readonly damage: DatabaseDamage;
   /** Awaited before a leader's snapshot takes the place of the database. */
-  beforeReplace: (() => Promise<void>) | undefined;
+  beforeReplace: ((checked?: CheckedDatabase) => Promise<void>) | undefined;
   /** Awaited before a commit becomes durable, because a follower applies entries before its log has them. */
   writeAhead: (() => Promise<void> | undefined) | undefined;
   readonly #options: MemberOptions;
@@ -263,7 +265,7 @@ export class MemberState {
     try {
       // Otherwise a defragmentation of the old database could overwrite the new one.
       await this.#backend.database.releasePath();
-      await this.beforeReplace?.();
+      await this.beforeReplace?.(checked);
       await putInPlace();
       await this.#switchTo(path, checked);
     } finally {
