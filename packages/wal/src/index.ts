@@ -1,5 +1,13 @@
 export type { FlushReport } from './append/flusher.ts';
-export { hasWal, type ReadWalOptions, readWal, validSnapshotRecords, type WalListing } from './read-wal.ts';
+export {
+  hasWal,
+  inspectWal,
+  type ReadWalOptions,
+  readWal,
+  validSnapshotRecords,
+  type WalInspection,
+  type WalListing,
+} from './read-wal.ts';
 export type { WalRepair } from './repair.ts';
 export type { SnapshotPosition } from './replay/log-contents.ts';
 export {

@@ -4,7 +4,7 @@ import type { LogPosition } from './append/encoder.ts';
 import { keepBroken, type WalRepair } from './repair.ts';
 import { LogContents, type SnapshotPosition } from './replay/log-contents.ts';
 import { type LogEnd, replaySegments } from './replay/segment-replay.ts';
-import { listSegments, segmentsFrom } from './segment/segment-list.ts';
+import { findLogFiles, listSegments, segmentsFrom } from './segment/segment-list.ts';
 import { corrupt, WalError } from './wal-error.ts';
 
 /** A log that is locked and ready for appending. */
@@ -36,9 +36,9 @@ export async function openLog(
   const opened = [await lockLog(disk, directory)];
   try {
     const [lock] = opened;
-    const segments = segmentsFrom(directory, await listSegments(disk, directory), from.index);
+    const files = await findLogFiles(disk, directory, from.index);
     const contents = new LogContents(directory, from);
-    const end = contents.endOf(await replaySegments(disk, segments, (reader) => contents.visit(reader)));
+    const end = contents.endOf(await replaySegments(disk, files, (reader) => contents.visit(reader)));
     contents.checkSnapshotFound();
     const { metadata, hardState, entries, lastIndex } = contents;
     if (lock === undefined) throw new Error('a log that was read is locked');

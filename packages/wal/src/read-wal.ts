@@ -4,7 +4,7 @@ import { windowBytes } from './record/record-reader.ts';
 import { RecordType } from './record/record-type.ts';
 import { LogContents, type SnapshotPosition } from './replay/log-contents.ts';
 import { type RecordVisitor, replaySegments } from './replay/segment-replay.ts';
-import { checkUnbroken, listSegments, segmentsFrom } from './segment/segment-list.ts';
+import { findLogFiles, listSegments } from './segment/segment-list.ts';
 import { WalError } from './wal-error.ts';
 
 /** The contents of a log, read without locking or changing it. */
@@ -28,9 +28,9 @@ export interface ReadWalOptions {
 
 /** Reads a log, even while a member has it open. For tools. Rejects like `Wal.open`, but never with `locked`. */
 export async function readWal({ disk, directory, from }: ReadWalOptions): Promise<WalListing> {
-  const segments = segmentsFrom(directory, await listSegments(disk, directory), from.index);
+  const files = await findLogFiles(disk, directory, from.index);
   const contents = new LogContents(directory, from);
-  const end = await replaySegments(disk, segments, (reader) => contents.visit(reader));
+  const end = await replaySegments(disk, files, (reader) => contents.visit(reader));
   const { segment, offset, torn } = contents.endOf(end);
   contents.checkSnapshotFound();
   const { metadata, hardState, entries, snapshots } = contents;
@@ -44,9 +44,7 @@ export async function readWal({ disk, directory, from }: ReadWalOptions): Promis
  * `not-found` or `corrupt`.
  */
 export async function validSnapshotRecords(disk: Disk, directory: string): Promise<WalSnapshot[]> {
-  const segments = await listSegments(disk, directory);
-  if (segments.length === 0) throw new WalError('not-found', directory, `there is no log in ${directory}`);
-  checkUnbroken(directory, segments);
+  const files = await findLogFiles(disk, directory);
   let snapshots: WalSnapshot[] = [];
   let newestIndex = 0;
   let commit = 0;
@@ -64,8 +62,34 @@ export async function validSnapshotRecords(disk: Disk, directory: string): Promi
       newestIndex = Math.min(newestIndex, next - 1);
     }
   };
-  await replaySegments(disk, segments, visit, new Uint8Array(windowBytes));
+  await replaySegments(disk, files, visit, new Uint8Array(windowBytes));
   return snapshots.filter(({ index }) => index <= commit);
+}
+
+/** What `Wal.open` would find. */
+export type WalInspection =
+  /** `torn`: opening drops the remains of the last write, which may have been acknowledged if the disk damaged it. */
+  | ({ readonly condition: 'whole' | 'torn'; readonly from: SnapshotPosition } & WalListing)
+  | { readonly condition: 'damaged'; readonly error: WalError }
+  | { readonly condition: 'missing' };
+
+/**
+ * Checks the whole log and reads it from its newest valid snapshot on, without locking or changing anything. Rejects
+ * only with the disk's own errors.
+ */
+export async function inspectWal(disk: Disk, directory: string): Promise<WalInspection> {
+  if (!(await hasWal(disk, directory))) return { condition: 'missing' };
+  try {
+    let from = { index: 0, term: 0 };
+    for (const { index, term } of await validSnapshotRecords(disk, directory)) {
+      if (index >= from.index) from = { index, term };
+    }
+    const listing = await readWal({ disk, directory, from });
+    return { condition: listing.end.torn ? 'torn' : 'whole', from, ...listing };
+  } catch (error) {
+    if (error instanceof WalError) return { condition: 'damaged', error };
+    throw error;
+  }
 }
 
 /** Whether there is a log in the directory. */

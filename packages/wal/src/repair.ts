@@ -1,7 +1,7 @@
 import { type Disk, mark } from '@quorate/ports';
 import type { LogEnd } from './replay/segment-replay.ts';
 
-/** A torn write that was cut off. It contained nothing that had been acknowledged. */
+/** A torn write that was cut off. It had not been acknowledged, unless the disk damaged the last write afterwards. */
 export interface WalRepair {
   /** The segment that was cut. */
   readonly path: string;

@@ -32,7 +32,10 @@ export interface WalOptions {
   readonly segmentBytes?: number;
   /** Maximum number of bytes waiting to be written. Appends beyond that reject with `overloaded`. Default: 1 GiB. */
   readonly pendingBytesMax?: number;
-  /** Measures durations for `onFlush`, and allows a commit index to wait for the next entries (see `append`). */
+  /**
+   * Measures durations for `onFlush`, allows a commit index to wait for the next entries (see `append`), and paces the
+   * record of how far the log is synced. Without it, that is recorded only at opening and for each new segment.
+   */
   readonly clock?: Clock;
   /** Called after every write, for metrics and warnings. */
   readonly onFlush?: (report: FlushReport) => void;
@@ -82,8 +85,8 @@ export class Wal {
     const segmentBytes = options.segmentBytes ?? defaultSegmentBytes;
     this.#options = options;
     this.#encoder = new Encoder(log.metadata, segmentBytes, log.position);
-    const place = { disk: options.disk, directory: options.directory, segmentBytes };
-    this.#files = new SegmentFiles(place, log.tail, log.position.offset);
+    const place = { disk: options.disk, directory: options.directory, segmentBytes, clock: options.clock };
+    this.#files = new SegmentFiles(place, log.tail, log.position);
     this.#lock = log.lock;
     const { clock, onFlush: report, failpoints } = options;
     this.#flusher = new Flusher(this.#encoder, this.#files, { clock, report, failpoints }, (cause) =>
@@ -109,7 +112,9 @@ export class Wal {
   static async open(options: OpenWalOptions): Promise<OpenedWal> {
     const { disk, directory, from, segmentBytes = defaultSegmentBytes } = options;
     const { log, hardState, entries, repaired } = await openLog(disk, directory, from, segmentBytes);
-    return { wal: new Wal(options, log), metadata: log.metadata, hardState, entries, repaired };
+    const wal = new Wal(options, log);
+    await wal.#files.saveEnd();
+    return { wal, metadata: log.metadata, hardState, entries, repaired };
   }
 
   /**

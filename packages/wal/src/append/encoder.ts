@@ -1,5 +1,5 @@
 import { type Entry, EntryType, HardState, WalSnapshot } from '@quorate/protocol';
-import { RecordType } from '../record/record-type.ts';
+import { RecordType, WriteMark } from '../record/record-type.ts';
 import { type Batch, BatchPool } from './batch.ts';
 
 /** The position and state from which encoding continues. */
@@ -78,11 +78,10 @@ export class Encoder {
     const batch = this.#filling;
     const before = batch.records.length;
     for (const entry of entries) {
-      this.#crc = batch.records.addEntry(entry, this.#crc);
+      this.#crc = batch.records.addEntry(entry, this.#crc, this.#markOf(RecordType.Entry));
+      this.#lastIndex = entry.index;
       if (entry.type !== EntryType.EntryNormal) this.#confChangeIndex = Math.max(this.#confChangeIndex, entry.index);
     }
-    const last = entries.at(-1);
-    if (last !== undefined) this.#lastIndex = last.index;
     if (entries.length > 0) batch.needsSync = true;
     const newest = hardState ?? this.#held;
     if (newest !== undefined) this.#addState(batch, newest);
@@ -94,7 +93,7 @@ export class Encoder {
     const batch = this.#filling;
     const before = batch.records.length;
     if (this.#held !== undefined) this.#addState(batch, this.#held);
-    this.#crc = batch.records.addData(RecordType.Snapshot, WalSnapshot.encode(snapshot), this.#crc);
+    this.#add(RecordType.Snapshot, WalSnapshot.encode(snapshot));
     this.#lastIndex = Math.max(this.#lastIndex, snapshot.index);
     this.#snapshotIndex = Math.max(this.#snapshotIndex, snapshot.index);
     batch.needsSync = true;
@@ -115,8 +114,19 @@ export class Encoder {
     this.#pool.giveBack(batch);
   }
 
+  #add(type: number, data: Uint8Array): void {
+    this.#crc = this.#filling.records.addData(type, data, this.#crc, this.#markOf(type));
+  }
+
+  /** Marks only tell about entries and snapshots before them, so a log without any has none. */
+  #markOf(type: number): number {
+    if (this.#lastIndex === 0) return WriteMark.None;
+    if (this.#filling.records.length === 0) return WriteMark.First;
+    return type === RecordType.State ? WriteMark.Inner : WriteMark.None;
+  }
+
   #addState(batch: Batch, state: HardState): void {
-    this.#crc = batch.records.addData(RecordType.State, HardState.encode(state), this.#crc);
+    this.#add(RecordType.State, HardState.encode(state));
     if (!this.#onlyMovesCommit(state)) batch.needsSync = true;
     this.#hardState = { term: state.term, vote: state.vote, commit: state.commit };
     this.#held = undefined;

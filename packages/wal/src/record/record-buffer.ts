@@ -1,6 +1,6 @@
 import { crc32c } from '@quorate/crc32c';
 import { Entry } from '@quorate/protocol';
-import { alignmentBytes, frameBytes, RecordType } from './record-type.ts';
+import { alignmentBytes, frameBytes, RecordType, WriteMark } from './record-type.ts';
 
 /** A varint of 32 bits takes at most five bytes. */
 const varint32Bytes = 5;
@@ -44,31 +44,33 @@ export class RecordBuffer {
     return crc;
   }
 
-  addEntry(entry: Entry, crc: number): number {
+  addEntry(entry: Entry, crc: number, mark: number): number {
     const dataLength = Entry.size(entry);
-    const dataStart = this.#dataStart(dataLength);
+    const lengthBytes = Math.min(varintBytes(dataLength) + mark, varint32Bytes);
+    const dataStart = this.#dataStart(dataLength, lengthBytes);
     Entry.write(entry, this.#bytes, dataStart);
-    return this.#finish(RecordType.Entry, dataStart, dataLength, crc);
+    return this.#finish(RecordType.Entry, dataStart, dataLength, lengthBytes, crc);
   }
 
-  addData(type: number, data: Uint8Array, crc: number): number {
-    const dataStart = this.#dataStart(data.length);
+  addData(type: number, data: Uint8Array, crc: number, mark: number = WriteMark.None): number {
+    const lengthBytes = varintBytes(data.length) + mark;
+    const dataStart = this.#dataStart(data.length, lengthBytes);
     this.#bytes.set(data, dataStart);
-    return this.#finish(type, dataStart, data.length, crc);
+    return this.#finish(type, dataStart, data.length, lengthBytes, crc);
   }
 
   /** Position of the data, assuming that the checksum takes five bytes, as it does in 15 of 16 cases. */
-  #dataStart(dataLength: number): number {
+  #dataStart(dataLength: number, lengthBytes: number): number {
     this.#reserve(dataLength);
-    return this.#length + frameBytes + 2 + 1 + varint32Bytes + 1 + varintBytes(dataLength);
+    return this.#length + frameBytes + 2 + 1 + varint32Bytes + 1 + lengthBytes;
   }
 
-  #finish(type: number, dataStart: number, dataLength: number, before: number): number {
+  #finish(type: number, dataStart: number, dataLength: number, lengthBytes: number, before: number): number {
     const start = this.#length;
     const crc = crc32c(this.#bytes, before, dataStart, dataStart + dataLength);
     let at = this.#putHeader(start + frameBytes, type, crc);
     this.#bytes[at++] = 0x1a;
-    at = this.#putVarint(at, dataLength);
+    at = this.#putVarint(at, dataLength, lengthBytes);
     if (at !== dataStart) this.#bytes.copyWithin(at, dataStart, dataStart + dataLength);
     this.#putFrame(start, at + dataLength);
     return crc;
@@ -98,10 +100,10 @@ export class RecordBuffer {
     this.#length = end + padding;
   }
 
-  #putVarint(start: number, value: number): number {
+  #putVarint(start: number, value: number, bytesMin = 1): number {
     let at = start;
     let rest = value;
-    while (rest > 0x7f) {
+    while (rest > 0x7f || at + 1 < start + bytesMin) {
       this.#bytes[at++] = (rest & 0x7f) | 0x80;
       rest >>>= 7;
     }
@@ -118,6 +120,6 @@ export class RecordBuffer {
   }
 }
 
-function varintBytes(value: number): number {
+export function varintBytes(value: number): number {
   return value < 0x80 ? 1 : ((38 - Math.clz32(value)) / 7) | 0;
 }

@@ -1,4 +1,5 @@
 import type { DiskFile } from '@quorate/ports';
+import { varintBytes } from './record-buffer.ts';
 import { alignmentBytes, frameBytes, sectorBytes } from './record-type.ts';
 
 /** The result of `RecordReader.take`. */
@@ -17,6 +18,9 @@ export type ReadOutcome =
 /** Bytes per read. Small, because entries keep views of the window from which they were read. */
 export const windowBytes = 1024 * 1024;
 
+/** A record's type, checksum and data length, with their tags. */
+const headerBytesMax = 14;
+
 /**
  * Reads the records of one segment. The parts of a record are fields of the reader, valid until the next `take`. The
  * bytes never change, so views of them may be kept.
@@ -27,6 +31,8 @@ export class RecordReader {
   offset = 0;
   type = 0;
   crc = 0;
+  /** A `WriteMark`. */
+  mark = 0;
   /** The window that contains the record's data, and the data's position in it. */
   bytes = new Uint8Array(0);
   dataStart = 0;
@@ -103,7 +109,18 @@ export class RecordReader {
     const record = start + frameBytes;
     const isRecord = bytes[record] === 0x08 && (bytes[record + 2] ?? 0x10) === 0x10;
     if (!isRecord && !this.#hasLostSector(record, record + 1)) return false;
-    return outcome === 'cut-short' || this.#hasLostSector(start, this.#next);
+    if (outcome === 'cut-short') return true;
+    // Zeros in the data do not explain a malformed header.
+    return this.#hasLostSector(
+      start,
+      outcome === 'record' ? this.#next : Math.min(this.#next, record + headerBytesMax),
+    );
+  }
+
+  /** Whether a crash can have lost the byte at this position of the window, which belongs to the current record. */
+  isInLostSector(at: number): boolean {
+    const start = Math.max(this.offset, sectorStartOf(this.#windowOffset + at)) - this.#windowOffset;
+    return this.#hasLostSector(start, start + 1);
   }
 
   /** Whether one of the sectors of this part of the window is all zeros, apart from what precedes `start`. */
@@ -116,11 +133,42 @@ export class RecordReader {
     return false;
   }
 
-  /** Looks for a record at any position after `offset`. */
-  async findLaterRecord(): Promise<boolean> {
-    for (let at = this.offset + alignmentBytes; at + frameBytes < this.#fileBytes; ) {
-      this.#next = at - this.#windowOffset;
-      const outcome = this.take();
+  /** Position in the file after the record that was taken. */
+  get nextOffset(): number {
+    return this.#windowOffset + this.#next;
+  }
+
+  /** Makes `take` continue at this position of the file, with bytes that are read afresh. */
+  seek(offset: number): void {
+    this.bytes = this.bytes.subarray(0, 0);
+    this.#windowOffset = Math.min(offset, this.#fileBytes);
+    this.#next = 0;
+    this.#wanted = frameBytes;
+  }
+
+  /** Whether the file has only zeros from this position on. */
+  async isZeroFrom(offset: number): Promise<boolean> {
+    for (let at = offset; at < this.#fileBytes; at += this.bytes.length) {
+      this.seek(at);
+      await this.fill();
+      if (!isZero(this.bytes, 0, this.bytes.length)) return false;
+    }
+    return true;
+  }
+
+  /** Takes the first well-formed record at or after this position, whatever its checksum. */
+  async findRecord(offset: number): Promise<boolean> {
+    for (let at = offset; at + frameBytes + alignmentBytes <= this.#fileBytes; ) {
+      const start = at - this.#windowOffset;
+      if (start < 0 || start + frameBytes + alignmentBytes > this.bytes.length) {
+        this.seek(at);
+        await this.fill();
+        if (isZero(this.bytes, 0, this.bytes.length)) at += this.bytes.length;
+        continue;
+      }
+      this.#next = start;
+      const isCandidate = this.bytes[start + frameBytes] === 0x08 && this.bytes[start + frameBytes + 2] === 0x10;
+      const outcome = isCandidate ? this.take() : 'malformed';
       if (outcome === 'record') return true;
       if (outcome === 'more') await this.fill();
       else at += alignmentBytes;
@@ -129,10 +177,10 @@ export class RecordReader {
   }
 
   /** Tries to read the record at `offset` by its own fields, ignoring the length before it. */
-  async takeDespiteLength(): Promise<boolean> {
-    const left = this.#fileBytes - this.offset;
+  async takeDespiteLength(offset: number): Promise<boolean> {
+    const left = this.#fileBytes - offset;
     if (left < frameBytes + alignmentBytes) return false;
-    this.#next = this.offset - this.#windowOffset;
+    this.seek(offset);
     await this.fill();
     const dataBytes = this.#dataBytesSaid(frameBytes);
     if (dataBytes === undefined || dataBytes > left) return false;
@@ -172,11 +220,14 @@ export class RecordReader {
     if (!this.#readVarint(start + 3, end)) return false;
     this.crc = this.#value;
     if (this.#position === end) {
+      this.mark = 0;
       this.dataStart = end;
       this.dataEnd = end;
       return true;
     }
-    if (bytes[this.#position] !== 0x1a || !this.#readVarint(this.#position + 1, end)) return false;
+    const lengthStart = this.#position + 1;
+    if (bytes[this.#position] !== 0x1a || !this.#readVarint(lengthStart, end)) return false;
+    this.mark = this.#position - lengthStart - varintBytes(this.#value);
     this.dataStart = this.#position;
     this.dataEnd = end;
     return end - this.#position === this.#value;
@@ -217,6 +268,7 @@ function readUint32(bytes: Uint8Array, at: number): number {
 }
 
 function isZero(bytes: Uint8Array, start: number, end: number): boolean {
-  for (let at = start; at < end; at++) if (bytes[at] !== 0) return false;
-  return true;
+  // Comparing the bytes with themselves, shifted, is many times faster than a loop.
+  if (start >= end) return true;
+  return bytes[start] === 0 && Buffer.compare(bytes.subarray(start, end - 1), bytes.subarray(start + 1, end)) === 0;
 }

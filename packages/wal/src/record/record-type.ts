@@ -10,6 +10,18 @@ export const RecordType = {
   Snapshot: 5,
 } as const;
 
+/**
+ * Says where writes begin, which tells damage from a torn write. It is the number of needless bytes in the varint of a
+ * record's data length, so etcd and earlier releases read a marked record like any other.
+ */
+export const WriteMark = {
+  None: 0,
+  /** The first record of a write. */
+  First: 1,
+  /** A hard state later in a write. Unlike one of etcd's, it need not be the last record. */
+  Inner: 2,
+} as const;
+
 /** Size in bytes of the length field before every record. */
 export const frameBytes = 8;
 

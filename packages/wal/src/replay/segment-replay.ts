@@ -1,9 +1,12 @@
 import { crc32c } from '@quorate/crc32c';
 import type { Disk } from '@quorate/ports';
-import { RecordReader } from '../record/record-reader.ts';
-import { RecordType } from '../record/record-type.ts';
-import type { SegmentPath } from '../segment/segment-list.ts';
+import { hex16 } from '@quorate/protocol';
+import { type ReadOutcome, RecordReader, windowBytes } from '../record/record-reader.ts';
+import { frameBytes, RecordType } from '../record/record-type.ts';
+import type { LogFiles, SegmentPath } from '../segment/segment-list.ts';
+import type { SyncedEnd } from '../segment/synced-end.ts';
 import { corrupt, WalError } from '../wal-error.ts';
+import { findLaterWrite, type Gap } from './later-write.ts';
 
 /**
  * Handles one record, which is in the reader's fields. If the record is invalid, throws an `Error` that need not say
@@ -18,18 +21,18 @@ export interface LogEnd {
   readonly offset: number;
   /** Checksum of everything up to there. */
   readonly crc: number;
-  /** Whether a torn record follows. If false, nothing follows. */
+  /** Whether remains of a torn write follow. If false, nothing follows. */
   readonly torn: boolean;
 }
 
 /**
  * Reads segments record by record, checks every checksum and the chain from segment to segment, and passes the records
- * to `visit`. The last segment may end in a torn record, which is skipped; any other damage rejects with `corrupt`. If
+ * to `visit`. The last segment may end in a torn write, which is skipped; any other damage rejects with `corrupt`. If
  * `visit` keeps no views of the records, pass `memory` to reuse it for all reads.
  */
 export async function replaySegments(
   disk: Disk,
-  segments: readonly SegmentPath[],
+  { segments, synced }: LogFiles,
   visit: RecordVisitor,
   memory?: Uint8Array<ArrayBuffer>,
 ): Promise<LogEnd> {
@@ -40,7 +43,21 @@ export async function replaySegments(
     crc = end.crc;
   }
   if (end === undefined) throw new Error('a log has at least one segment');
+  if (synced !== undefined) checkReaches(end, synced);
   return end;
+}
+
+function checkReaches({ segment, offset }: LogEnd, synced: SyncedEnd): void {
+  if (segment.sequence < synced.sequence) {
+    throw corrupt(
+      segment.path,
+      offset,
+      `it ends here, but segment ${hex16(synced.sequence)} was written and is missing`,
+    );
+  }
+  if (segment.sequence === synced.sequence && offset < synced.offset) {
+    throw corrupt(segment.path, offset, `it ends here, but was synced up to byte ${synced.offset}`);
+  }
 }
 
 interface Position {
@@ -58,37 +75,35 @@ async function replaySegment(
 ): Promise<LogEnd> {
   const file = await disk.open(segment.path, 'read');
   try {
-    const reader = new RecordReader(file, await file.size(), memory);
+    const fileBytes = await file.size();
+    const reader = new RecordReader(file, fileBytes, memory);
     const chain = new Chain(crcBefore);
+    let lastEntryOffset = 0;
+    let rereadOffset: number | undefined;
     for (;;) {
       const outcome = reader.take();
-      switch (outcome) {
-        case 'more':
-          await reader.fill();
-          continue;
-        case 'record':
-          if (!chain.fits(reader)) {
-            if (isLast && reader.isTorn(outcome)) return chain.end(segment, reader.offset, true);
-            throw corrupt(segment.path, reader.offset, 'the checksum does not match the data');
-          }
-          handOn(reader, chain, visit);
-          continue;
-        case 'end':
-          if (chain.records < headerRecords) {
-            throw corrupt(segment.path, reader.offset, 'the segment ends before its metadata');
-          }
-          if (isLast && !reader.isTorn(outcome)) {
-            await checkLength(reader, chain);
-            await checkNothingFollows(reader);
-          }
-          return chain.end(segment, reader.offset, false);
-        case 'cut-short':
-        case 'malformed':
-          if (isLast && chain.records >= headerRecords && reader.isTorn(outcome)) {
-            await checkLength(reader, chain);
-            return chain.end(segment, reader.offset, true);
-          }
-          throw corrupt(segment.path, reader.offset, outcome === 'malformed' ? 'no record' : 'the record is cut short');
+      const { offset } = reader;
+      if (outcome === 'more') {
+        await reader.fill();
+      } else if (outcome === 'record' && chain.fits(reader)) {
+        if (reader.type === RecordType.Entry) lastEntryOffset = offset;
+        handOn(reader, chain, visit);
+      } else if (!isLast || chain.records < headerRecords) {
+        if (outcome === 'end' && chain.records >= headerRecords) return chain.end(segment, offset, false);
+        throw corrupt(segment.path, offset, problems[outcome]);
+      } else {
+        const ahead = new RecordReader(file, fileBytes, memory ?? new Uint8Array(Math.min(windowBytes, fileBytes)));
+        const isTorn = reader.isTorn(outcome) && !(outcome === 'record' && chain.isOneBitOff(reader));
+        if (outcome === 'end' && isTorn && (await ahead.isZeroFrom(offset))) return chain.end(segment, offset, false);
+        const gap = { offset, lastEntryOffset, firstIndex: segment.firstIndex };
+        const problem = await problemAt(gap, outcome, isTorn, ahead, chain);
+        if (rereadOffset === offset) {
+          if (problem !== undefined) throw corrupt(segment.path, offset, problem);
+          return chain.end(segment, offset, isTorn);
+        }
+        // If a member is writing the log, it may have filled the gap before what follows was read.
+        rereadOffset = offset;
+        reader.seek(offset);
       }
     }
   } finally {
@@ -96,21 +111,33 @@ async function replaySegment(
   }
 }
 
-/**
- * Distinguishes a damaged length from a torn record, which etcd cannot tell apart. If the record matches the checksum
- * but not the length before it, it was written completely. A length never crosses a sector boundary, so a crash cannot
- * change the length and leave the record intact.
- */
-async function checkLength(reader: RecordReader, chain: Chain): Promise<void> {
-  if (!(await reader.takeDespiteLength()) || !chain.fits(reader)) return;
-  throw corrupt(reader.path, reader.offset, 'the record is complete, but its length is wrong');
-}
+const problems = {
+  record: 'the checksum does not match the data',
+  end: 'the segment ends before its metadata',
+  'cut-short': 'the record is cut short',
+  malformed: 'no record',
+} as const;
 
-/** A length of zero that no crash explains is the end only if no record comes after it. */
-async function checkNothingFollows(reader: RecordReader): Promise<void> {
-  const { path, offset } = reader;
-  if (await reader.findLaterRecord()) throw corrupt(path, offset, 'the length is zero, but more records follow');
-  reader.offset = offset;
+/** Why a gap in the last segment is damage; undefined if a crash can have left it. `isTorn` is about its own bytes. */
+async function problemAt(
+  gap: Gap,
+  outcome: Exclude<ReadOutcome, 'more'>,
+  isTorn: boolean,
+  reader: RecordReader,
+  chain: Chain,
+): Promise<string | undefined> {
+  if (!isTorn && outcome !== 'end') return problems[outcome];
+  // etcd cannot tell a damaged length from a torn record. But a length never crosses a sector boundary, so a crash
+  // cannot change it and leave the record intact.
+  if (outcome !== 'record' && (await reader.takeDespiteLength(gap.offset)) && chain.wouldFit(reader)) {
+    return 'the record is complete, but its length is wrong';
+  }
+  if (!isTorn) {
+    const isWiped = reader.bytes[frameBytes] === 0 || (await reader.findRecord(gap.offset));
+    return isWiped ? 'the length is zero, but more follows' : undefined;
+  }
+  const later = await findLaterWrite(reader, gap);
+  return later === undefined ? undefined : `the record is unreadable, but was synced before byte ${later} was written`;
 }
 
 /** Number of records in a segment's header: checksum and metadata. They are synced before the segment gets its name. */
@@ -137,6 +164,12 @@ function checkPlace(reader: RecordReader, record: number): void {
   if (isMetadata !== (record === 1)) throw new Error('the metadata must be second in a segment and nowhere else');
 }
 
+/** The polynomial of CRC-32C, with its bits reversed. */
+const castagnoli = 0x82f63b78;
+
+/** A torn record passes for a flipped bit with a chance of its bits in 2^32: at this size, 1 in 8,000. */
+const flipSearchBytesMax = 64 * 1024;
+
 /** The running checksum of one segment. */
 export class Chain {
   records = 0;
@@ -152,10 +185,29 @@ export class Chain {
       this.#crc ??= reader.crc;
       return this.#crc === reader.crc;
     }
-    const crc = crc32c(reader.bytes, this.#crc, reader.dataStart, reader.dataEnd);
-    if (crc !== reader.crc) return false;
-    this.#crc = crc;
+    if (!this.wouldFit(reader)) return false;
+    this.#crc = reader.crc;
     return true;
+  }
+
+  wouldFit(reader: RecordReader): boolean {
+    return crc32c(reader.bytes, this.#crc, reader.dataStart, reader.dataEnd) === reader.crc;
+  }
+
+  /**
+   * Whether the record would fit if one bit were different, other than in a sector that a crash can have lost. The
+   * checksum is linear, so the difference between the two checksums tells which bit.
+   */
+  isOneBitOff(reader: RecordReader): boolean {
+    const { bytes, dataStart, dataEnd } = reader;
+    if (dataEnd - dataStart > flipSearchBytesMax) return false;
+    const difference = crc32c(bytes, this.#crc, dataStart, dataEnd) ^ reader.crc;
+    if ((difference & (difference - 1)) === 0) return true;
+    for (let bit = 8 * dataEnd - 1, effect = 1; bit >= 8 * dataStart; bit--) {
+      effect = (effect >>> 1) ^ (effect & 1 ? castagnoli : 0);
+      if (effect === difference) return !reader.isInLostSector(bit >> 3);
+    }
+    return false;
   }
 
   end(segment: SegmentPath, offset: number, torn: boolean): LogEnd {

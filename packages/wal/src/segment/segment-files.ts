@@ -1,6 +1,7 @@
-import { type Disk, type DiskFile, mark } from '@quorate/ports';
+import { type Clock, type Disk, type DiskFile, mark } from '@quorate/ports';
 import { formatSegmentName, type SegmentName } from './segment-list.ts';
 import { SegmentPipeline } from './segment-pipeline.ts';
+import { type SyncedEnd, SyncedEndWriter } from './synced-end.ts';
 
 /** Number of zeros written after the records at a time. See `SegmentFiles.write`. */
 const fillBytes = 256 * 1024;
@@ -14,6 +15,8 @@ export class SegmentFiles {
   readonly #directory: string;
   readonly #segmentBytes: number;
   readonly #pipeline: SegmentPipeline;
+  readonly #syncedEnd: SyncedEndWriter;
+  #sequence: number;
   /** The last segment's file, and the position where its records end. */
   #tail: DiskFile;
   #offset: number;
@@ -21,7 +24,13 @@ export class SegmentFiles {
   #filledTo: number;
 
   /** `tail` is written from `offset` on. After that, the file must contain only zeros. */
-  constructor(place: { disk: Disk; directory: string; segmentBytes: number }, tail: DiskFile, offset: number) {
+  constructor(
+    place: { disk: Disk; directory: string; segmentBytes: number; clock: Clock | undefined },
+    tail: DiskFile,
+    { sequence, offset }: SyncedEnd,
+  ) {
+    this.#syncedEnd = new SyncedEndWriter(place.disk, place.directory, place.clock);
+    this.#sequence = sequence;
     this.#disk = place.disk;
     this.#directory = place.directory;
     this.#segmentBytes = place.segmentBytes;
@@ -52,10 +61,21 @@ export class SegmentFiles {
     }
     if (ahead.length > 0) this.#filledTo = end + ahead.length;
     this.#offset = end;
+    if (durably) this.#syncedEnd.note(this.#end);
   }
 
-  sync(): Promise<void> {
-    return this.#tail.sync();
+  async sync(): Promise<void> {
+    await this.#tail.sync();
+    this.#syncedEnd.note(this.#end);
+  }
+
+  /** Records durably that the log reaches this far. Everything written must have been synced. */
+  saveEnd(): Promise<void> {
+    return this.#syncedEnd.save(this.#end);
+  }
+
+  get #end(): SyncedEnd {
+    return { sequence: this.#sequence, offset: this.#offset };
   }
 
   /** Finishes the last segment: cuts off its zeros and syncs it. */
@@ -79,10 +99,12 @@ export class SegmentFiles {
     }
     const sealed = this.#tail;
     this.#tail = file;
+    this.#sequence = name.sequence;
     this.#offset = header.length;
     this.#filledTo = header.length;
     // It was synced when it was sealed, so an error from closing it does not matter.
     await sealed.close().catch(() => {});
+    await this.saveEnd();
   }
 
   /**
@@ -101,6 +123,7 @@ export class SegmentFiles {
 
   /** Closes all files and ignores errors, because everything that must be on disk has been synced. */
   async close(): Promise<void> {
+    await this.#syncedEnd.close();
     await this.#pipeline.close();
     await this.#tail.close().catch(() => {});
   }

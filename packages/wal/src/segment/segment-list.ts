@@ -1,6 +1,7 @@
 import { type Disk, DiskError, recoveryAdvice } from '@quorate/ports';
 import { hex16, parseHexPair } from '@quorate/protocol';
 import { WalError } from '../wal-error.ts';
+import { readSyncedEnd, type SyncedEnd } from './synced-end.ts';
 
 /** The parts of a segment's file name. */
 export interface SegmentName {
@@ -35,6 +36,23 @@ export async function listSegments(disk: Disk, directory: string): Promise<Segme
   return segments;
 }
 
+/** Segments to read, and the position that they must reach. */
+export interface LogFiles {
+  readonly segments: readonly SegmentPath[];
+  readonly synced: SyncedEnd | undefined;
+}
+
+/** The files needed to read everything after `index`, or all files. Rejects like `segmentsFrom`. */
+export async function findLogFiles(disk: Disk, directory: string, index?: number): Promise<LogFiles> {
+  // In this order, because a member may be writing both.
+  const synced = await readSyncedEnd(disk, directory);
+  const segments = await listSegments(disk, directory);
+  if (index !== undefined) return { segments: segmentsFrom(directory, segments, index), synced };
+  if (segments.length === 0) throw new WalError('not-found', directory, `there is no log in ${directory}`);
+  checkUnbroken(directory, segments);
+  return { segments, synced };
+}
+
 /**
  * The segments needed to read everything after `index`: from the last one that begins at or before it, to the end.
  * Throws `not-found` if there is none, and `corrupt` if one in between is missing.
@@ -50,7 +68,7 @@ export function segmentsFrom(directory: string, segments: readonly SegmentPath[]
   return chosen;
 }
 
-export function checkUnbroken(directory: string, segments: readonly SegmentPath[]): void {
+function checkUnbroken(directory: string, segments: readonly SegmentPath[]): void {
   for (const [at, { sequence, path }] of segments.entries()) {
     const before = segments[at - 1];
     if (before === undefined || sequence === before.sequence + 1) continue;

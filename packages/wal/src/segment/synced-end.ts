@@ -1,0 +1,96 @@
+import { crc32c } from '@quorate/crc32c';
+import type { Clock, Disk, Timer } from '@quorate/ports';
+
+/** A position in the log: the number of a segment, and bytes from its start. */
+export interface SyncedEnd {
+  readonly sequence: number;
+  readonly offset: number;
+}
+
+/** etcd and earlier releases ignore names that end like this. They only append, so the position stays true. */
+const syncedEndName = 'synced.tmp';
+
+/** Sequence and offset as 64-bit numbers, and their checksum. It fits in a sector, so it is never torn. */
+const fileBytes = 20;
+
+/** How long the file may lag behind the log, in milliseconds. Under load, one write then covers hundreds of syncs. */
+const lagMsMax = 100;
+
+/** The position up to which the log is known to have been synced; undefined if the file is missing or damaged. */
+export async function readSyncedEnd(disk: Disk, directory: string): Promise<SyncedEnd | undefined> {
+  const path = `${directory}/${syncedEndName}`;
+  if ((await disk.kind(path)) !== 'file') return undefined;
+  const bytes = Buffer.alloc(fileBytes);
+  const file = await disk.open(path, 'read');
+  await file.read(bytes, 0).finally(() => file.close());
+  if (bytes.readUInt32LE(16) !== crc32c(bytes, 0, 0, 16)) return undefined;
+  return { sequence: Number(bytes.readBigUInt64LE(0)), offset: Number(bytes.readBigUInt64LE(8)) };
+}
+
+/**
+ * Records how far the log has been synced, because a log that lost its end looks like a shorter one. A position is
+ * written only after its sync, so the file may lag or be lost, but is never ahead.
+ */
+export class SyncedEndWriter {
+  readonly #disk: Disk;
+  readonly #directory: string;
+  readonly #clock: Clock | undefined;
+  #unwritten: SyncedEnd | undefined;
+  #timer: Timer | undefined;
+  #writing: Promise<void> | undefined;
+
+  constructor(disk: Disk, directory: string, clock: Clock | undefined) {
+    this.#disk = disk;
+    this.#directory = directory;
+    this.#clock = clock;
+  }
+
+  /** Writes the position soon, without a sync. Does nothing without a clock. */
+  note(end: SyncedEnd): void {
+    if (this.#clock === undefined) return;
+    this.#unwritten = end;
+    this.#timer ??= this.#clock.setTimer(lagMsMax, () => {
+      this.#timer = undefined;
+      if (this.#unwritten === undefined) return;
+      if (this.#writing === undefined) void this.#start(this.#unwritten, false);
+      else this.note(this.#unwritten);
+    });
+  }
+
+  /** Writes the position and syncs it. */
+  async save(end: SyncedEnd): Promise<void> {
+    while (this.#writing !== undefined) await this.#writing;
+    await this.#start(end, true);
+  }
+
+  async close(): Promise<void> {
+    this.#timer?.cancel();
+    await (this.#unwritten === undefined ? this.#writing : this.save(this.#unwritten));
+  }
+
+  #start(end: SyncedEnd, durably: boolean): Promise<void> {
+    this.#unwritten = undefined;
+    this.#writing = this.#write(end, durably)
+      // The log itself is intact, and an older position is still true.
+      .catch(() => {})
+      .then(() => {
+        this.#writing = undefined;
+      });
+    return this.#writing;
+  }
+
+  async #write({ sequence, offset }: SyncedEnd, durably: boolean): Promise<void> {
+    const bytes = Buffer.alloc(fileBytes);
+    bytes.writeBigUInt64LE(BigInt(sequence), 0);
+    bytes.writeBigUInt64LE(BigInt(offset), 8);
+    bytes.writeUInt32LE(crc32c(bytes, 0, 0, 16), 16);
+    const file = await this.#disk.open(`${this.#directory}/${syncedEndName}`, 'create');
+    try {
+      await file.write(bytes, 0);
+      if (durably) await file.sync();
+    } finally {
+      await file.close();
+    }
+    if (durably) await this.#disk.syncDirectory(this.#directory);
+  }
+}
