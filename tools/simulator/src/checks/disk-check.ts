@@ -21,6 +21,8 @@ const stepsMax = 6;
 
 /** After a rare mark, every sync among so many operations is torn. */
 const tornStepsMax = 16;
+/** In so many places, if it is a sync of the log. */
+const logTears = 2;
 
 /** What a machine has done last. */
 interface Recent {
@@ -72,8 +74,10 @@ export class DiskCheck {
     const isTorn = recent.tornStepsLeft-- > 0 && kind === 'sync';
     const { settings, violations } = this.#cluster;
     if (!isTorn && !this.#isDrawn(`${recent.earlier}, ${recent.mark}, ${operation}`, settings.recoveryOdds)) return;
-    const recover = this.#copy(machine, `before a ${kind} of ${path}`, isTorn ? 'torn' : 'some');
-    if (recover) violations.checkLater(recover);
+    for (let copies = isTorn && path.includes('wal') ? logTears : 1; copies > 0; copies--) {
+      const recover = this.#copy(machine, `before a ${kind} of ${path}`, isTorn ? 'torn' : 'some');
+      if (recover) violations.checkLater(recover);
+    }
   }
 
   #isDrawn(situation: string, odds: number): boolean {

@@ -108,7 +108,7 @@ export class WatchClient extends Client {
     return {
       events: (_id, revision, events) => {
         const stream = streamOf();
-        if (!stream || stream !== this.#stream || !stream.life.clock.isRunning) return true;
+        if (!stream || stream !== this.#stream || stream.life.clock.isDead) return true;
         this.#heard(revision, events);
         stream.isPaused = this.random.below(20) === 0;
         return !stream.isPaused;

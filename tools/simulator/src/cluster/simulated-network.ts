@@ -31,6 +31,8 @@ export class SimulatedNetwork {
   weather: Weather = fairWeather;
   /** Added to the delay of every message, in milliseconds. */
   distanceMs = 0;
+  /** Added to the delay of a message, in milliseconds. Undefined if it is lost. */
+  streamDelayMs: (message: RaftMessage) => number | undefined = () => 0;
   /** Replaces the weather for forwarded proposals. */
   proposalWeather: Weather | undefined;
   /** Called once, when a member has started to receive a snapshot. */
@@ -115,11 +117,13 @@ export class SimulatedNetwork {
     // A stream never repeats a message. Proposals without a number, which are membership changes, rely on that.
     const isProposal = message.type === MessageType.MsgProp;
     const weather = (isProposal && this.proposalWeather) || this.weather;
-    const times = arrivals(weather, this.#random, !isProposal || message.index > 0);
+    const streamMs = this.streamDelayMs(message);
+    const times = streamMs === undefined ? [] : arrivals(weather, this.#random, !isProposal || message.index > 0);
     this.#wiretap(message, times.length > 0 ? 'sent' : 'lost');
     if (times.length === 0) return;
     const bytes = RaftMessage.encode(message);
-    for (const delayMs of times) this.#clock.setTimer(this.distanceMs + delayMs, () => this.#arrive(from, to, bytes));
+    const leastMs = this.distanceMs + (streamMs ?? 0);
+    for (const delayMs of times) this.#clock.setTimer(leastMs + delayMs, () => this.#arrive(from, to, bytes));
   }
 
   /** Sends a MsgSnap with its database. Both members and the connection must last until it is complete. */

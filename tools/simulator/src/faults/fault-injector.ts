@@ -6,6 +6,7 @@ import { type DiskPart, directories } from '../cluster/disk-trouble.ts';
 import { between, fairWeather, type Weather } from '../cluster/link-weather.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { SimulatedMember } from '../cluster/simulated-member.ts';
+import { spoilStreams } from './bad-streams.ts';
 import { keepBareQuorum } from './bare-quorum.ts';
 import { describeFault, type FaultKind, type PlannedFault } from './fault-plan.ts';
 import { flipBits, flipDatabaseBits } from './flip-bits.ts';
@@ -145,6 +146,8 @@ export class FaultInjector {
         return () => {
           this.#stalls = undefined;
         };
+      case 'bad-streams':
+        return spoilStreams(this.#cluster, random);
       case 'far-apart':
         this.#cluster.network.distanceMs = 20 + random.below(130);
         return () => {

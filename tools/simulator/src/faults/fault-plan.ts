@@ -17,6 +17,8 @@ export const faultKinds = [
   'busy-process',
   /** Processes are held up right after they reach a mark. */
   'stalls',
+  /** Some types of messages are slow, and one member after another misses its appends. */
+  'bad-streams',
   /** Messages take about as long as a heartbeat. */
   'far-apart',
   /** Nothing of the process runs for a while, then everything that has become due at once. */
@@ -93,7 +95,7 @@ export const triggers = [
 export type Trigger = (typeof triggers)[number];
 
 /** Faults that change how everything else goes, and last until all faults end. */
-const lasting: ReadonlySet<FaultKind> = new Set(['bare-quorum', 'busy-process', 'stalls', 'far-apart']);
+const lasting: ReadonlySet<FaultKind> = new Set(['bare-quorum', 'busy-process', 'stalls', 'bad-streams', 'far-apart']);
 
 /** How long the cluster gets to start before the first fault, in most runs. */
 const firstMs = 2_000;
@@ -126,6 +128,8 @@ export function planFaults(
   if (durationMs === 0) return [];
   const odds = 2 + random.below(3);
   const isDrawn = (kind: FaultKind) => {
+    // It leaves no member that could fall behind while it runs.
+    if (kind === 'bare-quorum') return random.oneIn(4);
     if (lasting.has(kind)) return random.below(100) < extremePercent;
     return kind === 'damaged-pages' ? repairs > 0 : random.oneIn(odds);
   };
@@ -135,8 +139,8 @@ export function planFaults(
   );
   const marks = triggers.filter(() => random.oneIn(3));
   const fromMs = random.oneIn(8) ? 0 : firstMs;
-  // When searching for something specific, cause it often.
-  const count = drawn.length === 0 ? 0 : (only ? 20 : 5) + random.below(25);
+  // Many faults meet each other, and few let the cluster make progress. Something specific is caused often.
+  const count = drawn.length === 0 ? 0 : only ? 20 + random.below(25) : 3 + random.below(random.oneIn(2) ? 6 : 27);
   const faults: Omit<PlannedFault, 'number'>[] = Array.from({ length: count }, () => {
     const kind = drawn[random.below(drawn.length)] as FaultKind;
     // Pauses are most interesting when they outlast leases and elections.

@@ -85,7 +85,7 @@ function pick<T>(random: SeededRandom, choices: readonly [T, ...T[]]): T {
 }
 
 export function settingsOf(random: SeededRandom): Settings {
-  const extremePercent = pick(random, [10, 30, 80]);
+  const extremePercent = pick(random, [10, 10, 40, 90, 90]);
   const extremeOr = (extreme: number, choices: readonly [number, ...number[]]) =>
     random.below(100) < extremePercent ? extreme : pick(random, choices);
   return {
@@ -97,7 +97,8 @@ export function settingsOf(random: SeededRandom): Settings {
     preVote: random.below(4) !== 0,
     snapshotEntries: extremeOr(0, [1, 5, 20, 50, 300, 10_000]),
     catchUpEntries: extremeOr(0, [1, 5, 20, 100]),
-    walSegmentBytes: pick(random, [1, 4, 16, 64, 256]) * 1024,
+    // A member that is behind gets the log instead of the database only if its segments are smaller.
+    walSegmentBytes: pick(random, [1, 4, 16, 64, 512, 512]) * 1024,
     walSegmentsMax: extremeOr(1, [3, 5]),
     snapshotFilesMax: extremeOr(1, [2, 5]),
     databaseCacheBytes: extremeOr(16, [64, 512, 4096]) * 1024,
@@ -127,8 +128,21 @@ export function settingsOf(random: SeededRandom): Settings {
     repairs: random.oneIn(4) ? 1 : 0,
     backupDays: 0,
     ...flagsOf(random.fork('flags')),
+    ...(random.below(100) < extremePercent / 2 ? quiet : {}),
   };
 }
+
+/** A cluster that is idle most of the time is in states that a busy one leaves at once. Bursts end them suddenly. */
+const quiet = {
+  keyClients: 1,
+  leaseHolders: 0,
+  lockers: 0,
+  readers: 0,
+  txnClients: 0,
+  users: 0,
+  burstClients: 2,
+  thinkMsMax: 500,
+} satisfies Partial<Settings>;
 
 function flagsOf(random: SeededRandom) {
   return {

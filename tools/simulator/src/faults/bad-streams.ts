@@ -1,0 +1,30 @@
+import { MessageType } from '@quorate/protocol';
+import type { SeededRandom } from '@quorate/simulated-ports';
+import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
+
+const { MsgApp, MsgAppResp, MsgHeartbeat, MsgHeartbeatResp, MsgVoteResp, MsgReadIndexResp } = MessageType;
+const types = [MsgApp, MsgAppResp, MsgHeartbeat, MsgHeartbeatResp, MsgVoteResp, MsgReadIndexResp];
+
+/**
+ * Treats the types of messages differently, as separate connections can: some are slow, and appends to one member are
+ * lost off and on while heartbeats pass. That member keeps falling behind a cluster that makes progress. Returns a
+ * function that ends this.
+ */
+export function spoilStreams(cluster: SimulatedCluster, random: SeededRandom): () => void {
+  const { clock, network, members } = cluster;
+  const delays = new Map<number, number>(types.map((type) => [type, random.oneIn(3) ? 0 : random.below(250)]));
+  let starved: bigint | undefined;
+  const change = () => {
+    const { leader } = cluster;
+    const followers = members.filter((machine) => machine !== leader);
+    starved = starved === undefined ? followers[random.below(Math.max(1, followers.length))]?.id : undefined;
+    if (leader && starved !== undefined) for (const listener of cluster.onEvent) listener(leader, `${starved} starves`);
+    timer = clock.setTimer(100 + random.below(700), change);
+  };
+  let timer = clock.setTimer(0, change);
+  network.streamDelayMs = ({ type, to }) => (type === MsgApp && to === starved ? undefined : (delays.get(type) ?? 0));
+  return () => {
+    timer.cancel();
+    network.streamDelayMs = () => 0;
+  };
+}
