@@ -83,6 +83,18 @@ describe('a zeroed sector before the last write is damage', () => {
   });
 });
 
+it('a last write that lost its first sector is torn, wherever in the sector it begins', async () => {
+  for (let bytes = 0; bytes < 512; bytes += 8) {
+    await disk.removeTree(directory);
+    const wal = await create();
+    await wal.append(undefined, someEntries(1, 0, 1, 600 + bytes));
+    const start = await endOffset();
+    await wal.append(undefined, someEntries(1, 1, 1, 600));
+    disk.crash('none');
+    expect(await conditionOf(contents().fill(0, start, start - (start % 512) + 512)), `at ${start}`).toBe('torn');
+  }
+});
+
 it('every flipped bit in a last entry whose value has a sector of zeros is damage, or changes nothing', async () => {
   const wal = await create();
   await wal.append(state(0), someEntries(1, 0, 1));

@@ -128,8 +128,9 @@ async function problemAt(
 ): Promise<string | undefined> {
   if (!isTorn && outcome !== 'end') return problems[outcome];
   // etcd cannot tell a damaged length from a torn record. But a length never crosses a sector boundary, so a crash
-  // cannot change it and leave the record intact.
-  if (outcome !== 'record' && (await reader.takeDespiteLength(gap.offset)) && chain.wouldFit(reader)) {
+  // cannot change it and leave the record intact, except by losing a length that ends its sector.
+  const isLengthLost = isTorn && outcome === 'end';
+  if (outcome !== 'record' && !isLengthLost && (await reader.takeDespiteLength(gap.offset)) && chain.wouldFit(reader)) {
     return 'the record is complete, but its length is wrong';
   }
   if (!isTorn) {
