@@ -167,15 +167,15 @@ describe('whichever sectors of the unsynced writes are lost, the log is torn', (
 });
 
 describe('a log that lost its end is damaged', () => {
-  it.each(['a tenth of a second later', 'after closing'])('%s', async (when) => {
+  it.each(['a fifth of a second later', 'after closing'])('%s', async (when) => {
     const clock = new VirtualClock();
     const wal = await create(clock);
     await wal.append(state(0), someEntries(1, 0, 1));
-    await clock.advance(100);
+    await clock.advance(200);
     const older = contents();
     if (when === 'after closing') await wal.append(state(1), []).then(() => clock.advance(100));
     await wal.append(undefined, someEntries(1, 1, 1));
-    await (when === 'after closing' ? wal.close() : clock.advance(100));
+    await (when === 'after closing' ? wal.close() : clock.advance(200));
     disk.crash('all');
     disk.place(path, older);
     await expectRefused('but was synced up to byte');

@@ -49,6 +49,7 @@ export class SegmentFiles {
     const fills = durably && bytes.length <= filledWriteBytesMax && end > this.#filledTo;
     const fill = fills ? this.#segmentBytes - end : 0;
     const ahead = zeros.subarray(0, Math.max(0, Math.min(fill, fillBytes)));
+    this.#syncedEnd.logIsBusy();
     try {
       const sources = ahead.length > 0 ? [bytes, ahead] : [bytes];
       if (durably && this.#tail.writeDurably) await this.#tail.writeDurably(sources, this.#offset);
@@ -61,12 +62,12 @@ export class SegmentFiles {
     }
     if (ahead.length > 0) this.#filledTo = end + ahead.length;
     this.#offset = end;
-    if (durably) this.#syncedEnd.note(this.#end);
+    this.#syncedEnd.logIsIdle(durably ? this.#end : undefined);
   }
 
   async sync(): Promise<void> {
     await this.#tail.sync();
-    this.#syncedEnd.note(this.#end);
+    this.#syncedEnd.logIsIdle(this.#end);
   }
 
   /** Records durably that the log reaches this far. Everything written must have been synced. */

@@ -14,7 +14,7 @@ const syncedEndName = 'synced.tmp';
 const fileBytes = 20;
 
 /** How long the file may lag behind the log, in milliseconds. Under load, one write then covers hundreds of syncs. */
-const lagMsMax = 100;
+const lagMsMax = 200;
 
 /** The position up to which the log is known to have been synced; undefined if the file is missing or damaged. */
 export async function readSyncedEnd(disk: Disk, directory: string): Promise<SyncedEnd | undefined> {
@@ -37,6 +37,8 @@ export class SyncedEndWriter {
   readonly #clock: Clock | undefined;
   #unwritten: SyncedEnd | undefined;
   #timer: Timer | undefined;
+  #isDue = false;
+  #isLogBusy = false;
   #writing: Promise<void> | undefined;
 
   constructor(disk: Disk, directory: string, clock: Clock | undefined) {
@@ -45,15 +47,22 @@ export class SyncedEndWriter {
     this.#clock = clock;
   }
 
-  /** Writes the position soon, without a sync. Does nothing without a clock. */
-  note(end: SyncedEnd): void {
+  /** Call it before each write to the log. The position waits, so that a disk that hangs gets no more work. */
+  logIsBusy(): void {
+    this.#isLogBusy = true;
+  }
+
+  /** Call it after each write or sync, with the position if that is synced. Writes it soon, but only with a clock. */
+  logIsIdle(end: SyncedEnd | undefined): void {
     if (this.#clock === undefined) return;
-    this.#unwritten = end;
+    this.#isLogBusy = false;
+    this.#unwritten = end ?? this.#unwritten;
+    if (this.#unwritten === undefined) return;
+    if (this.#isDue && this.#writing === undefined) return void this.#start(this.#unwritten, false);
     this.#timer ??= this.#clock.setTimer(lagMsMax, () => {
       this.#timer = undefined;
-      if (this.#unwritten === undefined) return;
-      if (this.#writing === undefined) void this.#start(this.#unwritten, false);
-      else this.note(this.#unwritten);
+      this.#isDue = true;
+      if (!this.#isLogBusy) this.logIsIdle(undefined);
     });
   }
 
@@ -70,6 +79,7 @@ export class SyncedEndWriter {
 
   #start(end: SyncedEnd, durably: boolean): Promise<void> {
     this.#unwritten = undefined;
+    this.#isDue = false;
     this.#writing = this.#write(end, durably)
       // The log itself is intact, and an older position is still true.
       .catch(() => {})
