@@ -23,6 +23,7 @@ export { majorityOf } from './quorum/quorum.ts';
 // For transports and storage threads.
 
 export { isLocalKind } from '@quorate/protocol';
+export { payloadSizeOfAll } from './message/entry-size.ts';
 export {
   isLocalMessage,
   isLocalThread,

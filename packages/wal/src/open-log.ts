@@ -1,4 +1,4 @@
-import { type Disk, DiskError, type DiskFile, parentOf } from '@quorate/ports';
+import { assert, type Disk, DiskError, type DiskFile, parentOf } from '@quorate/ports';
 import type { Entry, HardState } from '@quorate/protocol';
 import type { LogPosition } from './append/encoder.ts';
 import { keepBroken, type WalRepair } from './repair.ts';
@@ -41,7 +41,11 @@ export async function openLog(
     const end = contents.endOf(await replaySegments(disk, files, (reader) => contents.visit(reader)));
     contents.checkSnapshotFound();
     const { metadata, hardState, entries, lastIndex } = contents;
-    if (lock === undefined) throw new Error('a log that was read is locked');
+    assert(lock !== undefined, 'a log that was read is locked');
+    assert(
+      entries.every(({ index }, at) => index === from.index + 1 + at),
+      'the entries that were read follow the snapshot without a gap',
+    );
     if (metadata === undefined) throw corrupt(end.segment.path, 0, 'it does not say which member it belongs to');
     const tail = await disk.open(end.segment.path, 'read-write');
     opened.push(tail);
@@ -74,7 +78,7 @@ async function settleTail(tail: DiskFile, end: LogEnd, segmentBytes: number): Pr
   const chunk = new Uint8Array(Math.min(chunkBytes, end.offset));
   for (let at = 0; at < end.offset; at += chunk.length) {
     const part = chunk.subarray(0, end.offset - at);
-    await tail.read(part, at);
+    assert((await tail.read(part, at)) === part.length, 'the last segment is as long as when it was read');
     await tail.write(part, at);
   }
   await tail.truncate(Math.max(segmentBytes, end.offset));

@@ -271,6 +271,18 @@ describe('appending', () => {
     await expect(wal.append(undefined, someEntries(1, 0, 1))).rejects.toMatchObject({ code: 'closed' });
   });
 
+  it.each([
+    ['have no gap', undefined, [...someEntries(1, 1, 2), ...someEntries(1, 3, 2)]],
+    ['has a term and an index', undefined, someEntries(1, 1, 0)],
+    ['the term never goes back', state(1, 0n, 0), someEntries(1, 1, 2)],
+  ])('what could not be read again is not written: %s', async (invariant, hardState, entries) => {
+    const wal = await create();
+    await wal.append(state(2, 0n, 0), someEntries(1, 0, 2));
+    await expect(wal.append(hardState, entries)).rejects.toThrow(invariant);
+    await wal.close();
+    expect((await readWal({ disk, directory, from: origin })).entries).toEqual(someEntries(1, 0, 2));
+  });
+
   it('an encoding error is final, because a partial batch must not be written', async () => {
     const wal = await create();
     const bad = [...someEntries(1, 0, 1), Entry.create({ term: 1, index: 2 ** 60 })];

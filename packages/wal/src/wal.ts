@@ -120,7 +120,8 @@ export class Wal {
   /**
    * Appends entries and then the hard state, if one is given. Both are encoded before the call returns, so their bytes
    * may be reused. Resolves when they are written and, if etcd would sync them (there are entries, or the term or vote
-   * has changed), synced. An entry at an existing index replaces that entry and all after it.
+   * has changed), synced. An entry at an existing index replaces that entry and all after it. Entries with a gap
+   * between them, or a term that goes back, could not be read again: they fail the log and are not written.
    *
    * If only the commit index has changed, and it covers no new configuration change, the call resolves with the
    * previous append. With a clock, the index is written together with the next append, or by itself after a tenth of a

@@ -1,6 +1,6 @@
 import type { Clock } from '@quorate/ports';
-import { type Entry, type HardState, MessageType, type RaftMessage } from '@quorate/protocol';
-import { none } from '@quorate/raft';
+import { type HardState, MessageType, type RaftMessage } from '@quorate/protocol';
+import { none, payloadSizeOfAll } from '@quorate/raft';
 import type { RaftLogWriter } from './raft-log-writer.ts';
 
 /** Deferred appends are written when they reach this size or number, well before they fill the leader's window. */
@@ -20,12 +20,6 @@ export interface AppendQueueOptions {
 export function hardStateOf({ term, vote, commit }: RaftMessage): HardState | undefined {
   // The three fields are set together if any of them changed, and a stored hard state always has a term.
   return term === 0 && vote === none && commit === 0 ? undefined : { term, vote, commit };
-}
-
-export function bytesOf(entries: readonly Entry[]): number {
-  let bytes = 0;
-  for (const { data } of entries) bytes += data.length;
-  return bytes;
 }
 
 /**
@@ -83,7 +77,7 @@ export class AppendQueue {
     if (append.entries.length > 0 && !this.#deferred?.entries.length) {
       this.#arrivalsMs.push(this.#options.clock.monotonicMs());
     }
-    this.#deferredBytes += bytesOf(append.entries);
+    this.#deferredBytes += payloadSizeOfAll(append.entries);
     this.#deferred = this.#deferred ? merge(this.#deferred, append) : append;
     if (!mayWait || ++this.#deferredAppends >= deferredAppendsMax || this.#deferredBytes >= deferredBytesMax) {
       void this.flush();

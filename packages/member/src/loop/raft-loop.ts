@@ -1,4 +1,4 @@
-import { type Clock, type Failpoints, mark, type Timer } from '@quorate/ports';
+import { assert, type Clock, type Failpoints, mark, type Timer } from '@quorate/ports';
 import {
   type Entry,
   EntryType,
@@ -11,6 +11,7 @@ import {
   isLocalThread,
   localAppendThread,
   type MemoryStorage,
+  payloadSizeOfAll,
   RaftError,
   type RawNode,
   type ReadState,
@@ -18,9 +19,10 @@ import {
   type SoftState,
 } from '@quorate/raft';
 import { limits, type Sharing } from '@quorate/sharing';
-import { AppendQueue, bytesOf, hardStateOf } from './append-queue.ts';
+import { AppendQueue, hardStateOf } from './append-queue.ts';
 import { ApplyQueue } from './apply-queue.ts';
 import { Hedge } from './hedge.ts';
+import { LogInvariants } from './log-invariants.ts';
 import { type LogWithFailpoints, logWithFailpoints, type RaftLogWriter } from './raft-log-writer.ts';
 
 /** Receives the work that the loop gets from raft. */
@@ -70,6 +72,7 @@ export interface RaftLoopOptions {
 export class RaftLoop {
   readonly #node: RawNode;
   readonly #storage: MemoryStorage;
+  readonly #invariants: LogInvariants;
   readonly #log: LogWithFailpoints;
   readonly #clock: Clock;
   readonly #sharing: Sharing;
@@ -103,7 +106,9 @@ export class RaftLoop {
     this.#storage = options.storage;
     const { failpoints } = options;
     this.#failpoints = failpoints;
-    this.#log = failpoints ? logWithFailpoints(options.log, failpoints) : options.log;
+    const { storage } = options;
+    this.#invariants = new LogInvariants(options.log, storage.initialState().hardState, storage.lastIndex());
+    this.#log = failpoints ? logWithFailpoints(this.#invariants, failpoints) : this.#invariants;
     this.#clock = options.clock;
     this.#tickMs = options.tickMs;
     this.#sharing = options.sharing;
@@ -251,6 +256,7 @@ export class RaftLoop {
     const outgoing: RaftMessage[] = [];
     const local: RaftMessage[] = [];
     for (const message of ready.messages) this.#route(message, outgoing, local);
+    this.#invariants.checkPromises(outgoing);
     // A leader reaches all failpoints even if it has nobody to send to or nothing to append, as in etcd.
     const reachesAll = this.#failpoints !== undefined && this.#isLeader();
     // Sent first, so that the other members write the entries at the same time as this one. Applying a removal stops
@@ -261,7 +267,7 @@ export class RaftLoop {
     }
     for (const message of local) {
       if (message.to === localAppendThread) {
-        this.#unwrittenBytes += bytesOf(message.entries);
+        this.#unwrittenBytes += payloadSizeOfAll(message.entries);
         this.#append(message);
       } else this.#apply(message);
     }
@@ -292,6 +298,7 @@ export class RaftLoop {
   }
 
   #apply({ entries, responses }: RaftMessage): void {
+    assert((entries.at(-1)?.index ?? 0) <= this.#hardState.commit, 'only committed entries are applied');
     const applied = () => {
       for (const response of responses) this.#step(response);
     };
@@ -323,7 +330,7 @@ export class RaftLoop {
   }
 
   #appended(message: RaftMessage): void {
-    this.#unwrittenBytes -= bytesOf(message.entries);
+    this.#unwrittenBytes -= payloadSizeOfAll(message.entries);
     try {
       const hardState = hardStateOf(message);
       if (hardState) {
@@ -331,6 +338,7 @@ export class RaftLoop {
         this.#loggedCommit = Math.max(this.#loggedCommit, hardState.commit);
       }
       this.#storage.append(message.entries);
+      this.#invariants.checkPromises(message.responses);
     } catch (error) {
       this.#fail(error);
       return;
@@ -371,6 +379,7 @@ export class RaftLoop {
   async #installThenAppend(message: RaftMessage, snapshot: RaftSnapshot): Promise<void> {
     try {
       await this.#appending.flush();
+      this.#invariants.replaceWithSnapshot(snapshot.metadata.index);
       await this.#delegate.recordSnapshot(snapshot);
       const hardState = hardStateOf(message);
       // If the write of the entries tears, the snapshot that they follow must count, or etcd cannot read the log.

@@ -6,6 +6,8 @@ export interface Batch {
   readonly records: RecordBuffer;
   /** The segment that starts with this batch, if any, and the length of its header in bytes. */
   begins: { readonly name: SegmentName; readonly headerBytes: number } | undefined;
+  /** Where its records end in their segment, in bytes. */
+  endOffset: number;
   /** Whether the segment ends after this batch. */
   seals: boolean;
   /** Whether its data has to be on disk before it is acknowledged. */
@@ -24,7 +26,7 @@ export class BatchPool {
     // Callers that appended records get the error. A batch that only begins a segment has none, so its rejection would
     // go unhandled.
     done.promise.catch(() => {});
-    return { records, begins: undefined, seals: false, needsSync: false, done };
+    return { records, begins: undefined, endOffset: 0, seals: false, needsSync: false, done };
   }
 
   giveBack(batch: Batch): void {

@@ -1,3 +1,4 @@
+import { assert } from '@quorate/ports';
 import { type Entry, EntryType, HardState, WalSnapshot } from '@quorate/protocol';
 import { RecordType, WriteMark } from '../record/record-type.ts';
 import { type Batch, BatchPool } from './batch.ts';
@@ -78,6 +79,8 @@ export class Encoder {
     const batch = this.#filling;
     const before = batch.records.length;
     for (const entry of entries) {
+      assert(entry.term > 0 && entry.index > 0, 'an entry has a term and an index');
+      assert(entry === entries[0] || entry.index === this.#lastIndex + 1, 'the entries of an append have no gap');
       this.#crc = batch.records.addEntry(entry, this.#crc, this.#markOf(RecordType.Entry));
       this.#lastIndex = entry.index;
       if (entry.type !== EntryType.EntryNormal) this.#confChangeIndex = Math.max(this.#confChangeIndex, entry.index);
@@ -126,6 +129,7 @@ export class Encoder {
   }
 
   #addState(batch: Batch, state: HardState): void {
+    assert(state.term >= this.#hardState.term, 'the term never goes back');
     this.#add(RecordType.State, HardState.encode(state));
     if (!this.#onlyMovesCommit(state)) batch.needsSync = true;
     this.#hardState = { term: state.term, vote: state.vote, commit: state.commit };
@@ -147,6 +151,7 @@ export class Encoder {
 
   #advance(batch: Batch, before: number): void {
     this.#offset += batch.records.length - before;
+    batch.endOffset = this.#offset;
     if (this.#offset >= this.#segmentBytes) this.#cut();
   }
 
@@ -163,6 +168,7 @@ export class Encoder {
     batch.begins = { name, headerBytes: batch.records.length };
     batch.needsSync = true;
     this.#offset = batch.records.length;
+    batch.endOffset = this.#offset;
     this.#filling = batch;
   }
 }

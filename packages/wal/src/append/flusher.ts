@@ -1,4 +1,4 @@
-import type { Clock, Failpoints } from '@quorate/ports';
+import { assert, type Clock, type Failpoints } from '@quorate/ports';
 import type { SegmentFiles } from '../segment/segment-files.ts';
 import type { Batch } from './batch.ts';
 import type { Encoder } from './encoder.ts';
@@ -88,6 +88,8 @@ export class Flusher {
     const bytes = batch.records.length;
     const beginMs = this.#nowMs();
     try {
+      const start = batch.begins === undefined ? this.#files.offset : 0;
+      assert(start + bytes === batch.endOffset, 'a write begins where the one before it has ended');
       if (this.#isDurableWrite(batch)) {
         if (this.#failpoints) await this.#failpoints.hit('walBeforeSync');
         await this.#files.write(batch.records.content, true);

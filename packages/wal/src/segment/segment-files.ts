@@ -1,4 +1,4 @@
-import { type Clock, type Disk, type DiskFile, mark } from '@quorate/ports';
+import { assert, type Clock, type Disk, type DiskFile, mark } from '@quorate/ports';
 import { formatSegmentName, type SegmentName } from './segment-list.ts';
 import { SegmentPipeline } from './segment-pipeline.ts';
 import { type SyncedEnd, SyncedEndWriter } from './synced-end.ts';
@@ -75,6 +75,11 @@ export class SegmentFiles {
     return this.#syncedEnd.save(this.#end);
   }
 
+  /** Where the records of the last segment end, in bytes. */
+  get offset(): number {
+    return this.#offset;
+  }
+
   get #end(): SyncedEnd {
     return { sequence: this.#sequence, offset: this.#offset };
   }
@@ -87,6 +92,7 @@ export class SegmentFiles {
 
   /** Starts a new segment. It gets its name only once its header is on disk, so that every segment has one. */
   async begin(name: SegmentName, header: Uint8Array): Promise<void> {
+    assert(name.sequence === this.#sequence + 1, 'segments are numbered without a gap');
     mark('a segment begins');
     const file = await this.#pipeline.take();
     try {
