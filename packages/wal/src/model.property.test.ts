@@ -139,7 +139,8 @@ class Model {
     // A crash may lose a commit index, and nothing else.
     const commit = isClean ? this.#state.commit : Math.min(hardState.commit, this.#state.commit);
     expect(hardState).toEqual({ ...this.#state, commit });
-    const committed = (await Array.fromAsync(committedEntries(disk, directory, this.#snapshot.index + 1))).flat();
+    const committed: Entry[] = [];
+    for await (const some of committedEntries(disk, directory, this.#snapshot.index + 1)) committed.push(...some);
     expect(told(committed)).toEqual(told(entries.slice(0, Math.min(committed.length, commit - this.#snapshot.index))));
     [this.#wal, this.#state] = [wal, hardState];
   }
