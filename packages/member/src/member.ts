@@ -9,6 +9,8 @@ import { isOnlyVoter } from './boot/create-node.ts';
 import type { MembershipRequests } from './cluster/membership-requests.ts';
 import { publish } from './cluster/publish.ts';
 import { completeOptions, type GivenMemberOptions } from './complete-options.ts';
+import { Agreement } from './corruption/agreement.ts';
+import type { Provenance } from './corruption/hash-comparison.ts';
 import { bootRepairing } from './damage/boot-repairing.ts';
 import { DamageResponse } from './damage/damage-response.ts';
 import { giveDatabase } from './damage/give-database.ts';
@@ -51,6 +53,7 @@ export class Member {
   readonly slowApplies: SlowApplies;
   /** The recovery state: what the log and the database cannot show. */
   readonly databaseNotes: RecoveryState;
+  readonly agreement: Agreement;
   readonly #options: MemberOptions;
   readonly #booted: BootedMember;
   readonly #parts: MemberParts;
@@ -78,6 +81,7 @@ export class Member {
     this.measures = options.measures;
     this.slowApplies = parts.slowApplies;
     this.databaseNotes = recovery;
+    this.agreement = new Agreement(parts.state, options.clock, recovery);
     this.#damageResponse = new DamageResponse(options, {
       booted,
       recovery,
@@ -223,11 +227,11 @@ export class Member {
     return giveDatabase(this.id, this.state, request);
   }
 
-  /** Hashes the keys for another member, which compares them. Rejects if they are known to be wrong. */
-  async hashForPeer(revision: number): Promise<HashKvResult & { readonly isCopy: boolean }> {
-    this.state.damage.requireNotOutvoted();
-    const hash = await this.state.store.hashKv(revision);
-    return { ...hash, isCopy: this.databaseNotes.copy !== undefined };
+  /** Hashes the keys for another member, which compares them. Rejects if they are wrong and about to be replaced. */
+  async hashForPeer(revision: number): Promise<HashKvResult & Provenance & { readonly isCopy: boolean }> {
+    const { repair } = this.#options;
+    if (repair && !repair.keepsOutvoted) this.state.damage.requireNotOutvoted();
+    return { ...(await this.state.store.hashKv(revision)), ...this.agreement.provenance };
   }
 
   /** Whether another member runs etcd, or has not connected yet and so may. */

@@ -8,6 +8,7 @@ export {
   type StateListener,
 } from './backend/backend.ts';
 export { type CompactionHash, isCompacting } from './compaction/past-compactions.ts';
+export type { RangeHash, RevisionRange } from './hash/range-hashes.ts';
 export { leaseGrantCost, putCost, txnCost } from './quota.ts';
 export { sortAsGoDoes } from './range/go-sort.ts';
 export { RestoredKeys } from './restore/restored-keys.ts';

@@ -6,7 +6,12 @@ export { type ClientTls, PeerHttp, type PeerHttpOptions } from './http/peer-requ
 export { HttpPeerTransport, type HttpPeerTransportOptions } from './http-peer-transport.ts';
 export type { PeerIdentity } from './identity/peer-identity.ts';
 export { type PeerListenerOptions, peerRequestListener } from './listener/peer-request-listener.ts';
-export { PeerRequestError, type PeerRequests } from './listener/peer-requests.ts';
+export {
+  type HashProvenance,
+  type HashRangeRequest,
+  PeerRequestError,
+  type PeerRequests,
+} from './listener/peer-requests.ts';
 export type { PeerCounters } from './peer-counters.ts';
 export { PeerError, type PeerErrorCode } from './peer-error.ts';
 export type { PeerObserver } from './peer-observer.ts';

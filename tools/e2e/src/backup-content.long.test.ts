@@ -74,7 +74,7 @@ it.concurrent(
       (found) => expect(found).toContain('backed up the whole database'),
     );
     expect(await diff(target, sound)).not.toMatch(/changed k|Error/);
-    expect(await diff(target, odd)).toContain('changed k');
+    expect(await at(odd, 'get', 'k')).toContain('its keys differ');
   },
   testMsMax,
 );

@@ -1,4 +1,4 @@
-import { encodeMembers, type Member, MemberError } from '@quorate/member';
+import { encodeMembers, type Member, MemberError, type MemberHash } from '@quorate/member';
 import { PeerRequestError, type PeerRequests } from '@quorate/peer';
 import type { Failpoints } from '@quorate/ports';
 import {
@@ -19,6 +19,12 @@ export function peerRequests(member: Member, version: () => string, failpoints?:
   const { state } = member;
   const header = (revision: number) =>
     ResponseHeader.create({ clusterId: member.clusterId, memberId: member.id, revision, raftTerm: member.term });
+  const hashResponse = (hashing: Promise<MemberHash>) =>
+    hashing.then(
+      ({ revision, ...hashed }) => ({ ...HashKVResponse.create({ header: header(revision) }), ...hashed }),
+      // etcd answers with the error's text without its prefix.
+      (error) => Promise.reject(new PeerRequestError(400, textOf(error).replace(/^etcdserver: /, ''))),
+    );
   return {
     members: () => encodeMembers(state.membership.list()),
     version,
@@ -33,15 +39,8 @@ export function peerRequests(member: Member, version: () => string, failpoints?:
         throw promotionRefused(error);
       }
     },
-    hashKv: async ({ revision }) => {
-      try {
-        const { revision: current, isCopy, ...hashed } = await member.hashForPeer(revision);
-        return { ...HashKVResponse.create({ header: header(current), ...hashed }), isCopy };
-      } catch (error) {
-        // etcd answers with the error's text without its prefix.
-        throw new PeerRequestError(400, textOf(error).replace(/^etcdserver: /, ''));
-      }
-    },
+    hashKv: ({ revision }) => hashResponse(member.hashForPeer(revision)),
+    hashRange: (range) => hashResponse(member.agreement.answer(range)),
     renewLease: async ({ id }) => {
       await failpoints?.hit('beforeServeHTTPLeaseRenew');
       // Read before the renewal, as for clients, so that a lease that expired in between does not appear to have been

@@ -35,8 +35,12 @@ export function remotePeers(http: PeerHttp, self: OwnIdentity, tls: ClientTls | 
           return { isFinal: status === refusalStatus.final, reason: message.trim() };
         },
       ),
-    hashOf: (urls, { clusterId, fingerprint }, revision, timeoutMs) =>
-      new PeerClient(http, fingerprint).hashKv(urls, clusterId, revision, timeoutMs),
+    hashOf(urls, { clusterId, fingerprint }, question, timeoutMs) {
+      const asker = new PeerClient(http, fingerprint);
+      return typeof question === 'number'
+        ? asker.hashKv(urls, clusterId, question, timeoutMs)
+        : asker.hashRange(urls, clusterId, question, timeoutMs);
+    },
     async *fetchDatabase(urls, request, signal) {
       const { indexMin, ...ids } = request;
       try {

@@ -48,6 +48,16 @@ export function storageMetrics(member: Member): MetricGroup {
         measures.defragmentations,
       ),
       gauge('quorate_database_damaged', '1 if the database is damaged.', () => (state.damage.found ? 1 : 0)),
+      gauge(
+        'quorate_agreed_revision',
+        'Revision up to which all members were found to have the same keys.',
+        () => member.agreement.revision,
+      ),
+      gauge(
+        'quorate_differing_members',
+        'Members that were found to have other keys than this one.',
+        () => member.agreement.differingIds.length,
+      ),
       gauge('quorate_database_repairs', 'Repairs of the database in the last 24 hours.', () => member.recentRepairs),
       gauge('etcd_disk_defrag_inflight', 'Defragmentations in progress.', () => measures.defragmentationsUnderWay),
       gauge(

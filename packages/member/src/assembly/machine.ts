@@ -1,6 +1,7 @@
 import type { Logger } from '@quorate/ports';
 import type { Sharing } from '@quorate/sharing';
 import type { BackupSettings, BackupStorage, MemberBackups } from '../backup/member-backups.ts';
+import type { RangeQuestion } from '../corruption/agreement.ts';
 import type { MemberHash } from '../corruption/hash-comparison.ts';
 import type { DatabaseRequest, RepairOptions } from '../damage/repair-options.ts';
 import type { Defragmenter } from '../defragmentation/defragmenter.ts';
@@ -45,10 +46,11 @@ export interface Peers extends Pick<RepairOptions, 'fetchDatabase'> {
   /** Resolves when it has applied all that a quorum has committed. */
   catchUp(urls: readonly string[], timeoutMs: number): Promise<void>;
   replace(...request: [...Parameters<RejoinPeers['replace']>, timeoutMs: number]): ReturnType<RejoinPeers['replace']>;
+  /** The hash of all its keys at a revision, or of a range of revisions. */
   hashOf(
     urls: readonly string[],
     asker: Pick<DatabaseRequest, 'clusterId' | 'fingerprint'>,
-    revision: number,
+    question: number | RangeQuestion,
     timeoutMs: number,
   ): Promise<MemberHash>;
 }

@@ -48,6 +48,8 @@ export interface OpenedMember {
   /** Of the data that its log begins with, if that is known. */
   readonly fingerprint: string | undefined;
   readonly isReachable: (memberId: bigint) => boolean;
+  /** Whether another member has announced this ability. */
+  readonly announces: (memberId: bigint, kind: string) => boolean;
 }
 
 /** Determines which cluster the member belongs to, and opens its files. It repairs or replaces them if it may. */
@@ -88,7 +90,12 @@ export async function openMember(start: Start): Promise<OpenedMember> {
     settings.autoReplace && !settings.forceNewCluster
       ? await openWithAutoReplace(start, open)
       : await open(await identityUnlessLogged(start));
-  return { member, isRestart, fingerprint, isReachable: (id) => transport?.activeSinceMs(id) !== undefined };
+  const isReachable = (id: bigint) => transport?.activeSinceMs(id) !== undefined;
+  const announces = (id: bigint, kind: string) => {
+    const kinds = transport?.entryKindsOf?.(id);
+    return kinds !== 'etcd' && kinds?.has(kind) === true;
+  };
+  return { member, isRestart, fingerprint, isReachable, announces };
 }
 
 /** Whether the member replaces a damaged database. It is opened again for that, which would force another cluster. */
@@ -153,6 +160,7 @@ function repairOptions({ settings, machine, network: { peers }, damage }: Start)
   const key = backup?.keyFile ? ` --key-file ${backup.keyFile}` : '';
   return {
     damage,
+    keepsOutvoted: !settings.autoReplace,
     ...(repairsMax === undefined ? {} : { repairsMax }),
     knownPeerUrls: urlsOf(name, initialCluster).otherUrls.filter((urls) => !urls.some((url) => peerUrls.includes(url))),
     restoreCommand: backup && `quoratectl backup restore --from '${backup.to}'${key} --data-dir NEW`,

@@ -9,6 +9,7 @@ import { defragmentAtStart } from '../defragmentation/defragment-at-start.ts';
 import { Defragmenter } from '../defragmentation/defragmenter.ts';
 import type { Member } from '../member.ts';
 import type { MemberEnd } from '../member-end.ts';
+import { hashesRanges } from '../version/entry-support.ts';
 import { DataFilesWatch } from './data-files-watch.ts';
 import type { Machine, Network } from './machine.ts';
 import type { MemberSettings } from './member-settings.ts';
@@ -18,6 +19,9 @@ import { stopMember } from './stop-member.ts';
 
 /** Time for a member to hash its keys, in milliseconds, unless a check allows more; as in etcd. */
 const hashTimeoutMs = 7000;
+
+/** The same for a range of revisions. A member that hangs delays each comparison of the others by this much. */
+const rangeTimeoutMs = 10_000;
 
 export interface StartedMember {
   /** Resolves when clients are served, which requires a quorum. */
@@ -129,7 +133,7 @@ async function startOpened(start: Start, opened: OpenedMember, ended: Promise<Me
 
 function corruptionChecks(
   { settings, machine, network }: Start,
-  { member, fingerprint }: OpenedMember,
+  { member, fingerprint, isReachable, announces }: OpenedMember,
 ): CorruptionChecks {
   const { corruptCheckMs, compactHashCheckMs } = settings;
   const asker = { clusterId: member.clusterId, fingerprint };
@@ -137,6 +141,10 @@ function corruptionChecks(
     clock: machine.clock,
     logger: machine.log.named('member/corruption.ts'),
     hashOf: (urls, revision, timeoutMs = hashTimeoutMs) => network.peers.hashOf(urls, asker, revision, timeoutMs),
+    ranges: {
+      canAnswer: (id) => isReachable(id) && announces(id, hashesRanges),
+      hashOf: (urls, question) => network.peers.hashOf(urls, asker, question, rangeTimeoutMs),
+    },
     repairsDivergence: settings.autoReplace === true && repairs(settings),
     ...(corruptCheckMs ? { periodicMs: corruptCheckMs } : {}),
     ...(compactHashCheckMs === undefined ? {} : { compactionMs: compactHashCheckMs }),

@@ -1,48 +1,56 @@
-import { describe, expect, it } from 'vitest';
-import { judgeCompaction, type PeerHash, suspectsOf } from './hash-comparison.ts';
+import { expect, it } from 'vitest';
+import { judge, type Opinion } from './hash-comparison.ts';
 
-const at = (hash: number, compactRevision = 5, revision = 10) => ({ hash, compactRevision, revision });
-const peer = (memberId: bigint, answer: PeerHash['answer']): PeerHash => ({ memberId, answer, error: undefined });
-const idsOf = (suspects: readonly { readonly memberId: bigint }[]) => suspects.map(({ memberId }) => memberId);
-
-describe('the periodic comparison', () => {
-  it('does not suspect members that agree, do not respond, or compacted later', () => {
-    const peers = [peer(2n, at(7)), peer(3n, undefined), peer(4n, at(8, 4, 9))];
-    expect(suspectsOf(1n, at(7), at(7), peers)).toEqual([]);
+/** Members from 1 on: a letter is a hash, `<2` a copy of member 2, `<?` of an unknown one, `!` outvoted, `-` silent. */
+function verdictOn(members: string, learners = 0) {
+  const texts = members.split(' ');
+  const opinions = texts.flatMap((text, at): Opinion[] => {
+    const source = /<(\d)/.exec(text)?.[1];
+    const provenance = { isCopy: text.includes('<'), isOutvoted: text.includes('!') };
+    const opinion = { memberId: BigInt(at + 1), hash: text.charCodeAt(0), ...provenance };
+    return text === '-' ? [] : [{ ...opinion, sourceId: source ? BigInt(source) : undefined }];
   });
+  const voterIds = texts.slice(0, texts.length - learners).map((_, at) => BigInt(at + 1));
+  return judge(opinions, voterIds);
+}
 
-  it('suspects a member with a different hash at the same compaction', () => {
-    expect(suspectsOf(1n, at(7), at(7), [peer(2n, at(8)), peer(3n, at(7))])).toMatchObject([
-      { memberId: 2n, hash: 8, expected: 7 },
-    ]);
-  });
-
-  it('suspects a member whose revision or compaction is ahead of the leader', () => {
-    const peers = [peer(2n, at(7, 5, 11)), peer(3n, at(7, 6))];
-    expect(idsOf(suspectsOf(1n, at(7), at(7), peers))).toEqual([2n, 3n]);
-    expect(suspectsOf(1n, at(7), at(9, 6, 11), peers)).toEqual([]);
-  });
-
-  it('makes the leader suspect itself if its hash of a revision changes', () => {
-    expect(idsOf(suspectsOf(1n, at(7), at(8), []))).toEqual([1n]);
-    expect(suspectsOf(1n, at(7), at(8, 5, 11), [])).toEqual([]);
-    expect(suspectsOf(1n, at(7), at(8, 6), [])).toEqual([]);
-  });
+it.each([
+  ['a a a', []],
+  ['a - -', []],
+  ['a b a', [2n]],
+  ['a b b', [1n]],
+  ['a b -', [0n]],
+  ['a b', [0n]],
+  ['a b c', [0n]],
+  ['a a b b', [0n]],
+  ['a a a b c', [4n, 5n]],
+  ['a a! b', [0n]],
+  ['a<2 a b', [0n]],
+  ['a<? a b', [0n]],
+  ['a<3 a<3 b', [0n]],
+  ['a<3 a b', [3n]],
+  ['a<3 a b<2', [0n]],
+  ['a<2 a a<1 b b', [0n]],
+  ['a<2 a a b b', [4n, 5n]],
+])('among %s, the suspects are %s', (members, suspectIds) => {
+  expect(verdictOn(members).suspectIds).toEqual(suspectIds);
 });
 
-describe('the comparison of compaction hashes', () => {
-  it('counts the members it compared', () => {
-    const verdict = judgeCompaction(1n, at(7), [peer(2n, at(7)), peer(3n, at(8, 4)), peer(4n, undefined)]);
-    expect(verdict).toEqual({ suspects: [], compared: 1 });
-  });
+it('a learner has no voice, but can be outvoted', () => {
+  expect(verdictOn('a b - a', 1).suspectIds).toEqual([0n]);
+  expect(verdictOn('a a - b', 1).suspectIds).toEqual([4n]);
+});
 
-  it('suspects the minority, even if it includes the leader', () => {
-    expect(idsOf(judgeCompaction(1n, at(7), [peer(2n, at(8)), peer(3n, at(7))]).suspects)).toEqual([2n]);
-    expect(idsOf(judgeCompaction(1n, at(7), [peer(2n, at(8)), peer(3n, at(8))]).suspects)).toEqual([1n]);
-  });
-
-  it('suspects no particular member if no quorum agrees', () => {
-    expect(idsOf(judgeCompaction(1n, at(7), [peer(2n, at(8)), peer(3n, undefined)]).suspects)).toEqual([0n]);
-    expect(idsOf(judgeCompaction(1n, at(7), [peer(2n, at(8))]).suspects)).toEqual([0n]);
-  });
+it.each([
+  ['a<2 a -', false],
+  ['a<2 - a', true],
+  ['a<? - a', false],
+  ['a<? a a - -', true],
+  ['a<2 - a - -', false],
+  ['a<2 a<3 a', true],
+  ['a<2 a', true],
+  ['a<2 - a<2', false],
+  ['a<2 - a!', false],
+])('among %s, whether the first is confirmed is %s', (members, isConfirmed) => {
+  expect(verdictOn(members).independentIds.includes(1n)).toBe(isConfirmed);
 });

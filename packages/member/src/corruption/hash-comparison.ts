@@ -1,120 +1,69 @@
+/** Whether a member's hash is an opinion of its own. etcd says nothing about that. */
+export interface Provenance {
+  /** Its database came from another member, and no independent member has confirmed it since. */
+  readonly isCopy?: boolean;
+  /** That other member, if it is known. */
+  readonly sourceId?: bigint | undefined;
+  /** It knows that a majority has other keys. */
+  readonly isOutvoted?: boolean;
+}
+
 /** The hash of a member's keys at one revision. */
-export interface MemberHash {
+export interface MemberHash extends Provenance {
   readonly hash: number;
   /** Revision at which that member was last compacted; -1 if never. */
   readonly compactRevision: number;
   /** The member's own revision when it answered. */
   readonly revision: number;
-  /** Whether its database came from another member and is unconfirmed. Its hash is no second opinion then. */
-  readonly isCopy?: boolean;
 }
 
-/** A member's answer, or the reason why there is none. */
-export interface PeerHash {
+/** A member's hash of the same records that the others have hashed. */
+export interface Opinion extends Provenance {
   readonly memberId: bigint;
-  readonly answer: MemberHash | undefined;
-  readonly error: string | undefined;
-}
-
-/** A member suspected of damaged data, and the evidence. */
-export interface Suspicion {
-  /** 0 if it is unknown whose data is damaged. */
-  readonly memberId: bigint;
-  readonly reason: string;
   readonly hash: number;
-  readonly expected: number;
 }
 
-/**
- * Returns the members that the leader suspects of damaged data. The leader hashes its keys before and after asking the
- * others, and confirms its leadership before the second time. It suspects itself if its hash at the same revision has
- * changed. It suspects another member that is ahead of the leader, or whose hash after the same compaction differs.
- * Followers may lag behind in entries and compactions, but can never be ahead.
- */
-export function suspectsOf(
-  leaderId: bigint,
-  before: MemberHash,
-  after: MemberHash,
-  peers: readonly PeerHash[],
-): Suspicion[] {
-  const suspects: Suspicion[] = [];
-  const suspect = (memberId: bigint, reason: string, hash: number) =>
-    suspects.push({ memberId, reason, hash, expected: before.hash });
-  if (
-    before.hash !== after.hash &&
-    before.revision === after.revision &&
-    before.compactRevision === after.compactRevision
-  ) {
-    suspect(leaderId, 'found hash mismatch', after.hash);
-  }
-  for (const { memberId, answer } of peers) {
-    if (answer === undefined) continue;
-    if (answer.revision > after.revision) {
-      suspect(memberId, "revision from follower must be less than or equal to leader's", answer.hash);
-    } else if (answer.compactRevision > after.compactRevision) {
-      suspect(memberId, "compact revision from follower must be less than or equal to leader's", answer.hash);
-    } else if (answer.compactRevision === before.compactRevision && answer.hash !== before.hash) {
-      suspect(memberId, 'same compact revision then hashes must match', answer.hash);
-    }
-  }
-  return suspects;
+export interface Verdict {
+  /** The members that were compared. */
+  readonly comparedIds: readonly bigint[];
+  /** The members, learners included, whose hash has the voices of a majority of the voters. Empty if none has. */
+  readonly majorityIds: readonly bigint[];
+  /** The members that differ from that majority. `[0n]` if members differ and there is none; empty if all agree. */
+  readonly suspectIds: readonly bigint[];
+  /** The members that have a voice: all but outvoted ones, and copies that this comparison does not confirm. */
+  readonly independentIds: readonly bigint[];
 }
 
-export interface CompactionVerdict {
-  readonly suspects: readonly Suspicion[];
-  /** Number of other members whose hash could be compared. */
-  readonly compared: number;
-}
-
-/**
- * Compares the leader's hash of a compaction with the hashes that other members have for the same revision and
- * compaction. Members whose hash differs from that of a quorum are suspected. If no quorum agrees, the suspicion names
- * no particular member (id 0).
- */
-export function judgeCompaction(
-  leaderId: bigint,
-  leader: Omit<MemberHash, 'revision'>,
-  peers: readonly PeerHash[],
-): CompactionVerdict {
-  const holders = new Map<number, bigint[]>([[leader.hash, [leaderId]]]);
-  let compared = 0;
-  for (const { memberId, answer } of peers) {
-    if (answer?.compactRevision !== leader.compactRevision) continue;
-    compared++;
-    const same = holders.get(answer.hash);
-    if (same) same.push(memberId);
-    else holders.set(answer.hash, [memberId]);
-  }
-  if (holders.size === 1) return { suspects: [], compared };
-  const quorum = Math.floor((peers.length + 1) / 2) + 1;
-  const isCopy = (id: bigint) =>
-    (id === leaderId ? leader : peers.find((peer) => peer.memberId === id)?.answer)?.isCopy;
-  const agreed = [...holders].find(([, members]) => members.filter((id) => !isCopy(id)).length >= quorum)?.[0];
-  const reason = 'Detected compaction hash mismatch';
-  if (agreed === undefined) {
-    return { suspects: [{ memberId: 0n, reason, hash: leader.hash, expected: leader.hash }], compared };
-  }
-  const suspects = [...holders]
-    .filter(([hash]) => hash !== agreed)
-    .flatMap(([hash, members]) => members.map((memberId) => ({ memberId, reason, hash, expected: agreed })));
-  return { suspects, compared };
-}
-
-/** The voters that agree on another hash than `own` after the same compaction, if they are a majority of all voters. */
-export function votersAgainst(
-  own: Omit<MemberHash, 'revision'>,
-  peers: readonly PeerHash[],
-  voters: readonly { readonly id: bigint }[],
-): bigint[] | undefined {
-  const differing = peers.filter(
-    ({ memberId, answer }) =>
-      answer?.compactRevision === own.compactRevision &&
-      answer.hash !== own.hash &&
-      !answer.isCopy &&
-      voters.some(({ id }) => id === memberId),
+/** Decides whose data is right. Every comparison of members, whatever its cause and its hash, ends here. */
+export function judge(opinions: readonly Opinion[], voterIds: readonly bigint[]): Verdict {
+  const groups = [...Map.groupBy(opinions, ({ hash }) => hash).values()];
+  const independentIds = groups.flatMap((same) =>
+    idsOf(same.filter((one) => !one.isOutvoted && (!one.isCopy || isConfirmed(one, same, opinions, voterIds)))),
   );
-  return differing
-    .map(({ answer }) => differing.filter((other) => other.answer?.hash === answer?.hash))
-    .find((same) => same.length > voters.length / 2)
-    ?.map(({ memberId }) => memberId);
+  const hasVoice = (id: bigint) => voterIds.includes(id) && independentIds.includes(id);
+  const majorityIds = groups.map(idsOf).find((ids) => ids.filter(hasVoice).length > voterIds.length / 2) ?? [];
+  const comparedIds = idsOf(opinions);
+  const outvotedIds = comparedIds.filter((id) => !majorityIds.includes(id));
+  const suspectIds = groups.length < 2 ? [] : majorityIds.length > 0 ? outvotedIds : [0n];
+  return { comparedIds, majorityIds, suspectIds, independentIds };
+}
+
+/** Whether a member that cannot be the copy's origin has the same hash, or no voter is left that could differ. */
+function isConfirmed(
+  { sourceId }: Opinion,
+  same: readonly Opinion[],
+  all: readonly Opinion[],
+  voterIds: readonly bigint[],
+): boolean {
+  if (voterIds.every((id) => idsOf(same).includes(id))) return true;
+  const originals = same.filter(({ isCopy, isOutvoted }) => !isCopy && !isOutvoted);
+  if (originals.length !== 1) return originals.length > 1;
+  if (sourceId === undefined || sourceId === originals[0]?.memberId) return false;
+  // The source may itself be a copy of that one member. Among three voters, nobody would be left to outvote then.
+  const source = all.find(({ memberId }) => memberId === sourceId);
+  return source ? !source.isCopy : voterIds.length <= 3;
+}
+
+function idsOf(opinions: readonly Opinion[]): bigint[] {
+  return opinions.map(({ memberId }) => memberId);
 }

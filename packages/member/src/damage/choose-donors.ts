@@ -1,4 +1,4 @@
-import type { MemberHash } from '../corruption/hash-comparison.ts';
+import { judge, type MemberHash } from '../corruption/hash-comparison.ts';
 
 /** A compaction between two questions makes the answers incomparable. */
 const attemptsMax = 3;
@@ -44,17 +44,21 @@ export async function chooseDonors(
 }
 
 function agreeing(answers: readonly DonorHash[], voters: number, revision: number): readonly DonorHash[] {
-  const groups = [...Map.groupBy(answers, ({ hash }) => hash).values()];
-  if (groups.length === 1) return answers;
-  const majority = groups.find(
-    (same) => same.filter(({ isCopy, donor }) => !isCopy && !donor.isLearner).length > voters / 2,
+  // A member without a database may not know the others' ids, so they are numbered.
+  const opinions = answers.map((answer, at) => ({ ...answer, memberId: BigInt(at + 1), sourceId: undefined }));
+  const answering = opinions.filter(({ donor }) => !donor.isLearner).map(({ memberId }) => memberId);
+  const { suspectIds } = judge(
+    opinions,
+    Array.from({ length: voters }, (_, at) => answering[at] ?? 0n),
   );
-  if (majority) return majority;
+  if (opinions.length > 0 && !suspectIds.includes(0n))
+    return opinions.filter(({ memberId }) => !suspectIds.includes(memberId));
   const hashes = answers.map(({ donor, hash }) => `${donor.peerUrls.join(',')}: ${hash}`).join('; ');
   throw new Error(`the other members' keys differ at revision ${revision}, and no majority agrees (${hashes})`);
 }
 
 async function ask(donors: readonly Donor[], revision: number, hashOf: HashOf): Promise<DonorHash[]> {
   const asked = donors.map(async (donor) => ({ ...(await hashOf(donor.peerUrls, revision)), donor }));
-  return (await Promise.allSettled(asked)).flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
+  const results = await Promise.allSettled(asked);
+  return results.flatMap((result) => (result.status === 'fulfilled' && !result.value.isOutvoted ? [result.value] : []));
 }

@@ -81,7 +81,7 @@ export class DamageResponse {
       return;
     }
     this.#withdraw ??= declareUnfit('its database is damaged');
-    if (repair === undefined || this.#fetching) return;
+    if (repair === undefined || this.#fetching || (damage.trustedIds && repair.keepsOutvoted)) return;
     this.#fetching = this.#fetch(repair, damage).then(
       () => this.#endWhenSpared(booted.state.damage.found ?? damage, clock.monotonicMs() + neededMsMax),
       (error) => {

@@ -30,6 +30,8 @@ export interface RepairOptions {
   ): Promise<MemberHash>;
   /** The free space on the disk of the database. Without it, the space is not checked. */
   freeBytes?(): Promise<number>;
+  /** Whether a database that a majority has outvoted stays in place, as it does without `--auto-replace`. */
+  readonly keepsOutvoted?: boolean;
   /** Why the member is opened again, after an end of the kind `damaged`. */
   readonly damage?: Damage | undefined;
   /** The peer URLs of other members, in case the member's own files name none that responds. */

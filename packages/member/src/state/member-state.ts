@@ -178,6 +178,11 @@ export class MemberState {
     return this.store.backend === this.#backend ? this.consistentIndex.index : this.#replacedIndex;
   }
 
+  /** Whether a leader's snapshot is taking the place of the database. */
+  get isReplacing(): boolean {
+    return this.#replaced !== undefined;
+  }
+
   /** Size of the database file in bytes, as it counts towards the quota. */
   get sizeBytes(): number {
     return this.#backend.database.sizeBytes();

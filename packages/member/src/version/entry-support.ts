@@ -40,8 +40,11 @@ const newerKinds: ReadonlyMap<string, NewerKind> = new Map(
 /** Announced like a kind of entry by members that check every page of a leader's database before they accept it. */
 export const checksSnapshots = 'checksSnapshots';
 
+/** Announced in the same way by members that hash ranges of revisions for the others. */
+export const hashesRanges = 'hashesRanges';
+
 /** The kinds of entries that this member announces to its peers, besides those that every member can apply. */
-export const announcedEntryKinds: readonly string[] = [...newerKinds.keys(), checksSnapshots];
+export const announcedEntryKinds: readonly string[] = [...newerKinds.keys(), checksSnapshots, hashesRanges];
 
 /** How long to wait for members that have just started to announce themselves, and how often to look. */
 const announcementMsMax = 1_000;

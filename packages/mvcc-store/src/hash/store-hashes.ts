@@ -6,9 +6,11 @@ import type { CountingStoreCounters } from '../store/store-counters.ts';
 import { type DatabaseHash, hashDatabase } from './hash-database.ts';
 import { hashKv } from './hash-kv.ts';
 import { HashQueue } from './hash-queue.ts';
+import { RangeHashes } from './range-hashes.ts';
 
 /** Computes the hashes that a store is asked for, one of each kind at a time, and measures how long they take. */
 export class StoreHashes {
+  readonly ranges: RangeHashes;
   readonly #ofRevisions = new HashQueue<HashKvResult>();
   readonly #ofDatabase = new HashQueue<DatabaseHash>();
   readonly #clock: Clock;
@@ -22,6 +24,7 @@ export class StoreHashes {
     this.#turns = turns;
     this.#counters = counters;
     this.#state = state;
+    this.ranges = new RangeHashes(clock, turns, state);
   }
 
   ofRevision(revision: number): Promise<HashKvResult> {

@@ -11,6 +11,7 @@ import type { Backend } from '../backend/backend.ts';
 import type { Compactor } from '../compaction/compactor.ts';
 import type { CompactionHash } from '../compaction/past-compactions.ts';
 import type { DatabaseHash } from '../hash/hash-database.ts';
+import type { RangeHash, RevisionRange } from '../hash/range-hashes.ts';
 import { StoreHashes } from '../hash/store-hashes.ts';
 import { requireSendableDeletion } from '../range/answer-size.ts';
 import { rangeInSlices, rangeNow, scanOrStream } from '../range/range.ts';
@@ -337,6 +338,14 @@ export class Store {
     const known = this.#compactor.hashes.of(revision);
     if (known !== undefined) return { ...known, revision: this.#state.revision };
     return this.#hashes.ofRevision(revision);
+  }
+
+  /**
+   * Hash of the records in a range of revisions, in slices. The result's range ends earlier if the work would be more
+   * than for `costBytesMax` of values. Rejects with `compacted` if the store is compacted beyond the range's `floor`.
+   */
+  hashRange({ from, to, floor }: RevisionRange, costBytesMax: number = Number.POSITIVE_INFINITY): Promise<RangeHash> {
+    return this.#hashes.ranges.of({ from, to, floor }, costBytesMax);
   }
 
   /** Hashes computed by the latest compactions, newest first, for comparing members. */

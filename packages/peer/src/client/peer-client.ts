@@ -9,6 +9,7 @@ import {
 import { ask, type PeerAnswer, textOf } from '../http/peer-answer.ts';
 import type { PeerHttp, PeerRequest } from '../http/peer-request.ts';
 import { announcedFingerprint, fingerprintHeader } from '../identity/peer-identity.ts';
+import type { HashProvenance, HashRangeRequest } from '../listener/peer-requests.ts';
 import { PeerError } from '../peer-error.ts';
 import { type DatabaseDownload, downloadDatabase } from './database-download.ts';
 
@@ -27,13 +28,11 @@ export interface RemoteCluster {
   readonly fingerprint?: string;
 }
 
-export interface HashAnswer {
+export interface HashAnswer extends HashProvenance {
   readonly hash: number;
   readonly compactRevision: number;
   readonly hashRevision: number;
   readonly revision: number;
-  /** The member's database came from another one, and has not been confirmed by all voters. */
-  readonly isCopy?: boolean;
 }
 
 /**
@@ -134,23 +133,40 @@ export class PeerClient {
   }
 
   /** Gets the member's hash of its keys at a revision. */
-  async hashKv(urls: readonly string[], clusterId: bigint, revision: number, timeoutMs: number): Promise<HashAnswer> {
-    const body = new TextEncoder().encode(JSON.stringify({ revision }));
+  hashKv(urls: readonly string[], clusterId: bigint, revision: number, timeoutMs: number): Promise<HashAnswer> {
+    return this.#hash(urls, '/members/hashkv', clusterId, { revision }, timeoutMs);
+  }
+
+  /** Gets the member's hash of a range of revisions. etcd responds with status 404. */
+  hashRange(
+    urls: readonly string[],
+    clusterId: bigint,
+    range: HashRangeRequest,
+    timeoutMs: number,
+  ): Promise<HashAnswer> {
+    return this.#hash(urls, '/members/hashrange', clusterId, range, timeoutMs);
+  }
+
+  async #hash(urls: readonly string[], path: string, clusterId: bigint, request: object, timeoutMs: number) {
+    const body = new TextEncoder().encode(JSON.stringify(request));
     const headers = {
       'Content-Type': 'application/json',
       'X-Etcd-Cluster-ID': hexId(clusterId),
       ...fingerprintHeader(this.#fingerprint),
     };
-    const asked = await this.#ask(urls, { path: '/members/hashkv', method: 'GET', headers, body }, timeoutMs);
+    const asked = await this.#ask(urls, { path, method: 'GET', headers, body }, timeoutMs);
     const answer = documentIn(asked) as Record<string, number | undefined> & {
       header?: { revision?: number };
     };
+    const sourceId = parseHexId(String(answer.source_id));
     return {
       hash: answer.hash ?? 0,
       compactRevision: answer.compact_revision ?? 0,
       hashRevision: answer.hash_revision ?? 0,
       revision: answer.header?.revision ?? 0,
       ...(answer.is_copy ? { isCopy: true } : {}),
+      ...(sourceId ? { sourceId } : {}),
+      ...(answer.is_outvoted ? { isOutvoted: true } : {}),
     };
   }
 

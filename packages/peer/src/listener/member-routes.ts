@@ -8,7 +8,7 @@ import {
   LeaseKeepAliveResponse,
 } from '@quorate/protocol';
 import { readBody } from '../http/peer-answer.ts';
-import { PeerRequestError, type PeerRequests } from './peer-requests.ts';
+import { type HashProvenance, PeerRequestError, type PeerRequests } from './peer-requests.ts';
 
 /** Maximum size of a lease request, in bytes; it contains one or two ids. */
 const leaseRequestBytesMax = 64 * 1024;
@@ -19,7 +19,7 @@ const memberBytesMax = 64 * 1024;
 const hashRequestBytesMax = 4096;
 
 /** Encodes a hash like Go's JSON encoder: without zero values, and with 64-bit integers as numbers. */
-function hashDocument(answer: HashKVResponse & { readonly isCopy?: boolean }): string {
+function hashDocument(answer: HashKVResponse & HashProvenance): string {
   const raw = (JSON as unknown as { rawJSON(text: string): unknown }).rawJSON;
   const { header } = answer;
   return JSON.stringify({
@@ -36,8 +36,10 @@ function hashDocument(answer: HashKVResponse & { readonly isCopy?: boolean }): s
     ...(answer.hash ? { hash: answer.hash } : {}),
     ...(answer.compactRevision ? { compact_revision: answer.compactRevision } : {}),
     ...(answer.hashRevision ? { hash_revision: answer.hashRevision } : {}),
-    // Not in etcd, which ignores it.
+    // Not in etcd, which ignores them.
     ...(answer.isCopy ? { is_copy: true } : {}),
+    ...(answer.sourceId ? { source_id: hexId(answer.sourceId) } : {}),
+    ...(answer.isOutvoted ? { is_outvoted: true } : {}),
   });
 }
 
@@ -81,13 +83,27 @@ export class MemberRoutes {
   }
 
   async hashKv(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    sendHash(response, await this.#requests.hashKv(await this.#integersIn(request, ['revision'])));
+  }
+
+  async hashRange(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    if (!this.#requests.hashRange) throw new PeerRequestError(404, '404 page not found');
+    const range = await this.#integersIn(request, ['from', 'to', 'floor', 'hash', 'index', 'revision']);
+    if (Object.values(range).some((value) => value < 0)) throw new PeerRequestError(400, 'error unmarshalling request');
+    sendHash(response, await this.#requests.hashRange(range));
+  }
+
+  /** Reads a request for a hash. A missing field is 0. */
+  async #integersIn<Name extends string>(request: IncomingMessage, names: Name[]): Promise<Record<Name, number>> {
     const cluster = request.headers['x-etcd-cluster-id'];
     if (cluster && cluster !== hexId(this.#clusterId)) throw new PeerRequestError(412, 'cluster ID mismatch');
     const body = new TextDecoder().decode(await readBody(request, hashRequestBytesMax));
-    const revision = revisionIn(body);
-    const answer = await this.#requests.hashKv({ revision });
-    response.setHeader('Content-Type', 'application/json');
-    response.writeHead(200).end(hashDocument(answer));
+    return decoded(() => {
+      const document = JSON.parse(body);
+      const fields = names.map((name) => [name, document[name] === undefined ? 0 : document[name]]);
+      if (!fields.every(([, value]) => Number.isSafeInteger(value))) throw new TypeError('not an integer');
+      return Object.fromEntries(fields);
+    });
   }
 
   async renewLease(request: IncomingMessage, response: ServerResponse): Promise<void> {
@@ -109,14 +125,9 @@ export class MemberRoutes {
   }
 }
 
-function revisionIn(body: string): number {
-  try {
-    const { revision = 0 } = JSON.parse(body) as { revision?: number };
-    if (Number.isSafeInteger(revision)) return revision;
-  } catch {
-    // Answered below, like any other malformed request.
-  }
-  throw new PeerRequestError(400, 'error unmarshalling request');
+function sendHash(response: ServerResponse, answer: HashKVResponse & HashProvenance): void {
+  response.setHeader('Content-Type', 'application/json');
+  response.writeHead(200).end(hashDocument(answer));
 }
 
 function decoded<T>(decode: () => T): T {

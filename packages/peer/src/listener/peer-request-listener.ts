@@ -74,6 +74,8 @@ function findRoute(
       return { method: 'GET', route: (_req, res) => member.gateway(res) };
     case '/members/hashkv':
       return { method: 'GET', route: (req, res) => member.hashKv(req, res) };
+    case '/members/hashrange':
+      return { method: 'GET', route: (req, res) => member.hashRange(req, res) };
     case '/leases':
       return { method: 'POST', route: (req, res) => member.renewLease(req, res) };
     case '/leases/internal':

@@ -9,6 +9,19 @@ import type {
   SnapshotBody,
 } from '@quorate/protocol';
 
+/** What Quorate members add to a hash. */
+export interface HashProvenance {
+  /** The member's database came from another one, and no independent member has confirmed it. */
+  readonly isCopy?: boolean;
+  /** That other member, if it is known. */
+  readonly sourceId?: bigint | undefined;
+  /** The member knows that a majority has other keys. */
+  readonly isOutvoted?: boolean;
+}
+
+/** The revisions after `from` up to `to` as a compaction at `floor` leaves them, and the asker's hash and position. */
+export type HashRangeRequest = Readonly<Record<'from' | 'to' | 'floor' | 'hash' | 'index' | 'revision', number>>;
+
 /**
  * The requests that peers send to a member besides raft messages. If a method rejects with an error that has a numeric
  * `peerStatus`, the answer has that HTTP status and the error's text; any other error becomes a 500.
@@ -27,8 +40,9 @@ export interface PeerRequests {
   promote(id: bigint, authorization: string | undefined): Promise<string>;
   /** Replaces the member, given as JSON, if the request proves that it comes from that member. */
   replace?(member: string, request: IncomingMessage): Promise<void>;
-  /** `isCopy`: the database came from another member, and has not been confirmed by all voters. */
-  hashKv(request: HashKVRequest): Promise<HashKVResponse & { readonly isCopy?: boolean }>;
+  hashKv(request: HashKVRequest): Promise<HashKVResponse & HashProvenance>;
+  /** Hashes a range of revisions. Not in etcd. */
+  hashRange?(request: HashRangeRequest): Promise<HashKVResponse & HashProvenance>;
   /** Resolves with undefined if there is no such lease. */
   renewLease(request: LeaseKeepAliveRequest): Promise<LeaseKeepAliveResponse | undefined>;
   /** Resolves with undefined if there is no such lease. */

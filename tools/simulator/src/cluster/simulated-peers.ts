@@ -75,8 +75,10 @@ export class SimulatedPeers implements Peers {
         ),
     );
 
-  readonly hashOf: Peers['hashOf'] = (urls, _asker, revision, timeoutMs) =>
-    this.#ask(urls, timeoutMs, (member) => member.hashForPeer(revision));
+  readonly hashOf: Peers['hashOf'] = (urls, _asker, question, timeoutMs) =>
+    this.#ask(urls, timeoutMs, (member) =>
+      typeof question === 'number' ? member.hashForPeer(question) : member.agreement.answer(question),
+    );
 
   async *fetchDatabase(urls: readonly string[], request: DatabaseRequest, signal: AbortSignal) {
     const { network, trace, repairs } = this.#cluster;

@@ -1,0 +1,176 @@
+import type { CompactionHash } from '@quorate/mvcc-store';
+import { type Clock, type Logger, pause } from '@quorate/ports';
+import { hexId } from '@quorate/protocol';
+import type { ClusterMember } from '@quorate/snapshot';
+import type { Member } from '../member.ts';
+import { judge, type MemberHash, type Opinion, type Verdict } from './hash-comparison.ts';
+
+/** Time for a hash while nobody waits for it, in milliseconds: enough for 30 GB on a busy member. */
+export const backgroundHashMsMax = 600_000;
+
+/** Pause before a difference in all keys is looked for a second time, in milliseconds. */
+const secondLookMs = 1000;
+
+/** How often a member is asked again that may not have applied a revision or compaction yet, and the pause before. */
+const retriesMax = 7;
+const retryMs = 250;
+
+export interface ComparisonOptions {
+  readonly clock: Clock;
+  readonly logger: Logger;
+  /**
+   * Gets another member's hash of its keys at a revision, through its peer URLs. Rejects if it refuses or does not
+   * answer in time: within `timeoutMs` if that is given.
+   */
+  readonly hashOf: (urls: readonly string[], revision: number, timeoutMs?: number) => Promise<MemberHash>;
+}
+
+/** A verdict, and what it rests on. */
+export interface Compared extends Verdict {
+  /** The last revision that was compared. */
+  readonly revision: number;
+  readonly opinions: readonly Opinion[];
+  /** The other members whose hash is not this one's. */
+  readonly differingIds: readonly bigint[];
+  /** Whether every member, learners included, has this one's hash. */
+  readonly isUnanimous: boolean;
+  /** Why each of the other members was not compared. */
+  readonly errors: readonly string[];
+}
+
+/** One hash that is asked of all members. */
+export interface Question {
+  /** This member's hash. */
+  readonly own: Promise<{ readonly hash: number; readonly hashRevision: number }>;
+  /** Rejects if that member's hash cannot be compared with this one's. */
+  readonly ask: (peer: ClusterMember) => Promise<Omit<Opinion, 'memberId'>>;
+}
+
+interface AllKeysOptions {
+  readonly timeoutMs?: number | undefined;
+  /** The current one by default. */
+  readonly revision?: number;
+  /** A member that is ahead of the leader differs too. */
+  readonly isLeader?: boolean;
+  /** Waits for members that lag, but only until a majority agrees. */
+  readonly needsOnlyMajority?: boolean;
+}
+
+/** Compares this member with the others, and reports its database as damaged if a majority differs from it. */
+export class Comparison {
+  readonly #member: Member;
+  readonly #options: ComparisonOptions;
+
+  constructor(member: Member, options: ComparisonOptions) {
+    this.#member = member;
+    this.#options = options;
+  }
+
+  /** Compares a hash that cannot differ between healthy members. */
+  async of(question: Question): Promise<Compared> {
+    return this.#conclude(await this.#gather(question));
+  }
+
+  /** Compares the hash of a compaction, which etcd and Quorate members remember. */
+  ofCompaction(own: CompactionHash, timeoutMs?: number): Promise<Compared> {
+    return this.of(this.#hashKvQuestion(Promise.resolve(own), own.hashRevision, { timeoutMs }));
+  }
+
+  /** Compares all keys with etcd's HashKV, for which every member reads its whole database. */
+  async ofAllKeys(options: AllKeysOptions): Promise<Compared> {
+    const { state, databaseNotes, id } = this.#member;
+    const { store } = state;
+    const { copy } = databaseNotes;
+    const look = () => {
+      const { revision = store.revision } = options;
+      // For the revision of a compaction, members that ran it would answer with the hash from before it.
+      const asked = revision === store.revision && revision === store.compactRevision ? 0 : revision;
+      return this.#gather(this.#hashKvQuestion(store.hashKv(asked), asked, options), options.needsOnlyMajority);
+    };
+    let compared = await look();
+    // If no key is left, the hashes of healthy members differ during a compaction. So a difference must show twice.
+    if (compared.suspectIds.length > 0) compared = await pause(this.#options.clock, secondLookMs).then(look);
+    if (options.revision === undefined && compared.independentIds.includes(id)) await databaseNotes.confirm(copy);
+    return this.#conclude(compared);
+  }
+
+  #hashKvQuestion(own: Promise<CompactionHash>, asked: number, options: AllKeysOptions): Question {
+    const { store } = this.#member.state;
+    const { clock, hashOf } = this.#options;
+    const ask = async (
+      peer: ClusterMember,
+      retries = options.needsOnlyMajority ? retriesMax : 0,
+    ): Promise<MemberHash> => {
+      const again = (error: unknown) =>
+        retries > 0 ? pause(clock, retryMs).then(() => ask(peer, retries - 1)) : Promise.reject(error);
+      const answer = await hashOf(peer.peerUrls, asked, options.timeoutMs).catch((error) => ({ error }));
+      if ('error' in answer) return again(answer.error);
+      const { compactRevision, hashRevision } = await own;
+      if (options.isLeader) {
+        await this.#member.linearizableBarrier();
+        const isAhead = answer.revision > store.revision || answer.compactRevision > store.compactRevision;
+        if (isAhead) return { ...answer, hash: -1 };
+      }
+      if (answer.compactRevision !== compactRevision) {
+        const text = `it is compacted at revision ${answer.compactRevision}, and this member at ${compactRevision}`;
+        if (answer.compactRevision < compactRevision) return again(new Error(text));
+        throw new Error(text);
+      }
+      if (asked === 0 && answer.revision !== hashRevision) {
+        throw new Error(`it is at revision ${answer.revision}, and this member at ${hashRevision}`);
+      }
+      return answer;
+    };
+    return { own, ask: (peer) => ask(peer) };
+  }
+
+  async #gather({ own, ask }: Question, needsOnlyMajority = false): Promise<Compared> {
+    const { id: memberId, state, agreement } = this.#member;
+    const { backend } = state.store;
+    const { provenance } = agreement;
+    const members = state.membership.list();
+    const voterIds = state.membership.voters().map(({ id }) => id);
+    const answers: Opinion[] = [];
+    const errors: string[] = [];
+    const opinionsSoFar = async () => [{ ...provenance, memberId, hash: (await own).hash }, ...answers];
+    const enough = Promise.withResolvers<void>();
+    const asking = members.map(async (peer) => {
+      if (peer.id !== memberId) {
+        await ask(peer).then(
+          (answer) => answers.push({ ...answer, memberId: peer.id }),
+          (error) => errors.push(`${hexId(peer.id)}: ${error instanceof Error ? error.message : error}`),
+        );
+      }
+      const opinions = await opinionsSoFar();
+      if (needsOnlyMajority && judge(opinions, voterIds).majorityIds.length > 0) enough.resolve();
+    });
+    await Promise.race([enough.promise, Promise.all(asking)]);
+    const { hash, hashRevision: revision } = await own;
+    const rank = (opinion: Opinion) => members.findIndex(({ id }) => id === opinion.memberId);
+    const opinions = (await opinionsSoFar()).sort((a, b) => rank(a) - rank(b));
+    if (backend !== state.backend || state.isReplacing)
+      throw new Error('the database was replaced during the comparison');
+    const differingIds = opinions.filter((opinion) => opinion.hash !== hash).map((opinion) => opinion.memberId);
+    const isUnanimous = opinions.length === members.length && differingIds.length === 0;
+    return { ...judge(opinions, voterIds), revision, opinions, differingIds, isUnanimous, errors };
+  }
+
+  #conclude(compared: Compared): Compared {
+    const { id, state } = this.#member;
+    const { suspectIds, majorityIds: trustedIds, revision } = compared;
+    if (suspectIds.includes(id)) {
+      const problem = `at revision ${revision} its keys differ from those of ${trustedIds.map(hexId).join(' and ')}`;
+      state.damage.report({ kind: 'content', problem, trustedIds });
+    }
+    return compared;
+  }
+}
+
+/** What the log says about a difference. */
+export function differenceFields({ suspectIds, opinions, revision }: Compared) {
+  return {
+    'suspected-member-id': suspectIds.includes(0n) ? 'unknown: no quorum agrees' : suspectIds.map(hexId).join(', '),
+    revision,
+    hashes: opinions.map(({ memberId, hash, isCopy }) => `${hexId(memberId)}: ${hash}${isCopy ? ' (a copy)' : ''}`),
+  };
+}
