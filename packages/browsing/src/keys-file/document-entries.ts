@@ -110,11 +110,12 @@ function encodingIn(fields: Fields): Encoding | undefined {
 
 /**
  * Earlier releases printed `--decode` without naming the encoding, and `/app/env` is valid base64. It is in doubt if a
- * key was written like a path or a word, is binary when decoded, and nothing is padded.
+ * key was written like a path or a word, and is binary when decoded. Beside a word, a padded value decides for base64.
  */
 function mayBeText({ key, value }: FoundEntry): boolean {
-  const isName = /^(\/[A-Za-z][/A-Za-z\d]*|[a-z][/a-z\d]*)$/.test(toBase64(key));
-  return isName && value.length % 3 === 0 && new TextDecoder().decode(key).includes('\ufffd');
+  const text = toBase64(key);
+  const isName = /^\/[A-Za-z][/A-Za-z\d]*$/.test(text) || (/^[a-z][/a-z\d]*$/.test(text) && value.length % 3 === 0);
+  return isName && new TextDecoder().decode(key).includes('\ufffd');
 }
 
 function entryOf({ offset, fields }: Pair, known: Encoding | undefined, mayLackValue: boolean): FoundEntry {

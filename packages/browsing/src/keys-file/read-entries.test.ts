@@ -43,6 +43,10 @@ describe('what get prints', () => {
     },
   );
 
+  it('is refused if only its keys were decoded, as with `.key |= @base64d`', () => {
+    expect(() => read(json({ key: '/num', value: 'NDI=' }))).toThrow('"/num" may be text or base64');
+  });
+
   it.each([
     [[{ key: '//79', value: 'prod' }], ['\xff\xfe\xfd=\xa6\xba\x1d']],
     [[{ key: 'enp6', value: 'enp6' }], ['zzz=zzz']],
