@@ -61,7 +61,10 @@ export class Compactor {
     const { scheduled, finished } = readCompactMarks(state.backend);
     const before = state.compactRevision;
     state.compactRevision = revision;
+    state.recordCounts.forgetBefore(revision);
     markScheduled(state.backend, revision);
+    // Readers learn of it at once, so that the waits of queued compactions do not add up.
+    void state.pins.noneBelow(revision);
     const done = this.#gate.run(() => this.#run(revision, before, scheduled === finished));
     done.catch((error: unknown) => {
       if (!this.#isStopped) this.#options.logger.warn('compaction failed', { revision, error });

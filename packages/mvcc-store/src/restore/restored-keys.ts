@@ -3,6 +3,7 @@ import type { Clock } from '@quorate/ports';
 import { isRevisionKey, mainOf, revisionKeyBytes, subOf } from '@quorate/protocol';
 import { type Pace, Turns } from '@quorate/sharing';
 import type { Backend } from '../backend/backend.ts';
+import { RecordCounts } from '../history/record-counts.ts';
 import { RecordReader } from '../history/record-reader.ts';
 import { StoreError } from '../store-error.ts';
 import { IndexBuilder } from '../tree-index/index-builder.ts';
@@ -21,6 +22,8 @@ export class RestoredKeys implements OpeningScan {
   revision = 1;
   /** @internal From this revision on, no record is missing. Compactions and other tools leave gaps. */
   gaplessFrom = 2;
+  /** @internal */
+  readonly recordCounts: RecordCounts = new RecordCounts();
   #sub = -1;
   readonly #reader = new RecordReader();
   readonly #builder = new IndexBuilder();
@@ -62,6 +65,7 @@ export class RestoredKeys implements OpeningScan {
     else if (main > this.revision + 1) this.gaplessFrom = main;
     if (main > this.revision) this.revision = main;
     this.#sub = sub;
+    this.recordCounts.set(main, sub + 1);
     const reader = this.#reader;
     reader.read(bytes, kvStart, end);
     const { keyStart, keyEnd, lease } = reader;

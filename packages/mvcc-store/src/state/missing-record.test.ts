@@ -25,9 +25,9 @@ function reportsOf({ store }: TestStore): string[] {
   return reports;
 }
 
-async function watchAll({ store, clock }: TestStore): Promise<string[]> {
+async function watchAll({ store, clock }: TestStore, startRevision = 1): Promise<string[]> {
   const listener = new Listener(new WatchHub({ store, clock }));
-  listener.watch(0, 'a', 'z', { startRevision: 1 });
+  listener.watch(0, 'a', 'z', { startRevision });
   await clock.runTurns();
   return listener.take();
 }
@@ -56,6 +56,7 @@ it.each([
   [5, 0],
   [10, 0],
   [10, 1],
+  [10, 2],
   [11, 0],
 ])('a watcher fails instead of skipping the missing record %i/%i, which is reported', async (main, sub) => {
   const opened = await (await filledStore()).reopen();
@@ -63,6 +64,16 @@ it.each([
   opened.store.backend.delete('key', revisionKey(main, sub));
   expect(await watchAll(opened)).toEqual([expect.stringMatching(`^0 failed: .*revision ${main}/${sub} `)]);
   expect(reports).toHaveLength(1);
+});
+
+it.each([0, 1])('so does the last record of a revision since the start, with %i after it', async (later) => {
+  const opened = await filledStore();
+  const { store, clock } = opened;
+  store.txn(txn([], [put('a', '2'), put('b', '2')]));
+  if (later > 0) store.put(put('last', '2'));
+  await settle(clock, store.compact(11).done);
+  store.backend.delete('key', revisionKey(12, 1));
+  expect(await watchAll(opened, 11)).toEqual([expect.stringMatching('^0 failed: .*revision 12/1 ')]);
 });
 
 it('a read reports a record of another size than was written', async () => {

@@ -1,6 +1,7 @@
 import { recoveryAdvice } from '@quorate/ports';
 import { mainOf, revisionKey, revisionKeyBytes, subOf, writeRevisionKey } from '@quorate/protocol';
 import type { Backend } from '../backend/backend.ts';
+import { RecordCounts } from '../history/record-counts.ts';
 import { StoreError } from '../store-error.ts';
 import { keyBytes, keyText } from '../tree-index/key-text.ts';
 import type { TreeIndex } from '../tree-index/tree-index.ts';
@@ -38,6 +39,8 @@ export class StoreState {
   compactRevision = -1;
   /** From this revision on, the database had every record when it was opened. */
   gaplessFrom = 2;
+  /** Shows a missing last record of a revision, which leaves no gap. */
+  recordCounts: RecordCounts = new RecordCounts();
   #readAheadMs = Number.NEGATIVE_INFINITY;
 
   constructor(backend: Backend, index: TreeIndex, valueCacheBytesMax: number) {
@@ -160,6 +163,7 @@ export class StoreState {
       const main = mainOf(key);
       if (main >= checkedFrom) {
         const sub = subOf(key);
+        if (main > lastMain) this.#requireLast(lastMain, lastSub);
         if (main === lastMain && sub !== lastSub + 1) throw this.missing(main, lastSub + 1);
         if (main > lastMain && (main > lastMain + 1 || sub > 0)) throw this.missing(lastMain + 1, 0);
         lastMain = main;
@@ -167,7 +171,12 @@ export class StoreState {
       }
       if (!visit(key, cursor.value as Uint8Array)) return;
     }
+    this.#requireLast(lastMain, lastSub);
     if (lastMain < this.revision) throw this.missing(lastMain + 1, 0);
+  }
+
+  #requireLast(main: number, sub: number): void {
+    if (sub + 1 < this.recordCounts.of(main)) throw this.missing(main, sub + 1);
   }
 
   /** Reports that a record is missing, and returns the error to throw. */

@@ -454,6 +454,7 @@ export class Store {
     const { failpoints } = this.#options;
     failpoints?.passes?.('beforeWritebackBuf');
     this.#state.revision = revision;
+    this.#state.recordCounts.set(revision, changes.length);
     failpoints?.passes?.('afterWritebackBuf');
     for (const listener of this.#changeListeners.all) listener(revision, changes);
   }
