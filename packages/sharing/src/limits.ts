@@ -38,7 +38,7 @@ export const limits = {
   upkeepTurn: time(5, 'for compactions, hashes, copies and the like, in each turn'),
   applyBatch: time(1, 'for entries of the log, before their responses are sent and new writes go to the disk'),
   applyTurn: time(50, 'the same on a busy member, before a leader has to send heartbeats again'),
-  stalledStream: time(10_000, 'for a client to take the next chunk of a large range while a compaction waits for it'),
+  stalledStream: time(240_000, 'for a gRPC client to take the next chunk of a large range, before it is disconnected'),
   slowStream: time(300_000, 'for a client to take the rest of a large range while a compaction waits for it'),
 
   pageCache: memory(32, 3, 'pages of the database; the operating system caches the file as well'),

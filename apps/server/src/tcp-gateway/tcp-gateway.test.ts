@@ -57,6 +57,16 @@ async function ask(port: number, question: string): Promise<string> {
   return textOf(socket);
 }
 
+it('passes on a reset, which tells a client that its response is incomplete', async () => {
+  const server = createServer((socket) => socket.on('data', () => socket.resetAndDestroy())).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  cleanups.push(() => server.close());
+  const { port } = await startGateway([(server.address() as AddressInfo).port]);
+  const socket = connect(port, '127.0.0.1');
+  socket.write('question');
+  await expect(textOf(socket)).rejects.toMatchObject({ code: 'ECONNRESET' });
+});
+
 it('forwards connections in rotation, including data sent after one side has ended', async () => {
   const [one, two] = [await startServer('one'), await startServer('two')];
   const { port } = await startGateway([one.port, two.port]);

@@ -135,7 +135,12 @@ function join(client: Socket, upstream: Socket): void {
       to.destroy();
       return;
     }
-    from.on('close', (hadError) => (hadError ? to.destroy() : to.destroySoon()));
+    from.on('close', (hadError) => {
+      if (!hadError) to.destroySoon();
+      // After a plain close, a client of HTTP/1.0 would take a part of its response for the whole.
+      else if (to.writable) to.resetAndDestroy();
+      else to.destroy();
+    });
   }
   client.pipe(upstream);
   upstream.pipe(client);

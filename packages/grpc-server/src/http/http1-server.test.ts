@@ -2,8 +2,10 @@ import { once } from 'node:events';
 import { Agent, type ClientRequest, type IncomingMessage, request } from 'node:http';
 import { connect, createServer } from 'node:net';
 import { text } from 'node:stream/consumers';
-import { expect, it, vi } from 'vitest';
+import { connect as connectTls } from 'node:tls';
+import { describe, expect, it, vi } from 'vitest';
 import { ClientListener } from '../listener/client-listener.ts';
+import { Certificates } from '../testdata/certificates.ts';
 import { TestServer } from '../testdata/test-server.ts';
 import type { HttpRequest, HttpResponse } from './http-message.ts';
 import { createHttp1Server } from './http1-server.ts';
@@ -147,4 +149,33 @@ it('pipelined requests are answered one after the other, and none after the clie
   http.close();
   await once(listener, 'close');
   expect(started).toEqual(['/1', '/2']);
+});
+
+describe.each([false, true])('a response over HTTP/1.0, which ends with its connection (TLS: %s),', (isSecure) => {
+  it.each(['is complete', 'fails', 'is dropped', 'is shut down'])('is reset unless complete: it %s', async (how) => {
+    using files = isSecure ? new Certificates() : undefined;
+    const received = Promise.withResolvers<void>();
+    async function* body({ peer }: HttpRequest) {
+      yield Buffer.from('part');
+      await received.promise;
+      if (how === 'is complete') return;
+      if (how === 'fails') throw new Error('cut off');
+      if (how === 'is dropped') peer.account?.drop('memory');
+      else void listener.shutdown(0);
+      await new Promise(() => {});
+    }
+    const listener = new ClientListener({
+      http: (asked) => ({ status: 200, body: body(asked) }),
+      ...(files && { tls: { cert: files.read('server.crt'), key: files.read('server.key') } }),
+    });
+    await listener.listen({ host, port });
+    const client = files ? connectTls({ host, port, ca: files.read('ca.crt') }) : connect(port, host);
+    client.on('data', (bytes) => String(bytes).endsWith('part') && received.resolve()).write('GET / HTTP/1.0\r\n\r\n');
+    const end = await once(client, 'end').then(
+      () => 'end',
+      ({ code }) => code,
+    );
+    await listener.shutdown(0);
+    expect(end).toBe(how === 'is complete' ? 'end' : 'ECONNRESET');
+  });
 });

@@ -1,5 +1,6 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse, STATUS_CODES } from 'node:http';
 import type { Duplex } from 'node:stream';
+import { PacedSocket } from '../listener/paced-socket.ts';
 import { answerInOrder } from './answer-in-order.ts';
 import { bytesOfStream } from './bytes-of-stream.ts';
 import { type HttpHandler, type HttpRequest, type HttpResponse, parseTarget, plainText } from './http-message.ts';
@@ -129,6 +130,14 @@ async function send(incoming: IncomingMessage, outgoing: ServerResponse, respons
     return;
   }
   outgoing.flushHeaders();
+  const socket: Duplex = incoming.socket;
+  // HTTP/1.0 has no chunks, so the body ends with the connection.
+  if (!outgoing.chunkedEncoding && socket instanceof PacedSocket) {
+    socket.isMidResponse = true;
+    outgoing.prependListener('finish', () => {
+      socket.isMidResponse = socket.destroyed;
+    });
+  }
   for await (const chunk of body) {
     if (outgoing.destroyed) break;
     if (!outgoing.write(chunk)) await drained(outgoing);

@@ -82,6 +82,7 @@ export class ClientListener {
   readonly #sockets = new Set<Socket>();
   /** By the client's address, which a connection keeps when it is encrypted. */
   readonly #accounts = new Map<string, Account>();
+  readonly #tcpSockets = new WeakMap<Account, Socket>();
   /** Connections whose protocol is not known yet. */
   readonly #undecided = new Set<Socket>();
   #isReady = false;
@@ -167,6 +168,7 @@ export class ClientListener {
     this.#sockets.add(socket);
     // Clients on a unix socket have no address.
     if (address !== '') this.#accounts.set(address, account);
+    this.#tcpSockets.set(account, socket);
     socket.on('close', () => {
       this.#sockets.delete(socket);
       this.#accounts.delete(address);
@@ -266,6 +268,8 @@ export class ClientListener {
       socket.destroy();
     };
     const connection = new PacedSocket(socket, this.#sharing.turns, account);
+    const tcp = this.#tcpSockets.get(account);
+    if (tcp !== undefined) resetIf(tcp, () => connection.isMidResponse);
     this.#http1Clients.set(connection, {
       peer,
       secure: socket instanceof TLSSocket,
@@ -281,4 +285,13 @@ export class ClientListener {
     const account = this.#accounts.get(peer.address) ?? new Account(() => socket.destroy());
     return { peer: { ...peer, account }, account };
   }
+}
+
+/** Whoever destroys the socket resets it if `isWanted` then: a shutdown, a limit, or the TLS socket above it. */
+function resetIf(socket: Socket, isWanted: () => boolean): void {
+  const { destroy } = socket;
+  socket.destroy = (error) => {
+    socket.destroy = destroy;
+    return isWanted() && !socket.destroyed ? socket.resetAndDestroy() : socket.destroy(error);
+  };
 }

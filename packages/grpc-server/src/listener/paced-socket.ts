@@ -23,6 +23,8 @@ export class PacedSocket extends Duplex {
   readonly socket: Socket;
   /** Pays for the time that the connection takes. */
   readonly account: Account;
+  /** Set while closing the connection would make a part of a response look complete. */
+  isMidResponse = false;
   readonly #input: SocketInput;
 
   constructor(socket: Socket, turns: Turns, account: Account = new Account(() => socket.destroy())) {
@@ -131,7 +133,8 @@ export class PacedSocket extends Duplex {
   }
 
   override _final(done: Written): void {
-    this.socket.end(() => done());
+    if (this.isMidResponse) this.destroy();
+    else this.socket.end(() => done());
   }
 
   override _destroy(error: Error | null, done: Written): void {

@@ -60,6 +60,7 @@ export class GrpcConnection implements ServerHandler, CallConnection, Reader {
   readonly account: Account;
   readonly memory: RequestMemory;
   readonly largeMessages: Gate;
+  readonly clock: Http2Clock;
   readonly #options: GrpcConnectionOptions;
   readonly #keepalive: Keepalive;
 
@@ -70,6 +71,7 @@ export class GrpcConnection implements ServerHandler, CallConnection, Reader {
     this.account.drop = (what) => this.http2.close(ErrorCode.EnhanceYourCalm, what);
     this.peer = { ...peer, account: this.account };
     this.#options = options;
+    this.clock = options.clock;
     this.memory = new RequestMemory(sharing, this.account);
     this.largeMessages = new Gate({ sizeMax: sharing.bytesMax(limits.largeRequestsOfClient) });
     this.http2 = new Http2ServerConnection(transport, this, {
@@ -77,6 +79,7 @@ export class GrpcConnection implements ServerHandler, CallConnection, Reader {
         concurrentStreamsMax: options.concurrentStreamsMax,
         streamWindowBytes,
         connectionQueueBytesMax: sharing.bytesMax(limits.answersOfClient),
+        writeStallTimeoutMs: limits.stalledStream.max,
       },
       clock: options.clock,
       count: options.count,
@@ -115,6 +118,11 @@ export class GrpcConnection implements ServerHandler, CallConnection, Reader {
 
   get stats(): ConnectionStats {
     return this.http2.stats;
+  }
+
+  disconnect(reason: string): void {
+    this.#options.onDisconnect?.(this.peer, reason);
+    this.http2.destroy();
   }
 
   onPing(): void {

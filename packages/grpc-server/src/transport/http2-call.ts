@@ -1,11 +1,12 @@
 import {
   ErrorCode,
   type HeaderField,
+  type Http2Clock,
   type RequestHeaders,
   type ServerStream,
   type StreamHandler,
 } from '@quorate/http2';
-import type { Gate, Place } from '@quorate/sharing';
+import { type Gate, limits, type Place } from '@quorate/sharing';
 import { CompressedOutput } from '../message/compressed-output.ts';
 import { decompress, type Encoding } from '../message/compression.ts';
 import {
@@ -53,6 +54,9 @@ export interface CallConnection {
    * with a thousand large requests in progress is therefore served without filling the memory.
    */
   readonly largeMessages: Gate;
+  readonly clock: Http2Clock;
+  /** Drops the connection, with all its calls. */
+  disconnect(reason: string): void;
 }
 
 /** A call received on an HTTP/2 stream. */
@@ -264,12 +268,29 @@ export class Http2Call extends ServerCall implements StreamHandler<ServerStream>
     return this.#writable;
   }
 
-  /** Never compressed, because the prefix states the length. gRPC lets the sender decide this for each message. */
+  /**
+   * Never compressed, because the prefix states the length. gRPC lets the sender decide this for each message.
+   *
+   * A message that cannot be completed ends the connection, so that clients see `Unavailable` and retry. Go's client
+   * reports a status or a reset inside a message as `Internal`.
+   */
   protected override async deliverStreamed(message: StreamedMessage): Promise<void> {
+    const connection = this.#connection;
     let prefix = [prefixOf(message.length)];
-    for (let chunk = await message.read(); chunk && !this.ended; chunk = await message.read(this.queuedBytes)) {
-      if (!this.#send([...prefix, ...chunk])) await this.drained();
-      prefix = [];
+    try {
+      for (let chunk = await message.read(); chunk && !this.ended; chunk = await message.read(this.queuedBytes)) {
+        const hasRoom = this.#send([...prefix, ...chunk]);
+        prefix = [];
+        if (hasRoom) continue;
+        const stall = connection.clock.setTimer(limits.stalledStream.max, () =>
+          connection.disconnect('it stopped reading a large response'),
+        );
+        await this.drained();
+        stall.cancel();
+      }
+    } catch (error) {
+      if (prefix.length === 0 && !this.ended) connection.disconnect('a large response was cut off');
+      throw error;
     }
   }
 

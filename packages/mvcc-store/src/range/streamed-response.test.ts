@@ -132,26 +132,40 @@ it('a compaction waits for a client that reads, and a defragmentation does not d
   await settle(clock, store.backend.forceCommit());
   await settle(clock, database.defragment({ clock, tempPath: 'd/db.tmp' }));
   disk.hasSlowReads = true;
-  expect((await readAll(opened, response, () => clock.advance(limits.stalledStream.max / 2))).equals(whole)).toBe(true);
+  expect((await readAll(opened, response, () => clock.advance(5000))).equals(whole)).toBe(true);
   await settle(clock, done);
   expect(store.counters.compactedRecords).toBeGreaterThan(0);
 });
 
-it('a stalled client keeps its response until a compaction needs its revision', async () => {
+it('a client may pause for minutes while a compaction waits', async () => {
   const opened = await filledStore();
   const { store, clock } = opened;
+  const whole = expected(opened);
   const response = await begin(opened, everything);
+  change(opened, 0);
+  const { done } = store.compact(store.revision);
+  await clock.advance(200_000);
+  expect((await readAll(opened, response)).equals(whole)).toBe(true);
+  await settle(clock, done);
+});
+
+it('stalled clients keep their responses until compactions have waited long, whose delays do not add up', async () => {
+  const opened = await filledStore();
+  const { store, clock } = opened;
+  const first = await begin(opened, everything);
   await settle(clock, store.compact(store.revision).done);
   await clock.advance(2 * limits.slowStream.max);
-  expect(await settle(clock, response.read())).toBeDefined();
+  expect(await settle(clock, first.read())).toBeDefined();
   change(opened, 0);
-  const causes = causesOf(response);
-  const startedMs = clock.monotonicMs();
-  await settle(clock, store.compact(store.revision).done);
-  expect(causes).toEqual([expect.stringContaining('stopped reading')]);
-  expect(clock.monotonicMs() - startedMs).toBeLessThan(limits.stalledStream.max + 2000);
-  await expect(settle(clock, response.read())).rejects.toMatchObject({ code: 'compacted' });
-  expect(causes).toHaveLength(1);
+  store.compact(store.revision);
+  const second = await begin(opened, everything);
+  change(opened, 1);
+  const { done } = store.compact(store.revision);
+  const causes = [causesOf(first), causesOf(second)];
+  await clock.advance(limits.slowStream.max + 1);
+  expect(causes).toEqual(Array(2).fill([expect.stringContaining('too slowly')]));
+  await settle(clock, done);
+  await expect(settle(clock, first.read())).rejects.toMatchObject({ code: 'compacted' });
 });
 
 it('a response that is read to its end, or that its reader closes, is not cut off', async () => {
@@ -171,7 +185,7 @@ it('a client that only trickles does not hold up a compaction for ever', async (
   const response = await begin(opened, txn([], Array(20).fill(everything)));
   change(opened, 0);
   const { done } = store.compact(store.revision);
-  const reading = readAll(opened, response, () => clock.advance(limits.stalledStream.max / 2));
+  const reading = readAll(opened, response, () => clock.advance(5000));
   await expect(reading).rejects.toMatchObject({ code: 'compacted' });
   expect(causesOf(response)).toEqual([expect.stringContaining('too slowly')]);
   await settle(clock, done);
@@ -185,7 +199,7 @@ it('closing the store does not wait for a client, even behind a compaction', asy
   store.compact(store.revision);
   await clock.advance(1000);
   await settle(clock, store.close());
-  expect(clock.monotonicMs()).toBeLessThan(limits.stalledStream.max / 2);
+  expect(clock.monotonicMs()).toBeLessThan(5000);
   await expect(settle(clock, response.read())).rejects.toMatchObject({ code: 'closed' });
   expect(causesOf(response)).toEqual(['the store was closed']);
 });

@@ -14,12 +14,8 @@ import { SortedCursor } from './sorted-cursor.ts';
 
 type Cursor = RangeCursor | SortedCursor;
 
-/** Interval between checks of a response that a compaction waits for, in milliseconds. */
-const checkMs = 1000;
-
 /** Why the store ends a response early: the error for its reader, and the cause for the log. */
 const cutOffs = {
-  stalled: ['compacted', 'the client stopped reading while a compaction waited for it'],
   slow: ['compacted', 'the client read too slowly while a compaction waited for it'],
   compacted: ['compacted', 'its revision is compacted in the database that replaced this one'],
   closed: ['closed', 'the store was closed'],
@@ -39,7 +35,7 @@ export interface StreamContext {
  * A response to ranges whose length is known, and whose bytes are read as its client takes them.
  *
  * Until the last chunk is read, it pins its revision. It holds no page and no transaction, so only a compaction beyond
- * that revision has to wait. If the client stalls meanwhile, or takes too long, the response fails with `compacted`.
+ * that revision has to wait. If the client then takes too long, the response fails with `compacted`.
  */
 export class StreamedResponse implements StreamedResult {
   readonly length: number;
@@ -56,9 +52,8 @@ export class StreamedResponse implements StreamedResult {
   #state: StoreState;
   #unpin: () => void;
   #unreadBytes: number;
-  /** Since when the response waits for its client; undefined while a chunk is being read. */
-  #idleSinceMs: number | undefined;
-  #check: Timer | undefined;
+  /** Set once a compaction waits. */
+  #deadline: Timer | undefined;
   #failure: StoreError | undefined;
   #cutOffCause: string | undefined;
   #cutOffListener: ((cause: string) => void) | undefined;
@@ -113,7 +108,6 @@ export class StreamedResponse implements StreamedResult {
     const largestBytes = Math.max(...cursors.map(({ largestBytes }) => largestBytes));
     // The version that fills a slice may be the largest.
     this.#chunks = context.sharing.streams.open(context.account, sliceBytesMax + largestBytes);
-    this.#idleSinceMs = context.clock.monotonicMs();
     this.#state = state;
     this.#unpin = state.pins.pin(this.#revision, this.#onAwaited);
     this.#holding = context.sharing.answers.holdingOf(context.account);
@@ -127,14 +121,11 @@ export class StreamedResponse implements StreamedResult {
         this.close();
         return undefined;
       }
-      this.#idleSinceMs = undefined;
       return await this.#chunks.read(this.#readChunk());
     } catch (error) {
       this.#reportCutOff(error instanceof Error ? error.message : String(error));
       this.close();
       throw error;
-    } finally {
-      this.#idleSinceMs = this.#context.clock.monotonicMs();
     }
   }
 
@@ -179,7 +170,7 @@ export class StreamedResponse implements StreamedResult {
 
   readonly #onAwaited = (isFinal: boolean): void => {
     if (isFinal) this.#followStore();
-    else if (this.#check === undefined) this.#checkProgress(this.#context.clock.monotonicMs());
+    else this.#deadline ??= this.#context.clock.setTimer(limits.slowStream.max, () => this.#cutOff('slow'));
   };
 
   /** A database that replaces this one has the same history, unless that was compacted. */
@@ -188,21 +179,12 @@ export class StreamedResponse implements StreamedResult {
     if (state === undefined) this.#cutOff('closed');
     else if (state.compactRevision > this.#revision) this.#cutOff('compacted');
     else {
-      this.#check?.cancel();
-      this.#check = undefined;
+      this.#deadline?.cancel();
+      this.#deadline = undefined;
       this.#unpin();
       this.#state = state;
       this.#unpin = state.pins.pin(this.#revision, this.#onAwaited);
     }
-  }
-
-  #checkProgress(awaitedSinceMs: number): void {
-    const { clock } = this.#context;
-    const nowMs = clock.monotonicMs();
-    const isStalled = nowMs - (this.#idleSinceMs ?? nowMs) >= limits.stalledStream.max;
-    if (isStalled) this.#cutOff('stalled');
-    else if (nowMs - awaitedSinceMs >= limits.slowStream.max) this.#cutOff('slow');
-    else this.#check = clock.setTimer(checkMs, () => this.#checkProgress(awaitedSinceMs));
   }
 
   #cutOff(kind: keyof typeof cutOffs): void {
@@ -220,7 +202,7 @@ export class StreamedResponse implements StreamedResult {
 
   #end(code: 'closed' | 'compacted'): void {
     if (this.#unreadBytes > 0) this.#failure ??= new StoreError(code);
-    this.#check?.cancel();
+    this.#deadline?.cancel();
     this.#unpin();
   }
 }

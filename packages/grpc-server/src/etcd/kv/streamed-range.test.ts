@@ -1,6 +1,7 @@
 import { connect } from 'node:http2';
+import { Client, credentials, status } from '@grpc/grpc-js';
 import { KeyValue, RangeRequest, RangeResponse, services } from '@quorate/protocol';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { JsonConversion } from '../../gateway/json-conversion.ts';
 import { toJson } from '../../gateway/json-writer.ts';
 import { frameMessage, type StreamedMessage } from '../../message/framing.ts';
@@ -25,6 +26,7 @@ class Chunks implements StreamedMessage {
   readonly summary = new Uint8Array(0);
   readonly length: number;
   readBytes = 0;
+  isClosed = false;
   failsAt = Number.POSITIVE_INFINITY;
   readonly closed = Promise.withResolvers<void>();
   readonly #bytes: Uint8Array;
@@ -42,6 +44,7 @@ class Chunks implements StreamedMessage {
   }
 
   close(): void {
+    this.isClosed = true;
     this.closed.resolve();
   }
 }
@@ -67,7 +70,8 @@ async function startRange(message: StreamedMessage, headers = {}) {
   stream.end(frameMessage(request));
   await new Promise((resolve) => stream.on('readable', resolve));
   return {
-    stream,
+    session,
+    stream: stream.on('error', () => {}),
     finish: async () => ({ body: Buffer.concat(await stream.toArray()), status: await status }),
     async [Symbol.asyncDispose]() {
       session.destroy();
@@ -88,10 +92,34 @@ it.each([{}, { 'grpc-encoding': 'gzip' }])(
   },
 );
 
-it('a response that fails half-way ends with its error', async () => {
-  const message = Object.assign(new Chunks(), { failsAt: 1e6 });
+it.each([
+  ['at once with its error', 0, status.OUT_OF_RANGE],
+  ['half-way as Unavailable, which clients retry', 1e6, status.UNAVAILABLE],
+])('a response fails %s', async (_, failsAt, code) => {
+  await using server = await TestServer.start({ address: { host: '127.0.0.1', port } });
+  backendWith(Object.assign(new Chunks(), { failsAt }), server.backend);
+  const client = new Client(`127.0.0.1:${port}`, credentials.createInsecure());
+  const asIs = (bytes: Buffer) => bytes;
+  const error = await new Promise((done) =>
+    client.makeUnaryRequest(Range.path, asIs, asIs, Buffer.from(request), done),
+  );
+  client.close();
+  expect(error).toMatchObject({ code });
+});
+
+it('a client that pauses for too long loses its connection, before HTTP/2 resets the stream', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const message = new Chunks();
   await using range = await startRange(message);
-  expect((await range.finish()).status).toBe('11');
+  const closed = new Promise((resolve) => range.session.on('close', resolve));
+  await vi.waitFor(() => expect(message.readBytes).toBeGreaterThan(100_000));
+  await vi.advanceTimersByTimeAsync(200_000);
+  expect(message.isClosed).toBe(false);
+  await vi.advanceTimersByTimeAsync(90_000);
+  expect(message.isClosed).toBe(true);
+  await closed;
+  vi.useRealTimers();
 });
 
 it('a response is closed when its client goes away', async () => {
