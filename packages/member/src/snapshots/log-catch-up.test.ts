@@ -15,9 +15,9 @@ async function filled() {
   const write = async (count: number, text: string) => {
     for (let key = 0; key < count; key++) await cluster.leader.put(`new-${key}`, text);
   };
-  const wayOf = async (member: TestMember, count: number, text: string) => {
+  const wayOf = async (member: TestMember, count: number, text: string, withinMs = 10_000) => {
     await member.start();
-    await cluster.clock.advance(10_000);
+    await cluster.clock.advance(withinMs);
     for (let key = 0; key < count; key++) expect(member.peek(`new-${key}`)).toBe(text);
     expect(member.member.state.store.revision).toBe(cluster.leader.member.state.store.revision);
     return lines.includes('applied snapshot')
@@ -46,6 +46,17 @@ it('so does a former leader, whose last entries were overwritten', async () => {
   await cluster.clock.advance(5000);
   await write(40, 'after');
   expect(await wayOf(leader, 40, 'after')).toBe('log');
+});
+
+it('it does not wait for a timeout if the leader has changed meanwhile', async () => {
+  const { cluster, write, wayOf } = await filled();
+  const [absent, successor] = cluster.followers as [TestMember, TestMember];
+  await cluster.clock.advance(1000);
+  absent.crash();
+  await write(70, value);
+  await cluster.finish(cluster.leader.member.moveLeader(successor.id));
+  expect(cluster.leader).toBe(successor);
+  expect(await wayOf(absent, 70, value, 1000)).toBe('log');
 });
 
 it('one whose entries are gone from the disk gets the database', async () => {

@@ -17,8 +17,6 @@ const pollMs = 10;
 const electionsMax = 3;
 /** How often a member is asked while it installs a database, during which it does not respond to appends. */
 const installProbesMax = 20;
-/** A member that this leader has not matched yet may have this many entries of an earlier one that were overwritten. */
-const overwrittenMax = 256;
 
 export interface LogCatchUpOptions {
   readonly clock: Clock;
@@ -46,8 +44,10 @@ export class LogCatchUp {
   readonly #options: LogCatchUpOptions;
   /** Entries on disk up to this index may be left over from before a snapshot. */
   #snapshotIndex: number;
-  /** Where each member's log ended when it last rejected an append. */
-  readonly #lastIndexes = new Map<bigint, number>();
+  /** Members that have rejected an append since they were last probed. */
+  readonly #rejecting = new Set<bigint>();
+  /** The index that each member has acknowledged since it was last asked for it. */
+  readonly #acknowledged = new Map<bigint, number>();
   /** The request for a snapshot that each member is being served for. */
   readonly #requests = new Map<bigint, RaftMessage>();
 
@@ -57,8 +57,10 @@ export class LogCatchUp {
   }
 
   /** Called with each message from another member. */
-  received({ type, reject, from, rejectHint }: RaftMessage): void {
-    if (reject && type === MessageType.MsgAppResp) this.#lastIndexes.set(from, rejectHint);
+  received({ type, reject, from, index }: RaftMessage): void {
+    if (type !== MessageType.MsgAppResp) return;
+    if (reject) this.#rejecting.add(from);
+    else this.#acknowledged.set(from, index);
   }
 
   /** Called when a member has received the whole database. */
@@ -86,17 +88,16 @@ export class LogCatchUp {
     lagging.sending(to, storage.firstIndex() - 1);
     try {
       if (lagging.hasDatabase(to)) matchIndex = (await this.#installed(request)) ?? matchIndex;
-      const lastIndex = matchIndex || (await this.#probe(request));
-      const segments = lastIndex > this.#snapshotIndex ? await segmentsWith(disk, layout.walDirectory, lastIndex) : [];
+      matchIndex = Math.max(matchIndex, await this.#commitIndex(request));
+      const segments =
+        matchIndex > this.#snapshotIndex ? await segmentsWith(disk, layout.walDirectory, matchIndex) : [];
       if (segments[0] !== undefined && segments.length * walSegmentBytes < bytesMax) {
-        const after =
-          matchIndex || Math.max(lastIndex - overwrittenMax, segments[0].firstIndex, this.#snapshotIndex + 1);
         logger.info('sending entries from the log on disk instead of the database', {
           'member-id': hexId(to),
-          'after-index': after,
+          'after-index': matchIndex,
         });
         mark('a member is caught up from the log on disk');
-        await this.#send(request, after);
+        await this.#send(request, matchIndex);
       }
     } catch (error) {
       logger.warn('cannot send entries from the log on disk', { 'member-id': hexId(to), error: String(error) });
@@ -109,22 +110,27 @@ export class LogCatchUp {
 
   /** Waits until a member has installed or refused its database. Resolves with its match index. */
   async #installed(request: RaftMessage): Promise<number | undefined> {
-    const { transport } = this.#options;
+    const { transport, storage } = this.#options;
+    const hasRejected = () => this.#rejecting.has(request.to);
     for (let probes = 0; probes < installProbesMax && this.#matchIndex(request) !== undefined; probes++) {
-      await this.#probe(request);
-      if (this.#lastIndexes.has(request.to) || transport.activeSinceMs(request.to) === undefined) break;
+      const index = storage.firstIndex() - 1;
+      this.#rejecting.delete(request.to);
+      this.#append(request, { index, term: storage.term(index) ?? 0 }, []);
+      await this.#until(request, hasRejected);
+      if (hasRejected() || transport.activeSinceMs(request.to) === undefined) break;
     }
     return this.#matchIndex(request);
   }
 
-  /** Asks where the member's log ends, with an append that it rejects; 0 if it does not say. */
-  async #probe(request: RaftMessage): Promise<number> {
-    const { storage } = this.#options;
-    const index = storage.firstIndex() - 1;
-    this.#lastIndexes.delete(request.to);
-    this.#append(request, { index, term: storage.term(index) ?? 0 }, []);
-    await this.#until(request, () => this.#lastIndexes.has(request.to));
-    return this.#lastIndexes.get(request.to) ?? 0;
+  /**
+   * Asks for the member's commit index; 0 if it does not say. It responds with that to any append that begins earlier,
+   * and ignores its entries. Later entries may be an earlier leader's.
+   */
+  async #commitIndex(request: RaftMessage): Promise<number> {
+    this.#acknowledged.delete(request.to);
+    this.#append(request, { index: 0, term: 0 }, []);
+    await this.#until(request, () => this.#acknowledged.has(request.to));
+    return this.#acknowledged.get(request.to) ?? 0;
   }
 
   /** Everything that is sent from here is committed. */
