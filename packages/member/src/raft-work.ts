@@ -25,7 +25,7 @@ export class RaftWork implements RaftLoopDelegate {
     this.#records = new EntryRecords(parts.state);
     this.#precedence = new WatcherPrecedence(
       options.clock,
-      () => parts.state.watchHub.promptLagMs,
+      () => parts.state.watchHub,
       () => parts.loop.schedule(),
     );
     this.fail = fail;
@@ -34,7 +34,7 @@ export class RaftWork implements RaftLoopDelegate {
   gather(node: RawNode): void {
     this.#parts.reads.flush();
     this.#parts.forwarded.flush(node);
-    if (!this.#precedence.holdsWrites()) this.#parts.writes.flush(node);
+    if (!this.#precedence.holdsWrites() || !this.#parts.writes.canWait) this.#parts.writes.flush(node);
     this.#parts.succession.observe();
   }
 

@@ -32,6 +32,10 @@ export class ProposalQueue {
     return this.#queue.length;
   }
 
+  every(test: (write: Write) => boolean): boolean {
+    return this.#queue.every(test);
+  }
+
   add(write: Write): void {
     this.#queue.push(write);
   }

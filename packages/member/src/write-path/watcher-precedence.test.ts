@@ -1,12 +1,21 @@
-import { PutRequest } from '@quorate/protocol';
+import { pause } from '@quorate/ports';
+import { LeaseRevokeRequest, PutRequest } from '@quorate/protocol';
 import { expect, it } from 'vitest';
-import { TestCluster } from '../testdata/test-cluster.ts';
+import { TestCluster, type TestMember } from '../testdata/test-cluster.ts';
 
 const value = new Uint8Array(10_000);
 
-/** Twenty clients write as fast as they can for a second, while one reads the events at a limited rate. */
-async function writeBeside(readBytesPerMs: number) {
-  const cluster = new TestCluster(1);
+interface Load {
+  /** With three members, the writes go through a follower. */
+  readonly members?: number;
+  readonly forMs?: number;
+  /** A request that another client repeats at the leader. */
+  readonly other?: (leader: TestMember['member']) => Promise<unknown>;
+}
+
+/** Twenty clients write as fast as they can, while one reads the events from the leader at a limited rate. */
+async function writeBeside(readBytesPerMs: number, { members = 1, forMs = 1_000, other }: Load = {}) {
+  const cluster = new TestCluster(members);
   await cluster.start();
   const { clock } = cluster;
   const { member } = cluster.leader;
@@ -25,19 +34,28 @@ async function writeBeside(readBytesPerMs: number) {
   });
   const options = { startRevision: 0, withoutPuts: false, withoutDeletes: false, prevKv: false };
   source.add({ watchId: 1n, key: Buffer.from('key'), rangeEnd: new Uint8Array(0), ...options });
-  const endMs = clock.monotonicMs() + 1_000;
-  const seen = { lag: 0, latencyMs: 0 };
+  const endMs = clock.monotonicMs() + forMs;
+  const seen = { lag: 0, latencyMs: 0, otherMs: [] as number[] };
+  const writer = cluster.followers[0]?.member ?? member;
   const write = async () => {
     const put = PutRequest.create({ key: Buffer.from('key'), value });
     while (clock.monotonicMs() < endMs) {
       const startedMs = clock.monotonicMs();
-      await member.propose('put', put, PutRequest.encode(put));
+      await writer.propose('put', put, PutRequest.encode(put));
       seen.latencyMs = Math.max(seen.latencyMs, clock.monotonicMs() - startedMs);
       seen.lag = Math.max(seen.lag, store.revision - heardRevision);
       await new Promise((resolve) => clock.setTimer(5, () => resolve(undefined)));
     }
   };
-  await cluster.finish(Promise.all(Array.from({ length: 20 }, write)));
+  const repeatOther = async () => {
+    while (other && clock.monotonicMs() < endMs) {
+      const startedMs = clock.monotonicMs();
+      await other(member);
+      seen.otherMs.push(clock.monotonicMs() - startedMs);
+      await pause(clock, 20);
+    }
+  };
+  await cluster.finish(Promise.all([repeatOther(), ...Array.from({ length: 20 }, write)]));
   return seen;
 }
 
@@ -51,4 +69,22 @@ it('writers do not wait for a slow one', async () => {
   const { lag, latencyMs } = await writeBeside(2_000);
   expect(lag).toBeGreaterThan(3_000);
   expect(latencyMs).toBeLessThan(5);
+});
+
+it('a revocation does not wait', async () => {
+  const revoke = LeaseRevokeRequest.create({ id: 1n });
+  const { otherMs } = await writeBeside(20_000, {
+    other: (leader) => leader.propose('leaseRevoke', revoke, LeaseRevokeRequest.encode(revoke)).catch(() => {}),
+  });
+  expect(Math.max(...otherMs)).toBeLessThan(5);
+});
+
+it('writes stop waiting if the watcher lags because of those through another member', async () => {
+  const put = PutRequest.create({ key: Buffer.from('unrelated') });
+  const { otherMs } = await writeBeside(17_000, {
+    members: 3,
+    forMs: 1_200,
+    other: (leader) => leader.propose('put', put, PutRequest.encode(put)),
+  });
+  expect(otherMs.filter((ms) => ms > 50).length).toBeLessThan(otherMs.length / 4);
 });

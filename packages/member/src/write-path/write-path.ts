@@ -120,6 +120,11 @@ export class WritePath {
     });
   }
 
+  /** Whether only changes of keys are queued. Others, such as the revocation of a lease, must be on time. */
+  get canWait(): boolean {
+    return this.#queue.every(({ kind }) => kind === 'put' || kind === 'txn' || kind === 'deleteRange');
+  }
+
   /** Hands the queued writes to raft at the end of a turn. */
   flush(node: RawNode): void {
     this.#queue.flush(node);

@@ -113,6 +113,14 @@ export class WatchHub {
     return 0;
   }
 
+  /** Call it after `promptLagMs`. The function tells which share of that watcher's lag in revisions is left. */
+  followPromptLag(): () => number {
+    const [watcher] = this.#promptBehind;
+    const lag = () => (!watcher || watcher.state === 'synced' ? 0 : this.#store.revision + 1 - watcher.nextRevision);
+    const before = Math.max(1, lag());
+    return () => lag() / before;
+  }
+
   /** Opens a stream. The sink is never called from within a method of the source. */
   open(sink: WatchSink): WatchSource {
     const stream = new HubStream(this.#owner, sink);
