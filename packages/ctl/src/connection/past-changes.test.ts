@@ -26,7 +26,10 @@ it.each<[string, (revision: number) => boolean, number]>([
     return { batches, close: async () => {} };
   };
   const client = { watch, maintenance: { status: async () => ({ version: '3.7.4' }) } } as unknown as EtcdClient;
-  const batches = await Array.fromAsync(pastChanges(client, 'key', 1, last, new AbortController().signal));
-  expect(batches.flat().map(({ revision }) => revision)).toEqual(revisions.filter((revision) => revision <= last));
+  const found: number[] = [];
+  for await (const events of pastChanges(client, 'key', 1, last, new AbortController().signal)) {
+    found.push(...events.map(({ revision }) => revision));
+  }
+  expect(found.join()).toBe(revisions.filter((revision) => revision <= last).join());
   expect(seen.passes).toBeLessThanOrEqual(passesMax);
 });
