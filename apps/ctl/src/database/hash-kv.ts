@@ -2,7 +2,15 @@ import { copyFile, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Database } from '@quorate/bbolt';
-import { type Answer, type CommandContext, CtlError, exitCode, field, print, snapshotFailure } from '@quorate/ctl/extend';
+import {
+  type Answer,
+  type CommandContext,
+  CtlError,
+  exitCode,
+  field,
+  print,
+  snapshotFailure,
+} from '@quorate/ctl/extend';
 import { Backend, type HashKvResult, Store } from '@quorate/mvcc-store';
 import { NodeClock, NodeDisk } from '@quorate/node-ports';
 
