@@ -7,6 +7,7 @@ import type { ReadBucket } from './api/bucket.ts';
 import { Database } from './database.ts';
 import { DatabaseError } from './database-error.ts';
 import { checkTrailer } from './format/page-trailer.ts';
+import type { Page } from './pages/page.ts';
 import type { PageBitmap } from './pages/page-bitmap.ts';
 import { HastyClock } from './testdata/hasty-clock.ts';
 import { drawShape, mutate } from './testdata/history.ts';
@@ -62,7 +63,7 @@ function contentOf(db: Database): string {
 async function pagesInUse(db: Database): Promise<PageBitmap> {
   const reader = db.beginRead() as Reader;
   const { store, meta } = reader;
-  const pages = await walkTree(meta.root, {
+  const pages = await walkTree(meta, {
     reader: new PageReader(store.cache, store.file, meta.highWater),
     onProblem: (problem) => expect.fail(problem),
   });
@@ -170,7 +171,7 @@ async function writeAtRandom(disk: SimulatedDisk, random: SeededRandom): Promise
   const positions: number[] = [];
   const reader = db.beginRead() as Reader;
   const { store, meta } = reader;
-  await walkTree(meta.root, {
+  await walkTree(meta, {
     reader: new PageReader(store.cache, store.file, meta.highWater, true),
     onProblem: (problem) => expect.fail(problem),
     onPage: (page) => {
@@ -217,7 +218,7 @@ function pageOf(reader: Reader, key: string): number {
   const { tree } = reader.bucket('key') as unknown as { tree: Tree };
   let page = tree.rootPage();
   while (!page.isLeaf) {
-    page = tree.context.pages.page(page.child(page.childIndexFor(toKey(key))));
+    page = tree.childOf(page, page.childIndexFor(toKey(key))) as Page;
   }
   return page.id;
 }

@@ -127,7 +127,7 @@ it('a copy that ends early keeps its pages until its last read has ended', async
   const failing = (await db.copy()).chunks();
   await failing.next();
   let count = 0;
-  disk.faults = ({ kind }) => (kind === 'read' && ++count === 2 ? { kind: 'fail', code: 'io' } : undefined);
+  disk.faults = ({ kind }) => (kind === 'read' && ++count >= 2 ? { kind: 'fail', code: 'io' } : undefined);
   expect((await failing.next()).done).toBe(false);
   await expect(failing.next()).rejects.toMatchObject({ code: 'io' });
   expect(db.openReadTransactions).toBe(0);

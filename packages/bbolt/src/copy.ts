@@ -62,7 +62,7 @@ async function requireWhole(reader: Reader): Promise<void> {
   if (store.file === undefined) {
     return;
   }
-  await walkTree(meta.root, {
+  await walkTree(meta, {
     reader: new PageReader(store.cache, store.file, meta.highWater, true),
     // The pages of a closed reader may have been reused, and would look damaged.
     beforeBatch: () => reader.root.tree.requireOpen(),

@@ -7,6 +7,7 @@ import type {
   MemoryDatabaseOptions,
   OpeningScan,
   OpenReport,
+  ScrubOptions,
   WriteAhead,
 } from './api/options.ts';
 import type { ReadTransaction, WriteTransaction } from './api/transaction.ts';
@@ -208,11 +209,24 @@ export class Database {
    * bytes that a step has read. The caller may wait as long as it likes between steps. Throws DatabaseError `corrupt`,
    * `closed`, or the disk's error.
    */
-  scrub(): AsyncGenerator<number, void> {
+  scrub(options: ScrubOptions = {}): AsyncGenerator<number, void> {
     return scrub(() => {
       this.#requireUsable();
       return this.#beginReader(this.#store);
-    });
+    }, options);
+  }
+
+  /**
+   * Whether every page in use has a checksum, so that any change to one is detected. Not so after bbolt or an earlier
+   * release has written to the file. Each commit then adds those for some 50 MiB.
+   */
+  get isChecksummed(): boolean {
+    return this.#store.latest.rootChecksum !== 0;
+  }
+
+  /** Has the open write transaction add checksums when it commits, even if nothing else changes. */
+  addChecksums(): void {
+    if (!this.isChecksummed) this.#writer?.root.touch();
   }
 
   /**

@@ -7,6 +7,7 @@ export type {
   MemoryDatabaseOptions,
   OpeningScan,
   OpenReport,
+  ScrubOptions,
   WriteAhead,
 } from './api/options.ts';
 export type { Leaf, ReadTransaction, WriteTransaction } from './api/transaction.ts';

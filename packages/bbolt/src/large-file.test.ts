@@ -21,7 +21,7 @@ async function makeSparseFile(file: string): Promise<void> {
   view.setUint32(pageSize, highWater - 1, true);
   view.setUint16(pageSize + 8, 0x02, true);
   const metas = new Uint8Array(2 * pageSize);
-  const meta = { pageSize, root: highWater - 1, rootSequence: 0, freelist: highWater - 2, highWater };
+  const meta = { pageSize, root: highWater - 1, rootChecksum: 0, rootSequence: 0, freelist: highWater - 2, highWater };
   encodeMeta({ ...meta, transactionId: 6 }, 0, metas);
   encodeMeta({ ...meta, transactionId: 7 }, 1, metas.subarray(pageSize));
   const handle = await fs.open(file, 'w');

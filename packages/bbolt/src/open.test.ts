@@ -69,6 +69,7 @@ async function withWrittenFreelist(disk: SimulatedDisk, pages: number, countInLi
   const meta = {
     pageSize: 4096,
     root,
+    rootChecksum: 0,
     rootSequence: 0,
     freelist: highWater,
     highWater: highWater + pages,

@@ -86,6 +86,13 @@ export interface CheckOptions {
   readonly sliceMsMax?: number;
 }
 
+export interface ScrubOptions {
+  /** If given, a step that finds damage or cannot read is repeated once, when this has resolved. */
+  readonly beforeRepeat?: (error: Error) => Promise<void>;
+  /** If given, the newest meta page is checked too. If it is damaged or missing, it is written again and this is called. */
+  readonly onMetaRewritten?: () => void;
+}
+
 /** The state in which the file was found when it was opened. */
 export interface OpenReport {
   /** The file was created, or its interrupted creation was completed. */

@@ -2,7 +2,7 @@ import type { Pace } from '@quorate/sharing';
 import type { Page } from '../pages/page.ts';
 import { PageBitmap } from '../pages/page-bitmap.ts';
 import type { Reader } from '../transaction/reader.ts';
-import { Tree, type TreeContext } from '../tree/tree.ts';
+import { Tree, type TreeContext, topRoot } from '../tree/tree.ts';
 import { applyDifference, type BucketVersion } from './difference.ts';
 import type { Target } from './target.ts';
 
@@ -66,9 +66,9 @@ export class CatchUp {
 function versionOf(reader: Reader): BucketVersion {
   const { cache, pageSize } = reader.store;
   const context: TreeContext = {
-    pages: { page: (id: number): Page => cache.readPast(id) },
+    pages: { page: (id: number, checksum: number): Page => cache.readPast(id, checksum) },
     pageSize,
     isOpen: true,
   };
-  return { tree: new Tree(context, reader.meta.root), sequence: reader.meta.rootSequence };
+  return { tree: new Tree(context, topRoot(reader.meta)), sequence: reader.meta.rootSequence };
 }

@@ -1,9 +1,9 @@
+import { decodeBucketHeader } from '../format/bucket-header.ts';
 import { compareKeys } from '../format/keys.ts';
 import type { Page } from '../pages/page.ts';
 import type { PageBitmap } from '../pages/page-bitmap.ts';
-import { bucketTree, decodeBucketHeader } from '../transaction/bucket-header.ts';
 import type { WritableBucket } from '../transaction/writable-bucket.ts';
-import type { Tree } from '../tree/tree.ts';
+import { bucketRoot, Tree } from '../tree/tree.ts';
 
 /** Path of a bucket: its names from the top level down. */
 export type BucketPath = readonly Uint8Array[];
@@ -107,7 +107,7 @@ function* removeGone(
 function nested(parent: BucketVersion, name: Uint8Array): BucketVersion | undefined {
   const header = parent.tree.bucketHeader(name);
   return header instanceof Uint8Array
-    ? { tree: bucketTree(parent.tree.context, header), sequence: decodeBucketHeader(header).sequence }
+    ? { tree: new Tree(parent.tree.context, bucketRoot(header)), sequence: decodeBucketHeader(header).sequence }
     : undefined;
 }
 
@@ -147,15 +147,15 @@ function* differentPages(tree: Tree, isLeftOut: (id: number) => boolean): Genera
     yield tree.inlineRoot;
     return;
   }
-  const stack = [tree.rootId];
-  for (let id = stack.pop(); id !== undefined; id = stack.pop()) {
-    if (isLeftOut(id)) {
+  const stack = [{ id: tree.rootId, checksum: tree.rootChecksum }];
+  for (let next = stack.pop(); next !== undefined; next = stack.pop()) {
+    if (isLeftOut(next.id)) {
       continue;
     }
-    const page = tree.context.pages.page(id);
+    const page = tree.context.pages.page(next.id, next.checksum);
     yield page;
     for (let index = page.count - 1; !page.isLeaf && index >= 0; index--) {
-      stack.push(page.child(index));
+      stack.push(page.childReference(index));
     }
   }
 }

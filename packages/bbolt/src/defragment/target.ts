@@ -2,6 +2,7 @@ import { assert, type Disk } from '@quorate/ports';
 import type { Meta } from '../format/meta.ts';
 import { createFile } from '../storage/create-file.ts';
 import { PageStore } from '../storage/page-store.ts';
+import { rereading } from '../storage/rereading.ts';
 import type { WritableBucket } from '../transaction/writable-bucket.ts';
 import { Writer } from '../transaction/writer.ts';
 import type { BucketPath, DifferenceTarget } from './difference.ts';
@@ -42,7 +43,7 @@ export class Target implements DifferenceTarget {
     if ((await disk.kind(path)) === 'file') {
       await disk.remove(path);
     }
-    const file = await disk.open(path, 'create-new');
+    const file = rereading(await disk.open(path, 'create-new'));
     try {
       await file.lock();
       const meta = await createFile(disk, file, pageSize);

@@ -8,11 +8,22 @@
  *
  * Numbers are little-endian. `pos` is relative to the start of the element. `overflow` is the number of pages after the
  * first.
+ *
+ * Whatever refers to a page also has the page's checksum, in a place that bbolt ignores:
+ *
+ *   meta      | bbolt's fields | checksum of the root u32 | CRC-32 of that, the root's id and the transaction id u32 |
+ *   branch    | … keys | zeros | checksum of each child u32 … | trailer |
+ *   bucket    | root pgid u64 | sequence u64 | checksum of the root u32 |
+ *
+ * So the meta vouches for every byte in use, and a page that is damaged, outdated or misplaced is detected. bbolt never
+ * changes a page without writing everything above it anew, which drops exactly the checksums that no longer hold. A
+ * missing checksum reads as 0. We store one only if there are checksums all the way down from its page.
  */
 export const pageHeaderBytes = 16;
 /** Branch and leaf elements have the same size, so one binary search works for both. */
 export const elementBytes = 16;
 export const bucketHeaderBytes = 16;
+export const checksumBytes = 4;
 
 export const branchFlag = 0x01;
 export const leafFlag = 0x02;

@@ -1,16 +1,20 @@
+import zlib from 'node:zlib';
 import { freelistNotSynced, metaFlag, pageHeaderBytes, pageSizeMax, pageSizeMin } from './layout.ts';
 
 const magic = 0xed0cdaed;
 const version = 2;
 const checksumAt = pageHeaderBytes + 56;
+const rootChecksumAt = checksumAt + 8;
 /** Number of bytes used in a meta page. */
-export const metaBytes = checksumAt + 8;
+export const metaBytes = rootChecksumAt + 8;
 
 /** The state of the database after a commit: where its tree begins and how many pages it has. */
 export interface Meta {
   readonly pageSize: number;
   /** Root page of the bucket of buckets. */
   readonly root: number;
+  /** Checksum of that page; 0 unless every page in use has one. */
+  readonly rootChecksum: number;
   /** Sequence of the bucket of buckets. It is unused, but preserved. */
   readonly rootSequence: number;
   /** First page of the free list; undefined if the file contains none. */
@@ -35,6 +39,14 @@ export function encodeMeta(meta: Meta, pageId: number, target: Uint8Array): void
   view.setBigUint64(56, BigInt(meta.highWater), true);
   view.setBigUint64(64, BigInt(meta.transactionId), true);
   view.setBigUint64(checksumAt, fnv1a64(target.subarray(pageHeaderBytes, checksumAt)), true);
+  view.setUint32(rootChecksumAt, meta.rootChecksum, true);
+  view.setUint32(rootChecksumAt + 4, meta.rootChecksum ? sealOf(target) : 0, true);
+}
+
+/** Ties the root's checksum to its commit. */
+function sealOf(meta: Uint8Array): number {
+  const commit = zlib.crc32(meta.subarray(64, 72), zlib.crc32(meta.subarray(32, 40)));
+  return zlib.crc32(meta.subarray(rootChecksumAt, rootChecksumAt + 4), commit);
 }
 
 /** Reads a meta page. If it is not valid, returns a description of the problem. */
@@ -52,11 +64,15 @@ export function decodeMeta(source: Uint8Array): Meta | string {
   if (view.getBigUint64(checksumAt, true) !== fnv1a64(source.subarray(pageHeaderBytes, checksumAt))) {
     return 'its checksum is wrong';
   }
+  if (view.getBigUint64(rootChecksumAt, true) !== 0n && view.getUint32(rootChecksumAt + 4, true) !== sealOf(source)) {
+    return 'the checksum that it has for the root page is damaged';
+  }
   const pageSize = view.getUint32(24, true);
   const freelist = view.getBigUint64(48, true);
   const meta: Meta = {
     pageSize,
     root: Number(view.getBigUint64(32, true)),
+    rootChecksum: view.getUint32(rootChecksumAt, true),
     rootSequence: Number(view.getBigUint64(40, true)),
     freelist: freelist === freelistNotSynced ? undefined : Number(freelist),
     highWater: Number(view.getBigUint64(56, true)),

@@ -16,7 +16,7 @@ const magic = 0x5170_c327;
 /** Compiled on first use. Null where the engine cannot. */
 let compiled: CompiledCrc | null | undefined;
 
-function checksumOf(bytes: Uint8Array): number {
+function crcBeforeTrailer(bytes: Uint8Array): number {
   const end = bytes.length - trailerBytes;
   if (compiled === undefined) compiled = compileCrc32() ?? null;
   return compiled ? compiled(bytes, 0, 0, end) : zlib.crc32(bytes.subarray(0, end));
@@ -31,22 +31,37 @@ export function sealPage(
   words: Uint32Array = new Uint32Array(bytes.buffer, bytes.byteOffset, bytes.length >>> 2),
 ): Uint8Array<ArrayBuffer> {
   words[words.length - 2] = magic;
-  words[words.length - 1] = checksumOf(bytes);
+  words[words.length - 1] = crcBeforeTrailer(bytes);
   return bytes;
 }
 
-/** `absent`: the page was written by bbolt and cannot be verified. `good`: the page is as we wrote it. */
+/** Whether a page, given as its words, ends like one that we wrote. */
+export function hasTrailer(words: Uint32Array): boolean {
+  return words[words.length - 2] === magic;
+}
+
+/**
+ * The checksum of all bytes of a page: the one in its trailer if that is right. So a page of bbolt's gets a checksum
+ * without being written again. `words` is the same memory as `bytes`.
+ */
+export function checksumOf(bytes: Uint8Array, words: Uint32Array): number {
+  const crc = crcBeforeTrailer(bytes);
+  return hasTrailer(words) && words[words.length - 1] === crc ? crc : zlib.crc32(bytes.subarray(-trailerBytes), crc);
+}
+
+/** `absent`: the page was written by bbolt or has lost its end. `good`: we wrote it like this, at some time. */
 export type TrailerState = 'absent' | 'good' | 'wrong';
 
 /** `words` is the same memory as `bytes`. */
 export function checkTrailer(
   bytes: Uint8Array<ArrayBuffer>,
   words: Uint32Array = new Uint32Array(bytes.buffer, bytes.byteOffset, bytes.length >>> 2),
+  checksum: number = checksumOf(bytes, words),
 ): TrailerState {
-  if (words[words.length - 2] !== magic) {
+  if (!hasTrailer(words)) {
     return 'absent';
   }
-  return words[words.length - 1] === checksumOf(bytes) ? 'good' : 'wrong';
+  return words[words.length - 1] === checksum ? 'good' : 'wrong';
 }
 
 /**

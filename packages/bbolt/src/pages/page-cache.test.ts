@@ -22,7 +22,7 @@ it('written pages that are not read are evicted after a while; others stay', () 
   const pages = (64 * mib) / pageSize;
   for (let id = 2; id < pages; id++) {
     writePage(cache, id);
-    if (id % 100 === 0) cache.page(id);
+    if (id % 100 === 0) cache.page(id, 0);
   }
   expect(cache.bytes).toBeLessThan(20 * mib);
   for (let id = 2; id < pages - (16 * mib) / pageSize; id++) {
@@ -33,7 +33,7 @@ it('written pages that are not read are evicted after a while; others stay', () 
 
 it.each([
   ['nobody has', true, () => undefined],
-  ['one was read', false, (cache: PageCache) => cache.page(7)],
+  ['one was read', false, (cache: PageCache) => cache.page(7, 0)],
   ['one was looked at', false, (cache: PageCache) => cache.peek(7)],
 ])('the memory of written pages is used again only if nobody has seen them: %s', (_, isUsedAgain, look) => {
   const cache = new PageCache(pageSize, undefined, 256 * mib);

@@ -1,7 +1,8 @@
 import { assert, type DiskFile } from '@quorate/ports';
 import { DatabaseError, damagedFile } from '../database-error.ts';
-import { Page } from './page.ts';
+import { endsWithin, Page, pageLength } from './page.ts';
 import { PageAllocator, SpareMemory } from './page-memory.ts';
+import { SpanGuess } from './span-guess.ts';
 
 /**
  * Pages per chunk of the page table, as a power of two: large enough to keep the list of chunks short, small enough for
@@ -22,9 +23,6 @@ const unreadBytesMax = 4 * 1024 * 1024;
 /** Pages up to this many bytes are first read into a buffer that is used again. */
 const scratchBytes = 1024 * 1024;
 
-/** A page is read with one call if it is no longer than the leaf before it, and than this many bytes. */
-const guessBytesMax = 64 * 1024;
-
 /** A leaf with more records than this is cached even by a transient read, which will probably want the others too. */
 const transientRecordsMax = 8;
 
@@ -34,8 +32,8 @@ function isLargeLeaf({ isLeaf, count }: Page): boolean {
 
 /** Provides a tree with its pages. */
 export interface PageSource {
-  /** With `isTransient`, a leaf may be overwritten by the next call. */
-  page(id: number, isTransient?: boolean): Page;
+  /** `checksum` is what its parent has for it. With `isTransient`, a leaf may be overwritten by the next call. */
+  page(id: number, checksum: number, isTransient?: boolean): Page;
 }
 
 /**
@@ -57,6 +55,8 @@ export class PageCache implements PageSource {
   readonly spare: SpareMemory = new SpareMemory();
   /** All commits share it, so that a small one does not occupy a whole block. */
   readonly allocator: PageAllocator;
+  /** For all who read pages of this file. */
+  readonly guess: SpanGuess;
   /** Pages read synchronously although the disk was slow. */
   slowReads = 0;
   #bytes = 0;
@@ -71,12 +71,11 @@ export class PageCache implements PageSource {
   #scratch: ArrayBuffer | undefined;
   /** The leaf in `#scratch`, if it was read last and is still current. */
   #transient: Page | undefined;
-  /** How many pages the last leaf that was read took. The next one probably takes as many. */
-  #leafSpan = 1;
 
   constructor(pageSize: number, file: DiskFile | undefined, bytesMax: number) {
     this.pageSize = pageSize;
     this.allocator = new PageAllocator(pageSize, this.spare);
+    this.guess = new SpanGuess(pageSize);
     this.#file = file;
     this.bytesMax = bytesMax;
   }
@@ -94,7 +93,7 @@ export class PageCache implements PageSource {
   /**
    * The page with that id, read synchronously from the file if it is not cached. Throws `corrupt` or the disk's error.
    */
-  page(id: number, isTransient = false): Page {
+  page(id: number, checksum: number, isTransient = false): Page {
     const page = this.#chunks[id >>> chunkBits]?.[id & chunkMask];
     if (page !== undefined) {
       if (isTransient && isLargeLeaf(page)) return page;
@@ -102,9 +101,9 @@ export class PageCache implements PageSource {
       page.seen = true;
       return page;
     }
-    if (!isTransient) return this.#keep(this.#read(id));
+    if (!isTransient) return this.#keep(this.#read(id, checksum));
     if (this.#transient?.id === id) return this.#transient;
-    const read = this.#read(id);
+    const read = this.#read(id, checksum);
     if (!isLargeLeaf(read) || !this.#isInScratch(read)) return this.#keep(read);
     this.#transient = read;
     return read;
@@ -123,8 +122,8 @@ export class PageCache implements PageSource {
   }
 
   /** Like `page`, but does not add the page to the cache. For reading everything once. */
-  readPast(id: number): Page {
-    return this.peek(id) ?? this.#owning(this.#read(id));
+  readPast(id: number, checksum: number): Page {
+    return this.peek(id) ?? this.#owning(this.#read(id, checksum));
   }
 
   /** Adds a page from a commit. It cannot be evicted until `written` is called. */
@@ -237,44 +236,34 @@ export class PageCache implements PageSource {
   }
 
   /** Reads a page from the file, into `#scratch` if it fits, and reports damage to `onDamage`. */
-  #read(id: number): Page {
+  #read(id: number, checksum: number): Page {
     try {
-      return this.#readFromFile(id);
-    } catch (error) {
-      if (error instanceof DatabaseError) this.onDamage?.(error);
+      return this.#readFromFile(id, checksum);
+    } catch (cause) {
+      if (!(cause instanceof DatabaseError)) throw cause;
+      const error = damagedFile(this.#file?.path, cause.message, { cause });
+      this.onDamage?.(error);
       throw error;
     }
   }
 
-  #readFromFile(id: number): Page {
-    if (id < 2 || id >= this.highWater || this.#file === undefined) {
-      throw damagedFile(
-        this.#file?.path,
-        `page ${id} is referred to, but there are only pages 2 to ${this.highWater - 1}`,
-      );
+  #readFromFile(id: number, checksum: number): Page {
+    const { pageSize, highWater } = this;
+    if (id < 2 || id >= highWater || this.#file === undefined) {
+      throw new DatabaseError('corrupt', `page ${id} is referred to, but there are only pages 2 to ${highWater - 1}`);
     }
     this.#transient = undefined;
-    this.#scratch ??= new ArrayBuffer(Math.max(scratchBytes, this.pageSize));
+    this.#scratch ??= new ArrayBuffer(Math.max(scratchBytes, pageSize));
     const scratch = this.#scratch;
-    const readBytes = this.#readInto(new Uint8Array(scratch, 0, this.#leafSpan * this.pageSize), id, 0, this.pageSize);
-    const overflow = new Uint32Array(scratch, 12, 1)[0] as number;
-    if (id + overflow >= this.highWater) {
-      throw damagedFile(
-        this.#file.path,
-        `page ${id} is damaged: ${overflow} overflow pages, of ${this.highWater} in all`,
-      );
-    }
-    const length = (overflow + 1) * this.pageSize;
+    const first = new Uint8Array(scratch, 0, this.guess.span * pageSize);
+    const readBytes = this.#readInto(first, id, 0, pageSize);
+    const length = pageLength(first, id, pageSize, highWater);
     const fits = length <= scratch.byteLength;
     const bytes = fits ? new Uint8Array(scratch, 0, length) : new Uint8Array(length);
     if (readBytes < length) this.#readInto(bytes, id, fits ? readBytes : 0, length);
-    const page = new Page(bytes, overflow + 1, 0);
-    if (page.isLeaf) this.#leafSpan = length <= guessBytesMax ? page.span : 1;
-    try {
-      page.validate(id, this.highWater);
-    } catch (cause) {
-      throw damagedFile(this.#file.path, (cause as Error).message, { cause });
-    }
+    const page = new Page(bytes, length / pageSize, 0);
+    page.validate(id, highWater, checksum);
+    this.guess.note(page);
     return page;
   }
 
@@ -283,7 +272,7 @@ export class PageCache implements PageSource {
     const file = this.#file as DiskFile;
     const end = from + file.readNow(from === 0 ? bytes : bytes.subarray(from), id * this.pageSize + from);
     if (file.isSlow) this.slowReads++;
-    if (end < endMin) throw damagedFile(file.path, `the file ends within page ${id}`);
+    if (end < endMin) throw endsWithin(id);
     return end;
   }
 

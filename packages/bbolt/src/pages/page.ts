@@ -1,13 +1,22 @@
 import { DatabaseError } from '../database-error.ts';
+import { decodeBucketHeader } from '../format/bucket-header.ts';
 import {
   branchFlag,
   bucketElementFlag,
   bucketHeaderBytes,
+  checksumBytes,
   elementBytes,
   leafFlag,
   pageHeaderBytes,
 } from '../format/layout.ts';
-import { checkTrailer, isBitFlippedIn, trailerBytes } from '../format/page-trailer.ts';
+import {
+  checksumOf,
+  checkTrailer,
+  hasTrailer,
+  isBitFlippedIn,
+  sealPage,
+  trailerBytes,
+} from '../format/page-trailer.ts';
 import { memoryOf, type PageMemory } from './page-memory.ts';
 
 // Elements are read and written as 32-bit words in host byte order.
@@ -17,6 +26,27 @@ if (new Uint8Array(new Uint32Array([1]).buffer)[0] !== 1) {
 
 const headerWords = pageHeaderBytes / 4;
 
+/** A page as its parent knows it. */
+export interface PageReference {
+  readonly id: number;
+  /** 0 if the parent has none for it. */
+  readonly checksum: number;
+}
+
+/** The length in bytes that the header at the start of `bytes` gives for a page. Throws DatabaseError `corrupt`. */
+export function pageLength(bytes: Uint8Array, id: number, pageSize: number, highWater: number): number {
+  if (bytes.length < pageSize) throw endsWithin(id);
+  const overflow = word(new Uint32Array(bytes.buffer, bytes.byteOffset + 12, 1), 0);
+  if (id + overflow >= highWater) {
+    throw new DatabaseError('corrupt', `page ${id} is damaged: ${overflow} overflow pages, of ${highWater} in all`);
+  }
+  return (overflow + 1) * pageSize;
+}
+
+export function endsWithin(id: number): DatabaseError {
+  return new DatabaseError('corrupt', `the file ends within page ${id}`);
+}
+
 /**
  * A branch or leaf page in memory, overflow included. Its bytes never change once it exists, except for the id and the
  * trailer added before it is written: changing a page creates a new `Page`. Views therefore stay valid, and the writer,
@@ -24,6 +54,8 @@ const headerWords = pageHeaderBytes / 4;
  */
 export class Page {
   #id: number;
+  /** Set by `place` and `validate`. */
+  #checksum = 0;
   readonly bytes: Uint8Array<ArrayBuffer>;
   readonly words: Uint32Array<ArrayBuffer>;
   readonly isLeaf: boolean;
@@ -63,11 +95,27 @@ export class Page {
     return this.#id;
   }
 
-  /** Gives a page that was encoded without an id its place in the file. */
+  /** Gives a page that was encoded without an id its place in the file, and its trailer. */
   place(id: number): void {
     this.#id = id;
     this.words[0] = id;
     this.words[1] = id / 0x1_0000_0000;
+    sealPage(this.bytes, this.words);
+    this.#checksum = word(this.words, this.words.length - 1) || 1;
+  }
+
+  /** What its parent stores for it: its checksum, or 0 if it lacks one for a page that it refers to. */
+  checksumForParent(): number {
+    for (let index = 0; index < this.count; index++) {
+      if (this.isLeaf ? this.isBucket(index) && this.#lacksRootChecksum(index) : this.childChecksum(index) === 0)
+        return 0;
+    }
+    return this.#checksum;
+  }
+
+  #lacksRootChecksum(index: number): boolean {
+    const { rootId, rootChecksum } = decodeBucketHeader(this.value(index));
+    return rootId !== 0 && rootChecksum === 0;
   }
 
   key(index: number): Uint8Array {
@@ -111,6 +159,17 @@ export class Page {
   child(index: number): number {
     const element = headerWords + index * 4;
     return word(this.words, element + 2) + word(this.words, element + 3) * 0x1_0000_0000;
+  }
+
+  /** For a branch: the checksum of a child; 0 if it has none. */
+  childChecksum(index: number): number {
+    const { words, count } = this;
+    const start = this.bytes.length - trailerBytes - count * checksumBytes;
+    return hasTrailer(words) && this.#keyEnd(count - 1) <= start ? word(words, (start >>> 2) + index) : 0;
+  }
+
+  childReference(index: number): PageReference {
+    return { id: this.child(index), checksum: this.childChecksum(index) };
   }
 
   /** For a branch: the index of the child whose keys could include `key`. */
@@ -169,13 +228,14 @@ export class Page {
 
   /**
    * Checks that everything the other methods read is within the page and that keys are in ascending order, so that a
-   * damaged page causes an error instead of a wrong result. For a page that we wrote, a correct checksum is proof
-   * enough. Pages written by bbolt have no checksum. But bbolt packs keys and values without gaps, in the order of the
-   * elements, so a damaged count, position or size is detected, except for the sizes of the last element.
+   * damaged page causes an error instead of a wrong result. The `expected` checksum from its parent is proof enough.
+   * Without one, a correct trailer has to do. Pages written by bbolt have neither. But bbolt packs keys and values
+   * without gaps, in the order of the elements, so a damaged count, position or size is detected, except for the sizes
+   * of the last element.
    *
    * @throws DatabaseError `corrupt`, naming the page.
    */
-  validate(expectedId: number, highWater: number): void {
+  validate(expectedId: number, highWater: number, expected = 0): void {
     const { words, bytes, count } = this;
     const flags = word(words, 2) & 0xffff;
     if (this.id !== expectedId) {
@@ -184,8 +244,14 @@ export class Page {
     if (flags !== branchFlag && flags !== leafFlag) {
       throw this.#damaged(expectedId, `its type is 0x${flags.toString(16)}, not branch or leaf`);
     }
-    const trailer = this.span === 0 ? 'absent' : checkTrailer(bytes, words);
-    if (trailer === 'good') {
+    const checksum = this.span === 0 ? 0 : checksumOf(bytes, words);
+    const trailer = this.span === 0 ? 'absent' : checkTrailer(bytes, words, checksum);
+    this.#checksum = checksum || 1;
+    if (expected !== 0 && expected !== this.#checksum) {
+      const outdated = 'it is not the version that its parent refers to, so a write was lost';
+      throw this.#damaged(expectedId, trailer === 'good' ? outdated : 'its checksum is wrong');
+    }
+    if (expected !== 0 || trailer === 'good') {
       return;
     }
     if (pageHeaderBytes + count * elementBytes > bytes.length) {

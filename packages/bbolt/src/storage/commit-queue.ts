@@ -2,7 +2,6 @@ import type { DiskFile, Failpoints } from '@quorate/ports';
 import type { WriteAhead } from '../api/options.ts';
 import { DatabaseError } from '../database-error.ts';
 import { encodeMeta, type Meta } from '../format/meta.ts';
-import { sealPage } from '../format/page-trailer.ts';
 import type { Page } from '../pages/page.ts';
 
 /** The pages and meta that one commit writes to disk. */
@@ -21,7 +20,7 @@ export interface CommitQueue {
   failpoints: Failpoints | undefined;
   /** Awaited before the meta page of each commit is written. */
   writeAhead: WriteAhead | undefined;
-  /** Adds the trailers to the pages and writes them to disk. Resolves when they are durable. */
+  /** Writes the pages to disk. Resolves when they are durable. */
   enqueue(commit: EncodedCommit): Promise<void>;
   /** Resolves when everything enqueued so far is durable. */
   flushed(): Promise<void>;
@@ -39,10 +38,7 @@ export class MemoryCommits implements CommitQueue {
   readonly failure = undefined;
   failpoints: Failpoints | undefined;
   writeAhead: WriteAhead | undefined;
-  enqueue({ pages }: EncodedCommit): Promise<void> {
-    for (const page of pages) {
-      sealPage(page.bytes);
-    }
+  enqueue(): Promise<void> {
     return Promise.resolve();
   }
   flushed(): Promise<void> {
@@ -215,10 +211,9 @@ export class FileCommits implements CommitQueue {
     const { file, pageSize } = this.#options;
     const runs = contiguousRuns(pages);
     for (let from = 0; from < runs.length; from += concurrentWrites) {
-      // Pages are sealed here, not when they are created, which shortens the time a commit blocks the event loop.
       const writes = runs.slice(from, from + concurrentWrites).map((run) =>
         file.writeAll(
-          run.map((page) => sealPage(page.bytes, page.words)),
+          run.map((page) => page.bytes),
           (run[0] as Page).id * pageSize,
         ),
       );

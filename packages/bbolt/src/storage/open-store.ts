@@ -11,6 +11,7 @@ import { createFile, directoryOf } from './create-file.ts';
 import { PageStore } from './page-store.ts';
 import { readFreelist } from './read-freelist.ts';
 import { readMetas, requireFileBytes } from './read-metas.ts';
+import { rereading } from './rereading.ts';
 
 /** The operating system caches the file as well. */
 const cacheBytesDefault = 32 * 1024 * 1024;
@@ -20,16 +21,23 @@ export interface OpenedStore {
   readonly report: OpenReport;
 }
 
+/** What a walk over a commit has found. */
+interface Walked {
+  readonly reached: PageBitmap;
+  /** See `PageStore.knownChecksums`. */
+  readonly checksums: Uint32Array | undefined;
+}
+
 /** The result of a walk over a commit, which stands in for the scan that got its leaves. */
 class FinishedScan implements OpeningScan {
   readonly bucket: string;
   readonly meta: Meta;
-  readonly reached: PageBitmap;
+  readonly walked: Walked;
 
-  constructor(bucket: string, meta: Meta, reached: PageBitmap) {
+  constructor(bucket: string, meta: Meta, walked: Walked) {
     this.bucket = bucket;
     this.meta = meta;
-    this.reached = reached;
+    this.walked = walked;
   }
 
   onLeaf(): void {}
@@ -37,10 +45,10 @@ class FinishedScan implements OpeningScan {
 
 /** Does the checks and the scan of `openStore`. Takes no lock, which would cost two child processes. */
 export async function scanAhead(disk: Disk, path: string, scan: OpeningScan): Promise<OpeningScan> {
-  const file = await disk.open(path, 'read');
+  const file = rereading(await disk.open(path, 'read'));
   try {
     const { store } = await readStore({ disk, path, readOnly: true }, file, pageSizeDefault, undefined);
-    return new FinishedScan(scan.bucket, store.latest, await reachedPages(store, store.latest, scan));
+    return new FinishedScan(scan.bucket, store.latest, await walk(store, store.latest, scan));
   } finally {
     await file.close();
   }
@@ -49,7 +57,7 @@ export async function scanAhead(disk: Disk, path: string, scan: OpeningScan): Pr
 /** Opens and locks a file and reads its meta and free pages. Closes it again on any error. */
 export async function openStore(options: DatabaseOptions, scan?: OpeningScan): Promise<OpenedStore> {
   const pageSize = requirePageSize(options.pageSize ?? pageSizeDefault);
-  const file = await options.disk.open(options.path, options.readOnly ? 'read' : 'create');
+  const file = rereading(await options.disk.open(options.path, options.readOnly ? 'read' : 'create'));
   try {
     await lock(file);
     return await readStore(options, file, pageSize, scan);
@@ -126,7 +134,8 @@ async function settle(disk: Disk, file: DiskFile, pageSize: number): Promise<voi
 
 /**
  * Reads the free pages from the list in the file. If there is none, finds them by walking the tree, which also detects
- * damage. Passes on the entries that `scan` asks for.
+ * damage. Nothing vouches for the list, so it is compared with the tree before anything is written. Passes on the
+ * entries that `scan` asks for.
  */
 async function findFreePages(
   store: PageStore,
@@ -135,27 +144,37 @@ async function findFreePages(
   scan: OpeningScan | undefined,
 ): Promise<void> {
   if (meta.freelist !== undefined) await readFreelist(store, meta, meta.freelist);
-  const mustWalk = meta.freelist === undefined && (!readOnly || scan !== undefined);
+  const mustWalk = !readOnly || scan !== undefined;
   store.knowsFreePages = mustWalk || meta.freelist !== undefined;
-  if (!mustWalk && scan === undefined) return;
-  const reached = await reachedPages(store, meta, scan);
-  for (let id = 2; mustWalk && id < meta.highWater; id++) {
-    if (!reached.has(id)) store.free.addFree(id);
+  if (!mustWalk) return;
+  const { reached, checksums } = await walk(store, meta, scan);
+  store.knownChecksums = checksums;
+  for (let id = 2; id < meta.highWater; id++) {
+    if (!reached.has(id)) {
+      if (meta.freelist === undefined) store.free.addFree(id);
+    } else if (store.free.has(id)) {
+      throw damagedFile(store.file?.path, `page ${id} is in use, but listed as free`);
+    }
   }
 }
 
-async function reachedPages(store: PageStore, meta: Meta, scan: OpeningScan | undefined): Promise<PageBitmap> {
+async function walk(store: PageStore, meta: Meta, scan: OpeningScan | undefined): Promise<Walked> {
   if (scan instanceof FinishedScan) {
-    if (isDeepStrictEqual(scan.meta, meta)) return scan.reached;
+    if (isDeepStrictEqual(scan.meta, meta)) return scan.walked;
     throw damagedFile(store.file?.path, 'it is not at the commit that was checked before');
   }
-  return walkTree(meta.root, {
+  const checksums = meta.rootChecksum === 0 ? new Uint32Array(meta.highWater) : undefined;
+  const reached = await walkTree(meta, {
     reader: new PageReader(store.cache, store.file, meta.highWater),
     onProblem: (problem) => {
       throw damagedFile(store.file?.path, problem);
+    },
+    onPage: (page) => {
+      if (checksums) checksums[page.id] = page.checksumForParent();
     },
     onLeaf: (leaf, bucket) => {
       if (bucket === scan?.bucket) scan.onLeaf(leaf);
     },
   });
+  return { reached, checksums };
 }

@@ -1,11 +1,10 @@
 import { assert, type DiskFile } from '@quorate/ports';
-import { leafFlag } from '../format/layout.ts';
 import type { Meta } from '../format/meta.ts';
-import { sealPage } from '../format/page-trailer.ts';
 import { type FreedPage, FreePages } from '../pages/free-pages.ts';
-import { Page } from '../pages/page.ts';
+import type { Page } from '../pages/page.ts';
 import { PageCache } from '../pages/page-cache.ts';
 import { type CommitQueue, FileCommits, MemoryCommits } from './commit-queue.ts';
+import { emptyRoot, firstMeta } from './create-file.ts';
 
 export interface FileStoreOptions {
   readonly file: DiskFile;
@@ -28,6 +27,8 @@ export class PageStore {
   knowsFreePages = true;
   /** Number of pages taken by the list of free pages that the file contained when it was opened. */
   freelistSpan = 0;
+  /** While the file lacks checksums: `checksumForParent` of the pages that it had when it was opened, by their ids. */
+  knownChecksums: Uint32Array | undefined;
   /** Holds back acknowledgements until the file has replaced the old one. */
   #gate: PromiseWithResolvers<void> | undefined;
   #latest: Meta;
@@ -58,15 +59,10 @@ export class PageStore {
 
   /** A new database in memory, with an empty root leaf. */
   static inMemory(pageSize: number): PageStore {
-    const meta: Meta = { pageSize, root: 3, rootSequence: 0, freelist: undefined, highWater: 4, transactionId: 1 };
-    const store = new PageStore(meta);
+    const root = emptyRoot(pageSize);
+    const store = new PageStore({ ...firstMeta(pageSize, root), freelist: undefined });
     store.free.addFree(2);
-    const bytes = new Uint8Array(pageSize);
-    const words = new Uint32Array(bytes.buffer);
-    words[0] = meta.root;
-    words[2] = leafFlag;
-    sealPage(bytes);
-    store.cache.install(new Page(bytes, 1, 1));
+    store.cache.install(root);
     return store;
   }
 
@@ -121,6 +117,8 @@ export class PageStore {
     assert(meta.highWater <= pageIdMax, 'page ids stay below 2^32');
     this.free.addPending(meta.transactionId, freed);
     this.#latest = meta;
+    if (meta.rootChecksum !== 0) this.knownChecksums = undefined;
+    for (const { id } of pages) this.knownChecksums?.fill(0, id, id + 1);
     return this.#behindGate(this.commits.enqueue({ pages, meta }));
   }
 

@@ -1,8 +1,8 @@
 import type { BucketName, Cursor, ReadBucket } from '../api/bucket.ts';
+import { decodeBucketHeader } from '../format/bucket-header.ts';
 import { bucketNameBytes } from '../format/keys.ts';
-import type { Tree } from '../tree/tree.ts';
+import { bucketRoot, Tree } from '../tree/tree.ts';
 import { TreeCursor } from '../tree/tree-cursor.ts';
-import { bucketTree, decodeBucketHeader } from './bucket-header.ts';
 
 /** A read-only bucket. */
 export class BucketView implements ReadBucket {
@@ -31,7 +31,7 @@ export class BucketView implements ReadBucket {
     if (header === undefined || header === 'value') {
       return undefined;
     }
-    return new BucketView(bucketTree(this.tree.context, header), decodeBucketHeader(header).sequence);
+    return new BucketView(new Tree(this.tree.context, bucketRoot(header)), decodeBucketHeader(header).sequence);
   }
 }
 

@@ -2,7 +2,7 @@ import type { BucketName, ReadBucket } from '../api/bucket.ts';
 import type { Leaf, ReadTransaction } from '../api/transaction.ts';
 import type { Meta } from '../format/meta.ts';
 import type { PageStore } from '../storage/page-store.ts';
-import { Tree, type TreeContext } from '../tree/tree.ts';
+import { Tree, type TreeContext, topRoot } from '../tree/tree.ts';
 import { scanLeaves } from '../walk/scan-leaves.ts';
 import { BucketView, bucketNamesIn } from './bucket-view.ts';
 
@@ -18,7 +18,7 @@ export class Reader implements ReadTransaction {
     this.store = store;
     this.meta = store.claimLatest();
     this.#context = { pages: store.cache, pageSize: store.pageSize, isOpen: true };
-    this.root = new BucketView(new Tree(this.#context, this.meta.root), this.meta.rootSequence);
+    this.root = new BucketView(new Tree(this.#context, topRoot(this.meta)), this.meta.rootSequence);
     this.#onClose = onClose;
   }
 

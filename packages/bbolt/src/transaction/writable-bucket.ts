@@ -1,20 +1,21 @@
 import { assert } from '@quorate/ports';
 import type { BucketName, Cursor, WriteBucket } from '../api/bucket.ts';
 import { DatabaseError } from '../database-error.ts';
+import { decodeBucketHeader, encodeBucketHeader } from '../format/bucket-header.ts';
 import { bucketNameBytes, bucketNameText, requireKey } from '../format/keys.ts';
-import { bucketHeaderBytes, valueBytesMax } from '../format/layout.ts';
+import { bucketHeaderBytes, checksumBytes, valueBytesMax } from '../format/layout.ts';
 import type { FreedPage } from '../pages/free-pages.ts';
 import type { Page } from '../pages/page.ts';
 import { encodeNode } from '../tree/encode-node.ts';
 import { Node } from '../tree/node.ts';
 import { settle } from '../tree/settle.ts';
+import { bucketRoot, type TreeRoot } from '../tree/tree.ts';
 import { TreeCursor } from '../tree/tree-cursor.ts';
 import { WritableTree } from '../tree/writable-tree.ts';
-import { decodeBucketHeader, encodeBucketHeader, inlinePage } from './bucket-header.ts';
 import { forEachEntry } from './bucket-view.ts';
 
-/** Writes a node to its own page, or a page that is already encoded, and returns the page's id. */
-export type WriteNode = (node: Node | Page) => number;
+/** Writes a node to its own page, or a page that is already encoded, and returns the page. */
+export type WriteNode = (node: Node | Page) => Page;
 
 /** A bucket of the write transaction, with the nested buckets that have been opened. */
 export class WritableBucket implements WriteBucket {
@@ -23,7 +24,7 @@ export class WritableBucket implements WriteBucket {
   readonly #onChange: (bytes: number) => void;
   readonly #children = new Map<string, WritableBucket>();
   #sequence: number;
-  #sequenceChanged = false;
+  #isTouched = false;
   /**
    * The bucket's header, which `settle` puts into the parent's tree and `write` fills in once the root's page is known.
    * Undefined if the bucket is not written.
@@ -92,9 +93,8 @@ export class WritableBucket implements WriteBucket {
     if (header === undefined || header === 'value') {
       return undefined;
     }
-    const { rootId, sequence } = decodeBucketHeader(header);
-    const tree = new WritableTree(this.tree.context, rootId, rootId === 0 ? inlinePage(header) : undefined);
-    const bucket = new WritableBucket(tree, sequence, this.#onChange);
+    const tree = new WritableTree(this.tree.context, bucketRoot(header));
+    const bucket = new WritableBucket(tree, decodeBucketHeader(header).sequence, this.#onChange);
     this.#children.set(text, bucket);
     return bucket;
   }
@@ -109,7 +109,7 @@ export class WritableBucket implements WriteBucket {
     if (this.tree.bucketHeader(key) === 'value') {
       throw new DatabaseError('incompatible-value', 'this key has a value and cannot become a bucket');
     }
-    const tree = new WritableTree(this.tree.context, 0);
+    const tree = new WritableTree(this.tree.context, { rootId: 0, rootChecksum: 0 });
     tree.root = new Node(true);
     const bucket = new WritableBucket(tree, 0, this.#onChange);
     this.#children.set(bucketNameText(key), bucket);
@@ -147,7 +147,12 @@ export class WritableBucket implements WriteBucket {
       throw new DatabaseError('invalid-option', `a sequence must be a whole number, 0 or more, not ${value}`);
     }
     this.#sequence = value;
-    this.#sequenceChanged = true;
+    this.touch();
+  }
+
+  /** Has the header written, even if the tree does not change. */
+  touch(): void {
+    this.#isTouched = true;
     this.#onChange(0);
   }
 
@@ -162,22 +167,19 @@ export class WritableBucket implements WriteBucket {
   /** Whether the bucket has to be written. */
   get isChanged(): boolean {
     return (
-      this.#sequenceChanged ||
-      this.tree.root !== undefined ||
-      [...this.#children.values()].some((child) => child.isChanged)
+      this.#isTouched || this.tree.root !== undefined || [...this.#children.values()].some((child) => child.isChanged)
     );
   }
 
   /** Switches an unchanged bucket to the tree of another header. */
-  rebase(rootId: number, sequence: number, inlineRoot?: Page): void {
-    this.tree.rebase(rootId, inlineRoot);
+  rebase(root: TreeRoot, sequence: number): void {
+    this.tree.rebase(root);
     this.#sequence = sequence;
-    this.#sequenceChanged = false;
+    this.#isTouched = false;
     for (const [text, child] of this.#children) {
       const header = this.tree.bucketHeader(Buffer.from(text, 'latin1'));
       assert(header instanceof Uint8Array, 'a defragmented database has the same buckets');
-      const decoded = decodeBucketHeader(header);
-      child.rebase(decoded.rootId, decoded.sequence, decoded.rootId === 0 ? inlinePage(header) : undefined);
+      child.rebase(bucketRoot(header), decodeBucketHeader(header).sequence);
     }
   }
 
@@ -186,30 +188,32 @@ export class WritableBucket implements WriteBucket {
     for (const [text, child] of this.#children) {
       if (child.isChanged) {
         child.settle();
-        child.#header = new Uint8Array(bucketHeaderBytes + child.#inlineBytes());
+        child.#header = new Uint8Array(bucketHeaderBytes + (child.#inlineBytes() || checksumBytes));
         this.tree.putBucket(Buffer.from(text, 'latin1'), child.#header);
       }
     }
     settle(this.tree);
   }
 
-  /** Second half of a commit: writes the nodes, nested buckets first, and returns the root's page. */
-  write(writeNode: WriteNode): number {
+  /** Second half of a commit: writes the nodes, nested buckets first, and returns the root. */
+  write(writeNode: WriteNode): TreeRoot {
     for (const child of this.#children.values()) {
       if (child.#header !== undefined) {
         child.#writeIntoHeader(child.#header, writeNode);
       }
     }
     if (this.tree.root !== undefined) {
-      this.tree.rootId = writeNodes(this.tree.root, writeNode);
+      const page = writeNodes(this.tree.root, writeNode);
+      this.tree.rootId = page.id;
+      this.tree.rootChecksum = page.checksumForParent();
     }
-    return this.tree.rootId;
+    return this.tree;
   }
 
   #writeIntoHeader(header: Uint8Array, writeNode: WriteNode): void {
     const isInline = this.#inlineBytes() > 0;
-    const rootId = isInline ? 0 : this.write(writeNode);
-    encodeBucketHeader({ rootId, sequence: this.#sequence }, header);
+    const { rootId, rootChecksum } = isInline ? { rootId: 0, rootChecksum: 0 } : this.write(writeNode);
+    encodeBucketHeader({ rootId, rootChecksum, sequence: this.#sequence }, header);
     if (isInline) {
       const page = this.tree.root === undefined ? (this.tree.inlineRoot as Page).bytes : inlineBytes(this.tree.root);
       assert(page.length + bucketHeaderBytes === header.length, 'a settled bucket does not change its size');
@@ -250,12 +254,14 @@ export class WritableBucket implements WriteBucket {
   }
 }
 
-function writeNodes(node: Node | Page, writeNode: WriteNode): number {
+function writeNodes(node: Node | Page, writeNode: WriteNode): Page {
   if (node instanceof Node) {
     for (let index = 0; index < node.changedChildren.length; index++) {
       const child = node.changedChildren[index];
       if (child !== undefined) {
-        node.childIds[index] = writeNodes(child, writeNode);
+        const page = writeNodes(child, writeNode);
+        node.childIds[index] = page.id;
+        node.childChecksums[index] = page.checksumForParent();
       }
     }
   }

@@ -10,7 +10,9 @@ import { Page } from '../pages/page.ts';
 import type { PageStore } from '../storage/page-store.ts';
 import { encodeNode } from '../tree/encode-node.ts';
 import type { Node } from '../tree/node.ts';
+import { topRoot } from '../tree/tree.ts';
 import { WritableTree, type WritableTreeContext } from '../tree/writable-tree.ts';
+import { addChecksums } from './add-checksums.ts';
 import { bucketNamesIn } from './bucket-view.ts';
 import { WritableBucket } from './writable-bucket.ts';
 
@@ -51,7 +53,7 @@ export class Writer implements WriteTransaction {
       encode: (node) => this.#encode(node),
     };
     this.root = new WritableBucket(
-      new WritableTree(this.#context, this.#base.root),
+      new WritableTree(this.#context, topRoot(this.#base)),
       this.#base.rootSequence,
       (bytes) => {
         this.#changes++;
@@ -81,7 +83,7 @@ export class Writer implements WriteTransaction {
     this.#highWater = this.#base.highWater;
     this.#context.pages = store.cache;
     this.#freed.length = 0;
-    this.root.rebase(this.#base.root, this.#base.rootSequence);
+    this.root.rebase(topRoot(this.#base), this.#base.rootSequence);
   }
 
   bucket(name: BucketName): WriteBucket | undefined {
@@ -121,13 +123,15 @@ export class Writer implements WriteTransaction {
       );
     }
     const startedMs = this.#nowMs();
+    if (this.#store.knownChecksums) addChecksums(this.root, this.#store.knownChecksums);
     this.root.settle();
     const settledMs = this.#nowMs();
-    const root = this.root.write((node) => this.#writeNode(node));
+    const { rootId, rootChecksum } = this.root.write((node) => this.#writeNode(node));
     this.#freeWrittenFreelist();
     const meta: Meta = {
       ...this.#base,
-      root,
+      root: rootId,
+      rootChecksum,
       freelist: undefined,
       highWater: this.#highWater,
       transactionId: this.transactionId,
@@ -181,7 +185,7 @@ export class Writer implements WriteTransaction {
     return new Page(bytes, span, this.transactionId, memory);
   }
 
-  #writeNode(node: Node | Page): number {
+  #writeNode(node: Node | Page): Page {
     const { free, cache } = this.#store;
     const page = node instanceof Page ? node : this.#encode(node);
     const { span } = page;
@@ -193,7 +197,7 @@ export class Writer implements WriteTransaction {
     page.place(id);
     cache.install(page);
     this.#pages.push(page);
-    return id;
+    return page;
   }
 
   /** Frees the pages of a written free list, because it is not written again. */

@@ -1,4 +1,5 @@
 import { branchFlag, bucketElementFlag, elementBytes, leafFlag, pageHeaderBytes } from '../format/layout.ts';
+import { trailerBytes } from '../format/page-trailer.ts';
 import type { Node } from './node.ts';
 
 /** Keys up to this size are copied byte by byte, which is cheaper than a call to copy a block. */
@@ -36,6 +37,7 @@ export function encodeNode(node: Node, id: number, span: number, bytes: Uint8Arr
     }
   }
   bytes.fill(0, data);
+  if (!node.isLeaf) words.set(node.childChecksums, words.length - trailerBytes / 4 - count);
 }
 
 function copyKey(key: Uint8Array, target: Uint8Array, at: number): number {

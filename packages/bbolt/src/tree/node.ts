@@ -1,11 +1,14 @@
 import { compareKeys } from '../format/keys.ts';
-import { elementBytes, pageHeaderBytes } from '../format/layout.ts';
+import { checksumBytes, elementBytes, pageHeaderBytes } from '../format/layout.ts';
 import type { Page } from '../pages/page.ts';
 
 /**
  * A leaf or branch with fewer than twice this many keys is never split. It takes overflow pages instead, as in bbolt.
  */
 const keysBesideSplitMin = 2;
+
+/** Bytes of a child in its branch, besides its key. */
+const childBytes = elementBytes + checksumBytes;
 
 /** Shared by all nodes for the lists that they do not need, which saves memory in large transactions. */
 const none: readonly never[] = Object.freeze([]);
@@ -23,6 +26,8 @@ export class Node {
   #buckets: boolean[] | undefined;
   /** For a branch: the children's page ids. Meaningless for children that have changed. */
   readonly childIds: number[];
+  /** For a branch: the checksums of those pages. */
+  readonly childChecksums: number[];
   /** For a branch: the children that have changed. A page among them is full and not in the file yet. */
   readonly changedChildren: (Node | Page | undefined)[];
   /** Size in bytes when encoded as a page. */
@@ -34,6 +39,7 @@ export class Node {
     this.isLeaf = isLeaf;
     this.values = isLeaf ? [] : (none as unknown as Uint8Array[]);
     this.childIds = isLeaf ? (none as unknown as number[]) : [];
+    this.childChecksums = isLeaf ? (none as unknown as number[]) : [];
     this.changedChildren = isLeaf ? (none as unknown as Node[]) : [];
   }
 
@@ -43,7 +49,7 @@ export class Node {
       if (page.isLeaf) {
         node.append(page.key(index), page.value(index), page.isBucket(index));
       } else {
-        node.appendChild(page.key(index), page.child(index), undefined);
+        node.appendChild(page.key(index), page.child(index), page.childChecksum(index), undefined);
       }
     }
     return node;
@@ -59,6 +65,14 @@ export class Node {
 
   value(index: number): Uint8Array {
     return this.values[index] as Uint8Array;
+  }
+
+  child(index: number): number {
+    return this.childIds[index] as number;
+  }
+
+  childChecksum(index: number): number {
+    return this.childChecksums[index] as number;
   }
 
   isBucket(index: number): boolean {
@@ -132,28 +146,33 @@ export class Node {
     this.shrunk = true;
   }
 
-  appendChild(key: Uint8Array, id: number, changed: Node | Page | undefined): void {
+  appendChild(key: Uint8Array, id: number, checksum: number, changed: Node | Page | undefined): void {
     this.keys.push(key);
     this.childIds.push(id);
+    this.childChecksums.push(checksum);
     this.changedChildren.push(changed);
-    this.bytes += elementBytes + key.length;
+    this.bytes += childBytes + key.length;
   }
 
-  insertChild(index: number, key: Uint8Array, id: number, changed: Node | Page | undefined): void {
+  /** Adds a child that is not in the file yet. */
+  insertChild(index: number, child: Node): void {
+    const key = child.key(0);
     if (index === this.keys.length) {
-      this.appendChild(key, id, changed);
+      this.appendChild(key, 0, 0, child);
       return;
     }
     this.keys.splice(index, 0, key);
-    this.childIds.splice(index, 0, id);
-    this.changedChildren.splice(index, 0, changed);
-    this.bytes += elementBytes + key.length;
+    this.childIds.splice(index, 0, 0);
+    this.childChecksums.splice(index, 0, 0);
+    this.changedChildren.splice(index, 0, child);
+    this.bytes += childBytes + key.length;
   }
 
   removeChild(index: number): void {
-    this.bytes -= elementBytes + this.key(index).length;
+    this.bytes -= childBytes + this.key(index).length;
     this.keys.splice(index, 1);
     this.childIds.splice(index, 1);
+    this.childChecksums.splice(index, 1);
     this.changedChildren.splice(index, 1);
     this.shrunk = true;
   }
@@ -169,7 +188,12 @@ export class Node {
       if (this.isLeaf) {
         this.append(right.key(index), right.value(index), right.isBucket(index));
       } else {
-        this.appendChild(right.key(index), right.childIds[index] as number, right.changedChildren[index]);
+        this.appendChild(
+          right.key(index),
+          right.child(index),
+          right.childChecksum(index),
+          right.changedChildren[index],
+        );
       }
     }
   }
@@ -191,7 +215,7 @@ export class Node {
     let index = 0;
     let size = pageHeaderBytes;
     for (; index < this.count - keysBesideSplitMin; index++) {
-      const element = elementBytes + this.key(index).length + (this.isLeaf ? this.value(index).length : 0);
+      const element = this.key(index).length + (this.isLeaf ? elementBytes + this.value(index).length : childBytes);
       if (index >= keysBesideSplitMin && size + element > bytesMax) {
         break;
       }
@@ -204,6 +228,7 @@ export class Node {
       right.#buckets = this.#buckets?.splice(index);
     } else {
       moveFrom(this.childIds, index, right.childIds);
+      moveFrom(this.childChecksums, index, right.childChecksums);
       moveFrom(this.changedChildren, index, right.changedChildren);
     }
     right.bytes = this.bytes - size + pageHeaderBytes;

@@ -76,7 +76,8 @@ function lowerRoot(tree: WritableTree): void {
       tree.root = new Node(true);
     } else {
       tree.root = root.changedChildren[0] === undefined ? undefined : tree.nodeAt(root, 0);
-      tree.rootId = tree.root === undefined ? (root.childIds[0] as number) : 0;
+      tree.rootId = tree.root === undefined ? root.child(0) : 0;
+      tree.rootChecksum = root.childChecksum(0);
     }
   }
 }

@@ -1,5 +1,8 @@
 import { DatabaseError } from '../database-error.ts';
-import type { Page } from '../pages/page.ts';
+import { decodeBucketHeader } from '../format/bucket-header.ts';
+import { bucketHeaderBytes } from '../format/layout.ts';
+import type { Meta } from '../format/meta.ts';
+import { Page } from '../pages/page.ts';
 import type { PageSource } from '../pages/page-cache.ts';
 import type { Node } from './node.ts';
 
@@ -16,19 +19,53 @@ export interface TreeContext {
  */
 export const depthMax = 40;
 
+/** Where a tree begins. See the fields of `Tree`. */
+export interface TreeRoot {
+  readonly rootId: number;
+  readonly rootChecksum: number;
+  readonly inlineRoot?: Page | undefined;
+}
+
+/** The root of the bucket of buckets. */
+export function topRoot({ root, rootChecksum }: Meta): TreeRoot {
+  return { rootId: root, rootChecksum };
+}
+
+/** The root of a bucket, from the value that its parent has for it. */
+export function bucketRoot(value: Uint8Array): TreeRoot {
+  const header = decodeBucketHeader(value);
+  return header.rootId === 0 ? { ...header, inlineRoot: inlinePage(value) } : header;
+}
+
+/** The leaf of a small bucket, stored inline after its header. Copied, so that its words are aligned. */
+export function inlinePage(value: Uint8Array): Page {
+  if (value.length < bucketHeaderBytes * 2) {
+    throw new DatabaseError(
+      'corrupt',
+      `a bucket without a root page has only ${value.length} bytes: the file is damaged`,
+    );
+  }
+  const page = new Page(value.slice(bucketHeaderBytes) as Uint8Array<ArrayBuffer>, 0, 0);
+  page.validate(0, 0);
+  return page;
+}
+
 /** The B+tree of one bucket as of one commit, as pages. */
 export class Tree {
   readonly context: TreeContext;
   /** Page of the root; 0 if the root is inline. */
   rootId: number;
+  /** Checksum of that page; 0 if there is none. */
+  rootChecksum: number;
   /** The root of a small bucket, which is stored inline in its parent. */
   inlineRoot: Page | undefined;
   /** Counts changes, so that cursors notice them. */
   version = 0;
 
-  constructor(context: TreeContext, rootId: number, inlineRoot?: Page) {
+  constructor(context: TreeContext, { rootId, rootChecksum, inlineRoot }: TreeRoot) {
     this.context = context;
     this.rootId = rootId;
+    this.rootChecksum = rootChecksum;
     this.inlineRoot = inlineRoot;
   }
 
@@ -44,7 +81,7 @@ export class Tree {
   }
 
   rootPage(): Page {
-    return this.inlineRoot ?? this.context.pages.page(this.rootId);
+    return this.inlineRoot ?? this.context.pages.page(this.rootId, this.rootChecksum);
   }
 
   /** The page or node where a descent begins. */
@@ -53,7 +90,12 @@ export class Tree {
   }
 
   childOf(parent: Page | Node, index: number): Page | Node {
-    return this.context.pages.page((parent as Page).child(index));
+    return this.pageUnder(parent, index);
+  }
+
+  /** The page of the file that an element of a branch refers to. */
+  protected pageUnder(parent: Page | Node, index: number, isTransient = false): Page {
+    return this.context.pages.page(parent.child(index), parent.childChecksum(index), isTransient);
   }
 
   /** The value of a key; undefined if there is none or the key is a bucket's name. */
@@ -68,7 +110,7 @@ export class Tree {
       if (depth > depthMax) {
         throw circle(page.id);
       }
-      page = this.context.pages.page(page.child(page.childIndexFor(key)), isTransient);
+      page = this.pageUnder(page, page.childIndexFor(key), isTransient);
     }
     const index = page.search(key);
     return index >= 0 && !page.isBucket(index) ? page.value(index) : undefined;

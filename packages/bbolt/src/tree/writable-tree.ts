@@ -4,7 +4,7 @@ import { trailerBytes } from '../format/page-trailer.ts';
 import type { FreedPage } from '../pages/free-pages.ts';
 import { Page } from '../pages/page.ts';
 import { Node } from './node.ts';
-import { circle, depthMax, Tree, type TreeContext } from './tree.ts';
+import { circle, depthMax, Tree, type TreeContext, type TreeRoot } from './tree.ts';
 
 export interface WritableTreeContext extends TreeContext {
   /** Collects the pages that changes replace. */
@@ -35,8 +35,8 @@ export class WritableTree extends Tree {
   readonly #path: Node[] = [];
   readonly #pathIndexes: number[] = [];
 
-  constructor(context: WritableTreeContext, rootId: number, inlineRoot?: Page) {
-    super(context, rootId, inlineRoot);
+  constructor(context: WritableTreeContext, root: TreeRoot) {
+    super(context, root);
     this.pageSize = context.pageSize;
     this.pageRoom = context.pageSize - trailerBytes;
   }
@@ -51,13 +51,13 @@ export class WritableTree extends Tree {
 
   override childOf(parent: Page | Node, index: number): Page | Node {
     if (!(parent instanceof Node)) {
-      return this.context.pages.page(parent.child(index));
+      return this.pageUnder(parent, index);
     }
     const changed = parent.changedChildren[index];
     if (changed instanceof Page) {
       changed.seen = true;
     }
-    return changed ?? this.context.pages.page(parent.childIds[index] as number);
+    return changed ?? this.pageUnder(parent, index);
   }
 
   override get(key: Uint8Array, isTransient = false): Uint8Array | undefined {
@@ -146,10 +146,7 @@ export class WritableTree extends Tree {
     if (child instanceof Node) {
       return child;
     }
-    const node =
-      child === undefined
-        ? this.#takeOver(this.context.pages.page(parent.childIds[index] as number))
-        : Node.fromPage(child);
+    const node = child === undefined ? this.#takeOver(this.pageUnder(parent, index)) : Node.fromPage(child);
     parent.changedChildren[index] = node;
     return node;
   }
@@ -236,8 +233,9 @@ export class WritableTree extends Tree {
   }
 
   /** Switches to another tree. There must be no changes. */
-  rebase(rootId: number, inlineRoot: Page | undefined): void {
+  rebase({ rootId, rootChecksum, inlineRoot }: TreeRoot): void {
     this.rootId = rootId;
+    this.rootChecksum = rootChecksum;
     this.inlineRoot = inlineRoot;
     this.root = undefined;
     this.forgetPositions();
@@ -254,7 +252,7 @@ export class WritableTree extends Tree {
   growRoot(): void {
     const old = this.rootNode();
     const branch = new Node(false);
-    branch.insertChild(0, old.key(0), 0, old);
+    branch.insertChild(0, old);
     this.root = branch;
     this.splitChild(branch, 0, this.fillPercent);
   }
@@ -265,7 +263,7 @@ export class WritableTree extends Tree {
     let parts = 1;
     while (node.isTooLarge(this.pageRoom)) {
       const right = node.splitOff(this.pageRoom * fillPercent);
-      parent.insertChild(index + parts, right.key(0), 0, right);
+      parent.insertChild(index + parts, right);
       parts++;
       if (this.#tail === node) {
         this.#tail = right;
@@ -283,13 +281,13 @@ export class WritableTree extends Tree {
     if (this.root !== undefined) {
       this.#collectUnderNode(this.root, into);
     } else if (this.inlineRoot === undefined) {
-      this.#collectUnderPage(this.context.pages.page(this.rootId), into);
+      this.#collectUnderPage(this.rootPage(), into);
     }
   }
 
   /** Replaces the tree with an empty leaf, without touching its old pages. */
   abandon(): void {
-    this.rebase(0, undefined);
+    this.rebase({ rootId: 0, rootChecksum: 0 });
     this.root = new Node(true);
   }
 
@@ -299,7 +297,7 @@ export class WritableTree extends Tree {
       if (child instanceof Node) {
         this.#collectUnderNode(child, into);
       } else if (child === undefined) {
-        this.#collectUnderPage(this.context.pages.page(node.childIds[index] as number), into);
+        this.#collectUnderPage(this.pageUnder(node, index), into);
       }
     }
   }
@@ -307,7 +305,7 @@ export class WritableTree extends Tree {
   #collectUnderPage(page: Page, into: FreedPage[]): void {
     into.push({ id: page.id, span: page.span, writtenBy: page.writtenBy });
     for (let index = 0; !page.isLeaf && index < page.count; index++) {
-      this.#collectUnderPage(this.context.pages.page(page.child(index)), into);
+      this.#collectUnderPage(this.pageUnder(page, index), into);
     }
   }
 }

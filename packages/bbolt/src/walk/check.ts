@@ -12,7 +12,7 @@ export async function* checkDatabase(reader: Reader, { clock, sliceMsMax = 10 }:
   try {
     const pace = clock && new Turns(clock).pace({ msMax: sliceMsMax / 2 });
     const problems: string[] = [];
-    const reached = await walkTree(meta.root, {
+    const reached = await walkTree(meta, {
       reader: new PageReader(store.cache, store.file, meta.highWater),
       onProblem: (problem) => problems.push(problem),
       ...(pace === undefined ? {} : { pace }),

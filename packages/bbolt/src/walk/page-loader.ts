@@ -1,5 +1,5 @@
 import { Gate } from '@quorate/sharing';
-import { Page } from '../pages/page.ts';
+import { Page, type PageReference } from '../pages/page.ts';
 import type { PageCache } from '../pages/page-cache.ts';
 import type { Reader } from '../transaction/reader.ts';
 import { gapPagesMax, PageReader } from './page-reader.ts';
@@ -46,8 +46,9 @@ export class PageLoader {
   /** Fetches pages of a top-level bucket, and closes the reader. Returns undefined if all of them are in memory. */
   fetch(reader: Reader, bucket: string, options: FetchOptions): Promise<void> | undefined {
     if (options.readsAhead) void this.#readAhead(reader);
-    const root = reader.root.bucket(bucket)?.tree.rootId ?? 0;
-    const missing = root === 0 ? [] : missingPages(reader.store.cache, root, options);
+    const tree = reader.root.bucket(bucket)?.tree;
+    const root = { id: tree?.rootId ?? 0, checksum: tree?.rootChecksum ?? 0 };
+    const missing = root.id === 0 ? [] : missingPages(reader.store.cache, root, options);
     if (missing.length > 0) return this.#fetchAll(reader, root, missing, options);
     reader.close();
     return undefined;
@@ -69,7 +70,12 @@ export class PageLoader {
     }
   }
 
-  async #fetchAll(reader: Reader, root: number, first: readonly number[], options: FetchOptions): Promise<void> {
+  async #fetchAll(
+    reader: Reader,
+    root: PageReference,
+    first: readonly PageReference[],
+    options: FetchOptions,
+  ): Promise<void> {
     try {
       let missing = first;
       const allowance = { bytes: largeBytesMax };
@@ -84,64 +90,69 @@ export class PageLoader {
     }
   }
 
-  async #load(reader: Reader, ids: readonly number[], options: FetchOptions, allowance: { bytes: number }) {
-    const groups = neighbours(ids);
-    if (options.isTransient && groups.length > ids.length / 4) {
+  async #load(reader: Reader, pages: readonly PageReference[], options: FetchOptions, allowance: { bytes: number }) {
+    const groups = neighbours(pages);
+    if (options.isTransient && groups.length > pages.length / 4) {
       using _place = await this.#gate.enter(options.account);
-      await this.#transient.load(reader, ids, allowance);
+      await this.#transient.load(reader, pages, allowance);
       return;
     }
     for (let from = 0; from < groups.length; from += readsMax) {
       using _place = await this.#gate.enter(options.account);
-      await Promise.all(groups.slice(from, from + readsMax).map((ids) => load(reader, ids, allowance)));
+      await Promise.all(groups.slice(from, from + readsMax).map((group) => load(reader, group, allowance)));
     }
   }
 }
 
 /** The pages on the way to these leaves that have to be loaded next, in the order of the file. */
-function missingPages(cache: PageCache, root: number, { keys, leaves = 1 }: FetchOptions): number[] {
-  const missing = new Set<number>();
-  const want = (id: number) => {
+function missingPages(cache: PageCache, root: PageReference, { keys, leaves = 1 }: FetchOptions): PageReference[] {
+  const missing = new Map<number, PageReference>();
+  const want = (parent: Page | undefined, index: number) => {
+    const id = parent?.child(index) ?? root.id;
     const page = cache.peekTransient(id);
-    if (page === undefined) missing.add(id);
+    if (page === undefined) missing.set(id, parent?.childReference(index) ?? root);
     return page;
   };
   for (const key of keys) {
     let parent: Page | undefined;
     let index = 0;
-    let page = want(root);
+    let page = want(parent, index);
     while (page !== undefined && !page.isLeaf) {
       parent = page;
       index = page.childIndexFor(key);
-      page = want(page.child(index));
+      page = want(parent, index);
     }
     if (page === undefined || parent === undefined) continue;
     let bytes = page.bytes.length;
     for (let next = index + 1; next < Math.min(index + leaves, parent.count) && bytes < largeBytesMax; next++) {
       // A page that is missing is probably as large as the first.
-      bytes += (want(parent.child(next)) ?? page).bytes.length;
+      bytes += (want(parent, next) ?? page).bytes.length;
     }
   }
-  return [...missing].sort((a, b) => a - b);
+  return [...missing.values()].sort((a, b) => a.id - b.id);
 }
 
-/** Divides ascending page ids into groups, each of which takes one read. */
-function neighbours(ids: readonly number[]): number[][] {
-  const groups: number[][] = [];
-  let last: number[] = [];
-  for (const id of ids) {
-    const [first = id] = last;
-    if (last.length === 0 || id - (last.at(-1) as number) > gapPagesMax || id - first >= readPagesMax) {
+/** Divides pages with ascending ids into groups, each of which takes one read. */
+function neighbours(pages: readonly PageReference[]): PageReference[][] {
+  const groups: PageReference[][] = [];
+  let last: PageReference[] = [];
+  for (const page of pages) {
+    const [first] = last;
+    if (!first || page.id - (last.at(-1) as PageReference).id > gapPagesMax || page.id - first.id >= readPagesMax) {
       last = [];
       groups.push(last);
     }
-    last.push(id);
+    last.push(page);
   }
   return groups;
 }
 
-async function load({ store, meta }: Reader, ids: readonly number[], allowance: { bytes: number }): Promise<void> {
-  const pages = await new PageReader(store.cache, store.file, meta.highWater).fetch(ids, allowance);
+async function load(
+  { store, meta }: Reader,
+  wanted: readonly PageReference[],
+  allowance: { bytes: number },
+): Promise<void> {
+  const pages = await new PageReader(store.cache, store.file, meta.highWater).fetch(wanted, allowance);
   for (const page of pages) {
     // Somebody else may have read it meanwhile.
     if (page instanceof Page && store.cache.peek(page.id) === undefined) {

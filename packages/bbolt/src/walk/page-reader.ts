@@ -1,7 +1,7 @@
 import type { DiskFile } from '@quorate/ports';
 import { DatabaseError } from '../database-error.ts';
 import { branchFlag } from '../format/layout.ts';
-import { Page } from '../pages/page.ts';
+import { endsWithin, Page, type PageReference, pageLength } from '../pages/page.ts';
 import type { PageCache } from '../pages/page-cache.ts';
 
 /** Bytes per read: few enough that several threads share a fetch. */
@@ -23,7 +23,7 @@ const fetchPagesMax = 256;
 
 /** One read of the file: nearby pages in ascending order, and the bytes from the first to the end of the last. */
 interface Read {
-  readonly ids: number[];
+  readonly pages: PageReference[];
   bytes: number;
 }
 
@@ -79,8 +79,6 @@ export class PageReader {
   readonly #highWater: number;
   readonly #fromFile: boolean;
   readonly #memory = new ReadMemory();
-  /** How many pages of the file to read for a page of unknown length. A longer one needs a second read. */
-  #span = 1;
 
   /** `fromFile`: read cached pages from the file too. All of them must already be written. */
   constructor(cache: PageCache, file: DiskFile | undefined, highWater: number, fromFile = false) {
@@ -91,67 +89,77 @@ export class PageReader {
   }
 
   /**
-   * The pages with the first of these ids, in the same order: as many as fit into a few megabytes. For a damaged page,
+   * The first of these pages, in the same order: as many as fit into a few megabytes. For a damaged page,
    * the error that describes the damage. Readers that run at the same time can share an `allowance` for large pages.
    * Without one, the result has at least one page.
    */
-  async fetch(ids: readonly number[], allowance = { bytes: fetchBytesMax }): Promise<(Page | DatabaseError)[]> {
+  async fetch(all: readonly PageReference[], allowance = { bytes: fetchBytesMax }): Promise<(Page | DatabaseError)[]> {
     const found = new Map<number, Page | DatabaseError | number>();
-    let wanted = ids;
+    let wanted = all;
     let reads = this.#plan(wanted, found);
     while (reads.reduce((sum, { bytes }) => sum + bytes, 0) > fetchBytesMax) {
       wanted = wanted.slice(0, Math.ceil(wanted.length / 2));
       reads = this.#plan(wanted, found);
     }
     this.#memory.beginFetch();
-    await this.#forEach(reads, async ({ ids: nearby, bytes }) => {
-      const first = nearby[0] as number;
+    await this.#forEach(reads, async ({ pages: nearby, bytes }) => {
+      const first = (nearby[0] as PageReference).id;
       const content = await this.#read(first, bytes);
-      for (const id of nearby) found.set(id, this.#pageIn(content, id, first));
+      for (const page of nearby)
+        found.set(page.id, this.#pageAt(content.subarray((page.id - first) * this.#cache.pageSize), page));
     });
-    const large: { readonly id: number; readonly length: number }[] = [];
+    const large: { readonly page: PageReference; readonly length: number }[] = [];
     let count = 0;
-    for (const id of wanted) {
-      const length = found.get(id);
+    for (const page of wanted) {
+      const length = found.get(page.id);
       if (typeof length === 'number') {
         if (allowance.bytes <= 0) break;
         allowance.bytes -= length;
-        large.push({ id, length });
+        large.push({ page, length });
       }
       count++;
     }
-    await this.#forEach(large, async ({ id, length }) => void found.set(id, await this.#readLarge(id, length)));
-    const pages = wanted.slice(0, count).map((id) => found.get(id) as Page | DatabaseError);
+    await this.#forEach(large, async ({ page, length }) => {
+      const whole = this.#pageAt(await this.#read(page.id, length), page);
+      found.set(page.id, typeof whole === 'number' ? endsWithin(page.id) : whole);
+    });
+    const pages = wanted.slice(0, count).map(({ id }) => found.get(id) as Page | DatabaseError);
     this.#memory.endFetch(reads.length > 0 && pages.some((page) => page instanceof Page && page.isLeaf));
-    this.#span = likelySpan(pages);
-    const pagesNext = pages.length < ids.length ? pages.length : this.batchPages + Math.ceil(this.batchPages / 4);
+    const pagesNext = pages.length < all.length ? pages.length : this.batchPages + Math.ceil(this.batchPages / 4);
     this.batchPages = Math.min(fetchPagesMax, Math.max(1, pagesNext));
     return pages;
   }
 
   /** Adds the pages that need no read to `found`, and groups the others. */
-  #plan(ids: readonly number[], found: Map<number, Page | DatabaseError | number>): Read[] {
-    const missing: number[] = [];
-    for (const id of ids) {
+  #plan(wanted: readonly PageReference[], found: Map<number, Page | DatabaseError | number>): Read[] {
+    const missing: PageReference[] = [];
+    for (const page of wanted) {
+      const { id } = page;
       const cached = this.#fromFile ? undefined : this.#cache.peek(id);
       if (cached !== undefined) {
         found.set(id, cached);
       } else if (id < 2 || id >= this.#highWater || this.#file === undefined) {
         found.set(id, new DatabaseError('corrupt', `page ${id} is outside of the ${this.#highWater} pages`));
       } else {
-        missing.push(id);
+        missing.push(page);
       }
     }
     const { pageSize } = this.#cache;
+    const { span } = this.#cache.guess;
     const reads: Read[] = [];
-    for (const id of missing.sort((left, right) => left - right)) {
+    for (const page of missing.sort((left, right) => left.id - right.id)) {
+      const { id } = page;
       const last = reads.at(-1);
-      const end = Math.min(this.#highWater, id + this.#span);
-      const bytes = (end - (last?.ids[0] ?? id)) * pageSize;
-      if (last === undefined || id - (last.ids.at(-1) as number) >= this.#span + gapPagesMax || bytes > readBytesMax) {
-        reads.push({ ids: [id], bytes: (end - id) * pageSize });
+      const end = Math.min(this.#highWater, id + span);
+      const bytes = (end - (last?.pages[0]?.id ?? id)) * pageSize;
+      if (
+        last === undefined ||
+        id - (last.pages.at(-1) as PageReference).id >= span + gapPagesMax ||
+        bytes > readBytesMax
+      ) {
+        reads.push({ pages: [page], bytes: (end - id) * pageSize });
       } else {
-        last.ids.push(id);
+        last.pages.push(page);
         last.bytes = bytes;
       }
     }
@@ -176,47 +184,20 @@ export class PageReader {
     return memory.subarray(0, await (this.#file as DiskFile).read(memory, first * this.#cache.pageSize));
   }
 
-  /** The page with this id; its length if `bytes`, which begin with page `firstId`, do not contain all of it. */
-  #pageIn(bytes: Uint8Array<ArrayBuffer>, id: number, firstId: number): Page | DatabaseError | number {
-    const { pageSize } = this.#cache;
-    const start = (id - firstId) * pageSize;
-    if (start + pageSize > bytes.length) return endsWithin(id);
-    const overflow = new Uint32Array(bytes.buffer, bytes.byteOffset + start + 12, 1)[0] as number;
-    if (id + overflow >= this.#highWater) {
-      return new DatabaseError(
-        'corrupt',
-        `page ${id} is damaged: ${overflow} overflow pages, of ${this.#highWater} in all`,
-      );
-    }
-    const length = (overflow + 1) * pageSize;
-    return start + length > bytes.length ? length : this.#validPage(bytes.subarray(start, start + length), id);
-  }
-
-  async #readLarge(id: number, length: number): Promise<Page | DatabaseError> {
-    const bytes = await this.#read(id, length);
-    return bytes.length < length ? endsWithin(id) : this.#validPage(bytes, id);
-  }
-
-  #validPage(bytes: Uint8Array<ArrayBuffer>, id: number): Page | DatabaseError {
-    const isBranch = ((bytes[8] as number) & branchFlag) !== 0;
-    const page = new Page(isBranch ? new Uint8Array(bytes) : bytes, bytes.length / this.#cache.pageSize, 0);
+  /** The page at the start of `bytes`; its length if they do not contain all of it. */
+  #pageAt(bytes: Uint8Array<ArrayBuffer>, { id, checksum }: PageReference): Page | DatabaseError | number {
+    const { pageSize, guess } = this.#cache;
     try {
-      page.validate(id, this.#highWater);
+      const length = pageLength(bytes, id, pageSize, this.#highWater);
+      if (length > bytes.length) return length;
+      const isBranch = ((bytes[8] as number) & branchFlag) !== 0;
+      const page = new Page(isBranch ? bytes.slice(0, length) : bytes.subarray(0, length), length / pageSize, 0);
+      page.validate(id, this.#highWater, checksum);
+      guess.note(page);
+      return page;
     } catch (error) {
-      return error as DatabaseError;
+      if (error instanceof DatabaseError) return error;
+      throw error;
     }
-    return page;
   }
-}
-
-/** A length that covers most of these pages. Reading that much of each wastes at most half. */
-function likelySpan(pages: readonly (Page | DatabaseError)[]): number {
-  const spans = pages.map((page) => (page instanceof Page ? page.span : 1));
-  const mean = spans.reduce((sum, span) => sum + span, 0) / Math.max(1, spans.length);
-  const span = Math.min(Math.max(...spans), Math.floor(2 * mean));
-  return span > 1 && span <= gapPagesMax ? span : 1;
-}
-
-function endsWithin(id: number): DatabaseError {
-  return new DatabaseError('corrupt', `the file ends within page ${id}`);
 }

@@ -45,8 +45,8 @@ async function* leavesUnder(
   if (depth > depthMax) throw circle(branch.id);
   for (let from = start === undefined ? 0 : branch.childIndexFor(start); from < branch.count; ) {
     const to = Math.min(branch.count, from + reader.batchPages);
-    const ids = Array.from({ length: to - from }, (_, index) => branch.child(from + index));
-    const pages = (await reader.fetch(ids)).map((page) => {
+    const children = Array.from({ length: to - from }, (_, index) => branch.childReference(from + index));
+    const pages = (await reader.fetch(children)).map((page) => {
       if (!(page instanceof DatabaseError)) return page;
       const error = damagedFile(store.file?.path, page.message, { cause: page });
       store.cache.onDamage?.(error);

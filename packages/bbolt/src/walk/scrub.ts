@@ -1,6 +1,10 @@
+import { isDeepStrictEqual } from 'node:util';
+import { DiskError } from '@quorate/ports';
+import type { ScrubOptions } from '../api/options.ts';
 import { DatabaseError, damagedFile } from '../database-error.ts';
-import type { Page } from '../pages/page.ts';
-import { decodeBucketHeader } from '../transaction/bucket-header.ts';
+import { decodeBucketHeader } from '../format/bucket-header.ts';
+import type { Page, PageReference } from '../pages/page.ts';
+import { readMetas } from '../storage/read-metas.ts';
 import type { Reader } from '../transaction/reader.ts';
 import { circle, depthMax } from '../tree/tree.ts';
 import { PageReader } from './page-reader.ts';
@@ -15,39 +19,40 @@ const first = new Uint8Array(0);
  * Between steps it keeps only a key and no transaction, so it may take hours without making the file grow. Nested
  * buckets are left out. Throws `corrupt` or the disk's error.
  */
-export async function* scrub(beginReader: () => Reader): AsyncGenerator<number, void> {
+export async function* scrub(beginReader: () => Reader, options: ScrubOptions): AsyncGenerator<number, void> {
+  async function inStep<Result>(work: (step: Step) => Promise<Result>, mayRepeat = true): Promise<Result> {
+    try {
+      using reader = beginReader();
+      await reader.store.flushed();
+      return await work(new Step(reader));
+    } catch (error) {
+      const isOfDisk = error instanceof DiskError || (error instanceof DatabaseError && error.code === 'corrupt');
+      if (!isOfDisk || !mayRepeat || !options.beforeRepeat) throw error;
+      await options.beforeRepeat(error);
+      return inStep(work, false);
+    }
+  }
+
+  async function* scrubTree(name: Uint8Array | undefined, onLeaf?: (leaf: Page) => void): AsyncGenerator<number, void> {
+    for (let from: Uint8Array | undefined = first; from !== undefined; ) {
+      yield await inStep(async (step) => {
+        const root = name === undefined ? step.root : await step.rootOf(name);
+        const found: Leaves | undefined = root && (await step.leavesFrom(root, from as Uint8Array, stepLeaves));
+        if (onLeaf) found?.leaves.forEach(onLeaf);
+        from = found?.next;
+        return step.bytes;
+      });
+    }
+  }
+
+  const { onMetaRewritten } = options;
+  if (onMetaRewritten && (await inStep((step) => step.rewriteDamagedMeta()))) onMetaRewritten();
   // The top-level buckets. Small ones are part of the pages that list them.
   const names: Uint8Array[] = [];
-  yield* scrubTree(
-    beginReader,
-    async ({ root }) => root,
-    (leaf) => {
-      for (let index = 0; index < leaf.count; index++) names.push(leaf.key(index).slice());
-    },
-  );
-  for (const name of names) yield* scrubTree(beginReader, (step) => step.rootOf(name));
-}
-
-async function* scrubTree(
-  beginReader: () => Reader,
-  rootOf: (step: Step) => Promise<number>,
-  onLeaf?: (leaf: Page) => void,
-): AsyncGenerator<number, void> {
-  for (let from: Uint8Array | undefined = first; from !== undefined; ) {
-    const reader = beginReader();
-    const step = new Step(reader);
-    try {
-      await reader.store.flushed();
-      const root = await rootOf(step);
-      if (root === 0) return;
-      const { leaves, next }: Leaves = await step.leavesFrom(root, from, stepLeaves);
-      if (onLeaf) leaves.forEach(onLeaf);
-      from = next;
-    } finally {
-      reader.close();
-    }
-    yield step.bytes;
-  }
+  yield* scrubTree(undefined, (leaf) => {
+    for (let index = 0; index < leaf.count; index++) names.push(leaf.key(index).slice());
+  });
+  for (const name of names) yield* scrubTree(name);
 }
 
 interface Leaves {
@@ -59,46 +64,59 @@ interface Leaves {
 /** Reads pages of one commit from the file. */
 class Step {
   bytes = 0;
-  readonly root: number;
-  readonly #path: string | undefined;
+  readonly root: PageReference;
+  readonly #reader: Reader;
   readonly #pages: PageReader;
 
-  constructor({ store, meta }: Reader) {
-    this.root = meta.root;
-    this.#path = store.file?.path;
+  constructor(reader: Reader) {
+    const { store, meta } = reader;
+    this.root = { id: meta.root, checksum: meta.rootChecksum };
+    this.#reader = reader;
     this.#pages = new PageReader(store.cache, store.file, meta.highWater, store.file !== undefined);
   }
 
-  /** The root page of a top-level bucket; 0 if it has none or is gone. */
-  async rootOf(name: Uint8Array): Promise<number> {
+  /** Writes the newest meta page again if the file does not have it. Resolves with whether it did. */
+  async rewriteDamagedMeta(): Promise<boolean> {
+    const { store, meta } = this.#reader;
+    if (store.file === undefined) return false;
+    const stored = await readMetas(store.file);
+    // A later commit writes its own.
+    if (store.latest !== meta || isDeepStrictEqual(stored.meta, meta)) return false;
+    await store.commits.enqueue({ pages: [], meta });
+    return true;
+  }
+
+  /** The root page of a top-level bucket; undefined if it has none or is gone. */
+  async rootOf(name: Uint8Array): Promise<PageReference | undefined> {
     const [leaf] = (await this.leavesFrom(this.root, name, 1)).leaves;
-    for (let index = 0; leaf !== undefined && index < leaf.count; index++) {
-      if (Buffer.compare(leaf.key(index), name) === 0) return decodeBucketHeader(leaf.value(index)).rootId;
-    }
-    return 0;
+    const index = leaf?.search(name) ?? -1;
+    if (leaf === undefined || index < 0) return undefined;
+    const { rootId, rootChecksum } = decodeBucketHeader(leaf.value(index));
+    return rootId === 0 ? undefined : { id: rootId, checksum: rootChecksum };
   }
 
   /** The leaf of a key, and up to `count` in all of those that follow under the same branch. */
-  async leavesFrom(root: number, key: Uint8Array, count: number): Promise<Leaves> {
+  async leavesFrom(root: PageReference, key: Uint8Array, count: number): Promise<Leaves> {
     let page = (await this.#read([root]))[0] as Page;
     if (page.isLeaf) return { leaves: [page], next: undefined };
     let next: Uint8Array | undefined;
     for (let depth = 0; depth <= depthMax; depth++) {
       const branch = page;
       const index = branch.childIndexFor(key);
-      page = (await this.#read([branch.child(index)]))[0] as Page;
+      page = (await this.#read([branch.childReference(index)]))[0] as Page;
       const moreCount = page.isLeaf ? Math.min(count, branch.count - index) - 1 : 0;
-      const moreIds = Array.from({ length: moreCount }, (_, at) => branch.child(index + 1 + at));
-      const pages = [page, ...(moreCount > 0 ? await this.#read(moreIds) : [])];
+      const more = Array.from({ length: moreCount }, (_, at) => branch.childReference(index + 1 + at));
+      const pages = [page, ...(moreCount > 0 ? await this.#read(more) : [])];
       if (index + pages.length < branch.count) next = branch.key(index + pages.length).slice();
       if (page.isLeaf) return { leaves: pages, next };
     }
-    throw circle(root);
+    throw circle(root.id);
   }
 
-  async #read(ids: readonly number[]): Promise<Page[]> {
-    return (await this.#pages.fetch(ids)).map((page) => {
-      if (page instanceof DatabaseError) throw damagedFile(this.#path, page.message, { cause: page });
+  async #read(pages: readonly PageReference[]): Promise<Page[]> {
+    return (await this.#pages.fetch(pages)).map((page) => {
+      if (page instanceof DatabaseError)
+        throw damagedFile(this.#reader.store.file?.path, page.message, { cause: page });
       this.bytes += page.bytes.length;
       return page;
     });

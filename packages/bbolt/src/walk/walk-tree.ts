@@ -1,9 +1,11 @@
 import type { Pace } from '@quorate/sharing';
 import type { DatabaseError } from '../database-error.ts';
+import { decodeBucketHeader } from '../format/bucket-header.ts';
 import { bucketNameText } from '../format/keys.ts';
-import type { Page } from '../pages/page.ts';
+import type { Meta } from '../format/meta.ts';
+import type { Page, PageReference } from '../pages/page.ts';
 import { PageBitmap } from '../pages/page-bitmap.ts';
-import { decodeBucketHeader, inlinePage } from '../transaction/bucket-header.ts';
+import { inlinePage } from '../tree/tree.ts';
 import type { PageReader } from './page-reader.ts';
 
 /** Stands for the name of every nested bucket. No top-level bucket has this name, because names are not empty. */
@@ -16,8 +18,7 @@ interface Bound {
 }
 
 /** A page that another one refers to, with bounds for its keys: at least `min`, below `max`. */
-interface Expected {
-  readonly id: number;
+interface Expected extends PageReference {
   readonly min: Bound | undefined;
   readonly max: Bound | undefined;
   /** The top-level bucket it belongs to; undefined for the bucket of buckets, which may contain only buckets. */
@@ -46,9 +47,9 @@ export interface WalkOptions {
  * once, and has its keys in order and within the bounds given by its parent. Returns the set of pages reached,
  * including overflow pages.
  */
-export async function walkTree(root: number, options: WalkOptions): Promise<PageBitmap> {
+export async function walkTree(meta: Meta, options: WalkOptions): Promise<PageBitmap> {
   const walk = new Walk(options);
-  await walk.run(root);
+  await walk.run(meta);
   return walk.reached;
 }
 
@@ -69,11 +70,11 @@ class Walk {
     this.#options = options;
   }
 
-  async run(root: number): Promise<void> {
+  async run({ root, rootChecksum }: Meta): Promise<void> {
     const { pace, reader } = this.#options;
-    this.#stack.push({ id: root, min: undefined, max: undefined, bucket: undefined });
+    this.#stack.push({ id: root, checksum: rootChecksum, min: undefined, max: undefined, bucket: undefined });
     let batch = this.#nextBatch();
-    let fetched = reader.fetch(batch.map(({ id }) => id));
+    let fetched = reader.fetch(batch);
     try {
       while (batch.length > 0) {
         const visited = batch;
@@ -87,7 +88,7 @@ class Walk {
         this.#children = [];
         // The next pages are read while the caller processes the leaves of these.
         batch = this.#nextBatch();
-        fetched = reader.fetch(batch.map(({ id }) => id));
+        fetched = reader.fetch(batch);
         this.#passOnLeaves();
         if (pace?.isOver) await pace.pause();
       }
@@ -128,7 +129,8 @@ class Walk {
     let min: Bound = { page, index: 0 };
     for (let index = 0; index < page.count; index++) {
       const next: Bound = { page, index: index + 1 };
-      this.#children.push({ id: page.child(index), min, max: next.index < page.count ? next : expected.max, bucket });
+      const max = next.index < page.count ? next : expected.max;
+      this.#children.push({ id: page.child(index), checksum: page.childChecksum(index), min, max, bucket });
       min = next;
     }
   }
@@ -163,9 +165,9 @@ class Walk {
 
   #visitBucket(leaf: Page, index: number, name: string): void {
     const value = leaf.value(index);
-    const { rootId } = decodeBucketHeader(value);
+    const { rootId, rootChecksum } = decodeBucketHeader(value);
     if (rootId !== 0) {
-      this.#children.push({ id: rootId, min: undefined, max: undefined, bucket: name });
+      this.#children.push({ id: rootId, checksum: rootChecksum, min: undefined, max: undefined, bucket: name });
       return;
     }
     try {

@@ -45,10 +45,10 @@ export class DamageResponse {
   #ending: Timer | undefined;
 
   constructor(options: MemberOptions, parts: DamageResponseParts) {
-    const { clock, scrubBytesPerSecond } = options;
+    const { clock, logger, scrubBytesPerSecond } = options;
     this.#options = options;
     this.#parts = parts;
-    if (scrubBytesPerSecond) this.#scrubber = new Scrubber(parts.booted.state, clock, scrubBytesPerSecond);
+    if (scrubBytesPerSecond) this.#scrubber = new Scrubber(parts.booted.state, clock, logger, scrubBytesPerSecond);
   }
 
   start(): void {

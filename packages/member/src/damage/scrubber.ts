@@ -1,19 +1,27 @@
-import { type Clock, DiskError, type Timer } from '@quorate/ports';
+import { type Clock, DiskError, type Logger, type Timer } from '@quorate/ports';
 import type { MemberState } from '../state/member-state.ts';
 import { damageIn, problemIn } from './database-damage.ts';
 
 /** Each pass waits first as if it had read this many bytes, so that a small database is not read all the time. */
 const restBytes = 10 * 1024 * 1024;
 
-/** Reads the whole database again and again, slowly, so that damage is found before a client or a restart finds it. */
+/** How long a disk gets to recover before a page is read again, and a commit that adds checksums before the next. */
+const pauseMs = 500;
+
+/**
+ * Reads the whole database again and again, slowly, so that damage is found before a client or a restart finds it. First
+ * it completes the checksums of a database that etcd or an earlier release has written.
+ */
 export class Scrubber {
   readonly #state: MemberState;
   readonly #clock: Clock;
+  readonly #logger: Logger;
   readonly #bytesPerSecond: number;
   #timer: Timer | undefined;
   #isStopped = false;
 
-  constructor(state: MemberState, clock: Clock, bytesPerSecond: number) {
+  constructor(state: MemberState, clock: Clock, logger: Logger, bytesPerSecond: number) {
+    this.#logger = logger;
     this.#state = state;
     this.#clock = clock;
     this.#bytesPerSecond = bytesPerSecond;
@@ -31,10 +39,14 @@ export class Scrubber {
     this.#timer?.cancel();
   }
 
-  /** Never resolves after `stop`. */
   #waitFor(bytes: number): Promise<void> {
+    return this.#wait((1000 * bytes) / this.#bytesPerSecond);
+  }
+
+  /** Never resolves after `stop`. */
+  #wait(ms: number): Promise<void> {
     return new Promise((resolve) => {
-      this.#timer = this.#clock.setTimer((1000 * bytes) / this.#bytesPerSecond, resolve);
+      if (!this.#isStopped) this.#timer = this.#clock.setTimer(ms, resolve);
     });
   }
 
@@ -43,8 +55,18 @@ export class Scrubber {
     const { reports } = damage;
     // A leader's snapshot may replace the database.
     const isWanted = () => !this.#isStopped && backend === this.#state.backend;
+    const { database } = backend;
     try {
-      for await (const bytes of backend.database.scrub()) {
+      while (isWanted() && !database.isChecksummed) {
+        database.addChecksums();
+        await backend.forceCommit();
+        await this.#wait(pauseMs);
+      }
+      const steps = database.scrub({
+        beforeRepeat: () => this.#wait(pauseMs),
+        onMetaRewritten: () => this.#logger.warn('rewrote a lost or damaged meta page of the database; check the disk'),
+      });
+      for await (const bytes of steps) {
         if (!isWanted()) return;
         await this.#waitFor(bytes);
       }

@@ -37,8 +37,11 @@ const newerKinds: ReadonlyMap<string, NewerKind> = new Map(
   ].map((kind) => [kind, userChange]),
 );
 
-/** Announced like a kind of entry by members that check every page of a leader's database before they accept it. */
-export const checksSnapshots = 'checksSnapshots';
+/**
+ * Announced like a kind of entry by members that check every page of a leader's database against the checksum in its
+ * parent before they accept it.
+ */
+export const checksSnapshots = 'checksPageReferences';
 
 /** Announced in the same way by members that hash ranges of revisions for the others. */
 export const hashesRanges = 'hashesRanges';

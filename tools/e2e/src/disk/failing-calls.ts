@@ -1,5 +1,6 @@
 // Loaded into a member before everything else (`node --import`). Makes the member's write calls fail as if its disk
-// were full or read-only, while the file named by QUORATE_E2E_DISK_FAULT contains `ENOSPC` or `EROFS`.
+// were full or read-only, while the file named by QUORATE_E2E_DISK_FAULT contains `ENOSPC` or `EROFS`. If it
+// contains `EIO`, the next read in the background fails, and the file is emptied.
 
 import fs from 'node:fs';
 
@@ -7,6 +8,7 @@ const control = process.env.QUORATE_E2E_DISK_FAULT ?? '';
 const messages: Readonly<Record<string, string>> = {
   ENOSPC: 'no space left on device',
   EROFS: 'read-only file system',
+  EIO: 'i/o error',
 };
 
 function failure(operation: string): NodeJS.ErrnoException | undefined {
@@ -38,7 +40,11 @@ function wrap(
 }
 
 const isReadOnly = (_words: unknown[], code: string) => code === 'EROFS';
-for (const name of ['write', 'writev']) wrap(callbacks, name, () => true);
+for (const name of ['write', 'writev']) wrap(callbacks, name, (_words, code) => code !== 'EIO');
+wrap(callbacks, 'read', (_words, code) => {
+  if (code === 'EIO') fs.truncateSync(control);
+  return code === 'EIO';
+});
 wrap(callbacks, 'ftruncate', isReadOnly);
 wrap(callbacks, 'open', ([, flags], code) => code === 'EROFS' && flags !== fs.constants.O_RDONLY);
 for (const name of ['mkdir', 'rename', 'unlink']) wrap(promises, name, isReadOnly);

@@ -1,0 +1,44 @@
+import { DiskError, type DiskFile } from '@quorate/ports';
+
+/** How often a read is tried. A path to the disk may fail once; a bad sector fails each time, and slowly. */
+const attemptsMax = 2;
+
+/** The same file, but a read that fails with an I/O error is repeated before anybody takes the file for damaged. */
+export function rereading(file: DiskFile): DiskFile {
+  const throwIfFinal = (error: unknown, attempt: number) => {
+    if (attempt === attemptsMax || !(error instanceof DiskError) || error.code !== 'io') throw error;
+  };
+  return {
+    get path() {
+      return file.path;
+    },
+    get isSlow() {
+      return file.isSlow === true;
+    },
+    async read(target, position) {
+      for (let attempt = 1; ; attempt++) {
+        try {
+          return await file.read(target, position);
+        } catch (error) {
+          throwIfFinal(error, attempt);
+        }
+      }
+    },
+    readNow(target, position) {
+      for (let attempt = 1; ; attempt++) {
+        try {
+          return file.readNow(target, position);
+        } catch (error) {
+          throwIfFinal(error, attempt);
+        }
+      }
+    },
+    size: () => file.size(),
+    write: (source, position) => file.write(source, position),
+    writeAll: (sources, position) => file.writeAll(sources, position),
+    truncate: (size) => file.truncate(size),
+    sync: () => file.sync(),
+    lock: () => file.lock(),
+    close: () => file.close(),
+  };
+}
