@@ -1,5 +1,5 @@
 import type { IncomingHttpHeaders } from 'node:http';
-import { clusterVersionOf, compareVersions, hexId, parseHexId, parseVersion } from '@quorate/protocol';
+import { clusterVersionOf, compareVersions, formatVersion, hexId, parseHexId, parseVersion } from '@quorate/protocol';
 import { PeerError } from '../peer-error.ts';
 
 /** No fingerprint has more characters. A sender must not be able to fill the log. */
@@ -69,15 +69,16 @@ export function announcedKinds(headers: IncomingHttpHeaders): ReadonlySet<string
  * By minor version of etcd 3, the first patch release that checks a log entry's permissions and alarms in full. Earlier
  * ones apply some writes that later ones and Quorate refuse.
  */
-const fullChecksSince: Readonly<Record<number, string>> = { 5: '3.5.36', 6: '3.6.14', 7: '3.7.1' };
+const fullChecksSince: Readonly<Record<number, number>> = { 5: 36, 6: 14, 7: 1 };
 
 /** If a sender runs a release of etcd with such gaps: its version, and the first without them. */
 export function outdatedEtcd(
   headers: IncomingHttpHeaders,
 ): { readonly version: string; readonly wanted: string } | undefined {
-  const version = headerOf(headers, 'x-server-version') ?? '';
-  const wanted = fullChecksSince[parseVersion(version)?.minor ?? 0];
-  return announcedKinds(headers) === 'etcd' && wanted && isOlder(version, wanted) ? { version, wanted } : undefined;
+  const version = parseVersion(headerOf(headers, 'x-server-version') ?? '');
+  const patch = version && fullChecksSince[version.minor];
+  if (!version || !patch || version.patch >= patch || announcedKinds(headers) !== 'etcd') return undefined;
+  return { version: formatVersion(version), wanted: formatVersion({ ...version, patch }) };
 }
 
 function headerOf(headers: IncomingHttpHeaders, name: string): string | undefined {
