@@ -27,6 +27,22 @@ jobs:
           cache: false
       - run: sudo env "PATH=$PATH" QUORATE_CASES=many .ci/run
 
+  # Kubernetes' own tests of its storage layer.
+  kubernetes-storage:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 24
+      - uses: actions/setup-go@v6
+        with:
+          go-version: stable
+          cache: false
+      - run: npm run build
+      - run: tools/e2e/kubernetes-storage/run.sh
+
   # Seeds that no run has tried. A failure prints the command that repeats it.
   new-seeds:
     runs-on: ubuntu-24.04
