@@ -2,8 +2,6 @@
 
 export type { Credentials } from './admission/callers.ts';
 export type { GivenMemberOptions } from './complete-options.ts';
-export type { Damage } from './damage/database-damage.ts';
-export type { DatabaseRequest, RepairOptions } from './damage/repair-options.ts';
 export type { AppliedResults } from './entry/applied-results.ts';
 export type { LoggedRequests, RequestKind } from './entry/request-envelope.ts';
 export type { LeaseTimeToLive } from './lease/lease-requests.ts';
@@ -14,6 +12,8 @@ export { FatalMemberError, MemberError, type MemberErrorCode } from './member-er
 export { MemberMeasures } from './member-measures.ts';
 export type { AuthOptions, MemberBootstrap, MemberOptions } from './member-options.ts';
 export type { MemberStatus } from './member-status.ts';
+export type { Damage } from './recovery/database-damage.ts';
+export type { DatabaseRequest, RepairOptions } from './recovery/repair-options.ts';
 export type { MemberState } from './state/member-state.ts';
 export type { WriteListener } from './write-path/write.ts';
 

@@ -1,10 +1,9 @@
-export type { Machine, Mounts, Network, Peers, Services } from './assembly/machine.ts';
+export type { ClusterView, Machine, Mounts, Network, Peers, Services, Witness } from './assembly/machine.ts';
 export type { InitialCluster, MemberSettings } from './assembly/member-settings.ts';
 export { type RunningMember, runMember } from './assembly/run-member.ts';
 export type { BackupStorage, MemberBackups } from './backup/member-backups.ts';
-export { bootMember } from './boot/boot-member.ts';
 export { Defragmenter } from './defragmentation/defragmenter.ts';
 export { quotaBytesDefault } from './member-options.ts';
-export type { ClusterView, Witness } from './replacement/rejoin-options.ts';
-export { refusalOf } from './replacement/replacements.ts';
-export { hasRun, isMarkedForPromotion, markedForPromotion } from './replacement/successor.ts';
+export { bootMember } from './recovery/boot-member.ts';
+export { refusalOf } from './recovery/replacements.ts';
+export { hasRun, isMarkedForPromotion, markedForPromotion } from './recovery/successor.ts';

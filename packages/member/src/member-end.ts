@@ -1,6 +1,6 @@
 import type { Checkpoint } from '@quorate/lease';
-import { type Damage, damageIn } from './damage/database-damage.ts';
 import { MemberError } from './member-error.ts';
+import { type Damage, damageIn } from './recovery/database-damage.ts';
 import type { StateDelegate } from './state/member-state.ts';
 
 /** Why a member ended on its own. */

@@ -2,9 +2,9 @@ import type { Passwords, SignedTokens } from '@quorate/auth';
 import type { Clock, Disk, Failpoints, Logger, Random } from '@quorate/ports';
 import type { Sharing } from '@quorate/sharing';
 import type { ClusterMember } from '@quorate/snapshot';
-import type { RepairOptions } from './damage/repair-options.ts';
 import type { RaftLogWriter } from './loop/raft-log-writer.ts';
 import type { MemberMeasures } from './member-measures.ts';
+import type { RepairOptions } from './recovery/repair-options.ts';
 import type { PeerTransport, RemoteMembers } from './transport/peer-transport.ts';
 import type { PrefixQuota } from './write-path/prefix-quotas.ts';
 
@@ -72,6 +72,8 @@ export interface MemberOptions {
    * never with `forceNewCluster`.
    */
   readonly repair?: RepairOptions | undefined;
+  /** `--auto-replace` */
+  readonly autoReplace?: boolean | undefined;
   /** How fast the database is read in the background to find damage. By default it is not. */
   readonly scrubBytesPerSecond?: number | undefined;
 

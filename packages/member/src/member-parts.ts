@@ -8,9 +8,6 @@ import { Permissions } from './admission/permissions.ts';
 import { Applier } from './apply/applier.ts';
 import { EntryApplier } from './apply/entry-applier.ts';
 import { SlowApplies } from './apply/slow-applies.ts';
-import { startingFingerprint } from './boot/boot-log.ts';
-import type { BootedMember } from './boot/boot-member.ts';
-import { createNode } from './boot/create-node.ts';
 import { MembershipRequests } from './cluster/membership-requests.ts';
 import { PeerDirectory } from './cluster/peer-directory.ts';
 import { LeaderTransfer } from './leadership/leader-transfer.ts';
@@ -23,8 +20,12 @@ import { RaftLoop } from './loop/raft-loop.ts';
 import type { MemberEnd } from './member-end.ts';
 import { type MemberOptions, requestTimeoutMsOf } from './member-options.ts';
 import { contextBytes, LinearizableReads } from './read/linearizable-reads.ts';
-import { Replacements } from './replacement/replacements.ts';
-import { SelfPromotion } from './replacement/self-promotion.ts';
+import { Abstention } from './recovery/abstention.ts';
+import { startingFingerprint } from './recovery/boot-log.ts';
+import type { BootedMember } from './recovery/boot-member.ts';
+import { createNode } from './recovery/create-node.ts';
+import { Replacements } from './recovery/replacements.ts';
+import { SelfPromotion } from './recovery/self-promotion.ts';
 import { LaggingMembers } from './snapshots/lagging-members.ts';
 import { LogCatchUp } from './snapshots/log-catch-up.ts';
 import { LogSnapshots } from './snapshots/log-snapshots.ts';
@@ -77,15 +78,17 @@ export interface MemberParts {
   readonly membershipRequests: MembershipRequests;
   readonly replacements: Replacements;
   readonly selfPromotion: SelfPromotion;
+  readonly abstention: Abstention;
 }
 
 /** Puts a member together from its open files. Each part gets those that it uses. Nothing runs yet. */
 export function memberParts(
   options: MemberOptions,
-  { log, layout, state, storage, ...booted }: BootedMember,
+  booted: BootedMember,
   onEnd: (end: MemberEnd) => void,
 ): MemberParts {
   const { clock, logger, measures, electionMs, wrapLog, failpoints } = options;
+  const { log, layout, state, storage } = booted;
   const { memberId, clusterId, wal } = log;
   const { membership, clusterStore, consistentIndex, auth, tokens, lessor, store } = state;
   const requestTimeoutMs = requestTimeoutMsOf(options);
@@ -94,7 +97,7 @@ export function memberParts(
 
   const transport = options.createTransport({ memberId, clusterId, fingerprint: startingFingerprint(log) });
   const peers = new PeerDirectory(memberId, transport);
-  const node = createNode(memberId, { log, layout, state, storage, ...booted }, options);
+  const node = createNode(memberId, booted, options);
   const { sharing } = store;
   const loop = new RaftLoop({
     sharing,
@@ -270,6 +273,7 @@ export function memberParts(
     leadership,
     propose: (change) => writes.proposeConfChange(change),
   });
+  const isReachable = (id: bigint) => transport.activeSinceMs(id) !== undefined;
   const replacements = new Replacements({
     ...common,
     get learnersMax() {
@@ -277,7 +281,7 @@ export function memberParts(
     },
     barrier,
     propose: (change) => writes.proposeConfChange(change),
-    isReachable: (id) => transport.activeSinceMs(id) !== undefined,
+    isReachable,
     isDamaged: () => state.damage.found !== undefined,
     isCorrupt: (id) => state.alarms.isRaised(id, AlarmType.Corrupt),
     countConnected: (members) => membershipRequests.countConnected(members),
@@ -320,5 +324,6 @@ export function memberParts(
     membershipRequests,
     replacements,
     selfPromotion,
+    abstention: new Abstention(options, booted, { node, isReachable, onFailure }),
   };
 }

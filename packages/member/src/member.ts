@@ -4,17 +4,11 @@ import { EntryType, type SnapshotBody } from '@quorate/protocol';
 import type { RawNode } from '@quorate/raft';
 import type { Admission } from './admission/admission.ts';
 import type { SlowApplies } from './apply/slow-applies.ts';
-import type { BootedMember } from './boot/boot-member.ts';
-import { isOnlyVoter } from './boot/create-node.ts';
 import type { MembershipRequests } from './cluster/membership-requests.ts';
 import { publish } from './cluster/publish.ts';
 import { completeOptions, type GivenMemberOptions } from './complete-options.ts';
 import { Agreement } from './corruption/agreement.ts';
 import type { Provenance } from './corruption/hash-comparison.ts';
-import { bootRepairing } from './damage/boot-repairing.ts';
-import { DamageResponse } from './damage/damage-response.ts';
-import { giveDatabase } from './damage/give-database.ts';
-import type { DatabaseRequest } from './damage/repair-options.ts';
 import type { AppliedResults } from './entry/applied-results.ts';
 import type { LoggedRequests, RequestKind } from './entry/request-envelope.ts';
 import type { Leadership } from './leadership/leadership.ts';
@@ -26,8 +20,13 @@ import { type MemberOptions, requestTimeoutMsOf } from './member-options.ts';
 import { type MemberParts, memberParts } from './member-parts.ts';
 import { type MemberStatus, memberStatus } from './member-status.ts';
 import { RaftWork } from './raft-work.ts';
-import { RecoveryState } from './recovery/recovery-state.ts';
-import type { Replacements } from './replacement/replacements.ts';
+import { type BootedMember, bootMember } from './recovery/boot-member.ts';
+import { isOnlyVoter } from './recovery/create-node.ts';
+import { DamageResponse } from './recovery/damage-response.ts';
+import { giveDatabase } from './recovery/give-database.ts';
+import type { RecoveryState } from './recovery/recovery-state.ts';
+import type { DatabaseRequest } from './recovery/repair-options.ts';
+import type { Replacements } from './recovery/replacements.ts';
 import { PeerReceiver } from './snapshots/peer-receiver.ts';
 import type { MemberState } from './state/member-state.ts';
 import type { ClusterVersion } from './version/cluster-version.ts';
@@ -62,7 +61,7 @@ export class Member {
   #stopped = false;
   #hasFailed = false;
 
-  private constructor(options: MemberOptions, booted: BootedMember, recovery: RecoveryState, ends: MemberEnds) {
+  private constructor(options: MemberOptions, booted: BootedMember, ends: MemberEnds) {
     const parts = memberParts(options, booted, ends.tell);
     this.#options = options;
     this.#booted = booted;
@@ -80,11 +79,11 @@ export class Member {
     this.version = parts.version;
     this.measures = options.measures;
     this.slowApplies = parts.slowApplies;
+    const { recovery } = booted;
     this.databaseNotes = recovery;
     this.agreement = new Agreement(parts.state, options.clock, recovery);
     this.#damageResponse = new DamageResponse(options, {
       booted,
-      recovery,
       snapshots: parts.snapshots,
       declareUnfit: (reason) => this.declareUnfitToLead(reason),
       countConnected: (members) => parts.membershipRequests.countConnected(members),
@@ -106,15 +105,12 @@ export class Member {
   static async open(given: GivenMemberOptions, onEnd: (end: MemberEnd) => void): Promise<Member> {
     const options = completeOptions(given);
     const ends = new MemberEnds(onEnd, options.repair !== undefined);
-    const booted = await bootRepairing(options, ends);
-    const recovery = new RecoveryState(options, booted.layout);
-    const member = new Member(options, booted, recovery, ends);
+    const booted = await bootMember(options, ends);
+    const member = new Member(options, booted, ends);
     try {
-      await recovery.load(booted.log);
       // Only the count would be missing. A repair reads the file again.
-      if (options.repair) await recovery.countRepairs().catch(() => {});
-      const isAlone = options.forceNewCluster || !booted.isRestart || booted.state.membership.list().length === 1;
-      await recovery.follow({ state: booted.state, isAlone });
+      if (options.repair) await booted.recovery.countRepairs().catch(() => {});
+      await booted.recovery.follow(booted);
     } catch (error) {
       await Promise.allSettled([booted.log.wal.close(), booted.state.close()]);
       throw error;
@@ -135,6 +131,7 @@ export class Member {
         catchUp,
         forwarded: this.#parts.forwarded,
         successors: this.#parts.successors,
+        abstention: this.#parts.abstention,
         membership,
         isStopped: () => this.#stopped,
         isMember: (id) => peers.has(id),
@@ -159,15 +156,19 @@ export class Member {
   }
 
   /** Publishes name and client URLs, retrying until it succeeds. Resolves with false if the member stops first. */
-  publish(): Promise<boolean> {
-    return publish({
+  async publish(): Promise<boolean> {
+    const isStopped = () => this.#stopped || this.#hasFailed;
+    const isPublished = await publish({
       ...this.#options,
       memberId: this.id,
       clusterId: this.clusterId,
-      isStopped: () => this.#stopped || this.#hasFailed,
+      isStopped,
       nextInstall: () => this.#parts.exchange.nextInstall,
       propose: (request, raw) => this.propose('clusterMemberAttrSet', request, raw),
     });
+    // If this fails, the doubt stays until the next start.
+    if (isPublished) await this.#parts.abstention.caughtUp(isStopped).catch(() => {});
+    return isPublished;
   }
 
   /** Sends a request through the log without creating a promise; see `WritePath.write`. */

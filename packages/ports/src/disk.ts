@@ -113,5 +113,4 @@ export async function makeDurableDirectory(disk: Disk, path: string): Promise<vo
 /** Added to every error message about a member's damaged or incomplete files. */
 export const recoveryAdvice =
   'if other members have the data, remove this member from the cluster and add it again with an empty data directory ' +
-  '(`quoratectl member replace`); otherwise restore a snapshot into a new data directory with `quoratectl snapshot restore`; ' +
-  'first see whether the member repairs itself';
+  '(`quoratectl member replace`); otherwise restore a snapshot into a new data directory with `quoratectl snapshot restore`';

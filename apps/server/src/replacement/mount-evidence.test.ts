@@ -72,3 +72,16 @@ it('the witness keeps the URLs of the other members', async () => {
   rmSync(at('disk/data'), { recursive: true });
   expect(await evidence.findWitness(at('disk/data'))).toEqual({ path: at('disk/.data.quorate'), otherUrls });
 });
+
+it('a bind mount from the same file system is a mount, so its absence does not pass for a lost disk', async () => {
+  const directory = at('disk/etcd data');
+  mkdirSync(directory);
+  let table = '';
+  const wary = new MountEvidence(false, deviceOf, async () => table);
+  await wary.record(directory);
+  expect(await wary.isMounted(directory)).toBe(true);
+  table = `36 25 8:1 /srv/etcd ${directory.replaceAll(' ', '\\040')} rw,relatime shared:1 - ext4 /dev/sda1 rw\n`;
+  await wary.record(directory);
+  table = '';
+  expect(await wary.isMounted(directory)).toBe(false);
+});

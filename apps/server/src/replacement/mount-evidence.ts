@@ -7,6 +7,9 @@ export type DeviceOf = (path: string) => Promise<number | undefined>;
 
 const systemDeviceOf: DeviceOf = async (path) => (await stat(path).catch(() => undefined))?.dev;
 
+/** Only this table shows a bind mount from the same file system. It is Linux's, and escapes some characters in octal. */
+const systemMountTable = () => readFile('/proc/self/mountinfo', 'utf8').catch(() => '');
+
 /**
  * Tells an empty directory from the mount point of a disk that is missing. The evidence is the witness `.NAME.quorate`
  * beside it, which the member leaves only where its data is on the parent's file system.
@@ -20,10 +23,12 @@ const systemDeviceOf: DeviceOf = async (path) => (await stat(path).catch(() => u
 export class MountEvidence {
   readonly #trustsMounts: boolean;
   readonly #deviceOf: DeviceOf;
+  readonly #mountTable: () => Promise<string>;
 
-  constructor(trustsMounts: boolean, deviceOf = systemDeviceOf) {
+  constructor(trustsMounts: boolean, deviceOf = systemDeviceOf, mountTable = systemMountTable) {
     this.#trustsMounts = trustsMounts;
     this.#deviceOf = deviceOf;
+    this.#mountTable = mountTable;
   }
 
   async findWitness(directory: string): Promise<Witness | undefined> {
@@ -59,7 +64,14 @@ export class MountEvidence {
 
   async #isMountPoint(path: string): Promise<boolean> {
     const device = await this.#deviceOf(path);
-    return device !== undefined && device !== (await this.#deviceOf(dirname(path)));
+    if (device === undefined) return false;
+    const escaped = path.replace(
+      /[ \t\n\\]/g,
+      (character) => `\\${character.charCodeAt(0).toString(8).padStart(3, '0')}`,
+    );
+    const isListed =
+      path !== '/' && (await this.#mountTable()).split('\n').some((line) => line.split(' ')[4] === escaped);
+    return isListed || device !== (await this.#deviceOf(dirname(path)));
   }
 }
 

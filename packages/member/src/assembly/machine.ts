@@ -1,15 +1,16 @@
 import type { Logger } from '@quorate/ports';
 import type { Sharing } from '@quorate/sharing';
+import type { ClusterMember } from '@quorate/snapshot';
 import type { BackupSettings, BackupStorage, MemberBackups } from '../backup/member-backups.ts';
 import type { RangeQuestion } from '../corruption/agreement.ts';
 import type { MemberHash } from '../corruption/hash-comparison.ts';
-import type { DatabaseRequest, RepairOptions } from '../damage/repair-options.ts';
 import type { Defragmenter } from '../defragmentation/defragmenter.ts';
 import type { RaftLogWriter } from '../loop/raft-log-writer.ts';
 import type { Member } from '../member.ts';
 import type { MemberMeasures } from '../member-measures.ts';
-import type { MemberOptions } from '../member-options.ts';
-import type { ClusterView, RejoinPeers, Witness } from '../replacement/rejoin-options.ts';
+import type { MemberBootstrap, MemberOptions } from '../member-options.ts';
+import type { DatabaseRequest, RepairOptions } from '../recovery/repair-options.ts';
+import type { ReplacementRefusal } from '../recovery/replacements.ts';
 import type { InitialCluster } from './member-settings.ts';
 
 /** All that differs between a real member and a simulated one. Nothing behind it decides anything. */
@@ -31,6 +32,16 @@ export interface Machine extends Pick<MemberOptions, 'clock' | 'random' | 'disk'
   openNetwork(sharing: Sharing): Promise<Network>;
 }
 
+/** A cluster as one of its members sees it. */
+export type ClusterView = Pick<MemberBootstrap, 'clusterId' | 'members' | 'fingerprint'>;
+
+/** A file that a member leaves beside its directory, and that outlives it. */
+export interface Witness {
+  readonly path: string;
+  /** The peer URLs of each other member, when this one last ran. */
+  readonly otherUrls: readonly (readonly string[])[];
+}
+
 /** What tells an empty directory from the mount point of a disk that is missing. */
 export interface Mounts {
   isMounted(directory: string): Promise<boolean>;
@@ -45,7 +56,8 @@ export interface Peers extends Pick<RepairOptions, 'fetchDatabase'> {
   view(urls: readonly string[], timeoutMs: number): Promise<ClusterView | 'founding'>;
   /** Resolves when it has applied all that a quorum has committed. */
   catchUp(urls: readonly string[], timeoutMs: number): Promise<void>;
-  replace(...request: [...Parameters<RejoinPeers['replace']>, timeoutMs: number]): ReturnType<RejoinPeers['replace']>;
+  /** Resolves with undefined once the successor is a member. */
+  replace(urls: readonly string[], lost: ClusterMember, timeoutMs: number): Promise<ReplacementRefusal | undefined>;
   /** The hash of all its keys at a revision, or of a range of revisions. */
   hashOf(
     urls: readonly string[],

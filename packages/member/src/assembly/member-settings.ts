@@ -22,8 +22,6 @@ export interface MemberSettings extends Omit<MemberOptions, Derived> {
   readonly initialCluster: InitialCluster;
   /** `--auto-repair`; on by default. */
   readonly autoRepair?: boolean | undefined;
-  /** `--auto-replace` */
-  readonly autoReplace?: boolean | undefined;
   /** The gate `InitialCorruptCheck`. */
   readonly initialCorruptCheck?: boolean;
   /** `--corrupt-check-time`, in milliseconds; never if 0 or absent. */

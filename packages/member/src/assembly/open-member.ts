@@ -1,15 +1,14 @@
 import { limits, type Sharing } from '@quorate/sharing';
-import { hasWal } from '@quorate/wal';
-import { dataLayout } from '../boot/data-layout.ts';
-import type { Damage } from '../damage/database-damage.ts';
-import type { RepairOptions } from '../damage/repair-options.ts';
 import { Member } from '../member.ts';
 import type { MemberEnd } from '../member-end.ts';
 import { MemberMeasures } from '../member-measures.ts';
 import type { MemberBootstrap, MemberOptions } from '../member-options.ts';
-import { openOrRejoin } from '../replacement/open-or-rejoin.ts';
+import { urlsOf } from '../recovery/bootstrap.ts';
+import { dataLayout, directoriesOf } from '../recovery/data-layout.ts';
+import type { Damage } from '../recovery/database-damage.ts';
+import { openOrRejoin } from '../recovery/open-or-rejoin.ts';
+import type { RepairOptions } from '../recovery/repair-options.ts';
 import type { PeerTransport } from '../transport/peer-transport.ts';
-import { bootstrapOf, urlsOf, viewOf } from './bootstrap.ts';
 import type { Machine, Network } from './machine.ts';
 import type { MemberSettings } from './member-settings.ts';
 
@@ -19,12 +18,6 @@ const scrubBytesPerSecond = 1024 * 1024;
 /** For a repair: time for a member to show that it responds, and then to hash its keys, in milliseconds. */
 const answerMsMax = 5_000;
 const hashMsMax = 600_000;
-
-/** For a replacement: time limit for asking a member for its view, in milliseconds. */
-const viewTimeoutMs = 2000;
-
-/** Time limit for a request that needs a quorum, in milliseconds: longer than the other member's own by default. */
-const quorumTimeoutMs = 8000;
 
 /** A member that was added, and has a log, gets all that it needs from there or from the leader. */
 const withoutFlags: MemberBootstrap = { state: 'existing', memberId: 0n, clusterId: 0n, members: [] };
@@ -86,10 +79,8 @@ export async function openMember(start: Start): Promise<OpenedMember> {
     machine.hooks?.onOpening?.({ ...options, bootstrap });
     return Member.open({ ...options, sharing, bootstrap }, onEnd);
   };
-  const member =
-    settings.autoReplace && !settings.forceNewCluster
-      ? await openWithAutoReplace(start, open)
-      : await open(await identityUnlessLogged(start));
+  const member = await openOrRejoin({ ...start, logger: machine.log.named('recovery/open-or-rejoin.ts') }, open);
+  if (settings.autoReplace && !settings.forceNewCluster) await leaveWitnesses(start, member);
   const isReachable = (id: bigint) => transport?.activeSinceMs(id) !== undefined;
   const announces = (id: bigint, kind: string) => {
     const kinds = transport?.entryKindsOf?.(id);
@@ -103,56 +94,17 @@ export function repairs({ autoRepair, forceNewCluster }: MemberSettings): boolea
   return autoRepair !== false && !forceNewCluster;
 }
 
-async function identityUnlessLogged({ settings, machine, network }: Start): Promise<MemberBootstrap | undefined> {
-  const { walDirectory } = dataLayout(settings.dataDirectory, settings.walDirectory);
-  if (await hasWal(machine.disk, walDirectory)) return undefined;
-  const initial = (await network.discover?.()) ?? settings.initialCluster;
-  const logger = machine.log.named('assembly/bootstrap.ts');
-  return bootstrapOf({ name: settings.name, initial, walDirectory, peers: network.peers, logger });
-}
-
-/** Opens a member that replaces itself if it has lost its log. `open` gets undefined if the log is there. */
-async function openWithAutoReplace(
-  { settings, machine, network }: Start,
-  open: (identity: MemberBootstrap | undefined) => Promise<Member>,
-): Promise<Member> {
-  const { clock, disk, mounts } = machine;
-  const { peers } = network;
-  const { dataDirectory, walDirectory = '' } = settings;
-  const directories = walDirectory === '' ? [dataDirectory] : [dataDirectory, walDirectory];
-  const member = await openOrRejoin(
-    {
-      clock,
-      disk,
-      logger: machine.log.named('replacement/open-or-rejoin.ts'),
-      dataDirectory,
-      walDirectory,
-      peers: {
-        view: (urls) => peers.view(urls, viewTimeoutMs),
-        confirmedView: (urls) => peers.catchUp(urls, quorumTimeoutMs).then(() => viewOf(peers, urls, viewTimeoutMs)),
-        replace: (urls, lost) => peers.replace(urls, lost, quorumTimeoutMs),
-      },
-      async initialSettings() {
-        const initial = (await network.discover?.()) ?? settings.initialCluster;
-        return { ...urlsOf(settings.name, initial), founding: initial.founding };
-      },
-      isMounted: (directory) => mounts.isMounted(directory),
-      findWitness: async () => (await Promise.all(directories.map((each) => mounts.findWitness(each)))).find(Boolean),
-      onFounding: (isFounding) => network.onFounding(isFounding),
-    },
-    open,
-  );
-  const { membership } = member.state;
-  const leaveWitnesses = async () => {
-    const otherUrls = membership.list().flatMap(({ id, peerUrls }) => (id === member.id ? [] : [peerUrls]));
-    for (const directory of directories) await mounts.record(directory, otherUrls);
+/** Keeps the peers' URLs beside the member's directories, where they outlive its data. */
+function leaveWitnesses({ settings, machine }: Start, { id: ownId, state: { membership } }: Member): Promise<void> {
+  const leave = async () => {
+    const otherUrls = membership.list().flatMap(({ id, peerUrls }) => (id === ownId ? [] : [peerUrls]));
+    for (const directory of directoriesOf(settings)) await machine.mounts.record(directory, otherUrls);
   };
-  let recorded = leaveWitnesses();
+  let recorded = leave();
   membership.onChange = () => {
-    recorded = recorded.then(leaveWitnesses);
+    recorded = recorded.then(leave);
   };
-  await recorded;
-  return member;
+  return recorded;
 }
 
 function repairOptions({ settings, machine, network: { peers }, damage }: Start): RepairOptions {
@@ -165,6 +117,7 @@ function repairOptions({ settings, machine, network: { peers }, damage }: Start)
     knownPeerUrls: urlsOf(name, initialCluster).otherUrls.filter((urls) => !urls.some((url) => peerUrls.includes(url))),
     restoreCommand: backup && `quoratectl backup restore --from '${backup.to}'${key} --data-dir NEW`,
     freeBytes: () => machine.freeBytes(dataLayout(settings.dataDirectory).snapDirectory),
+    isMounted: () => machine.mounts.isMounted(settings.dataDirectory),
     fetchDatabase: (...request) => peers.fetchDatabase(...request),
     async hashOf(urls, request, revision, signal) {
       signal.throwIfAborted();

@@ -1,6 +1,7 @@
 import type { Clock } from '@quorate/ports';
-import type { Damage } from '../damage/database-damage.ts';
 import type { MemberEnd } from '../member-end.ts';
+import { IncompleteLogError } from '../member-error.ts';
+import type { Damage } from '../recovery/database-damage.ts';
 import type { Machine } from './machine.ts';
 import type { MemberSettings } from './member-settings.ts';
 import { type StartedMember, startMember } from './start-member.ts';
@@ -18,8 +19,8 @@ export interface RunningMember extends StartedMember {
  * Runs a member: decides how it starts, opens it, and keeps its background tasks going. This is the only way in which
  * the server and the simulator get one. Resolves as soon as it can be stopped, even if it still waits for a quorum.
  *
- * Whenever the member ends to repair its database, it is started again. That cannot go on forever: such a start either
- * counts as a repair or fails. `onEnd` is called when it has ended for good.
+ * Whenever the member ends to repair itself, it is started again. That cannot go on forever: such a start either
+ * counts as a repair or a replacement, or fails. `onEnd` is called when it has ended for good.
  */
 export async function runMember(
   settings: MemberSettings,
@@ -46,13 +47,16 @@ export async function runMember(
   }
 
   function ended(end: MemberEnd): void {
-    if (end.kind !== 'damaged') onEnd(end, running);
+    const isReplaced = end.kind === 'failed' && end.error instanceof IncompleteLogError && settings.autoReplace;
+    const damage = end.kind === 'damaged' ? end.damage : undefined;
+    if (!damage && !(isReplaced && !settings.forceNewCluster)) onEnd(end, running);
     else if (!isStopping) {
       const logger = machine.log.named('assembly/run-member.ts');
-      logger.warn('restarting the member to replace its damaged database', { error: end.damage.problem });
+      if (damage) logger.warn('restarting the member to replace its damaged database', { error: damage.problem });
+      else logger.warn('restarting the member to have it replaced, because its log lacks entries that it acknowledged');
       current = current
         .then((started) => started && stopped(started, machine.clock, Math.max(damagedStopMsMin, running.stopMsMax)))
-        .then(() => (isStopping ? undefined : start(end.damage)))
+        .then(() => (isStopping ? undefined : start(damage)))
         .catch((error: unknown) => void onEnd({ kind: 'failed', error }, running));
     }
   }

@@ -1,16 +1,16 @@
 import { Sharing } from '@quorate/sharing';
 import { MemberBackups } from '../backup/member-backups.ts';
-import { dataLayout } from '../boot/data-layout.ts';
 import { autoCompactor } from '../compaction/auto-compaction.ts';
 import { CorruptionChecks } from '../corruption/corruption-checks.ts';
-import type { Damage } from '../damage/database-damage.ts';
 import { autoDefragmenter } from '../defragmentation/auto-defragmentation.ts';
 import { defragmentAtStart } from '../defragmentation/defragment-at-start.ts';
 import { Defragmenter } from '../defragmentation/defragmenter.ts';
 import type { Member } from '../member.ts';
 import type { MemberEnd } from '../member-end.ts';
+import { dataFilesWatch } from '../recovery/data-files-watch.ts';
+import { dataLayout } from '../recovery/data-layout.ts';
+import type { Damage } from '../recovery/database-damage.ts';
 import { hashesRanges } from '../version/entry-support.ts';
-import { DataFilesWatch } from './data-files-watch.ts';
 import type { Machine, Network } from './machine.ts';
 import type { MemberSettings } from './member-settings.ts';
 import { type OpenedMember, openMember, repairs, type Start } from './open-member.ts';
@@ -59,11 +59,8 @@ async function startOpened(start: Start, opened: OpenedMember, ended: Promise<Me
   const { settings, machine, network, onEnd } = start;
   const { clock, random, disk, log } = machine;
   const { member, isRestart, isReachable, fingerprint } = opened;
-  const {
-    dataDirectory: dataDir,
-    walDirectory: walDir,
-    databasePath,
-  } = dataLayout(settings.dataDirectory, settings.walDirectory);
+  const layout = dataLayout(settings.dataDirectory, settings.walDirectory);
+  const { dataDirectory: dataDir, databasePath } = layout;
   const fail = (error: Error) => onEnd({ kind: 'failed', error });
 
   const defragmenting = { clock, databasePath, logger: log.named('defragmentation/defragment-at-start.ts') };
@@ -111,7 +108,7 @@ async function startOpened(start: Start, opened: OpenedMember, ended: Promise<Me
       logger: log.named('defragmentation/auto-defragmenter.ts'),
       freeBytes: () => machine.freeBytes(dataDir),
     }),
-    new DataFilesWatch({ clock, disk, dataDir, walDir, onMissing: fail }),
+    dataFilesWatch(clock, disk, layout, fail),
     backups,
   ];
   member.start();

@@ -3,10 +3,10 @@ import { makeDurableDirectory, mark, parentOf } from '@quorate/ports';
 import { hexId } from '@quorate/protocol';
 import { type ClusterMember, decodeMember, encodeMember } from '@quorate/snapshot';
 import { type LogIdentity, readFile, writeDurably } from '@quorate/snapshot/internal';
-import type { DataLayout } from '../boot/data-layout.ts';
-import type { Damage } from '../damage/database-damage.ts';
 import type { MemberOptions } from '../member-options.ts';
 import type { MemberState } from '../state/member-state.ts';
+import type { DataLayout } from './data-layout.ts';
+import type { Damage } from './database-damage.ts';
 
 const dayMs = 24 * 3_600_000;
 
@@ -35,7 +35,7 @@ interface Notes {
   readonly replacing?: string | undefined;
 }
 
-type Place = Pick<MemberOptions, 'disk' | 'clock' | 'logger'>;
+type Place = Pick<MemberOptions, 'disk' | 'clock' | 'logger' | 'forceNewCluster'>;
 
 /**
  * The member's recovery state, kept in `member/recovery`: a line of JSON and its SHA-256. The file is replaced
@@ -146,8 +146,10 @@ export class RecoveryState {
   }
 
   /** Reports the damage that was known before this start, and from now on records what the member finds. */
-  async follow({ state, isAlone }: { readonly state: MemberState; readonly isAlone?: boolean }): Promise<void> {
-    const { logger } = this.#place;
+  async follow({ state }: { readonly state: MemberState }): Promise<void> {
+    const { logger, forceNewCluster } = this.#place;
+    // The operator has chosen this database, and there is no other.
+    const isAlone = forceNewCluster || state.membership.list().length === 1;
     const known = await this.readDamage();
     if (known && !isAlone) state.damage.report(known);
     else if (known) {
@@ -156,7 +158,10 @@ export class RecoveryState {
       await this.forgetDamage();
     }
     const { copy } = this;
-    if (copy && copy.revision === undefined) await this.note({ copy: { ...copy, revision: state.store.revision } });
+    if (copy && copy.revision === undefined) {
+      await this.note({ copy: { ...copy, revision: state.store.revision }, donor: undefined });
+    }
+    if (this.#notes.replacing) await this.noteReplacing(undefined);
     state.damage.onChange(() => {
       const found = state.damage.found?.kind === 'content' ? state.damage.found : undefined;
       if (!found && !this.#notes.wrong) return;
@@ -173,10 +178,10 @@ export class RecoveryState {
   }
 
   /** Reads the repairs, and adds one at this index. One that is continued after a crash counts once. */
-  async countRepairs(index?: number): Promise<number> {
+  async countRepairs(index?: number, isContinued = false): Promise<number> {
     const lines = (await this.#read(this.repairsPath))?.matchAll(/^(-?\d+) (\d+)$/gm) ?? [];
     this.#repairs = [...lines].map(([, wallMs, at]) => [Number(wallMs), Number(at)]);
-    if (index !== undefined && this.#repairs.at(-1)?.[1] !== index) {
+    if (index !== undefined && !(isContinued && this.#repairs.at(-1)?.[1] === index)) {
       this.#repairs = [...this.recentRepairs, [Math.round(this.#place.clock.wallMs()), index]];
       await this.#write(this.repairsPath, this.#repairs.map((repair) => `${repair.join(' ')}\n`).join(''));
     }

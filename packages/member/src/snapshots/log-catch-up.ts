@@ -4,7 +4,7 @@ import { type MemoryStorage, newMessage, type RawNode } from '@quorate/raft';
 import { limits } from '@quorate/sharing';
 import { defaultSegmentBytes } from '@quorate/wal';
 import { committedEntries, segmentsWith } from '@quorate/wal/internal';
-import type { DataLayout } from '../boot/data-layout.ts';
+import type { DataLayout } from '../recovery/data-layout.ts';
 import type { MemberState } from '../state/member-state.ts';
 import type { PeerTransport } from '../transport/peer-transport.ts';
 import type { LaggingMembers } from './lagging-members.ts';

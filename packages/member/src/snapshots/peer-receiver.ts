@@ -3,6 +3,7 @@ import type { RawNode } from '@quorate/raft';
 import type { Membership } from '../cluster/membership.ts';
 import type { Successors } from '../leadership/successors.ts';
 import type { RaftLoop } from '../loop/raft-loop.ts';
+import type { Abstention } from '../recovery/abstention.ts';
 import type { ForwardedProposals } from '../write-path/forwarded-proposals.ts';
 import type { LogCatchUp } from './log-catch-up.ts';
 import type { SnapshotExchange } from './snapshot-exchange.ts';
@@ -21,6 +22,7 @@ export interface PeerReceiverOptions {
   readonly catchUp: LogCatchUp;
   readonly forwarded: ForwardedProposals;
   readonly successors: Successors;
+  readonly abstention: Abstention;
   readonly membership: Membership;
   readonly isStopped: () => boolean;
   /** Whether this is a member of the cluster, as far as this one knows. */
@@ -40,6 +42,7 @@ export class PeerReceiver implements PeerHandler {
     const { isStopped, membership, loop } = this.#options;
     if (isStopped() || membership.isRemoved(message.from)) return;
     if (this.#isStranger(message.from) || !this.#canFollow(message.term)) return;
+    if (!this.#options.abstention.admits(message)) return;
     if (message.type === MessageType.MsgProp) {
       if (!loop.isStopped) this.#options.forwarded.add(message);
       loop.schedule();

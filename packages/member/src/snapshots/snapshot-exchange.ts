@@ -11,10 +11,10 @@ import {
 } from '@quorate/snapshot';
 import type { Wal } from '@quorate/wal';
 import { addPublished } from '../apply/published-attributes.ts';
-import type { DataLayout } from '../boot/data-layout.ts';
-import { problemIn } from '../damage/database-damage.ts';
 import { FatalMemberError } from '../member-error.ts';
 import type { MemberMeasures } from '../member-measures.ts';
+import type { DataLayout } from '../recovery/data-layout.ts';
+import { problemIn } from '../recovery/database-damage.ts';
 import { type CheckedDatabase, checkDatabase, type MemberState } from '../state/member-state.ts';
 import type { PeerTransport } from '../transport/peer-transport.ts';
 import { checksSnapshots } from '../version/entry-support.ts';

@@ -7,8 +7,8 @@ import type { ConfState } from '@quorate/protocol';
 import { limits, Sharing } from '@quorate/sharing';
 import { ClusterStore } from '../cluster/cluster-store.ts';
 import { Membership } from '../cluster/membership.ts';
-import { DatabaseDamage, problemIn } from '../damage/database-damage.ts';
 import type { MemberOptions } from '../member-options.ts';
+import { DatabaseDamage, problemIn } from '../recovery/database-damage.ts';
 import { AlarmRegistry } from './alarm-registry.ts';
 import { ConsistentIndex } from './consistent-index.ts';
 

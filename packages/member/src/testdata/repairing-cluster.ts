@@ -1,6 +1,6 @@
 import type { SimulatedDisk } from '@quorate/simulated-ports';
-import type { Damage } from '../damage/database-damage.ts';
-import type { DatabaseRequest, RepairOptions } from '../damage/repair-options.ts';
+import type { Damage } from '../recovery/database-damage.ts';
+import type { DatabaseRequest, RepairOptions } from '../recovery/repair-options.ts';
 import type { MemberOptions } from '../member-options.ts';
 import { TestCluster, type TestMember } from './test-cluster.ts';
 

@@ -128,7 +128,7 @@ export const otherMutants: readonly Mutant[] = [
     known: 'not seen yet',
     edits: [
       {
-        file: 'packages/member/src/boot/boot-member.ts',
+        file: 'packages/member/src/recovery/boot-member.ts',
         find: 'storage.setHardState({ ...hardState,',
         replace: 'storage.setHardState({ ...hardState, vote: 0n,',
       },

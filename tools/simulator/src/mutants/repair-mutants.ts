@@ -1,7 +1,7 @@
 import { fewClients, type Mutant } from './mutant.ts';
 
-const install = 'packages/member/src/damage/install-database.ts';
-const record = 'if (!isInLog) await recordSnapshot(options, layout, log, position);';
+const install = 'packages/member/src/recovery/install-database.ts';
+const record = 'if (!isRecorded) {';
 const kinds = ['damaged-pages'] as const;
 const settings = { ...fewClients, repairs: 1 };
 const stuck = ['a member starts again', 'live again', 'whole again without an operator'];
@@ -16,8 +16,8 @@ export const repairMutants: readonly Mutant[] = [
       {
         file: install,
         find: record,
-        replace: `${record}
-          else await log.wal.append({ ...log.hardState, commit: index }, log.entries.filter((e) => e.index === index));`,
+        replace: `if (isRecorded) await wal.append({ ...hardState, commit: index }, log.entries.filter((e) => e.index === index));
+          else {`,
       },
     ],
     scenario: { seed: 1, kinds, settings, promises: ['a member goes on', 'live again', 'clients are served again'] },
@@ -26,7 +26,7 @@ export const repairMutants: readonly Mutant[] = [
     name: 'repair-ahead-of-log',
     bug: 'a fetched database that is ahead of the log is not recorded there',
     known: 'our own review',
-    edits: [{ file: install, find: record, replace: '' }],
+    edits: [{ file: install, find: record, replace: 'if (false) {' }],
     scenario: { seed: 1, kinds, settings, promises: stuck },
   },
   {
@@ -34,12 +34,8 @@ export const repairMutants: readonly Mutant[] = [
     bug: 'a crash between putting a fetched database in place and recording it leaves a member that cannot start',
     known: 'our own review',
     edits: [
-      { file: install, find: record, replace: '' },
-      {
-        file: install,
-        find: "logger.warn('replaced the damaged",
-        replace: `${record} logger.warn('replaced the damaged`,
-      },
+      { file: install, find: record, replace: 'const record = async () => { if (isRecorded) return;' },
+      { file: install, find: 'const advice =', replace: 'await record(); const advice =' },
     ],
     scenario: { seed: 3, kinds, settings, promises: stuck },
   },
@@ -49,7 +45,7 @@ export const repairMutants: readonly Mutant[] = [
     known: 'our own review',
     edits: [
       {
-        file: 'packages/member/src/damage/scrubber.ts',
+        file: 'packages/member/src/recovery/scrubber.ts',
         find: '(isUnreadable || damageIn(error))',
         replace: 'isUnreadable',
       },

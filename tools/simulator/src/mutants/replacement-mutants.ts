@@ -1,6 +1,6 @@
 import { fewClients, type Mutant, type Scenario } from './mutant.ts';
 
-const folder = 'packages/member/src/replacement';
+const folder = 'packages/member/src/recovery';
 
 function losses(promises: readonly string[], kinds: Scenario['kinds'] = ['compact']): Scenario {
   return { seed: 1, kinds, settings: { ...fewClients, thinkMsMax: 500, diskLosses: 3 }, promises };
@@ -15,8 +15,8 @@ export const replacementMutants: readonly Mutant[] = [
     edits: [
       {
         file: `${folder}/open-or-rejoin.ts`,
-        find: "answer === 'founding' ||",
-        replace: "typeof answer !== 'object' ||",
+        find: ' && !answers.includes(undefined)',
+        replace: '',
       },
     ],
     scenario: losses(['a member that lost its log gets a new id'], ['isolate']),
@@ -28,8 +28,8 @@ export const replacementMutants: readonly Mutant[] = [
     edits: [
       {
         file: `${folder}/open-or-rejoin.ts`,
-        find: 'await this.#requireDisks();',
-        replace: '',
+        find: "unmounted ? 'unproven' : 'present'",
+        replace: "'present'",
       },
     ],
     scenario: losses(['only a member that lost its log is replaced']),
@@ -54,7 +54,7 @@ export const replacementMutants: readonly Mutant[] = [
     edits: [
       {
         file: `${folder}/open-or-rejoin.ts`,
-        find: 'this.#note = await this.#files.readNote();',
+        find: 'await this.#recovery.load();',
         replace: '',
       },
     ],

@@ -19,3 +19,11 @@ export function dataLayout(dataDirectory: string, walDirectory?: string): DataLa
     databasePath: `${snapDirectory}/db`,
   };
 }
+
+/** The directories that the operator has named. Each may be on a disk of its own. */
+export function directoriesOf(settings: {
+  readonly dataDirectory: string;
+  readonly walDirectory?: string | undefined;
+}): string[] {
+  return settings.walDirectory ? [settings.dataDirectory, settings.walDirectory] : [settings.dataDirectory];
+}

@@ -1,11 +1,10 @@
 import type { Logger } from '@quorate/ports';
 import { hexId } from '@quorate/protocol';
 import type { ClusterMember } from '@quorate/snapshot';
+import type { ClusterView, Machine, Network, Peers, Witness } from '../assembly/machine.ts';
+import type { InitialCluster, MemberSettings } from '../assembly/member-settings.ts';
 import type { MemberBootstrap } from '../member-options.ts';
-import type { ClusterView, InitialSettings } from '../replacement/rejoin-options.ts';
-import { hasRun, isMarkedForPromotion } from '../replacement/successor.ts';
-import type { Peers } from './machine.ts';
-import type { InitialCluster } from './member-settings.ts';
+import { hasRun, isMarkedForPromotion } from './successor.ts';
 
 /** Time limit for asking a running cluster for its members, in milliseconds. */
 const membersTimeoutMs = 5000;
@@ -13,12 +12,16 @@ const membersTimeoutMs = 5000;
 /** Time limit for asking the other founders whether this member has run before, in milliseconds; etcd's. */
 const founderTimeoutMs = 1000;
 
-export interface BootstrapOptions {
-  readonly name: string;
-  readonly initial: InitialCluster;
-  /** Where the log is missing. */
-  readonly walDirectory: string;
-  readonly peers: Pick<Peers, 'view'>;
+/** What a member without a log works with. */
+export interface Joiner {
+  readonly settings: Pick<
+    MemberSettings,
+    'name' | 'initialCluster' | 'dataDirectory' | 'walDirectory' | 'autoReplace' | 'forceNewCluster'
+  >;
+  readonly machine: Pick<Machine, 'clock' | 'disk' | 'mounts'>;
+  readonly network: Pick<Network, 'discover' | 'onFounding'> & {
+    readonly peers: Pick<Peers, 'view' | 'catchUp' | 'replace'>;
+  };
   readonly logger: Logger;
 }
 
@@ -27,12 +30,13 @@ export interface BootstrapOptions {
  * member that was added to a running cluster gets its identity from that cluster. Rejects with an error that says what
  * does not match.
  */
-export function bootstrapOf(options: BootstrapOptions): Promise<MemberBootstrap> {
-  const { founding } = options.initial;
-  return founding ? foundingUnlessRunning(founding, options) : joining(options);
+export function bootstrapOf(joiner: Joiner, initial: InitialCluster, walDirectory: string): Promise<MemberBootstrap> {
+  const { founding } = initial;
+  return founding ? foundingUnlessRunning(joiner, founding, walDirectory) : joining(joiner, initial, walDirectory);
 }
 
-export function urlsOf(own: string, { members }: InitialCluster): Omit<InitialSettings, 'founding'> {
+/** The peer URLs of the member with this name, and of each other one. */
+export function urlsOf(own: string, { members }: InitialCluster) {
   const otherUrls = [...members].filter(([name]) => name !== own).map(([, urls]) => urls);
   return { ownUrls: members.get(own) ?? [], otherUrls };
 }
@@ -54,13 +58,16 @@ export async function viewOf(
  * Founders that do not respond have no say, because in a new cluster most of them are not running yet.
  */
 async function foundingUnlessRunning(
+  { network }: Joiner,
   founding: MemberBootstrap,
-  { peers, walDirectory }: BootstrapOptions,
+  walDirectory: string,
 ): Promise<MemberBootstrap> {
   const { memberId, clusterId, members: founders } = founding;
   const ownUrls = founders.find(({ id }) => id === memberId)?.peerUrls ?? [];
   const others = founders.filter(({ id }) => id !== memberId);
-  const views = await Promise.allSettled(others.map(({ peerUrls }) => viewOf(peers, peerUrls, founderTimeoutMs)));
+  const views = await Promise.allSettled(
+    others.map(({ peerUrls }) => viewOf(network.peers, peerUrls, founderTimeoutMs)),
+  );
   let identity = founding;
   for (const { value: view } of views.filter((each) => each.status === 'fulfilled')) {
     const { members } = view;
@@ -87,28 +94,25 @@ function requireNeverStarted(member: ClusterMember, walDirectory: string): void 
   );
 }
 
-async function joining(options: BootstrapOptions): Promise<MemberBootstrap> {
-  const { ownUrls: own, otherUrls } = urlsOf(options.name, options.initial);
-  const view = await existingCluster(otherUrls, options);
+async function joining(joiner: Joiner, initial: InitialCluster, walDirectory: string): Promise<MemberBootstrap> {
+  const { ownUrls: own, otherUrls } = urlsOf(joiner.settings.name, initial);
+  const view = await existingCluster(otherUrls, joiner);
   const self = view.members.find((member) => member.peerUrls.some((url) => own.includes(url)));
   // A successor starts with the flags of the member that it replaces, and the cluster may have changed since.
-  if (!self || !isMarkedForPromotion(self.id)) requireSameMembers(options.initial, view.members);
+  if (!self || !isMarkedForPromotion(self.id)) requireSameMembers(initial, view.members);
   if (!self) {
     throw new Error(
       `the running cluster has no member with the peer URLs ${own.join(',')}; add this one first with "member add"`,
     );
   }
-  requireNeverStarted(self, options.walDirectory);
+  requireNeverStarted(self, walDirectory);
   return { ...view, state: 'existing', memberId: self.id };
 }
 
-async function existingCluster(
-  urlLists: readonly (readonly string[])[],
-  { peers, logger }: BootstrapOptions,
-): Promise<ClusterView> {
+async function existingCluster(urlLists: Witness['otherUrls'], { network, logger }: Joiner): Promise<ClusterView> {
   for (const urls of urlLists) {
     try {
-      const view = await viewOf(peers, urls, membersTimeoutMs);
+      const view = await viewOf(network.peers, urls, membersTimeoutMs);
       if (view.members.length > 0) return view;
       logger.warn('a member does not know the running cluster yet', { urls });
     } catch (error) {

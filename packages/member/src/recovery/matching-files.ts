@@ -1,12 +1,12 @@
-import { Database } from '@quorate/bbolt';
 import type { Disk } from '@quorate/ports';
 import { ConfChange, ConfState, EntryType, foundingTerm } from '@quorate/protocol';
-import { clusterIdFromMemberIds } from '@quorate/snapshot';
+import { type ClusterMember, clusterIdFromMemberIds } from '@quorate/snapshot';
 import { consumeRestoreMarker, revisionOfFingerprint } from '@quorate/snapshot/internal';
-import { FatalMemberError, mismatchAdvice } from '../member-error.ts';
+import { FatalMemberError } from '../member-error.ts';
 import type { MemberState } from '../state/member-state.ts';
 import type { BootedLog } from './boot-log.ts';
 import type { DataLayout } from './data-layout.ts';
+import { readPosition } from './fetch-database.ts';
 
 /**
  * At the first start after a restore, requires the log that the restore wrote. Nothing else tells it from the log of
@@ -19,21 +19,14 @@ export function requireLogOfRestore(disk: Disk, layout: DataLayout, log: BootedL
     // A server that ignores the marker may have used the right log, and crashed before its first commit.
     const isInPlace = [walDirectory, `${layout.memberDirectory}/wal`].includes(layout.walDirectory);
     if (log.fingerprint === fingerprint && (isUnused || isInPlace)) return;
-    if (transactionId !== (await lastCommitOf(disk, layout.databasePath))) return;
+    const path = layout.databasePath;
+    if (!(await disk.kind(path)) || transactionId !== (await readPosition(disk, path)).transactionId) return;
     throw new FatalMemberError(
       `${layout.databasePath} and the log in ${layout.walDirectory} do not belong together: the database was just ` +
         `restored, and its log was written to ${walDirectory}. Start with that log, or move the old one away and ` +
         'restore again with the same --wal-dir as the member has',
     );
   });
-}
-
-async function lastCommitOf(disk: Disk, path: string): Promise<number | undefined> {
-  if ((await disk.kind(path)) !== 'file') return undefined;
-  const database = await Database.open({ disk, path, readOnly: true });
-  const { transactionId } = database;
-  await database.close();
-  return transactionId;
 }
 
 /**
@@ -57,15 +50,14 @@ export function completeOldRestore({ databasePath }: DataLayout, log: BootedLog,
 }
 
 /**
- * Throws a FatalMemberError if the log's entries cannot have led to the database. The log must include the entry at
+ * Says why the log's entries cannot have led to the database, if they cannot. The log must include the entry at
  * which the database stands. Only facts count that are committed together with that entry, so no crash causes this.
  */
-export function requireSameHistory(layout: DataLayout, log: BootedLog, state: MemberState): void {
-  const contradiction = otherTerm(log, state) ?? otherData(log, state) ?? otherMembers(log, state);
-  if (contradiction === undefined) return;
-  throw new FatalMemberError(
-    `${layout.databasePath} and the log in ${layout.walDirectory} do not belong together: ${contradiction}. After a ` +
-      `restore, start with the log that the restore wrote (see its --wal-dir). Otherwise, ${mismatchAdvice}`,
+export function contradiction(layout: DataLayout, log: BootedLog, state: MemberState): string | undefined {
+  const why = otherTerm(log, state) ?? otherData(log, state) ?? otherMembers(log, state);
+  const advice = 'After a restore, start with the log that the restore wrote (see its --wal-dir)';
+  return (
+    why && `${layout.databasePath} and the log in ${layout.walDirectory} do not belong together: ${why}. ${advice}`
   );
 }
 
@@ -101,4 +93,36 @@ function otherMembers(log: BootedLog, { consistentIndex, membership }: MemberSta
   if (ids.length === 0 || membership.list().length === 0) return undefined;
   const isKnown = (id: bigint) => membership.get(id) !== undefined || membership.isRemoved(id);
   return [log.memberId, ...ids].some(isKnown) ? undefined : 'they have no member in common';
+}
+
+/**
+ * Returns the configuration at the last entry that the database includes, or undefined if neither the log nor the
+ * database has one.
+ *
+ * Normally the database holds it. But after etcd 3.5 has restored a database from a snapshot, the database still holds
+ * the configuration of the old cluster, because etcd 3.5 never reads it there. So the log's configuration is used until
+ * an entry after its snapshot has been applied. From then on the members in the database are used, because they change
+ * together with the configuration.
+ */
+export function knownConfiguration(
+  log: BootedLog,
+  { consistentIndex, membership }: MemberState,
+): ConfState | undefined {
+  const { confState, index } = consistentIndex;
+  if (index <= log.snapshot.index || confState === undefined) return log.snapshot.confState ?? confState;
+  return configurationOf(confState, membership.list());
+}
+
+/** The configuration of a database that has applied entries, from the stored one and from its members. */
+export function configurationOf(confState: ConfState, members: readonly ClusterMember[]): ConfState {
+  const isJoint = confState.votersOutgoing.length > 0 || confState.learnersNext.length > 0;
+  if (isJoint || members.length === 0) return confState;
+  const voters = members.filter(({ isLearner }) => !isLearner).map(({ id }) => id);
+  const learners = members.filter(({ isLearner }) => isLearner).map(({ id }) => id);
+  const isSame = hasSameIds(confState.voters, voters) && hasSameIds(confState.learners, learners);
+  return isSame ? confState : { ...confState, voters, learners };
+}
+
+function hasSameIds(some: readonly bigint[], others: readonly bigint[]): boolean {
+  return some.length === others.length && some.every((id) => others.includes(id));
 }

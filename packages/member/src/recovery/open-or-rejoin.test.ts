@@ -1,11 +1,12 @@
 import { silentLogger } from '@quorate/ports';
 import { SeededRandom, SimulatedDisk, VirtualClock } from '@quorate/simulated-ports';
-import { type ClusterMember, clusterMember } from '@quorate/snapshot';
+import { type ClusterMember, clusterMember, encodeMember } from '@quorate/snapshot';
 import { WalError } from '@quorate/wal';
 import { expect, it } from 'vitest';
+import type { Mounts } from '../assembly/machine.ts';
 import type { MemberBootstrap } from '../member-options.ts';
+import type { Joiner } from './bootstrap.ts';
 import { openOrRejoin } from './open-or-rejoin.ts';
-import type { RejoinOptions } from './rejoin-options.ts';
 import { successorOf } from './successor.ts';
 
 const segment = '/log/wal/0000000000000000-0000000000000000.wal';
@@ -17,24 +18,14 @@ function machine() {
   const [clock, disk] = [new VirtualClock(), new SimulatedDisk()];
   const cluster = { clusterId: 9n, members: founders as readonly ClusterMember[] };
   const founding: MemberBootstrap = { state: 'new', memberId: 3n, ...cluster };
-  const options: RejoinOptions = {
-    clock,
-    disk,
-    logger: silentLogger,
-    dataDirectory: '/data',
-    walDirectory: '/log/wal',
-    initialSettings: async () => ({ ownUrls: ['m3'], otherUrls: [['m1'], ['m2']], founding }),
-    isMounted: async () => true,
-    onFounding() {},
-    peers: {
-      view: async () => cluster,
-      confirmedView: async () => cluster,
-      replace: async (_urls, lost) => {
-        // The first request ends after the removal.
-        const others = cluster.members.filter(({ id }) => id !== lost.id);
-        cluster.members = others.length < cluster.members.length ? others : [...others, successorOf(lost)];
-        return undefined;
-      },
+  const peers: Joiner['network']['peers'] = {
+    view: async () => cluster,
+    catchUp: async () => {},
+    replace: async (_urls, lost) => {
+      // The first request ends after the removal.
+      const others = cluster.members.filter(({ id }) => id !== lost.id);
+      cluster.members = others.length < cluster.members.length ? others : [...others, successorOf(lost)];
+      return undefined;
     },
   };
   const open = async (bootstrap: MemberBootstrap | undefined) => {
@@ -43,12 +34,24 @@ function machine() {
     if (id === 'damaged') throw new WalError('corrupt', segment, 'the log is damaged');
     return id;
   };
-  const start = async (changes: Partial<RejoinOptions> = {}) => {
+  const start = async (changes: Partial<Mounts> & { peers?: typeof peers; names?: string[] } = {}) => {
+    const members = new Map((changes.names ?? ['m1', 'm2', 'm3']).map((name) => [name, [name]]));
+    const initialCluster = { members, founding };
+    const joiner: Joiner = {
+      settings: { name: 'm3', dataDirectory: '/data', walDirectory: '/log/wal', autoReplace: true, initialCluster },
+      machine: {
+        clock,
+        disk,
+        mounts: { isMounted: async () => true, findWitness: async () => undefined, record: async () => {}, ...changes },
+      },
+      network: { peers: changes.peers ?? peers, onFounding() {} },
+      logger: silentLogger,
+    };
     let outcome = 'waits';
     const end = (result: unknown) => {
       outcome = String(result);
     };
-    openOrRejoin({ ...options, ...changes }, open).then(end, end);
+    openOrRejoin(joiner, open).then(end, end);
     await clock.advance(5_000);
     return outcome;
   };
@@ -57,7 +60,7 @@ function machine() {
     disk.place(segment, Buffer.from('damaged'));
     disk.place('/data/member/snap/db', Buffer.from('database'));
   };
-  return { disk, cluster, peers: options.peers, founding, start, damage };
+  return { disk, cluster, peers, start, damage };
 }
 
 it('a member with a damaged log comes back once and keeps its files, wherever the power fails', async () => {
@@ -73,7 +76,7 @@ it('a member with a damaged log comes back once and keeps its files, wherever th
     expect(cluster.members).toEqual([member(1n), member(2n), successor]);
     expect(disk.paths()).toContain('/data/member.damaged-1/snap/db');
     expect(disk.paths()).toContain(segment.replace('wal/', 'wal.damaged-1/'));
-    expect(disk.paths()).not.toContain('/data/replacing');
+    expect(disk.paths()).not.toContain('/data/member/recovery');
   }
 });
 
@@ -81,9 +84,7 @@ it('leaves damaged files alone while the others are no quorum', async () => {
   const { disk, peers, start, damage } = machine();
   damage();
   const before = disk.paths();
-  expect(await start({ peers: { ...peers, confirmedView: () => Promise.reject(new Error('no leader')) } })).toBe(
-    'waits',
-  );
+  expect(await start({ peers: { ...peers, catchUp: () => Promise.reject(new Error('no leader')) } })).toBe('waits');
   expect(disk.paths()).toEqual(before);
 });
 
@@ -98,9 +99,7 @@ it('founds a cluster only if all other founders say that they have no data eithe
 it('does not take the id of a successor from a member that may lag behind', async () => {
   const { cluster, peers, start } = machine();
   cluster.members = [member(1n), member(2n), successorOf(member(3n))];
-  expect(await start({ peers: { ...peers, confirmedView: () => Promise.reject(new Error('no leader')) } })).toBe(
-    'waits',
-  );
+  expect(await start({ peers: { ...peers, catchUp: () => Promise.reject(new Error('no leader')) } })).toBe('waits');
 });
 
 it.each(['/data', '/log/wal'])('is not replaced if the disk for %s may be missing', async (missing) => {
@@ -125,8 +124,8 @@ it('gives up on a disk that has damaged its log three times before', async () =>
 
 it('does not undo a removal that follows a refusal, even after a restart', async () => {
   const { cluster, peers, start } = machine();
-  const replace: typeof peers.replace = async (urls, lost) => {
-    if (cluster.members !== founders) return peers.replace(urls, lost);
+  const replace: typeof peers.replace = async (...request) => {
+    if (cluster.members !== founders) return peers.replace(...request);
     cluster.members = [member(1n), member(2n)];
     return { isFinal: false, reason: 'one at a time' };
   };
@@ -137,13 +136,19 @@ it('does not undo a removal that follows a refusal, even after a restart', async
 
 it('a member whose flags name only itself asks the peers in its witness, and never founds again', async () => {
   const startAlone = (otherUrls: string[][] | undefined) => {
-    const { founding, start } = machine();
-    return start({
-      initialSettings: async () => ({ ownUrls: ['m3'], otherUrls: [], founding }),
+    return machine().start({
+      names: ['m3'],
       findWitness: async () => otherUrls && { path: '/.data.quorate', otherUrls },
     });
   };
   expect(await startAlone(undefined)).toBe('3');
   expect(await startAlone([])).toContain('only if you delete /.data.quorate');
   expect(await startAlone([['m1']])).toBe(`${successorOf(member(3n)).id}`);
+});
+
+it('continues a replacement that an earlier release has noted', async () => {
+  const { disk, cluster, start } = machine();
+  cluster.members = [member(1n), member(2n)];
+  disk.place('/data/replacing', Buffer.from(encodeMember(member(3n))));
+  expect(await start()).toBe(`${successorOf(member(3n)).id}`);
 });

@@ -85,5 +85,7 @@ function isUnreadableDatabase(error: Error): boolean {
 
 /** An error's message without the general advice. */
 export function problemIn(error: unknown): string {
-  return (error instanceof Error ? error.message : String(error)).replace(`; ${recoveryAdvice}`, '');
+  return (error instanceof Error ? error.message : String(error))
+    .replace(`; ${recoveryAdvice}`, '')
+    .replace(`, or, ${recoveryAdvice}`, '');
 }

@@ -1,6 +1,7 @@
 import { SimulatedDisk, VirtualClock } from '@quorate/simulated-ports';
 import { expect, it } from 'vitest';
-import { DataFilesWatch } from './data-files-watch.ts';
+import { dataFilesWatch } from './data-files-watch.ts';
+import { dataLayout } from './data-layout.ts';
 
 it.each([
   ['/data', '/data/member/wal was deleted'],
@@ -12,7 +13,7 @@ it.each([
   for (const file of ['wal/0.wal', 'snap/db']) disk.place(`/data/member/${file}`, new Uint8Array(1));
   const errors: string[] = [];
   const onMissing = (error: Error) => errors.push(error.message);
-  new DataFilesWatch({ clock, disk, dataDir: '/data', walDir: '/data/member/wal', onMissing }).start();
+  dataFilesWatch(clock, disk, dataLayout('/data'), onMissing).start();
   await clock.advance(10_000);
   expect(errors).toEqual([]);
   await (path === '/data' ? disk.removeTree(path) : disk.remove(path));

@@ -1,16 +1,13 @@
 import type { Timer } from '@quorate/ports';
 import { exponentialBackoffMs } from '@quorate/protocol/internal';
 import type { ClusterMember } from '@quorate/snapshot';
-import { startingFingerprint } from '../boot/boot-log.ts';
-import type { BootedMember } from '../boot/boot-member.ts';
 import type { MemberEnd } from '../member-end.ts';
 import { FatalMemberError } from '../member-error.ts';
 import type { MemberOptions } from '../member-options.ts';
-import type { RecoveryState } from '../recovery/recovery-state.ts';
 import type { LogSnapshots } from '../snapshots/log-snapshots.ts';
+import type { BootedMember } from './boot-member.ts';
 import { type Damage, problemIn } from './database-damage.ts';
 import { fetchDatabase } from './fetch-database.ts';
-import type { RepairOptions } from './repair-options.ts';
 import { Scrubber } from './scrubber.ts';
 
 /** Longest pause between two attempts, in milliseconds. Each may make the other members read their whole database. */
@@ -21,7 +18,6 @@ const neededMsMax = 60_000;
 
 export interface DamageResponseParts {
   readonly booted: BootedMember;
-  readonly recovery: RecoveryState;
   readonly snapshots: LogSnapshots;
   /** Makes this member give up leadership and avoid it, until the returned function is called. */
   readonly declareUnfit: (reason: string) => () => void;
@@ -82,7 +78,7 @@ export class DamageResponse {
     }
     this.#withdraw ??= declareUnfit('its database is damaged');
     if (repair === undefined || this.#fetching || (damage.trustedIds && repair.keepsOutvoted)) return;
-    this.#fetching = this.#fetch(repair, damage).then(
+    this.#fetching = this.#fetch(damage).then(
       () => this.#endWhenSpared(booted.state.damage.found ?? damage, clock.monotonicMs() + neededMsMax),
       (error) => {
         this.#fetching = undefined;
@@ -118,23 +114,15 @@ export class DamageResponse {
     return turn !== 2 * rank || countConnected(others) <= voters.length / 2;
   }
 
-  async #fetch(repair: RepairOptions, { trustedIds }: Damage): Promise<void> {
-    const { booted, recovery, snapshots } = this.#parts;
-    const { log, layout, state } = booted;
-    const { memberId, clusterId } = log;
+  async #fetch({ trustedIds }: Damage): Promise<void> {
+    const { booted, snapshots } = this.#parts;
+    const { membership } = booted.state;
     // From here on the member keeps its log, as long as that fits into memory.
     await snapshots.idle();
-    const request = { memberId, clusterId, fingerprint: startingFingerprint(log), indexMin: snapshots.snapshotIndex };
-    const peers = state.membership.list().filter(({ id }) => id !== memberId && (trustedIds?.includes(id) ?? true));
-    const voters = state.membership.voters().length;
-    await fetchDatabase(peers, {
-      ...this.#options,
-      layout,
-      recovery,
-      repair,
-      request,
-      voters,
-      signal: this.#stopped.signal,
-    });
+    const peers = membership
+      .list()
+      .filter(({ id }) => id !== booted.log.memberId && (trustedIds?.includes(id) ?? true));
+    const place = { indexMin: snapshots.snapshotIndex, voters: membership.voters().length };
+    await fetchDatabase(peers, { ...this.#options, ...booted, ...place, signal: this.#stopped.signal });
   }
 }

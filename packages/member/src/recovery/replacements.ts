@@ -4,7 +4,6 @@ import type { ClusterMember } from '@quorate/snapshot';
 import type { Membership } from '../cluster/membership.ts';
 import { additionOf, type MembershipRequestsOptions, quorumOf, removalOf } from '../cluster/membership-requests.ts';
 import { MemberError, type MemberErrorCode } from '../member-error.ts';
-import type { ReplacementRefusal } from './rejoin-options.ts';
 import { isMarkedForPromotion, successorOf } from './successor.ts';
 
 /** How often to propose the successor. The caller may be gone by then, and the old member is already removed. */
@@ -23,6 +22,12 @@ export interface ReplacementsOptions extends Pick<MembershipRequestsOptions, 'me
   readonly isCorrupt: (id: bigint) => boolean;
   /** How many of the members have been connected for some seconds, this one included. */
   readonly countConnected: (members: readonly ClusterMember[]) => number;
+}
+
+/** Why a member does not replace the one that asks: not yet, or never. The request has changed nothing. */
+export interface ReplacementRefusal {
+  readonly isFinal: boolean;
+  readonly reason: string;
 }
 
 /** The old member is removed, but its successor was not added. */

@@ -32,6 +32,8 @@ export interface RepairOptions {
   freeBytes?(): Promise<number>;
   /** Whether a database that a majority has outvoted stays in place, as it does without `--auto-replace`. */
   readonly keepsOutvoted?: boolean;
+  /** Whether an empty data directory is on the disk that is meant for it. Without it, that is not assumed. */
+  isMounted?(): Promise<boolean>;
   /** Why the member is opened again, after an end of the kind `damaged`. */
   readonly damage?: Damage | undefined;
   /** The peer URLs of other members, in case the member's own files name none that responds. */

@@ -82,7 +82,7 @@ it.each([
   expect(await victim.get('cold')).toBe(coldValue);
 });
 
-it('does not repair without the option, on a disk that is not mounted, or with a log that has lost its end', async () => {
+it('does not repair without the option, or with a log that has lost its end', async () => {
   const cluster = await RepairingCluster.started(3, { snapshotEntries: 5 });
   const victim = await stoppedFollower(cluster);
   const old = filesOf(victim.disk);
@@ -97,9 +97,6 @@ it('does not repair without the option, on a disk that is not mounted, or with a
   await victim.disk.removeTree('/data/member/wal');
   for (const [path, content] of old) if (path.includes('/wal/')) victim.disk.place(path, content);
   await expect(victim.start()).rejects.toThrow('the log lost its end');
-
-  await victim.disk.removeTree('/data/member/snap');
-  await expect(victim.start()).rejects.toThrow(/is missing or empty.*put the file back/);
 });
 
 it('repairs a database that cannot be read, but not because of a log that cannot', async () => {

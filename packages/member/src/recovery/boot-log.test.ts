@@ -2,7 +2,8 @@ import { Entry, HardState, WalMetadata, WalSnapshot } from '@quorate/protocol';
 import { SimulatedDisk, VirtualClock } from '@quorate/simulated-ports';
 import { Wal } from '@quorate/wal';
 import { expect, it } from 'vitest';
-import { openBootLog } from './boot-log.ts';
+import { TestCluster, type TestMember } from '../testdata/test-cluster.ts';
+import { openLog } from './boot-log.ts';
 
 const metadata = WalMetadata.encode(WalMetadata.create({ nodeId: 1n, clusterId: 2n }));
 const entry = (index: number) => Entry.create({ index, term: 1 });
@@ -25,7 +26,8 @@ it('the record of an older snapshot after that of the leader’s snapshot is ign
   await clock.advance(1000);
   await written;
   await wal.close();
-  const { snapshot, entries } = await openBootLog(place, () => undefined);
+  const cluster = new TestCluster(1, { disk: place.disk });
+  const { snapshot, entries } = await openLog(cluster.optionsOf(cluster.members[0] as TestMember), '/log');
   expect(snapshot.index).toBe(9);
   expect(entries.map(({ index }) => index)).toEqual([10]);
 });

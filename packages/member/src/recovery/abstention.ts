@@ -1,0 +1,110 @@
+import { mark, recoveryAdvice } from '@quorate/ports';
+import { foundingTerm, hexId, MessageType, type RaftMessage } from '@quorate/protocol';
+import type { RawNode } from '@quorate/raft';
+import { FatalMemberError, IncompleteLogError } from '../member-error.ts';
+import type { MemberOptions } from '../member-options.ts';
+import type { BootedMember } from './boot-member.ts';
+
+/**
+ * For how many election timeouts a member holds out. A crash and damage look alike in the last write, and waiting for
+ * ever would let a power cut and one dead member stop the cluster. An older copy of all files looks like any restart.
+ */
+const patience = { none: 3, torn: 60, unchecked: Number.POSITIVE_INFINITY };
+
+interface Parts {
+  readonly node: RawNode;
+  readonly isReachable: (id: bigint) => boolean;
+  readonly onFailure: (error: unknown) => void;
+}
+
+/**
+ * Keeps a restarted member, whose log may lack entries that it acknowledged, from electing a leader without them.
+ * Until it has caught up, it helps to elect only the most recent log of all voters. Each names the end of its log when
+ * it asks for votes, also etcd. Without a doubt about its log, it does not wait for voters that are unreachable.
+ */
+export class Abstention {
+  readonly #options: MemberOptions;
+  readonly #booted: BootedMember;
+  readonly #parts: Parts;
+  readonly #logEnds = new Map<bigint, Pick<RaftMessage, 'logTerm' | 'index'>>();
+  #untilMs: number | undefined;
+  #toldMs = Number.NEGATIVE_INFINITY;
+  #isOutdated = false;
+
+  constructor(options: MemberOptions, booted: BootedMember, parts: Parts) {
+    this.#options = options;
+    this.#booted = booted;
+    this.#parts = parts;
+    if (!booted.isRestart) this.#untilMs = Number.NEGATIVE_INFINITY;
+  }
+
+  /** Whether raft may see this message. */
+  admits(message: RaftMessage): boolean {
+    const { type, from, term, commit, reject } = message;
+    const { node } = this.#parts;
+    // A heartbeat commits only what its receiver has acknowledged.
+    const commits = type === MessageType.MsgHeartbeat && term >= node.term && commit > node.committedIndex;
+    if (commits && !this.#isOutdated && commit > node.basicStatus().lastIndex) this.#endOutdated(commit);
+    if (this.#isOutdated) return false;
+    if (type === MessageType.MsgVote || type === MessageType.MsgPreVote) {
+      this.#logEnds.set(from, message);
+      return this.#mayElect(message);
+    }
+    if (reject || (type !== MessageType.MsgVoteResp && type !== MessageType.MsgPreVoteResp)) return true;
+    const index = this.#booted.storage.lastIndex();
+    const own = { index, logTerm: this.#booted.storage.term(index) ?? 0 };
+    // Whoever grants a vote has no more than the candidate.
+    if (!this.#logEnds.has(from)) this.#logEnds.set(from, own);
+    return this.#mayElect(own);
+  }
+
+  /** Call it when the member has applied an entry that it proposed after its start, and so all earlier ones. */
+  async caughtUp(isStopped: () => boolean): Promise<void> {
+    const { recovery, state } = this.#booted;
+    if (recovery.notes.doubt) {
+      // A follower applies entries before its log has them, but a commit waits for the log.
+      await state.flush();
+      if (!isStopped() && !this.#isOutdated) await recovery.note({ doubt: undefined, acknowledged: undefined });
+    }
+    this.#untilMs = Number.NEGATIVE_INFINITY;
+  }
+
+  #mayElect({ logTerm, index }: Pick<RaftMessage, 'logTerm' | 'index'>): boolean {
+    const { clock, electionMs, logger } = this.#options;
+    const { node, isReachable } = this.#parts;
+    const { doubt } = this.#booted.recovery.notes;
+    const nowMs = clock.monotonicMs();
+    this.#untilMs ??= nowMs + patience[doubt ?? 'none'] * electionMs;
+    if (nowMs >= this.#untilMs) return true;
+    const others = node.status().confState.voters.filter((id) => id !== node.id && (doubt || isReachable(id)));
+    const ends = others.map((id) => this.#logEnds.get(id));
+    if (ends.every((end) => end && (logTerm - end.logTerm || index - end.index) >= 0)) return true;
+    mark('a member that may have lost entries abstains');
+    if (doubt && ends.includes(undefined) && nowMs - this.#toldMs >= 10 * electionMs) {
+      this.#toldMs = nowMs;
+      logger.warn('this member may have lost the end of its log, and waits for all voters before it votes', {
+        'waits-for': others.filter((id) => !this.#logEnds.has(id)).map(hexId),
+        'what-to-do': 'start them; if they are lost, use --force-new-cluster on the member with the highest raft index',
+      });
+    }
+    return false;
+  }
+
+  #endOutdated(acknowledged: number): void {
+    const { recovery, log, layout } = this.#booted;
+    const { node, onFailure } = this.#parts;
+    mark('a leader shows that the log is outdated');
+    this.#isOutdated = true;
+    const problem =
+      `this member has acknowledged entry ${acknowledged}, but its log ends at ${node.basicStatus().lastIndex}: the ` +
+      `files in ${layout.memberDirectory} may be an old copy, or the log lost its end; ${recoveryAdvice}`;
+    // A restore must not be undone because a member of the old cluster still runs.
+    if (log.snapshot.term === foundingTerm && log.entries.length === 0) onFailure(new FatalMemberError(problem));
+    else {
+      recovery.note({ doubt: 'unchecked', acknowledged }).then(
+        () => onFailure(new IncompleteLogError(problem)),
+        (cause) => onFailure(new FatalMemberError(problem, { cause })),
+      );
+    }
+  }
+}

@@ -1,0 +1,112 @@
+import { formatGoDuration } from '@quorate/go-duration';
+import { type Disk, mark } from '@quorate/ports';
+import type { ConfState, Entry, HardState } from '@quorate/protocol';
+import { bytesAllowed, limits } from '@quorate/sharing';
+import { foundingLog } from '@quorate/snapshot';
+import { decodeLogIdentity, emptyFingerprint, encodeLogIdentity, isFingerprint } from '@quorate/snapshot/internal';
+import { validSnapshotRecords, Wal, type WalOptions, type WalRepair } from '@quorate/wal';
+import { IncompleteLogError } from '../member-error.ts';
+import type { MemberOptions } from '../member-options.ts';
+
+/** The log at the start of a member. */
+export interface BootedLog {
+  readonly wal: Wal;
+  readonly memberId: bigint;
+  readonly clusterId: bigint;
+  /** Of the data that the cluster was restored from, if the log records it. */
+  readonly fingerprint?: string | undefined;
+  /** The newest recorded snapshot; index 0 if there is none. */
+  readonly snapshot: { readonly index: number; readonly term: number; readonly confState: ConfState | undefined };
+  readonly hardState: HardState;
+  /** All entries after the snapshot. */
+  readonly entries: Entry[];
+  readonly repaired: WalRepair | undefined;
+}
+
+/** Creates the log of a new member. */
+export async function createLog(options: MemberOptions, directory: string): Promise<BootedLog> {
+  const { memberId, clusterId, fingerprint: told = '' } = options.bootstrap;
+  const fingerprint = isFingerprint(told) && told !== emptyFingerprint ? told : undefined;
+  const metadata = encodeLogIdentity({ nodeId: memberId, clusterId, fingerprint });
+  const wal = await Wal.create({ ...walOptions(options, directory), metadata });
+  const empty = { snapshot: { index: 0, term: 0, confState: undefined }, hardState: { term: 0, vote: 0n, commit: 0 } };
+  return founded(options, { ...empty, wal, memberId, clusterId, fingerprint, entries: [], repaired: undefined });
+}
+
+/** Opens and locks the log of a member that has run before. */
+export async function openLog(options: MemberOptions, directory: string): Promise<BootedLog> {
+  // The newest record is not always the last one. A snapshot that this member started before it received the leader's
+  // may be recorded after it, and the log does not have the entries between the two.
+  const records = await validSnapshotRecords(options.disk, directory);
+  const { index = 0, term = 0, confState } = records.sort((one, other) => one.index - other.index).at(-1) ?? {};
+  const { metadata, ...opened } = await Wal.open({ ...walOptions(options, directory), from: { index, term } });
+  const { nodeId: memberId, clusterId, fingerprint } = decodeLogIdentity(metadata);
+  if (memberId === 0n || clusterId === 0n) {
+    await opened.wal.close();
+    throw new IncompleteLogError(
+      `the log in ${directory} does not say which member it belongs to; move the data directory away, then remove the member and add it again`,
+    );
+  }
+  if (opened.repaired) {
+    const { path, offset, brokenPath } = opened.repaired;
+    const fields = { path, offset, 'kept-copy': brokenPath };
+    options.logger.warn('truncated an incomplete record at the end of the log, as left behind by a crash', fields);
+  }
+  const log = { ...opened, memberId, clusterId, fingerprint, snapshot: { index, term, confState } };
+  // The hard state is the last part of the first write. If it is missing, that write was torn.
+  if (log.hardState.term > 0 || index > 0) return log;
+  mark('a founder writes its first entries again');
+  return founded(options, log);
+}
+
+/** A member that was added gets its first entries from the leader, even if its flags have changed since. */
+async function founded({ bootstrap: { state, members } }: MemberOptions, log: BootedLog): Promise<BootedLog> {
+  if (state !== 'new' || !members.some(({ id }) => id === log.memberId)) return log;
+  const { hardState, entries } = foundingLog(members);
+  await log.wal.append(hardState, entries);
+  return { ...log, hardState, entries };
+}
+
+function walOptions(options: MemberOptions, directory: string): WalOptions {
+  const { measures } = options;
+  return {
+    disk: options.unsafeNoFsync ? withoutSyncs(options.disk) : options.disk,
+    directory,
+    clock: options.clock,
+    // A single request may be larger than any limit.
+    pendingBytesMax:
+      bytesAllowed(limits.walBacklog, options.sharing?.processBytes ?? Infinity) + 2 * options.requestBytesMax,
+    ...(options.failpoints ? { failpoints: options.failpoints } : {}),
+    ...(options.walSegmentBytes ? { segmentBytes: options.walSegmentBytes } : {}),
+    onFlush: ({ writeMs, syncMs, bytes }) => {
+      if (syncMs !== undefined && syncMs > 1000) {
+        options.logger.warn('slow fdatasync', { took: formatGoDuration(syncMs), 'expected-duration': '1s' });
+      }
+      measures.logWrites.observe(writeMs / 1000);
+      if (syncMs !== undefined) measures.logSyncs.observe(syncMs / 1000);
+      measures.logBytes += bytes;
+    },
+  };
+}
+
+/** A disk whose files are never synced, for `--unsafe-no-fsync`. */
+function withoutSyncs(disk: Disk): Disk {
+  const replacing = <Target extends object>(target: Target, replaced: Partial<Record<keyof Target, unknown>>) =>
+    new Proxy(target, {
+      get(_, name) {
+        const value: unknown = Reflect.get(Object.hasOwn(replaced, name) ? replaced : target, name);
+        return typeof value === 'function' ? value.bind(target) : value;
+      },
+    });
+  const open: Disk['open'] = async (path, mode) =>
+    replacing(await disk.open(path, mode), { sync: async () => {}, writeDurably: undefined });
+  return replacing(disk, { open });
+}
+
+/**
+ * The fingerprint of the data that the log begins with. A log that reaches back to the first entry begins with no data.
+ * Undefined if it is not known, as after a restore by etcdutl.
+ */
+export function startingFingerprint({ fingerprint, snapshot, entries }: BootedLog): string | undefined {
+  return fingerprint ?? (snapshot.index === 0 && entries.length > 0 ? emptyFingerprint : undefined);
+}

@@ -1,0 +1,66 @@
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { expect, it } from 'vitest';
+import { type Action, decide, type Findings, findings, rules } from './decide.ts';
+
+const names = Object.keys(findings) as (keyof Findings)[];
+const all = names.reduce<object[]>(
+  (partial, name) => partial.flatMap((found) => findings[name].map((value) => ({ ...found, [name]: value }))),
+  [{}],
+) as Findings[];
+const decided = all.map((found) => ({ found, rule: decide(found) }));
+
+/** Expects that whatever leads to one of these actions meets the condition. */
+function expectOnlyIf(actions: readonly Action[], condition: (found: Findings) => boolean): void {
+  expect(decided.find(({ found, rule }) => actions.includes(rule.action) && !condition(found))).toBeUndefined();
+}
+
+const hasLog = ({ log }: Findings) => !['short', 'damaged', 'none'].includes(log);
+const isEmpty = ({ log, database }: Findings) => log === 'none' && database === 'none';
+
+it('every combination has an outcome, and every rule decides one', () => {
+  expect(new Set(decided.map(({ rule }) => rule))).toEqual(new Set(rules));
+});
+
+it('a member votes freely only with an intact log and database', () => {
+  expectOnlyIf(['start'], ({ log, database }) => log === 'intact' && database === 'intact');
+  expectOnlyIf(['start-with-doubt'], ({ database }) => database === 'intact' || database === 'none');
+});
+
+it('a member keeps its id only with its log, and no other database hides a loss', () => {
+  expectOnlyIf(['start', 'start-with-doubt', 'fetch', 'install', 'install-with-doubt'], hasLog);
+  expectOnlyIf(['install'], ({ database }) => database === 'intact' || database === 'damaged');
+  expectOnlyIf(['fetch'], ({ database, repair }) => repair === 'on' && !['intact', 'foreign'].includes(database));
+  expectOnlyIf(['fetch'], ({ database, mount }) => database !== 'missing' || mount === 'present');
+});
+
+it('a new log is never created over files, and under --auto-replace only with an unused id', () => {
+  expectOnlyIf(['first-start'], (found) => isEmpty(found) && found.replace === 'off');
+  expectOnlyIf(['join'], (found) => isEmpty(found) && ['founding', 'unused', 'successor'].includes(found.peers));
+  expectOnlyIf(['join'], ({ peers, marker }) => peers !== 'founding' || marker === 'none');
+});
+
+it('a member gives up its id and its files only with the flag, a quorum of the others and its disk', () => {
+  expectOnlyIf(
+    ['replace', 'set-aside'],
+    (found) => found.replace === 'on' && (!hasLog(found) || found.log === 'outdated'),
+  );
+  expectOnlyIf(['replace'], ({ mount }) => mount === 'present');
+  expectOnlyIf(
+    ['replace'],
+    ({ peers, marker }) => /^(un)?used$/.test(peers) || (peers === 'unlisted' && marker === 'replacing'),
+  );
+  expectOnlyIf(['set-aside'], ({ peers }) => peers === 'successor');
+});
+
+it('the manual has the rules; `vitest run -u` writes them there', async () => {
+  const path = fileURLToPath(new URL('../../../../docs/repair.md', import.meta.url));
+  const rows = rules.map(({ when, action, reason }) => {
+    const found = names.flatMap((name) => (when[name] ? [`${name} *${when[name].join(', ')}*`] : []));
+    return `| ${found.join('; ') || 'anything else'} | ${action} | ${reason.replace(/--[a-z-]+/, '`$&`')} |\n`;
+  });
+  const table = `| found | action | reason |\n| --- | --- | --- |\n${rows.join('')}`;
+  const manual = readFileSync(path, 'utf8');
+  expect(manual).toContain('| found | action | reason |');
+  await expect(manual.replace(/^\| found \| action .*\n(\|.*\n)*/m, table)).toMatchFileSnapshot(path);
+});

@@ -1,0 +1,70 @@
+/** All that a start can find. `docs/repair.md` explains the values. */
+export const findings = {
+  log: ['intact', 'torn', 'unchecked', 'outdated', 'short', 'damaged', 'none'],
+  database: ['intact', 'damaged', 'unreadable', 'old', 'missing', 'foreign', 'none'],
+  marker: ['none', 'fetched', 'replacing', 'witness'],
+  mount: ['present', 'unproven'],
+  repair: ['on', 'off'],
+  replace: ['on', 'off'],
+  peers: ['unasked', 'unknown', 'founding', 'no-quorum', 'unused', 'successor', 'used', 'unlisted', 'refused'],
+} as const;
+
+export type Findings = { readonly [Name in keyof typeof findings]: (typeof findings)[Name][number] };
+
+export type Action =
+  | ('start' | 'start-with-doubt' | 'first-start' | 'stop')
+  | ('fetch' | 'install' | 'install-with-doubt')
+  | ('ask' | 'wait' | 'replace' | 'set-aside' | 'join');
+
+export interface Decision {
+  /** What is not named here does not matter. */
+  readonly when: { readonly [Name in keyof Findings]?: readonly Findings[Name][] };
+  readonly action: Action;
+  readonly reason: string;
+}
+
+const rule = (when: Decision['when'], action: Action, reason: string): Decision => ({ when, action, reason });
+
+/** The member has forgotten votes and entries, and may come back only under a new id. */
+const lost = { log: ['outdated', 'short', 'damaged', 'none'], replace: ['on'] } as const;
+const empty = { log: ['none'], database: ['none'] } as const;
+/** These cannot show whether the log has lost its end. */
+const withoutPosition = ['unreadable', 'old', 'missing'] as const;
+const unusable = { database: ['damaged', ...withoutPosition] } as const;
+
+/** The first that applies decides. */
+export const rules: readonly Decision[] = [
+  rule({ ...lost, peers: ['unasked'] }, 'ask', 'only the others know whether it has run before'),
+  rule({ ...lost, ...empty, marker: ['none'], peers: ['founding'] }, 'join', 'all others expect its first start'),
+  rule({ ...lost, peers: ['unknown'] }, 'stop', '--initial-cluster names no other member'),
+  rule({ ...lost, peers: ['founding', 'no-quorum'] }, 'wait', 'the other members are not a quorum'),
+  rule({ ...lost, ...empty, peers: ['unused', 'successor'] }, 'join', 'its id has never been used'),
+  rule({ ...lost, peers: ['successor'] }, 'set-aside', 'its successor has been added'),
+  rule({ ...lost, marker: ['none', 'fetched', 'witness'], peers: ['unlisted'] }, 'stop', 'it is not a member'),
+  rule({ ...lost, mount: ['unproven'] }, 'stop', 'its files may be on a disk that is not mounted'),
+  rule({ ...lost, peers: ['refused'] }, 'stop', 'the others refuse'),
+  rule(lost, 'replace', 'a quorum of the others has all acknowledged writes'),
+  rule(empty, 'first-start', 'nothing on its disk says that it has run before'),
+  rule({ log: ['short', 'damaged', 'none'] }, 'stop', 'it must not vote with what is left of its log'),
+  rule({ database: ['foreign'] }, 'stop', 'only an operator knows whether the log or the database is right'),
+  rule(
+    { marker: ['fetched'], database: [...withoutPosition, 'none'] },
+    'install-with-doubt',
+    'its log may lack its end',
+  ),
+  rule({ marker: ['fetched'] }, 'install', 'its log has all that it acknowledged'),
+  rule({ database: ['missing'], mount: ['unproven'] }, 'stop', 'its database may be on a disk that is not mounted'),
+  rule({ ...unusable, repair: ['off'] }, 'stop', 'it fetches a database only with --auto-repair'),
+  rule({ ...unusable, peers: ['refused'] }, 'stop', 'it tries to repair its database at each start'),
+  rule(unusable, 'fetch', "another member's database and its own log have everything"),
+  rule({ database: ['none'] }, 'start-with-doubt', 'its log rebuilds the database, but may lack its end'),
+  rule({ log: ['torn', 'unchecked', 'outdated'] }, 'start-with-doubt', 'its log may lack its end'),
+  rule({}, 'start', 'its files are intact and belong together'),
+];
+
+/** What a starting member does next, and why. After each action it looks again, until it runs or stops. */
+export function decide(found: Findings): Decision {
+  const applies = ({ when }: Decision) =>
+    Object.entries(when).every(([name, values]) => values.some((value) => value === found[name as keyof Findings]));
+  return rules.find(applies) as Decision;
+}

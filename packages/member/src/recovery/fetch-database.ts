@@ -1,0 +1,220 @@
+import { createHash } from 'node:crypto';
+import { Database } from '@quorate/bbolt';
+import { assert, type Disk } from '@quorate/ports';
+import { ConfChange, EntryType, hexId } from '@quorate/protocol';
+import { repairsMaxDefault } from '@quorate/protocol/internal';
+import {
+  type ClusterMember,
+  decodeMember,
+  findReceivedDatabase,
+  loadNewestSnapFile,
+  saveReceivedDatabase,
+} from '@quorate/snapshot';
+import { decodePeerUrls, trailerBytes } from '@quorate/snapshot/internal';
+import { clusterVersionKey } from '../cluster/cluster-store.ts';
+import { membershipChangeOf } from '../cluster/membership.ts';
+import type { MemberOptions } from '../member-options.ts';
+import { ConsistentIndex } from '../state/consistent-index.ts';
+import { startingFingerprint } from './boot-log.ts';
+import type { MemberFiles } from './boot-member.ts';
+import { chooseDonors, type Donor } from './choose-donors.ts';
+import type { DataLayout } from './data-layout.ts';
+import { problemIn } from './database-damage.ts';
+import type { DatabaseRequest } from './repair-options.ts';
+
+/**
+ * Until it is checked, the database is stored like a leader's snapshot at this index. No log gets that far, so it is
+ * never installed, and the next start removes it.
+ */
+const uncheckedIndex = Number.MAX_SAFE_INTEGER - 1;
+
+/** What a fetched database must leave free, in bytes: two segments of the log. */
+const spareBytes = 128 * 1024 * 1024;
+
+/** The free space is checked again after this many bytes, because the other database may be larger. */
+const spaceCheckBytes = 16 * 1024 * 1024;
+
+/** A complete and checked database of another member, which the next start puts in place. */
+export function fetchedPath({ databasePath }: DataLayout): string {
+  return `${databasePath}.fetched`;
+}
+
+export interface FetchOptions extends MemberFiles, Pick<MemberOptions, 'disk' | 'logger' | 'repair'> {
+  /** The entry after which the log begins. */
+  readonly indexMin: number;
+  /** The number of voters, this member included. */
+  readonly voters: number;
+  readonly signal: AbortSignal;
+}
+
+/**
+ * Asks the members whose keys agree in turn, and stores the first usable database at {@link fetchedPath}. Rejects with
+ * the reason of each member if there is none.
+ */
+export async function fetchDatabase(peers: readonly Donor[], options: FetchOptions): Promise<void> {
+  const { repair, recovery, log, indexMin, voters, signal } = options;
+  assert(repair !== undefined, 'only a member that repairs itself fetches a database');
+  const request: DatabaseRequest = {
+    memberId: log.memberId,
+    clusterId: log.clusterId,
+    fingerprint: startingFingerprint(log),
+    indexMin,
+  };
+  const repairs = await recovery.countRepairs();
+  if (repairs >= (repair.repairsMax ?? repairsMaxDefault)) {
+    const advice = `check the disk, then delete ${recovery.repairsPath} to allow more`;
+    throw new Error(`it was repaired ${repairs} times within 24 hours: ${advice}`);
+  }
+  const hashOf = repair.hashOf?.bind(repair);
+  if (peers.length > 0) await makeRoom(options);
+  const donors = hashOf ? await chooseDonors(peers, voters, (urls, at) => hashOf(urls, request, at, signal)) : peers;
+  const problems: string[] = [];
+  for (const donor of donors) {
+    signal.throwIfAborted();
+    try {
+      return await fetchFrom(donor, repair.fetchDatabase(donor.peerUrls, request, signal), options);
+    } catch (error) {
+      problems.push(`${donor.peerUrls.join(',')}: ${problemIn(error)}`);
+    }
+  }
+  throw new Error(
+    problems.length > 0 ? `no other member has sent its own (${problems.join('; ')})` : 'there is no other member',
+  );
+}
+
+/** The other members, or the trusted ones, as far as they are known without the database. */
+export async function knownPeers(
+  { disk, repair }: MemberOptions,
+  { layout, log, recovery }: MemberFiles,
+): Promise<Donor[]> {
+  const trustedIds = repair?.damage?.trustedIds ?? (await recovery.readDamage())?.trustedIds;
+  const { snapshot } = await loadNewestSnapFile(disk, layout.snapDirectory);
+  const peers = decodePeerUrls(snapshot?.data ?? new Uint8Array(0));
+  for (const { type, data } of log.entries) {
+    // Removals are left out, because they may have been refused.
+    const change = type === EntryType.EntryConfChange ? membershipChangeOf(ConfChange.decode(data)) : undefined;
+    if (change?.kind === 'add') peers.set(change.member.id, change.member.peerUrls);
+    else if (change?.kind === 'update') peers.set(change.id, change.peerUrls);
+  }
+  peers.delete(log.memberId);
+  const named = [...peers]
+    .filter(([id]) => trustedIds?.includes(id) ?? true)
+    .map(([id, peerUrls]) => ({ id, peerUrls }));
+  const all = [...(trustedIds ? [] : (repair?.knownPeerUrls ?? [])).map((peerUrls) => ({ peerUrls })), ...named];
+  return [...new Map(all.map((donor) => [donor.peerUrls.join(), donor])).values()];
+}
+
+/** Deletes the databases that repairs have set aside, but only if a comparison has confirmed the result. */
+export async function removeSetAside(disk: Disk, { layout, recovery }: MemberFiles): Promise<void> {
+  for (const name of recovery.copy ? [] : await disk.list(layout.snapDirectory)) {
+    if (/^db\.damaged(-\d+)?$/.test(name)) await disk.remove(`${layout.snapDirectory}/${name}`);
+  }
+}
+
+/** A full disk would end a member that still votes. */
+async function makeRoom(options: FetchOptions): Promise<void> {
+  const bytes = await sizeOf(options.disk, options.layout.databasePath);
+  await requireSpace(options, bytes).catch(() => removeSetAside(options.disk, options));
+  await requireSpace(options, bytes);
+}
+
+async function requireSpace({ repair, layout }: FetchOptions, bytes: number): Promise<void> {
+  const missingBytes = bytes + spareBytes - ((await repair?.freeBytes?.()) ?? Number.POSITIVE_INFINITY);
+  if (missingBytes <= 0) return;
+  const advice = `free at least ${Math.ceil(missingBytes / 2 ** 20)} MiB`;
+  throw new Error(`the disk of ${layout.snapDirectory} has too little space for another database: ${advice}`);
+}
+
+async function* whileSpaceLasts(chunks: AsyncIterable<Uint8Array>, options: FetchOptions) {
+  let uncheckedBytes = 0;
+  for await (const chunk of chunks) {
+    uncheckedBytes += chunk.length;
+    if (uncheckedBytes >= spaceCheckBytes) await requireSpace(options, 0);
+    uncheckedBytes %= spaceCheckBytes;
+    yield chunk;
+  }
+}
+
+async function fetchFrom(
+  { id, peerUrls }: Donor,
+  sent: AsyncIterable<Uint8Array>,
+  options: FetchOptions,
+): Promise<void> {
+  const { disk, logger, layout, log, recovery, indexMin } = options;
+  const removeUnchecked = async () => {
+    const left = await findReceivedDatabase(disk, layout.snapDirectory, uncheckedIndex);
+    if (left) await disk.remove(left);
+  };
+  await removeUnchecked();
+  try {
+    const chunks = withoutHash(whileSpaceLasts(sent, options));
+    const path = await saveReceivedDatabase(disk, layout.snapDirectory, uncheckedIndex, chunks);
+    const { index } = await readUsable(disk, path, log.memberId, indexMin, true);
+    await recovery.note({ donor: id === undefined ? undefined : hexId(id) });
+    await disk.rename(path, fetchedPath(layout));
+    await disk.syncDirectory(layout.snapDirectory);
+    logger.info('fetched a database to replace the damaged one', { 'peer-urls': peerUrls, index });
+  } finally {
+    await removeUnchecked();
+  }
+}
+
+/** Reads another member's database, with `checksAll` every page. Rejects if this member cannot continue from it. */
+export async function readUsable(disk: Disk, path: string, memberId: bigint, indexMin: number, checksAll = false) {
+  const members: ClusterMember[] = [];
+  const { index, term, confState } = await readPosition(disk, path, checksAll, (transaction) => {
+    transaction.bucket('members')?.forEach((_key, value) => {
+      if (value) members.push(decodeMember(new TextDecoder().decode(value)));
+    });
+    // etcd 3.7 drops the entry with which a leader of 3.5 sets it, and a member without one serves no clients.
+    if (!transaction.bucket('cluster')?.get(clusterVersionKey)) throw new Error('its database has no cluster version');
+  });
+  if (term === 0 || !confState) throw new Error('its database is empty, or was written by etcd before 3.5');
+  if (index < indexMin)
+    throw new Error(`its database is at entry ${index}, but this member's log begins after ${indexMin}`);
+  if (!members.some(({ id }) => id === memberId)) throw new Error('its database does not list this member');
+  return { index, term, confState, members };
+}
+
+/** Reads the last entry and the last commit of a database, and changes nothing. */
+export async function readPosition(
+  disk: Disk,
+  path: string,
+  checksAll = false,
+  more?: (transaction: ReturnType<Database['beginRead']>) => void,
+) {
+  const scan = checksAll ? { bucket: 'key', onLeaf() {} } : undefined;
+  const database = await Database.open({ disk, path, readOnly: true }, scan);
+  try {
+    using transaction = database.beginRead();
+    const position = new ConsistentIndex();
+    position.restore(transaction);
+    more?.(transaction);
+    return Object.assign(position, { transactionId: database.transactionId });
+  } finally {
+    await database.close();
+  }
+}
+
+/** In bytes; 0 if the file is missing. */
+export async function sizeOf(disk: Disk, path: string): Promise<number> {
+  const file = (await disk.kind(path)) === 'file' ? await disk.open(path, 'read') : undefined;
+  return (await file?.size().finally(() => file.close())) ?? 0;
+}
+
+/** Yields all but the SHA-256 at the end, and throws if that does not match. */
+async function* withoutHash(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  const hash = createHash('sha256');
+  let last: Uint8Array = new Uint8Array(0);
+  for await (const chunk of chunks) {
+    const isShort = chunk.length < trailerBytes;
+    const bytes = isShort ? Buffer.concat([last, chunk]) : chunk;
+    const end = Math.max(0, bytes.length - trailerBytes);
+    for (const part of isShort ? [bytes.subarray(0, end)] : [last, bytes.subarray(0, end)]) {
+      hash.update(part);
+      yield part;
+    }
+    last = Uint8Array.from(bytes.subarray(end));
+  }
+  if (!hash.digest().equals(last)) throw new Error('its database is incomplete, or does not match its hash');
+}

@@ -1,0 +1,178 @@
+import { expect, it } from 'vitest';
+import { IncompleteLogError } from '../member-error.ts';
+import {
+  coldValue,
+  damageColdValue,
+  databasePath,
+  filesOf,
+  RepairingCluster,
+  stoppedFollower,
+} from '../testdata/repairing-cluster.ts';
+import type { TestMember } from '../testdata/test-cluster.ts';
+
+type Files = ReadonlyMap<string, Uint8Array>;
+
+async function rollBack({ disk }: TestMember, files: Files, prefix: string): Promise<void> {
+  for (const path of disk.paths()) if (path.startsWith(prefix)) await disk.remove(path);
+  for (const [path, content] of files) if (path.startsWith(prefix)) disk.place(path, content);
+}
+
+/** Two members have acknowledged a write that the third lacks, and all are down. `old` is from before that write. */
+async function writtenByTwo(seed = 1) {
+  const cluster = await RepairingCluster.started(3);
+  const complete = cluster.leader;
+  const [victim, lagging] = cluster.followers as [TestMember, TestMember];
+  const old = filesOf(victim.disk);
+  cluster.network.isolate(lagging.id);
+  await complete.put('acknowledged', 'by two');
+  for (const member of cluster.members) {
+    member.crash();
+    member.starts += 10 * seed;
+  }
+  await cluster.clock.advance(10_000);
+  cluster.network.heal();
+  return { cluster, complete, victim, lagging, old };
+}
+
+const hasLeader = ({ running }: RepairingCluster) => running.some(({ member }) => member.leadership.isLeader);
+
+it.each([
+  [
+    'has lost its header',
+    ({ disk }: TestMember) =>
+      disk.place(databasePath, (disk.contents(databasePath) as Uint8Array).slice().fill(0, 0, 8192)),
+  ],
+  ['is missing', ({ disk }: TestMember) => disk.remove(databasePath)],
+])('a member whose log lacks its end and whose database %s waits for the complete copy', async (_name, damage) => {
+  const { cluster, complete, victim, lagging, old } = await writtenByTwo();
+  await rollBack(victim, old, '/data/member/wal');
+  await damage(victim);
+  await lagging.start();
+  await victim.start();
+  await cluster.clock.advance(5000);
+  await victim.stop();
+  await victim.start();
+  await cluster.clock.advance(70_000);
+  expect(hasLeader(cluster)).toBe(false);
+  await complete.start();
+  await cluster.clock.advance(8000);
+  for (const member of cluster.members) expect(await member.get('acknowledged')).toBe('by two');
+  expect(victim.member.databaseNotes.notes.doubt).toBeUndefined();
+});
+
+it.each([1, 2, 3])('an older copy of all files does not outvote a complete copy that runs (%i)', async (seed) => {
+  const { cluster, complete, victim, lagging, old } = await writtenByTwo(seed);
+  await rollBack(victim, old, '/data');
+  await lagging.start();
+  await victim.start();
+  await cluster.clock.advance(0.8 * cluster.optionsOf(victim).electionMs);
+  await complete.start();
+  await cluster.clock.advance(8000);
+  expect(await lagging.get('acknowledged')).toBe('by two');
+});
+
+it.each(['returns', 'is dead'])('after a torn write, a member waits for a while for one that %s', async (fate) => {
+  const { cluster, complete, victim, lagging, old } = await writtenByTwo();
+  const segment = victim.disk
+    .paths()
+    .filter((path) => path.endsWith('.wal'))
+    .sort()
+    .at(-1) as string;
+  const bytes = Buffer.from(victim.disk.contents(segment) ?? []);
+  await rollBack(victim, old, '/data');
+  victim.disk.place(segment, bytes.subarray(0, bytes.indexOf('by two')));
+  await lagging.start();
+  await victim.start();
+  const { electionMs } = cluster.optionsOf(victim);
+  await cluster.clock.advance(30 * electionMs);
+  expect(hasLeader(cluster)).toBe(false);
+  if (fate === 'returns') await complete.start();
+  await cluster.clock.advance((fate === 'returns' ? 8 : 40) * electionMs);
+  expect(await victim.get('acknowledged')).toBe(fate === 'returns' ? 'by two' : undefined);
+});
+
+it('a member on an older copy ends when the leader shows that, and remembers it', async () => {
+  const cluster = await RepairingCluster.started(3);
+  const victim = cluster.followers[0] as TestMember;
+  const old = filesOf(victim.disk);
+  await victim.put('later', '1');
+  await cluster.clock.advance(500);
+  await victim.stop();
+  await rollBack(victim, old, '/data');
+  await victim.start();
+  await cluster.clock.advance(1000);
+  expect(victim.end).toEqual({ kind: 'failed', error: expect.any(IncompleteLogError) });
+  await victim.stop();
+  await victim.start();
+  expect(victim.member.databaseNotes.notes.doubt).toBe('unchecked');
+});
+
+it.each(['older database', 'deleted member/snap'])(
+  'two members repair themselves from the third: %s',
+  async (fault) => {
+    const cluster = await RepairingCluster.started(3, { snapshotEntries: 5 });
+    const { leader, followers } = cluster;
+    cluster.repair = { knownPeerUrls: [[`http://m${leader.id}:2380`]] };
+    const old = followers.map(({ disk }) => filesOf(disk));
+    for (let at = 0; at < 12; at++) await leader.put('hot', `${at}`);
+    await cluster.clock.advance(500);
+    for (const member of followers) await member.stop();
+    await cluster.clock.advance(3000);
+    for (const [at, member] of followers.entries()) {
+      if (fault === 'older database') await rollBack(member, old[at] as Files, databasePath);
+      else await member.disk.removeTree('/data/member/snap');
+      await member.start();
+      expect(member.disk.paths().some((path) => path.endsWith('.snap'))).toBe(true);
+    }
+    await cluster.clock.advance(8000);
+    for (const member of followers)
+      expect([await member.get('hot'), await member.get('cold')]).toEqual(['11', coldValue]);
+  },
+);
+
+it('no database is fetched onto a disk that may not be mounted', async () => {
+  const cluster = await RepairingCluster.started(3, { snapshotEntries: 5, walDirectory: '/log' });
+  const victim = await stoppedFollower(cluster);
+  await victim.disk.removeTree('/data');
+  for (let attempt = 0; attempt < 2; attempt++)
+    await expect(victim.start()).rejects.toThrow('the disk for /data is mounted');
+});
+
+it('what was set aside stays until a comparison has confirmed the result, even if space is short', async () => {
+  const cluster = await RepairingCluster.started(3);
+  const victim = cluster.followers[0] as TestMember;
+  const setAside = () =>
+    victim.disk
+      .paths()
+      .filter((path) => path.includes('db.damaged'))
+      .sort();
+  const repair = async () => {
+    if (victim.isRunning) await victim.stop();
+    damageColdValue(victim);
+    await victim.start();
+  };
+  await repair();
+  const first = victim.disk.contents(`${databasePath}.damaged`)?.slice() as Uint8Array;
+  cluster.repair = { freeBytes: async () => 0 };
+  await expect(repair()).rejects.toThrow('too little space');
+  cluster.repair = {};
+  await victim.start();
+  expect(setAside()).toEqual([`${databasePath}.damaged`, `${databasePath}.damaged-2`]);
+  expect(Buffer.compare(victim.disk.contents(`${databasePath}.damaged`) as Uint8Array, first)).toBe(0);
+  const { databaseNotes } = victim.member;
+  await cluster.finish(databaseNotes.confirm(databaseNotes.copy));
+  await repair();
+  expect(setAside()).toEqual([`${databasePath}.damaged`]);
+});
+
+it('damaged notes count as the worst, and the marker of an earlier release as a copy', async () => {
+  const cluster = await RepairingCluster.started(3);
+  const victim = await stoppedFollower(cluster);
+  victim.disk.place(`${databasePath}.copied`, new Uint8Array(0));
+  await victim.start();
+  expect(victim.member.databaseNotes.copy).toBeDefined();
+  await victim.stop();
+  victim.disk.flipBit('/data/member/recovery', 12, 1);
+  await victim.start();
+  expect(victim.member.state.damage.found?.kind).toBe('content');
+});
