@@ -21,8 +21,8 @@ export class Membership {
   readonly #learnersMax: number;
 
   /**
-   * `learnersMax` is this member's `--max-learners`. It counts only for additions that carry no limit of their own: those
-   * from etcd and from earlier releases, whose members each apply their own flag.
+   * `learnersMax` is this member's `--max-learners`. It counts only for additions that carry no limit of their own:
+   * those from etcd and from earlier releases, whose members each apply their own flag.
    */
   constructor(learnersMax: number) {
     this.#learnersMax = learnersMax;

@@ -5,9 +5,9 @@ import type { LoggedRequests, RequestKind } from './request-envelope.ts';
 const levelsMax = recursionLimit / 2 - 1;
 
 /**
- * Returns the bytes to log for a request, so that every release of etcd gives them the effect that the request has here.
- * These are usually the client's own, `raw`. It does not matter who the members are, because one that joins later may
- * read the entry too.
+ * Returns the bytes to log for a request, so that every release of etcd gives them the effect that the request has
+ * here. These are usually the client's own, `raw`. It does not matter who the members are, because one that joins later
+ * may read the entry too.
  */
 export function portableRequest<K extends RequestKind>(
   kind: K,
@@ -23,8 +23,8 @@ export function portableRequest<K extends RequestKind>(
 }
 
 /**
- * Some clients encode an empty `range_end`, which etcd never logs. When it finds one in an entry, it deletes or compares
- * all keys from the given one on.
+ * Some clients encode an empty `range_end`, which etcd never logs. When it finds one in an entry, it deletes or
+ * compares all keys from the given one on.
  */
 function withoutEmptyFields<T>(
   codec: { size(message: T): number; encode(message: T): Uint8Array },

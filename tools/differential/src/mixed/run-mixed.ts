@@ -32,7 +32,9 @@ const writes = new Set<MethodDescriptor>([
   lease.LeaseRevoke,
 ]);
 
-/** Everything is compared after this many writes, and the revisions after each. NOSPACE is on in every third stretch. */
+/**
+ * Everything is compared after this many writes, and the revisions after each. NOSPACE is on in every third stretch.
+ */
 const stretch = 25;
 
 /** From these patch releases on, etcd checks permissions and alarms as we do. */
