@@ -98,7 +98,7 @@ export function activityTables(members: readonly MemberActivity[], options: Acti
 }
 
 /** One line about all clients of a member. */
-export function activitySummary({ total, windowMs, endMs }: MemberActivity): string {
+export function activitySummary({ total, windowMs, endMs = 0 }: MemberActivity): string {
   if (windowMs === 0) return 'nothing is known of that time. A member remembers the last six hours, until it restarts';
   const { requests = 0, receivedBytes = 0, sentBytes = 0, timeUs = 0, watches = 0 } = total ?? {};
   const seconds = windowMs / 1000;
@@ -187,10 +187,10 @@ function prefixRows(members: readonly MemberActivity[], { text, partsMax }: Acti
 function ranked<List extends 'clients' | 'holders' | 'lagging' | 'slowRequests'>(
   members: readonly MemberActivity[],
   list: List,
-  rankOf: (entry: MemberActivity[List][number], member: MemberActivity) => number,
-): (readonly [MemberActivity, MemberActivity[List][number]])[] {
+  rankOf: (entry: Required<MemberActivity>[List][number], member: MemberActivity) => number,
+): (readonly [MemberActivity, Required<MemberActivity>[List][number]])[] {
   return members
-    .flatMap((member) => member[list].map((entry) => [member, entry] as const))
+    .flatMap((member) => (member[list] ?? []).map((entry) => [member, entry] as const))
     .sort((a, b) => rankOf(b[1], b[0]) - rankOf(a[1], a[0]));
 }
 

@@ -89,7 +89,7 @@ export async function usageView(usage: UsageResponse, { keyText, readValue }: Us
     prefixes,
     largestKeys,
     rewrittenKeys,
-    quotas: usage.quotas.map(({ prefix, usedBytes, limitBytes, refusals }) => ({
+    quotas: usage.quotas.map(({ prefix, usedBytes, limitBytes, refusals = 0 }) => ({
       text: `${nameOf(prefix)} takes ${formatBytes(usedBytes)}, ${shareText(usedBytes, limitBytes)}.${refusals > 0 ? ` It has lately refused ${plural(refusals, 'write')}.` : ''}`,
       isNearlyFull: refusals > 0 || usedBytes >= limitBytes * fullShare,
     })),

@@ -38,3 +38,10 @@ it('streams are those of etcd', () => {
     '/v3electionpb.Election/Observe',
   ]);
 });
+
+it('encodes a message that a program wrote before it had more fields', () => {
+  const { request, response } = services['quoratepb.Activity'].Status;
+  expect(request.encode({})).toHaveLength(0);
+  const { holders: _holders, endMs: _endMs, ...earlier } = response.create({ windowMs: 5 });
+  expect(response.decode(response.encode(earlier))).toEqual({ ...earlier, holders: [], endMs: 0 });
+});

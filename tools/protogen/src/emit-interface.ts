@@ -99,7 +99,7 @@ export function emitInterface(message: Message, scope: Scope): string {
   const properties = slotsOf(message).map((slot) =>
     slot.kind === 'oneof'
       ? `  ${slot.property}: ${slot.type} | undefined;\n`
-      : `${docstring(slot.field.comment, '  ')}  ${slot.field.property}: ${propertyType(slot.field, scope)};\n`,
+      : `${docstring(slot.field.comment, '  ')}  ${slot.field.property}${slot.field.isAdded ? '?' : ''}: ${propertyType(slot.field, scope)};\n`,
   );
   const body = properties.length === 0 ? '{}' : `{\n${properties.join('')}}`;
   return `${unions.join('')}${docstring(message.comment)}export interface ${message.name} ${body}\n`;

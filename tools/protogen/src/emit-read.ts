@@ -91,7 +91,7 @@ function delimitedCase(message: Message, field: Field, scope: Scope, tag: number
 }
 
 function assign(message: Message, field: Field, value: string): string {
-  if (field.repeated) return `message.${field.property}.push(${value});`;
+  if (field.repeated) return `message.${field.property}${field.isAdded ? '?' : ''}.push(${value});`;
   if (field.oneof === undefined) return `message.${field.property} = ${value};`;
   return `message.${oneofOf(message, field).property} = { case: '${field.property}', value: ${value} };`;
 }

@@ -1,11 +1,11 @@
-import { slotsOf } from './emit-interface.ts';
+import { slotsOf, zeroOf } from './emit-interface.ts';
 import type { Field, Message } from './model.ts';
 import type { Scope } from './scope.ts';
 import { tagBytes, wireTypeOf } from './tag.ts';
 
 /** Generates the function that computes a message's encoded size. */
 export function emitSize(message: Message, scope: Scope): string {
-  const body = eachSlot(message, (field, value) => sizeOfField(field, value, scope));
+  const body = eachSlot(message, scope, (field, value) => sizeOfField(field, value, scope));
   const parameter = body === '' ? '_message' : 'message';
   return `export function size${message.name}(${parameter}: ${message.name}): number {
   ${body === '' ? 'return 0' : `let size = 0;\n${body}  return size`};
@@ -15,7 +15,7 @@ export function emitSize(message: Message, scope: Scope): string {
 
 /** Generates the function that writes a message into a buffer of that size. */
 export function emitWrite(message: Message, scope: Scope): string {
-  const body = eachSlot(message, (field, value) => writeOfField(field, value, scope));
+  const body = eachSlot(message, scope, (field, value) => writeOfField(field, value, scope));
   const [parameter, out] = body === '' ? ['_message', '_out'] : ['message', 'out'];
   return `export function write${message.name}(${parameter}: ${message.name}, ${out}: Uint8Array, offset: number): number {
   ${body === '' ? 'return offset' : `let at = offset;\n${body}  return at`};
@@ -24,10 +24,15 @@ export function emitWrite(message: Message, scope: Scope): string {
 }
 
 /** Generates the statements for each field in ascending order, with the conditions under which the field is written. */
-function eachSlot(message: Message, emit: (field: Field, value: string) => string): string {
+function eachSlot(message: Message, scope: Scope, emit: (field: Field, value: string) => string): string {
   return slotsOf(message)
     .map((slot) => {
-      if (slot.kind === 'field') return guarded(slot.field, `message.${slot.field.property}`, emit);
+      if (slot.kind === 'field') {
+        const { field } = slot;
+        const value = `message.${field.property}`;
+        const needsZero = field.isAdded && (field.repeated || field.presence !== 'explicit');
+        return guarded(field, needsZero ? `(${value} ?? ${zeroOf(field, scope)})` : value, emit);
+      }
       const union = `message.${slot.property}`;
       const cases = slot.fields.map(
         (field) =>

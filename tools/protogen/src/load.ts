@@ -69,6 +69,7 @@ function fieldOf(field: protobuf.Field, isProto2: boolean): Field {
     repeated: field.repeated,
     packed: field.repeated && !isProto2 && !isMessage && kind !== 'bytes' && kind !== 'string',
     presence: explicit || oneof !== undefined ? 'explicit' : isProto2 || isMessage ? 'always' : 'implicit',
+    isAdded: option(field, 'added') === true,
     reference: field.resolvedType === null ? undefined : fullName(field.resolvedType),
     oneof,
     comment: field.comment ?? undefined,

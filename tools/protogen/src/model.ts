@@ -25,6 +25,8 @@ export interface Field {
   /** Whether repeated scalars share one length-delimited field, as in proto3. */
   readonly packed: boolean;
   readonly presence: Presence;
+  /** The `quorate.added` option. */
+  readonly isAdded: boolean;
   /** The full protobuf name of the enum or message. */
   readonly reference: string | undefined;
   /** The protobuf name of the oneof. */

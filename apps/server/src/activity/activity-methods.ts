@@ -49,7 +49,7 @@ export function activityMethods(activity: Activity, options: ActivityMethodOptio
   return [
     unary(Status, (request, _raw, call) =>
       asRoot(call, request, async () => {
-        const { agoMs, untilNow } = request;
+        const { agoMs = 0, untilNow = false } = request;
         const report =
           agoMs > 0
             ? pastReport(activity, agoMs, untilNow)

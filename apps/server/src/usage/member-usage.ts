@@ -20,7 +20,7 @@ export class MemberUsage {
   readonly #marks: {
     readonly atMs: number;
     readonly revision: number;
-    readonly quotas: readonly PrefixQuotaUsage[];
+    readonly quotas: readonly Required<PrefixQuotaUsage>[];
   }[] = [];
   #timer: Timer | undefined;
   #top: readonly KeyUsage[] = [];

@@ -14,9 +14,9 @@ import { ResponseHeader, readResponseHeader, sizeResponseHeader, writeResponseHe
 
 export interface ActivityStatusRequest {
   /** If not 0, asks for the minute that was this long ago. Of the past, only the total and the top clients are known. */
-  agoMs: number;
+  agoMs?: number;
   /** Adds all minutes since then. */
-  untilNow: boolean;
+  untilNow?: boolean;
 }
 
 export function readActivityStatusRequest(bytes: Uint8Array, start: number, end: number): ActivityStatusRequest {
@@ -53,10 +53,10 @@ export function readActivityStatusRequest(bytes: Uint8Array, start: number, end:
 
 export function sizeActivityStatusRequest(message: ActivityStatusRequest): number {
   let size = 0;
-  if (message.agoMs !== 0) {
-    size += 1 + varintSize(message.agoMs);
+  if ((message.agoMs ?? 0) !== 0) {
+    size += 1 + varintSize((message.agoMs ?? 0));
   }
-  if (message.untilNow) {
+  if ((message.untilNow ?? false)) {
     size += 2;
   }
   return size;
@@ -64,11 +64,11 @@ export function sizeActivityStatusRequest(message: ActivityStatusRequest): numbe
 
 export function writeActivityStatusRequest(message: ActivityStatusRequest, out: Uint8Array, offset: number): number {
   let at = offset;
-  if (message.agoMs !== 0) {
-    out[at++] = 8; at = writeVarint(out, at, message.agoMs);
+  if ((message.agoMs ?? 0) !== 0) {
+    out[at++] = 8; at = writeVarint(out, at, (message.agoMs ?? 0));
   }
-  if (message.untilNow) {
-    out[at++] = 16; out[at++] = message.untilNow ? 1 : 0;
+  if ((message.untilNow ?? false)) {
+    out[at++] = 16; out[at++] = (message.untilNow ?? false) ? 1 : 0;
   }
   return at;
 }
@@ -434,9 +434,9 @@ export interface ActivityStatusResponse {
    */
   slowRequests: ActivitySlowRequest[];
   /** Who has the most leases and watches now. */
-  holders: ActivityHolder[];
+  holders?: ActivityHolder[];
   /** For the past: when the window ended, in milliseconds since the Unix epoch. The window is 0 if nothing is known. */
-  endMs: number;
+  endMs?: number;
 }
 
 export function readActivityStatusResponse(bytes: Uint8Array, start: number, end: number): ActivityStatusResponse {
@@ -509,7 +509,7 @@ export function readActivityStatusResponse(bytes: Uint8Array, start: number, end
         case 74: {
           const length = readLength(bytes, position, end);
           position = cursor.position;
-          message.holders.push(readActivityHolder(bytes, position, position + length));
+          message.holders?.push(readActivityHolder(bytes, position, position + length));
           position += length;
           break;
         }
@@ -553,11 +553,11 @@ export function sizeActivityStatusResponse(message: ActivityStatusResponse): num
   for (const item of message.slowRequests) {
     size += 1 + delimitedSize(sizeActivitySlowRequest(item));
   }
-  for (const item of message.holders) {
+  for (const item of (message.holders ?? [])) {
     size += 1 + delimitedSize(sizeActivityHolder(item));
   }
-  if (message.endMs !== 0) {
-    size += 1 + varintSize(message.endMs);
+  if ((message.endMs ?? 0) !== 0) {
+    size += 1 + varintSize((message.endMs ?? 0));
   }
   return size;
 }
@@ -588,11 +588,11 @@ export function writeActivityStatusResponse(message: ActivityStatusResponse, out
   for (const item of message.slowRequests) {
     out[at++] = 66; at = writeVarint(out, at, sizeActivitySlowRequest(item)); at = writeActivitySlowRequest(item, out, at);
   }
-  for (const item of message.holders) {
+  for (const item of (message.holders ?? [])) {
     out[at++] = 74; at = writeVarint(out, at, sizeActivityHolder(item)); at = writeActivityHolder(item, out, at);
   }
-  if (message.endMs !== 0) {
-    out[at++] = 80; at = writeVarint(out, at, message.endMs);
+  if ((message.endMs ?? 0) !== 0) {
+    out[at++] = 80; at = writeVarint(out, at, (message.endMs ?? 0));
   }
   return at;
 }

@@ -336,7 +336,7 @@ export interface PrefixQuotaUsage {
   usedBytes: number;
   limitBytes: number;
   /** Writes that this member has refused in the last ten minutes, or since the prefix last shrank. */
-  refusals: number;
+  refusals?: number;
 }
 
 export function readPrefixQuotaUsage(bytes: Uint8Array, start: number, end: number): PrefixQuotaUsage {
@@ -394,8 +394,8 @@ export function sizePrefixQuotaUsage(message: PrefixQuotaUsage): number {
   if (message.limitBytes !== 0) {
     size += 1 + varintSize(message.limitBytes);
   }
-  if (message.refusals !== 0) {
-    size += 1 + varintSize(message.refusals);
+  if ((message.refusals ?? 0) !== 0) {
+    size += 1 + varintSize((message.refusals ?? 0));
   }
   return size;
 }
@@ -411,8 +411,8 @@ export function writePrefixQuotaUsage(message: PrefixQuotaUsage, out: Uint8Array
   if (message.limitBytes !== 0) {
     out[at++] = 24; at = writeVarint(out, at, message.limitBytes);
   }
-  if (message.refusals !== 0) {
-    out[at++] = 32; at = writeVarint(out, at, message.refusals);
+  if ((message.refusals ?? 0) !== 0) {
+    out[at++] = 32; at = writeVarint(out, at, (message.refusals ?? 0));
   }
   return at;
 }

@@ -29,7 +29,7 @@ export async function top(context: CommandContext): Promise<number> {
   const [agoMs, sinceMs] = [flags.milliseconds('ago'), flags.milliseconds('since')];
   if (agoMs !== 0 && sinceMs !== 0) throw new CtlError(exitCode.badArguments, 'choose --ago or --since');
   const request = Status.request.create({ agoMs: Math.ceil(Math.abs(agoMs || sinceMs)), untilNow: sinceMs !== 0 });
-  const isOnce = flags.bool('once') || request.agoMs > 0;
+  const isOnce = flags.bool('once') || request.agoMs !== 0;
   using cluster = await Cluster.connect(context);
   const endpoints = await chosenEndpoints(cluster, flags.bool('cluster'));
   const take = (signal: AbortSignal) => takeSample(cluster, endpoints, request, signal);
@@ -64,7 +64,7 @@ async function takeSample(
       .read(Status, request, { endpoint, signal })
       .then((response) => {
         // Earlier releases ignore the time.
-        if (request.agoMs > 0 && response.endMs === 0)
+        if (request.agoMs && response.endMs === 0)
           throw new CtlError(exitCode.badFeature, `${endpoint} does not remember its clients`);
         return response;
       })
