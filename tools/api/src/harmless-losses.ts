@@ -1,6 +1,9 @@
-/** Members of a release that may be gone, by the start of their path, each with the reason why no program notices. */
+/** What may be gone since a release, or be needed in addition, by the start of its path, with the reason why no program notices. */
 export const harmlessLosses: Readonly<Record<string, string>> = {
   'grpc-server.PacedSocket(1).offer(0).':
     'The argument was a `ClientTurns`, which still takes these. It may be any `Turns` in addition.',
+  'grpc-server type ClientTurns.offer(0) needs .takeTurn': 'Only an additional kind of argument needs it.',
+  'certificates type Authorities.has(0) needs .policies': 'Only the package itself makes these facts.',
+  'member type Member.databaseNotes.follow(0).': 'It needs less of its argument, and still takes the whole.',
   'sharing.limits.appendBytes.unit': 'It was always `bytes`, and its type says so.',
 };

@@ -33,3 +33,20 @@ it('finds members that are lost, but not those that have moved or whose type has
     'x.run(0).kept = "b"',
   ]);
 });
+
+it('finds new requirements of what callers pass or implement, but not of what they get', () => {
+  const code = (more: string, argument: string, mark: string) => `
+    export interface Result { size: number; ${more} }
+    export interface Options { kept${mark}: number; added?: { inner: 1 }; ${more} }
+    export declare class Store { #own; status(): Result; ${more} }
+    export interface Source { open(seen: Result${argument}): Promise<{ ${more} }> }
+    export declare function run(options: Options[], store: Store, source: Source${argument}): Result;`;
+  expect(lostMembers(graphOf(code('', '', '?')), graphOf(code('more: 1', ', last: 1', '')))).toEqual([
+    'x.run needs (3)',
+    'x.run(0) needs .kept',
+    'x.run(0) needs .more',
+    'x type Source.open needs (1)',
+    'x type Source.open(0) needs .more',
+    'x.run(2).open() needs .more',
+  ]);
+});

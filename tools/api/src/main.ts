@@ -61,10 +61,10 @@ try {
       .map((path) => `  ${path} (in ${name.replace('.jsonl', '')})`);
   });
   if (broken.length > 0) {
-    console.error(`Programs can use these in an earlier release, and they are gone:
+    console.error(`Programs can use these in an earlier release, and they are gone or need more than they did:
 ${broken.join('\n')}
-Keep them, as thin aliases marked @deprecated if something replaces them. --accept does not cover this; see
-tools/api/src/harmless-losses.ts.`);
+Keep them, as thin aliases marked @deprecated if something replaces them, and make new fields and arguments optional.
+--accept does not cover this; see tools/api/src/harmless-losses.ts.`);
     process.exitCode = 1;
   } else if (lost.length > 0 && flags.accept !== true) {
     console.error(`Programs and scripts written for an earlier release may rely on these, which are gone or changed:

@@ -6,9 +6,13 @@ import { compilerOptions } from './write-reports.ts';
  * Everything that a program can reach from the exports, whatever the types are called and wherever they are declared.
  * Each node maps steps to the positions of other nodes. Node 0 has the entry points, and node 1 is empty. A step is
  * `.name` for an export or a member, `type Name` for an exported type, `()` for a result, `(0)` for the first argument,
- * `[]` for any key, or `= "text"` for a literal.
+ * `[]` for any key, or `= "text"` for a literal. Others only say something about their node: `needs .name` and
+ * `needs (0)` that a member or an argument is required, and `is an instance` that only a class makes such values.
  */
 export type MemberGraph = readonly Readonly<Record<string, number>>[];
+
+export const needs = ' needs ';
+export const isInstance = ' is an instance';
 
 const empty = 1;
 
@@ -84,11 +88,14 @@ function stepsOfExport(exported: ts.Symbol, checker: ts.TypeChecker): Step[] {
 
 function stepsOf(type: ts.Type, checker: ts.TypeChecker): Step[] {
   if (type.isStringLiteral()) return [[` = ${JSON.stringify(type.value)}`, []]];
+  const isOfClass = ((type.symbol?.flags ?? 0) & ts.SymbolFlags.Class) !== 0;
   const members = checker.getPropertiesOfType(type).flatMap((member): Step[] => {
     const [declaration] = member.declarations ?? [];
     if (member.name === 'prototype' || member.name.startsWith('#') || isForeign(member)) return [];
     if (declaration && ts.getCombinedModifierFlags(declaration) & ts.ModifierFlags.Private) return [];
-    return [[`.${checker.symbolToString(member)}`, [checker.getTypeOfSymbol(member)]]];
+    const name = `.${checker.symbolToString(member)}`;
+    const step: Step = [name, [checker.getTypeOfSymbol(member)]];
+    return member.flags & ts.SymbolFlags.Optional || isOfClass ? [step] : [step, [needs + name, []]];
   });
   const signatures = [...type.getCallSignatures(), ...type.getConstructSignatures()];
   // Each use of a generic method has type parameters of its own, so following those would never end.
@@ -101,7 +108,12 @@ function stepsOf(type: ts.Type, checker: ts.TypeChecker): Step[] {
       ...call.parameters.map((parameter, at): Step => [`(${at})`, [checker.getTypeOfSymbol(parameter)]]),
     ]);
   const values = checker.getIndexInfosOfType(type).map((index): Step => ['[]', [index.type]]);
-  return [...members, ...calls, ...values];
+  const isRequired = ({ valueDeclaration: node }: ts.Symbol) =>
+    node !== undefined && ts.isParameter(node) && !node.dotDotDotToken && !checker.isOptionalParameter(node);
+  const counts = signatures.map(({ parameters }) => parameters.filter(isRequired).length);
+  const facts = Array.from({ length: signatures.length && Math.min(...counts) }, (_, at) => `${needs}(${at})`);
+  if (isOfClass) facts.push(isInstance);
+  return [...members, ...calls, ...values, ...facts.map((fact): Step => [fact, []])];
 }
 
 /** The types that have steps of their own. Promises, arrays and the like stand for what they contain. */
