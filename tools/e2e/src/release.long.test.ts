@@ -123,7 +123,8 @@ it(
   10 * minutes,
 );
 
-for (const node of nodes) {
+// The oldest Node on each change, and all at night and before a release.
+for (const node of hasManyCases || process.env.QUORATE_PACKAGES ? nodes : nodes.slice(-1)) {
   describeAcceptance(`the packed programs on Node ${node}`, () =>
     npmPrograms(project.path('node_modules/.bin'), project.node(node)),
   );
