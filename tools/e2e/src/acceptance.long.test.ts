@@ -62,7 +62,7 @@ describe.runIf(process.platform === 'linux')('acceptance on Linux', () => {
           ? imageAt(target, join(givenImages, target))
           : makeImage(target, join(programs, 'quorate'), join(folder, target));
       }
-    });
+    }, 600_000);
 
     /** A copy of the image that a test may change. */
     function copyOfImage(): Image {
