@@ -12,7 +12,7 @@ jobs:
   # The checks of every change, with more seeds, rounds and releases of etcd.
   many-cases:
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 180
     steps:
       - uses: actions/checkout@v5
         with:

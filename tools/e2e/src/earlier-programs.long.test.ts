@@ -1,68 +1,71 @@
 import { dirname } from 'node:path';
 import { startTestServer } from '@quorate/client/testing';
 import { realEtcdProgram } from '@quorate/real-etcd';
-import { afterAll, beforeAll, expect, it } from 'vitest';
-import { EarlierTests } from './release/earlier-tests.ts';
+import { afterAll, describe, expect, it } from 'vitest';
+import { hasManyCases } from './programs/cases.ts';
+import { EarlierTests, type Failures } from './release/earlier-tests.ts';
 import { asModule, examplesIn } from './release/examples.ts';
+import { expectedFailures } from './release/expected-failures.ts';
 
-/** The last release. */
-const release = '861e032ddbb5a6f4b0387cf925f2032ca4b5e865';
+/** Newest first. */
+const releases = ['9b6601cf', 'e42e6d45', '861e032d'];
 
 /** The first version of the client that others wrote programs for, by its README. */
 const firstClient = '6a0c57c7e34a1bed96d0e68a22e5fd45e8ccab41';
 
-/** Tests that expect what was wrong, or another release of etcd, with what is right. */
-const corrected = [
-  { test: /^as etcdctl, with wrong arguments and with no server /, right: 'the usage has the format of etcd 3.7' },
-  { test: /^as etcdctl, step by step --prefix get from$/, right: 'the usage has the format of etcd 3.7' },
-  { test: /^as etcdctl, step by step .*\bwatch /, right: 'an interrupt ends the process by its signal, as with etcd' },
+/** The tests of the first release that run on each change: those of the client and of the command line. */
+const onEachChange = [
+  /^packages\/client\/src\/(?!e2e\/(faults|coming-from))/,
+  /^apps\/ctl\/src\/e2e\/(compare-plain|backup-story|restart|long-running)/,
 ];
 
 const minutes = 60_000;
-let tests: EarlierTests | undefined;
+const seen = new Set<string>();
+const happened = new Set<RegExp>();
 
-beforeAll(() => {
-  tests = EarlierTests.checkOut(release);
-  if (tests === undefined) console.warn(`commit ${release} is not in this clone: fetch the whole history to test it`);
-});
-afterAll(() => tests?.[Symbol.dispose]());
-
-function unexpected(failures: ReadonlyMap<string, string>): readonly string[] {
-  return [...failures]
-    .filter(([name]) => !corrected.some(({ test }) => test.test(name)))
-    .map(([name, reason]) => `${name}: ${reason}`);
+function unexpected(failures: Failures): readonly string[] {
+  return [...failures].flatMap(([name, reason]) => {
+    const expected = expectedFailures.filter(({ names }) => names.test(name));
+    for (const { names } of expected) happened.add(names);
+    return expected.length > 0 ? [] : [`${name}: ${reason.slice(0, 1000)}`];
+  });
 }
 
-it(
-  'the tests of the last release pass with the client of today',
-  () => {
-    const files = [
-      'src/e2e',
-      'src/kv/refused-values',
-      'src/connection/check-options',
-      'src/otel',
-      'src/testing',
-      '--exclude=**/faults*',
-      '--exclude=**/coming-from*',
-      // Corrected: a call waits for a server as long as it may take.
-      '--testNamePattern=^(?!.*connectTimeoutMs: two seconds unless given)',
-    ];
-    const failures = tests?.failures('packages/client', files, { QUORATE_CLIENT_SERVERS: 'quorate' });
-    expect(unexpected(failures ?? new Map())).toEqual([]);
+describe.each(hasManyCases ? releases : releases.slice(-1))(
+  'release %s',
+  { timeout: 60 * minutes, retry: 0 },
+  (release) => {
+    let earlier: EarlierTests | undefined;
+    afterAll(() => earlier?.[Symbol.dispose]());
+
+    function checkOut(): EarlierTests | undefined {
+      earlier ??= EarlierTests.checkOut(release);
+      const advice = `commit ${release} is not in this clone: fetch the whole history to test it`;
+      if (hasManyCases) expect(earlier, advice).toBeDefined();
+      else if (earlier === undefined) console.warn(advice);
+      return earlier;
+    }
+
+    it('has tests that pass with the build of today', async () => {
+      const tests = checkOut();
+      if (tests === undefined) return;
+      const files = tests.tests(seen).filter((file) => hasManyCases || onEachChange.some((each) => each.test(file)));
+      const path = `${dirname(realEtcdProgram('etcdctl', '3.5'))}:${process.env.PATH}`;
+      expect(unexpected(await tests.failuresOfTests(files, { PATH: path, QUORATE_CLIENT_SERVERS: 'quorate' }))).toEqual(
+        [],
+      );
+    });
+
+    it.runIf(hasManyCases)('has documents whose commands work with the build of today', async () => {
+      const tests = checkOut();
+      if (tests !== undefined) expect(unexpected(await tests.failuresOfDocuments(tests.documents(seen)))).toEqual([]);
+    });
   },
-  20 * minutes,
 );
 
-it(
-  'the tests of the last release pass with the command line of today',
-  () => {
-    const path = `${dirname(realEtcdProgram('etcdctl', '3.5'))}:${process.env.PATH}`;
-    const files = ['src/e2e/compare-plain', 'src/e2e/backup-story', 'src/e2e/restart', 'src/e2e/long-running'];
-    const failures = tests?.failures('apps/ctl', files, { PATH: path });
-    expect(unexpected(failures ?? new Map())).toEqual([]);
-  },
-  20 * minutes,
-);
+it.runIf(hasManyCases)('each expected failure has happened', () => {
+  expect(expectedFailures.filter(({ names }) => !happened.has(names))).toEqual([]);
+});
 
 it(
   'the examples in the first README of the client run',

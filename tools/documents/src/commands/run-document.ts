@@ -18,25 +18,32 @@ export interface Place {
 }
 
 /**
- * Runs a document's commands in order. If one does not do what the document says, throws an error with its line and
- * output.
+ * Runs a document's commands in order. If some do not do what the document says, throws an error with their lines and
+ * output. It goes on after a different output, but not after a command that fails.
  */
 export async function runDocument(path: string, place: Place): Promise<void> {
   const { inClone, steps } = readSteps(readFileSync(path, 'utf8'));
   const folder = inClone ? place.clone : place.folder;
   const terminal = new Terminal(folder, place.environment);
+  const problems: string[] = [];
   try {
-    for (const step of steps) {
-      if (step.notRun === undefined) await runStep(step, terminal, folder);
+    for (const step of steps.filter(({ notRun }) => notRun === undefined)) {
+      const printed = await runStep(step, terminal, folder);
+      if (step.output === undefined || isSameOutput(step.output, printed)) continue;
+      problems.push(
+        `line ${step.line}: the output differs. The document shows:\n${step.output}\nPrinted was:\n${printed}`,
+      );
     }
   } catch (error) {
-    throw new Error(`${path}: ${(error as Error).message}`);
+    problems.push((error as Error).message);
   } finally {
     await terminal.pressCtrlC();
   }
+  if (problems.length > 0) throw new Error(`${path}: ${problems.join('\n')}`);
 }
 
-async function runStep(step: Step, terminal: Terminal, folder: string): Promise<void> {
+/** Resolves with what the step's commands have printed. */
+async function runStep(step: Step, terminal: Terminal, folder: string): Promise<string> {
   if (step.afterCtrlC === true) await terminal.pressCtrlC();
   for (const preparation of step.before) {
     if (preparation.kind === 'file') {
@@ -56,11 +63,7 @@ async function runStep(step: Step, terminal: Terminal, folder: string): Promise<
     // In the same terminal, the next command can only start once this one has ended.
     if (status === 'runs on' && !isInBackground(command) && at < commands.length - 1) await terminal.pressCtrlC();
   }
-  if (step.output !== undefined && !isSameOutput(step.output, printed)) {
-    throw new Error(
-      `line ${step.line}: the output differs. The document shows:\n${step.output}\nPrinted was:\n${printed}`,
-    );
-  }
+  return printed;
 }
 
 /** Runs a command. It may fail only if the document shows its output. */

@@ -1,0 +1,64 @@
+/**
+ * What fails among the tests and documents of earlier releases, and why no program is broken by it. A test is named
+ * `FILE: TEST`, and a command of a document `FILE: line N`.
+ */
+export const expectedFailures: readonly { readonly names: RegExp; readonly reason: string }[] = [
+  // Wrong results that were corrected.
+  {
+    names: /: as etcdctl, (with wrong arguments and with no server |step by step --prefix get from$)/,
+    reason: 'the usage has the format of etcd 3.7',
+  },
+  {
+    names: /: as etcdctl, step by step .*\bwatch /,
+    reason: 'an interrupt ends the process by its signal, as with etcd',
+  },
+  { names: /connectTimeoutMs: two seconds unless given/, reason: 'a call waits for a server as long as it may take' },
+  {
+    names: /run-ctl\.test\.ts: the environment is (shown with --debug|read as files)/,
+    reason: '--debug hides passwords',
+  },
+  { names: /: a custom resource is shown as YAML/, reason: 'a bare `yes` is a boolean, as it is for kubectl' },
+  { names: /: drops an endpoint for another domain$/, reason: 'the error has the text of etcd' },
+  { names: /soon answer a write that was lost with the leader$/, reason: 'the write is proposed again, and succeeds' },
+
+  // Complete lists that have grown.
+  {
+    names: /^packages\/protocol\/src\/(codecs\.test\.ts$|services\.test\.ts: every rpc)/,
+    reason: 'there are more messages and services',
+  },
+  { names: /: the last six hours are kept, as rates/, reason: 'there is one more measurement' },
+  {
+    names: /: the help of a command has only the formats|: a flag that cannot be parsed .*--nonsense/,
+    reason: 'the help names more formats, and the error names --help',
+  },
+  {
+    names: /: an alarm is logged once when|: a member whose folder is not the one of the leader/,
+    reason: 'the log says more',
+  },
+
+  // How the work is done, which programs cannot rely on.
+  {
+    names: /: a backup continues after another member took over$|past-moments\.test\.ts: (one restore|a reader learns)/,
+    reason: 'they look for `copies/` in the target, which format 2 calls `bases/`',
+  },
+  { names: /: a backup has the leases of its moment$/, reason: 'its lease records are text, which no member stores' },
+  {
+    names: /watch-hub\.test\.ts: (large events from history|watchers of the same keys)/,
+    reason: 'the events are the same, in other batches and objects',
+  },
+  {
+    names: /: the status yields regularly if given a clock/,
+    reason: 'it yields by the time, and the clock of this test stands still',
+  },
+  {
+    names:
+      /: the limits in the reference are those|^packages\/sharing\/src\/(budget|growing-answer)\.test\.ts: (of a large|a read waits|but not for long)/,
+    reason: 'memory is divided differently',
+  },
+
+  // Tests that cannot run this way.
+  {
+    names: /^apps\/ctl\/src\/main\.test\.ts: an old Node|^packages\/wal\/src\/kill\.test\.ts: /,
+    reason: 'they start a source file that is not public',
+  },
+];
