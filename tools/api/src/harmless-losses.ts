@@ -1,4 +1,4 @@
-/** What may be gone since a release, or be needed in addition, by the start of its path, with the reason why no program notices. */
+/** What may be gone or newly required since a release, by the start of its path, and why no program notices. */
 export const harmlessLosses: Readonly<Record<string, string>> = {
   'grpc-server.PacedSocket(1).offer(0).':
     'The argument was a `ClientTurns`, which still takes these. It may be any `Turns` in addition.',

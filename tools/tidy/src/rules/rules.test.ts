@@ -135,7 +135,7 @@ describe('a package', () => {
       'does not say that the licence is Apache-2.0',
       'is not of type module',
       'has no description',
-      'is published without engines.node >=22',
+      'is published without engines.node ^22.15.0 || >=23.8.0',
       'has no README.md',
       'is published without LICENSE',
       'has no src/index.ts',
