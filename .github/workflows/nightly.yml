@@ -53,7 +53,7 @@ jobs:
         with:
           node-version: 24
       - run: npm run build
-      - run: npm run simulate -- --budget 30m --jobs 2
+      - run: npm run simulate -- --budget 30m --jobs 2 --marks
       - run: npm run torture -- --power-cuts 600
 
   # Months of continuous backups, with new seeds too.

@@ -153,6 +153,11 @@ export class FileNode {
     page[within] = (page[within] ?? 0) ^ (1 << bit);
   }
 
+  /** Replaces bytes on the medium, to simulate damage. They must lie within one page. */
+  overwrite(position: number, bytes: Uint8Array): void {
+    this.#replacePage(position).set(bytes, position % pageBytes);
+  }
+
   /** Makes the current content durable. */
   settle(): void {
     this.#unsynced = [{ sizeBefore: this.size, sectors: new Map() }];

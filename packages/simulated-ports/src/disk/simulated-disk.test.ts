@@ -214,6 +214,13 @@ describe('a fault', () => {
     disk.flipBit('/d/f', 0, 1);
     expect(words(disk.contents('/d/f'))).toBe('c');
   });
+
+  it('overwrites bytes for good', async () => {
+    const disk = await withFile('abc');
+    disk.overwrite('/d/f', 1, Uint8Array.of(120));
+    disk.crash('none');
+    expect(words(disk.contents('/d/f'))).toBe('axc');
+  });
 });
 
 describe('unsynced data', () => {

@@ -131,6 +131,14 @@ export class SimulatedDisk implements Disk, FileDevice {
     node.flipBit(position, bit);
   }
 
+  /** Replaces bytes on the medium, within one block of 4,096. Not counted. */
+  overwrite(path: string, position: number, bytes: Uint8Array): void {
+    const { node } = this.#tree.find(path);
+    const end = position + bytes.length;
+    if (node?.kind !== 'file' || end > node.size) throw new Error(`no byte ${end - 1} in ${path}`);
+    node.overwrite(position, bytes);
+  }
+
   /** The paths of all files, sorted. Not counted. */
   paths(): string[] {
     return [...this.#tree.files()].map(([path]) => path).sort();

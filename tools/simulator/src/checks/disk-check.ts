@@ -24,6 +24,9 @@ const tornStepsMax = 16;
 /** In so many places, if it is a sync of the log. */
 const logTears = 2;
 
+/** Resolves with undefined if the disk is damaged, and the member knows that. */
+type Recovery = () => Promise<RecoveredDisk | undefined>;
+
 /** What a machine has done last. */
 interface Recent {
   readonly earlier: string;
@@ -80,6 +83,12 @@ export class DiskCheck {
     }
   }
 
+  /** Call it when a disk was damaged: the start that follows must notice that, or lack nothing. */
+  damaged(machine: SimulatedMember): void {
+    const recover = this.#copy(machine, 'after damage', 'some');
+    if (recover) this.#cluster.violations.checkLater(recover);
+  }
+
   #isDrawn(situation: string, odds: number): boolean {
     const count = (this.#situations.get(situation) ?? 0) + 1;
     this.#situations.set(situation, count);
@@ -104,16 +113,16 @@ export class DiskCheck {
     const copies = this.#cluster.members.flatMap((machine) => this.#copy(machine, 'with all others', 'some') ?? []);
     this.#cluster.violations.checkLater(async () => {
       const disks: RecoveredDisk[] = [];
-      for (const recover of copies) disks.push(await recover());
+      for (const recover of copies) disks.push(...[await recover()].filter((disk) => disk !== undefined));
       checkElections(disks, committed);
     });
   }
 
-  /** Copies a disk now, and returns its check. Undefined if a fault has taken data from it. */
-  #copy(machine: SimulatedMember, when: string, survival: Survival): (() => Promise<RecoveredDisk>) | undefined {
+  /** Copies a disk now, and returns its check. Damage excuses a refusal to start, or an admitted doubt. */
+  #copy(machine: SimulatedMember, when: string, survival: Survival): Recovery | undefined {
     const { clock, promises, safety, history } = this.#cluster;
-    const { options } = machine;
-    if (!options || machine.isGone || machine.mayLackData) return undefined;
+    const { options, id, mayLackData } = machine;
+    if (!options || machine.isGone || machine.hasLostDisk || machine.hasOlderLog) return undefined;
     const disk = machine.disk.copy();
     const promised = promises.of(machine.id);
     const random = this.#random.fork(`copy ${this.#random.word()}`);
@@ -123,8 +132,9 @@ export class DiskCheck {
       // Its marks must cause no fault.
       this.#cluster.acting = undefined;
       const recovered = await recoverDisk(crashed, { ...options, random }).catch((error) => {
-        throw new Violation('a member starts again', `${who} does not: ${String(error)}`);
+        if (!mayLackData) throw new Violation('a member starts again', `${who} does not: ${String(error)}`);
       });
+      if (!recovered || (mayLackData && (recovered.hasDoubt || recovered.isNew || recovered.memberId !== id))) return;
       checkPromises(who, recovered, promised);
       checkLog(who, recovered, safety);
       checkDatabase(who, recovered, history);
@@ -134,9 +144,9 @@ export class DiskCheck {
     return async () => {
       const killed = survival === 'some' && random.oneIn(3) ? await recover('killed', disk) : undefined;
       disk.crash(survival, random);
-      const { recovered } = await recover(killed ? 'started and without power after a kill' : 'without power', disk);
-      if (killed) checkKept(killed.who, killed.recovered, recovered);
-      return recovered;
+      const later = await recover(killed ? 'started and without power after a kill' : 'without power', disk);
+      if (killed && later && !mayLackData) checkKept(killed.who, killed.recovered, later.recovered);
+      return later?.recovered;
     };
   }
 }

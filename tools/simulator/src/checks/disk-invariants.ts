@@ -1,3 +1,4 @@
+import { decoyKey } from '../faults/wrong-record.ts';
 import type { AgreedHistory } from './agreed-history.ts';
 import type { Promised } from './disk-promises.ts';
 import type { LogPosition, RaftSafety } from './raft-safety.ts';
@@ -47,12 +48,13 @@ export function checkLog(who: string, disk: RecoveredDisk, safety: RaftSafety): 
 /** Checks that the database has exactly what the entries up to its index wrote. */
 export function checkDatabase(who: string, disk: RecoveredDisk, history: AgreedHistory): void {
   const { revision, appliedIndex, keys } = disk;
+  const isNoDecoy = (line: string) => !line.startsWith(`${decoyKey}=`);
   // The history has the index of the entry before the one that made a revision.
   const [after = -1, to = Number.POSITIVE_INFINITY] = [history.at(revision)?.index, history.at(revision + 1)?.index];
   const problem =
     revision > history.lastRevision || appliedIndex <= after || appliedIndex > to
       ? `belongs to the entries after ${after} up to ${to}, but the database is at ${appliedIndex}`
-      : differenceOf(keyLinesAt(history, revision), keys);
+      : differenceOf(keyLinesAt(history, revision).filter(isNoDecoy), keys.filter(isNoDecoy));
   if (problem)
     throw new Violation('a database reads back as it was written', `${who} at revision ${revision} ${problem}`);
 }

@@ -36,3 +36,10 @@ it('every seed is run once, and the workers exit', async () => {
   expect(runner.closed()).toBe(true);
   expect(lines.join('\n')).toContain('7 seeds, 0.00 simulated hours');
 });
+
+it('with --marks, a search fails and names the marks that it has not reached', async () => {
+  const lines: string[] = [];
+  const asked = parseArguments(['--seeds', '2', '--marks'], 0);
+  expect(await runSeeds(asked, { nowMs: () => 0, print: (line) => lines.push(line) }, runnerOf(new Set()))).toBe(false);
+  expect(lines).toContain('no seed reached the mark "a vote is granted"');
+});

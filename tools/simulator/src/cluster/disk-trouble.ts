@@ -19,8 +19,8 @@ export class DiskTrouble {
   isFull = false;
   /** Makes all further syncs fail. */
   syncsFail = false;
-  /** Makes all further reads of the database fail. */
-  readsFail = false;
+  /** Makes so many further reads of the database fail. */
+  readsToFail = 0;
   /** How many more operations to allow before a power cut. Undefined for no power cut. */
   operationsToPowerCut: number | undefined;
   /** Ends the process at the first operation for which it returns how much unsynced data survives. */
@@ -80,7 +80,10 @@ export class DiskTrouble {
       return { kind: this.#random.below(2) === 0 ? 'power-cut-after' : 'power-cut-before' };
     }
     if (this.syncsFail && kind === 'sync') return { kind: 'fail', code: 'io' };
-    if (this.readsFail && kind === 'read' && path.startsWith(directories.database)) return { kind: 'fail', code: 'io' };
+    if (this.readsToFail > 0 && kind === 'read' && path.startsWith(directories.database)) {
+      this.readsToFail--;
+      return { kind: 'fail', code: 'io' };
+    }
     if (!this.isFull) return undefined;
     if (kind === 'write') return { kind: 'short-write', bytes: this.#random.below(2048), code: 'no-space' };
     return kind === 'create' || kind === 'make-directory' ? { kind: 'fail', code: 'no-space' } : undefined;

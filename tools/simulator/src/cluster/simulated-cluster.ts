@@ -66,7 +66,11 @@ export class SimulatedCluster implements MachineHost {
   readonly safety: RaftSafety;
   readonly promises: DiskPromises;
   readonly disks: DiskCheck;
-  /** The ids of the members in whose files bits were flipped. */
+  /** Whether so many members may have bad data that the cluster may need an operator. */
+  mayStop = false;
+  /** Whether the key of `spoilRecord` was written. */
+  hasDecoy = false;
+  /** The ids of the members whose files were damaged. */
   readonly damagedIds: Set<bigint> = new Set();
   /** Called when a member reaches a mark, or a fault hits it. */
   readonly onEvent: ((machine: SimulatedMember, event: string) => void)[] = [];
@@ -215,7 +219,7 @@ export class SimulatedCluster implements MachineHost {
       if (message === 'starting auto compaction') {
         this.history.compactRevision = Math.max(this.history.compactRevision, Number(fields.revision));
       }
-      if ('suspected-member-id' in fields && !this.members.some(({ isDamaged }) => isDamaged)) {
+      if ('suspected-member-id' in fields && !this.hasDecoy && !this.members.some(({ isDamaged }) => isDamaged)) {
         this.violations.add('healthy members agree', `${machine.name} logs "${message}" ${JSON.stringify(fields)}`);
       }
       this.autoReplace?.logged(machine, life, message, fields);

@@ -20,6 +20,9 @@ import type { SimulatedNetwork } from './simulated-network.ts';
 /** Why a member that was added may refuse to start: the others are down, or do not all know of it yet. */
 const tooEarlyToJoin = /cannot fetch cluster info|error validating peerURLs|running cluster has no member with/;
 
+/** A command or a flag for the operator. */
+const advice = /`quoratectl | --[a-z]/;
+
 /** The error of a call whose process died. Nobody knows whether the call took effect. */
 export class ConnectionLost extends Error {
   override readonly name = 'ConnectionLost';
@@ -42,6 +45,7 @@ export interface MachineHost {
   readonly violations: Violations;
   readonly network: SimulatedNetwork;
   readonly disks: Pick<DiskCheck, 'operates'>;
+  readonly mayStop: boolean;
   /** The machine whose process ran last. */
   acting: SimulatedMember | undefined;
   settingsOf(machine: SimulatedMember): MemberSettings;
@@ -64,8 +68,14 @@ export class SimulatedMember {
   isLeaving = false;
   /** Whether the operator has asked to promote it. */
   isPromoted = false;
-  /** Whether bits in its files were flipped, so that it may refuse to start. */
+  /** Whether its files were damaged, so that it may refuse to start. */
   isDamaged = false;
+  /** Whether the damage was that an older log took the place of its own. */
+  hasOlderLog = false;
+  /** Whether it has rightly found that its keys differ from the others'. */
+  wasWrong = false;
+  /** Whether reads of its database have failed more than once in a row. */
+  hadFailingReads = false;
   /** Whether pages of its database were damaged, which it must repair by itself. */
   hasDamagedPages = false;
   /** Whether its disk was emptied or taken away, or its log damaged, and it has not come back from that. */
@@ -168,7 +178,7 @@ export class SimulatedMember {
       member: undefined,
       endpoint: undefined,
       callers: new Set(),
-      hadDiskFault: this.trouble.isFull || this.trouble.syncsFail || this.trouble.readsFail,
+      hadDiskFault: this.trouble.isFull || this.trouble.syncsFail || this.trouble.readsToFail > 0,
     };
     this.#life = life;
     this.#cluster.trace.tell(this.name, () => `starts (life ${life.number})`);
@@ -252,7 +262,12 @@ export class SimulatedMember {
     this.#cluster.trace.tell(this.name, () => `does not start: ${String(error)}`);
     this.#end(life);
     this.disk.kill();
-    if (this.isDamaged) this.isGone = true;
+    const isAdvised = advice.test(String(error));
+    if (this.isDamaged && !isAdvised && !life.hadDiskFault && !this.isLeaving && !tooEarlyToJoin.test(String(error))) {
+      this.#cluster.violations.addError('a member that stops says what to do', error);
+    } else if (this.isDamaged) this.isGone = true;
+    else if (this.#cluster.mayStop && isAdvised && (this.hasDamagedPages || this.wasWrong)) return;
+    else if (this.#cluster.mayStop && String(error).includes('found data inconsistency')) return;
     else if (this.isLeaving || tooEarlyToJoin.test(String(error))) return;
     else if (this.hasDamagedPages && String(error).includes('no other member has sent its own')) return;
     else if (!life.hadDiskFault) this.#cluster.violations.addError('a member starts again', error);

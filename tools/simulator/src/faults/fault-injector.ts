@@ -1,19 +1,21 @@
 import { TxnRequest } from '@quorate/protocol';
 import type { SeededRandom, Survival } from '@quorate/simulated-ports';
+import { checkNoFalseAlarm } from '../checks/alarm-check.ts';
 import { HungLogCheck } from '../checks/hung-log-check.ts';
 import { LeaderCheck } from '../checks/leader-check.ts';
 import { type DiskPart, directories } from '../cluster/disk-trouble.ts';
 import { between, fairWeather, type Weather } from '../cluster/link-weather.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { SimulatedMember } from '../cluster/simulated-member.ts';
+import { BadDisks } from './bad-disks.ts';
 import { spoilStreams } from './bad-streams.ts';
 import { keepBareQuorum } from './bare-quorum.ts';
 import { describeFault, type FaultKind, type PlannedFault } from './fault-plan.ts';
-import { flipBits, flipDatabaseBits } from './flip-bits.ts';
-import { mayBeMember, mayLoseData } from './may-lose-data.ts';
+import { mayLoseData } from './may-lose-data.ts';
 import { OldMembers } from './old-member.ts';
 import type { Operator } from './operator.ts';
 import { Stalls } from './stalls.ts';
+import { spoilRecord } from './wrong-record.ts';
 
 /** An id that never belonged to a member. */
 const strangerId = 0xbadn;
@@ -39,6 +41,7 @@ export class FaultInjector {
   readonly #leaders: LeaderCheck;
   readonly #hungLogs: HungLogCheck;
   readonly #oldMembers: OldMembers;
+  readonly #badDisks: BadDisks;
   readonly #open = new Set<() => void>();
   /** Faults that wait for a mark. */
   readonly #armed: PlannedFault[] = [];
@@ -52,6 +55,7 @@ export class FaultInjector {
     this.#leaders = new LeaderCheck(cluster);
     this.#hungLogs = new HungLogCheck(cluster);
     this.#oldMembers = new OldMembers(cluster);
+    this.#badDisks = new BadDisks(cluster, operator);
   }
 
   start(plan: readonly PlannedFault[]): void {
@@ -82,6 +86,7 @@ export class FaultInjector {
   supervise(): void {
     this.#leaders.look();
     this.#hungLogs.look();
+    checkNoFalseAlarm(this.#cluster);
     for (const member of this.#cluster.members) if (this.#cluster.wasTold(member)) member.start();
     this.#replaceLost();
     this.#cluster.clock.setTimer(superviseMs, () => this.supervise());
@@ -89,13 +94,8 @@ export class FaultInjector {
 
   /** Replaces a member whose data turned out to be damaged. */
   #replaceLost(): void {
-    const lost = this.#damaged().find(({ isGone }) => isGone);
+    const lost = this.#badDisks.damaged.find(({ isGone }) => isGone);
     if (lost && !this.#operator.isBusy && this.#cluster.running.length > 0) void this.#operator.replace(lost);
-  }
-
-  /** The members whose files were damaged or lost, until the cluster has removed them. */
-  #damaged(): SimulatedMember[] {
-    return this.#cluster.members.filter((machine) => machine.mayLackData && mayBeMember(this.#cluster, machine));
   }
 
   #begin(fault: PlannedFault, victim?: SimulatedMember): void {
@@ -195,24 +195,30 @@ export class FaultInjector {
           machine.trouble.syncsFail = false;
         };
       case 'failing-read':
+      case 'failing-read-once':
+        machine.hadFailingReads ||= kind === 'failing-read' || machine.trouble.readsToFail > 0;
         machine.spoilDisk((trouble) => {
-          trouble.readsFail = true;
+          trouble.readsToFail = kind === 'failing-read' ? Number.POSITIVE_INFINITY : 1;
         });
         return () => {
-          machine.trouble.readsFail = false;
+          machine.trouble.readsToFail = 0;
         };
       case 'backlog':
         return this.#restartWithBacklog(machine);
-      case 'flipped-bits':
-        return this.#flip(machine, random);
+      case 'damaged-files':
+        return this.#badDisks.damageFiles(machine, random);
       case 'damaged-pages':
-        return this.#damagePages(machine, random);
+        return this.#badDisks.damagePages(machine, random);
+      case 'wrong-record':
+        return spoilRecord(this.#cluster, machine);
+      case 'older-log':
+        return this.#badDisks.rollBackLog(machine, random);
       case 'replace-member': {
         // Operators can lose a cluster by removing a healthy member while another may be lost, so a damaged one goes
         // first. One that replaces itself is left alone.
-        const [target = machine] = this.#damaged();
-        if (!this.#mayLoseData(target) || this.#cluster.members.some(({ hasLostDisk }) => hasLostDisk))
-          return undefined;
+        const [target = machine] = this.#badDisks.damaged;
+        const isLosing = this.#operator.isBusy || this.#cluster.members.some(({ hasLostDisk }) => hasLostDisk);
+        if (isLosing || !mayLoseData(this.#cluster, target)) return undefined;
         void this.#operator.replace(target);
         return () => {};
       }
@@ -229,7 +235,7 @@ export class FaultInjector {
       case 'pause-in-snapshot':
         return this.#pauseInSnapshot(random);
       case 'add-learner':
-        if (this.#operator.isBusy || this.#damaged().length > 0) return undefined;
+        if (this.#operator.isBusy || this.#badDisks.damaged.length > 0) return undefined;
         void this.#operator.visitAsLearner(1_000 + random.below(8_000));
         return () => {};
       case 'fill-space':
@@ -361,30 +367,6 @@ export class FaultInjector {
       network.onSnapshotArriving = undefined;
       paused?.resume();
     };
-  }
-
-  #mayLoseData(machine: SimulatedMember): boolean {
-    return !this.#operator.isBusy && mayLoseData(this.#cluster, machine);
-  }
-
-  /** A member whose pages were damaged never counts as sound again, so it is the first choice. */
-  #damagePages(drawn: SimulatedMember, random: SeededRandom): (() => void) | undefined {
-    const machine = this.#damaged().find(({ hasDamagedPages }) => hasDamagedPages) ?? drawn;
-    if (!this.#mayLoseData(machine)) return undefined;
-    machine.hasDamagedPages = true;
-    if (random.below(4) === 0) machine.crash('some', 'pages of its database are damaged');
-    flipDatabaseBits(machine.disk, random);
-    return () => {};
-  }
-
-  #flip(machine: SimulatedMember, random: SeededRandom): (() => void) | undefined {
-    if (!this.#mayLoseData(machine) || machine.hasLostDisk) return undefined;
-    const end = this.#takeDown([machine], () => machine.crash('all', 'bits of its files are flipped'));
-    if (flipBits(machine.disk, random)) {
-      machine.isDamaged = true;
-      this.#cluster.damagedIds.add(machine.id);
-    }
-    return end;
   }
 }
 

@@ -33,8 +33,12 @@ export const faultKinds = [
   'slow-disk',
   'full-disk',
   'failing-sync',
-  /** In closed log segments or the database: the member refuses to start or exits, and is replaced. */
-  'flipped-bits',
+  /** Blocks of any file are flipped, zeroed, lost or misdirected, or files are rolled back or deleted. */
+  'damaged-files',
+  /** An older copy of the log or of the whole data directory is put back. */
+  'older-log',
+  /** One member has a wrong record in an intact page. */
+  'wrong-record',
   'replace-member',
   'move-leader',
   'compact',
@@ -49,6 +53,7 @@ export const faultKinds = [
   /** Writes hang without failing. */
   'hung-disk',
   'failing-read',
+  'failing-read-once',
   /** Killed with more unapplied entries in the log than a member that accepts requests may have. */
   'backlog',
   /** Runs an old version for a while, and clients ask for what it cannot apply: the others refuse. */
@@ -104,7 +109,8 @@ const firstMs = 2_000;
 const weights: Partial<Record<FaultKind, number>> = {
   'kill-in-operation': 20,
   'power-cut-of-all': 4,
-  'flipped-bits': 4,
+  'older-log': 4,
+  'wrong-record': 4,
   'failing-sync': 4,
   'full-disk': 4,
   'replace-member': 6,
@@ -122,7 +128,7 @@ const weights: Partial<Record<FaultKind, number>> = {
  */
 export function planFaults(
   random: SeededRandom,
-  { faultsMs: durationMs, repairs, extremePercent }: Settings,
+  { faultsMs: durationMs, repairs, wreck, extremePercent }: Settings,
   only: readonly FaultKind[] | undefined = undefined,
 ): PlannedFault[] {
   if (durationMs === 0) return [];
@@ -131,7 +137,8 @@ export function planFaults(
     // It leaves no member that could fall behind while it runs.
     if (kind === 'bare-quorum') return random.oneIn(4);
     if (lasting.has(kind)) return random.below(100) < extremePercent;
-    return kind === 'damaged-pages' ? repairs > 0 : random.oneIn(odds);
+    if (kind === 'damaged-pages') return repairs > 0;
+    return (kind === 'damaged-files' && wreck > 0) || random.oneIn(odds);
   };
   const kinds = only ?? faultKinds.filter(isDrawn);
   const drawn = kinds.flatMap((kind) =>

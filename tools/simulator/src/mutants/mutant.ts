@@ -43,6 +43,7 @@ export const fewClients = {
   drills: 0,
   backups: 0,
   repairs: 0,
+  wreck: 0,
 } satisfies Partial<Settings>;
 
 /** A bug to introduce into our code. */

@@ -4,6 +4,7 @@ import { encodeMembers } from '@quorate/member';
 import { isCompacting } from '@quorate/mvcc-store';
 import { SimulatedDisk, type VirtualClock } from '@quorate/simulated-ports';
 import type { AgreedHistory } from '../checks/agreed-history.ts';
+import { isDifferenceUnknown } from '../checks/alarm-check.ts';
 import { Violation, type Violations } from '../checks/violation.ts';
 import type { Clients } from '../clients/make-clients.ts';
 import type { Observed } from '../clients/observed.ts';
@@ -19,6 +20,8 @@ const recoveryMsMax = 60_000;
  * clock, restarted by a new leader, plus the time to revoke them.
  */
 const leasesEndMsMax = 30_000;
+/** How long a cluster with too many damaged members is watched while it repairs what it can, in milliseconds. */
+const wreckMs = 25_000;
 /** How long compactions and database commits may take to finish, in milliseconds. */
 const settleMs = 3_000;
 
@@ -37,10 +40,18 @@ export interface HealedRun {
 
 /**
  * Checks that the cluster recovers in time, all members hold the same data, watchers have received everything, and no
- * lease outlives its TTL.
+ * lease outlives its TTL. Returns false if the cluster was free to stop instead.
  */
-export async function checkHealed(run: HealedRun): Promise<void> {
+export async function checkHealed(run: HealedRun): Promise<boolean> {
   const { clients, cluster } = run;
+  if (cluster.mayStop) {
+    // The clients go on, and check whatever it still serves.
+    await passTime(run.clock, wreckMs, run.violations);
+    const isKnown = () => !cluster.leader || !isDifferenceUnknown(cluster);
+    for (let ms = 0; ms < recoveryMsMax && !isKnown(); ms += 1_000) await passTime(run.clock, 1_000, run.violations);
+    if (!isKnown()) run.violations.add('members find out that they differ', describeMembers(run));
+    return false;
+  }
   await until(run, 'live again', recoveryMsMax, () => cluster.leader !== undefined && allRun(run));
   await checkRepaired(run);
   // Clients continue for a while on the healed cluster, and must be served.
@@ -68,6 +79,7 @@ export async function checkHealed(run: HealedRun): Promise<void> {
   await until(run, 'every compaction ends', recoveryMsMax, () => hasCompacted(run));
   if (!run.violations.first) await checkHashes(run);
   checkUsers(run);
+  return true;
 }
 
 /** Checks that all damage to databases is found and repaired, and that no member is lost over it. */

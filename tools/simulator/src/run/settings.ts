@@ -50,6 +50,8 @@ export interface Settings {
   readonly backups: number;
   /** 1 if pages of databases are damaged, and members must find and repair that by themselves. */
   readonly repairs: number;
+  /** 1 if any number of members may meet damage. The cluster may then stop, but must lose and misreport nothing. */
+  readonly wreck: number;
   /** If above 0, the run is of another kind: so many days of backups, without raft. No other setting applies to it. */
   readonly backupDays: number;
   /** A client's longest pause between two requests, in milliseconds. */
@@ -126,6 +128,7 @@ export function settingsOf(random: SeededRandom): Settings {
     drills: random.oneIn(12) ? 1 : 0,
     backups: random.oneIn(5) ? 1 : 0,
     repairs: random.oneIn(4) ? 1 : 0,
+    wreck: random.oneIn(5) ? 1 : 0,
     backupDays: 0,
     ...flagsOf(random.fork('flags')),
     ...(random.below(100) < extremePercent / 2 ? quiet : {}),

@@ -112,11 +112,11 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
     await passTime(clock, settings.faultsMs, violations);
     trace.tell('run', () => 'faults end');
     injector.heal();
-    await losses?.finish();
+    if (!cluster.mayStop) await losses?.finish();
     if (cluster.backups) cluster.backups.isUnreliable = false;
     cluster.repairs.isUnreliable = false;
-    await checkHealed({ clock, cluster, operator, clients, observed, history, violations });
-    if (cluster.backups && !violations.first) {
+    const isHealed = await checkHealed({ clock, cluster, operator, clients, observed, history, violations });
+    if (isHealed && cluster.backups && !violations.first) {
       // The longest pause after a failure, and the time in which changes are stored.
       await passTime(clock, 80_000, violations);
       await checkBackups(cluster.backups, history, random.fork('restores'));
@@ -128,8 +128,8 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
       }
       checkRefusedWrites(history, observed);
       const [restored] = cluster.running;
-      if (restored) await checkRestored(restored);
-      await checkRecoveries(cluster);
+      if (isHealed && restored) await checkRestored(restored);
+      if (isHealed) await checkRecoveries(cluster);
       checkExclusive(clients.lockers.flatMap(({ holdings }) => holdings));
       undecidedHistories = checkHistories(history, observed.operations);
     }

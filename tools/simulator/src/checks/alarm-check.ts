@@ -1,0 +1,23 @@
+import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
+import { hasWrongRecord } from '../faults/wrong-record.ts';
+
+/** Checks that no member takes good data for damaged or wrong: a repair would throw a good copy away. */
+export function checkNoFalseAlarm({ members, violations, hasDecoy }: SimulatedCluster): void {
+  for (const machine of members) {
+    const found = machine.member?.state.damage.found;
+    machine.wasWrong ||= hasDecoy && found?.kind === 'content' && hasWrongRecord(machine) !== false;
+    // Damaged notes say the worst.
+    const isTrue =
+      found?.kind === 'content'
+        ? machine.wasWrong || machine.isDamaged
+        : machine.mayLackData || machine.hadFailingReads;
+    if (found && !isTrue) violations.add('good data raises no alarm', `${machine.name}: ${found.problem}`);
+  }
+}
+
+/** Whether members with different records still run beside each other, and none of them knows. */
+export function isDifferenceUnknown({ running }: SimulatedCluster): boolean {
+  const records = running.map(hasWrongRecord);
+  const knows = running.some(({ member }) => member?.state.damage.found || member?.agreement.differingIds.length);
+  return records.includes(true) && records.includes(false) && !knows;
+}

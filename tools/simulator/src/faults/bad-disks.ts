@@ -1,0 +1,137 @@
+import type { SeededRandom, SimulatedDisk } from '@quorate/simulated-ports';
+import { directories } from '../cluster/disk-trouble.ts';
+import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
+import type { SimulatedMember } from '../cluster/simulated-member.ts';
+import { type BlockDamage, blockDamages, contentsOf, damageBlock, rollBack, usedBytes } from './damage-file.ts';
+import { mayBeMember, mayLoseData } from './may-lose-data.ts';
+import type { Operator } from './operator.ts';
+
+const databasePath = `${directories.database}/db`;
+
+/** After so long, a write has been synced and its acknowledgement has arrived, in milliseconds. */
+const settledMs = 1_500;
+
+/**
+ * Damages what the members have synced. Each fault copies the disk when it begins and strikes when it ends, so that it
+ * can bring back older content. Unless the run is a `wreck`, a majority stays sound.
+ */
+export class BadDisks {
+  readonly #cluster: SimulatedCluster;
+  readonly #operator: Operator;
+
+  constructor(cluster: SimulatedCluster, operator: Operator) {
+    this.#cluster = cluster;
+    this.#operator = operator;
+  }
+
+  /** The members whose files were damaged or lost, until the cluster has removed them. */
+  get damaged(): SimulatedMember[] {
+    return this.#cluster.members.filter((machine) => machine.mayLackData && mayBeMember(this.#cluster, machine));
+  }
+
+  /** Damages the database, or one that was fetched to replace it. The member must repair that by itself. */
+  damagePages(drawn: SimulatedMember, random: SeededRandom): () => void {
+    // A member whose pages were damaged never counts as sound again, so it is the first choice.
+    const isAnother = this.#cluster.settings.wreck > 0 && random.oneIn(2);
+    const machine = (!isAnother && this.damaged.find(({ hasDamagedPages }) => hasDamagedPages)) || drawn;
+    const { disk } = machine;
+    const older = disk.copy();
+    return () => {
+      if (!this.#mayDamage(machine)) return;
+      machine.hasDamagedPages = true;
+      if (random.oneIn(4)) machine.crash('some', 'pages of its database are damaged');
+      for (const path of disk.paths().filter((each) => /\/snap\/db(\.fetched)?$/.test(each))) {
+        // Often enough to hit pages in use.
+        for (let left = 1 + random.below(6); left > 0; left--) {
+          this.#damage(machine, { path, bytes: usedBytes(disk, path), older: contentsOf(older, path) }, random);
+        }
+      }
+    };
+  }
+
+  /** Damages, rolls back or deletes files of a member that is down. It may refuse to start. */
+  damageFiles(machine: SimulatedMember, random: SeededRandom): () => void {
+    const { clock, trace } = this.#cluster;
+    const { disk } = machine;
+    const older = disk.copy();
+    const untilMs = clock.monotonicMs() + settledMs;
+    return () => {
+      if (!this.#mayDamage(machine) || machine.hasLostDisk || !machine.options || !disk.powered) return;
+      machine.crash('all', 'its files are damaged');
+      disk.settle();
+      this.#note(machine);
+      const segments = disk.paths().filter((path) => path.startsWith(`${directories.log}/`) && path.endsWith('.wal'));
+      const others = disk.paths().filter((path) => !path.endsWith('.wal'));
+      const groups = [segments, segments.slice(-1), [databasePath], others].filter(() => random.oneIn(2));
+      for (const paths of groups) {
+        const path = paths[random.below(Math.max(1, paths.length))] ?? databasePath;
+        // If the newest writes to a log are lost without a trace, nobody can know.
+        const isNewest = path === segments.at(-1);
+        if (isNewest && clock.monotonicMs() < untilMs) continue;
+        const bytes = usedBytes(isNewest ? older : disk, path);
+        this.#damage(machine, { path, bytes, older: isNewest ? undefined : contentsOf(older, path) }, random);
+      }
+      if (groups.length > 0 && !random.oneIn(4)) return;
+      const roots = [databasePath, directories.database, ...segments.slice(0, -1).slice(-1)];
+      const root = roots[random.below(roots.length)] ?? databasePath;
+      const isDeleted = random.oneIn(3);
+      trace.tell('fault', () => `${root} of ${machine.name} is ${isDeleted ? 'deleted' : 'rolled back'}`);
+      rollBack(disk, isDeleted ? undefined : older, root);
+      this.#cluster.disks.damaged(machine);
+    };
+  }
+
+  /**
+   * Brings back an older log, alone or with all other files. Nothing on the disk shows that, so it waits until the others
+   * have committed something without this member.
+   */
+  rollBackLog(machine: SimulatedMember, random: SeededRandom): () => void {
+    const { clock, history } = this.#cluster;
+    const [older, id] = [machine.member && machine.disk.copy(), machine.id];
+    return () => {
+      if (!older || !this.#maySpare(machine)) return;
+      machine.crash('all', 'an older copy of its files is put back');
+      machine.heldDown++;
+      clock.setTimer(settledMs, () => {
+        const { lastRevision } = history;
+        clock.setTimer(settledMs, () => {
+          machine.heldDown--;
+          const isSafe = history.lastRevision > lastRevision + 1 && machine.id === id && this.#maySpare(machine);
+          if (isSafe) this.#rollBack(machine, older, random.oneIn(3) ? directories.log : '/data');
+        });
+      });
+    };
+  }
+
+  #rollBack(machine: SimulatedMember, older: SimulatedDisk, root: string): void {
+    this.#cluster.trace.tell('fault', () => `${root} of ${machine.name} is rolled back`);
+    this.#note(machine);
+    machine.hasOlderLog = true;
+    rollBack(machine.disk, older, root);
+  }
+
+  #damage(machine: SimulatedMember, file: Parameters<typeof damageBlock>[1], random: SeededRandom): void {
+    const damage = blockDamages[random.below(blockDamages.length)] as BlockDamage;
+    const at = damageBlock(machine.disk, file, damage, random);
+    if (at !== undefined)
+      this.#cluster.trace.tell('fault', () => `${damage} at ${at} in ${file.path} of ${machine.name}`);
+    this.#cluster.disks.damaged(machine);
+  }
+
+  #note(machine: SimulatedMember): void {
+    machine.isDamaged = true;
+    this.#cluster.damagedIds.add(machine.id);
+  }
+
+  #maySpare(machine: SimulatedMember): boolean {
+    return !this.#operator.isBusy && !machine.hasLostDisk && mayLoseData(this.#cluster, machine);
+  }
+
+  #mayDamage(machine: SimulatedMember): boolean {
+    const cluster = this.#cluster;
+    if (!this.#operator.isBusy && mayLoseData(cluster, machine)) return true;
+    if (cluster.settings.wreck === 0 || machine.isGone) return false;
+    cluster.mayStop = true;
+    return true;
+  }
+}
