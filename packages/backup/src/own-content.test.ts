@@ -1,7 +1,9 @@
 import { SimulatedDisk } from '@quorate/simulated-ports';
 import { describe, expect, it } from 'vitest';
 import { readCatalogs } from './catalog/catalog.ts';
+import { PastMoments } from './restore/past-moments.ts';
 import { LoggedCluster } from './testdata/logged-cluster.ts';
+import { clusterId, compressionNow } from './testdata/small-cluster.ts';
 
 const second = 1000;
 const minute = 60 * second;
@@ -87,6 +89,9 @@ describe('a member whose data differs', () => {
     expect(error.message).toContain('some values may be wrong');
     const point = error.message.split(' ').at(-1);
     expect(await right.restore({ point })).toMatchObject({ content: odd.content, isSuspect: true });
+    const reading = { target: right.target, clusterId, clock, compression: compressionNow, requireSpace() {} };
+    const moments = new PastMoments({ ...reading, disk: new SimulatedDisk(), folder: '/past' });
+    await expect(moments.read({ point }, async () => {})).rejects.toThrow('some values may be wrong');
     right.target.onPut = () => 0;
     await clock.advance(minute);
     expect(writers[0]?.status).toMatchObject({ missingMs: 0, restarts: 1 });

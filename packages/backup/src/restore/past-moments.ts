@@ -19,6 +19,9 @@ const waitMsMax = 2000;
 /** An opened copy is closed after this time without readers, in milliseconds. */
 const idleMsMax = 5 * 60_000;
 
+/** Readers have no way to show a warning. */
+const suspectPoint =
+  'a member that stored this point was later found to differ from the others, so some values may be wrong: to read it anyway, use quoratectl backup diff or recover';
 const tooManyKeys =
   'this member has too little free memory for the keys of that time: use quoratectl backup diff or recover';
 
@@ -72,7 +75,8 @@ export class PastMoments {
   async read<Result>(wanted: Moment, read: (moment: ReadableMoment) => Promise<Result>): Promise<Result | Opening> {
     const known = wanted.revision === undefined ? undefined : this.#storeWith(wanted.revision);
     if (known !== undefined && wanted.revision !== undefined) return this.#use(known, wanted.revision, read);
-    const { revision, catalog, first } = await this.#find(wanted);
+    const { revision, catalog, first, isSuspect } = await this.#find(wanted);
+    if (isSuspect) throw new BackupError('damaged', suspectPoint);
     const store = this.#storeWith(revision, catalog.history.id);
     if (store !== undefined) return this.#use(store, revision, read);
     const progress = await this.#restore({ point: pointId({ ...first, timeline: shortIdOf(catalog.history) }) });
