@@ -1,7 +1,7 @@
 // For the server and the command line. Nothing here is covered by the promise of compatibility.
 
 export { isSuspect, newestKnown, sizeOf } from './catalog/catalog.ts';
-export { everythingIn } from './catalog/expired.ts';
+export { removeTimeline } from './catalog/expired.ts';
 export { isFormat1, shortIdOf, writerOfBase } from './catalog/names.ts';
 export { branchOf } from './catalog/plan.ts';
 export { isBefore, pointId } from './catalog/position.ts';

@@ -2,7 +2,7 @@ import { pause } from '@quorate/ports';
 import { expect, it } from 'vitest';
 import { readCatalogs, readCatalogsWith, readOutlines, segmentCountOf, sizeOf } from './catalog/catalog.ts';
 import { expired, removeExpired } from './catalog/expired.ts';
-import { baseFolder, newTimeline, partName, segmentName } from './catalog/names.ts';
+import { baseFolder, damageNoteName, newTimeline, partName, segmentName } from './catalog/names.ts';
 import { FaultyTarget } from './testdata/faulty-target.ts';
 import { LoggedCluster } from './testdata/logged-cluster.ts';
 import { clusterId } from './testdata/small-cluster.ts';
@@ -46,6 +46,17 @@ it('an outline holds only the segments of the last two base backups, and counts 
   const needed = { revision: 250, step: 0 };
   const [earlier] = await readCatalogsWith({ isOutline: true, needed }, target, clusterId, clock);
   expect(earlier?.changes[0]?.after).toBe(101);
+});
+
+it('an outline has the parts of each base backup, and knows an old one that a note declares damaged', async () => {
+  const { target, clock } = await LoggedCluster.create();
+  const history = fill(target, 350);
+  const [oldest = '', ...others] = target.named('/bases/');
+  target.objects.set(damageNoteName(history, oldest), new Uint8Array(0));
+  const [outline] = await readOutlines(target, clusterId, clock);
+  expect(outline?.copies.flatMap(({ parts }) => parts)).toEqual(others);
+  expect(outline?.damaged).toMatchObject([{ name: oldest, sizeBytes: 1 }]);
+  expect(outline?.folded?.map(({ count }) => count)).toEqual([100, 100]);
 });
 
 it.each([

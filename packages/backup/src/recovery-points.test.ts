@@ -210,7 +210,7 @@ describe('another cluster with the same id', () => {
       sizeBytesMax: Number.POSITIVE_INFINITY,
       isInProgress: () => false,
     };
-    expect(expired([own, ...catalogs], retention).names).toEqual([]);
+    expect(expired([own, ...catalogs], retention)).toMatchObject({ bases: [], names: [] });
   });
 
   it('does not answer for a time that this one has not stored', async () => {

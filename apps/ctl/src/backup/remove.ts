@@ -1,5 +1,5 @@
 import { type ListedCatalog, readCatalogs, timeText } from '@quorate/backup';
-import { everythingIn, newestKnown, shortIdOf, sizeOf, storedWithinMs } from '@quorate/backup/internal';
+import { newestKnown, removeTimeline, shortIdOf, sizeOf, storedWithinMs } from '@quorate/backup/internal';
 import { badArguments, type CommandContext, CtlError, exitCode, isConfirmed } from '@quorate/ctl/extend';
 import { backupPlace, chosenCluster, explained } from './backup-place.ts';
 
@@ -33,7 +33,7 @@ export function removeBackups(context: CommandContext): Promise<void> {
       // Its cluster may have started while the question was open.
       catalogs = (await read()).filter(({ history }) => shown.includes(history.id));
     }
-    for (const catalog of catalogs) await target.remove(everythingIn(catalog).map(({ name }) => name));
+    for (const catalog of catalogs) await removeTimeline(target, catalog);
     io.stdout.write(`Removed ${megabytes(catalogs.reduce((sum, each) => sum + sizeOf(each), 0))} from ${target.url}\n`);
   });
 }

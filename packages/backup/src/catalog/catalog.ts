@@ -1,5 +1,6 @@
 import type { Clock } from '@quorate/ports';
 import { type BackupTarget, pagesOf, type StoredObject } from '../target/backup-target.ts';
+import { ListedBases } from './listed-bases.ts';
 import {
   type BaseFacts,
   type ChangesRange,
@@ -16,7 +17,7 @@ import {
 } from './names.ts';
 import { comparePositions, isBefore, laterOf, type Position } from './position.ts';
 
-/** From this many names on, other work goes on between the pages of a listing. */
+/** Names that are read in one turn, which takes a few milliseconds. */
 const namesPerTurn = 1000;
 
 /** A segment: an object with changes. */
@@ -121,19 +122,26 @@ export async function readCatalogsWith(
 ): Promise<readonly Catalog[]> {
   const collected = new Map<string, CatalogBuilder>();
   let count = 0;
-  for await (const page of pagesOf(target, clusterId === undefined ? '' : `${clusterId}/`)) {
+  const afterNames = async (names: number): Promise<void> => {
     options.signal?.throwIfAborted();
-    count += page.length;
-    if (clock && count >= namesPerTurn) await new Promise<void>((next) => clock.nextTurn(next));
+    count += names;
+    if (clock === undefined || count < namesPerTurn) return;
+    count = 0;
+    await new Promise<void>((next) => clock.nextTurn(next));
+  };
+  for await (const page of pagesOf(target, clusterId === undefined ? '' : `${clusterId}/`)) {
+    await afterNames(page.length);
     for (const object of page) {
       const name = parseName(object.name);
       if (name === undefined) continue;
       const id = `${name.history.clusterId}/${name.history.id}`;
       const builder = collected.get(id) ?? new CatalogBuilder(name.history, options);
       collected.set(id, builder);
+      if (name.is === 'segment' && builder.hasNewDamageNotes) await builder.applyDamageNotes(afterNames);
       builder.add(name, object);
     }
   }
+  for (const builder of collected.values()) if (builder.hasNewDamageNotes) await builder.applyDamageNotes(afterNames);
   return [...collected.values()]
     .map((builder) => builder.build())
     .sort(({ history: a }, { history: b }) => numberOf(b) - numberOf(a) || b.begunMs - a.begunMs);
@@ -188,17 +196,17 @@ export function firstIndex(count: number, holds: (index: number) => boolean): nu
   return low;
 }
 
-type Listed<Kind> = Extract<ParsedName, { is: Kind }> & { readonly object: StoredObject };
-
 /** Sorts the objects of one timeline. */
 class CatalogBuilder {
+  hasNewDamageNotes = false;
   readonly #history: History;
   readonly #options: ListingOptions;
   readonly #segments: Changes[] = [];
   readonly #truncated = new Set<string>();
-  readonly #bases = new Map<string, Listed<'part'>[]>();
+  readonly #bases = new ListedBases((name) => this.#isIntact(name));
   readonly #checks: Check[] = [];
   readonly #notes = new Set<string>();
+  #hasDamageNotes = false;
   /** One for each base backup but the newest, from the first segment on. */
   #folded: FoldedSegments[] | undefined;
   /** The newest segment so far. It is never folded, because it shows the next writer whose timeline this is. */
@@ -214,19 +222,23 @@ class CatalogBuilder {
       this.#truncated.add(object.name);
     // There may be millions, so each is one object.
     if (parsed.is === 'segment') this.#addSegment(Object.assign(parsed.facts, object));
-    else if (parsed.is === 'note') this.#notes.add(object.name);
+    else if (parsed.is === 'part') this.#bases.add({ ...parsed, object });
     else if (parsed.is === 'check')
       this.#checks.push({ name: object.name, revision: parsed.revision, atMs: parsed.atMs });
     else {
-      const parts = this.#bases.get(parsed.folder) ?? [];
-      parts.push({ ...parsed, object });
-      this.#bases.set(parsed.folder, parts);
+      this.#notes.add(object.name);
+      if (object.name.includes('/damaged-')) [this.#hasDamageNotes, this.hasNewDamageNotes] = [true, true];
     }
+  }
+
+  applyDamageNotes(afterNames: (count: number) => Promise<void>): Promise<void> {
+    this.hasNewDamageNotes = false;
+    return this.#bases.checkAgain(afterNames);
   }
 
   build(): Catalog {
     const changes: Changes[] = [];
-    const { copies, unfinished, damaged } = this.#sortBases();
+    const { unfinished, damaged } = this.#bases.unusable;
     for (const segment of this.#newest === undefined ? this.#segments : [...this.#segments, this.#newest]) {
       const { name, sizeBytes, toMs, runMs, end } = segment;
       if (this.#isIntact(name)) changes.push(segment);
@@ -234,7 +246,7 @@ class CatalogBuilder {
     }
     return {
       history: this.#history,
-      copies,
+      copies: this.#bases.copies,
       changes: changes.sort((a, b) => comparePositions(a.start, b.start) || a.runMs - b.runMs),
       checks: this.#checks.sort((a, b) => a.atMs - b.atMs),
       unfinished,
@@ -254,8 +266,8 @@ class CatalogBuilder {
     const segment = isNewest ? newest : added;
     if (isNewest) this.#newest = added;
     if (segment === undefined) return;
-    this.#folded ??= this.#sortBases()
-      .copies.filter(({ position }) => !isBefore(this.#options.needed ?? position, position))
+    this.#folded ??= this.#bases.copies
+      .filter(({ position }) => !isBefore(this.#options.needed ?? position, position))
       .slice(0, -1)
       .map((base) => ({ base, count: 0, sizeBytes: 0, writers: new Set() }));
     const all = this.#folded;
@@ -269,35 +281,8 @@ class CatalogBuilder {
     folded.writers.add(segment.writer);
   }
 
-  #sortBases() {
-    const copies: Copy[] = [];
-    const [unfinished, damaged]: [UnusableObject[], UnusableObject[]] = [[], []];
-    for (const parts of this.#bases.values()) {
-      const last = parts.find(({ isLast }) => isLast);
-      if (last?.number === parts.length - 1 && parts.every(({ object }) => this.#isIntact(object.name))) {
-        copies.push(copyOf(last.facts, parts));
-        continue;
-      }
-      for (const { object, facts } of parts) {
-        (last ? damaged : unfinished).push({ ...object, atMs: facts.atMs, runMs: facts.runMs, end: facts.position });
-      }
-    }
-    copies.sort((a, b) => comparePositions(a.position, b.position) || a.runMs - b.runMs);
-    return { copies, unfinished, damaged };
-  }
-
   #isIntact(name: string): boolean {
     if (this.#truncated.has(name) || this.#options.damaged?.has(name)) return false;
-    return this.#notes.size === 0 || !this.#notes.has(damageNoteName(this.#history, name));
+    return !this.#hasDamageNotes || !this.#notes.has(damageNoteName(this.#history, name));
   }
-}
-
-function copyOf(facts: BaseFacts, parts: readonly Listed<'part'>[]): Copy {
-  return {
-    ...facts,
-    parts: parts.map(({ object }) => object.name).sort(),
-    revision: facts.position.revision,
-    sizeBytes: parts.reduce((sum, { object }) => sum + object.sizeBytes, 0),
-    rawBytes: parts.reduce((sum, { rawBytes }) => sum + rawBytes, 0),
-  };
 }

@@ -31,10 +31,11 @@ export interface Retention {
 }
 
 export interface Expired {
-  /** Base backups come before their segments, so that an interrupted removal promises nothing that is gone. */
+  readonly bases: readonly Copy[];
+  /** The names of the other objects. */
   readonly names: readonly string[];
   /** In outlines: the segments before a base backup go too, except the timeline's last one. */
-  readonly folded?: readonly {
+  readonly folded: readonly {
     readonly history: History;
     readonly base: Copy;
     readonly keptName: string | undefined;
@@ -43,15 +44,18 @@ export interface Expired {
   readonly isShortened: boolean;
 }
 
+/** What is removed as a whole. */
+type Item = StoredObject | Copy | FoldedSegments;
+
 /**
  * The objects that no recovery point of the last `keepMs` milliseconds needs, and the oldest others while the size is
  * above its limit. An object is old only if both clocks say so. `catalogs` are those of one cluster, newest first.
  */
 export function expired(catalogs: readonly Catalog[], retention: Retention): Expired {
-  const removed = new Set<string>();
-
-  const remove = (objects: readonly StoredObject[]): void => {
-    for (const { name } of objects) removed.add(name);
+  const removed = new Set<string | Item>();
+  const keyOf = (item: Item) => ('name' in item ? item.name : item);
+  const remove = (items: readonly Item[]): void => {
+    for (const item of items) removed.add(keyOf(item));
   };
   const own = catalogs.find(({ history }) => history.id === retention.timelineId);
   const isReplaced = (catalog: Catalog) => catalog !== own && own !== undefined && own.copies.length > 0;
@@ -81,12 +85,12 @@ export function expired(catalogs: readonly Catalog[], retention: Retention): Exp
   }
   const expiredCount = removed.size;
   const limited = own === undefined ? ended : [...ended, own];
-  const remainingBytes = (objects: readonly StoredObject[]) =>
-    objects.reduce((sum, { name, sizeBytes }) => sum + (removed.has(name) ? 0 : sizeBytes), 0);
+  const remainingBytes = (items: readonly Item[]) =>
+    items.reduce((sum, item) => sum + (removed.has(keyOf(item)) ? 0 : item.sizeBytes), 0);
   let excessBytes = remainingBytes(limited.flatMap(everythingIn)) - retention.sizeBytesMax;
-  const evict = (objects: readonly StoredObject[]): void => {
-    excessBytes -= remainingBytes(objects);
-    remove(objects);
+  const evict = (items: readonly Item[]): void => {
+    excessBytes -= remainingBytes(items);
+    remove(items);
   };
   for (const catalog of limited) {
     const { copies } = catalog;
@@ -97,14 +101,28 @@ export function expired(catalogs: readonly Catalog[], retention: Retention): Exp
     if (excessBytes > 0 && isReplaced(catalog)) evict(everythingIn(catalog));
   }
   const folded = catalogs.flatMap(({ history, changes, folded = [] }) => {
-    const base = folded.findLast((each) => removed.has(foldedName(each)))?.base;
+    const base = folded.findLast((each) => removed.has(each))?.base;
     return base === undefined ? [] : [{ history, base, keptName: changes.at(-1)?.name }];
   });
-  const names = [...removed].filter((name) => !name.startsWith(foldedMark));
-  return { names, folded, isShortened: removed.size > expiredCount };
+  const bases = catalogs.flatMap(({ copies }) => copies.filter((copy) => removed.has(copy)));
+  const names = [...removed].filter((key) => typeof key === 'string');
+  return { bases, names, folded, isShortened: removed.size > expiredCount };
 }
 
-export async function removeExpired(target: BackupTarget, { names, folded = [] }: Expired): Promise<void> {
+export function isEmpty({ bases, names, folded }: Expired): boolean {
+  return bases.length + names.length + folded.length === 0;
+}
+
+/** Removes all objects of a timeline. `catalog` must not be an outline. */
+export function removeTimeline(target: BackupTarget, catalog: Catalog): Promise<void> {
+  const names = everythingIn(catalog).flatMap((item) => ('name' in item ? [item.name] : []));
+  return removeExpired(target, { bases: catalog.copies, names, folded: [], isShortened: false });
+}
+
+/** Base backups go before their segments, so that an interrupted removal promises nothing that is gone. */
+export async function removeExpired(target: BackupTarget, { bases, names, folded }: Expired): Promise<void> {
+  // The last part first, so that what remains of an interrupted removal is unfinished and not damaged.
+  for (const { parts } of bases) await target.remove(parts.toReversed());
   if (names.length > 0) await target.remove(names);
   for (const { history, base, keptName } of folded) {
     for await (const page of pagesOf(target, `${folderOf(history)}/segments/`)) {
@@ -118,37 +136,20 @@ export async function removeExpired(target: BackupTarget, { names, folded = [] }
 }
 
 /** What only recovery points before a base backup need. */
-function before(base: Copy, { copies, changes, damaged, folded = [] }: Catalog): readonly StoredObject[] {
+function before(base: Copy, { copies, changes, damaged, folded = [] }: Catalog): readonly Item[] {
   const isEarlier = (object: Pick<Changes, 'end' | 'runMs'>) => precedes(object, base);
   // The last segment shows the next writer that the timeline is its own.
   const segments = changes.slice(0, -1).filter(isEarlier);
   const counted = folded.filter((each) => isEarlier({ end: each.base.position, runMs: each.base.runMs - 1 }));
   const bases = copies.slice(0, copies.indexOf(base));
-  return [...bases.flatMap(partsOf), ...segments, ...counted.map(asObject), ...damaged.filter(isEarlier)];
+  return [...bases, ...segments, ...counted, ...damaged.filter(isEarlier)];
 }
 
-/** All objects of a timeline, in the order in which to remove them. */
-export function everythingIn(catalog: Catalog): readonly StoredObject[] {
+function everythingIn(catalog: Catalog): readonly Item[] {
   const { history, copies, changes, checks, unfinished, damaged, notes, folded = [] } = catalog;
   const others = [...checks.map(({ name }) => name), ...notes, ...(isFormat1(history) ? [] : [headName(history)])];
   const empty = others.map((name) => ({ name, sizeBytes: 0 }));
-  return [...copies.flatMap(partsOf), ...changes, ...folded.map(asObject), ...unfinished, ...damaged, ...empty];
-}
-
-/** Folded segments count as one object, with a name that no real one has. */
-const foldedMark = 'before ';
-
-function foldedName({ base }: FoldedSegments): string {
-  return `${foldedMark}${base.parts[0]}`;
-}
-
-function asObject(folded: FoldedSegments): StoredObject {
-  return { name: foldedName(folded), sizeBytes: folded.sizeBytes };
-}
-
-/** The last part first, so that what remains of an interrupted removal is unfinished and not damaged. */
-function partsOf({ parts, sizeBytes }: Copy): readonly StoredObject[] {
-  return parts.toReversed().map((name) => ({ name, sizeBytes: sizeBytes / parts.length }));
+  return [...copies, ...changes, ...folded, ...unfinished, ...damaged, ...empty];
 }
 
 /** Small segments that were merged, but whose removal failed. */

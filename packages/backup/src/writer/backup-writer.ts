@@ -1,7 +1,7 @@
 import type { Clock, Logger, Random, Timer } from '@quorate/ports';
 import { BackupError } from '../backup-error.ts';
 import { type Catalog, readOutlines } from '../catalog/catalog.ts';
-import { type Expired, expired, removeExpired } from '../catalog/expired.ts';
+import { type Expired, expired, isEmpty, removeExpired } from '../catalog/expired.ts';
 import { type History, memberTagOf, tagDigits } from '../catalog/names.ts';
 import { type Compression, zstd } from '../piece/compression.ts';
 import type { EncryptionKey } from '../piece/encryption-key.ts';
@@ -400,7 +400,7 @@ export class BackupWriter {
       });
       // Shipping may have begun again meanwhile.
       const catalogs = await (this.#audit ?? audit).list();
-      if (!catalogs.some(({ copies }) => copies.some(({ parts }) => parts.includes(name)))) {
+      if (!catalogs.some(({ copies }) => copies.findLast(({ parts }) => parts.includes(name)))) {
         throw new BackupError(
           'target',
           `${this.#context.target.url} accepted a base backup, but does not list all of it`,
@@ -415,15 +415,14 @@ export class BackupWriter {
     const isInProgress = (name: string) => this.#bases.isInProgress(name);
     const retention = { timelineId: history.id, runMs, wallMs: clock.wallMs(), ...this.#limits, isInProgress };
     const found = expired(catalogs, retention);
-    const isEmpty = found.names.length === 0 && found.folded?.length === 0;
-    this.#expired = isEmpty && this.#jobs.expiry.problem === undefined ? undefined : found;
+    this.#expired = isEmpty(found) && this.#jobs.expiry.problem === undefined ? undefined : found;
   }
 
   async #expire(): Promise<void> {
     const { target, logger } = this.#context;
     const found = this.#expired;
     this.#expired = undefined;
-    if (found === undefined || found.names.length + (found.folded?.length ?? 0) === 0) return;
+    if (found === undefined || isEmpty(found)) return;
     await removeExpired(target, found);
     // They may have failed because the target was full.
     for (const job of [this.#jobs.ship, this.#jobs.base]) job.wake();

@@ -1,0 +1,79 @@
+import type { StoredObject } from '../target/backup-target.ts';
+import type { Copy, UnusableObject } from './catalog.ts';
+import type { BaseFacts, ParsedName } from './names.ts';
+import { comparePositions } from './position.ts';
+
+type Part = Extract<ParsedName, { is: 'part' }> & { readonly object: StoredObject };
+
+/** Puts the base backups of a timeline together from a listing of their parts. A month may have half a million. */
+export class ListedBases {
+  readonly #whole = new Set<Copy>();
+  /** The parts of the others, by folder. */
+  readonly #open = new Map<string, Part[]>();
+  readonly #damaged: UnusableObject[] = [];
+  readonly #isIntact: (name: string) => boolean;
+
+  constructor(isIntact: (name: string) => boolean) {
+    this.#isIntact = isIntact;
+  }
+
+  /** Oldest first. */
+  get copies(): Copy[] {
+    return [...this.#whole].sort((a, b) => comparePositions(a.position, b.position) || a.runMs - b.runMs);
+  }
+
+  get unusable(): { readonly unfinished: UnusableObject[]; readonly damaged: UnusableObject[] } {
+    const [unfinished, damaged]: [UnusableObject[], UnusableObject[]] = [[], [...this.#damaged]];
+    for (const parts of this.#open.values()) {
+      const kind = parts.some(({ isLast }) => isLast) ? damaged : unfinished;
+      for (const { object, facts } of parts) kind.push(unusable(object, facts));
+    }
+    return { unfinished, damaged };
+  }
+
+  add(part: Part): void {
+    const parts = this.#open.get(part.folder) ?? [];
+    parts.push(part);
+    this.#open.set(part.folder, parts);
+    const isComplete = parts.find(({ isLast }) => isLast)?.number === parts.length - 1;
+    if (!isComplete || !parts.every(({ object }) => this.#isIntact(object.name))) return;
+    this.#open.delete(part.folder);
+    this.#whole.add(copyOf(part.facts, parts));
+  }
+
+  /** Sorts out those that notes have declared damaged since. Calls `afterNames` with the number of names it has hashed. */
+  async checkAgain(afterNames: (count: number) => Promise<void>): Promise<void> {
+    for (const copy of this.#whole) {
+      const { parts, sizeBytes } = copy;
+      if (!parts.every(this.#isIntact)) {
+        this.#whole.delete(copy);
+        for (const name of parts) this.#damaged.push(unusable({ name, sizeBytes: sizeBytes / parts.length }, copy));
+      }
+      await afterNames(parts.length);
+    }
+  }
+}
+
+function unusable(object: StoredObject, { atMs, runMs, position }: BaseFacts): UnusableObject {
+  return { ...object, atMs, runMs, end: position };
+}
+
+function copyOf(facts: BaseFacts, parts: readonly Part[]): Copy {
+  const names = parts.map(({ object }) => object.name).sort();
+  const folderLength = (names[0] ?? '').lastIndexOf('/') + 1;
+  const packed = [names[0]?.slice(0, folderLength), ...names.map((name) => name.slice(folderLength))].join(' ');
+  const sizeBytes = parts.reduce((sum, { object }) => sum + object.sizeBytes, 0);
+  const rawBytes = parts.reduce((sum, part) => sum + part.rawBytes, 0);
+  return withParts({ ...facts, revision: facts.position.revision, sizeBytes, rawBytes }, packed);
+}
+
+/** The folder and the names in it are one string, which takes 25 bytes for each part. */
+function withParts(copy: Omit<Copy, 'parts'>, packed: string): Copy {
+  return {
+    ...copy,
+    get parts() {
+      const [folder, ...names] = packed.split(' ');
+      return names.map((name) => `${folder}${name}`);
+    },
+  };
+}
