@@ -14,7 +14,7 @@ import { contentOf, keyFile, type StoredBackup } from './testdata/stored-formats
 
 const read = (name: string) => readFileSync(new URL(`testdata/stored-formats/${name}`, import.meta.url));
 
-const recordings = [1, 2].flatMap((format) => [
+const recordings = [1, 2, 3].flatMap((format) => [
   { format, name: 'plain', key: undefined },
   { format, name: 'encrypted', key: EncryptionKey.parse(keyFile) },
 ]);
@@ -68,5 +68,14 @@ describe.for(recordings)('a recorded backup of format $format, $name', ({ format
     for (const { moment, revision, content } of restores.filter(({ moment }) => moment.atMs).slice(-3)) {
       expect(await restore(moment)).toMatchObject({ revision, content });
     }
+  });
+
+  if (format < 3) return;
+
+  it('is not restored by default once a note calls its writer suspect', async () => {
+    const { target, restore } = await recorded();
+    const [folder, segment = ''] = target.named('/segments/')[0]?.split('/segments/') ?? [];
+    target.objects.set(`${folder}/notes/suspect-${segment.slice(-8, -5)}`, new Uint8Array(0));
+    await expect(restore({})).rejects.toThrow('some values may be wrong');
   });
 });

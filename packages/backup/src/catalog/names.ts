@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import type { Position } from './position.ts';
 
 /**
- * Names say what objects contain, so that a listing is all that is needed to plan a restore. Format 2:
+ * Names say what objects contain, so that a listing is all that is needed to plan a restore. Format 3:
  *
  * ```text
  * CLUSTER/NUMBER-BEGUN_MS-RANDOM/      a timeline; each new one has a higher NUMBER
@@ -17,7 +17,7 @@ import type { Position } from './position.ts';
  * CLUSTER.heads/NUMBER-BEGUN_MS-RANDOM names the newest segment of a timeline; only members read it
  * ```
  *
- * Format 1 is only read:
+ * Format 2 is the same without heads and notes about suspects. Format 1 is only read:
  *
  * ```text
  * CLUSTER/BEGUN_MS-WRITER/
