@@ -6,7 +6,7 @@
 // At 10 MB/s, a day has 108,000 segments and a month 3,240,000.
 
 import { pause } from '@quorate/ports';
-import { baseFolder, newTimeline, partName, segmentName } from '../catalog/names.ts';
+import { baseFolder, newTimeline, partName } from '../catalog/names.ts';
 import type { StoredObject } from '../target/backup-target.ts';
 import { LoggedCluster } from '../testdata/logged-cluster.ts';
 import { clusterId } from '../testdata/small-cluster.ts';
@@ -25,11 +25,11 @@ function* objects(): Generator<StoredObject> {
       yield { name: partName(folder, part), sizeBytes: partBytes };
     }
   }
+  const segmentsFolder = `${clusterId}/${history.id}/segments`;
   for (let after = 1; after <= segments; after++) {
-    const range = { after, to: after + 1, start: { revision: after, step: 0 }, end: { revision: after + 1, step: 0 } };
-    const times = { runMs: after, fromMs: after, mostMs: after, toMs: after, era: 0 };
-    const facts = { ...range, ...times, authRevision, rawBytes: segmentBytes, kind: 'exact', writer } as const;
-    yield { name: segmentName(history, facts, segmentBytes), sizeBytes: segmentBytes };
+    const range = `${String(after).padStart(19, '0')}-0-${after + 1}-0`;
+    const fields = `${after}-${after}-${after}-${after}-0-0-${segmentBytes}-${segmentBytes}-exact-${writer}`;
+    yield { name: `${segmentsFolder}/${range}-${fields}`, sizeBytes: segmentBytes };
   }
 }
 
@@ -77,7 +77,11 @@ async function* listInPages(prefix: string): AsyncGenerator<readonly StoredObjec
 }
 Object.assign(target, {
   listInPages,
-  list: async (prefix: string) => (await Array.fromAsync(listInPages(prefix))).flat(),
+  async list(prefix: string) {
+    const pages = [];
+    for await (const page of listInPages(prefix)) pages.push(page);
+    return pages.flat();
+  },
   async remove(names: readonly string[]) {
     await pause(clock, requestMs);
     removed += names.length;
