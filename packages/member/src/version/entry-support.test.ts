@@ -63,3 +63,10 @@ it('a member that never started has no version yet', async () => {
   await cluster.clock.advance(5_000);
   await addUser('a');
 });
+
+it('a member that has not connected is not taken for etcd, so that no txn is refused because one is down', () => {
+  cluster.network.entryKinds.delete(3n);
+  expect(upgraded.member.hasEtcdPeer).toBe(false);
+  cluster.network.entryKinds.set(3n, 'etcd');
+  expect(upgraded.member.hasEtcdPeer).toBe(true);
+});

@@ -59,7 +59,7 @@ function memberState(member: Member): MemberView {
     isElecting: () => member.leadership.isElecting,
     nextLeader: () => member.leadership.nextLeader(),
     isLearner: () => member.state.membership.get(member.id)?.isLearner ?? false,
-    mayHaveEtcdPeer: () => member.mayHaveEtcdPeer,
+    hasEtcdPeer: () => member.hasEtcdPeer,
     isCapable: () => member.state.clusterStore.clusterVersion !== undefined,
     onLeaderLost: (listener) => member.leadership.onLeaderLost(listener),
   };

@@ -12,7 +12,7 @@ const kv = services['etcdserverpb.KV'];
 /** etcdserverpb.KV. Requests are validated here; the backend returns encoded answers. */
 export function kvMethods(backend: EtcdBackend, options: EtcdServiceOptions): AnyMethod[] {
   const { member } = backend;
-  const mayHaveEtcdPeer = () => member.mayHaveEtcdPeer?.() ?? false;
+  const hasEtcdPeer = () => member.hasEtcdPeer?.() ?? false;
   return [
     unaryEncoded(kv.Range, (request, raw, call) => {
       // Whether a learner may answer depends on the request, so the gate lets every range through.
@@ -38,7 +38,7 @@ export function kvMethods(backend: EtcdBackend, options: EtcdServiceOptions): An
       return backend.kv.deleteRange(request, raw, call, call);
     }),
     unaryEncoded(kv.Txn, (request, raw, call) => {
-      checkTxn(request, options.maxTxnOps, mayHaveEtcdPeer);
+      checkTxn(request, options.maxTxnOps, hasEtcdPeer);
       return backend.kv.txn(request, raw, call, call);
     }),
     unaryEncoded(kv.Compact, (request, raw, call) => backend.kv.compact(request, raw, call)),
