@@ -118,7 +118,7 @@ export class DiskCheck {
     });
   }
 
-  /** Copies a disk now, and returns its check. Damage excuses a refusal to start, or an admitted doubt. */
+  /** Copies a disk now, and returns its check. Damage excuses only a refusal to start. */
   #copy(machine: SimulatedMember, when: string, survival: Survival): Recovery | undefined {
     const { clock, promises, safety, history } = this.#cluster;
     const { options, id, mayLackData } = machine;
@@ -134,7 +134,7 @@ export class DiskCheck {
       const recovered = await recoverDisk(crashed, { ...options, random }).catch((error) => {
         if (!mayLackData) throw new Violation('a member starts again', `${who} does not: ${String(error)}`);
       });
-      if (!recovered || (mayLackData && (recovered.hasDoubt || recovered.isNew || recovered.memberId !== id))) return;
+      if (!recovered || (mayLackData && (recovered.isNew || recovered.memberId !== id))) return;
       checkPromises(who, recovered, promised);
       checkLog(who, recovered, safety);
       checkDatabase(who, recovered, history);

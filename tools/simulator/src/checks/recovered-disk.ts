@@ -12,8 +12,6 @@ export interface RecoveredDisk {
   readonly memberId: bigint;
   /** Whether there was no log, so that the start has made one. */
   readonly isNew: boolean;
-  /** Whether the member suspects that its log has lost its end. */
-  readonly hasDoubt: boolean;
   readonly hardState: HardState;
   /** Where the log begins. */
   readonly snapshot: LogPosition;
@@ -33,12 +31,11 @@ export async function recoverDisk(disk: SimulatedDisk, usual: MemberOptions): Pr
   const failure = Promise.withResolvers<never>();
   const delegate = { expired() {}, checkpoint: async () => {}, fail: failure.reject };
   const booting = bootMember({ ...options, disk, clock, logger: silentLogger }, delegate);
-  const { log, state, storage, recovery, isRestart } = await outcome(Promise.race([booting, failure.promise]), clock);
+  const { log, state, storage, isRestart } = await outcome(Promise.race([booting, failure.promise]), clock);
   const [first, index] = [storage.firstIndex(), storage.lastIndex()];
   const recovered = {
     memberId: log.memberId,
     isNew: !isRestart,
-    hasDoubt: recovery.notes.doubt !== undefined,
     hardState: storage.initialState().hardState,
     snapshot: { index: first - 1, term: storage.term(first - 1) ?? 0 },
     entries: storage.entries(first, index + 1, Number.POSITIVE_INFINITY),

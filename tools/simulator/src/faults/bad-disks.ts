@@ -7,6 +7,7 @@ import { mayBeMember, mayLoseData } from './may-lose-data.ts';
 import type { Operator } from './operator.ts';
 
 const databasePath = `${directories.database}/db`;
+const syncedEndPath = `${directories.log}/synced.tmp`;
 
 /** After so long, a write has been synced and its acknowledgement has arrived, in milliseconds. */
 const settledMs = 1_500;
@@ -51,25 +52,21 @@ export class BadDisks {
 
   /** Damages, rolls back or deletes files of a member that is down. It may refuse to start. */
   damageFiles(machine: SimulatedMember, random: SeededRandom): () => void {
-    const { clock, trace } = this.#cluster;
+    const { trace } = this.#cluster;
     const { disk } = machine;
     const older = disk.copy();
-    const untilMs = clock.monotonicMs() + settledMs;
     return () => {
       if (!this.#mayDamage(machine) || machine.hasLostDisk || !machine.options || !disk.powered) return;
       machine.crash('all', 'its files are damaged');
       disk.settle();
       this.#note(machine);
       const segments = disk.paths().filter((path) => path.startsWith(`${directories.log}/`) && path.endsWith('.wal'));
-      const others = disk.paths().filter((path) => !path.endsWith('.wal'));
+      const others = disk.paths().filter((path) => !path.endsWith('.wal') && path !== syncedEndPath);
       const groups = [segments, segments.slice(-1), [databasePath], others].filter(() => random.oneIn(2));
       for (const paths of groups) {
         const path = paths[random.below(Math.max(1, paths.length))] ?? databasePath;
-        // If the newest writes to a log are lost without a trace, nobody can know.
-        const isNewest = path === segments.at(-1);
-        if (isNewest && clock.monotonicMs() < untilMs) continue;
-        const bytes = usedBytes(isNewest ? older : disk, path);
-        this.#damage(machine, { path, bytes, older: isNewest ? undefined : contentsOf(older, path) }, random);
+        const bytes = path === segments.at(-1) ? recordedBytes(disk, path) : usedBytes(disk, path);
+        this.#damage(machine, { path, bytes, older: contentsOf(older, path) }, random);
       }
       if (groups.length > 0 && !random.oneIn(4)) return;
       const roots = [databasePath, directories.database, ...segments.slice(0, -1).slice(-1)];
@@ -134,4 +131,11 @@ export class BadDisks {
     cluster.mayStop = true;
     return true;
   }
+}
+
+/** How much of the newest segment is known to be synced. If later writes vanish without a trace, nobody can know. */
+function recordedBytes(disk: SimulatedDisk, segment: string): number {
+  const end = Buffer.from(contentsOf(disk, syncedEndPath));
+  const sequence = end.length >= 16 ? end.readBigUInt64LE(0).toString(16).padStart(16, '0') : undefined;
+  return segment.startsWith(`${directories.log}/${sequence}-`) ? Number(end.readBigUInt64LE(8)) : 0;
 }

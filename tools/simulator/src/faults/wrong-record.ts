@@ -26,12 +26,12 @@ export function spoilRecord(cluster: SimulatedCluster, machine: SimulatedMember)
     machine.crash('all', 'a record of its database is changed');
     machine.disk.settle();
     machine.heldDown++;
+    cluster.mayStop = true;
     const disk = new SimulatedDisk();
     disk.place(path, machine.disk.contents(path) ?? new Uint8Array(0));
     cluster.violations.checkLater(async () => {
       if ((await changeDecoy(disk)) && !machine.mayLackData) {
         machine.disk.place(path, disk.contents(path) ?? new Uint8Array(0));
-        cluster.mayStop = true;
       }
       machine.heldDown--;
     });

@@ -4,6 +4,8 @@ const install = 'packages/member/src/recovery/install-database.ts';
 const record = 'if (!isRecorded) {';
 const kinds = ['damaged-pages'] as const;
 const settings = { ...fewClients, repairs: 1 };
+const replay = 'packages/wal/src/replay/segment-replay.ts';
+const earlier = 'earlier releases of Quorate';
 const stuck = ['a member starts again', 'live again', 'whole again without an operator'];
 
 /** Bugs in finding and repairing a damaged database. */
@@ -51,5 +53,81 @@ export const repairMutants: readonly Mutant[] = [
       },
     ],
     scenario: { seed: 1, kinds, settings, promises: ['the scrub finds all damage'] },
+  },
+  {
+    name: 'damaged-log-passes-for-torn',
+    bug: 'zeros in the newest segment pass for a torn write, so that a member drops entries that it has acknowledged',
+    known: earlier,
+    edits: [
+      { file: replay, find: 'later === undefined ? undefined', replace: 'true ? undefined' },
+      { file: replay, find: 'if (synced !== undefined) checkReaches', replace: 'if (false) checkReaches' },
+    ],
+    scenario: {
+      seed: 1,
+      kinds: ['damaged-files'],
+      settings: { ...fewClients, burstClients: 1 },
+      promises: ['a disk keeps what was acknowledged', 'a disk keeps term and vote'],
+    },
+  },
+  {
+    name: 'parent-vouches-for-nothing',
+    bug: 'a page whose checksum was zeroed, or whose last write was lost, is served',
+    known: earlier,
+    edits: [
+      {
+        file: 'packages/bbolt/src/pages/page.ts',
+        find: 'if (expected !== 0 && expected !== this.#checksum) {',
+        replace: 'if (false) {',
+      },
+    ],
+    scenario: {
+      seed: 1,
+      kinds,
+      settings: { ...settings, burstClients: 1 },
+      promises: ['a database reads back as it was written', 'a member starts again'],
+    },
+  },
+  {
+    name: 'one-failed-read-is-damage',
+    bug: 'a read that fails once makes a sound member unready',
+    known: earlier,
+    edits: [{ file: 'packages/bbolt/src/storage/rereading.ts', find: 'attemptsMax = 2', replace: 'attemptsMax = 1' }],
+    scenario: { seed: 1, kinds: ['failing-read-once'], settings, promises: ['good data raises no alarm'] },
+  },
+  {
+    name: 'copy-is-a-second-opinion',
+    bug: 'a member with wrong data and a copy of it outvote the only correct member',
+    known: earlier,
+    edits: [
+      {
+        file: 'packages/member/src/corruption/hash-comparison.ts',
+        find: '(!one.isCopy || isConfirmed(one, same, opinions, voterIds))',
+        replace: 'true',
+      },
+    ],
+    scenario: {
+      seed: 25,
+      kinds: ['wrong-record', 'bare-quorum', 'damaged-pages'],
+      settings: { ...settings, watchers: 0, leaseHolders: 0, lockers: 0, electionMs: 500, initialCorruptCheck: 0 },
+      promises: ['good data raises no alarm'],
+    },
+  },
+  {
+    name: 'members-never-compare',
+    bug: 'without a feature gate, members never find out that their keys differ',
+    known: earlier,
+    edits: [
+      {
+        file: 'packages/member/src/corruption/corruption-checks.ts',
+        find: 'if (ranges) this.#compareRanges(ranges);',
+        replace: '',
+      },
+    ],
+    scenario: {
+      seed: 1,
+      kinds: ['wrong-record'],
+      settings: { ...fewClients, autoReplace: 0, corruptCheckMs: 0, initialCorruptCheck: 0 },
+      promises: ['members find out that they differ'],
+    },
   },
 ];
