@@ -166,6 +166,15 @@ describe('whichever sectors of the unsynced writes are lost, the log is torn', (
   });
 });
 
+it('entries that follow a synced snapshot are no proof that the commit indexes before them were synced', async () => {
+  const wal = await create();
+  await wal.append(state(1), someEntries(1, 0, 1));
+  await wal.saveSnapshot({ index: 50, term: 1, confState: undefined });
+  for (let i = 0; i < 50; i++) await wal.append(state(50), []);
+  await wal.append(state(50), someEntries(1, 50, 1));
+  expect(await conditionOf(contents().fill(0, 512, 1_024))).toBe('torn');
+});
+
 describe('a log that lost its end is damaged', () => {
   it.each(['a fifth of a second later', 'after closing'])('%s', async (when) => {
     const clock = new VirtualClock();

@@ -97,6 +97,20 @@ describe('an opened log', () => {
     await opened.wal.close();
   });
 
+  it('has on the disk what it has read, also if that was only in the cache after a failed sync', async () => {
+    const wal = await create();
+    await wal.append(state(1, 7n, 0), someEntries(1, 0, 1));
+    // After a commit index, a write and its sync are separate, and the log does not take the write back.
+    await wal.append(state(1, 7n, 1), []);
+    disk.faults = ({ kind }) => (kind === 'sync' ? { kind: 'fail', code: 'io' } : undefined);
+    await expect(wal.append(undefined, someEntries(9, 1, 1))).rejects.toMatchObject({ code: 'failed' });
+    await wal.close();
+    disk.faults = undefined;
+    expect((await openAll(disk, segmentBytes)).entries).toHaveLength(10);
+    disk.crash('none');
+    expect((await readWal({ disk, directory, from: origin })).entries).toHaveLength(10);
+  });
+
   it('keeps entries without data apart from those with empty data', async () => {
     const wal = await create();
     const entries = [
@@ -178,6 +192,36 @@ describe('an opened log', () => {
 });
 
 describe('appending', () => {
+  it.each([false, true])('waits for each operation of the disk before the next (with cuts: %s)', async (cuts) => {
+    const clock = new VirtualClock();
+    let busyUntilMs = 0;
+    const early: string[] = [];
+    const latencyMs = ({ kind, path }: DiskOperation): number => {
+      // The next segment is prepared meanwhile.
+      if (path.endsWith('.tmp') && (kind === 'create' || kind === 'open' || kind === 'truncate'))
+        return 0;
+      if (clock.monotonicMs() < busyUntilMs) early.push(`${kind} ${path}`);
+      busyUntilMs = clock.monotonicMs() + 1;
+      return 1;
+    };
+    disk = new SimulatedDisk({ clock, latencyMs });
+    disk.place('/data/note', new Uint8Array(0));
+    const finish = async <T>(work: Promise<T>): Promise<T> => {
+      const done = work.finally(() => clock.monotonicMs() < busyUntilMs && !cuts && early.push('resolved'));
+      await clock.advance(100);
+      return done;
+    };
+    const bytes = cuts ? 200 : 100_000;
+    const wal = await finish(create(bytes));
+    for (let at = 0; at < 3; at++) {
+      await finish(wal.append(state(1, 1n, at), someEntries(2, 2 * at, 1)));
+      if (at > 0) await finish(wal.append(state(1, 1n, at + 1), []));
+    }
+    await finish(wal.close());
+    await finish((await finish(openAll(disk, bytes))).wal.close());
+    expect(early).toEqual([]);
+  });
+
   it('combines appends during a sync into one write and one sync', async () => {
     const wal = await create(1_000_000);
     disk.operations.length = 0;

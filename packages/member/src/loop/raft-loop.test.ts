@@ -84,7 +84,7 @@ function setUp(readies: Ready[], leaderId = 2n, failpoints?: Failpoints, process
   const sharing = new Sharing({ clock, processBytes });
   const loop = new RaftLoop({ node, storage, log, clock, sharing, tickMs: 100, failpoints });
   loop.start(delegate);
-  return { clock, log, sent, steps, taken, loop, storage };
+  return { clock, log, sent, steps, taken, loop, storage, delegate };
 }
 
 describe('the raft loop', () => {
@@ -176,6 +176,40 @@ describe('the raft loop', () => {
     expect(steps).toEqual(['record', 'install']);
     expect(storage.lastIndex()).toBe(9);
     expect(sent.map(({ index }) => index)).toEqual([9]);
+  });
+
+  it('installs a snapshot step by step, after earlier appends and before later ones', async () => {
+    const confState = { voters: [1n], votersOutgoing: [], learners: [], learnersNext: [], autoLeave: false };
+    const snapshot = { data: new Uint8Array(0), metadata: { index: 9, term: 1, confState } };
+    const [before, work, after] = [1, 10, 11].map((index) => appendWork([Entry.create({ term: 1, index })], answer(index)));
+    Object.assign(work?.messages[0] ?? {}, { snapshot, term: 1, commit: 10 });
+    const { clock, log, sent, loop, delegate } = setUp([before, work, after] as Ready[]);
+    const steps: string[] = [];
+    const step = (name: string) => {
+      steps.push(`${name} at ${clock.monotonicMs()}, ${sent.length} sent`);
+      return new Promise<void>((resolve) => clock.setTimer(1, resolve));
+    };
+    log.append = (_, [entry]) => step(entry ? `entry ${entry.index}` : 'commit');
+    delegate.recordSnapshot = () => step('record');
+    delegate.installSnapshot = () => step('install');
+    loop.turn();
+    await clock.advance(10);
+    expect(steps).toEqual([
+      'entry 1 at 0, 0 sent',
+      'record at 1, 1 sent',
+      'commit at 2, 1 sent',
+      'entry 10 at 3, 1 sent',
+      'install at 4, 1 sent',
+      'entry 11 at 5, 1 sent',
+    ]);
+    expect(sent.map(({ index }) => index)).toEqual([1, 10, 11]);
+  });
+
+  it('stops rather than send an acknowledgement that has not waited for its append', () => {
+    const work = appendWork([Entry.create({ term: 1, index: 1 })], answer(1));
+    const { sent, loop } = setUp([{ ...work, messages: [...work.messages, { ...answer(1), term: 1 }] }]);
+    expect(() => loop.turn()).toThrow('entries are durable before they are acknowledged');
+    expect([sent, loop.isStopped]).toEqual([[], true]);
   });
 
   it('writes the commit index that makes a snapshot count before the entries that came with it', async () => {

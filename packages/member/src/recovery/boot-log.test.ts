@@ -3,7 +3,7 @@ import { SimulatedDisk, VirtualClock } from '@quorate/simulated-ports';
 import { Wal } from '@quorate/wal';
 import { expect, it } from 'vitest';
 import { TestCluster, type TestMember } from '../testdata/test-cluster.ts';
-import { openLog } from './boot-log.ts';
+import { createLog, openLog, startingFingerprint } from './boot-log.ts';
 
 const metadata = WalMetadata.encode(WalMetadata.create({ nodeId: 1n, clusterId: 2n }));
 const entry = (index: number) => Entry.create({ index, term: 1 });
@@ -30,4 +30,13 @@ it('the record of an older snapshot after that of the leader’s snapshot is ign
   const { snapshot, entries } = await openLog(cluster.optionsOf(cluster.members[0] as TestMember), '/log');
   expect(snapshot.index).toBe(9);
   expect(entries.map(({ index }) => index)).toEqual([10]);
+});
+
+it('a joining member begins with nothing, and only a log with its first entry is known to begin with no data', async () => {
+  const cluster = new TestCluster(0);
+  const log = await createLog(cluster.optionsOf(cluster.addJoining(9n)), '/log');
+  await log.wal.close();
+  expect(log.hardState).toEqual({ term: 0, vote: 0n, commit: 0 });
+  const after = (index: number) => ({ ...log, snapshot: { ...log.snapshot, index }, entries: [entry(index + 1)] });
+  expect([log, after(0), after(5)].map(startingFingerprint)).toEqual([undefined, expect.any(String), undefined]);
 });

@@ -55,6 +55,14 @@ it('entries that a leader’s snapshot has replaced are not taken for committed 
   expect(await read(4)).toBe('4@2');
 });
 
+it('nor are they when the commit index stops exactly at that snapshot', async () => {
+  const { wal, read } = await log();
+  await wal.append({ term: 1, vote: 1n, commit: 1 }, entries(1, 1, 5));
+  await wal.saveSnapshot({ index: 3, term: 2, confState: undefined });
+  await wal.append({ term: 2, vote: 1n, commit: 3 }, []);
+  expect(await read(1)).toBe('1@1');
+});
+
 it('reading goes on past an own snapshot, and past a leader’s that was never installed', async () => {
   const { wal, read } = await log();
   await wal.append({ term: 1, vote: 1n, commit: 1 }, entries(1, 1, 5));

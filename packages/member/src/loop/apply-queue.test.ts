@@ -1,0 +1,25 @@
+import { Entry } from '@quorate/protocol';
+import { VirtualClock } from '@quorate/simulated-ports';
+import { expect, it } from 'vitest';
+import { ApplyQueue } from './apply-queue.ts';
+
+it('entries are applied once and in order, one slice in each turn, and the queue is idle only after the last', async () => {
+  const clock = new VirtualClock();
+  const applied: string[] = [];
+  const queue = new ApplyQueue({
+    apply(entries) {
+      applied.push(`${entries[0]?.index} at ${clock.monotonicMs()}`);
+      return applied.length >= 3;
+    },
+    turns: { next: () => new Promise((resolve) => clock.setTimer(1, resolve)) },
+    room: () => undefined,
+    failpoints: undefined,
+  });
+  for (const index of [1, 2]) {
+    const entries = [Entry.create({ term: 1, index })];
+    if (!queue.applyNow(entries)) void queue.add(entries);
+  }
+  void queue.idle().then(() => applied.push('idle'));
+  await clock.advance(10);
+  expect(applied).toEqual(['1 at 0', '1 at 1', '1 at 2', '2 at 2', 'idle']);
+});

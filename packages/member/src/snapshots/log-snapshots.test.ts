@@ -1,0 +1,73 @@
+import { silentLogger } from '@quorate/ports';
+import { ConfState, Entry } from '@quorate/protocol';
+import { MemoryStorage } from '@quorate/raft';
+import { VirtualClock } from '@quorate/simulated-ports';
+import { expect, it } from 'vitest';
+import { LogSnapshots, type LogSnapshotsOptions } from './log-snapshots.ts';
+
+/** A log of 20 entries and a database at entry 10. Each step on the disk takes a millisecond. */
+function setUp(memberCount: number, failingStep?: string) {
+  const clock = new VirtualClock();
+  const storage = new MemoryStorage();
+  storage.append(Array.from({ length: 20 }, (_, at) => Entry.create({ term: 1, index: at + 1 })));
+  const steps: string[] = [];
+  const step = async (name: string) => {
+    steps.push(`${name} at ${clock.monotonicMs()}`);
+    await new Promise<void>((resolve) => clock.setTimer(1, resolve));
+    if (name === failingStep) throw new Error(name);
+    return { index: 10, term: 1 };
+  };
+  const snapshots = new LogSnapshots({
+    storage,
+    logger: silentLogger,
+    snapshotEntries: 5,
+    catchUpEntries: 3,
+    walSegmentsMax: 1,
+    snapshotIndex: 0,
+    node: { status: () => ({ confState: ConfState.create({ voters: [1n] }) }) },
+    state: {
+      flush: () => step('database'),
+      membership: { list: () => new Array(memberCount) },
+      store: { sharing: { bytesMax: () => 1e9 } },
+    },
+    exchange: { writeSnapFile: () => step('file'), purgeSnapFiles: async () => {} },
+    wal: {
+      saveSnapshot: () => step('record'),
+      releaseTo: (index: number) => steps.push(`release to ${index}`),
+      purge: () => step('purge'),
+    },
+    lagging: { isEmpty: true, compactableTo: (index: number) => index },
+    onFailure: (error: Error) => steps.push(`${error.message} failed`),
+  } as unknown as LogSnapshotsOptions);
+  return { clock, storage, steps, snapshots };
+}
+
+it.each([
+  [1, 11],
+  [3, 8],
+])('with %i members, entries before %i are dropped once database, file and record are durable', async (count, first) => {
+  const { clock, storage, steps, snapshots } = setUp(count);
+  const forced = snapshots.force();
+  await clock.advance(10);
+  expect(steps).toEqual(['database at 0', 'file at 1', 'record at 2', 'release to 10', 'purge at 3']);
+  expect([await forced, snapshots.snapshotIndex, storage.firstIndex()]).toEqual([true, 10, first]);
+});
+
+it.each(['database', 'file', 'record'])('nothing is dropped if the %s cannot be written', async (name) => {
+  const { clock, storage, steps, snapshots } = setUp(3, name);
+  const forced = snapshots.force();
+  await clock.advance(10);
+  expect([await forced, steps.at(-1), storage.firstIndex()]).toEqual([false, `${name} failed`, 1]);
+});
+
+it.each([
+  [0, 'database at 0'],
+  [1, 'record at 2'],
+])('a leader’s snapshot that is installed after %i ms ends an older one with the %s', async (ms, last) => {
+  const { clock, steps, snapshots } = setUp(3);
+  void snapshots.force();
+  await clock.advance(ms + 0.5);
+  snapshots.installed(15);
+  await clock.advance(10);
+  expect([steps.at(-1), snapshots.snapshotIndex]).toEqual([last, 15]);
+});
