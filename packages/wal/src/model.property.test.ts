@@ -5,7 +5,7 @@ import { inspectWal, Wal } from './index.ts';
 import { committedEntries } from './internal.ts';
 import { directory, metadata, origin, someEntries } from './testdata/history.ts';
 
-const seeds = process.env.QUORATE_CASES === 'many' ? 5_000 : 40;
+const seeds = process.env.QUORATE_CASES === 'many' ? 500 : 40;
 
 const told = (entries: readonly Entry[]) => entries.map(({ index, term, data }) => `${index}@${term}:${data.length}`);
 

@@ -166,6 +166,15 @@ describe('whichever sectors of the unsynced writes are lost, the log is torn', (
   });
 });
 
+it('a file that ends anywhere in its last record is torn, also within the padding', async () => {
+  const wal = await create();
+  const start = await endOffset();
+  await wal.append(undefined, someEntries(1, 0, 1, 2));
+  const whole = contents().slice(0, await endOffset());
+  expect(whole.at(-1)).toBe(0);
+  for (let end = start + 1; end < whole.length; end++) expect(await conditionOf(whole.slice(0, end))).toBe('torn');
+});
+
 it('entries that follow a synced snapshot are no proof that the commit indexes before them were synced', async () => {
   const wal = await create();
   await wal.append(state(1), someEntries(1, 0, 1));

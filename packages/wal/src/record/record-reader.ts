@@ -183,7 +183,8 @@ export class RecordReader {
     this.seek(offset);
     await this.fill();
     const dataBytes = this.#dataBytesSaid(frameBytes);
-    if (dataBytes === undefined || dataBytes > left) return false;
+    // A file may end within the padding, and then the record is torn although its data are complete.
+    if (dataBytes === undefined || this.#position + dataBytes > left - (left % alignmentBytes)) return false;
     if (this.#position + dataBytes > this.bytes.length) {
       this.#wanted = this.#position + dataBytes;
       await this.fill();
