@@ -1,6 +1,6 @@
 import type { FailpointName, Failpoints } from '@quorate/ports';
 import { Entry, type HardState, MessageType, RaftMessage } from '@quorate/protocol';
-import { localAppendThread, MemoryStorage, type RawNode, type Ready } from '@quorate/raft';
+import { localAppendThread, localApplyThread, MemoryStorage, type RawNode, type Ready } from '@quorate/raft';
 import { Sharing } from '@quorate/sharing';
 import { VirtualClock } from '@quorate/simulated-ports';
 import { describe, expect, it } from 'vitest';
@@ -203,6 +203,23 @@ describe('the raft loop', () => {
       'entry 11 at 5, 1 sent',
     ]);
     expect(sent.map(({ index }) => index)).toEqual([1, 10, 11]);
+  });
+
+  it('installs no snapshot while entries before it wait to be applied', async () => {
+    const confState = { voters: [1n], votersOutgoing: [], learners: [], learnersNext: [], autoLeave: false };
+    const snapshot = { data: new Uint8Array(0), metadata: { index: 9, term: 1, confState } };
+    const work = appendWork([], answer(9));
+    Object.assign(work.messages[0] ?? {}, { snapshot, term: 1, commit: 9 });
+    work.messages.unshift(RaftMessage.create({ to: localApplyThread, entries: [Entry.create({ term: 1, index: 1 })] }));
+    const { clock, log, steps, loop, delegate } = setUp([work]);
+    const room = new Promise<void>((resolve) => clock.setTimer(5, resolve));
+    delegate.roomToApply = () => (clock.monotonicMs() < 5 ? room : undefined);
+    delegate.applyEntries = () => steps.push('apply') > 0;
+    loop.turn();
+    await clock.runTurns();
+    log.endNext();
+    await clock.advance(10);
+    expect(steps).toEqual(['record', 'apply', 'install']);
   });
 
   it('stops rather than send an acknowledgement that has not waited for its append', () => {
