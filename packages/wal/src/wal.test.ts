@@ -198,8 +198,7 @@ describe('appending', () => {
     const early: string[] = [];
     const latencyMs = ({ kind, path }: DiskOperation): number => {
       // The next segment is prepared meanwhile.
-      if (path.endsWith('.tmp') && (kind === 'create' || kind === 'open' || kind === 'truncate'))
-        return 0;
+      if (path.endsWith('.tmp') && (kind === 'create' || kind === 'open' || kind === 'truncate')) return 0;
       if (clock.monotonicMs() < busyUntilMs) early.push(`${kind} ${path}`);
       busyUntilMs = clock.monotonicMs() + 1;
       return 1;

@@ -181,7 +181,9 @@ describe('the raft loop', () => {
   it('installs a snapshot step by step, after earlier appends and before later ones', async () => {
     const confState = { voters: [1n], votersOutgoing: [], learners: [], learnersNext: [], autoLeave: false };
     const snapshot = { data: new Uint8Array(0), metadata: { index: 9, term: 1, confState } };
-    const [before, work, after] = [1, 10, 11].map((index) => appendWork([Entry.create({ term: 1, index })], answer(index)));
+    const [before, work, after] = [1, 10, 11].map((index) =>
+      appendWork([Entry.create({ term: 1, index })], answer(index)),
+    );
     Object.assign(work?.messages[0] ?? {}, { snapshot, term: 1, commit: 10 });
     const { clock, log, sent, loop, delegate } = setUp([before, work, after] as Ready[]);
     const steps: string[] = [];

@@ -45,13 +45,16 @@ function setUp(memberCount: number, failingStep?: string) {
 it.each([
   [1, 11],
   [3, 8],
-])('with %i members, entries before %i are dropped once database, file and record are durable', async (count, first) => {
-  const { clock, storage, steps, snapshots } = setUp(count);
-  const forced = snapshots.force();
-  await clock.advance(10);
-  expect(steps).toEqual(['database at 0', 'file at 1', 'record at 2', 'release to 10', 'purge at 3']);
-  expect([await forced, snapshots.snapshotIndex, storage.firstIndex()]).toEqual([true, 10, first]);
-});
+])(
+  'with %i members, entries before %i are dropped once database, file and record are durable',
+  async (count, first) => {
+    const { clock, storage, steps, snapshots } = setUp(count);
+    const forced = snapshots.force();
+    await clock.advance(10);
+    expect(steps).toEqual(['database at 0', 'file at 1', 'record at 2', 'release to 10', 'purge at 3']);
+    expect([await forced, snapshots.snapshotIndex, storage.firstIndex()]).toEqual([true, 10, first]);
+  },
+);
 
 it.each(['database', 'file', 'record'])('nothing is dropped if the %s cannot be written', async (name) => {
   const { clock, storage, steps, snapshots } = setUp(3, name);

@@ -9,7 +9,8 @@ function setUp() {
   const forwarded = new ForwardedProposals({ clock, electionMs: 1_000 });
   const stepped: string[] = [];
   const add = (sender: number, ...numbers: number[]) => {
-    for (const index of numbers) forwarded.add(RaftMessage.create({ logTerm: sender, index, entries: [Entry.create()] }));
+    for (const index of numbers)
+      forwarded.add(RaftMessage.create({ logTerm: sender, index, entries: [Entry.create()] }));
   };
   /** Raft refuses proposals once it has `countMax` in all. */
   const flush = (countMax = Number.POSITIVE_INFINITY) => {
