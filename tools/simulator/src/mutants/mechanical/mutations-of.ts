@@ -43,7 +43,7 @@ const swapped: Readonly<Record<string, string>> = {
 /** Statements that only observe. Correct code never notices that an assertion is missing. */
 const observing = /^(assert|mark|([\w#.]+\.)?logger\.\w+)\(/;
 
-/** All mutations of a TypeScript source: swapped operators, negated conditions, dropped statements and awaits, off-by-ones. */
+/** All mutations of a TypeScript source: of operators, conditions, statements, awaits and small numbers. */
 export function mutationsOf(file: string, source: string): Mutation[] {
   const mutations: Mutation[] = [];
   const visit = (value: unknown): void => {
