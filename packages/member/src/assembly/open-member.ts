@@ -4,7 +4,7 @@ import type { MemberEnd } from '../member-end.ts';
 import { MemberMeasures } from '../member-measures.ts';
 import type { MemberBootstrap, MemberOptions } from '../member-options.ts';
 import { urlsOf } from '../recovery/bootstrap.ts';
-import { dataLayout, directoriesOf } from '../recovery/data-layout.ts';
+import { dataLayout } from '../recovery/data-layout.ts';
 import type { Damage } from '../recovery/database-damage.ts';
 import { openOrRejoin } from '../recovery/open-or-rejoin.ts';
 import type { RepairOptions } from '../recovery/repair-options.ts';
@@ -96,9 +96,10 @@ export function repairs({ autoRepair, forceNewCluster }: MemberSettings): boolea
 
 /** Keeps the peers' URLs beside the member's directories, where they outlive its data. */
 function leaveWitnesses({ settings, machine }: Start, { id: ownId, state: { membership } }: Member): Promise<void> {
+  const { roots } = dataLayout(settings.dataDirectory, settings.walDirectory);
   const leave = async () => {
     const otherUrls = membership.list().flatMap(({ id, peerUrls }) => (id === ownId ? [] : [peerUrls]));
-    for (const directory of directoriesOf(settings)) await machine.mounts.record(directory, otherUrls);
+    for (const directory of roots) await machine.mounts.record(directory, otherUrls);
   };
   let recorded = leave();
   membership.onChange = () => {

@@ -42,9 +42,9 @@ export class Abstention {
   admits(message: RaftMessage): boolean {
     const { type, from, term, commit, reject } = message;
     const { node } = this.#parts;
-    // A heartbeat commits only what its receiver has acknowledged.
+    // A heartbeat commits only what its receiver has acknowledged, in the same term.
     const commits = type === MessageType.MsgHeartbeat && term >= node.term && commit > node.committedIndex;
-    if (commits && !this.#isOutdated && commit > node.basicStatus().lastIndex) this.#endOutdated(commit);
+    if (commits && (term > node.term || commit > node.basicStatus().lastIndex)) this.#endOutdated(commit);
     if (this.#isOutdated) return false;
     if (type === MessageType.MsgVote || type === MessageType.MsgPreVote) {
       this.#logEnds.set(from, message);
@@ -90,14 +90,16 @@ export class Abstention {
     return false;
   }
 
-  #endOutdated(acknowledged: number): void {
+  #endOutdated(commit: number): void {
+    if (this.#isOutdated) return;
     const { recovery, log, layout } = this.#booted;
     const { node, onFailure } = this.#parts;
     mark('a leader shows that the log is outdated');
     this.#isOutdated = true;
+    const acknowledged = Math.max(commit, node.basicStatus().lastIndex + 1);
     const problem =
-      `this member has acknowledged entry ${acknowledged}, but its log ends at ${node.basicStatus().lastIndex}: the ` +
-      `files in ${layout.memberDirectory} may be an old copy, or the log lost its end; ${recoveryAdvice}`;
+      `this member has acknowledged the leader's entry ${commit}, but its log lacks it: the files in ` +
+      `${layout.memberDirectory} may be an old copy, or the log lost its end; ${recoveryAdvice}`;
     // A restore must not be undone because a member of the old cluster still runs.
     if (log.snapshot.term === foundingTerm && log.entries.length === 0) onFailure(new FatalMemberError(problem));
     else {

@@ -12,7 +12,7 @@ import { type BootedLog, createLog, openLog } from './boot-log.ts';
 import { type DataLayout, dataLayout } from './data-layout.ts';
 import { damageIn, problemIn } from './database-damage.ts';
 import { decide, type Findings } from './decide.ts';
-import { fetchDatabase, fetchedPath, knownPeers, readPosition, sizeOf } from './fetch-database.ts';
+import { fetchDatabase, knownPeers, readPosition, sizeOf } from './fetch-database.ts';
 import { forceNewCluster } from './force-new-cluster.ts';
 import { installDatabase } from './install-database.ts';
 import { completeOldRestore, contradiction, knownConfiguration, requireLogOfRestore } from './matching-files.ts';
@@ -43,6 +43,8 @@ export interface BootedMember extends MemberFiles {
 /** What was found, and one line for the operator about what is wrong. */
 type Found = Findings & { readonly problem?: string; readonly cause?: unknown };
 
+type Opened = Partial<Found> & { readonly booted?: BootedMember };
+
 /**
  * Opens or creates a member's files, and does with them what `decide` says. Rejects with the error of a damaged log, with
  * an IncompleteLogError if the member needs a new id for another reason, or with another FatalMemberError.
@@ -61,26 +63,25 @@ export async function bootMember(
     // A second database would be no better than the first.
     if (hasFetched) found = { ...found, peers: 'refused' };
     // The member has just run with this log, so it needs no position to check it against.
-    if (repair?.damage && found.log !== 'short')
-      found = { ...found, database: 'damaged', problem: repair.damage.problem };
+    const problem = found.log === 'short' ? undefined : repair?.damage?.problem;
+    if (problem) found = { ...found, database: 'damaged', problem };
     for (;;) {
       const { action, reason } = decide(found);
       if (action === 'install' || action === 'install-with-doubt') {
-        if (await installDatabase(options, files, { hasDoubt: action !== 'install', isContinued: !hasFetched })) break;
+        if (await installDatabase({ ...options, ...files }, action !== 'install', !hasFetched)) break;
         found = { ...found, marker: 'none' };
       } else if (action === 'fetch') {
         logger.error('the database is damaged', { error: found.problem });
         const refusal = await fetchWithPatience(options, files);
         hasFetched = true;
-        found = refusal
-          ? { ...found, peers: 'refused', problem: `${found.problem}; ${refusal}` }
-          : { ...found, marker: 'fetched' };
+        if (refusal) found = { ...found, peers: 'refused', problem: `${found.problem}; ${refusal}` };
+        else found = { ...found, marker: 'fetched' };
       } else if (action === 'start' || action === 'start-with-doubt') {
         if (found.database === 'none') await recovery.note({ doubt: 'unchecked' });
         const opened = await openState(options, files, delegate);
-        if ('state' in opened) return opened;
+        if (opened.booted) return opened.booted;
         found = { ...found, ...opened };
-      } else throw stopError(options, files, found, action === 'stop' ? reason : undefined);
+      } else throw action === 'stop' ? stopError(options, files, found, reason) : new IncompleteLogError(found.problem);
     }
   } catch (error) {
     await log.wal.close();
@@ -110,12 +111,13 @@ async function openFiles(options: MemberOptions): Promise<MemberFiles> {
     if (!isRestart) {
       await recovery.note({ copy: undefined, wrong: undefined, doubt: undefined, acknowledged: undefined });
       // It must not meet the log of another cluster.
-      if (await disk.kind(fetchedPath(layout))) await disk.remove(fetchedPath(layout));
+      if (await disk.kind(layout.fetchedPath)) await disk.remove(layout.fetchedPath);
     }
     if (log.repaired) await recovery.note({ doubt: recovery.notes.doubt ?? 'torn' });
     await requireLogOfRestore(disk, layout, log);
-    await placeReceivedDatabase(options, layout, recovery, log.snapshot.index);
-    return { layout, log, recovery, isRestart };
+    const files = { layout, log, recovery, isRestart };
+    await placeReceivedDatabase(options, files);
+    return files;
   } catch (error) {
     await log.wal.close();
     throw error;
@@ -145,12 +147,8 @@ async function removeLeftovers(disk: Disk, layout: DataLayout, hasLog: boolean):
  * Completes the installation of a leader's snapshot after a crash: the snapshot is recorded in the log, but its
  * database has not been moved into place.
  */
-async function placeReceivedDatabase(
-  { disk, logger }: MemberOptions,
-  layout: DataLayout,
-  recovery: RecoveryState,
-  index: number,
-): Promise<void> {
+async function placeReceivedDatabase({ disk, logger }: MemberOptions, { layout, log, recovery }: MemberFiles) {
+  const { index } = log.snapshot;
   const received = index > 0 ? await findReceivedDatabase(disk, layout.snapDirectory, index) : undefined;
   if (received) {
     mark('a start completes the installation of a snapshot');
@@ -165,19 +163,19 @@ async function placeReceivedDatabase(
 /** Compares the position of the database with the log, and changes neither. */
 async function inspect(options: MemberOptions, { layout, log, recovery }: MemberFiles): Promise<Found> {
   const { disk, repair, autoReplace, forceNewCluster: isForced } = options;
-  const { databasePath: path, walDirectory, memberDirectory } = layout;
+  const { databasePath: path, walDirectory, memberDirectory, snapDirectory } = layout;
   const { doubt, acknowledged = 0 } = recovery.notes;
   const lastIndex = log.snapshot.index + log.entries.length;
   const ends = `the log in ${walDirectory} ends at ${lastIndex}`;
   const found: Found = {
     log: acknowledged > lastIndex ? 'outdated' : (doubt ?? 'intact'),
     database: 'intact',
-    marker: (await disk.kind(fetchedPath(layout))) ? 'fetched' : 'none',
+    marker: (await disk.kind(layout.fetchedPath)) ? 'fetched' : 'none',
     mount: 'present',
     repair: repair ? 'on' : 'off',
     replace: autoReplace && !isForced ? 'on' : 'off',
     peers: 'unasked',
-    problem: `this member has acknowledged entry ${acknowledged}, but ${ends}`,
+    problem: `${ends}, and lacks entries that the member has acknowledged: it may be an old copy`,
   };
   // A crash has interrupted the installation, which has already judged the database.
   const isInstalling = found.marker === 'fetched' && recovery.copy && recovery.copy.revision === undefined;
@@ -186,21 +184,16 @@ async function inspect(options: MemberOptions, { layout, log, recovery }: Member
   const isNew = log.snapshot.index === 0 && log.hardState.term <= foundingTerm;
   if ((await sizeOf(disk, path)) === 0) {
     if (log.snapshot.index === 0) return { ...found, database: isNew ? 'intact' : 'none' };
-    const hasTrace =
-      walDirectory.startsWith(`${memberDirectory}/`) || (await disk.list(layout.snapDirectory)).length > 0;
+    const isBesideLog = walDirectory.startsWith(`${memberDirectory}/`);
+    const isThere = isBesideLog || (await disk.list(snapDirectory)).length > 0 || (await repair?.isMounted?.());
     const problem = `${noSnapshotDatabase}: ${path} is missing or empty, and the log in ${walDirectory} does not reach back to the beginning`;
-    return {
-      ...found,
-      database: 'missing',
-      mount: hasTrace || (await repair?.isMounted?.()) ? 'present' : 'unproven',
-      problem,
-    };
+    return { ...found, database: 'missing', mount: isThere ? 'present' : 'unproven', problem };
   }
   try {
     const { index, term } = await readPosition(disk, path);
     const at = `${path} is at entry ${index}, but`;
-    if (index > lastIndex)
-      return { ...found, log: 'short', problem: `${at} ${ends}: they do not belong together, or the log lost its end` };
+    const short = `${at} ${ends}: they do not belong together, or the log lost its end`;
+    if (index > lastIndex) return { ...found, log: 'short', problem: short };
     if (index >= log.snapshot.index) return found;
     const problem = `${noSnapshotDatabase}: ${at} the log begins after ${log.snapshot.index}: the entries in between are lost`;
     // A restored database must not be replaced with that of the old cluster.
@@ -212,11 +205,7 @@ async function inspect(options: MemberOptions, { layout, log, recovery }: Member
 }
 
 /** Reads the whole database. Resolves with what is wrong if it is damaged, or does not belong to the log. */
-async function openState(
-  options: MemberOptions,
-  files: MemberFiles,
-  delegate: StateDelegate,
-): Promise<BootedMember | Partial<Found>> {
+async function openState(options: MemberOptions, files: MemberFiles, delegate: StateDelegate): Promise<Opened> {
   const { layout, log } = files;
   let state: MemberState | undefined;
   try {
@@ -228,7 +217,7 @@ async function openState(
     const isForced = options.forceNewCluster && files.isRestart;
     const storage = raftStorage({ ...log, ...(isForced && (await forceNewCluster(log, state, options))) }, state);
     await addPublishedFromFiles(state, options.disk, layout.snapDirectory, log);
-    return { ...files, state, storage };
+    return { booted: { ...files, state, storage } };
   } catch (error) {
     await state?.close().catch(() => {});
     if (!damageIn(error)) throw error;
@@ -238,8 +227,10 @@ async function openState(
 
 /** Resolves with why it has failed, if it has. */
 async function fetchWithPatience(options: MemberOptions, files: MemberFiles): Promise<string | undefined> {
-  const peers = await knownPeers(options, files);
-  const place = { indexMin: files.log.snapshot.index, voters: peers.length + 1, signal: new AbortController().signal };
+  const { index: indexMin, confState } = files.log.snapshot;
+  const peers = await knownPeers({ ...options, ...files });
+  const voters = Math.max(peers.length + 1, confState?.voters.length ?? 0);
+  const place = { indexMin, voters, signal: new AbortController().signal };
   for (let attempt = 1; ; attempt++) {
     const refusal = await fetchDatabase(peers, { ...options, ...files, ...place }).then(() => undefined, problemIn);
     if (refusal === undefined || attempt === attemptsMax || peers.length === 0) return refusal;
@@ -247,25 +238,17 @@ async function fetchWithPatience(options: MemberOptions, files: MemberFiles): Pr
   }
 }
 
-/** Without a reason to stop, the member is going to be replaced. */
-function stopError(
-  { repair }: MemberOptions,
-  { layout, log }: MemberFiles,
-  found: Found,
-  reason: string | undefined,
-): unknown {
-  if (found.cause && !repair && reason) return found.cause;
-  if (reason === undefined) return new IncompleteLogError(found.problem);
-  const isLogGood = found.log !== 'short' && found.database !== 'foreign';
+function stopError({ repair }: MemberOptions, { layout, log }: MemberFiles, found: Found, reason: string): unknown {
+  if (found.cause && !repair) return found.cause;
+  const { dataDirectory, walDirectory, databasePath } = layout;
+  const canRebuild = log.snapshot.index === 0 && found.log !== 'short' && found.database !== 'foreign';
   const sentences = [
     found.problem,
     `The member stops: ${reason}`,
     found.mount === 'unproven' &&
-      `Check that the disk for ${layout.dataDirectory} is mounted. If it is lost, also move ${layout.walDirectory} away`,
+      `Check that the disk for ${dataDirectory} is mounted. If it is lost, also move ${walDirectory} away`,
     found.database === 'missing' && 'If you still have it, put the file back',
-    isLogGood &&
-      log.snapshot.index === 0 &&
-      `The log reaches back to the beginning, and rebuilds ${layout.databasePath} if you move that away`,
+    canRebuild && `The log reaches back to the beginning, and rebuilds ${databasePath} if you move that away`,
     `I${mismatchAdvice.slice(1)}`,
     repair?.restoreCommand && `To restore from the backups, run \`${repair.restoreCommand}\``,
   ];

@@ -14,14 +14,9 @@ const founderTimeoutMs = 1000;
 
 /** What a member without a log works with. */
 export interface Joiner {
-  readonly settings: Pick<
-    MemberSettings,
-    'name' | 'initialCluster' | 'dataDirectory' | 'walDirectory' | 'autoReplace' | 'forceNewCluster'
-  >;
-  readonly machine: Pick<Machine, 'clock' | 'disk' | 'mounts'>;
-  readonly network: Pick<Network, 'discover' | 'onFounding'> & {
-    readonly peers: Pick<Peers, 'view' | 'catchUp' | 'replace'>;
-  };
+  readonly settings: MemberSettings;
+  readonly machine: Machine;
+  readonly network: Network;
   readonly logger: Logger;
 }
 
@@ -42,11 +37,7 @@ export function urlsOf(own: string, { members }: InitialCluster) {
 }
 
 /** The view of a member that runs. */
-export async function viewOf(
-  peers: Pick<Peers, 'view'>,
-  urls: readonly string[],
-  timeoutMs: number,
-): Promise<ClusterView> {
+export async function viewOf(peers: Peers, urls: readonly string[], timeoutMs: number): Promise<ClusterView> {
   const view = await peers.view(urls, timeoutMs);
   if (view === 'founding') throw new Error('the member waits for the other founders');
   return view;

@@ -5,6 +5,10 @@ export interface DataLayout {
   readonly walDirectory: string;
   readonly snapDirectory: string;
   readonly databasePath: string;
+  /** A complete and checked database of another member, which the next start puts in place. */
+  readonly fetchedPath: string;
+  /** The directories that the operator has named. Each may be on a disk of its own. */
+  readonly roots: readonly string[];
 }
 
 /** Returns the paths in a data directory; `walDirectory` is `--wal-dir`, if the log is stored elsewhere. */
@@ -17,13 +21,7 @@ export function dataLayout(dataDirectory: string, walDirectory?: string): DataLa
     walDirectory: walDirectory || `${memberDirectory}/wal`,
     snapDirectory,
     databasePath: `${snapDirectory}/db`,
+    fetchedPath: `${snapDirectory}/db.fetched`,
+    roots: walDirectory ? [dataDirectory, walDirectory] : [dataDirectory],
   };
-}
-
-/** The directories that the operator has named. Each may be on a disk of its own. */
-export function directoriesOf(settings: {
-  readonly dataDirectory: string;
-  readonly walDirectory?: string | undefined;
-}): string[] {
-  return settings.walDirectory ? [settings.dataDirectory, settings.walDirectory] : [settings.dataDirectory];
 }

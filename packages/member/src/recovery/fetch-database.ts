@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { Database } from '@quorate/bbolt';
+import { Database, type ReadTransaction } from '@quorate/bbolt';
 import { assert, type Disk } from '@quorate/ports';
 import { ConfChange, EntryType, hexId } from '@quorate/protocol';
 import { repairsMaxDefault } from '@quorate/protocol/internal';
@@ -18,9 +18,7 @@ import { ConsistentIndex } from '../state/consistent-index.ts';
 import { startingFingerprint } from './boot-log.ts';
 import type { MemberFiles } from './boot-member.ts';
 import { chooseDonors, type Donor } from './choose-donors.ts';
-import type { DataLayout } from './data-layout.ts';
 import { problemIn } from './database-damage.ts';
-import type { DatabaseRequest } from './repair-options.ts';
 
 /**
  * Until it is checked, the database is stored like a leader's snapshot at this index. No log gets that far, so it is
@@ -34,11 +32,6 @@ const spareBytes = 128 * 1024 * 1024;
 /** The free space is checked again after this many bytes, because the other database may be larger. */
 const spaceCheckBytes = 16 * 1024 * 1024;
 
-/** A complete and checked database of another member, which the next start puts in place. */
-export function fetchedPath({ databasePath }: DataLayout): string {
-  return `${databasePath}.fetched`;
-}
-
 export interface FetchOptions extends MemberFiles, Pick<MemberOptions, 'disk' | 'logger' | 'repair'> {
   /** The entry after which the log begins. */
   readonly indexMin: number;
@@ -48,18 +41,13 @@ export interface FetchOptions extends MemberFiles, Pick<MemberOptions, 'disk' | 
 }
 
 /**
- * Asks the members whose keys agree in turn, and stores the first usable database at {@link fetchedPath}. Rejects with
+ * Asks the members whose keys agree in turn, and stores the first usable database at `db.fetched`. Rejects with
  * the reason of each member if there is none.
  */
 export async function fetchDatabase(peers: readonly Donor[], options: FetchOptions): Promise<void> {
   const { repair, recovery, log, indexMin, voters, signal } = options;
   assert(repair !== undefined, 'only a member that repairs itself fetches a database');
-  const request: DatabaseRequest = {
-    memberId: log.memberId,
-    clusterId: log.clusterId,
-    fingerprint: startingFingerprint(log),
-    indexMin,
-  };
+  const request = { memberId: log.memberId, clusterId: log.clusterId, fingerprint: startingFingerprint(log), indexMin };
   const repairs = await recovery.countRepairs();
   if (repairs >= (repair.repairsMax ?? repairsMaxDefault)) {
     const advice = `check the disk, then delete ${recovery.repairsPath} to allow more`;
@@ -77,16 +65,12 @@ export async function fetchDatabase(peers: readonly Donor[], options: FetchOptio
       problems.push(`${donor.peerUrls.join(',')}: ${problemIn(error)}`);
     }
   }
-  throw new Error(
-    problems.length > 0 ? `no other member has sent its own (${problems.join('; ')})` : 'there is no other member',
-  );
+  if (problems.length > 0) throw new Error(`no other member has sent its own (${problems.join('; ')})`);
+  throw new Error(voters > 1 ? 'it knows no other member: list them in --initial-cluster' : 'there is no other member');
 }
 
 /** The other members, or the trusted ones, as far as they are known without the database. */
-export async function knownPeers(
-  { disk, repair }: MemberOptions,
-  { layout, log, recovery }: MemberFiles,
-): Promise<Donor[]> {
+export async function knownPeers({ disk, repair, layout, log, recovery }: MemberOptions & MemberFiles) {
   const trustedIds = repair?.damage?.trustedIds ?? (await recovery.readDamage())?.trustedIds;
   const { snapshot } = await loadNewestSnapFile(disk, layout.snapDirectory);
   const peers = decodePeerUrls(snapshot?.data ?? new Uint8Array(0));
@@ -97,9 +81,7 @@ export async function knownPeers(
     else if (change?.kind === 'update') peers.set(change.id, change.peerUrls);
   }
   peers.delete(log.memberId);
-  const named = [...peers]
-    .filter(([id]) => trustedIds?.includes(id) ?? true)
-    .map(([id, peerUrls]) => ({ id, peerUrls }));
+  const named = [...peers].flatMap(([id, peerUrls]) => (trustedIds?.includes(id) === false ? [] : [{ id, peerUrls }]));
   const all = [...(trustedIds ? [] : (repair?.knownPeerUrls ?? [])).map((peerUrls) => ({ peerUrls })), ...named];
   return [...new Map(all.map((donor) => [donor.peerUrls.join(), donor])).values()];
 }
@@ -125,21 +107,7 @@ async function requireSpace({ repair, layout }: FetchOptions, bytes: number): Pr
   throw new Error(`the disk of ${layout.snapDirectory} has too little space for another database: ${advice}`);
 }
 
-async function* whileSpaceLasts(chunks: AsyncIterable<Uint8Array>, options: FetchOptions) {
-  let uncheckedBytes = 0;
-  for await (const chunk of chunks) {
-    uncheckedBytes += chunk.length;
-    if (uncheckedBytes >= spaceCheckBytes) await requireSpace(options, 0);
-    uncheckedBytes %= spaceCheckBytes;
-    yield chunk;
-  }
-}
-
-async function fetchFrom(
-  { id, peerUrls }: Donor,
-  sent: AsyncIterable<Uint8Array>,
-  options: FetchOptions,
-): Promise<void> {
+async function fetchFrom(donor: Donor, sent: AsyncIterable<Uint8Array>, options: FetchOptions): Promise<void> {
   const { disk, logger, layout, log, recovery, indexMin } = options;
   const removeUnchecked = async () => {
     const left = await findReceivedDatabase(disk, layout.snapDirectory, uncheckedIndex);
@@ -147,13 +115,13 @@ async function fetchFrom(
   };
   await removeUnchecked();
   try {
-    const chunks = withoutHash(whileSpaceLasts(sent, options));
+    const chunks = withoutHash(sent, options);
     const path = await saveReceivedDatabase(disk, layout.snapDirectory, uncheckedIndex, chunks);
     const { index } = await readUsable(disk, path, log.memberId, indexMin, true);
-    await recovery.note({ donor: id === undefined ? undefined : hexId(id) });
-    await disk.rename(path, fetchedPath(layout));
+    await recovery.note({ donor: donor.id === undefined ? undefined : hexId(donor.id) });
+    await disk.rename(path, layout.fetchedPath);
     await disk.syncDirectory(layout.snapDirectory);
-    logger.info('fetched a database to replace the damaged one', { 'peer-urls': peerUrls, index });
+    logger.info('fetched a database to replace the damaged one', { 'peer-urls': donor.peerUrls, index });
   } finally {
     await removeUnchecked();
   }
@@ -170,8 +138,7 @@ export async function readUsable(disk: Disk, path: string, memberId: bigint, ind
     if (!transaction.bucket('cluster')?.get(clusterVersionKey)) throw new Error('its database has no cluster version');
   });
   if (term === 0 || !confState) throw new Error('its database is empty, or was written by etcd before 3.5');
-  if (index < indexMin)
-    throw new Error(`its database is at entry ${index}, but this member's log begins after ${indexMin}`);
+  if (index < indexMin) throw new Error(`its database is at entry ${index}, but the log here begins after ${indexMin}`);
   if (!members.some(({ id }) => id === memberId)) throw new Error('its database does not list this member');
   return { index, term, confState, members };
 }
@@ -181,7 +148,7 @@ export async function readPosition(
   disk: Disk,
   path: string,
   checksAll = false,
-  more?: (transaction: ReturnType<Database['beginRead']>) => void,
+  more?: (read: ReadTransaction) => void,
 ) {
   const scan = checksAll ? { bucket: 'key', onLeaf() {} } : undefined;
   const database = await Database.open({ disk, path, readOnly: true }, scan);
@@ -202,19 +169,19 @@ export async function sizeOf(disk: Disk, path: string): Promise<number> {
   return (await file?.size().finally(() => file.close())) ?? 0;
 }
 
-/** Yields all but the SHA-256 at the end, and throws if that does not match. */
-async function* withoutHash(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+/** Yields all but the SHA-256 at the end, and throws if that does not match, or if space runs short. */
+async function* withoutHash(chunks: AsyncIterable<Uint8Array>, options: FetchOptions): AsyncGenerator<Uint8Array> {
   const hash = createHash('sha256');
   let last: Uint8Array = new Uint8Array(0);
+  let uncheckedBytes = 0;
   for await (const chunk of chunks) {
-    const isShort = chunk.length < trailerBytes;
-    const bytes = isShort ? Buffer.concat([last, chunk]) : chunk;
-    const end = Math.max(0, bytes.length - trailerBytes);
-    for (const part of isShort ? [bytes.subarray(0, end)] : [last, bytes.subarray(0, end)]) {
-      hash.update(part);
-      yield part;
-    }
-    last = Uint8Array.from(bytes.subarray(end));
+    uncheckedBytes = (uncheckedBytes % spaceCheckBytes) + chunk.length;
+    if (uncheckedBytes >= spaceCheckBytes) await requireSpace(options, 0);
+    const bytes = Buffer.concat([last, chunk]);
+    const body = bytes.subarray(0, Math.max(0, bytes.length - trailerBytes));
+    last = bytes.subarray(body.length);
+    hash.update(body);
+    yield body;
   }
   if (!hash.digest().equals(last)) throw new Error('its database is incomplete, or does not match its hash');
 }

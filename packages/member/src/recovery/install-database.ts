@@ -4,7 +4,7 @@ import { encodeMembershipStore, saveSnapFile } from '@quorate/snapshot';
 import { FatalMemberError, mismatchAdvice } from '../member-error.ts';
 import type { MemberOptions } from '../member-options.ts';
 import type { MemberFiles } from './boot-member.ts';
-import { fetchedPath, readUsable, removeSetAside } from './fetch-database.ts';
+import { readUsable, removeSetAside } from './fetch-database.ts';
 import { configurationOf } from './matching-files.ts';
 
 /**
@@ -20,22 +20,18 @@ import { configurationOf } from './matching-files.ts';
  *
  * The fetched file is renamed last. Until then a crash makes the next start repeat all steps.
  */
-export async function installDatabase(
-  { disk, logger }: MemberOptions,
-  files: MemberFiles,
-  { hasDoubt, isContinued }: { readonly hasDoubt: boolean; readonly isContinued: boolean },
-): Promise<boolean> {
-  const { layout, log, recovery } = files;
+export async function installDatabase(files: MemberOptions & MemberFiles, hasDoubt: boolean, isContinued: boolean) {
+  const { disk, logger, layout, log, recovery } = files;
   const { databasePath, snapDirectory } = layout;
   const { snapshot, hardState, wal } = log;
-  const fetched = await readUsable(disk, fetchedPath(layout), log.memberId, snapshot.index).catch((error) => {
+  const fetched = await readUsable(disk, layout.fetchedPath, log.memberId, snapshot.index).catch((error) => {
     if (error instanceof DiskError) throw error;
   });
-  if (!fetched) return disk.remove(fetchedPath(layout)).then(() => false);
+  if (!fetched) return disk.remove(layout.fetchedPath).then(() => false);
   const { index, term, confState, members } = fetched;
   const loggedTerm = index === snapshot.index ? snapshot.term : log.entries[index - snapshot.index - 1]?.term;
   if (loggedTerm !== term && index <= hardState.commit) {
-    await disk.remove(fetchedPath(layout));
+    await disk.remove(layout.fetchedPath);
     throw new FatalMemberError(
       `the database of another member and the log in ${layout.walDirectory} do not belong together: the committed ` +
         `entry ${index} has term ${term} there and term ${loggedTerm} here; ${mismatchAdvice}`,
@@ -51,11 +47,8 @@ export async function installDatabase(
   const isRecorded = loggedTerm === term && (snapshot.index === 0 || names.some((name) => name.endsWith('.snap')));
   if (!isRecorded) {
     const metadata = { index, term, confState: configurationOf(confState, members) };
-    await saveSnapFile(
-      disk,
-      snapDirectory,
-      RaftSnapshot.create({ data: encodeMembershipStore({ members }), metadata }),
-    );
+    const data = encodeMembershipStore({ members });
+    await saveSnapFile(disk, snapDirectory, RaftSnapshot.create({ data, metadata }));
     await wal.saveSnapshot(metadata);
     // The record counts once the commit index has reached it. A vote belongs to its term.
     const ballot = term > hardState.term ? { term, vote: 0n } : hardState;
@@ -66,7 +59,7 @@ export async function installDatabase(
   if (names.includes('db')) await disk.rename(databasePath, `${snapDirectory}/${aside}`);
   await disk.syncDirectory(snapDirectory);
   await recovery.forgetDamage();
-  await disk.rename(fetchedPath(layout), databasePath);
+  await disk.rename(layout.fetchedPath, databasePath);
   await disk.syncDirectory(snapDirectory);
   const advice = `check the disk${names.includes('db') ? `, then delete ${snapDirectory}/${aside}` : ''}`;
   logger.warn('replaced the damaged database with that of another member', { index, 'what-to-do': advice });

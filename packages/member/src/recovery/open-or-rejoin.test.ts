@@ -3,7 +3,7 @@ import { SeededRandom, SimulatedDisk, VirtualClock } from '@quorate/simulated-po
 import { type ClusterMember, clusterMember, encodeMember } from '@quorate/snapshot';
 import { WalError } from '@quorate/wal';
 import { expect, it } from 'vitest';
-import type { Mounts } from '../assembly/machine.ts';
+import type { Mounts, Peers } from '../assembly/machine.ts';
 import type { MemberBootstrap } from '../member-options.ts';
 import type { Joiner } from './bootstrap.ts';
 import { openOrRejoin } from './open-or-rejoin.ts';
@@ -18,7 +18,7 @@ function machine() {
   const [clock, disk] = [new VirtualClock(), new SimulatedDisk()];
   const cluster = { clusterId: 9n, members: founders as readonly ClusterMember[] };
   const founding: MemberBootstrap = { state: 'new', memberId: 3n, ...cluster };
-  const peers: Joiner['network']['peers'] = {
+  const peers: Pick<Peers, 'view' | 'catchUp' | 'replace'> = {
     view: async () => cluster,
     catchUp: async () => {},
     replace: async (_urls, lost) => {
@@ -37,7 +37,7 @@ function machine() {
   const start = async (changes: Partial<Mounts> & { peers?: typeof peers; names?: string[] } = {}) => {
     const members = new Map((changes.names ?? ['m1', 'm2', 'm3']).map((name) => [name, [name]]));
     const initialCluster = { members, founding };
-    const joiner: Joiner = {
+    const joiner = {
       settings: { name: 'm3', dataDirectory: '/data', walDirectory: '/log/wal', autoReplace: true, initialCluster },
       machine: {
         clock,
@@ -51,7 +51,7 @@ function machine() {
     const end = (result: unknown) => {
       outcome = String(result);
     };
-    openOrRejoin(joiner, open).then(end, end);
+    openOrRejoin(joiner as unknown as Joiner, open).then(end, end);
     await clock.advance(5_000);
     return outcome;
   };

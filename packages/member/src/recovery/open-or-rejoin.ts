@@ -6,7 +6,7 @@ import type { ClusterView, Witness } from '../assembly/machine.ts';
 import { FatalMemberError, IncompleteLogError } from '../member-error.ts';
 import type { MemberBootstrap } from '../member-options.ts';
 import { bootstrapOf, type Joiner, urlsOf, viewOf } from './bootstrap.ts';
-import { type DataLayout, dataLayout, directoriesOf } from './data-layout.ts';
+import { type DataLayout, dataLayout } from './data-layout.ts';
 import { problemIn } from './database-damage.ts';
 import { decide, type Findings } from './decide.ts';
 import { RecoveryState } from './recovery-state.ts';
@@ -24,6 +24,10 @@ const quorumTimeoutMs = 8000;
 const setAsideMax = 3;
 
 const damagedLogCodes = ['corrupt', 'not-found', 'snapshot-not-found', 'snapshot-mismatch'];
+
+const noQuorumAdvice =
+  'start the others; if a majority has lost its data, restore a backup, or use --force-new-cluster on an intact ' +
+  'member, which loses the writes that it lacks';
 
 /**
  * Opens a member. `open` gets undefined if the member has a log, and otherwise its identity. One that has lost its log
@@ -45,10 +49,9 @@ export async function openOrRejoin<Opened>(
   try {
     if (await hasWal(joiner.machine.disk, layout.walDirectory)) return await open(undefined);
   } catch (error) {
-    const isLost =
-      error instanceof WalError ? damagedLogCodes.includes(error.code) : error instanceof IncompleteLogError;
-    if (!isLost) throw error;
-    damage = error as Error;
+    const isDamaged = error instanceof WalError && damagedLogCodes.includes(error.code);
+    if (!isDamaged && !(error instanceof IncompleteLogError)) throw error;
+    damage = error;
   }
   return open(await new Rejoin(joiner, layout).findIdentity(damage));
 }
@@ -67,8 +70,6 @@ class Rejoin {
   readonly #layout: DataLayout;
   readonly #recovery: RecoveryState;
   readonly #isLogApart: boolean;
-  #ownUrls: readonly string[] = [];
-  #founding: MemberBootstrap | undefined;
   #isKnownToHaveRun = false;
 
   constructor(joiner: Joiner, layout: DataLayout) {
@@ -80,7 +81,7 @@ class Rejoin {
 
   async findIdentity(damage: Error | undefined): Promise<MemberBootstrap> {
     const { settings, machine, network, logger } = this.#joiner;
-    const { dataDirectory, walDirectory, databasePath } = this.#layout;
+    const { dataDirectory, walDirectory, databasePath, roots } = this.#layout;
     const replace = settings.autoReplace && !settings.forceNewCluster ? 'on' : 'off';
     const log = damage === undefined ? 'none' : damage instanceof WalError ? 'damaged' : 'short';
     // Otherwise the start finds out whether the database holds data: etcd creates it before its log.
@@ -91,42 +92,31 @@ class Rejoin {
     if (decide(disk).action === 'first-start') return bootstrapOf(this.#joiner, initial, walDirectory);
 
     const isEmpty = log === 'none' && database === 'none';
-    const error = damage
-      ? problemIn(damage)
-      : `there is ${isEmpty ? 'no data' : 'a database, but no log'} in ${dataDirectory}`;
+    const absence = `there is ${isEmpty ? 'no data' : 'a database, but no log'} in ${dataDirectory}`;
+    const error = damage ? problemIn(damage) : absence;
     await this.#recovery.load();
-    const witness = (await Promise.all(directoriesOf(settings).map((each) => machine.mounts.findWitness(each)))).find(
-      Boolean,
-    );
+    const witness = (await Promise.all(roots.map((root) => machine.mounts.findWitness(root)))).find(Boolean);
+    const { founding } = initial;
     const { ownUrls, otherUrls } = urlsOf(settings.name, initial);
     // The flags of the first member of a cluster that grew name nobody else.
-    const others = [
-      ...new Map([...otherUrls, ...(witness?.otherUrls ?? [])].map((urls) => [`${urls}`, urls])).values(),
-    ];
-    this.#ownUrls = ownUrls;
-    this.#founding = initial.founding;
-    const hint =
-      isEmpty &&
-      witness &&
-      initial.founding &&
-      `it has run here before, and founds a new cluster only if you delete ${witness.path}`;
+    const others = new Map([...otherUrls, ...(witness?.otherUrls ?? [])].map((urls) => [`${urls}`, urls]));
+    const hint = witness && `it has run here before, and founds a new cluster only if you delete ${witness.path}`;
     let told = { reason: '', atMs: 0 };
     for (let report: Report = { peers: 'unasked' }; ; ) {
       const marker = this.#recovery.replacing ? 'replacing' : witness ? 'witness' : 'none';
       const { peers, view, self, unmounted } = report;
       const { action, reason } = decide({ ...disk, marker, peers, mount: unmounted ? 'unproven' : 'present' });
       if (action === 'ask') {
-        report = await this.#ask(others, isEmpty && marker === 'none');
+        report = await this.#ask(ownUrls, [...others.values()], isEmpty && marker === 'none', founding !== undefined);
         continue;
       }
       if (action === 'set-aside') logger.warn('set the damaged files aside', { paths: await this.#setAside(), error });
       if (action === 'set-aside' || action === 'join') {
-        const isFounder = initial.founding && (!self || self.id === initial.founding.memberId);
-        return isFounder ? initial.founding : { ...(view as ClusterView), state: 'existing', memberId: self?.id ?? 0n };
+        if (founding && (!self || self.id === founding.memberId)) return founding;
+        return { ...(view as ClusterView), state: 'existing', memberId: self?.id ?? 0n };
       }
-      const mountHint =
-        unmounted && `nothing shows that the disk for ${unmounted} is mounted; mount it, if there is one`;
-      let why = [reason, report.detail, mountHint, !view && hint].filter(Boolean).join('; ');
+      const noMount = unmounted && `nothing shows that the disk for ${unmounted} is mounted; mount it, if there is one`;
+      let why = [reason, report.detail, noMount, !view && isEmpty && founding && hint].filter(Boolean).join('; ');
       if (action === 'stop') throw failure(error, why);
       if (action === 'replace') {
         if (!isEmpty && (await this.#exists(`${this.#layout.memberDirectory}.damaged-${setAsideMax}`))) {
@@ -139,11 +129,8 @@ class Rejoin {
       }
       if (why !== told.reason || machine.clock.monotonicMs() - told.atMs >= reminderMs) {
         told = { reason: why, atMs: machine.clock.monotonicMs() };
-        logger.warn('this member has no usable data, and waits', {
-          reason: why,
-          error,
-          ...(!view && { 'what-to-do': noQuorumAdvice }),
-        });
+        const advice = view ? {} : { 'what-to-do': noQuorumAdvice };
+        logger.warn('this member has no usable data, and waits', { reason: why, error, ...advice });
       }
       await pause(machine.clock, roundMs);
       report = { peers: 'unasked' };
@@ -151,12 +138,12 @@ class Rejoin {
   }
 
   /** `isBlank`: nothing on its disk says that the member has run before. */
-  async #ask(others: Witness['otherUrls'], isBlank: boolean): Promise<Report> {
+  async #ask(own: readonly string[], others: Witness['otherUrls'], isBlank: boolean, founds: boolean): Promise<Report> {
     const { network } = this.#joiner;
     const { peers } = network;
     const selfIn = (view?: ClusterView) =>
-      view?.members.find(({ peerUrls }) => peerUrls.some((url) => this.#ownUrls.includes(url)));
-    const mayFound = isBlank && this.#founding !== undefined;
+      view?.members.find(({ peerUrls }) => peerUrls.some((url) => own.includes(url)));
+    const mayFound = isBlank && founds;
     if (others.length === 0) return { peers: mayFound ? 'founding' : 'unknown' };
     network.onFounding(mayFound && !this.#isKnownToHaveRun);
     const answers = await Promise.all(others.map((urls) => peers.view(urls, viewTimeoutMs).catch(() => undefined)));
@@ -172,22 +159,16 @@ class Rejoin {
     }
     const confirm = (urls: readonly string[]) =>
       peers.catchUp(urls, quorumTimeoutMs).then(() => viewOf(peers, urls, viewTimeoutMs));
-    const view = await Promise.any(others.filter((_, at) => typeof answers[at] === 'object').map(confirm)).catch(
-      () => undefined,
-    );
+    const running = others.filter((_, at) => typeof answers[at] === 'object');
+    const view = await Promise.any(running.map(confirm)).catch(() => undefined);
     const silent = others.filter((_, at) => answers[at] === undefined).join(', ');
     if (!view) return { peers: 'no-quorum', detail: silent && `no response from ${silent}` };
     const [self, noted] = [selfIn(view), this.#recovery.replacing];
     // Damaged files may be those of the very member that seems not to have run, unless the note rules that out.
     const unused = noted && successorOf(noted).id === self?.id ? 'successor' : 'unused';
-    const detail = !self && `the cluster has no member with the peer URLs ${this.#ownUrls.join(',')}`;
-    return {
-      peers: !self ? 'unlisted' : hasRun(self) ? 'used' : unused,
-      view,
-      self,
-      detail,
-      unmounted: await this.#unmounted(),
-    };
+    const detail = !self && `the cluster has no member with the peer URLs ${own.join(',')}`;
+    const unmounted = await this.#unmounted();
+    return { peers: !self ? 'unlisted' : hasRun(self) ? 'used' : unused, view, self, detail, unmounted };
   }
 
   /** A directory without a trace of this member may be the mount point of a disk that is missing. */
@@ -251,9 +232,6 @@ class Rejoin {
     return (await this.#joiner.machine.disk.kind(path)) !== undefined;
   }
 }
-
-const noQuorumAdvice =
-  'start the others; if a majority has lost its data, use --force-new-cluster on an intact member, or restore a backup';
 
 function failure(problem: string, reason: string): FatalMemberError {
   return new FatalMemberError(

@@ -29,7 +29,7 @@ interface Notes {
   readonly donor?: string | undefined;
   /** Why the log may lack entries that the member has acknowledged. */
   readonly doubt?: 'torn' | 'unchecked' | undefined;
-  /** A leader has said that the member acknowledged this entry. */
+  /** A leader has shown that the log lacks acknowledged entries, at least until it reaches this index. */
   readonly acknowledged?: number | undefined;
   /** The member that this one has asked to replace, as JSON. Its successor has never run on this disk. */
   readonly replacing?: string | undefined;

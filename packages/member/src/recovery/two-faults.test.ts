@@ -1,3 +1,4 @@
+import { PutRequest } from '@quorate/protocol';
 import { expect, it } from 'vitest';
 import { IncompleteLogError } from '../member-error.ts';
 import {
@@ -129,6 +130,31 @@ it.each(['older database', 'deleted member/snap'])(
       expect([await member.get('hot'), await member.get('cold')]).toEqual(['11', coldValue]);
   },
 );
+
+it('an older copy does not apply entries that were overwritten since', async () => {
+  const cluster = await RepairingCluster.started(3);
+  const victim = cluster.leader;
+  cluster.network.isolate(victim.id);
+  const lost = PutRequest.create({ key: Buffer.from('lost') });
+  for (let at = 0; at < 10; at++) victim.member.propose('put', lost, PutRequest.encode(lost)).catch(() => {});
+  await cluster.clock.advance(5000);
+  const old = filesOf(victim.disk);
+  cluster.network.heal();
+  await cluster.clock.advance(3000);
+  await victim.stop();
+  await rollBack(victim, old, '/data');
+  await victim.start();
+  await cluster.clock.advance(1000);
+  expect(victim.peek('lost')).toBeUndefined();
+  expect(victim.end).toEqual({ kind: 'failed', error: expect.any(IncompleteLogError) });
+});
+
+it('a member that has lost the URLs of the others with member/snap says where to list them', async () => {
+  const cluster = await RepairingCluster.started(3, { snapshotEntries: 5 });
+  const victim = await stoppedFollower(cluster);
+  await victim.disk.removeTree('/data/member/snap');
+  await expect(victim.start()).rejects.toThrow('list them in --initial-cluster');
+});
 
 it('no database is fetched onto a disk that may not be mounted', async () => {
   const cluster = await RepairingCluster.started(3, { snapshotEntries: 5, walDirectory: '/log' });
