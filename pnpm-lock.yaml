@@ -441,7 +441,7 @@ importers:
         specifier: workspace:*
         version: link:../protocol
       '@quorate/snapshot':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../snapshot
       diff:
         specifier: 9.0.0
@@ -719,7 +719,7 @@ importers:
   packages/snapshot:
     dependencies:
       '@quorate/bbolt':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../bbolt
       '@quorate/crc32c':
         specifier: workspace:^

@@ -35,7 +35,7 @@ async function makeDatabase(): Promise<{ disk: SimulatedDisk; db: Database; mode
   return { disk, db, model };
 }
 
-/** Repeats the work, with reads failing from a later one on each time, until it succeeds. A failed attempt must not change anything. */
+/** Repeats the work, each time with more good reads, until it succeeds. A failed attempt must not change anything. */
 async function throughFailingReads(disk: SimulatedDisk, work: () => Promise<void> | void): Promise<number> {
   for (let failing = 1; ; failing++) {
     const failAt = disk.operationCount + failing;

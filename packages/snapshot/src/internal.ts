@@ -3,4 +3,6 @@ export { readFile, writeDurably } from './database/files.ts';
 export { trailerBytes } from './database/snapshot-blobs.ts';
 export { emptyFingerprint, revisionOfFingerprint } from './restore/data-fingerprint.ts';
 export { consumeRestoreMarker } from './restore/restore-marker.ts';
+export type { SalvageReport } from './salvage/salvage-report.ts';
+export { salvageSnapshot } from './salvage/salvage-snapshot.ts';
 export { decodePeerUrls } from './snap-file/membership-store.ts';

@@ -122,7 +122,7 @@ describe('in a pipe', () => {
 describe('completion in bash', () => {
   it.concurrent.each([
     ['quoratectl snap', ['snapshot']],
-    ['quoratectl snapshot ', ['restore', 'save', 'status']],
+    ['quoratectl snapshot ', ['restore', 'salvage', 'save', 'status']],
     ['quoratectl --endpoints=127.0.0.1:2379 mem', ['member']],
     ['quoratectl get --ord', ['--order']],
     ['quoratectl get --order ', ['ASCEND', 'DESCEND']],

@@ -86,10 +86,11 @@ export interface CheckOptions {
   readonly sliceMsMax?: number;
 }
 
+/** What a scrub does besides reporting damage. */
 export interface ScrubOptions {
   /** If given, a step that finds damage or cannot read is repeated once, when this has resolved. */
   readonly beforeRepeat?: (error: Error) => Promise<void>;
-  /** If given, the newest meta page is checked too. If it is damaged or missing, it is written again and this is called. */
+  /** If given, the newest meta page is checked too. If it is damaged or lost, it is rewritten and this is called. */
   readonly onMetaRewritten?: () => void;
 }
 

@@ -78,7 +78,8 @@ export function requirePageSize(pageSize: number): number {
   return pageSize;
 }
 
-async function lock(file: DiskFile): Promise<void> {
+/** Rejects with DatabaseError `locked`. */
+export async function lock(file: DiskFile): Promise<void> {
   try {
     await file.lock();
   } catch (cause) {

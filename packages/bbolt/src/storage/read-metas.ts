@@ -6,6 +6,8 @@ import { decodeMeta, type Meta, metaBytes } from '../format/meta.ts';
 export interface MetasFound {
   /** The newest valid meta; undefined if neither is valid. */
   readonly meta: Meta | undefined;
+  /** The other one, if both are valid. */
+  readonly older?: Meta;
   /** What is wrong with an invalid meta. */
   readonly damage: string | undefined;
 }
@@ -21,7 +23,8 @@ export async function readMetas(file: DiskFile): Promise<MetasFound> {
     if (typeof second === 'string' || second.pageSize !== first.pageSize) {
       return { meta: first, damage: `meta page 1: ${typeof second === 'string' ? second : 'another page size'}` };
     }
-    return { meta: second.transactionId > first.transactionId ? second : first, damage: undefined };
+    const [meta, older] = second.transactionId > first.transactionId ? [second, first] : [first, second];
+    return { meta, older, damage: undefined };
   }
   const damage = `meta page 0: ${first}`;
   for (let pageSize = pageSizeMin; pageSize <= pageSizeMax; pageSize *= 2) {

@@ -10,6 +10,7 @@ import { memberWithReplace } from '../commands/member/member-commands.ts';
 import {
   snapshotCommand,
   snapshotRestoreCommand,
+  snapshotSalvageCommand,
   snapshotSaveCommand,
   snapshotStatusCommand,
 } from '../commands/snapshot/snapshot-commands.ts';
@@ -64,7 +65,7 @@ export function quoratectl(works: ProgramWorks): Tool {
         ...grouped(keyValueGroup, ...keysCommands, diffCommand),
         ...grouped(
           maintenanceGroup,
-          snapshotCommand([snapshotSaveCommand, snapshotStatusCommand, snapshotRestoreCommand]),
+          snapshotCommand([snapshotSaveCommand, snapshotStatusCommand, snapshotRestoreCommand, snapshotSalvageCommand]),
           topCommand,
           ...(works.usage ? [usageCommand(works.usage)] : []),
           doctorCommand,

@@ -9,8 +9,8 @@ const restBytes = 10 * 1024 * 1024;
 const pauseMs = 500;
 
 /**
- * Reads the whole database again and again, slowly, so that damage is found before a client or a restart finds it. First
- * it completes the checksums of a database that etcd or an earlier release has written.
+ * Reads the whole database again and again, slowly, so that damage is found before a client or a restart finds it.
+ * First it completes the checksums of a database that etcd or an earlier release has written.
  */
 export class Scrubber {
   readonly #state: MemberState;

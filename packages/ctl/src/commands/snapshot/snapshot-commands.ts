@@ -69,6 +69,21 @@ export const snapshotRestoreCommand: CommandSpec = {
   load: async () => (await import('./snapshot-restore.ts')).snapshotRestore,
 };
 
+/** `snapshot salvage`: makes a snapshot from damaged databases. */
+export const snapshotSalvageCommand: CommandSpec = {
+  name: 'salvage',
+  parameters: '<filename>...',
+  short: 'Makes a snapshot from damaged databases of one cluster, and lists what is lost',
+  long: [
+    'Give it member/snap/db of each stopped member, and any older snapshots. It changes none of them.',
+    'The exit status is 0 if nothing is lost, and 3 if the snapshot was written but lacks data.',
+    '',
+  ].join('\n'),
+  flags: [stringFlag('output', 'salvaged.db', 'Path of the snapshot to write, which must not exist')],
+  formats: ['json', 'simple', 'yaml'],
+  load: async () => (await import('./snapshot-salvage.ts')).snapshotSalvage,
+};
+
 /** `snapshot` with the given subcommands. */
 export function snapshotCommand(subcommands: readonly CommandSpec[]): CommandSpec {
   return { name: 'snapshot', parameters: '<subcommand>', short: 'Manages etcd node snapshots', subcommands };
