@@ -10,7 +10,7 @@ const roundPauseMs = 1000;
 /**
  * Compares the keys of a revision at the client's endpoints, until a majority of the voters agrees and `wanted` has
  * responded. Returns the endpoints that differ from it; undefined if the endpoints belong to no majority. Rejects if
- * they may, and none agrees. Members that were not named are not asked, since their addresses may be of another network.
+ * they may, and none agrees. Other members are not asked, since their addresses may be of another network.
  */
 export async function compareEndpoints(
   client: EtcdClient,

@@ -1,5 +1,5 @@
-// What a large target costs a new leader that has a size limit. The target is made up as it is listed: segments of 8 MB,
-// and a base backup of 2 GB after every 750. A request takes 50 ms of virtual time, and lists 1,000 objects.
+// What a large target costs a new leader that has a size limit. The target is made up as it is listed: segments of
+// 8 MB, and a base backup of 2 GB after every 750. A request takes 50 ms of virtual time, and lists 1,000 objects.
 //
 //   node --conditions=@quorate/source --expose-gc packages/backup/src/bench/large-target.ts [SEGMENTS]
 //

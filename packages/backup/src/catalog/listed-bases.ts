@@ -41,7 +41,7 @@ export class ListedBases {
     this.#whole.add(copyOf(part.facts, parts));
   }
 
-  /** Sorts out those that notes have declared damaged since. Calls `afterNames` with the number of names it has hashed. */
+  /** Sorts out those that notes have declared damaged since. Calls `afterNames` with the number of names hashed. */
   async checkAgain(afterNames: (count: number) => Promise<void>): Promise<void> {
     for (const copy of this.#whole) {
       const { parts, sizeBytes } = copy;

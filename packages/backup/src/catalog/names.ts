@@ -27,8 +27,8 @@ import type { Position } from './position.ts';
  * ```
  *
  * CLUSTER is the cluster's id, RANDOM is 8 random digits, and WRITER is 3 for the member and 5 random ones, all in
- * hexadecimal. RAW is the length before compression and SIZE the stored one, so that a listing shows a truncated object.
- * The other fields are explained below.
+ * hexadecimal. RAW is the length before compression and SIZE the stored one, so that a listing shows a truncated
+ * object. The other fields are explained below.
  * The parts of a base backup, one after the other, are a snapshot as `etcdctl snapshot save` writes it.
  */
 const namePattern = /^([\da-f]{16})\/((?:(\d{6})-)?(\d{13})-[\da-f]{8})\/([a-z]+)\/(.+)$/;

@@ -21,7 +21,7 @@ const notesEveryMs = 15_000;
 const listMsPerSegment = 100;
 const listMsMin = 30_000;
 const listMsMax = 3600_000;
-/** A timeline has ended if nothing was stored in it for this long, in milliseconds. Even idle writers store more often. */
+/** A timeline has ended after this many milliseconds without a new object. Even idle writers store more often. */
 export const endedMsMin = 120_000;
 
 /** What a listing of the target says about the timeline that is being written. */
@@ -51,8 +51,8 @@ export interface Coverage {
 }
 
 /**
- * What a listing is the first to show about the timeline: damage, a segment of another cluster, or a note about a member
- * whose data differs.
+ * What a listing is the first to show about the timeline: damage, a segment of another cluster, or a note about a
+ * member whose data differs.
  */
 export type Finding = 'damaged' | 'forked' | 'suspect';
 

@@ -88,8 +88,8 @@ export interface BackupStatus {
   /** The size of the cluster's backups in bytes, as last listed. */
   readonly sizeBytes?: number;
   /**
-   * The bytes in timelines that nobody writes to any more, as last listed: of this cluster's id, and of other ids, which
-   * never expire.
+   * The bytes in timelines that nobody writes to any more, as last listed: of this cluster's id, and of other ids,
+   * which never expire.
    */
   readonly endedBytes?: number;
   readonly abandonedBytes?: number;
@@ -126,7 +126,7 @@ export class BackupWriter {
   /** A timeline that another cluster has written to. */
   #forked: History | undefined;
   #endedBytes = 0;
-  /** What the last listing of the whole target showed, and when the next one is due: at the earliest, and at the latest. */
+  /** What the last listing of the whole target showed, and when the next one is due at the earliest and latest. */
   #survey: { readonly abandonedBytes: number; readonly soonMs: number; readonly lateMs: number } | undefined;
   #restarts = 0;
   #evictions = 0;

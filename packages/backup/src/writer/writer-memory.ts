@@ -12,7 +12,7 @@ export interface Remembered {
   readonly suspects?: readonly string[] | undefined;
 }
 
-/** Keeps that across restarts, in a file beside the one of `KnownPlace`. Without options, only while the process runs. */
+/** Keeps that across restarts, in a file beside the one of `KnownPlace`. Without options, only in memory. */
 export class WriterMemory {
   value: Remembered = {};
   /** Resolves when the file has been read, and all changes so far are written. Never rejects. */
