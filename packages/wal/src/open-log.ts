@@ -30,6 +30,7 @@ export async function openLog(
   directory: string,
   from: SnapshotPosition,
   segmentBytes: number,
+  beforeRepair?: (metadata: Uint8Array) => Promise<void>,
 ): Promise<ReadLog> {
   // Check this before locking, which would create the lock file even if there is no log.
   segmentsFrom(directory, await listSegments(disk, directory), from.index);
@@ -49,6 +50,7 @@ export async function openLog(
     if (metadata === undefined) throw corrupt(end.segment.path, 0, 'it does not say which member it belongs to');
     const tail = await disk.open(end.segment.path, 'read-write');
     opened.push(tail);
+    if (end.torn) await beforeRepair?.(metadata);
     const repaired = end.torn ? await keepBroken(disk, end) : undefined;
     await settleTail(tail, end, segmentBytes);
     await disk.syncDirectory(directory);

@@ -51,6 +51,8 @@ export interface CreateWalOptions extends WalOptions {
 export interface OpenWalOptions extends WalOptions {
   /** The snapshot after which to start reading; index 0 and term 0 for the whole log. */
   readonly from: SnapshotPosition;
+  /** Awaited before a torn write is cut off, since a later `open` cannot tell that there was one. */
+  readonly beforeRepair?: (metadata: Uint8Array) => Promise<void>;
 }
 
 /** The contents of a log when it was opened. */
@@ -110,8 +112,8 @@ export class Wal {
    * nothing is changed.
    */
   static async open(options: OpenWalOptions): Promise<OpenedWal> {
-    const { disk, directory, from, segmentBytes = defaultSegmentBytes } = options;
-    const { log, hardState, entries, repaired } = await openLog(disk, directory, from, segmentBytes);
+    const { disk, directory, from, segmentBytes = defaultSegmentBytes, beforeRepair } = options;
+    const { log, hardState, entries, repaired } = await openLog(disk, directory, from, segmentBytes, beforeRepair);
     const wal = new Wal(options, log);
     await wal.#files.saveEnd();
     return { wal, metadata: log.metadata, hardState, entries, repaired };

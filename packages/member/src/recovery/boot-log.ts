@@ -7,6 +7,8 @@ import { decodeLogIdentity, emptyFingerprint, encodeLogIdentity, isFingerprint }
 import { validSnapshotRecords, Wal, type WalOptions, type WalRepair } from '@quorate/wal';
 import { IncompleteLogError } from '../member-error.ts';
 import type { MemberOptions } from '../member-options.ts';
+import { dataLayout } from './data-layout.ts';
+import { RecoveryState } from './recovery-state.ts';
 
 /** The log at the start of a member. */
 export interface BootedLog {
@@ -39,7 +41,14 @@ export async function openLog(options: MemberOptions, directory: string): Promis
   // may be recorded after it, and the log does not have the entries between the two.
   const records = await validSnapshotRecords(options.disk, directory);
   const { index = 0, term = 0, confState } = records.sort((one, other) => one.index - other.index).at(-1) ?? {};
-  const { metadata, ...opened } = await Wal.open({ ...walOptions(options, directory), from: { index, term } });
+  const beforeRepair = async (metadata: Uint8Array) => {
+    const { nodeId: memberId, ...identity } = decodeLogIdentity(metadata);
+    const recovery = new RecoveryState(options, dataLayout(options.dataDirectory, directory));
+    await recovery.load({ memberId, ...identity });
+    await recovery.note({ doubt: recovery.notes.doubt ?? 'torn' });
+  };
+  const from = { index, term };
+  const { metadata, ...opened } = await Wal.open({ ...walOptions(options, directory), from, beforeRepair });
   const { nodeId: memberId, clusterId, fingerprint } = decodeLogIdentity(metadata);
   if (memberId === 0n || clusterId === 0n) {
     await opened.wal.close();

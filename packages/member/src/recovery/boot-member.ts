@@ -113,7 +113,6 @@ async function openFiles(options: MemberOptions): Promise<MemberFiles> {
       // It must not meet the log of another cluster.
       if (await disk.kind(layout.fetchedPath)) await disk.remove(layout.fetchedPath);
     }
-    if (log.repaired) await recovery.note({ doubt: recovery.notes.doubt ?? 'torn' });
     await requireLogOfRestore(disk, layout, log);
     const files = { layout, log, recovery, isRestart };
     await placeReceivedDatabase(options, files);

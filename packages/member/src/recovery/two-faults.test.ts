@@ -82,6 +82,12 @@ it.each(['returns', 'is dead'])('after a torn write, a member waits for a while 
   const bytes = Buffer.from(victim.disk.contents(segment) ?? []);
   await rollBack(victim, old, '/data');
   victim.disk.place(segment, bytes.subarray(0, bytes.indexOf('by two')));
+  // The first start is killed as soon as it has cut the log.
+  victim.disk.faults = ({ kind, path }) =>
+    kind === 'truncate' && path === segment ? { kind: 'power-cut-after' } : undefined;
+  await expect(victim.start()).rejects.toThrow();
+  victim.disk.faults = undefined;
+  victim.disk.kill();
   await lagging.start();
   await victim.start();
   const { electionMs } = cluster.optionsOf(victim);
