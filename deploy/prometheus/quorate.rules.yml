@@ -78,6 +78,14 @@ groups:
           summary: The database of {{ $labels.instance }} has reached {{ $value | humanizePercentage }} of its quota
           description: At 100 % nothing can be written. "quoratectl doctor" says what fills it, and what helps.
 
+      - alert: QuorateSpaceRunningOut
+        expr: quorate_space_remaining_seconds < 86400
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: The {{ $labels.resource }} of {{ $labels.instance }} will be used up in {{ $value | humanizeDuration }}
+          description: It has been shrinking for an hour. "quoratectl usage" shows what grows. Compact, delete keys, or raise the limit.
+
       - alert: QuoratePrefixQuotaLow
         expr: quorate_prefix_quota_used_bytes / quorate_prefix_quota_bytes >= 0.8
         labels: { severity: warning }

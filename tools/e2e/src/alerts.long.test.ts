@@ -143,6 +143,23 @@ describe(`alerts${remark}`, () => {
     await expectAlerts(['QuorateSpaceLow', 'QuorateAlarm'], [member], fill, async () => {});
   });
 
+  it.concurrent('a database that grows steadily', async () => {
+    if (!canTest) return;
+    await using member = await MemberProcess.single({ flags: ['--quota-backend-bytes=64MiB'] });
+    const recording = await Recording.begin();
+    await recording.watch([member], before);
+    const body = JSON.stringify({ key: 'YQ==', value: Buffer.alloc(100_000).toString('base64') });
+    const grow = async () => {
+      await (await fetch(`${member.endpoint}/v3/kv/put`, { method: 'POST', body })).text();
+      return (await fetch(`${member.endpoint}/metrics`)).text();
+    };
+    await expect.poll(grow, { interval: 1000, timeout: 150_000 }).toContain('remaining_seconds{resource="quota"}');
+    await recording.watch([member], 1);
+    recording.hold(61);
+    await recording.expectFiring(before, ['QuorateSpaceRunningOut']);
+    tested.add('QuorateSpaceRunningOut');
+  }, 400_000);
+
   it.concurrent('a prefix that is nearly full', async () => {
     if (!canTest) return;
     await using member = await MemberProcess.single({ flags: ['--quota-prefix=a=1MiB'] });

@@ -1,3 +1,4 @@
+import { statfs } from 'node:fs/promises';
 import type { Services } from '@quorate/member/internal';
 import type { HttpPeerTransport } from '@quorate/peer';
 import type { Clock } from '@quorate/ports';
@@ -23,7 +24,9 @@ import { prefixQuotaMetrics } from '../metrics/prefix-quota-metrics.ts';
 import { runtimeMetrics } from '../metrics/runtime-metrics.ts';
 import { scrapeMetrics } from '../metrics/scrape-metrics.ts';
 import { sharingMetrics } from '../metrics/sharing-metrics.ts';
+import { SpaceForecast } from '../metrics/space-forecast.ts';
 import { storageMetrics } from '../metrics/storage-metrics.ts';
+import { memoryLeftBytes } from '../process/memory-watch.ts';
 import type { MemberTls } from '../tls/member-tls.ts';
 import type { MemberTracing } from '../tracing/member-tracing.ts';
 import { MemberUsage } from '../usage/member-usage.ts';
@@ -82,6 +85,11 @@ export async function offerServices(
   ]);
   const health = new HealthCounts();
   const runtime = runtimeMetrics();
+  const forecast = new SpaceForecast(clock, {
+    quota: () => quotaBytes - member.state.sizeInUseBytes,
+    memory: () => memoryLeftBytes(sharing),
+    disk: () => statfs(config.dataDir).then(({ bavail, bsize }) => bavail * bsize),
+  });
   const metrics = [
     memberMetrics(member, { quotaBytes, featureGates: config.featureGates }),
     storageMetrics(member),
@@ -90,6 +98,7 @@ export async function offerServices(
     healthMetrics(health),
     certificateMetrics(() => tls.certificates(), config.metricsNames === true),
     sharingMetrics(sharing),
+    forecast,
     prefixQuotaMetrics(member.prefixQuotas, config.metricsNames === true),
     ...(config.metricsNames ? [nameMetrics(activity, () => usage.topPrefixes())] : []),
     logMetrics(log, auditLog),
@@ -104,10 +113,12 @@ export async function offerServices(
   await clients.listen(backend, endpoints, member.requestTimeoutMs, others, history.handle);
   if (config.console !== 'off') history.start();
   usage.start();
+  forecast.start();
   activity.start();
   return () => {
     history.stop();
     usage.stop();
+    forecast.stop();
     activity.stop();
     runtime.stop();
     auditLog?.close();

@@ -249,8 +249,8 @@ const tuning = {
     'Defragment at startup if that frees at least this much; 0 disables it.',
   ),
   'auto-defrag-ratio': flag.ratio(
-    0,
-    'Defragment, one member at a time, when less than this fraction of the database file is in use; 0 disables it. Not in etcd.',
+    0.5,
+    'Defragment, one member at a time, when less than this fraction of the database file is in use or it nears the quota, and disarm NOSPACE once there is room; 0 disables both. Not in etcd.',
   ),
   'max-learners': flag.signed(1, 'Maximum number of learners in the cluster.'),
   'downgrade-check-time': flag.duration(

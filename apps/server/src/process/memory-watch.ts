@@ -53,6 +53,11 @@ function ofThisProcess(): MemoryUse {
   return { residentBytes: rss, heapBytes, heapBytesMax, bufferBytes: external };
 }
 
+/** What the data may still take before writes are refused, in bytes. Garbage counts as data. */
+export function memoryLeftBytes(sharing: Sharing): number {
+  return sharing.processBytes * fullShare - usedBytes(ofThisProcess()) + sharing.clients.bytes;
+}
+
 export interface MemoryWatchOptions {
   /** Learns when memory is short, so that the member refuses to store more. */
   readonly sharing: Sharing;

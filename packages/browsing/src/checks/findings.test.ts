@@ -274,3 +274,9 @@ it('backups that never expire are named, and earlier timelines if backups fail',
   );
   expect(withMetrics('quorate_backup_failing 1').slice(1)).toEqual(like(/^note: Earlier timelines take 2/));
 });
+
+it('says when a limit will be reached, unless that is far away', () => {
+  const metrics =
+    'quorate_space_remaining_seconds{resource="disk"} 10800\nquorate_space_remaining_seconds{resource="quota"} 9e6\n';
+  expect(shown(three({}, { metrics }))).toEqual(like(/^note: At the current growth, .* fills its disk in 3 h/));
+});

@@ -1,7 +1,8 @@
-import { type ClusterView, type MemberView, metricOf, namesOf, type SpaceReport } from './cluster-view.ts';
+import { type ClusterView, type MemberView, metricOf, nameOf, namesOf, type SpaceReport } from './cluster-view.ts';
 import { quoratectl, quoted } from './commands.ts';
 import type { Finding } from './finding.ts';
 import { formatBytes, formatDuration, formatShare, plural } from './format.ts';
+import { readMetrics } from './metrics-text.ts';
 
 /** Above this share of a quota, writes will soon be rejected. */
 const quotaShareMax = 0.8;
@@ -18,10 +19,36 @@ const reusableShare = 0.1;
 /** For this long after a compaction, in seconds, another is not advised. Kubernetes compacts twice as often. */
 const recentSecondsMax = 600;
 
+/** Growth is reported from this many seconds before a limit on. */
+const forecastSecondsMax = 14 * 86_400;
+
+const outcomes = { quota: 'reaches its quota', memory: 'reaches its memory limit', disk: 'fills its disk' };
+
 /** Whether space is short. The members have the same keys, so there is one finding for all of them. */
 export function spaceFindings(view: ClusterView): Finding[] {
   const fullest = shortOfSpace(view);
-  return [...(fullest === undefined ? wasteFindings(view) : [shortFinding(view, fullest)]), ...prefixFindings(view)];
+  return [
+    ...(fullest === undefined ? wasteFindings(view) : [shortFinding(view, fullest)]),
+    ...prefixFindings(view),
+    ...growthFindings(view),
+  ];
+}
+
+/** One note for each resource, about the member that will use it up first. The growth may well end before. */
+function growthFindings(view: ClusterView): Finding[] {
+  const name = 'quorate_space_remaining_seconds';
+  const forecasts = view.members
+    .flatMap((member) =>
+      (readMetrics(member.metrics ?? '', new Set([name])).get(name) ?? []).map((each) => ({ ...each, member })),
+    )
+    .filter(({ value }) => value < forecastSecondsMax)
+    .sort((a, b) => a.value - b.value);
+  return Object.entries(outcomes).flatMap(([resource, outcome]): Finding[] => {
+    const first = forecasts.find(({ labels }) => labels.resource === resource);
+    if (first === undefined) return [];
+    const text = `At the current growth, ${nameOf(first.member)} ${outcome} in ${formatDuration(first.value)}.`;
+    return [{ level: 'note', text, command: quoratectl(view, 'usage') }];
+  });
 }
 
 /** The member with the least room, if a database is nearly full or the alarm is raised. */

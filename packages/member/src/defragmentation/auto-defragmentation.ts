@@ -1,9 +1,12 @@
 import { isCompacting } from '@quorate/mvcc-store';
 import type { Clock, Logger } from '@quorate/ports';
-import { AlarmType } from '@quorate/protocol';
+import { AlarmAction, AlarmRequest, AlarmType } from '@quorate/protocol';
 import type { Member } from '../member.ts';
 import { AutoDefragmenter } from './auto-defragmenter.ts';
 import type { Defragmenter } from './defragmenter.ts';
+
+/** The share of the quota that writes must be able to take before the alarm is disarmed. */
+const roomShareMin = 0.05;
 
 interface AutoDefragmentationSettings {
   readonly autoDefragRatio?: number;
@@ -29,16 +32,22 @@ export function autoDefragmenter(
 ): AutoDefragmenter | undefined {
   if (ratio === 0) return undefined;
   const { state, leadership } = member;
+  const disarm = AlarmRequest.create({ action: AlarmAction.Deactivate, memberId: member.id, alarm: AlarmType.Nospace });
   return new AutoDefragmenter({
     clock,
     logger,
     quotaBytes,
     defragment: () => defragmenter.defragment(),
+    alarm: {
+      isRaised: () => state.alarms.isRaised(member.id, AlarmType.Nospace),
+      hasRoom: () => member.hasRoomFor(quotaBytes * roomShareMin),
+      disarm: () => member.propose('alarm', disarm, AlarmRequest.encode(disarm)),
+    },
     outlook: async () => {
       const freeDiskBytes = await freeBytes();
       const { database } = state.backend;
       const memberIds = state.membership.list().map(({ id }) => id);
-      const hasAlarm = state.alarms.list(AlarmType.None).length > 0;
+      const hasAlarm = state.alarms.isActive(AlarmType.Corrupt);
       return {
         ratio,
         memberId: member.id,

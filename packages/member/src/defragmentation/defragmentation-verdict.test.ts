@@ -29,6 +29,14 @@ describe('a database that is mostly free space is rewritten', () => {
     expect(defragmentationVerdict({ ...ready, sizeBytes: 2000 * mebibyte })).toBe('go');
   });
 
+  it('near the quota, even if most of it is in use', () => {
+    expect(defragmentationVerdict({ ...ready, sizeBytes: 1700 * mebibyte, bytesInUse: 1400 * mebibyte })).toBe('go');
+  });
+
+  it('again within an hour, if it has reached the quota', () => {
+    expect(defragmentationVerdict({ ...ready, sizeBytes: quotaBytes, msSinceLast: 2 * 60_000 })).toBe('go');
+  });
+
   const refusals: [string, Partial<DefragmentationOutlook>][] = [
     ['enough of the file is in use', { bytesInUse: 500 * mebibyte }],
     ['enough of the file is in use', { ratio: 0 }],

@@ -9,6 +9,9 @@ const gainBytesMinDefault = 16 * 1024 * 1024;
  */
 const quotaPartFreeMin = 1 / 10;
 
+/** Above this share of the quota, a file is defragmented as soon as `quotaPartFreeMin` of the quota is free in it. */
+const crowdedShare = 0.8;
+
 /** Free bytes that must remain on the disk next to the copy, for the log and snapshots. */
 const spareDiskBytesMin = 256 * 1024 * 1024;
 
@@ -18,12 +21,18 @@ const spareDiskBytesMin = 256 * 1024 * 1024;
  */
 const pauseMsMin = 60 * 60_000;
 
+/** The same if the file has reached the quota, or is near it and mostly free. */
+const urgentPauseMsMin = 60_000;
+
 /**
  * Assumed write speed of a slow disk. A turn lasts as long as copying a database that has reached its quota takes at
  * this speed.
  */
 const copyBytesPerSecond = 20 * 1024 * 1024;
 const turnMsMin = 2_000;
+
+/** The one verdict that needs an operator. */
+export const noSpaceForCopy = 'the disk has no space for a copy';
 
 /** Everything that a member considers before it defragments its database. */
 export interface DefragmentationOutlook {
@@ -40,7 +49,7 @@ export interface DefragmentationOutlook {
   readonly freeDiskBytes: number;
   readonly memberId: bigint;
   readonly memberIds: readonly bigint[];
-  /** Whether there is a leader, every other member is reachable, and no alarm is raised. */
+  /** Whether there is a leader, every other member is reachable, and no alarm other than NOSPACE is raised. */
   readonly isClusterHealthy: boolean;
   /** Milliseconds since the epoch; the turns of the members depend on the time of day. */
   readonly wallMs: number;
@@ -68,16 +77,28 @@ export function defragmentationVerdict(outlook: DefragmentationOutlook): 'go' | 
     msSinceLast,
     gainBytesMin = gainBytesMinDefault,
   } = outlook;
-  if (bytesInUse >= ratio * sizeBytes) return 'enough of the file is in use';
+  const isCrowded = sizeBytes > quotaBytes * crowdedShare && sizeBytes - bytesInUse > quotaBytes * quotaPartFreeMin;
+  const isSparse = bytesInUse < ratio * sizeBytes;
+  const isUrgent = sizeBytes >= quotaBytes || (isCrowded && isSparse);
+  if (ratio === 0 || !(isSparse || isCrowded)) return 'enough of the file is in use';
   if (sizeBytes - bytesInUse < gainBytesMin) return 'it would free too little';
   if (bytesInUse > quotaBytes * (1 - quotaPartFreeMin)) return 'nearly all of the quota is in use';
-  if (msSinceLast !== undefined && msSinceLast < pauseMsMin)
+  if (msSinceLast !== undefined && msSinceLast < (isUrgent ? urgentPauseMsMin : pauseMsMin))
     return 'the last defragmentation was less than an hour ago';
   // What it removes afterwards would stay in the file for an hour.
   if (outlook.isCompacting) return 'a compaction is under way';
   if (!outlook.isClusterHealthy) return 'the cluster is not healthy';
-  if (freeDiskBytes < bytesInUse + spareDiskBytesMin) return 'the disk has no space for a copy';
+  if (freeDiskBytes < bytesInUse + spareDiskBytesMin) return noSpaceForCopy;
   return isTurnOf(outlook) ? 'go' : 'it is the turn of another member';
+}
+
+/** Whether so much is free that the NOSPACE alarm would not return at once. */
+export function hasFreedEnough({
+  bytesInUse,
+  quotaBytes,
+  gainBytesMin = gainBytesMinDefault,
+}: Pick<DefragmentationOutlook, 'bytesInUse' | 'quotaBytes' | 'gainBytesMin'>): boolean {
+  return bytesInUse < Math.min(quotaBytes * crowdedShare, quotaBytes - gainBytesMin);
 }
 
 function isTurnOf({ memberId, memberIds, wallMs, quotaBytes }: DefragmentationOutlook): boolean {

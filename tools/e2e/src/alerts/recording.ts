@@ -44,6 +44,14 @@ export class Recording {
     }
   }
 
+  /** Repeats the last scrape this many times, without waiting. */
+  hold(scrapes: number): void {
+    for (const values of this.#values.values()) {
+      for (let n = 0; n < scrapes; n++) values[this.#scrapes + n] = values[this.#scrapes - 1];
+    }
+    this.#scrapes += scrapes;
+  }
+
   async #scrape(member: MemberProcess): Promise<void> {
     const at = this.#scrapes;
     const families = await scrape(member).catch(() => undefined);

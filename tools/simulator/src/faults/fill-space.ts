@@ -74,7 +74,9 @@ async function fill({ attempt, sleep }: SpaceTools): Promise<boolean> {
 }
 
 /** Checks that a running member, whichever it is, refuses writes while the alarm is raised. */
-async function checkRefused({ attempt }: SpaceTools): Promise<void> {
+async function checkRefused({ attempt, cluster }: SpaceTools): Promise<void> {
+  // These members disarm it themselves after any compaction.
+  if (cluster.settings.autoDefragRatio > 0) return;
   const put = PutRequest.create({ key: Buffer.from('too much'), value: Buffer.from('x') });
   let taken: string | undefined;
   await attempt(async (member) => {
