@@ -17,7 +17,9 @@ const withoutCounterpart: readonly (readonly [RegExp, string])[] = [
 const momentary =
   /_inflights?(_total)?$|_in_progress_total$|_pending(_events_total)?$|_slow_watcher_total$|_open_read_transactions$|_heartbeat_send_failures_total$/;
 
-/** The metrics in the dashboard and the alerts, except those that need growth, TLS, `--backup-to` or `--metrics-names`. */
+/**
+ * The metrics in the dashboard and the alerts, except those that need growth, TLS, `--backup-to` or `--metrics-names`.
+ */
 function metricsShown(): string[] {
   const texts = ['deploy/grafana/quorate.json', 'deploy/prometheus/quorate.rules.yml'].map((path) =>
     readFileSync(inRepository(path), 'utf8'),

@@ -24,7 +24,9 @@ export class ClientSums {
   readonly total: Load = new Load();
   #clients = new Map<string, Client>();
 
-  /** Adds the connections that a table has merged, and copies the others to `connections`, because they keep changing. */
+  /**
+   * Adds the connections that a table has merged, and copies the others to `connections`, because they keep changing.
+   */
   addTable(table: ClientTable, connections: Map<MeteredConnection, Load>): void {
     this.total.add(table.others);
     for (const [connection, load] of table.connections) loadOf(connections, connection).add(load);

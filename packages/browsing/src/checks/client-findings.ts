@@ -64,7 +64,9 @@ export function callerText({ user, commonName, address }: Partial<ActivityCaller
   return `${user || commonName || 'a client'} at ${address || 'a unix socket'}`;
 }
 
-/** These are notes, because one sample cannot tell a leak from a need, or a stuck watch from one that is catching up. */
+/**
+ * These are notes, because one sample cannot tell a leak from a need, or a stuck watch from one that is catching up.
+ */
 export function clientFindings(view: ClusterView): Finding[] {
   return [...lagFindings(view), ...view.members.flatMap((member) => leakFindings(view, member))];
 }

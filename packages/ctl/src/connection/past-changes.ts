@@ -40,9 +40,8 @@ export async function* pastChanges(
   signal: AbortSignal,
 ): AsyncGenerator<readonly WatchEvent[], void, undefined> {
   const status = await client.maintenance.status({ signal }).catch(() => undefined);
-  const silenceMs = reportsProgressEarly(status?.version ?? '')
-    ? Math.min(silenceMsMin + (last - first) * silenceMsPerRevision, silenceMsMax)
-    : undefined;
+  const isSilent = reportsProgressEarly(status?.version ?? '');
+  const silenceMs = isSilent ? silenceMsMin + (last - first) * silenceMsPerRevision : undefined;
   let [span, watchers] = [1, 1];
   for (let next = first; next <= last; ) {
     const starts = Array.from({ length: watchers }, (_, at) => next + at * span).filter((start) => start <= last);
@@ -77,7 +76,10 @@ async function firstBatches(watchers: readonly Watcher[], silenceMs?: number): P
   };
   // The last change may be to another key, so the events alone do not tell.
   const ask = () => void [...waiting][0]?.progress().catch(() => undefined);
-  const timer = silenceMs === undefined ? setInterval(ask, progressIntervalMs) : setTimeout(closeAll, silenceMs);
+  const timer =
+    silenceMs === undefined
+      ? setInterval(ask, progressIntervalMs)
+      : setTimeout(closeAll, Math.min(silenceMs, silenceMsMax));
   const firstOf = async (watcher: Watcher) => {
     for await (const batch of watcher.batches()) {
       waiting.delete(watcher);
