@@ -37,7 +37,7 @@ import { requireFewReads } from '../txn/txn-reads.ts';
 import { type CountedUsage, countLatestUsage, type UsageQuery } from '../usage/count-usage.ts';
 import { applyDeleteRange, applyPut, requireKeyToKeep, requireLease } from '../write/apply-write.ts';
 import { requireMemoryToDelete } from '../write/deletion-memory.ts';
-import { interruption } from '../write/interruption.ts';
+import { interruption, writeInSlices } from '../write/write-in-slices.ts';
 import { type ChangeListener, Writing } from '../write/writing.ts';
 import { Listeners } from './listeners.ts';
 import { loadIndex, loadState } from './load-state.ts';
@@ -424,24 +424,8 @@ export class Store {
   }
 
   /** Runs a request that has been checked, in slices. The generator returns the result. */
-  *#write<Result>(run: (writing: Writing) => Generator<void, Result>): Generator<void, Result> {
-    const writing = this.#beginWriting();
-    let complete: (() => void) | undefined;
-    let result: Result;
-    try {
-      const slices = run(writing);
-      let slice = slices.next();
-      for (; !slice.done; slice = slices.next()) {
-        complete ??= this.#state.backend.beginChange();
-        yield;
-      }
-      result = slice.value;
-    } catch (cause) {
-      throw interruption(cause, writing);
-    }
-    this.#publish(writing);
-    complete?.();
-    return result;
+  #write<Result>(run: (writing: Writing) => Generator<void, Result>): Generator<void, Result> {
+    return writeInSlices(this.#beginWriting(), this.#state.backend, run, (writing) => this.#publish(writing));
   }
 
   #beginWriting(): Writing {

@@ -1,0 +1,38 @@
+import type { Backend } from '../backend/backend.ts';
+import type { Writing } from './writing.ts';
+
+/** Runs a request and publishes its changes. The backend commits no part of it on its own. */
+export function* writeInSlices<Result>(
+  writing: Writing,
+  backend: Backend,
+  run: (writing: Writing) => Generator<void, Result>,
+  publish: (writing: Writing) => void,
+): Generator<void, Result> {
+  let complete: (() => void) | undefined;
+  let result: Result;
+  try {
+    const slices = run(writing);
+    let slice = slices.next();
+    for (; !slice.done; slice = slices.next()) {
+      complete ??= backend.beginChange();
+      yield;
+    }
+    result = slice.value;
+  } catch (cause) {
+    throw interruption(cause, writing);
+  }
+  publish(writing);
+  complete?.();
+  return result;
+}
+
+/**
+ * The error to throw for one that ended a request. After the first change, it must stop the member. Otherwise it would
+ * continue with half a request, while other members have applied all of it or none.
+ */
+export function interruption(cause: unknown, { changes, revision }: Writing): unknown {
+  if (changes.length === 0) return cause;
+  // The error for a damaged database names the place, and members do not treat it as the result of a request.
+  if (!(cause instanceof Error) || ('code' in cause && cause.code === 'corrupt')) return cause;
+  return new Error(`revision ${revision} failed after part of it was written: ${String(cause)}`, { cause });
+}
