@@ -7,7 +7,9 @@ export type DeviceOf = (path: string) => Promise<number | undefined>;
 
 const systemDeviceOf: DeviceOf = async (path) => (await stat(path).catch(() => undefined))?.dev;
 
-/** Only this table shows a bind mount from the same file system. It is Linux's, and escapes some characters in octal. */
+/**
+ * Only this table shows a bind mount from the same file system. It is Linux's, and escapes some characters in octal.
+ */
 const systemMountTable = () => readFile('/proc/self/mountinfo', 'utf8').catch(() => '');
 
 /**

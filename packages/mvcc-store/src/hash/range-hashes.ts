@@ -31,9 +31,9 @@ interface Part extends RangeHash {
 }
 
 /**
- * Hashes ranges of revisions, which are contiguous in the file, so the cost does not depend on the size of the database.
- * The hash is the sum of the records' CRCs, so those of adjacent ranges add up. It is the same whether a compaction up
- * to `floor` has not begun, is under way or has finished.
+ * Hashes ranges of revisions, which are contiguous in the file, so the cost does not depend on the size of the
+ * database. The hash is the sum of the records' CRCs, so those of adjacent ranges add up. It is the same whether a
+ * compaction up to `floor` has not begun, is under way or has finished.
  */
 export class RangeHashes {
   readonly #clock: Clock;

@@ -15,7 +15,8 @@ const restMs = 3_000;
 
 /**
  * Sends many puts at once to a member that has just reached a mark or met a fault, without waiting for earlier ones. A
- * leader that is cut off thus gets a long tail of entries that never commit, and writes to the log span several sectors.
+ * leader that is cut off thus gets a long tail of entries that never commit, and writes to the log span several
+ * sectors.
  */
 export class BurstClient extends Client {
   readonly #lastMs = new Map<string, number>();

@@ -28,7 +28,9 @@ export class ProcessClock implements Clock {
   #callbacks = 0;
   /** The callbacks that wait for a late turn. */
   #late: (() => void)[] = [];
-  /** Draws by how many milliseconds the next turn is late, as in a busy process. More input then arrives in one turn. */
+  /**
+   * Draws by how many milliseconds the next turn is late, as in a busy process. More input then arrives in one turn.
+   */
   lateMs: (() => number) | undefined;
   /** Called before each callback. */
   onRun: (() => void) | undefined;

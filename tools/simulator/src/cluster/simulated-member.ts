@@ -186,8 +186,8 @@ export class SimulatedMember {
   }
 
   /**
-   * Ends the process immediately. If `all` unsynced data survives, it was killed and that data stays unsynced. Otherwise
-   * the power fails, which also hits what an earlier process has left.
+   * Ends the process immediately. If `all` unsynced data survives, it was killed and that data stays unsynced.
+   * Otherwise the power fails, which also hits what an earlier process has left.
    */
   crash(survival: Survival, why: string): void {
     const life = this.#life;

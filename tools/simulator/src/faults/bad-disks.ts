@@ -79,8 +79,8 @@ export class BadDisks {
   }
 
   /**
-   * Brings back an older log, alone or with all other files. Nothing on the disk shows that, so it waits until the others
-   * have committed something without this member.
+   * Brings back an older log, alone or with all other files. Nothing on the disk shows that, so it waits until the
+   * others have committed something without this member.
    */
   rollBackLog(machine: SimulatedMember, random: SeededRandom): () => void {
     const { clock, history } = this.#cluster;

@@ -12,8 +12,8 @@ const wrongVersion = 1_000;
 const path = `${directories.database}/db`;
 
 /**
- * Writes a key, and returns a function that changes its record on one member, with a valid checksum, as a bug would. Only
- * a comparison of the members can show that. It happens once in a run.
+ * Writes a key, and returns a function that changes its record on one member, with a valid checksum, as a bug would.
+ * Only a comparison of the members can show that. It happens once in a run.
  */
 export function spoilRecord(cluster: SimulatedCluster, machine: SimulatedMember): (() => void) | undefined {
   if (cluster.hasDecoy || !cluster.leader) return undefined;
