@@ -30,6 +30,7 @@ export async function openLog(
   directory: string,
   from: SnapshotPosition,
   segmentBytes: number,
+  onShort: ((problem: string) => void) | undefined,
   beforeRepair?: (metadata: Uint8Array) => Promise<void>,
 ): Promise<ReadLog> {
   // Check this before locking, which would create the lock file even if there is no log.
@@ -37,7 +38,7 @@ export async function openLog(
   const opened = [await lockLog(disk, directory)];
   try {
     const [lock] = opened;
-    const files = await findLogFiles(disk, directory, from.index);
+    const files = { ...(await findLogFiles(disk, directory, from.index)), onShort };
     const contents = new LogContents(directory, from);
     const end = contents.endOf(await replaySegments(disk, files, (reader) => contents.visit(reader)));
     contents.checkSnapshotFound();

@@ -24,13 +24,15 @@ export interface ReadWalOptions {
   readonly directory: string;
   /** The snapshot after which to start reading; index 0 and term 0 for the whole log. */
   readonly from: SnapshotPosition;
+  /** Accepts a log whose only fault is that it ends before what was synced, and is told so. */
+  readonly onShort?: ((problem: string) => void) | undefined;
 }
 
 /** Reads a log, even while a member has it open. For tools. Rejects like `Wal.open`, but never with `locked`. */
-export async function readWal({ disk, directory, from }: ReadWalOptions): Promise<WalListing> {
+export async function readWal({ disk, directory, from, onShort }: ReadWalOptions): Promise<WalListing> {
   const files = await findLogFiles(disk, directory, from.index);
   const contents = new LogContents(directory, from);
-  const end = await replaySegments(disk, files, (reader) => contents.visit(reader));
+  const end = await replaySegments(disk, { ...files, onShort }, (reader) => contents.visit(reader));
   const { segment, offset, torn } = contents.endOf(end);
   contents.checkSnapshotFound();
   const { metadata, hardState, entries, snapshots } = contents;
@@ -43,7 +45,11 @@ export async function readWal({ disk, directory, from }: ReadWalOptions): Promis
  * Leaves out a leader's snapshot that was never installed because of a crash. Checks the whole log. Rejects with
  * `not-found` or `corrupt`.
  */
-export async function validSnapshotRecords(disk: Disk, directory: string): Promise<WalSnapshot[]> {
+export async function validSnapshotRecords(
+  disk: Disk,
+  directory: string,
+  onShort?: ReadWalOptions['onShort'],
+): Promise<WalSnapshot[]> {
   const files = await findLogFiles(disk, directory);
   let snapshots: WalSnapshot[] = [];
   let newestIndex = 0;
@@ -62,7 +68,7 @@ export async function validSnapshotRecords(disk: Disk, directory: string): Promi
       newestIndex = Math.min(newestIndex, next - 1);
     }
   };
-  await replaySegments(disk, files, visit, new Uint8Array(windowBytes));
+  await replaySegments(disk, { ...files, onShort }, visit, new Uint8Array(windowBytes));
   return snapshots.filter(({ index }) => index <= commit);
 }
 

@@ -212,6 +212,36 @@ describe('a log that lost its end is damaged', () => {
     expect((await inspectWal(disk, directory)).condition).toBe('whole');
   });
 
+  it('unless the caller accepts that, which counts only once it has written', async () => {
+    const wal = await create();
+    await wal.append(state(0), someEntries(1, 0, 1));
+    const older = contents();
+    await wal.append(state(0), someEntries(9, 1, 1));
+    await wal.close();
+    await (await openAll(disk, segmentBytes)).wal.close();
+    disk.place(path, older);
+    const told: string[] = [];
+    const options = { disk, directory, segmentBytes, from: origin, clock: new VirtualClock() };
+    const accepting = { ...options, onShort: (problem: string) => told.push(problem) };
+    expect((await readWal(accepting)).entries).toHaveLength(1);
+    await (await Wal.open(accepting)).wal.close();
+    expect(told).toEqual(Array(2).fill(expect.stringContaining('but was synced up to byte')));
+    await expectRefused('may be a copy of a running member');
+    const opened = await Wal.open(accepting);
+    await opened.wal.append(state(1), someEntries(1, 1, 1));
+    await opened.wal.close();
+    expect((await readWal(options)).entries).toHaveLength(2);
+  });
+
+  it('but not a new log where only the record of an old one was left', async () => {
+    const wal = await create(new VirtualClock());
+    await wal.append(state(0), someEntries(9, 0, 1));
+    await wal.close();
+    await disk.remove(path);
+    await (await create()).close();
+    expect((await inspectWal(disk, directory)).condition).toBe('whole');
+  });
+
   it('if its newest segment is missing', async () => {
     const wal = await create();
     await wal.append(state(0), someEntries(1, 0, 1, segmentBytes));

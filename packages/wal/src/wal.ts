@@ -41,6 +41,8 @@ export interface WalOptions {
   readonly onFlush?: (report: FlushReport) => void;
   /** Failpoints for fault tests: `walBeforeSync` and `walAfterSync`. */
   readonly failpoints?: Failpoints;
+  /** The disk ignores syncs, so there must be no record of how far the log is synced. */
+  readonly noSync?: boolean;
 }
 
 export interface CreateWalOptions extends WalOptions {
@@ -53,6 +55,8 @@ export interface OpenWalOptions extends WalOptions {
   readonly from: SnapshotPosition;
   /** Awaited before a torn write is cut off, since a later `open` cannot tell that there was one. */
   readonly beforeRepair?: (metadata: Uint8Array) => Promise<void>;
+  /** Accepts a log whose only fault is that it ends before what was synced, and is told so. */
+  readonly onShort?: ((problem: string) => void) | undefined;
 }
 
 /** The contents of a log when it was opened. */
@@ -87,8 +91,7 @@ export class Wal {
     const segmentBytes = options.segmentBytes ?? defaultSegmentBytes;
     this.#options = options;
     this.#encoder = new Encoder(log.metadata, segmentBytes, log.position);
-    const place = { disk: options.disk, directory: options.directory, segmentBytes, clock: options.clock };
-    this.#files = new SegmentFiles(place, log.tail, log.position);
+    this.#files = new SegmentFiles({ ...options, segmentBytes }, log.tail, log.position);
     this.#lock = log.lock;
     const { clock, onFlush: report, failpoints } = options;
     this.#flusher = new Flusher(this.#encoder, this.#files, { clock, report, failpoints }, (cause) =>
@@ -113,9 +116,20 @@ export class Wal {
    */
   static async open(options: OpenWalOptions): Promise<OpenedWal> {
     const { disk, directory, from, segmentBytes = defaultSegmentBytes, beforeRepair } = options;
-    const { log, hardState, entries, repaired } = await openLog(disk, directory, from, segmentBytes, beforeRepair);
+    let shortfall: string | undefined;
+    const onShort = options.onShort && ((problem: string) => (shortfall = problem));
+    const { log, hardState, entries, repaired } = await openLog(
+      disk,
+      directory,
+      from,
+      segmentBytes,
+      onShort,
+      beforeRepair,
+    );
     const wal = new Wal(options, log);
-    await wal.#files.saveEnd();
+    // A short log stays recognizable until it is written to, in case the caller gives up.
+    if (shortfall === undefined || options.noSync) await wal.#files.saveEnd();
+    if (shortfall !== undefined) options.onShort?.(shortfall);
     return { wal, metadata: log.metadata, hardState, entries, repaired };
   }
 

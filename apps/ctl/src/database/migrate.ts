@@ -49,7 +49,7 @@ async function convert(
     ]);
     return;
   }
-  const obstacle = await obstacleTo(current, target, log);
+  const obstacle = await obstacleTo(context, current, target, log);
   if (obstacle === undefined) {
     await setVersion(database, target);
     tell(
@@ -94,6 +94,7 @@ function versionOf(database: Database): SemanticVersion {
 
 /** Why the storage cannot be converted; `undefined` if it can. */
 async function obstacleTo(
+  context: CommandContext,
   current: SemanticVersion,
   target: SemanticVersion,
   log: string,
@@ -113,7 +114,9 @@ async function obstacleTo(
     );
   }
   if (compareVersions(target, current) > 0) return undefined;
-  const required = await requiredVersion(log);
+  const required = await requiredVersion(log, (message) =>
+    tell(context, `warning: ${message}`, [{ level: 'warn', message }]),
+  );
   if (required === undefined || compareVersions(required, target) <= 0) return undefined;
   return new CtlError(
     exitCode.error,

@@ -13,11 +13,14 @@ import { hasWal, readWal, validSnapshotRecords } from '@quorate/wal';
  * The version from which on etcd understands every entry that a member replays from its log when it starts: those after
  * the last snapshot. `undefined` if any version does, or there is no log.
  */
-export async function requiredVersion(directory: string): Promise<SemanticVersion | undefined> {
+export async function requiredVersion(
+  directory: string,
+  warn: (problem: string) => void,
+): Promise<SemanticVersion | undefined> {
   const disk = new NodeDisk();
   if ((await disk.kind(directory)) === undefined || !(await hasWal(disk, directory))) return undefined;
-  const from = (await validSnapshotRecords(disk, directory)).at(-1) ?? { index: 0, term: 0 };
-  const { entries } = await readWal({ disk, directory, from });
+  const from = (await validSnapshotRecords(disk, directory, () => {})).at(-1) ?? { index: 0, term: 0 };
+  const { entries } = await readWal({ disk, directory, from, onShort: warn });
   let required: SemanticVersion | undefined;
   for (const { type, data } of entries) {
     if (type !== EntryType.EntryNormal || data.length === 0) continue;

@@ -40,3 +40,44 @@ it('a joining member begins with nothing, and only a log with its first entry is
   const after = (index: number) => ({ ...log, snapshot: { ...log.snapshot, index }, entries: [entry(index + 1)] });
   expect([log, after(0), after(5)].map(startingFingerprint)).toEqual([undefined, expect.any(String), undefined]);
 });
+
+it('a copy of the only member, taken while it ran, says what to type and starts with --force-new-cluster', async () => {
+  const options = { forceNewCluster: false };
+  const cluster = new TestCluster(1, options);
+  await cluster.start();
+  const only = cluster.leader;
+  await only.put('copied', 'v');
+  const { disk } = only;
+  const files = disk.paths().filter((path) => /(\.wal|\/db)$/.test(path));
+  const copies = files.map((path) => [path, disk.contents(path)?.slice() as Uint8Array] as const);
+  await only.put('later', 'v'.repeat(5000));
+  await cluster.clock.advance(1000);
+  await only.stop();
+  for (const [path, bytes] of copies) disk.place(path, bytes);
+  await expect(only.start()).rejects.toThrow(/may be a copy of a running member.*--force-new-cluster/);
+  for (const forceNewCluster of [true, false]) {
+    options.forceNewCluster = forceNewCluster;
+    await only.start();
+    await cluster.clock.runUntil(() => only.member.leadership.isLeader, 5_000);
+    expect([await only.get('copied'), await only.get('later')]).toEqual(['v', undefined]);
+    await only.stop();
+  }
+});
+
+it('with --unsafe-no-fsync, nothing says how far the log is synced', async () => {
+  const options = { unsafeNoFsync: false, walSegmentBytes: 4096 };
+  const cluster = new TestCluster(1, options);
+  await cluster.start();
+  const only = cluster.leader;
+  const hasRecord = async () => {
+    for (const key of ['a', 'b']) await only.put(key, 'v'.repeat(5000));
+    await cluster.clock.advance(1000);
+    return only.disk.paths().some((path) => path.endsWith('/synced.tmp'));
+  };
+  expect(await hasRecord()).toBe(true);
+  only.crash();
+  options.unsafeNoFsync = true;
+  await only.start();
+  await cluster.clock.runUntil(() => only.member.leadership.isLeader, 5_000);
+  expect(await hasRecord()).toBe(false);
+});

@@ -37,9 +37,12 @@ export async function createLog(options: MemberOptions, directory: string): Prom
 
 /** Opens and locks the log of a member that has run before. */
 export async function openLog(options: MemberOptions, directory: string): Promise<BootedLog> {
+  const onShort = options.forceNewCluster
+    ? (error: string) => options.logger.warn('the new cluster lacks the last writes of this member', { error })
+    : undefined;
   // The newest record is not always the last one. A snapshot that this member started before it received the leader's
   // may be recorded after it, and the log does not have the entries between the two.
-  const records = await validSnapshotRecords(options.disk, directory);
+  const records = await validSnapshotRecords(options.disk, directory, onShort && (() => {}));
   const { index = 0, term = 0, confState } = records.sort((one, other) => one.index - other.index).at(-1) ?? {};
   const beforeRepair = async (metadata: Uint8Array) => {
     const { nodeId: memberId, ...identity } = decodeLogIdentity(metadata);
@@ -48,7 +51,7 @@ export async function openLog(options: MemberOptions, directory: string): Promis
     await recovery.note({ doubt: recovery.notes.doubt ?? 'torn' });
   };
   const from = { index, term };
-  const { metadata, ...opened } = await Wal.open({ ...walOptions(options, directory), from, beforeRepair });
+  const { metadata, ...opened } = await Wal.open({ ...walOptions(options, directory), from, beforeRepair, onShort });
   const { nodeId: memberId, clusterId, fingerprint } = decodeLogIdentity(metadata);
   if (memberId === 0n || clusterId === 0n) {
     await opened.wal.close();
@@ -80,6 +83,7 @@ function walOptions(options: MemberOptions, directory: string): WalOptions {
   const { measures } = options;
   return {
     disk: options.unsafeNoFsync ? withoutSyncs(options.disk) : options.disk,
+    noSync: options.unsafeNoFsync === true,
     directory,
     clock: options.clock,
     // A single request may be larger than any limit.

@@ -32,7 +32,7 @@ export interface LogEnd {
  */
 export async function replaySegments(
   disk: Disk,
-  { segments, synced }: LogFiles,
+  { segments, synced, onShort }: LogFiles & { readonly onShort?: ((problem: string) => void) | undefined },
   visit: RecordVisitor,
   memory?: Uint8Array<ArrayBuffer>,
 ): Promise<LogEnd> {
@@ -43,21 +43,22 @@ export async function replaySegments(
     crc = end.crc;
   }
   if (end === undefined) throw new Error('a log has at least one segment');
-  if (synced !== undefined) checkReaches(end, synced);
+  const lack = synced && lackOf(end, synced);
+  if (lack === undefined) return end;
+  if (onShort === undefined) throw corrupt(end.segment.path, end.offset, `it ends here, but ${lack}. ${copyAdvice}`);
+  onShort(`the log ends in ${end.segment.path} at byte ${end.offset}, but ${lack}`);
   return end;
 }
 
-function checkReaches({ segment, offset }: LogEnd, synced: SyncedEnd): void {
-  if (segment.sequence < synced.sequence) {
-    throw corrupt(
-      segment.path,
-      offset,
-      `it ends here, but segment ${hex16(synced.sequence)} was written and is missing`,
-    );
-  }
-  if (segment.sequence === synced.sequence && offset < synced.offset) {
-    throw corrupt(segment.path, offset, `it ends here, but was synced up to byte ${synced.offset}`);
-  }
+/** A program that copies a directory may read the segments before the record of how far they are synced. */
+const copyAdvice =
+  'The directory may be a copy of a running member: if its cluster has no other member, start it once with ' +
+  '--force-new-cluster to continue without the missing writes';
+
+function lackOf({ segment, offset }: LogEnd, synced: SyncedEnd): string | undefined {
+  if (segment.sequence < synced.sequence) return `segment ${hex16(synced.sequence)} was written and is missing`;
+  const isShort = segment.sequence === synced.sequence && offset < synced.offset;
+  return isShort ? `was synced up to byte ${synced.offset}` : undefined;
 }
 
 interface Position {

@@ -25,11 +25,11 @@ export class SegmentFiles {
 
   /** `tail` is written from `offset` on. After that, the file must contain only zeros. */
   constructor(
-    place: { disk: Disk; directory: string; segmentBytes: number; clock: Clock | undefined },
+    place: { disk: Disk; directory: string; segmentBytes: number; clock?: Clock; noSync?: boolean },
     tail: DiskFile,
     { sequence, offset }: SyncedEnd,
   ) {
-    this.#syncedEnd = new SyncedEndWriter(place.disk, place.directory, place.clock);
+    this.#syncedEnd = new SyncedEndWriter(place.disk, place.directory, place.clock, place.noSync);
     this.#sequence = sequence;
     this.#disk = place.disk;
     this.#directory = place.directory;

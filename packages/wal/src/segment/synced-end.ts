@@ -35,16 +35,19 @@ export class SyncedEndWriter {
   readonly #disk: Disk;
   readonly #directory: string;
   readonly #clock: Clock | undefined;
+  readonly #noSync: boolean;
   #unwritten: SyncedEnd | undefined;
   #timer: Timer | undefined;
   #isDue = false;
   #isLogBusy = false;
   #writing: Promise<void> | undefined;
 
-  constructor(disk: Disk, directory: string, clock: Clock | undefined) {
+  /** With `noSync`, no position would be true, so the file is removed instead. */
+  constructor(disk: Disk, directory: string, clock: Clock | undefined, noSync = false) {
     this.#disk = disk;
     this.#directory = directory;
-    this.#clock = clock;
+    this.#clock = noSync ? undefined : clock;
+    this.#noSync = noSync;
   }
 
   /** Call it before each write to the log. The position waits, so that a disk that hangs gets no more work. */
@@ -80,7 +83,9 @@ export class SyncedEndWriter {
   #start(end: SyncedEnd, durably: boolean): Promise<void> {
     this.#unwritten = undefined;
     this.#isDue = false;
-    this.#writing = this.#write(end, durably)
+    this.#writing = (
+      this.#noSync ? this.#disk.remove(`${this.#directory}/${syncedEndName}`) : this.#write(end, durably)
+    )
       // The log itself is intact, and an older position is still true.
       .catch(() => {})
       .then(() => {
