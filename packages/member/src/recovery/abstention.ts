@@ -77,13 +77,16 @@ export class Abstention {
     this.#untilMs ??= nowMs + patience[doubt ?? 'none'] * electionMs;
     if (nowMs >= this.#untilMs) return true;
     const others = node.status().confState.voters.filter((id) => id !== node.id && (doubt || isReachable(id)));
-    const ends = others.map((id) => this.#logEnds.get(id));
-    if (ends.every((end) => end && (logTerm - end.logTerm || index - end.index) >= 0)) return true;
+    const awaited = others.filter((id) => {
+      const end = this.#logEnds.get(id);
+      return !end || (logTerm - end.logTerm || index - end.index) < 0;
+    });
+    if (awaited.length === 0) return true;
     mark('a member that may have lost entries abstains');
-    if (doubt && ends.includes(undefined) && nowMs - this.#toldMs >= 10 * electionMs) {
+    if (doubt && nowMs - this.#toldMs >= 10 * electionMs) {
       this.#toldMs = nowMs;
       logger.warn('this member may have lost the end of its log, and waits for all voters before it votes', {
-        'waits-for': others.filter((id) => !this.#logEnds.has(id)).map(hexId),
+        'waits-for': awaited.map(hexId),
         'what-to-do': 'start them; if they are lost, use --force-new-cluster on the member with the highest raft index',
       });
     }

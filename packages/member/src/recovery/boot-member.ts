@@ -46,8 +46,8 @@ type Found = Findings & { readonly problem?: string; readonly cause?: unknown };
 type Opened = Partial<Found> & { readonly booted?: BootedMember };
 
 /**
- * Opens or creates a member's files, and does with them what `decide` says. Rejects with the error of a damaged log, with
- * an IncompleteLogError if the member needs a new id for another reason, or with another FatalMemberError.
+ * Opens or creates a member's files, and does with them what `decide` says. Rejects with the error of a damaged log,
+ * with an IncompleteLogError if the member needs a new id for another reason, or with another FatalMemberError.
  */
 export async function bootMember(
   options: MemberOptions,
@@ -77,7 +77,7 @@ export async function bootMember(
         if (refusal) found = { ...found, peers: 'refused', problem: `${found.problem}; ${refusal}` };
         else found = { ...found, marker: 'fetched' };
       } else if (action === 'start' || action === 'start-with-doubt') {
-        if (found.database === 'none') await recovery.note({ doubt: 'unchecked' });
+        if (found.database === 'none') await recovery.note({ doubt: 'unchecked', wrong: undefined });
         const opened = await openState(options, files, delegate);
         if (opened.booted) return opened.booted;
         found = { ...found, ...opened };
@@ -151,6 +151,7 @@ async function placeReceivedDatabase({ disk, logger }: MemberOptions, { layout, 
   const received = index > 0 ? await findReceivedDatabase(disk, layout.snapDirectory, index) : undefined;
   if (received) {
     mark('a start completes the installation of a snapshot');
+    if (await disk.kind(layout.fetchedPath)) await disk.remove(layout.fetchedPath);
     await recovery.noteCopy();
     await disk.rename(received, layout.databasePath);
     await disk.syncDirectory(layout.snapDirectory);
@@ -249,6 +250,7 @@ function stopError({ repair }: MemberOptions, { layout, log }: MemberFiles, foun
     found.database === 'missing' && 'If you still have it, put the file back',
     canRebuild && `The log reaches back to the beginning, and rebuilds ${databasePath} if you move that away`,
     `I${mismatchAdvice.slice(1)}`,
+    found.cause && 'Without a snapshot, `quoratectl snapshot salvage` makes one from damaged databases',
     repair?.restoreCommand && `To restore from the backups, run \`${repair.restoreCommand}\``,
   ];
   return new FatalMemberError(sentences.filter(Boolean).join('. '), { cause: found.cause });

@@ -36,7 +36,8 @@ const noQuorumAdvice =
  * 1. It learns from a quorum which member has its peer URLs.
  * 2. It notes that member, and asks the others to replace it. If they refuse, it removes the note: a removal that
  *    follows is an operator's, and must not be undone.
- * 3. It sets aside what is left of its files, and creates a log as the successor. The note goes before its first message.
+ * 3. It sets aside what is left of its files, and creates a log as the successor. It removes the note before it
+ *    sends its first message.
  *
  * After a crash it starts over, and each step finds out whether it was done.
  */

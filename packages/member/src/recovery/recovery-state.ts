@@ -39,7 +39,8 @@ type Place = Pick<MemberOptions, 'disk' | 'clock' | 'logger' | 'forceNewCluster'
 
 /**
  * The member's recovery state, kept in `member/recovery`: a line of JSON and its SHA-256. The file is replaced
- * atomically, and exists only while there is something to note. The first change absorbs the markers of earlier releases.
+ * atomically, and exists only while there is something to note. The first change absorbs the markers of earlier
+ * releases.
  *
  * Repairs are counted apart from it, in `member/repairs`, because operators are told to delete that file.
  */
@@ -118,8 +119,8 @@ export class RecoveryState {
   }
 
   /**
-   * Call it with the `copy` from before a comparison that has confirmed the data. From then on the database counts as an
-   * opinion of its own, and a later repair may delete what was set aside.
+   * Call it with the `copy` from before a comparison that has confirmed the data. From then on the database counts as
+   * an opinion of its own, and a later repair may delete what was set aside.
    */
   async confirm(copy: object | undefined): Promise<void> {
     if (copy !== undefined && copy === this.copy) await this.note({ copy: undefined });

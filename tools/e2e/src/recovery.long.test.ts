@@ -1,0 +1,159 @@
+import { spawnSync } from 'node:child_process';
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it, vi } from 'vitest';
+import { KvClient } from './client/kv-client.ts';
+import { Authority, tlsFlags } from './cluster/certificates.ts';
+import { damageColdValue, putColdValue } from './damage/cold-value.ts';
+import { Cluster } from './process/cluster.ts';
+import type { MemberProcess } from './process/member-process.ts';
+
+type Three = readonly [MemberProcess, MemberProcess, MemberProcess];
+
+const patience = { timeout: 120_000, interval: 100 };
+const canMount = spawnSync('unshare', ['-rm', 'true']).status === 0;
+
+async function withClient<T>({ endpoint }: MemberProcess, use: (client: KvClient) => Promise<T>): Promise<T> {
+  const client = new KvClient(endpoint);
+  return use(client).finally(() => client.close());
+}
+
+async function write(member: MemberProcess, count: number): Promise<void> {
+  await withClient(member, async (client) => {
+    for (let at = 0; at < count; at++) await vi.waitFor(() => client.put(`k/${at}`, 'v'.repeat(300)), patience);
+  });
+}
+
+async function keysOf(member: MemberProcess): Promise<number> {
+  await member.ready();
+  return vi.waitFor(() => withClient(member, async (client) => (await client.range('k/')).size), patience);
+}
+
+/** Keeps a copy of a path in the data directory, and returns a function that puts it back. */
+function keep({ dataDir, folder }: MemberProcess, path: string): () => void {
+  cpSync(join(dataDir, path), join(folder, 'older'), { recursive: true });
+  return () => {
+    rmSync(join(dataDir, path), { recursive: true });
+    cpSync(join(folder, 'older'), join(dataDir, path), { recursive: true });
+  };
+}
+
+function zero(path: string, startOf: (bytes: Buffer) => number, length: number): void {
+  const bytes = readFileSync(path);
+  writeFileSync(path, bytes.fill(0, startOf(bytes), startOf(bytes) + length));
+}
+
+describe('a member that may have lost what it acknowledged', { timeout: 300_000 }, () => {
+  it.each(['has a hole', 'is an older copy'])(
+    'does not vote if its database has no header, and its log %s',
+    async (fault) => {
+      await using cluster = await Cluster.start([{}, {}, {}]);
+      const [complete, victim, lagging] = cluster.members as Three;
+      await lagging.stop();
+      const rollBack = keep(victim, 'member/wal');
+      await write(complete, 100);
+      await Promise.all([complete.stop('SIGKILL'), victim.stop('SIGKILL')]);
+      const wal = join(victim.dataDir, 'member/wal');
+      const segment = join(wal, readdirSync(wal).find((name) => name.endsWith('.wal')) ?? '');
+      if (fault === 'has a hole') zero(segment, (bytes) => bytes.indexOf('k/30') & ~4095, 4096);
+      else rollBack();
+      zero(join(victim.dataDir, 'member/snap/db'), () => 0, 8192);
+      lagging.restart();
+      await vi.waitFor(() => fetch(`${lagging.peerUrl}/version`), patience);
+      victim.restart();
+      if (fault === 'has a hole') {
+        expect(await victim.ended()).toMatchObject({ code: 1 });
+        expect(victim.log.tail()).toMatch(/the log is damaged.*quoratectl member replace/);
+      } else await victim.log.waitFor('waits for all voters before it votes', patience.timeout);
+      complete.restart();
+      for (const member of cluster.members.filter(({ isRunning }) => isRunning)) expect(await keysOf(member)).toBe(100);
+    },
+  );
+
+  it('stops on an older copy of its directory, and with --auto-replace has itself replaced', async () => {
+    using authority = new Authority();
+    const flags = tlsFlags(authority.issue('member')).filter((flag) => flag.startsWith('--peer-'));
+    const options = { peerScheme: 'https', flags: [...flags, '--auto-replace'] } as const;
+    await using cluster = await Cluster.start([options, options, options]);
+    const [victim, other] = cluster.members as Three;
+    // The leader that the others elect meanwhile stays.
+    await victim.stop();
+    const rollBack = keep(victim, 'member');
+    victim.restart();
+    await write(other, 20);
+    expect(await keysOf(victim)).toBe(20);
+    await victim.stop();
+    rollBack();
+    victim.restart(victim.kind, ['--auto-replace=false']);
+    expect(await victim.ended()).toMatchObject({ code: 1 });
+    expect(victim.log.tail()).toMatch(/may be an old copy.*quoratectl member replace/);
+    rollBack();
+    victim.restart();
+    await victim.log.waitFor('set the damaged files aside', patience.timeout);
+    expect(await keysOf(victim)).toBe(20);
+  });
+});
+
+describe('a member with its log', { timeout: 300_000 }, () => {
+  it('repairs an older database, and a deleted member/snap', async () => {
+    const options = { flags: ['--snapshot-count=5'] };
+    await using cluster = await Cluster.start([options, options, options]);
+    const [victim] = cluster.members as Three;
+    await victim.stop();
+    const rollBack = keep(victim, 'member/snap/db');
+    victim.restart();
+    await victim.ready();
+    await write(victim, 40);
+    for (const fault of [rollBack, () => rmSync(join(victim.dataDir, 'member/snap'), { recursive: true })]) {
+      await victim.stop();
+      fault();
+      victim.restart();
+      expect(await keysOf(victim)).toBe(40);
+    }
+    expect(victim.log.raw.filter((line) => line.includes('replaced the damaged database'))).toHaveLength(2);
+  });
+
+  it('keeps every database that it has set aside while no comparison can confirm the copy', async () => {
+    await using cluster = await Cluster.start([{}, {}, {}]);
+    const [victim, , third] = cluster.members as Three;
+    await withClient(victim, (client) => putColdValue((key, value) => client.put(key, value)));
+    await third.stop();
+    for (let repair = 0; repair < 2; repair++) {
+      await victim.stop();
+      await damageColdValue(victim);
+      victim.restart();
+      await victim.ready();
+    }
+    expect(readdirSync(join(victim.dataDir, 'member/snap'))).toEqual(
+      expect.arrayContaining(['db.damaged', 'db.damaged-2']),
+    );
+  });
+});
+
+it.runIf(canMount)('a missing bind mount does not pass for a lost disk', { timeout: 300_000 }, async () => {
+  const options = { flags: ['--auto-replace'] };
+  await using cluster = await Cluster.start([options, options, options]);
+  const [member] = cluster.members as Three;
+  await member.stop();
+  const source = join(member.folder, 'elsewhere');
+  cpSync(member.dataDir, source, { recursive: true });
+  await member.wipe();
+  mkdirSync(member.dataDir, { recursive: true });
+  member.startThrough([
+    'unshare',
+    '-rm',
+    'sh',
+    '-c',
+    'mount --bind "$1" "$2" && shift 2 && exec "$@"',
+    'sh',
+    source,
+    member.dataDir,
+  ]);
+  member.restart();
+  await member.ready();
+  await member.stop();
+  member.startThrough([]);
+  member.restart();
+  expect(await member.ended()).toMatchObject({ code: 1 });
+  expect(member.log.tail()).toContain(`nothing shows that the disk for ${member.dataDir} is mounted`);
+});
