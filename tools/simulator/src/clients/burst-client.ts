@@ -8,6 +8,8 @@ const putsMax = 40;
 /** After so many puts, bursts are short. */
 const writtenMax = 200;
 const laterPutsMax = 4;
+/** At a leader that is cut off: more than the others are likely to write meanwhile. */
+const cutOffPutsMax = 150;
 /** All values together stay far below the quota. */
 const bytesMax = 200_000;
 /** The least time between two bursts at the same kind of event, in milliseconds. */
@@ -30,13 +32,15 @@ export class BurstClient extends Client {
   }
 
   #happened(machine: SimulatedMember, event: string): void {
-    const { clock, violations } = this.cluster;
+    const { clock, violations, members, network, settings } = this.cluster;
     const isRested = clock.monotonicMs() - (this.#lastMs.get(event) ?? -restMs) >= restMs;
-    if (this.isStopping || !isRested || !machine.member || this.random.oneIn(2)) return;
+    const reached = members.filter(({ id }) => network.reaches(machine.id, id));
+    const isCutOff = machine.member?.leadership.isLeader && 2 * reached.length <= settings.members;
+    if (this.isStopping || !isRested || !machine.member || (!isCutOff && this.random.oneIn(2))) return;
     this.#lastMs.set(event, clock.monotonicMs());
     const countMax = this.#written < writtenMax ? 1 + this.random.below(putsMax) : laterPutsMax;
     this.#underWay++;
-    this.#burst(machine, 1 + this.random.below(countMax))
+    this.#burst(machine, 1 + this.random.below(isCutOff ? cutOffPutsMax : countMax))
       .catch((error) => violations.addError('a client works', error))
       .finally(() => this.#underWay--);
   }

@@ -108,6 +108,7 @@ const firstMs = 2_000;
 /** The relative probability of each kind, if it is not 10. */
 const weights: Partial<Record<FaultKind, number>> = {
   'kill-in-operation': 20,
+  isolate: 20,
   'power-cut-of-all': 4,
   'older-log': 4,
   'wrong-record': 4,

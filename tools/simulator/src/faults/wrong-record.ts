@@ -16,7 +16,8 @@ const path = `${directories.database}/db`;
  * Only a comparison of the members can show that. It happens once in a run.
  */
 export function spoilRecord(cluster: SimulatedCluster, machine: SimulatedMember): (() => void) | undefined {
-  if (cluster.hasDecoy || !cluster.leader) return undefined;
+  // A single voter is always right.
+  if (cluster.hasDecoy || !cluster.leader || cluster.settings.members < 3) return undefined;
   cluster.hasDecoy = true;
   const put = PutRequest.create({ key: Buffer.from(decoyKey) });
   cluster.leader.call((leader) => leader.propose('put', put, PutRequest.encode(put), asRoot(leader))).catch(() => {});
