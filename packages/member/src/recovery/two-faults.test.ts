@@ -144,8 +144,10 @@ it('an older copy does not apply entries that were overwritten since', async () 
   const lost = PutRequest.create({ key: Buffer.from('lost') });
   for (let at = 0; at < 10; at++) victim.member.propose('put', lost, PutRequest.encode(lost)).catch(() => {});
   await cluster.clock.advance(5000);
+  await victim.stop();
   const old = filesOf(victim.disk);
   cluster.network.heal();
+  await victim.start();
   await cluster.clock.advance(3000);
   await victim.stop();
   await rollBack(victim, old, '/data');
