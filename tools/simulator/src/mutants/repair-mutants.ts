@@ -60,7 +60,7 @@ export const repairMutants: readonly Mutant[] = [
     known: earlier,
     edits: [
       { file: replay, find: 'later === undefined ? undefined', replace: 'true ? undefined' },
-      { file: replay, find: 'if (synced !== undefined) checkReaches', replace: 'if (false) checkReaches' },
+      { file: replay, find: 'synced && lackOf(end, synced)', replace: 'undefined' },
     ],
     scenario: {
       seed: 1,
