@@ -129,6 +129,14 @@ groups:
           summary: The database of {{ $labels.instance }} is damaged
           description: The member has not repaired itself, and may not survive a restart. Its log says why.
 
+      - alert: QuorateMembersDiffer
+        expr: max by (job) (quorate_differing_members) > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: The members have different keys
+          description: '"quoratectl doctor" says which one a majority has outvoted. Delete no data before that is known.'
+
       - alert: QuorateDatabaseRepaired
         expr: quorate_database_repairs > 0
         labels: { severity: warning }

@@ -1,6 +1,7 @@
 /** The checks of the console and of `quoratectl doctor`. Unlike `internal`, this entry point loads no library. */
 
 export { type ActivityTable, activitySummary, activityTables, type MemberActivity } from './activity-tables.ts';
+export { agreementOf } from './checks/agreement-findings.ts';
 export { callerText, holderOf } from './checks/client-findings.ts';
 export { type ClusterSource, isUnknownMethod } from './checks/cluster-source.ts';
 export {
@@ -9,6 +10,7 @@ export {
   type ClusterView,
   endpointOf,
   type Gap,
+  type GivenEndpoint,
   isInCluster,
   leaderOf,
   type MemberStatus,

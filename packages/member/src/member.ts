@@ -211,6 +211,11 @@ export class Member {
     return this.#booted.log.fingerprint;
   }
 
+  /** Whether the member is known to have begun without data, and not from a restore. */
+  get beganEmpty(): boolean {
+    return this.#booted.log.beganEmpty === true && this.origin === undefined;
+  }
+
   /** The request in an entry of the log: empty if it has none, undefined if the log in memory lacks the entry. */
   requestAt(index: number): Uint8Array | undefined {
     const entry = this.#parts.node.entryAt(index);

@@ -10,6 +10,7 @@ import {
   outdatedEtcd,
   type PeerIdentity,
   senderOf,
+  senderUrls,
 } from './identity/peer-identity.ts';
 import type { PeerCounters } from './peer-counters.ts';
 import { isBetweenMembers } from './peer-messages.ts';
@@ -45,6 +46,8 @@ const ofStranger: Partial<RemotePeerOptions> = { connectionsMax: 1, logger: sile
 /** The connections to all other members, over etcd's own protocol. */
 export class HttpPeerTransport {
   readonly http: PeerHttp;
+  /** Called for each request of a sender that names this cluster, but is no member here. */
+  onStranger: ((id: bigint, urls: readonly string[]) => void) | undefined;
   readonly #options: HttpPeerTransportOptions;
   readonly #peers = new Map<bigint, RemotePeer>();
   readonly #strangers = new Map<bigint, RemotePeer>();
@@ -159,11 +162,13 @@ export class HttpPeerTransport {
     return this.#peers.get(id)?.entryKinds;
   }
 
-  /** Remembers the fingerprint in a request, if it comes from a member. */
+  /** Remembers the fingerprint in a request, if it comes from a member, and otherwise tells `onStranger`. */
   noteFingerprint({ headers }: IncomingMessage): void {
-    const peer = this.#peers.get(senderOf(headers) ?? 0n);
-    if (!peer || !isSameCluster(headers, this.identity.clusterId)) return;
-    peer.announced = { fingerprint: announcedFingerprint(headers), atMs: this.clock.monotonicMs() };
+    const id = senderOf(headers);
+    if (id === undefined || id === this.identity.memberId || !isSameCluster(headers, this.identity.clusterId)) return;
+    const peer = this.#peers.get(id);
+    if (peer) peer.announced = { fingerprint: announcedFingerprint(headers), atMs: this.clock.monotonicMs() };
+    else this.onStranger?.(id, senderUrls(headers));
   }
 
   /**

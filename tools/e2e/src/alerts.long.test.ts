@@ -10,6 +10,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Recording, rulesFile } from './alerts/recording.ts';
 import { ClusterView } from './cluster/cluster-view.ts';
 import { damageColdValue, putColdValue } from './damage/cold-value.ts';
+import { stopAndChange } from './damage/stop-and-change.ts';
 import { WriteLoad } from './load/write-load.ts';
 import { scrape } from './metrics/scrape.ts';
 import { PeerNetwork } from './network/peer-network.ts';
@@ -216,6 +217,21 @@ describe(`alerts${remark}`, () => {
       await member.log.waitFor('ready to serve client requests', 120_000, from);
     };
     await expectAlerts(['QuorateDatabaseRepaired'], [member], repair, async () => {});
+  });
+
+  it.concurrent('members with different keys', async () => {
+    if (!canTest) return;
+    await using pair = await Cluster.start([{}, {}]);
+    const [member, odd] = pair.members as [MemberProcess, MemberProcess];
+    await using client = new EtcdClient({ endpoints: member.endpoint });
+    await client.kv.put('k', 'value');
+    const change = async () => {
+      await stopAndChange(odd);
+      odd.restart();
+      await odd.ready();
+      await member.log.waitFor('members have different keys', 120_000);
+    };
+    await expectAlerts(['QuorateMembersDiffer'], [member], change, async () => {});
   });
 
   it.concurrent('a place for backups that is gone', async () => {

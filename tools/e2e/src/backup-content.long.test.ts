@@ -63,7 +63,7 @@ it.concurrent(
       () => logOf(odd),
       (found) => expect(found).toContain('a majority has other keys'),
     );
-    expect(await (await fetch(`${odd.endpoint}/metrics`)).text()).toContain('quorate_backup_failing 1');
+    expect(await (await fetch(`${odd.endpoint}/metrics`)).text()).toContain('quorate_database_damaged 1');
     expect(await diff(target, sound)).toContain('no complete base backup');
     await sound.stop();
     sound.restart('quorate', [`--backup-to=${target}`]);

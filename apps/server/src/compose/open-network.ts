@@ -98,6 +98,9 @@ export async function openNetwork(config: ServerConfig, surroundings: Surroundin
       return initialClusterOf(found);
     },
     fingerprintOf: (id) => transport.fingerprintOf(id),
+    onStranger(listener) {
+      transport.onStranger = listener;
+    },
     onFounding: (isFounding) => peerSide.explainStart(isFounding ? foundingText : undefined),
     onDefragmenting(isUnderWay) {
       if (config.featureGates.StopGRPCServiceOnDefrag) clients.health.setServing(!isUnderWay);

@@ -104,8 +104,17 @@ export interface ClusterView {
   readonly hasCommitted?: boolean;
   /** What could not be read. The checks that need it have not run. */
   readonly gaps?: readonly Gap[];
+  /** The endpoints that the user has named, which may belong to another cluster. */
+  readonly endpoints?: readonly GivenEndpoint[];
   /** The flags that suggested commands need to reach the cluster, such as `['--user', 'root']`. */
   readonly commandFlags?: readonly string[];
+}
+
+export interface GivenEndpoint {
+  readonly url: string;
+  /** Who responds there, in hexadecimal. */
+  readonly answer?: { readonly clusterId: string; readonly memberId: string };
+  readonly error?: string;
 }
 
 /** Something that the checks need, but that could not be read. */

@@ -20,7 +20,9 @@ export function damageFindings({ members }: ClusterView): Finding[] {
     const outlook =
       repairs >= repairsMaxDefault
         ? `It was repaired ${often}, and will not try again. Check its disk, then delete member/repairs in its data directory to allow more.`
-        : 'If it does not repair itself within minutes, its log says why.';
+        : damage.includes('its keys differ')
+          ? 'Restart it with --auto-replace, and it takes the data of the majority. If it has that flag, its log says why it waits.'
+          : 'If it does not repair itself within minutes, its log says why.';
     const advice = members.length > 1 ? outlook : 'It may not survive a restart. Restore it from a backup.';
     return [{ level: 'critical', text: `The database of ${nameOf(member)} is damaged (${damage}). ${advice}` }];
   });

@@ -1,5 +1,6 @@
 import { databaseDamagedPrefix } from '@quorate/protocol/internal';
 import { expect, it } from 'vitest';
+import { agreementOf } from './agreement-findings.ts';
 import type { Alarm, Certificate, ClusterView, MemberStatus, MemberView } from './cluster-view.ts';
 import { withUser } from './commands.ts';
 import { findingsOf } from './findings.ts';
@@ -44,6 +45,37 @@ function textsOf(members: readonly MemberView[], alarms: readonly Alarm[] = [], 
 
 it('nothing is reported while three members respond', () => {
   expect(textsOf([member(1), member(2), member(3)])).toEqual([]);
+});
+
+it('members agree up to the lowest revision that one of them has confirmed, unless one takes no part', () => {
+  const textFor = (...pages: string[]) => {
+    const members = pages.map((metrics, at) => ({ ...member(at + 1), metrics }));
+    return agreementOf({ timeMs: 0, clusterId: 'c', servingId: '1', members, alarms: [] })?.text;
+  };
+  const upTo = (revision: number) => `quorate_agreed_revision ${revision}\n`;
+  expect(textFor(upTo(9), upTo(7))).toBe('All members agree up to revision 7.');
+  expect(textFor(upTo(9), upTo(0))).toBe('Not all members are known to agree yet.');
+  expect(textFor(upTo(9), '')).toBe('etcd and earlier releases take no part in comparing keys: m2.');
+  expect(textFor('', '')).toBeUndefined();
+});
+
+it('members that differ without a verdict are critical', () => {
+  expect(textsOf([{ ...member(1), metrics: 'quorate_differing_members 2\n' }, member(2), member(3)])).toEqual([
+    expect.stringMatching(/^critical: The members have different keys, as m1 found/),
+  ]);
+});
+
+it('an endpoint that is no member is critical although its cluster has the same id, and a silent one is not checked', () => {
+  const answer = (memberId: string) => ({ url: `http://m${memberId}:2379`, answer: { clusterId: 'c', memberId } });
+  const endpoints = [answer('1'), answer('2'), { url: 'http://m3:2379', error: 'refused' }];
+  const view = { timeMs: 0, clusterId: 'c', servingId: '1', members: [member(1)], alarms: [], endpoints };
+  expect(findingsOf(view, () => 1).slice(0, 2)).toMatchObject([
+    {
+      level: 'critical',
+      text: expect.stringMatching(/^http:..m2:2379 does not belong .* Two clusters have the same id/),
+    },
+    { level: 'unchecked', text: 'Could not compare http://m3:2379 with the others: refused' },
+  ]);
 });
 
 it('a damaged database is critical, although no alarm is raised', () => {

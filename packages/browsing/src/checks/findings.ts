@@ -1,3 +1,4 @@
+import { agreementFindings } from './agreement-findings.ts';
 import { alarmFindings } from './alarm-findings.ts';
 import { backupFindings } from './backup-findings.ts';
 import { certificateFindings } from './certificate-findings.ts';
@@ -38,6 +39,7 @@ export function findingsOf(view: ClusterView, logSyncMs: (memberId: string) => n
     ...quorum,
     ...alarmFindings(view),
     ...damageFindings(view),
+    ...agreementFindings(view),
     ...spaceFindings(view),
     ...memoryFindings(view),
     ...certificateFindings(view),

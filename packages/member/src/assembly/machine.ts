@@ -81,6 +81,8 @@ export interface Network extends Pick<MemberOptions, 'createTransport' | 'remote
   discover?(): Promise<InitialCluster>;
   /** The fingerprint that another member has announced. */
   fingerprintOf(id: bigint): string | undefined;
+  /** Calls `listener` for each request of a sender that names this cluster, but is no member here. */
+  onStranger?(listener: (id: bigint, peerUrls: readonly string[]) => void): void;
   /** Called with whether the others must get `founding` as this member's view. */
   onFounding(isFounding: boolean): void;
   onDefragmenting?(isUnderWay: boolean): void;

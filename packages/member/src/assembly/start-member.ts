@@ -15,6 +15,7 @@ import type { Machine, Network } from './machine.ts';
 import type { MemberSettings } from './member-settings.ts';
 import { type OpenedMember, openMember, repairs, type Start } from './open-member.ts';
 import { SameOrigin } from './same-origin.ts';
+import { SecondCluster } from './second-cluster.ts';
 import { stopMember } from './stop-member.ts';
 
 /** Time for a member to hash its keys, in milliseconds, unless a check allows more; as in etcd. */
@@ -63,6 +64,9 @@ async function startOpened(start: Start, opened: OpenedMember, ended: Promise<Me
   const { dataDirectory: dataDir, databasePath } = layout;
   const fail = (error: Error) => onEnd({ kind: 'failed', error });
 
+  const second = new SecondCluster({ member, peers: network.peers, dataDirectory: dataDir, onFound: fail });
+  await second.admit(settings.forceNewCluster === true);
+  network.onStranger?.((id, urls) => second.calledBy(id, urls));
   const defragmenting = { clock, databasePath, logger: log.named('defragmentation/defragment-at-start.ts') };
   await defragmentAtStart(member, settings.startDefragBytes ?? 0, defragmenting);
   const corruption = corruptionChecks(start, opened);

@@ -9,12 +9,12 @@ import type { MemberHash } from './hash-comparison.ts';
 /** Time between two rounds, in milliseconds. */
 export const roundMs = 5_000;
 
-/** A pass over the old data takes four hours if the values are large, and up to five times as long if they are tiny. */
-const roundsPerPass = (4 * 3_600_000) / roundMs;
+/** A pass over the old data takes about 16 hours at most, which leaves time for rounds that are slow or fail. */
+const roundsPerPass = (16 * 3_600_000) / roundMs;
 
 /** Work for old data in a round, in bytes. A copy does more, because it has no voice until it is through. */
-const oldBytesMin = 2 * 2 ** 20;
-const copyBytesMin = 8 * 2 ** 20;
+const oldBytesMin = 2 ** 19;
+const copyBytesMin = 3 * 2 ** 20;
 
 /** Work for new writes in a round, in bytes: more than a member can write in that time, unless the values are huge. */
 const newBytesMax = 128 * 2 ** 20;
@@ -68,6 +68,7 @@ export class RangeCheck {
   /** A range in which members differ. It is compared in every round, until they agree or are removed. */
   #disputed: Range | undefined;
   #wasUnanimous = true;
+  #otherIds: readonly bigint[] = [];
 
   constructor(member: Member, comparison: Comparison, options: RangeCheckOptions, logger: Logger) {
     const { store } = member.state;
@@ -85,8 +86,10 @@ export class RangeCheck {
     const { id, state, agreement, databaseNotes } = this.#member;
     const { copy } = databaseNotes;
     const others = state.membership.list().filter((member) => member.id !== id);
+    // Nothing is known about a member that has just been added.
+    if (others.some((other) => !this.#otherIds.includes(other.id))) this.#agreed.forgetAfter(0);
+    this.#otherIds = others.map((other) => other.id);
     if (others.length === 0) {
-      // A member that is added later gets a copy or the whole log, and compares all of it.
       Object.assign(agreement, { revision: state.store.revision, differingIds: [] });
       return databaseNotes.confirm(copy);
     }
@@ -103,7 +106,7 @@ export class RangeCheck {
 
   /** Closes the first gap in what all members agree on, if they all respond. Otherwise continues the pass. */
   async #compareOld(isCopy: boolean): Promise<void> {
-    const bytes = Math.max(isCopy ? copyBytesMin : oldBytesMin, this.#member.state.sizeInUseBytes / roundsPerPass);
+    const bytes = Math.max(isCopy ? copyBytesMin : oldBytesMin, this.#member.state.store.hashCostBytes / roundsPerPass);
     if (this.#wasUnanimous && !this.#disputed && this.#agreed.upTo < this.#newest) {
       await this.#compare({ from: this.#agreed.upTo, to: this.#newest }, bytes);
       return;

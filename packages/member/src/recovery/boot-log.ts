@@ -1,6 +1,6 @@
 import { formatGoDuration } from '@quorate/go-duration';
 import { type Disk, mark } from '@quorate/ports';
-import type { ConfState, Entry, HardState } from '@quorate/protocol';
+import { type ConfState, type Entry, foundingTerm, type HardState } from '@quorate/protocol';
 import { bytesAllowed, limits } from '@quorate/sharing';
 import { foundingLog } from '@quorate/snapshot';
 import { decodeLogIdentity, emptyFingerprint, encodeLogIdentity, isFingerprint } from '@quorate/snapshot/internal';
@@ -17,6 +17,8 @@ export interface BootedLog {
   readonly clusterId: bigint;
   /** Of the data that the cluster was restored from, if the log records it. */
   readonly fingerprint?: string | undefined;
+  /** Whether the log is known to have begun without data, which is so until its first segment is purged. */
+  readonly beganEmpty?: boolean;
   /** The newest recorded snapshot; index 0 if there is none. */
   readonly snapshot: { readonly index: number; readonly term: number; readonly confState: ConfState | undefined };
   readonly hardState: HardState;
@@ -64,7 +66,9 @@ export async function openLog(options: MemberOptions, directory: string): Promis
     const fields = { path, offset, 'kept-copy': brokenPath };
     options.logger.warn('truncated an incomplete record at the end of the log, as left behind by a crash', fields);
   }
-  const log = { ...opened, memberId, clusterId, fingerprint, snapshot: { index, term, confState } };
+  // A restore records a snapshot in the founders' term.
+  const beganEmpty = records[0]?.index === 0 && records.every((record) => record.term !== foundingTerm);
+  const log = { ...opened, memberId, clusterId, fingerprint, beganEmpty, snapshot: { index, term, confState } };
   // The hard state is the last part of the first write. If it is missing, that write was torn.
   if (log.hardState.term > 0 || index > 0) return log;
   mark('a founder writes its first entries again');
@@ -76,7 +80,7 @@ async function founded({ bootstrap: { state, members } }: MemberOptions, log: Bo
   if (state !== 'new' || !members.some(({ id }) => id === log.memberId)) return log;
   const { hardState, entries } = foundingLog(members);
   await log.wal.append(hardState, entries);
-  return { ...log, hardState, entries };
+  return { ...log, hardState, entries, beganEmpty: true };
 }
 
 function walOptions(options: MemberOptions, directory: string): WalOptions {

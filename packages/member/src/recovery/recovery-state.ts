@@ -33,6 +33,10 @@ interface Notes {
   readonly acknowledged?: number | undefined;
   /** The member that this one has asked to replace, as JSON. Its successor has never run on this disk. */
   readonly replacing?: string | undefined;
+  /** The members of the cluster that this one has founded a second time. It must not serve. */
+  readonly firstCluster?: string | undefined;
+  /** The operator has chosen this cluster with `--force-new-cluster`, so no first one counts. */
+  readonly isForced?: boolean | undefined;
 }
 
 type Place = Pick<MemberOptions, 'disk' | 'clock' | 'logger' | 'forceNewCluster'>;

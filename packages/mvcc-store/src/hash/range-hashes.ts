@@ -7,7 +7,7 @@ import type { StoreState } from '../state/store-state.ts';
 import { StoreError } from '../store-error.ts';
 
 /** Visiting a record takes about as long as hashing this many more bytes. */
-const recordCostBytes = 256;
+export const recordCostBytes = 256;
 
 /** All members ask for nearly the same revisions within seconds. Their hashes are reused for this many milliseconds. */
 const reuseMs = 20_000;

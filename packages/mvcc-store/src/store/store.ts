@@ -11,7 +11,7 @@ import type { Backend } from '../backend/backend.ts';
 import type { Compactor } from '../compaction/compactor.ts';
 import type { CompactionHash } from '../compaction/past-compactions.ts';
 import type { DatabaseHash } from '../hash/hash-database.ts';
-import type { RangeHash, RevisionRange } from '../hash/range-hashes.ts';
+import { type RangeHash, type RevisionRange, recordCostBytes } from '../hash/range-hashes.ts';
 import { StoreHashes } from '../hash/store-hashes.ts';
 import { requireSendableDeletion } from '../range/answer-size.ts';
 import { rangeInSlices, rangeNow, scanOrStream } from '../range/range.ts';
@@ -346,6 +346,12 @@ export class Store {
    */
   hashRange({ from, to, floor }: RevisionRange, costBytesMax: number = Number.POSITIVE_INFINITY): Promise<RangeHash> {
     return this.#hashes.ranges.of({ from, to, floor }, costBytesMax);
+  }
+
+  /** About the work for {@link hashRange} of all revisions, in the unit of `costBytesMax`. */
+  get hashCostBytes(): number {
+    const records = this.keyCount + this.revision - this.compactRevision;
+    return this.backend.database.sizeInUseBytes() + records * recordCostBytes;
   }
 
   /** Hashes computed by the latest compactions, newest first, for comparing members. */

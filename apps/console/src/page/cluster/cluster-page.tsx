@@ -1,4 +1,4 @@
-import { findingsOf, formatShare, isInCluster } from '@quorate/browsing/internal/checks';
+import { agreementOf, findingsOf, formatShare, isInCluster } from '@quorate/browsing/internal/checks';
 import { useState } from 'preact/hooks';
 import { lostSinceMs } from '../gateway/connection.ts';
 import { visibleText } from '../gateway/visible-text.ts';
@@ -95,6 +95,7 @@ function Members({ view }: { readonly view: ClusterView }) {
   const [error, setError] = useState<Error>();
   const [asked, setAsked] = useState<'add' | 'compact'>();
   const leader = leaderOf(view.members);
+  const agreement = agreementOf(view);
   const close = () => setAsked(undefined);
   return (
     <section>
@@ -115,6 +116,7 @@ function Members({ view }: { readonly view: ClusterView }) {
       {asked === 'compact' && <Compact view={view} onClose={close} />}
       {error && <Problem error={error} />}
       <SnapshotProgressBar />
+      {agreement && <p class="muted">{visibleText(agreement.text)}</p>}
       <CardTable
         headings={
           <>

@@ -28,7 +28,7 @@ export interface Examination {
 export async function examine(source: MemberSource, commandFlags: readonly string[]): Promise<Examination> {
   const read = await readCluster(source).catch((error: Error) => error);
   if (read instanceof Error) return withoutMembers(source, read);
-  const view = { ...read, commandFlags };
+  const view = { ...read, commandFlags, endpoints: await source.endpoints };
   const logSyncMs = await timeDisks(source, view);
   const findings = findingsOf(view, (id) => logSyncMs.get(id));
   const isSeenFromOutside = view.members.some(

@@ -1,4 +1,4 @@
-import type { Certificate, ClusterSource, MemberView } from '@quorate/browsing/internal/checks';
+import type { Certificate, ClusterSource, GivenEndpoint, MemberView } from '@quorate/browsing/internal/checks';
 import type { ClientOptions } from '@quorate/client/raw';
 import { fromJson, gatewayMethod, toJson } from '@quorate/grpc-server/internal';
 import { hostTimerMsMax } from '@quorate/ports';
@@ -22,23 +22,30 @@ export interface EndpointMetrics {
 /** Gives the checks the gateway's JSON over gRPC, which works even where the gateway is off. */
 export class MemberSource implements ClusterSource {
   readonly keyText = keyText;
+  /** Who responds at each of the given endpoints. */
+  readonly endpoints: Promise<readonly GivenEndpoint[]>;
   readonly #context: CommandContext;
   readonly #cluster: Cluster;
   readonly #settings: ClientOptions;
   /** The members of the given endpoints, by id. What members advertise may not be reachable from here. */
   readonly #given = new Map<string, string>();
-  readonly #asked: Promise<unknown>;
   #members: MemberListResponse['members'] = [];
 
   constructor(context: CommandContext, cluster: Cluster, settings: ClientOptions) {
     this.#context = context;
     this.#cluster = cluster;
     this.#settings = settings;
-    this.#asked = Promise.allSettled(
-      cluster.endpoints.map(async (endpoint) => {
-        const { header } = await cluster.read(Status, Status.request.create(), { endpoint });
-        this.#given.set(hexId(header?.memberId ?? 0n), endpoint);
-      }),
+    this.endpoints = Promise.all(
+      cluster.endpoints.map((url) =>
+        cluster.read(Status, Status.request.create(), { endpoint: url }).then(
+          ({ header }) => {
+            const answer = { clusterId: hexId(header?.clusterId ?? 0n), memberId: hexId(header?.memberId ?? 0n) };
+            this.#given.set(answer.memberId, url);
+            return { url, answer };
+          },
+          (error) => ({ url, error: (withCause(error, url) as Error).message }),
+        ),
+      ),
     );
   }
 
@@ -108,7 +115,7 @@ export class MemberSource implements ClusterSource {
     const advertised = this.#members.find(({ id }) => hexId(id) === memberId)?.clientUrls ?? [];
     const same = advertised.find((url) => this.#cluster.endpoints.includes(url));
     if (same !== undefined) return same;
-    if (!this.#given.has(memberId)) await this.#asked;
+    if (!this.#given.has(memberId)) await this.endpoints;
     const endpoint = this.#given.get(memberId) ?? advertised[0];
     if (endpoint === undefined) throw new Error('it advertises no client URL');
     return endpoint;

@@ -1,4 +1,5 @@
 import {
+  agreementOf,
   type Finding,
   formatBytes,
   leaderOf,
@@ -20,8 +21,12 @@ export function verdictOf({ findings }: Examination): Exclude<Finding['level'], 
 export function reportText(examination: Examination): string {
   const { view, findings } = examination;
   const members = view?.members ?? [];
+  const agreement = view && agreementOf(view);
   const paragraphs = [
-    members.map((member) => `${nameOf(member)}: ${stateOf(member, members)}`),
+    [
+      ...members.map((member) => `${nameOf(member)}: ${stateOf(member, members)}`),
+      ...(agreement ? [agreement.text] : []),
+    ],
     ...findings.map(({ level, text, command }) => [
       `${level.toUpperCase()}: ${text}`,
       ...(command ? [`  ${command}`] : []),
@@ -38,8 +43,10 @@ export function reportText(examination: Examination): string {
 
 export function reportJson(examination: Examination): GoJson {
   const members = examination.view?.members ?? [];
+  const agreement = examination.view && agreementOf(examination.view);
   return {
     status: verdictOf(examination),
+    ...(agreement && { agreedRevision: agreement.revision }),
     findings: examination.findings.map(({ level, text, command }) => ({ level, text, ...(command && { command }) })),
     members: members.map((member) => ({
       id: member.id,

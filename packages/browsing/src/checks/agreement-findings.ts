@@ -1,0 +1,59 @@
+import { type ClusterView, metricOf, namesOf } from './cluster-view.ts';
+import { quoratectl } from './commands.ts';
+import { damageOf } from './damage-findings.ts';
+import type { Finding } from './finding.ts';
+
+/** What the members have found by comparing their keys. */
+export interface Agreement {
+  /** Up to this revision, all members have the same keys; 0 if that is not known for any. */
+  readonly revision: number;
+  readonly text: string;
+}
+
+/** Undefined for a single member, and if no member compares its keys. */
+export function agreementOf({ members }: ClusterView): Agreement | undefined {
+  const gauge = 'quorate_agreed_revision';
+  const revisions = members.flatMap((member) => metricOf(member, gauge) ?? []);
+  if (members.length < 2 || revisions.length === 0) return undefined;
+  const others = members.filter((member) => member.metrics !== undefined && metricOf(member, gauge) === undefined);
+  if (others.length > 0) {
+    return { revision: 0, text: `etcd and earlier releases take no part in comparing keys: ${namesOf(others)}.` };
+  }
+  const revision = Math.min(...revisions);
+  const text =
+    revision > 0 ? `All members agree up to revision ${revision}.` : 'Not all members are known to agree yet.';
+  return { revision, text };
+}
+
+/** Members whose keys differ without a verdict, and endpoints that belong to another cluster. */
+export function agreementFindings(view: ClusterView): Finding[] {
+  const { members, clusterId, endpoints = [] } = view;
+  const findings: Finding[] = [];
+  const differing = members.filter((member) => (metricOf(member, 'quorate_differing_members') ?? 0) > 0);
+  // A member that is outvoted has a finding of its own.
+  if (differing.length > 0 && !members.some(damageOf)) {
+    findings.push({
+      level: 'critical',
+      text: `The members have different keys, as ${namesOf(differing)} found, and it is not decided which are right. Start the members that are missing, and delete no data.`,
+      command: quoratectl(view, 'endpoint hashkv --cluster'),
+    });
+  }
+  for (const { url, answer, error } of endpoints) {
+    if (answer === undefined) {
+      // Otherwise it is probably the member that is reported as not responding.
+      const isExtra = members.every(({ status, clientUrls }) => status !== undefined && !clientUrls.includes(url));
+      if (isExtra) findings.push({ level: 'unchecked', text: `Could not compare ${url} with the others: ${error}` });
+    } else if (answer.clusterId !== clusterId || !members.some(({ id }) => id === answer.memberId)) {
+      const cause =
+        answer.clusterId === clusterId
+          ? 'Two clusters have the same id, as when a member that lost its disk has founded a new one. Stop that member.'
+          : 'Check the endpoints, and whether a member was started with an empty data directory.';
+      findings.push({
+        level: 'critical',
+        text: `${url} does not belong to the cluster of ${namesOf(members)}: it is the member ${answer.memberId} of a cluster with the id ${answer.clusterId}. ${cause}`,
+        command: quoratectl(view, 'endpoint status -w table'),
+      });
+    }
+  }
+  return findings;
+}

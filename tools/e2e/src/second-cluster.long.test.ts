@@ -1,0 +1,96 @@
+import { execFile } from 'node:child_process';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { it } from 'vitest';
+import { Etcdctl } from './etcdctl/etcdctl.ts';
+import { MemberProcess } from './process/member-process.ts';
+import { inRepository } from './programs/repository.ts';
+
+const patience = { timeout: 60_000, interval: 250 };
+const etcdctl = ({ endpoint }: MemberProcess, ...words: string[]) => new Etcdctl('3.5', [endpoint]).output(words);
+
+function quoratectl(...words: string[]): Promise<string> {
+  return new Promise((resolve) => execFile(inRepository('bin/quoratectl'), words, (_, stdout) => resolve(stdout)));
+}
+
+/** A cluster of two that has grown as kubeadm's does: the first member's `--initial-cluster` names only itself. */
+async function grown() {
+  const members = new AsyncDisposableStack();
+  const first = members.use(await MemberProcess.single({ flags: ['--snapshot-count=5'] }));
+  const other = members.use(await MemberProcess.prepare({ name: 'm2' }));
+  await etcdctl(first, 'member', 'add', other.name, `--peer-urls=${other.peerUrl}`);
+  other.start([first, other], 'existing');
+  await other.ready();
+  await etcdctl(other, 'put', 'k', 'old');
+  return { first, other, [Symbol.asyncDispose]: () => members.disposeAsync() };
+}
+
+async function restart(member: MemberProcess, ...flags: string[]): Promise<void> {
+  await member.stop();
+  member.restart(member.kind, flags);
+  await member.ready();
+}
+
+/** Resolves when the former peer has called for a second, ten times or so. */
+async function calledBy(first: MemberProcess, other: MemberProcess): Promise<void> {
+  const from = first.log.raw.length;
+  other.restart();
+  await first.log.waitFor('rejected a request of a peer', patience.timeout, from);
+  await sleep(1000);
+}
+
+it.concurrent('a founder that lost its disk stops when a former peer calls, until the operator decides', async ({
+  expect,
+}) => {
+  await using cluster = await grown();
+  const { first, other } = cluster;
+  await Promise.all([first.stop(), other.stop()]);
+  await first.wipe();
+  await restart(first);
+  // Its log no longer begins at the first entry after this restart.
+  for (let at = 0; at < 10; at++) await etcdctl(first, 'put', 'k', 'new');
+  await restart(first);
+  other.restart();
+  for (const isRestart of [false, true]) {
+    if (isRestart) await other.stop().then(() => first.restart());
+    expect(await first.ended()).toEqual({ code: 1, signal: null });
+    expect(first.log.parsed().at(-1)?.error).toMatch(new RegExp(`founded a second cluster .*${other.peerUrl}`));
+  }
+  await restart(first, '--force-new-cluster');
+  await restart(first);
+  await calledBy(first, other);
+  expect(await etcdctl(first, 'get', 'k', '--print-value-only')).toBe('new\n');
+});
+
+it.concurrent.for(['--force-new-cluster', 'quoratectl', 'etcdctl'])(
+  'an old member does not stop a cluster that was recovered with %s',
+  async (way, { expect }) => {
+    await using cluster = await grown();
+    const { first, other } = cluster;
+    const saved = join(first.folder, 'saved');
+    await etcdctl(first, 'get', 'k');
+    await etcdctl(first, 'snapshot', 'save', saved);
+    await Promise.all([first.stop(), other.stop()]);
+    if (way === '--force-new-cluster') await restart(first, way);
+    else {
+      await first.wipe();
+      const identity = [`--initial-cluster=m1=${first.peerUrl}`, `--initial-advertise-peer-urls=${first.peerUrl}`];
+      const words = ['snapshot', 'restore', saved, '--name=m1', `--data-dir=${first.dataDir}`, ...identity];
+      await (way === 'etcdctl' ? etcdctl(first, ...words) : quoratectl(...words));
+    }
+    await restart(first);
+    await calledBy(first, other);
+    expect(await etcdctl(first, 'get', 'k', '--print-value-only')).toBe('old\n');
+  },
+);
+
+it.concurrent('doctor says how far the members agree, and finds an endpoint of another cluster', async ({ expect }) => {
+  await using cluster = await grown();
+  await using stranger = await MemberProcess.single();
+  const doctor = (...members: MemberProcess[]) =>
+    quoratectl('doctor', `--endpoints=${members.map(({ endpoint }) => endpoint)}`);
+  await expect
+    .poll(() => doctor(cluster.first, cluster.other), patience)
+    .toContain('All members agree up to revision 2.');
+  expect(await doctor(stranger, cluster.other)).toMatch(/CRITICAL: \S+ does not belong to the cluster of /);
+});
