@@ -38,6 +38,7 @@ it.each([
 
 it('a learner has no voice, but can be outvoted', () => {
   expect(verdictOn('a b - a', 1).suspectIds).toEqual([0n]);
+  expect(verdictOn('a<2 a b a', 1).suspectIds).toEqual([0n]);
   expect(verdictOn('a a - b', 1).suspectIds).toEqual([4n]);
 });
 

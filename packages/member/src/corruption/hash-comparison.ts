@@ -56,7 +56,8 @@ function isConfirmed(
   voterIds: readonly bigint[],
 ): boolean {
   if (voterIds.every((id) => idsOf(same).includes(id))) return true;
-  const originals = same.filter(({ isCopy, isOutvoted }) => !isCopy && !isOutvoted);
+  // A learner's database is nearly always a copy, and etcd does not say so.
+  const originals = same.filter((one) => !one.isCopy && !one.isOutvoted && voterIds.includes(one.memberId));
   if (originals.length !== 1) return originals.length > 1;
   if (sourceId === undefined || sourceId === originals[0]?.memberId) return false;
   // The source may itself be a copy of that one member. Among three voters, nobody would be left to outvote then.
