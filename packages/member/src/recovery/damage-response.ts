@@ -119,9 +119,10 @@ export class DamageResponse {
     const { membership } = booted.state;
     // From here on the member keeps its log, as long as that fits into memory.
     await snapshots.idle();
-    const peers = membership
-      .list()
-      .filter(({ id }) => id !== booted.log.memberId && (trustedIds?.includes(id) ?? true));
+    const others = membership.list().filter(({ id }) => id !== booted.log.memberId);
+    const trusted = others.filter(({ id }) => trustedIds?.includes(id));
+    // The trusted members may all have been replaced since, with their own data.
+    const peers = trusted.length > 0 ? trusted : others;
     const place = { indexMin: snapshots.snapshotIndex, voters: membership.voters().length };
     await fetchDatabase(peers, { ...this.#options, ...booted, ...place, signal: this.#stopped.signal });
   }
