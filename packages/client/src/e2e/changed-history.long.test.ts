@@ -1,10 +1,12 @@
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { describe, expect, it } from 'vitest';
+import { freePort } from '@quorate/real-etcd';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { EtcdClient } from '../client.ts';
 import { text } from '../kv/bytes.ts';
 import { prefix } from '../kv/key-range.ts';
 import { ServerProcess } from './server-process.ts';
-import { serversUnderTest } from './server-program.ts';
+import { serverProgram, serversUnderTest } from './server-program.ts';
 import { TcpProxy } from './tcp-proxy.ts';
 
 const servers = serversUnderTest().filter((kind) => kind === 'etcd' || kind === 'quorate');
@@ -58,3 +60,51 @@ describe.each(servers)('after %s was started empty', (kind) => {
     120_000,
   );
 });
+
+describe.each(servers)('after %s has lost only writes outside the range', (kind) => {
+  it('a cache notices that an older key was written at one of their revisions', async () => {
+    await using server = await ServerProcess.start(kind);
+    await using proxy = await TcpProxy.start(server.port);
+    await using client = new EtcdClient({ endpoints: proxy.endpoint });
+    const write = async (last: string) => {
+      await using writer = new EtcdClient({ endpoints: server.endpoint });
+      for (const key of ['in/a', 'in/b', last]) await writer.kv.put(key, '1');
+    };
+    await write('out');
+    await using cache = client.cache(prefix('in/'));
+    await cache.ready;
+    const current = once(cache, 'current');
+
+    proxy.refuse();
+    await server.restartEmpty();
+    await write('in/a');
+    proxy.refuse(false);
+
+    await current;
+    expect(cache.list().map(({ modRevision }) => modRevision)).toEqual([4, 3]);
+  }, 120_000);
+});
+
+it.runIf(servers.includes('etcd'))(
+  "a watch that etcd's proxy has joined to another resumes on an idle cluster",
+  async () => {
+    await using server = await ServerProcess.start('etcd');
+    const port = await freePort();
+    const args = ['grpc-proxy', 'start', `--endpoints=${server.endpoint}`, `--listen-addr=127.0.0.1:${port}`];
+    const grpcProxy = spawn(serverProgram('etcd'), args, { stdio: 'ignore' });
+    onTestFinished(() => void grpcProxy.kill('SIGKILL'));
+    await using proxy = await TcpProxy.start(port);
+    await using client = new EtcdClient({ endpoints: proxy.endpoint });
+    const { revision } = await client.kv.range('a', { connectTimeoutMs: 60_000, timeoutMs: 60_000 });
+    await client.watch('a', { startRevision: revision + 1 }).created;
+    const joined = client.watch('a', { startRevision: revision + 1 });
+    await joined.created;
+
+    const resumed = once(joined, 'created');
+    proxy.refuse();
+    proxy.refuse(false);
+
+    expect(await resumed).toEqual([revision + 1]);
+  },
+  120_000,
+);

@@ -63,7 +63,7 @@ export class ResumingWatcher extends EventEmitter<WatcherEvents> implements Watc
   readonly #calls: WatchCalls;
   readonly #kv: KvCalls;
   readonly #seen: SeenHistory;
-  /** Responses that wait for the cluster to be verified, which takes at most two calls. */
+  /** Responses that wait for the cluster to be verified, which takes at most three calls. */
   #held: (() => void)[] | undefined;
   #request: WatchCreateRequest;
   readonly #requireLeader: boolean;
@@ -199,7 +199,8 @@ export class ResumingWatcher extends EventEmitter<WatcherEvents> implements Watc
   }
 
   #onCreated(header: ResponseHeader): void {
-    this.#seen.addHeader(header);
+    // etcd's proxy makes up a header without an id, whose revision is the one requested and may not exist yet.
+    if (header.clusterId !== 0n) this.#seen.addHeader(header);
     this.#state = 'watching';
     this.#failures = 0;
     this.#refusedTokens = 0;

@@ -13,6 +13,9 @@ export interface ContinuingOptions extends WatchOptions {
 
 const grpcFailedPrecondition = 9;
 
+/** Larger ranges are not searched for later changes, because etcd reads all their values into memory for that. */
+const searchedKeysMax = 10_000;
+
 /**
  * What a reader has seen of a range, in a few bytes. A cluster that was started empty or from an older backup often has
  * the same id, and soon the same revision, so the newest key and the number of keys are compared too.
@@ -24,6 +27,8 @@ export class SeenHistory {
   #count: number | undefined;
   /** The last change. A deletion has no checksum. */
   #newest: { readonly key: Uint8Array; readonly revision: number; readonly checksum: number | undefined } | undefined;
+  /** False until a read of the range has ended, because its newest key may be yet to come. */
+  #isComplete = false;
 
   get isEmpty(): boolean {
     return this.#revision === 0;
@@ -34,9 +39,10 @@ export class SeenHistory {
     this.#revision = Math.max(this.#revision, revision);
   }
 
-  addPage({ header, count, kvs }: RangeResult): void {
+  addPage({ header, count, kvs, more }: RangeResult): void {
     this.addHeader(header);
     this.#count = count;
+    this.#isComplete = !more;
     for (const kv of kvs)
       if (kv.modRevision > (this.#newest?.revision ?? 0)) this.#setNewest(kv.key, kv.modRevision, kv);
   }
@@ -76,9 +82,14 @@ export class SeenHistory {
     };
     const [found] = (await read({ key: newest?.key ?? range.key, countOnly: newest === undefined })).kvs;
     const isSame = found === undefined ? newest?.checksum === undefined : this.#isNewest(found);
-    if (!isSame || (count !== undefined && (await read({ ...range, countOnly: true })).count !== count)) {
-      throw historyChanged(`it has other keys at revision ${revision}`);
-    }
+    const otherKeys = () => historyChanged(`it has other keys at revision ${revision}`);
+    if (!isSame) throw otherKeys();
+    if (count === undefined) return;
+    if ((await read({ ...range, countOnly: true })).count !== count) throw otherKeys();
+    // If only writes to other keys were lost, their revisions may have been used again for changes in the range.
+    if (!this.#isComplete || newest === undefined || newest.revision >= revision || count > searchedKeysMax) return;
+    const later = await read({ ...range, minModRevision: newest.revision + 1, keysOnly: true, limit: 1 });
+    if (later.kvs.length > 0) throw otherKeys();
   }
 
   #setNewest(key: Uint8Array, revision: number, kv: KeyValue | undefined): void {
