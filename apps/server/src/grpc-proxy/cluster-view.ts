@@ -56,6 +56,11 @@ export class ClusterView implements MemberView {
     for (const listener of this.#leaderLost) listener();
   }
 
+  /** Called when the cluster was started empty or restored, and is at this revision. */
+  rewind(revision: number): void {
+    this.#revision = revision;
+  }
+
   /** Records the header of an answer. */
   learn(answer: Uint8Array): void {
     const header = headerOf(answer);

@@ -17,6 +17,8 @@ export class FakeMember {
   readonly streams = new Set<FakeStream>();
   opened = 0;
   revision = 1;
+  /** Revisions that the cluster has beyond this member's. */
+  lag = 0;
   compactRevision = 0;
   /** Size of each value in bytes. */
   valueBytes = 1;
@@ -24,6 +26,7 @@ export class FakeMember {
   /** The part that watches use. */
   readonly upstream = {
     addresses: [{}],
+    ask: async () => ({ header: { revision: this.revision + this.lag } }),
     stream: async (_path: string, caller: { headers: FakeStream['headers'] }, handler: AnswerHandler) =>
       this.#open(caller.headers, handler),
   } as unknown as Upstream;

@@ -4,7 +4,7 @@ import type { UpstreamCall } from '@quorate/grpc-server/internal';
 import type { HeaderField } from '@quorate/http2';
 import { Event, FilterType, services, WatchCreateRequest, WatchRequest, type WatchResponse } from '@quorate/protocol';
 import { limits } from '@quorate/sharing';
-import { meaningOf, type Upstream } from '../../upstream/upstream.ts';
+import { meaningOf, timeoutSignal, type Upstream } from '../../upstream/upstream.ts';
 import type { ClusterView } from '../cluster-view.ts';
 import type { FollowedWatch, Follower, WatchedRange } from './follower.ts';
 import { type EventMemory, RecentEvents } from './recent-events.ts';
@@ -19,6 +19,9 @@ const refusals: ReadonlySet<EtcdErrorCode | undefined> = new Set<EtcdErrorCode>(
   'permission-denied',
   'not-supported-for-learner',
 ]);
+
+/** Time for a read that shows the cluster's revision, in milliseconds. */
+const readMsMax = 10_000;
 
 const progressRequest = WatchRequest.encode({ requestUnion: { case: 'progressRequest', value: {} } });
 
@@ -59,11 +62,14 @@ export class RangeWatch implements FollowedWatch {
   #progressRevision = 0;
   /** Number of consecutive members that knew no leader. */
   #withoutLeader = 0;
+  /** The highest revision that the cluster is known to have had. */
+  #seenRevision: number;
 
   constructor(context: WatchContext, range: WatchedRange, startRevision: number) {
     this.#context = context;
     this.range = range;
     this.next = startRevision;
+    this.#seenRevision = context.view.revision();
     this.recent = new RecentEvents(startRevision, context.recentBytesMax, context.eventMemory);
     // Deferred until the first follower has joined, because the watch is opened with its credentials.
     queueMicrotask(() => void this.#open());
@@ -137,6 +143,8 @@ export class RangeWatch implements FollowedWatch {
     this.#context.view.learn(bytes);
     const answer = readWatchAnswer(bytes);
     const { head, events } = answer;
+    const revision = head.header?.revision ?? 0;
+    this.#seenRevision = Math.max(this.#seenRevision, revision);
     if (head.canceled) {
       this.#canceled(head);
     } else if (head.created) {
@@ -144,10 +152,32 @@ export class RangeWatch implements FollowedWatch {
       this.#failures = 0;
       this.#withoutLeader = 0;
       this.askProgress();
+      if (revision < this.#seenRevision) void this.#endIfRestored();
     } else if (events.length > 0) {
       this.#distribute(answer);
     } else {
-      this.#progressed(head.header?.revision ?? 0);
+      this.#progressed(revision);
+    }
+  }
+
+  /**
+   * A linearizable read tells a member that lags from a cluster that was started empty or restored. The followers of
+   * such a cluster are told that their history is compacted, upon which clients read their keys again.
+   */
+  async #endIfRestored(): Promise<void> {
+    const { upstream, view } = this.#context;
+    const [stream, seen] = [this.#stream, this.#seenRevision];
+    const request = { key: this.range.key, countOnly: true };
+    const caller = { headers: this.#credentials, signal: timeoutSignal(readMsMax) };
+    const response = await upstream.ask(services['etcdserverpb.KV'].Range, request, caller).catch(() => undefined);
+    const revision = response?.header?.revision;
+    if (revision !== undefined && revision < seen) {
+      view.rewind(revision);
+      this.#dismiss([...this.followers], (follower) => follower.compacted(revision));
+    } else if (revision === undefined && this.isLive && stream === this.#stream) {
+      stream?.cancel();
+      this.isLive = false;
+      this.#openLater();
     }
   }
 

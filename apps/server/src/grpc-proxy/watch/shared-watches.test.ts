@@ -217,3 +217,19 @@ it.each(seeds)('every watcher gets each event once and in order: QUORATE_PROXY_S
     .toBe(true);
   expect(listeners.map(({ listener }) => listener.heard)).toEqual(expected);
 });
+
+describe('a watch that continues on a member with a lower revision', () => {
+  it.each([
+    ['ends if the cluster was started empty or restored', 0, [2, 3, 4, 'compacted 2'], 2],
+    ['goes on if the member only lags', 2, [2, 3, 4], 4],
+  ])('%s', async (_, lag, heard, revision) => {
+    const { member, hub, join, write, settle } = setUp();
+    const listener = join(2);
+    await write(3);
+    Object.assign(member, { revision: 2, lag });
+    for (const stream of [...member.streams]) member.cut(stream);
+    await expect.poll(() => member.opened, { timeout: 20_000 }).toBe(2);
+    await settle();
+    expect([listener.heard, hub.view.revision()]).toEqual([heard, revision]);
+  });
+});
