@@ -47,7 +47,7 @@ export function documentEntries(documents: readonly Document[], options: ReadOpt
     }
   };
   for (const { root, isJson } of documents) {
-    if (root.kind === 'fields' && isMapOfKeys(root.fields)) entries.push(mapEntries(root.fields, options));
+    if (root.kind === 'fields' && isMapOfKeys(root.fields)) entries.push(mapEntries(root, options));
     else add(root, isJson);
   }
   const isJson = documents.every((document) => document.isJson);
@@ -59,7 +59,17 @@ function isMapOfKeys(fields: Fields): boolean {
   return !names.some((name) => reservedNames.test(name)) && names.some((name) => !responseNames.includes(name));
 }
 
-function mapEntries(map: Fields, { encoding }: ReadOptions): FoundEntry[] {
+/** What etcdctl prints on stderr, and the errors of the JSON gateway, have the shape of a map too. */
+function isFailure(map: Fields): boolean {
+  const has = (...names: string[]) => names.every((name) => map.has(name));
+  const isStatus = [...map.keys()].every((name) => ['error', 'code', 'message', 'details'].includes(name));
+  return (map.size === 1 && has('Error')) || (isStatus && has('code', 'message')) || has('level', 'ts', 'msg');
+}
+
+function mapEntries({ offset: start, fields: map }: Pair, { encoding }: ReadOptions): FoundEntry[] {
+  if (isFailure(map)) {
+    throw new Mistake(start, 'this is an error or a line of a log: export the keys again, without 2>&1');
+  }
   return [...map].map(([text, value]) => {
     const { offset } = value;
     const fields = new Map<string, Part>().set('key', { offset, kind: 'text', text }).set('value', value);

@@ -194,6 +194,23 @@ it.each([
   expect(warnings).toEqual(expected.map((part) => expect.stringContaining(part)));
 });
 
+describe('an export that failed', () => {
+  const warning = '{"level":"warn","ts":"2026-01-01T00:00:00Z","logger":"etcd-client","msg":"retrying"}';
+
+  it.each([
+    'Error: context deadline exceeded\n',
+    '{"error":"etcdserver: user name is empty","code":3,"message":"etcdserver: user name is empty"}',
+    '{"code":3,"message":"etcdserver: user name is empty","details":[]}',
+    `${warning}\n${json({ key: 'YQ==', value: 'MQ==' })}`,
+  ])('%j is no map of keys', (text) => {
+    expect(() => read(text)).toThrow('line 1: this is an error or a line of a log');
+  });
+
+  it('is told from keys with such names', () => {
+    expect(read('message: hello\nlevel: info\nerror: none')).toEqual(['message=hello', 'level=info', 'error=none']);
+  });
+});
+
 it('no exported cell is a formula', () => {
   const pairs = ['=SUM(A1)', '+1', '-x', '@import', '\t=1'].map((text) => ({
     key: Buffer.from(text),
