@@ -1,4 +1,6 @@
+import { LeaseTimeToLiveResponse } from '@quorate/protocol';
 import { expect, it } from 'vitest';
+import { timeToLiveAnswer } from '../commands/lease/time-to-live-answer.ts';
 import { Name, TextWriter } from './text-writer.ts';
 
 /** A ConfigMap without data, named `a`. */
@@ -33,6 +35,14 @@ it.each([
   out.keyLine(Buffer.from('b\nc'));
   await out.printTo({ isTerminal, columns: 80, write: (data) => (text += Buffer.from(data).toString()) });
   expect(text).toBe(expected);
+});
+
+it('keeps the keys of a lease in their line on a terminal', async () => {
+  let text = '';
+  const out = new TextWriter();
+  timeToLiveAnswer(LeaseTimeToLiveResponse.create({ keys: [Buffer.from('a\nb')] }), true).simple(out);
+  await out.printTo({ isTerminal: true, columns: 80, write: (data) => (text += Buffer.from(data).toString()) });
+  expect(text).toContain('keys([a\\nb])');
 });
 
 it('gives a pipe the bytes', async () => {

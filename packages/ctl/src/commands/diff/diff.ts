@@ -7,7 +7,7 @@ import { type CommandContext, flagsOfPath } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { readAllowed } from '../../connection/read-allowed.ts';
 import { badArguments, exitCode } from '../../ctl-error.ts';
-import { TextWriter } from '../../printing/text-writer.ts';
+import { Name, TextWriter } from '../../printing/text-writer.ts';
 import { changeLines } from './change-lines.ts';
 import { namedKeys, type Pair } from './named-keys.ts';
 import { readKeysFile } from './read-keys-file.ts';
@@ -35,8 +35,8 @@ export async function diff(context: CommandContext): Promise<number> {
     const [old, young] = [before.values.get(name), after.values.get(name)];
     const key = Buffer.from(name, 'latin1');
     const names = [
-      Buffer.concat([Buffer.from(before.start), key]),
-      Buffer.concat([Buffer.from(after.start), key]),
+      new Name(Buffer.concat([Buffer.from(before.start), key])),
+      new Name(Buffer.concat([Buffer.from(after.start), key])),
     ] as const;
     if (flags.bool('keys-only')) out.line(`${old ? (young ? 'changed' : 'deleted') : 'created'} `, names[old ? 0 : 1]);
     else {

@@ -2,6 +2,7 @@ import { LeaseTimeToLiveResponse } from '@quorate/protocol';
 import { grownList } from '../../format/go-json.ts';
 import { field, headerFields, leaseField, messageAnswer } from '../../printing/message-answer.ts';
 import type { Answer } from '../../printing/print.ts';
+import { Name } from '../../printing/text-writer.ts';
 import { goQuote } from '../../text/go-quote.ts';
 import { hexLease } from '../../text/hex-bytes.ts';
 import { headerBytes, headerJson } from './header-json.ts';
@@ -18,7 +19,7 @@ export function timeToLiveAnswer(response: LeaseTimeToLiveResponse, withKeys: bo
       out.put(`lease ${hexLease(id)} granted with TTL(${grantedTtl}s), remaining(${ttl}s)`);
       if (withKeys) {
         out.put(', attached keys([');
-        for (const [index, key] of keys.entries()) out.put(index > 0 ? ' ' : '', key);
+        for (const [index, key] of keys.entries()) out.put(index > 0 ? ' ' : '', new Name(key));
         out.put('])');
       }
       out.line();
