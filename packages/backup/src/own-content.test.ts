@@ -209,6 +209,69 @@ describe('after a lost disk', () => {
   });
 });
 
+describe('an earlier timeline', () => {
+  async function memory() {
+    const disk = new SimulatedDisk();
+    await disk.makeDirectory('/data');
+    return { disk, path: '/data/place' };
+  }
+
+  /** Writes more, and leaves nothing in log and history that proves a descent. */
+  function moveOn(cluster: LoggedCluster): void {
+    for (let count = 0; count < 40; count++) cluster.put('counter', `${count}`);
+    cluster.compact();
+    const { requestAt, appliedIndex } = cluster;
+    cluster.requestAt = (index) => (index >= appliedIndex ? requestAt(index) : undefined);
+    cluster.restart();
+  }
+
+  it.each([
+    ['is no rival for a leader that has followed its cluster, but has never read the target', true],
+    ['is a rival for a leader that has lost its data, but not its memory', false],
+  ])('%s', async (_, isSame) => {
+    const original = await LoggedCluster.create();
+    const options = { memory: await memory() };
+    const writers = [original.start(), original.start({ ...options, isResponsible: () => false })];
+    await original.write(isSame ? 8 : 30);
+    for (const writer of writers) writer.stop();
+    const cluster = isSame ? original : await LoggedCluster.create({ beside: original });
+    if (!isSame) {
+      const writer = cluster.start({ ...options, isResponsible: () => false });
+      await cluster.write(5);
+      writer.stop();
+    }
+    moveOn(cluster);
+    const writer = cluster.start(options);
+    await cluster.write(3);
+    await cluster.clock.advance(10 * second);
+    expect(writer.status.missingMs).toBe(0);
+    expect(await readCatalogs(cluster.target)).toHaveLength(2);
+    if (isSame) expect((await cluster.restore()).content).toEqual(cluster.content);
+    else expect(await choicesOf(cluster)).toHaveLength(2);
+  });
+
+  it.each([-200, 200])('is no rival if it arrives late, from a clock that is %i s off', async (seconds) => {
+    const cluster = await LoggedCluster.create();
+    const { clock, target } = cluster;
+    const wallMs = () => clock.wallMs() + seconds * second;
+    const skewed = new Proxy(clock, {
+      get: (_, key: 'wallMs') => (key === 'wallMs' ? wallMs : (clock[key] as () => number).bind(clock)),
+    });
+    const former = cluster.start({ clock: skewed });
+    await cluster.write(10);
+    former.stop();
+    const late = new Map(target.objects);
+    target.objects.clear();
+    const writer = cluster.start();
+    await cluster.write(3);
+    for (const [name, content] of late) target.objects.set(name, content);
+    await cluster.write(90);
+    await clock.advance(10 * second);
+    expect(writer.status).toMatchObject({ missingMs: 0, restarts: 1 });
+    expect((await cluster.restore()).content).toEqual(cluster.content);
+  });
+});
+
 describe('while the target is down', () => {
   it.each(['leader changes', 'restarts'])('%s do not make the missing changes younger', async (what) => {
     const cluster = await LoggedCluster.create();

@@ -28,6 +28,8 @@ export interface Summary {
    * started on an empty disk. Undefined in segments of an earlier release.
    */
   readonly rivals?: readonly string[] | undefined;
+  /** Those that its writer knew. */
+  readonly milestones?: Milestones | undefined;
   /** For a polled cluster, the SHA-256 of the leases at `end`. */
   readonly stateHash?: string | undefined;
 }
@@ -60,6 +62,12 @@ export interface LogStamp {
   /** What the cluster was restored from, if it was. */
   readonly origin?: string | undefined;
 }
+
+/**
+ * The checksums of the requests at the log's indexes that are powers of two. Members remember them, so they tell a
+ * cluster from another one with the same id when log and history have been compacted.
+ */
+export type Milestones = Readonly<Record<string, number>>;
 
 /** Whether two stamps prove that they come from different logs. */
 export function contradict(a: LogStamp | undefined, b: LogStamp | undefined): boolean {

@@ -1,6 +1,6 @@
 import type { Position } from '../catalog/position.ts';
 import type { EntryBlocks } from '../piece/entry.ts';
-import type { Compaction, LogStamp } from '../piece/segment.ts';
+import type { Compaction, LogStamp, Milestones } from '../piece/segment.ts';
 
 /** What is backed up: a member's database, or a cluster that is watched from outside. */
 export interface BackupSource {
@@ -30,6 +30,8 @@ export interface BackupSource {
   stamp?(): LogStamp | undefined;
   /** Whether that entry was applied here; undefined if the log no longer tells. */
   hasApplied?(stamp: LogStamp): boolean | undefined;
+  /** Those that it has seen since it started. */
+  milestones?(): Milestones;
   /** Resolves when the source has everything that its cluster has committed so far. */
   catchUp?(): Promise<void>;
   /** What the cluster was restored from, if it was. */

@@ -8,7 +8,7 @@ import { limits } from '@quorate/sharing';
 import { BackupError } from '../backup-error.ts';
 import type { Position } from '../catalog/position.ts';
 import type { EntryBlocks } from '../piece/entry.ts';
-import type { Compaction, LogStamp } from '../piece/segment.ts';
+import type { Compaction, LogStamp, Milestones } from '../piece/segment.ts';
 import type { BackupSource, SourceCopy, SourceView } from './backup-source.ts';
 import { DatabaseView } from './database-view.ts';
 import { RecentRecords } from './recent-records.ts';
@@ -62,6 +62,8 @@ export class DatabaseSource implements BackupSource {
   /** The newest record's revision, and the index that was applied before its entry. */
   #recordRevision = 0;
   #recordAppliedIndex = -1;
+  readonly #milestones: Record<string, number> = {};
+  #nextMilestone = 1;
 
   constructor(options: DatabaseSourceOptions) {
     this.clusterId = options.clusterId;
@@ -163,6 +165,14 @@ export class DatabaseSource implements BackupSource {
     return origin === this.#log.origin ? undefined : false;
   }
 
+  milestones(): Milestones {
+    for (; this.#nextMilestone <= (this.#log?.appliedIndex ?? 0); this.#nextMilestone *= 2) {
+      const request = this.#log?.requestAt(this.#nextMilestone);
+      if (request !== undefined && request.length > 0) this.#milestones[this.#nextMilestone] = zlib.crc32(request);
+    }
+    return this.#milestones;
+  }
+
   async catchUp(): Promise<void> {
     await this.#log?.linearizableBarrier();
   }
@@ -223,6 +233,8 @@ export class DatabaseSource implements BackupSource {
       records.add(key, value);
       this.#recordRevision = mainOf(key);
       this.#recordAppliedIndex = this.#log?.appliedIndex ?? -1;
+      // Under load, the log reaches back only a moment.
+      if (this.#recordAppliedIndex >= this.#nextMilestone) this.milestones();
     };
     backend.recordListener = recordListener;
     backend.stateListener = (bucket, key, value) => {

@@ -12,7 +12,7 @@ import { baseRequestPrefix, notesPrefix, writerOfBase } from '../catalog/names.t
 import { hasWritten } from '../catalog/plan.ts';
 import { isBefore, type Position } from '../catalog/position.ts';
 import { type Window, windowsOf } from '../catalog/spans.ts';
-import { newestRunMs } from './begin-shipping.ts';
+import { type Left, newestRunMs, overlapsWithItself } from './begin-shipping.ts';
 import type { Shipping, WriterContext } from './shipping.ts';
 
 /** How often the timeline's notes are read, which is one request, in milliseconds. */
@@ -51,10 +51,10 @@ export interface Coverage {
 }
 
 /**
- * What a listing is the first to show about the timeline: damage, a segment of another cluster, or a note about a
- * member whose data differs.
+ * What a listing is the first to show about the timeline: damage, a segment of another cluster, a note about a
+ * member whose data differs, or another timeline of the same cluster that overlaps with it.
  */
-export type Finding = 'damaged' | 'forked' | 'suspect';
+export type Finding = 'damaged' | 'forked' | 'suspect' | 'overlap';
 
 type OnListed = (catalogs: readonly Catalog[], finding: Finding | undefined) => void;
 
@@ -63,6 +63,7 @@ export class Audit {
   readonly shipping: Shipping;
   coverage: Coverage;
   readonly #context: WriterContext;
+  readonly #left: Left | undefined;
   readonly #onListed: OnListed;
   /** One listing at a time, so that an older one never replaces a newer one. */
   readonly #gate = new Gate({ sizeMax: 1 });
@@ -70,7 +71,14 @@ export class Audit {
   #notesAtMs = 0;
   #listAtMs = 0;
 
-  constructor(context: WriterContext, shipping: Shipping, coverage: Coverage, onListed: OnListed) {
+  constructor(
+    context: WriterContext,
+    shipping: Shipping,
+    coverage: Coverage,
+    left: Left | undefined,
+    onListed: OnListed,
+  ) {
+    this.#left = left;
     this.#context = context;
     this.shipping = shipping;
     this.coverage = coverage;
@@ -108,6 +116,7 @@ export class Audit {
       const catalogs = await readOutlines(target, source.clusterId, clock);
       const own = catalogs.find((each) => each.history.id === history.id);
       const isForked = await this.shipping.hasForeignSegment(own?.changes ?? []);
+      const overlaps = await overlapsWithItself(this.#context, catalogs, this.shipping, this.#left);
       if (!this.coverage.isListed) this.shipping.advanceRunMs(newestRunMs(catalogs));
       const wasWhole = isWhole(this.coverage);
       this.coverage = coverageOf(catalogs, { history, position, shippedBytes, writer });
@@ -115,10 +124,8 @@ export class Audit {
       this.#listAtMs = clock.monotonicMs() + listPauseMsOf(catalogs);
       // An emptied target is reported when the next segment is shipped.
       const hasBroken = wasWhole && !isWhole(this.coverage) && catalogs.length > 0;
-      this.#onListed(
-        catalogs,
-        isForked ? 'forked' : own && isSuspect(own) ? 'suspect' : hasBroken ? 'damaged' : undefined,
-      );
+      const end = isForked ? 'forked' : own && isSuspect(own) ? 'suspect' : overlaps ? 'overlap' : undefined;
+      this.#onListed(catalogs, end ?? (hasBroken ? 'damaged' : undefined));
       return catalogs;
     };
     return this.#gate.run(() => this.shipping.withoutMerges(list));

@@ -2,14 +2,14 @@ import type { Clock, Logger, Random, Timer } from '@quorate/ports';
 import { BackupError } from '../backup-error.ts';
 import { type Catalog, readOutlines } from '../catalog/catalog.ts';
 import { type Expired, expired, isEmpty, removeExpired } from '../catalog/expired.ts';
-import { type History, memberTagOf, tagDigits } from '../catalog/names.ts';
+import { memberTagOf, tagDigits } from '../catalog/names.ts';
 import { type Compression, zstd } from '../piece/compression.ts';
 import type { EncryptionKey } from '../piece/encryption-key.ts';
 import type { BackupSource } from '../source/backup-source.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
 import { Audit, type Coverage, coverageOf, endedBytesOf, endedMsMin, listPauseMsOf } from './audit.ts';
 import { BaseBackups } from './base-backups.ts';
-import { beginShipping, shippingFromHead, shippingFromNow } from './begin-shipping.ts';
+import { beginShipping, type Left, rememberMilestones, shippingFromHead, shippingFromNow } from './begin-shipping.ts';
 import { Job } from './job.ts';
 import { KnownPlace, type KnownPlaceOptions } from './known-place.ts';
 import { lastMsOf, Marks } from './marks.ts';
@@ -39,6 +39,7 @@ const restartReasons = {
   forked:
     'another cluster, such as a clone of this one, writes to the same timeline, so the backups start a new one; give each cluster a target of its own',
   suspect: 'a member whose data differs has written backups, so they start a new timeline with a base backup',
+  overlap: 'two leaders have written to different timelines at the same time, so the backups start a new one',
   emptied: 'the target had backups of this cluster and has none any more, so the backups start over',
 } as const;
 
@@ -123,8 +124,8 @@ export class BackupWriter {
   #responsibleMs = Number.NEGATIVE_INFINITY;
   /** When the last attempt at a base backup began, by the writers' running time. */
   #baseBegunRunMs = 0;
-  /** A timeline that another cluster has written to. */
-  #forked: History | undefined;
+  #left: Left | undefined;
+  #nextMilestone = 1;
   #endedBytes = 0;
   /** What the last listing of the whole target showed, and when the next one is due at the earliest and latest. */
   #survey: { readonly abandonedBytes: number; readonly soonMs: number; readonly lateMs: number } | undefined;
@@ -240,6 +241,8 @@ export class BackupWriter {
   #tick(): void {
     const { source, marks, clock } = this.#context;
     marks.note(source);
+    if ((source.step ?? 0) >= this.#nextMilestone) void rememberMilestones(this.#context);
+    while ((source.step ?? 0) >= this.#nextMilestone) this.#nextMilestone *= 2;
     if (this.#isFlushing) return;
     this.#pollSuspects();
     this.#saved.tick();
@@ -320,7 +323,7 @@ export class BackupWriter {
       const result = await shipping.ship();
       if (result === 'current' || audit !== this.#audit) break;
       if (result === 'behind') continue;
-      if (result === 'forked') this.#forked = shipping.history;
+      if (result === 'forked') this.#left = { history: shipping.history, isForked: true };
       // The next start finds out whether another timeline is needed, and reports that.
       if (result !== 'diverged') this.#reportRestart(result, shipping.position.revision);
       if (result === 'lost') {
@@ -340,12 +343,13 @@ export class BackupWriter {
     this.#audit = undefined;
     await this.#suspects.store();
     await this.#suspects.requireCleared();
+    await rememberMilestones(this.#context);
     const abandoned = new AbortController();
     const listing = readOutlines(target, source.clusterId, clock, abandoned.signal);
     const slow = Promise.withResolvers<undefined>();
     const timer = clock.setTimer(listingMsMax, () => slow.resolve(undefined));
     const quick = await Promise.race([listing, slow.promise]).finally(() => timer.cancel());
-    const resumed = quick ? undefined : await shippingFromHead(this.#context, this.#forked).catch(() => undefined);
+    const resumed = quick ? undefined : await shippingFromHead(this.#context, this.#left).catch(() => undefined);
     if (resumed !== undefined) {
       abandoned.abort();
       const { shipping, isCovered: isComplete } = resumed;
@@ -353,19 +357,20 @@ export class BackupWriter {
     }
     const catalogs = await listing;
     if (await this.#place?.check(catalogs)) this.#reportRestart('emptied');
-    const { shipping, reason } = await beginShipping(this.#context, catalogs, this.#forked);
+    const { shipping, reason } = await beginShipping(this.#context, catalogs, this.#left);
     if (reason !== undefined) this.#reportRestart(reason);
     return this.#use(shipping, coverageOf(catalogs, shipping));
   }
 
   #use(shipping: Shipping, coverage: Coverage): Audit {
     const { memory, clock } = this.#context;
-    const audit: Audit = new Audit(this.#context, shipping, coverage, (catalogs, finding) => {
+    const audit: Audit = new Audit(this.#context, shipping, coverage, this.#left, (catalogs, finding) => {
       if (audit !== this.#audit) return;
-      if (finding === 'forked') this.#forked = shipping.history;
+      if (finding === 'forked') this.#left = { history: shipping.history, isForked: true };
+      if (finding === 'overlap') this.#left = { history: (catalogs[0] ?? shipping).history, isForked: false };
       // The next start reports a suspect member.
-      if (finding === 'damaged' || finding === 'forked') this.#reportRestart(finding);
-      if (finding === 'forked' || finding === 'suspect') this.#audit = undefined;
+      if (finding !== undefined && finding !== 'suspect') this.#reportRestart(finding);
+      if (finding !== undefined && finding !== 'damaged') this.#audit = undefined;
       const others = catalogs.filter(({ history }) => history.id !== shipping.history.id);
       this.#endedBytes = endedBytesOf(others, clock.wallMs());
       if (audit.isCovered) memory.update({ timelineId: shipping.history.id });

@@ -1,6 +1,8 @@
 import { assert } from '@quorate/ports';
 import { type Catalog, isSuspect, newestKnown } from '../catalog/catalog.ts';
 import { type History, isFormat1, newTimeline, notesPrefix, numberOf } from '../catalog/names.ts';
+import { currentTimelines } from '../catalog/spans.ts';
+import type { Milestones } from '../piece/segment.ts';
 import { reportDamage } from '../verify/checks.ts';
 import { readHeads } from './heads.ts';
 import {
@@ -23,16 +25,23 @@ export interface Begun {
   readonly reason?: 'unrelated' | 'suspect' | undefined;
 }
 
-/** Continues the cluster's timeline, or else begins one. `forked` is one that another cluster has written to. */
+/** A timeline that the writer has left. It continues only later ones. */
+export interface Left {
+  readonly history: History;
+  /** Whether it did so because another cluster has written to it. */
+  readonly isForked: boolean;
+}
+
+/** Continues the cluster's timeline, or else begins one. */
 export async function beginShipping(
   context: WriterContext,
   catalogs: readonly Catalog[],
-  forked: History | undefined,
+  left: Left | undefined,
 ): Promise<Begun> {
   const { source, target, format, clock } = context;
   const runMs = newestRunMs(catalogs);
   const end = await findOwnTimeline(
-    catalogs.filter(({ history }) => isLater(history, forked)),
+    catalogs.filter(({ history }) => isLater(history, left)),
     context,
   );
   const hasSuspects = end !== undefined && isSuspect(end.catalog);
@@ -43,11 +52,12 @@ export async function beginShipping(
   const [newest] = catalogs;
   const number = (newest === undefined ? 0 : numberOf(newest.history)) + 1;
   const random = Buffer.from(format.random.bytes(4)).toString('hex');
+  const forked = left?.isForked ? left.history : undefined;
   const rivals = end === undefined ? await rivalsOf(context, catalogs, forked) : (end.summary?.rivals ?? []);
   const history = newTimeline(source.clusterId, number, clock.wallMs(), random);
   const shipping = await shippingFromNow(context, { history, runMs, rivals });
   const isUnrelated = end === undefined && newest !== undefined && newestKnown(newest).end.revision > 1;
-  return { shipping, reason: hasSuspects ? 'suspect' : isUnrelated && !forked ? 'unrelated' : undefined };
+  return { shipping, reason: hasSuspects ? 'suspect' : isUnrelated && !left ? 'unrelated' : undefined };
 }
 
 /**
@@ -56,13 +66,13 @@ export async function beginShipping(
  */
 export async function shippingFromHead(
   context: WriterContext,
-  forked: History | undefined,
+  left: Left | undefined,
 ): Promise<{ readonly shipping: Shipping; readonly isCovered: boolean } | undefined> {
   let runMs = 0;
   for await (const { history, segment, isCovered } of readHeads(context)) {
     runMs = Math.max(runMs, segment.runMs);
     const end = await readSegmentEnd(history, segment, context).catch(ignoreUnreadable);
-    if (end === undefined || !isLater(history, forked)) return undefined;
+    if (end === undefined || !isLater(history, left)) return undefined;
     if ((await relationTo(context.source, end)) !== 'own') continue;
     const notes = (await context.target.list(notesPrefix(history))).map(({ name }) => name);
     if (isSuspect({ history, notes })) return undefined;
@@ -93,6 +103,7 @@ export function newestRunMs(catalogs: readonly Catalog[]): number {
 function shippingAfter(context: WriterContext, end: SegmentEnd, runMs: number): Shipping {
   const { history, segment, summary, lastRecord } = end;
   assert(summary !== undefined, 'only a timeline of format 2 is continued');
+  void rememberMilestones(context, summary.milestones);
   return new Shipping(context, {
     history,
     runMs,
@@ -101,8 +112,47 @@ function shippingAfter(context: WriterContext, end: SegmentEnd, runMs: number): 
   });
 }
 
-function isLater(history: History, than: History | undefined): boolean {
-  return than === undefined || numberOf(history) > numberOf(than);
+function isLater(history: History, than: Left | undefined): boolean {
+  return than === undefined || numberOf(history) > numberOf(than.history);
+}
+
+/** Adds those that the source has seen, and those of a segment that it continues. */
+export async function rememberMilestones({ source, memory }: WriterContext, inherited?: Milestones): Promise<void> {
+  await memory.settled;
+  const all = Object.entries({ ...inherited, ...memory.value.milestones, ...source.milestones?.() });
+  // The file may have outlived the member's data.
+  const reached = all.filter(([index]) => Number(index) <= (source.step ?? 0));
+  if (all.length > 0) memory.update({ milestones: Object.fromEntries(reached) });
+}
+
+/** Whether the milestones show that a segment's cluster began as this one did; undefined if they have none in common. */
+async function hasSameMilestones(context: WriterContext, { summary }: SegmentEnd): Promise<boolean | undefined> {
+  await rememberMilestones(context);
+  const own = context.memory.value.milestones ?? {};
+  const common = Object.entries(summary?.milestones ?? {}).filter(([index]) => index in own);
+  return common.length === 0 ? undefined : common.every(([index, crc]) => own[index] === crc);
+}
+
+/**
+ * Whether a restore would take other timelines of this very cluster for those of a clone. That happens when a former
+ * leader's objects arrive after the next one has listed the target. Only a new timeline settles it.
+ */
+export async function overlapsWithItself(
+  context: WriterContext,
+  catalogs: readonly Catalog[],
+  shipping: Shipping,
+  left: Left | undefined,
+): Promise<boolean> {
+  for (const catalog of currentTimelines(catalogs)) {
+    if (catalog.history.id === shipping.history.id || !isLater(catalog.history, left)) continue;
+    const end = await readEnd(catalog, context).catch(ignoreUnreadable);
+    const { stamp, rivals = [] } = end?.summary ?? {};
+    if (end === undefined || stamp === undefined || shipping.tail.stamp === undefined) continue;
+    if (rivals.some((id) => !shipping.rivals?.includes(id))) continue;
+    const relation = await relationTo(context.source, end);
+    if (relation === 'unknown' ? await hasSameMilestones(context, end) : relation !== 'foreign') return true;
+  }
+  return false;
 }
 
 /**
@@ -124,8 +174,10 @@ async function rivalsOf(
   if (!isForked && source.origin !== undefined && source.origin !== stamp?.origin) return [];
   const { revision } = newestKnown(previous).end;
   const relation = end ? await relationTo(source, end) : source.revision < revision ? 'foreign' : 'unknown';
-  // A member that still has its disk remembers the timeline.
-  const isStranger = stamp !== undefined && memory.isDurable && memory.value.timelineId !== previous.history.id;
+  // A member that still has its disk remembers the milestones, or the timeline. A clone has the same early milestones.
+  const isAlike = end && (await hasSameMilestones(context, end));
+  const isKnown = memory.value.timelineId === previous.history.id || (isAlike === true && rivals.length === 0);
+  const isStranger = isAlike === false || (stamp !== undefined && memory.isDurable && !isKnown);
   // A source without a log cannot say that it was restored.
   const mayBeRestored = stamp === undefined && end?.segment.kind !== 'polled' && source.revision >= revision;
   const isRival = revision > 1 && !mayBeRestored && (relation === 'foreign' || (relation === 'unknown' && isStranger));

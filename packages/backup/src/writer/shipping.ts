@@ -246,7 +246,7 @@ export class Shipping {
   }
 
   async #encode({ summary, blocks, kind, tail }: Batch): Promise<Encoded> {
-    const { format, writer, clock } = this.#context;
+    const { format, writer, clock, memory } = this.#context;
     const { start, end, marks } = summary;
     const times = marks.length > 0 ? marks.flatMap((mark) => [mark.fromMs, lastMsOf(mark)]) : [clock.wallMs()];
     const facts = {
@@ -264,7 +264,8 @@ export class Shipping {
       runMs: this.runMs,
       rawBytes: blocks.reduce((sum, { length }) => sum + length, 0),
     };
-    const content = await encodePiece([encodeSummary({ ...summary, timelineId: this.history.id }), ...blocks], format);
+    const first = encodeSummary({ ...summary, timelineId: this.history.id, milestones: memory.value.milestones });
+    const content = await encodePiece([first, ...blocks], format);
     return { name: segmentName(this.history, facts, content.length), content, facts };
   }
 

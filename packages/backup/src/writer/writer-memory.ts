@@ -1,11 +1,14 @@
 import { type Logger, parentOf } from '@quorate/ports';
 import { readFile, writeDurably } from '@quorate/snapshot';
+import type { Milestones } from '../piece/segment.ts';
 import type { KnownPlaceOptions } from './known-place.ts';
 
 /** What a member knows about its backups, and cannot read from a target that does not respond. */
 export interface Remembered {
   /** The timeline that its data was last found to belong to. */
   readonly timelineId?: string | undefined;
+  /** Of its cluster's log. */
+  readonly milestones?: Milestones | undefined;
   /** Since when changes have been waiting, by the wall clock, if that is long. */
   readonly unsavedSinceMs?: number | undefined;
   /** Members whose data differs, until the target has a note about them. */

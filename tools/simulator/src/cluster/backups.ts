@@ -74,7 +74,10 @@ export class Backups {
       const [, timeline = ''] = name.split('/');
       // Without the last stored record, nothing may be left to prove that a timeline is the cluster's own.
       const mayLackRecord = this.forgottenAt.length > 0 && member.state.store.compactRevision >= listedRevision;
-      if (!this.timelines.has(timeline)) this.timelines.set(timeline, listedRevision > 1 && !mayLackRecord);
+      // Two leaders that begin a timeline at the same time give it the same number. A third one settles that.
+      const numbers = new Set([...this.timelines.keys()].map((id) => Number.parseInt(id, 10)));
+      const isNeedless = listedRevision > 1 && !mayLackRecord && numbers.size === this.timelines.size;
+      if (!this.timelines.has(timeline)) this.timelines.set(timeline, isNeedless);
       return target.put(name, content);
     };
     const list: BackupTarget['list'] = async (prefix) => {
