@@ -125,7 +125,9 @@ export async function rememberMilestones({ source, memory }: WriterContext, inhe
   if (all.length > 0) memory.update({ milestones: Object.fromEntries(reached) });
 }
 
-/** Whether the milestones show that a segment's cluster began as this one did; undefined if they have none in common. */
+/**
+ * Whether the milestones show that a segment's cluster began as this one did; undefined if they have none in common.
+ */
 async function hasSameMilestones(context: WriterContext, { summary }: SegmentEnd): Promise<boolean | undefined> {
   await rememberMilestones(context);
   const own = context.memory.value.milestones ?? {};
