@@ -340,10 +340,7 @@ export class Store {
     return this.#hashes.ofRevision(revision);
   }
 
-  /**
-   * Hash of the records in a range of revisions, in slices. The result's range ends earlier if the work would be more
-   * than for `costBytesMax` of values. Rejects with `compacted` if the store is compacted beyond the range's `floor`.
-   */
+  /** Hash of a range of revisions, or of as much as `costBytesMax` allows. Rejects with `compacted` past its floor. */
   hashRange({ from, to, floor }: RevisionRange, costBytesMax: number = Number.POSITIVE_INFINITY): Promise<RangeHash> {
     return this.#hashes.ranges.of({ from, to, floor }, costBytesMax);
   }
