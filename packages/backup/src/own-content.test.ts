@@ -2,6 +2,7 @@ import { SimulatedDisk } from '@quorate/simulated-ports';
 import { describe, expect, it } from 'vitest';
 import { readCatalogs } from './catalog/catalog.ts';
 import { PastMoments } from './restore/past-moments.ts';
+import { DatabaseSource } from './source/database-source.ts';
 import { LoggedCluster } from './testdata/logged-cluster.ts';
 import { clusterId, compressionNow } from './testdata/small-cluster.ts';
 
@@ -190,6 +191,23 @@ describe('after a lost disk', () => {
       expect(await contentsOfChoices(original)).toEqual(new Set([empty.content, original.content]));
     },
   );
+
+  it('it does so beside another cluster that has no base backup, and refuses if that one has written last', async () => {
+    const { original, empty } = await emptied(1);
+    const { clock, target } = original;
+    const writer = empty.start();
+    await clock.advance(10 * second);
+    writer.stop();
+    target.onPut = (name) => (name.includes('/bases/') ? new Error('no space left on device') : 0);
+    const other = await LoggedCluster.create({ beside: original });
+    other.start({ source: new DatabaseSource({ clusterId: 'f'.repeat(16), store: other.store, log: other }) });
+    await other.write(10);
+    expect(await choicesOf(original)).toHaveLength(2);
+    await target.remove(target.named('/000002-'));
+    await other.write(60);
+    await expect(original.restore()).rejects.toThrow(`add --cluster ${clusterId}`);
+    expect((await original.restore({ clusterId })).content).toEqual(original.content);
+  });
 
   it('it does so although log and history are too short to prove anything, until the cluster is restored', async () => {
     const { original, empty } = await emptied(100);

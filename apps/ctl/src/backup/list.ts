@@ -12,7 +12,7 @@ import {
 import { quoted } from '@quorate/browsing/internal/checks';
 import { type CommandContext, print } from '@quorate/ctl/extend';
 import { backupPlace, chosenCluster, explained } from './backup-place.ts';
-import { describe, hasEnded, megabytes } from './remove.ts';
+import { cautionOn, describe, hasEnded, megabytes } from './remove.ts';
 
 const whereToLook = 'If there have been some, check that the target is right and its disk mounted.';
 const dayMs = 86_400_000;
@@ -96,7 +96,7 @@ function* notesOn(catalogs: readonly ListedCatalog[], from: string): Generator<s
   if (catalogs.length < 2 && from !== '') return;
   for (const catalog of catalogs.filter(hasEnded)) {
     const command = `quoratectl backup remove --timeline ${shortIdOf(catalog.history)}${from && ` --from ${quoted(from)}`}`;
-    yield `${describe(catalog)} ${whyKept(catalog, catalogs)}. If you will never restore it: ${command}`;
+    yield `${describe(catalog)} ${whyKept(catalog, catalogs)}${cautionOn(catalog, catalogs.toReversed())}. If you will never restore it: ${command}`;
   }
 }
 

@@ -13,8 +13,9 @@ export function removeBackups(context: CommandContext): Promise<void> {
       throw badArguments('say what to remove with --timeline or --cluster; "backup list" shows both');
     }
     const { target } = await backupPlace(context);
+    let all: readonly ListedCatalog[] = [];
     const read = async () => {
-      const all = await readCatalogs(target, clusterId);
+      all = await readCatalogs(target, clusterId);
       const chosen = all.filter(({ history }) => timeline === '' || shortIdOf(history) === timeline);
       const what = timeline === '' ? `backups of cluster ${clusterId}` : `timeline ${timeline}`;
       if (chosen.length === 0) throw new CtlError(exitCode.error, `${target.url} has no ${what}`);
@@ -25,7 +26,7 @@ export function removeBackups(context: CommandContext): Promise<void> {
       return chosen;
     };
     let catalogs = await read();
-    for (const catalog of catalogs) io.stdout.write(`remove ${describe(catalog)}\n`);
+    for (const catalog of catalogs) io.stdout.write(`remove ${describe(catalog)}${cautionOn(catalog, all)}\n`);
     if (!flags.bool('yes')) {
       if (!(await isConfirmed(io, 'Delete these backups for good?')))
         throw new CtlError(exitCode.error, 'nothing was removed');
@@ -36,6 +37,16 @@ export function removeBackups(context: CommandContext): Promise<void> {
     for (const catalog of catalogs) await removeTimeline(target, catalog);
     io.stdout.write(`Removed ${megabytes(catalogs.reduce((sum, each) => sum + sizeOf(each), 0))} from ${target.url}\n`);
   });
+}
+
+/** Silence does not prove that a cluster is gone. `all` are in the order of a listing. */
+export function cautionOn(catalog: ListedCatalog, all: readonly ListedCatalog[]): string {
+  const newest = all.find(
+    ({ history, copies }) => history.clusterId === catalog.history.clusterId && copies.length > 0,
+  );
+  return newest === catalog
+    ? '. It is the newest backup of its cluster, which may still run if the target is full or unreachable'
+    : '';
 }
 
 /** Whether its writer has missed storing even that nothing has changed. A clock may have been far ahead. */

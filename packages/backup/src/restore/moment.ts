@@ -206,16 +206,19 @@ async function newest(
 ): Promise<readonly FoundMoment[]> {
   const byCluster = Map.groupBy(catalogs, ({ history }) => history.clusterId);
   const lastWindows = new Map(catalogs.map((catalog) => [catalog, windowsOf(catalog).at(-1)]));
-  // Several clusters are refused anyway, with their ids.
-  const rivals = byCluster.size === 1 ? await rivalTimelines(catalogs, { target, format }) : [];
-  if (rivals.length > 0) throw ambiguousNewest([...new Set([...currentTimelines(catalogs), ...rivals])], lastWindows);
+  const restorable = [...byCluster.values()].filter((own) => own.some(({ copies }) => copies.length > 0));
+  // Several clusters that can be restored are refused anyway, with their ids.
+  const [only = []] = restorable.length === 1 ? restorable : [];
+  const rivals = await rivalTimelines(only, { target, format });
+  if (rivals.length > 0) throw ambiguousNewest([...new Set([...currentTimelines(only), ...rivals])], lastWindows);
+  requireNoSuccessor(only, catalogs);
   return [...byCluster.values()].flatMap((own) =>
     currentTimelines(own).flatMap((catalog, _, current) => {
       const window = lastWindows.get(catalog);
       const { end } = newestKnown(catalog);
       if (window !== undefined && !isBefore(window.to, end)) {
         const found = between(catalog, [window], window.to, window.to);
-        if (!found[0]?.isSuspect || current.length > 1 || byCluster.size > 1) return found;
+        if (!found[0]?.isSuspect || current.length > 1 || restorable.length > 1) return found;
         throw new BackupError(
           'damaged',
           "the newest state was stored by a member whose data has turned out to differ from the others', so some values may be wrong. " +
@@ -232,6 +235,19 @@ async function newest(
           `The newest recovery point is revision ${last.to.revision} of ${timeText(last.atMs)}: choose it with --point ${lastPointOf(older, last)}`,
       );
     }),
+  );
+}
+
+/** A restore may have changed the cluster's id, and the new cluster may have no base backup yet. */
+function requireNoSuccessor([own]: readonly Catalog[], catalogs: readonly Catalog[]): void {
+  if (own === undefined) return;
+  const { clusterId, begunMs } = own.history;
+  const later = catalogs.find(({ history }) => history.clusterId !== clusterId && history.begunMs > begunMs);
+  if (later === undefined || newestKnown(later).atMs <= newestKnown(own).atMs + storedWithinMs) return;
+  throw new BackupError(
+    'ambiguous',
+    `cluster ${later.history.clusterId} has written last, but has no complete base backup. ` +
+      `To restore cluster ${clusterId}, last written ${timeText(newestKnown(own).atMs)}, add --cluster ${clusterId}`,
   );
 }
 

@@ -110,9 +110,12 @@ export class CorruptionChecks {
   async confirmKeys(revision: number): Promise<boolean> {
     const { id, state } = this.#member;
     if (state.membership.voters().every((voter) => voter.id === id)) return true;
+    const { backend } = state.store;
     for (let attempt = 1; ; attempt++) {
       const options = { revision, timeoutMs: backgroundHashMsMax, needsOnlyMajority: true };
       const compared = await this.#comparison.ofAllKeys(options);
+      // The caller has copied the database that was there at the beginning.
+      if (backend !== state.store.backend) throw new Error('the database was replaced during the comparison');
       if (compared.majorityIds.length > 0) return compared.majorityIds.includes(id);
       if (attempt === confirmAttemptsMax) {
         const hash = compared.opinions.find(({ memberId }) => memberId === id)?.hash;

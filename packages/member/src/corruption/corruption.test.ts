@@ -84,6 +84,22 @@ describe('a majority', () => {
     changeRecord(odd);
     await expect(confirm()).rejects.toThrow(/no majority confirms the hash \d+ of revision 6 .*does not answer/);
   });
+
+  it('does not confirm a database with the keys of the one that has replaced it', async () => {
+    const cluster = new TestCluster(3, { snapshotEntries: 5, catchUpEntries: 1 });
+    await cluster.start();
+    const odd = cluster.followers[0] as TestMember;
+    await cluster.leader.put('k', 'value');
+    await cluster.clock.advance(500);
+    changeRecord(odd);
+    cluster.network.isolate(odd.id);
+    for (let at = 0; at < 20; at++) await cluster.leader.put('other', `${at}`);
+    const confirming = checksOf(cluster, odd, {}).confirmKeys(2);
+    confirming.catch(() => {});
+    await cluster.clock.advance(2000);
+    cluster.network.heal();
+    await expect(cluster.finish(confirming)).rejects.toThrow('the database was replaced');
+  });
 });
 
 describe('the periodic comparison', () => {
