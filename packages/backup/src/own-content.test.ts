@@ -337,3 +337,22 @@ it('a restore says which alarms it brings back, and whether roles changed later 
   expect(await cluster.restore({ point })).toMatchObject({ hasLaterState: true });
   expect(await cluster.restore()).toMatchObject({ hasLaterState: false });
 });
+
+it('a time after the first base backup can be restored, although its writer stopped before the next segment', async () => {
+  const cluster = await LoggedCluster.create();
+  const { target, clock } = cluster;
+  target.onPut = (name) => (name.includes('/segments/') ? 3000 : 0);
+  const writer = cluster.start();
+  await clock.advance(2 * second);
+  cluster.put('in the base backup', '');
+  await clock.advance(3 * second);
+  writer.stop();
+  const { content } = cluster;
+  await clock.advance(20 * second);
+  const atMs = clock.wallMs();
+  await clock.advance(20 * second);
+  cluster.put('later', '');
+  cluster.start();
+  await clock.advance(20 * second);
+  expect(await cluster.restore({ atMs })).toMatchObject({ content, untimed: { fromRevision: 3, toRevision: 3 } });
+});

@@ -27,7 +27,8 @@ export async function pointsAt(
     const before = byEra.size;
     for (const segment of window.changes.filter(({ fromMs, mostMs }) => fromMs <= atMs && atMs <= mostMs)) {
       const { marks = [] } = (await reader.open(segment)).summary ?? {};
-      for (const [index, mark] of marks.entries()) {
+      for (const [index, stored] of marks.entries()) {
+        const mark = markOfBase(window, stored, marks[index + 1]) ?? stored;
         const point = pointOf(mark, marks[index + 1], atMs);
         if (point === undefined || isBefore(mark, window.from)) continue;
         // A writer that started with a wrong clock has not seen the times that it skipped.
@@ -60,6 +61,16 @@ function pointOf(mark: TimeMark, following: TimeMark | undefined, atMs: number):
   }
   const untimed = { fromMs: mark.toMs, toMs: next.fromMs, fromRevision: mark.revision + 1, toRevision: next.revision };
   return { position, isObserved: false, untimed: next.revision > mark.revision ? untimed : undefined };
+}
+
+/** A writer may stop after the window's base backup, before it has stored the marks around it. */
+function markOfBase(
+  { from, copies: [{ atMs }] }: Window,
+  mark: TimeMark,
+  next: TimeMark | undefined,
+): TimeMark | undefined {
+  if (next?.era !== mark.era || !isBefore(mark, from) || isBefore(next, from)) return undefined;
+  return mark.toMs <= atMs && atMs < next.fromMs ? { ...from, fromMs: atMs, toMs: atMs, era: mark.era } : undefined;
 }
 
 /** A window begins with its base backup, before any mark that follows it is stored. */
