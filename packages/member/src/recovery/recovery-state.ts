@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { makeDurableDirectory, mark, parentOf } from '@quorate/ports';
 import { hexId } from '@quorate/protocol';
 import { type ClusterMember, decodeMember, encodeMember } from '@quorate/snapshot';
-import { type LogIdentity, readFile, writeDurably } from '@quorate/snapshot/internal';
+import { readFile, writeDurably } from '@quorate/snapshot/internal';
 import type { MemberOptions } from '../member-options.ts';
 import type { MemberState } from '../state/member-state.ts';
 import type { DataLayout } from './data-layout.ts';
@@ -65,7 +65,11 @@ export class RecoveryState {
   }
 
   /** Reads the notes, and changes no file. With the identity of a log, it ignores those on another one. */
-  async load(log?: Omit<LogIdentity, 'nodeId'> & { readonly memberId: bigint }): Promise<this> {
+  async load(log?: {
+    readonly clusterId: bigint;
+    readonly memberId: bigint;
+    readonly fingerprint?: string | undefined;
+  }): Promise<this> {
     const [text, copied, diverged, replacing] = await Promise.all([this.path, ...this.#markers].map(this.#read));
     const own = log && `${hexId(log.clusterId)} ${hexId(log.memberId)} ${log.fingerprint ?? '-'}`;
     const [json = '', hash] = text?.split('\n') ?? [];
