@@ -29,7 +29,7 @@ let survivors = 0;
 try {
   const sound = workshop.test(undefined, simulationRuns);
   if (sound === 'hangs' || sound.size > 0) throw new Error(`without any bug: ${describeVerdict(sound)}`);
-  for (const [at, mutant] of chosen.entries()) {
+  for (const mutant of chosen) {
     const verdict = workshop.test(mutant, simulationRuns);
     const isCaught = verdict === 'hangs' || verdict.size > 0;
     if (!isCaught) survivors++;
@@ -37,7 +37,7 @@ try {
     console.log(
       `${isCaught ? 'CAUGHT' : 'SURVIVED'} ${mutant.bug}: ${simulation && 'simulation, '}${describeVerdict(verdict)}`,
     );
-    rows.push(`| ${at + 1} | ${mutant.bug} | \`${mutant.file}\` | ${simulation} | ${describeVerdict(verdict)} |`);
+    rows.push(`- ${mutant.bug}${simulation && '†'}${isCaught ? '' : ' (**not detected**)'}`);
   }
 } finally {
   workshop.remove();
@@ -50,8 +50,8 @@ if (wanted === '') {
 Each of these bugs was introduced in a copy of the package, and all tests except the recorded traces were run on it
 (\`node --conditions=@quorate/source packages/raft/src/mutations/main.ts\`, some minutes). The simulation had ${simulationRuns.toLocaleString('en')} runs.
 
-| | a node that | where | detected by the simulation | detected by the tests of |
-| --: | --- | --- | --- | --- |
+It detects the bugs marked †, and that command prints which tests detect each one. The bug is a node that:
+
 ${rows.join('\n')}
 
 ${chosen.length - survivors} of ${chosen.length} are detected.

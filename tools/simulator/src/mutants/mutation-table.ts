@@ -1,18 +1,25 @@
 import type { Mutant } from './mutant.ts';
 
-/** Generates the table in `MUTATIONS.md`: every bug that the simulator must detect, and the guarantee it breaks. */
+const isImagined = ({ known }: Mutant) => known === 'not seen yet' || known === 'our own review';
+
+/** Generates `MUTATIONS.md`: every bug that the simulator must detect, and where it is known from. */
 export function mutationTable(mutants: readonly Mutant[]): string {
-  const rows = mutants.map(
-    ({ name, bug, known, scenario }) => `| \`${name}\` | ${bug} | ${known} | ${scenario.promises.join('; ')} |`,
-  );
+  const seen = mutants.filter((mutant) => !isImagined(mutant));
   return `# Bugs that the simulator has to find
 
-Each bug is injected into the source as it is loaded (\`src/mutants\`). Its scenario breaks one of the promises in the
-last column, and the same run without the bug keeps them all. \`npm run simulate:bugs\` runs every scenario.
-\`src/mutants/mutants.long.test.ts\` runs the quick ones, and \`mutants.test.ts\` writes this file (\`vitest run -u src/mutants\`).
+Each of these ${mutants.length} bugs is injected into the source as it is loaded. Its scenario must then break a promise, and keep
+them all without the bug. [\`src/mutants\`](src/mutants) describes each bug, its scenario and the promise.
+\`npm run simulate:bugs\` runs every scenario, and \`vitest run -u src/mutants\` writes this file.
 
-| mutant | bug | known from | broken promise |
-| --- | --- | --- | --- |
-${rows.join('\n')}
+## Known from real systems
+
+${seen.map(({ name, bug, known }) => `- \`${name}\`: ${bug} (${known})`).join('\n')}
+
+## From reading the code
+
+${mutants
+  .filter(isImagined)
+  .map(({ name }) => `\`${name}\``)
+  .join(',\n')}
 `;
 }
