@@ -57,7 +57,10 @@ it('the manual has the rules; `vitest run -u` writes them there', async () => {
   const path = fileURLToPath(new URL('../../../../docs/repair.md', import.meta.url));
   const rows = rules.map(({ when, action, reason }) => {
     const found = names.flatMap((name) => (when[name] ? [`${name} *${when[name].join(', ')}*`] : []));
-    return `| ${found.join('; ') || 'anything else'} | ${action} | ${reason.replace(/--[a-z-]+/, '`$&`')} |\n`;
+    const text = found
+      .join('; ')
+      .replace(/outdated, short, damaged, none|damaged, unreadable, old, missing/, 'unusable');
+    return `| ${text || 'anything else'} | ${action} | ${reason.replace(/--[a-z-]+/, '`$&`')} |\n`;
   });
   const table = `| found | action | reason |\n| --- | --- | --- |\n${rows.join('')}`;
   const manual = readFileSync(path, 'utf8');
