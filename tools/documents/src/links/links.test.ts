@@ -33,7 +33,7 @@ it('every link between the files of the repository leads somewhere', () => {
 });
 
 it('every source file that the architecture names exists', () => {
-  const sources = globSync('{packages,apps}/*/src/**/*.ts', { cwd: inRepository('.') });
+  const sources = globSync('{packages,apps,tools}/*/src/**/*.ts', { cwd: inRepository('.') });
   const text = readFileSync(inRepository('docs/architecture.md'), 'utf8');
   const named = Array.from(text.matchAll(/`(?:\.\.\/)?([\w/-]+\.ts)`/g), ([, path = '']) => path);
   expect(named.length).toBeGreaterThan(20);
