@@ -1,5 +1,6 @@
 import type { Clock } from '@quorate/ports';
 import { type BackupTarget, pagesOf, type StoredObject } from '../target/backup-target.ts';
+import type { Copy, UnusableObject } from './listed-bases.ts';
 import { ListedBases } from './listed-bases.ts';
 import {
   type BaseFacts,
@@ -26,31 +27,11 @@ export interface Changes extends ChangesRange, SegmentFacts {
   readonly sizeBytes: number;
 }
 
-/** A base backup: a copy of the whole database, of which all parts are there. */
-export interface Copy extends BaseFacts {
-  /** The names of its parts, in order. */
-  readonly parts: readonly string[];
-  /** The revision that it contains. */
-  readonly revision: number;
-  /** When it was begun. */
-  readonly atMs: number;
-  readonly sizeBytes: number;
-  readonly rawBytes: number;
-}
-
 /** Says that a revision was restored and equal to the cluster's. */
 export interface Check {
   readonly name: string;
   readonly revision: number;
   readonly atMs: number;
-}
-
-/** An object that no restore can use. */
-export interface UnusableObject extends StoredObject {
-  readonly atMs: number;
-  readonly runMs: number;
-  /** The position that it was meant to reach. */
-  readonly end: Position;
 }
 
 /** Segments that only recovery points before a base backup need, and not before the previous one. */

@@ -1,13 +1,6 @@
 import { type BackupTarget, pagesOf, type StoredObject } from '../target/backup-target.ts';
-import {
-  type Catalog,
-  type Changes,
-  type Copy,
-  type FoldedSegments,
-  firstIndex,
-  newestKnown,
-  precedes,
-} from './catalog.ts';
+import { type Catalog, type Changes, type FoldedSegments, firstIndex, newestKnown, precedes } from './catalog.ts';
+import type { Copy } from './listed-bases.ts';
 import { damageNoteName, folderOf, type History, headName, isFormat1, notesPrefix, parseName } from './names.ts';
 import { isBefore } from './position.ts';
 

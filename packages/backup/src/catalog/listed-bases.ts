@@ -1,7 +1,27 @@
 import type { StoredObject } from '../target/backup-target.ts';
-import type { Copy, UnusableObject } from './catalog.ts';
 import type { BaseFacts, ParsedName } from './names.ts';
+import type { Position } from './position.ts';
 import { comparePositions } from './position.ts';
+
+/** A base backup: a copy of the whole database, of which all parts are there. */
+export interface Copy extends BaseFacts {
+  /** The names of its parts, in order. */
+  readonly parts: readonly string[];
+  /** The revision that it contains. */
+  readonly revision: number;
+  /** When it was begun. */
+  readonly atMs: number;
+  readonly sizeBytes: number;
+  readonly rawBytes: number;
+}
+
+/** An object that no restore can use. */
+export interface UnusableObject extends StoredObject {
+  readonly atMs: number;
+  readonly runMs: number;
+  /** The position that it was meant to reach. */
+  readonly end: Position;
+}
 
 type Part = Extract<ParsedName, { is: 'part' }> & { readonly object: StoredObject };
 

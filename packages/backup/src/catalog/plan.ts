@@ -1,4 +1,5 @@
-import type { Changes, Copy } from './catalog.ts';
+import type { Changes } from './catalog.ts';
+import type { Copy } from './listed-bases.ts';
 import { writerOfBase } from './names.ts';
 import { comparePositions, isBefore, type Position } from './position.ts';
 import type { Window } from './spans.ts';

@@ -1,6 +1,7 @@
 import { BackupError } from '../backup-error.ts';
-import { type Catalog, type Changes, type Copy, newestKnown } from './catalog.ts';
+import { type Catalog, type Changes, newestKnown } from './catalog.ts';
 import { type Catalog as AnyCatalog, completed } from './earlier-shapes.ts';
+import type { Copy } from './listed-bases.ts';
 import { isFormat1, shortIdOf } from './names.ts';
 import { isBefore, laterOf, type Position, pointId } from './position.ts';
 

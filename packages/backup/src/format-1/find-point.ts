@@ -1,4 +1,5 @@
-import type { Catalog, Changes, Copy } from '../catalog/catalog.ts';
+import type { Catalog, Changes } from '../catalog/catalog.ts';
+import type { Copy } from '../catalog/listed-bases.ts';
 import type { RestorePlan } from '../catalog/plan.ts';
 import { reachableSpans, type Span } from '../catalog/spans.ts';
 import type { PointAtTime } from '../restore/point-at-time.ts';

@@ -4,6 +4,8 @@ import { BackupError, DamagedObjectError } from '../backup-error.ts';
 import type { Compression } from './compression.ts';
 import type { EncryptionKey, PieceKey } from './encryption-key.ts';
 
+export type ReadFormat = Omit<PieceFormat, 'random'>;
+
 /**
  * A piece is one object of a backup. All numbers are big-endian.
  *

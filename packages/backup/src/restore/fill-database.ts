@@ -2,10 +2,10 @@ import { createHash } from 'node:crypto';
 import type { DiskFile } from '@quorate/ports';
 import { trailerBytes } from '@quorate/snapshot';
 import { DamagedObjectError } from '../backup-error.ts';
-import type { Copy } from '../catalog/catalog.ts';
+import type { Copy } from '../catalog/listed-bases.ts';
+import type { ReadFormat } from '../piece/piece.ts';
 import { decodePiece } from '../piece/piece.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
-import type { ReadFormat } from './moment.ts';
 
 /** Called from time to time with the bytes read so far, and the total. */
 export type RestoreProgress = (doneBytes: number, totalBytes: number) => void;

@@ -1,7 +1,7 @@
 import { BackupError } from '../backup-error.ts';
 import { type Catalog, isSuspect, newestKnown, readCatalogs } from '../catalog/catalog.ts';
 import { isFormat1, shortIdOf, writerOfBase } from '../catalog/names.ts';
-import { planPositions, type RestorePlan } from '../catalog/plan.ts';
+import { planPositions } from '../catalog/plan.ts';
 import {
   comparePositions,
   endOfRevision,
@@ -15,7 +15,6 @@ import {
   areOfDifferentClusters,
   currentTimelines,
   lastPointOf,
-  type Span,
   timeText,
   unreachable,
   type Window,
@@ -23,9 +22,10 @@ import {
 } from '../catalog/spans.ts';
 import { format1PointAt, planFormat1 } from '../format-1/find-point.ts';
 import { StoredMarks } from '../format-1/stored-marks.ts';
-import type { PieceFormat } from '../piece/piece.ts';
+import type { ReadFormat } from '../piece/piece.ts';
 import { SegmentReader } from '../piece/segment.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
+import type { FoundMoment } from './found-moment.ts';
 import { pointsAt } from './point-at-time.ts';
 import { requireOneBranch, rivalTimelines } from './rivals.ts';
 
@@ -45,29 +45,6 @@ export interface Moment {
   /** The first 8 digits of a recovery point. Needed if several timelines have this time or revision. */
   readonly timeline?: string;
 }
-
-/** Revisions that were made at unknown times within a span, because nobody watched. */
-export type UntimedChanges = Span;
-
-/** A state that can be restored. */
-export interface FoundMoment {
-  readonly revision: number;
-  readonly clusterId: string;
-  readonly plan: RestorePlan;
-  /** The backups of the timeline that has it. */
-  readonly catalog: Catalog;
-  /** Its position. The two differ for a revision, during which users, roles and leases may have changed. */
-  readonly first: Position;
-  readonly last: Position;
-  /** Changes that are left out, although some may be from before the time that was asked for. */
-  readonly untimed?: UntimedChanges | undefined;
-  /** The writer that the recovery point has named in place of the timeline, to choose between clones. */
-  readonly writer?: string | undefined;
-  /** Whether some of it was stored by a member whose data has turned out to differ from the others'. */
-  readonly isSuspect?: boolean;
-}
-
-export type ReadFormat = Omit<PieceFormat, 'random'>;
 
 /**
  * Finds what has to be read for a recovery point. Rejects with `unreachable`, and says what is there; with `ambiguous`,

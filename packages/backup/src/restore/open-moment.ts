@@ -2,7 +2,7 @@ import { Database } from '@quorate/bbolt';
 import { Backend, Store } from '@quorate/mvcc-store';
 import type { Clock } from '@quorate/ports';
 import { Sharing } from '@quorate/sharing';
-import type { UntimedChanges } from './moment.ts';
+import type { UntimedChanges } from './found-moment.ts';
 import { type ReadingOptions, type RestoreBackupOptions, restorePoint } from './restore-backup.ts';
 
 /** Pages and values that a reader keeps in memory, in bytes each. The operating system caches the file as well. */

@@ -11,7 +11,8 @@ import type { EncryptionKey } from '../piece/encryption-key.ts';
 import type { BackupSource } from '../source/backup-source.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
 import { findOwnTimeline } from '../writer/own-timeline.ts';
-import { type FoundMoment, findMomentIn, type Moment } from './moment.ts';
+import type { FoundMoment } from './found-moment.ts';
+import { findMomentIn, type Moment } from './moment.ts';
 import { type OpenMoment, openPoint } from './open-moment.ts';
 
 /** How long a reader waits for a restore before it is told how far it is, in milliseconds. */

@@ -9,7 +9,7 @@ import { isBefore, laterOf, type Position } from '../catalog/position.ts';
 import { Format1StateReplay } from '../format-1/state-replay.ts';
 import { entryKind, readEntries } from '../piece/entry.ts';
 import { contradict, type SegmentReader, type StateGap, type Summary } from '../piece/segment.ts';
-import type { FoundMoment } from './moment.ts';
+import type { FoundMoment } from './found-moment.ts';
 import { RecordReplay } from './record-replay.ts';
 import { StateReplay } from './state-replay.ts';
 

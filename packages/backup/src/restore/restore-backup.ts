@@ -13,10 +13,12 @@ import { StoredMarks } from '../format-1/stored-marks.ts';
 import { type Compression, zstd } from '../piece/compression.ts';
 import type { EncryptionKey } from '../piece/encryption-key.ts';
 import { entryKind, readEntries, readNumber } from '../piece/entry.ts';
+import type { ReadFormat } from '../piece/piece.ts';
 import { SegmentReader, type Summary } from '../piece/segment.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
 import { fillDatabase, type RestoreProgress } from './fill-database.ts';
-import { type FoundMoment, findMomentIn, type Moment, type ReadFormat, type UntimedChanges } from './moment.ts';
+import type { FoundMoment, UntimedChanges } from './found-moment.ts';
+import { findMomentIn, type Moment } from './moment.ts';
 import { type Replayed, replay } from './replay.ts';
 
 /** How often a restore begins again because segments were merged while it read them, and because of damage. */

@@ -10,7 +10,7 @@ import { timeText, windowsOf } from '../catalog/spans.ts';
 import { entryKind, readEntries } from '../piece/entry.ts';
 import { contradict, SegmentReader } from '../piece/segment.ts';
 import { ignoreUnreadable, type Reading, readEnd, readSegmentEnd } from '../writer/own-timeline.ts';
-import type { FoundMoment } from './moment.ts';
+import type { FoundMoment } from './found-moment.ts';
 
 /** The earlier timelines that can be restored, and that a cluster's newest one does not descend from. */
 export async function rivalTimelines(

@@ -1,19 +1,13 @@
 import { Gate } from '@quorate/sharing';
-import {
-  type Catalog,
-  type Copy,
-  isSuspect,
-  newestKnown,
-  readOutlines,
-  segmentCountOf,
-  sizeOf,
-} from '../catalog/catalog.ts';
+import { type Catalog, isSuspect, newestKnown, readOutlines, segmentCountOf, sizeOf } from '../catalog/catalog.ts';
+import type { Copy } from '../catalog/listed-bases.ts';
 import { baseRequestPrefix, notesPrefix, writerOfBase } from '../catalog/names.ts';
 import { hasWritten } from '../catalog/plan.ts';
 import { isBefore, type Position } from '../catalog/position.ts';
 import { type Window, windowsOf } from '../catalog/spans.ts';
 import { type Left, newestRunMs, overlapsWithItself } from './begin-shipping.ts';
-import type { Shipping, WriterContext } from './shipping.ts';
+import type { Shipping } from './shipping.ts';
+import type { WriterContext } from './writer-context.ts';
 
 /** How often the timeline's notes are read, which is one request, in milliseconds. */
 const notesEveryMs = 15_000;

@@ -11,11 +11,13 @@ import { Audit, type Coverage, coverageOf, endedBytesOf, endedMsMin, listPauseMs
 import { BaseBackups } from './base-backups.ts';
 import { beginShipping, type Left, rememberMilestones, shippingFromHead, shippingFromNow } from './begin-shipping.ts';
 import { Job } from './job.ts';
-import { KnownPlace, type KnownPlaceOptions } from './known-place.ts';
+import { KnownPlace } from './known-place.ts';
 import { lastMsOf, Marks } from './marks.ts';
 import { SavedPoint } from './saved-point.ts';
-import type { Shipping, WriterContext } from './shipping.ts';
+import type { Shipping } from './shipping.ts';
 import { OutvotedError, Suspects } from './suspects.ts';
+import type { WriterContext } from './writer-context.ts';
+import type { KnownPlaceOptions } from './writer-memory.ts';
 import { WriterMemory } from './writer-memory.ts';
 
 /** How often the writer looks what is to be done, in milliseconds. It is also how exactly a time can be restored. */

@@ -1,10 +1,11 @@
 import { BackupError } from '../backup-error.ts';
-import type { Copy } from '../catalog/catalog.ts';
+import type { Copy } from '../catalog/listed-bases.ts';
 import { baseFolder, memberTagOf, partName } from '../catalog/names.ts';
 import { encodePiece } from '../piece/piece.ts';
 import type { Coverage } from './audit.ts';
-import type { Shipping, WriterContext } from './shipping.ts';
+import type { Shipping } from './shipping.ts';
 import { OutvotedError } from './suspects.ts';
+import type { WriterContext } from './writer-context.ts';
 
 /** Size of a part before it is compressed, in bytes. It is held in memory. */
 const partBytes = 16 * 1024 * 1024;

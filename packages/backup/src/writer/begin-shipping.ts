@@ -14,7 +14,8 @@ import {
   type SegmentEnd,
 } from './own-timeline.ts';
 import { tailOf } from './read-batch.ts';
-import { Shipping, type WriterContext } from './shipping.ts';
+import { Shipping } from './shipping.ts';
+import type { WriterContext } from './writer-context.ts';
 
 export interface Begun {
   readonly shipping: Shipping;

@@ -3,7 +3,7 @@ import type { Changes } from '../catalog/catalog.ts';
 import { type History, headName, headsPrefix, parseName } from '../catalog/names.ts';
 import { decodePiece, encodePiece } from '../piece/piece.ts';
 import type { LogStamp } from '../piece/segment.ts';
-import type { WriterContext } from './shipping.ts';
+import type { WriterContext } from './writer-context.ts';
 
 /** How many timelines of a cluster are tried, newest first. */
 export const timelinesMax = 8;

@@ -1,9 +1,10 @@
-import { type Disk, DiskError, parentOf } from '@quorate/ports';
+import { DiskError, parentOf } from '@quorate/ports';
 import { readFile, writeDurably } from '@quorate/snapshot';
 import { BackupError } from '../backup-error.ts';
 import { type Catalog, readOutlines } from '../catalog/catalog.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
-import type { WriterContext } from './shipping.ts';
+import type { WriterContext } from './writer-context.ts';
+import type { KnownPlaceOptions } from './writer-memory.ts';
 
 /** Whoever has deleted the backups of a folder on purpose creates this file in it. */
 const permission = 'begin-anew';
@@ -14,12 +15,6 @@ const permission = 'begin-anew';
 const askBucketEveryMs = 10_000;
 /** A member warns if it has seen none for this long. */
 const unseenMsMax = 600_000;
-
-export interface KnownPlaceOptions {
-  readonly disk: Disk;
-  /** The file that remembers the target. Its folder must exist. */
-  readonly path: string;
-}
 
 /**
  * Remembers that a target has had a cluster's backups. If a folder is empty later, its disk is probably not mounted:

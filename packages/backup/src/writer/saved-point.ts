@@ -4,7 +4,7 @@ import { endOfRevision, isBefore, type Position } from '../catalog/position.ts';
 import { windowsOf } from '../catalog/spans.ts';
 import { type Head, readHead, readHeads } from './heads.ts';
 import { findOwnTimeline } from './own-timeline.ts';
-import type { WriterContext } from './shipping.ts';
+import type { WriterContext } from './writer-context.ts';
 
 /** How often a follower reads the head of the timeline while it has newer changes, in milliseconds. */
 const headEveryMs = 10_000;

@@ -1,17 +1,14 @@
-import type { Clock, Logger } from '@quorate/ports';
 import type { Changes } from '../catalog/catalog.ts';
 import { type History, headName, type SegmentFacts, segmentName } from '../catalog/names.ts';
 import { comparePositions, isBefore, type Position } from '../catalog/position.ts';
 import { EntryBlocks } from '../piece/entry.ts';
-import { encodePiece, type PieceFormat } from '../piece/piece.ts';
+import { encodePiece } from '../piece/piece.ts';
 import { encodeSummary } from '../piece/segment.ts';
-import type { BackupSource } from '../source/backup-source.ts';
-import type { BackupTarget } from '../target/backup-target.ts';
 import { readHead, storeHead } from './heads.ts';
-import { lastMsOf, type Marks } from './marks.ts';
+import { lastMsOf } from './marks.ts';
 import { ignoreUnreadable, readSegmentEnd, relationTo } from './own-timeline.ts';
 import { type Batch, readBatch, type Tail } from './read-batch.ts';
-import type { WriterMemory } from './writer-memory.ts';
+import type { WriterContext } from './writer-context.ts';
 
 /** How long changes wait for others before they are stored. With the time that storing takes, stays below 10 s. */
 const shipAfterMs = 6000;
@@ -20,21 +17,6 @@ const idleMsMax = 30_000;
 /** Small segments are merged into one that covers this time, in milliseconds, or this many bytes of changes. */
 const mergeMsMax = 10 * 60_000;
 const mergeBytesMax = 8 * 1024 * 1024;
-
-/** What all jobs of a writer work with. */
-export interface WriterContext {
-  readonly source: BackupSource;
-  readonly target: BackupTarget;
-  readonly format: PieceFormat;
-  readonly marks: Marks;
-  readonly clock: Clock;
-  readonly logger: Logger;
-  readonly memory: WriterMemory;
-  readonly isResponsible: () => boolean;
-  /** The writer's id of 8 digits, and the first of them, which stand for the member. */
-  readonly writer: string;
-  readonly tag: string;
-}
 
 /** Where shipping begins. */
 export interface ShippingStart {

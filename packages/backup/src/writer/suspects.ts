@@ -1,7 +1,7 @@
 import { BackupError } from '../backup-error.ts';
 import { readOutlines, writersOf } from '../catalog/catalog.ts';
 import { memberTagOf, shortIdOf, suspectNoteName } from '../catalog/names.ts';
-import type { WriterContext } from './shipping.ts';
+import type { WriterContext } from './writer-context.ts';
 
 /** A majority of the members has other keys than the source. */
 export class OutvotedError extends BackupError {

@@ -1,7 +1,13 @@
+import type { Disk } from '@quorate/ports';
 import { type Logger, parentOf } from '@quorate/ports';
 import { readFile, writeDurably } from '@quorate/snapshot';
 import type { Milestones } from '../piece/segment.ts';
-import type { KnownPlaceOptions } from './known-place.ts';
+
+export interface KnownPlaceOptions {
+  readonly disk: Disk;
+  /** The file that remembers the target. Its folder must exist. */
+  readonly path: string;
+}
 
 /** What a member knows about its backups, and cannot read from a target that does not respond. */
 export interface Remembered {

@@ -7,8 +7,18 @@ import { decodeLogIdentity, emptyFingerprint, encodeLogIdentity, isFingerprint }
 import { validSnapshotRecords, Wal, type WalOptions, type WalRepair } from '@quorate/wal';
 import { IncompleteLogError } from '../member-error.ts';
 import type { MemberOptions } from '../member-options.ts';
+import type { DataLayout } from './data-layout.ts';
 import { dataLayout } from './data-layout.ts';
 import { RecoveryState } from './recovery-state.ts';
+
+/** A member's files, with the log open. */
+export interface MemberFiles {
+  readonly layout: DataLayout;
+  readonly log: BootedLog;
+  readonly recovery: RecoveryState;
+  /** Whether the member has run before. */
+  readonly isRestart: boolean;
+}
 
 /** The log at the start of a member. */
 export interface BootedLog {

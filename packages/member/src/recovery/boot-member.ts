@@ -8,6 +8,7 @@ import { addPublishedFromFiles } from '../apply/published-attributes.ts';
 import { FatalMemberError, IncompleteLogError, mismatchAdvice } from '../member-error.ts';
 import type { MemberOptions } from '../member-options.ts';
 import { MemberState, type StateDelegate } from '../state/member-state.ts';
+import type { MemberFiles } from './boot-log.ts';
 import { type BootedLog, createLog, openLog } from './boot-log.ts';
 import { type DataLayout, dataLayout } from './data-layout.ts';
 import { damageIn, problemIn } from './database-damage.ts';
@@ -23,15 +24,6 @@ const noSnapshotDatabase = "failed to find database snapshot file (snap: snapsho
 
 /** Attempts to fetch a database, one election timeout apart. After a power cut the others are starting too. */
 const attemptsMax = 10;
-
-/** A member's files, with the log open. */
-export interface MemberFiles {
-  readonly layout: DataLayout;
-  readonly log: BootedLog;
-  readonly recovery: RecoveryState;
-  /** Whether the member has run before. */
-  readonly isRestart: boolean;
-}
 
 /** A member's open files, checked against each other. */
 export interface BootedMember extends MemberFiles {

@@ -15,8 +15,8 @@ import { clusterVersionKey } from '../cluster/cluster-store.ts';
 import { membershipChangeOf } from '../cluster/membership.ts';
 import type { MemberOptions } from '../member-options.ts';
 import { ConsistentIndex } from '../state/consistent-index.ts';
+import type { MemberFiles } from './boot-log.ts';
 import { startingFingerprint } from './boot-log.ts';
-import type { MemberFiles } from './boot-member.ts';
 import { chooseDonors, type Donor } from './choose-donors.ts';
 import { problemIn } from './database-damage.ts';
 

@@ -3,7 +3,7 @@ import { RaftSnapshot } from '@quorate/protocol';
 import { encodeMembershipStore, saveSnapFile } from '@quorate/snapshot';
 import { FatalMemberError, mismatchAdvice } from '../member-error.ts';
 import type { MemberOptions } from '../member-options.ts';
-import type { MemberFiles } from './boot-member.ts';
+import type { MemberFiles } from './boot-log.ts';
 import { readUsable, removeSetAside } from './fetch-database.ts';
 import { configurationOf } from './matching-files.ts';
 

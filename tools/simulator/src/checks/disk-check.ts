@@ -1,7 +1,8 @@
 import type { DiskOperation, SeededRandom, SimulatedDisk, Survival } from '@quorate/simulated-ports';
-import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
-import type { SimulatedMember } from '../cluster/simulated-member.ts';
+import type { MachineHost, SimulatedMember } from '../cluster/simulated-member.ts';
 import { triggers } from '../faults/fault-plan.ts';
+import type { Settings } from '../run/settings.ts';
+import type { AgreedHistory } from './agreed-history.ts';
 import {
   type Committed,
   checkDatabase,
@@ -10,6 +11,8 @@ import {
   checkLog,
   checkPromises,
 } from './disk-invariants.ts';
+import type { DiskPromises } from './disk-promises.ts';
+import type { RaftSafety } from './raft-safety.ts';
 import { type RecoveredDisk, recoverDisk } from './recovered-disk.ts';
 import { Violation } from './violation.ts';
 
@@ -26,6 +29,14 @@ const logTears = 2;
 
 /** Resolves with undefined if the disk is damaged, and the member knows that. */
 type Recovery = () => Promise<RecoveredDisk | undefined>;
+
+interface CheckedCluster extends Pick<MachineHost, 'clock' | 'random' | 'violations' | 'acting'> {
+  readonly settings: Settings;
+  readonly members: readonly SimulatedMember[];
+  readonly promises: DiskPromises;
+  readonly safety: RaftSafety;
+  readonly history: AgreedHistory;
+}
 
 /** What a machine has done last. */
 interface Recent {
@@ -46,7 +57,7 @@ interface Recent {
 export class DiskCheck {
   /** How many disks were recovered. */
   recoveries = 0;
-  readonly #cluster: SimulatedCluster;
+  readonly #cluster: CheckedCluster;
   readonly #random: SeededRandom;
   readonly #recent = new Map<SimulatedMember, Recent>();
   readonly #situations = new Map<string, number>();
@@ -54,7 +65,7 @@ export class DiskCheck {
   #hasChanged = false;
   #committed: Committed = { index: 0, term: 0, voters: [] };
 
-  constructor(cluster: SimulatedCluster) {
+  constructor(cluster: CheckedCluster) {
     this.#cluster = cluster;
     this.#random = cluster.random.fork('disk check');
     this.#scheduleRound();

@@ -1,10 +1,12 @@
-import { decoyKey } from '../faults/wrong-record.ts';
 import type { AgreedHistory } from './agreed-history.ts';
 import type { Promised } from './disk-promises.ts';
 import type { LogPosition, RaftSafety } from './raft-safety.ts';
 import { describeLog, includes, type RecoveredDisk } from './recovered-disk.ts';
 import { differenceOf, keyLinesAt } from './restored-content.ts';
 import { Violation } from './violation.ts';
+
+/** Nobody checks this key's version, which a fault changes: a member serves what it has until it knows better. */
+export const decoyKey = 'decoy';
 
 /** An entry that some member has applied, so that a client may have been told of it, and the voters at that entry. */
 export interface Committed extends LogPosition {

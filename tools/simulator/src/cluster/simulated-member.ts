@@ -7,8 +7,13 @@ import {
   type Witness,
 } from '@quorate/member/internal';
 import type { Clock } from '@quorate/ports';
-import { type SeededRandom, SimulatedDisk, type Survival, type VirtualClock } from '@quorate/simulated-ports';
-import type { DiskCheck } from '../checks/disk-check.ts';
+import {
+  type DiskOperation,
+  type SeededRandom,
+  SimulatedDisk,
+  type Survival,
+  type VirtualClock,
+} from '@quorate/simulated-ports';
 import type { Violations } from '../checks/violation.ts';
 import type { Trace } from '../trace/trace.ts';
 import { DiskTrouble } from './disk-trouble.ts';
@@ -44,7 +49,7 @@ export interface MachineHost {
   readonly trace: Trace;
   readonly violations: Violations;
   readonly network: SimulatedNetwork;
-  readonly disks: Pick<DiskCheck, 'operates'>;
+  readonly disks: { operates(machine: SimulatedMember, operation: DiskOperation): void };
   readonly mayStop: boolean;
   /** The machine whose process ran last. */
   acting: SimulatedMember | undefined;

@@ -1,13 +1,12 @@
 import { Database, type ReadBucket } from '@quorate/bbolt';
 import { KeyValue, PutRequest } from '@quorate/protocol';
 import { SimulatedDisk } from '@quorate/simulated-ports';
+import { decoyKey } from '../checks/disk-invariants.ts';
 import { asRoot } from '../clients/as-root.ts';
 import { directories } from '../cluster/disk-trouble.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { SimulatedMember } from '../cluster/simulated-member.ts';
 
-/** No client checks this key's version, since a member serves what it has until it knows better. */
-export const decoyKey = 'decoy';
 const wrongVersion = 1_000;
 const path = `${directories.database}/db`;
 

@@ -1,0 +1,25 @@
+import type { Catalog } from '../catalog/catalog.ts';
+import type { RestorePlan } from '../catalog/plan.ts';
+import type { Position } from '../catalog/position.ts';
+import type { Span } from '../catalog/spans.ts';
+
+/** Revisions that were made at unknown times within a span, because nobody watched. */
+export type UntimedChanges = Span;
+
+/** A state that can be restored. */
+export interface FoundMoment {
+  readonly revision: number;
+  readonly clusterId: string;
+  readonly plan: RestorePlan;
+  /** The backups of the timeline that has it. */
+  readonly catalog: Catalog;
+  /** Its position. The two differ for a revision, during which users, roles and leases may have changed. */
+  readonly first: Position;
+  readonly last: Position;
+  /** Changes that are left out, although some may be from before the time that was asked for. */
+  readonly untimed?: UntimedChanges | undefined;
+  /** The writer that the recovery point has named in place of the timeline, to choose between clones. */
+  readonly writer?: string | undefined;
+  /** Whether some of it was stored by a member whose data has turned out to differ from the others'. */
+  readonly isSuspect?: boolean;
+}

@@ -1,0 +1,21 @@
+import type { Clock, Logger } from '@quorate/ports';
+import type { PieceFormat } from '../piece/piece.ts';
+import type { BackupSource } from '../source/backup-source.ts';
+import type { BackupTarget } from '../target/backup-target.ts';
+import type { Marks } from './marks.ts';
+import type { WriterMemory } from './writer-memory.ts';
+
+/** What all jobs of a writer work with. */
+export interface WriterContext {
+  readonly source: BackupSource;
+  readonly target: BackupTarget;
+  readonly format: PieceFormat;
+  readonly marks: Marks;
+  readonly clock: Clock;
+  readonly logger: Logger;
+  readonly memory: WriterMemory;
+  readonly isResponsible: () => boolean;
+  /** The writer's id of 8 digits, and the first of them, which stand for the member. */
+  readonly writer: string;
+  readonly tag: string;
+}
