@@ -1,25 +1,23 @@
 import type { Mutant } from './mutant.ts';
 
-const isImagined = ({ known }: Mutant) => known === 'not seen yet' || known === 'our own review';
+const isFromEtcd = ({ known }: Mutant) => /etcd #|Jepsen/.test(known);
 
-/** Generates `MUTATIONS.md`: every bug that the simulator must detect, and where it is known from. */
+/** Generates `MUTATIONS.md`: every bug that the simulator must detect, and what those from etcd's history do. */
 export function mutationTable(mutants: readonly Mutant[]): string {
-  const seen = mutants.filter((mutant) => !isImagined(mutant));
+  const fromEtcd = mutants.filter(isFromEtcd).map(({ name, bug, known }) => `- \`${name}\`: ${bug} (${known})`);
+  const others = mutants.filter((mutant) => !isFromEtcd(mutant)).map(({ name }) => `\`${name}\``);
   return `# Bugs that the simulator has to find
 
 Each of these ${mutants.length} bugs is injected into the source as it is loaded. Its scenario must then break a promise, and keep
 them all without the bug. [\`src/mutants\`](src/mutants) describes each bug, its scenario and the promise.
 \`npm run simulate:bugs\` runs every scenario, and \`vitest run -u src/mutants\` writes this file.
 
-## Known from real systems
+## From etcd's history
 
-${seen.map(({ name, bug, known }) => `- \`${name}\`: ${bug} (${known})`).join('\n')}
+${fromEtcd.join('\n')}
 
-## From reading the code
+## From other systems, earlier releases and reading the code
 
-${mutants
-  .filter(isImagined)
-  .map(({ name }) => `\`${name}\``)
-  .join(',\n')}
+${others.join(',\n')}
 `;
 }
