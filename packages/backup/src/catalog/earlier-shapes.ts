@@ -1,7 +1,7 @@
 // Programs make values of these types themselves, so whatever format 2 has added is optional in them.
 
 import type * as listed from './catalog.ts';
-import type * as bases from './listed-bases.ts';
+import type { Copy as ListedCopy, UnusableObject as ListedUnusable } from './listed-bases.ts';
 import { baseFactsOfFormat1, type ChangesRange, type SegmentFacts, segmentFactsOfFormat1 } from './names.ts';
 
 /** A segment: an object with changes. */
@@ -13,7 +13,7 @@ export interface Changes extends ChangesRange, Partial<Omit<SegmentFacts, keyof 
 type CopyField = 'parts' | 'revision' | 'atMs' | 'sizeBytes';
 
 /** A base backup: a copy of the whole database, of which all parts are there. */
-export interface Copy extends Pick<bases.Copy, CopyField>, Partial<Omit<bases.Copy, CopyField>> {}
+export interface Copy extends Pick<ListedCopy, CopyField>, Partial<Omit<ListedCopy, CopyField>> {}
 
 /** The backups in one timeline. `readCatalogs` returns them with every field, as `ListedCatalog`. */
 export interface Catalog
@@ -24,7 +24,7 @@ export interface Catalog
   /** In the order of their first revisions. They may overlap. */
   readonly changes: readonly Changes[];
   /** Parts of base backups that are still being written, or never were finished. */
-  readonly unfinished: readonly (Pick<bases.UnusableObject, 'name' | 'atMs'> & Partial<bases.UnusableObject>)[];
+  readonly unfinished: readonly (Pick<ListedUnusable, 'name' | 'atMs'> & Partial<ListedUnusable>)[];
 }
 
 /** Adds what is missing, as a listing of format 1 does. */

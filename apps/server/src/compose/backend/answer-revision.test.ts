@@ -47,6 +47,7 @@ function busyMember(): Member {
     leases: { timeToLive: () => effect({ lease: undefined }) },
     version: { setDowngrade: () => effect({}) },
     state: {
+      lessor: { minTtlSeconds: 1 },
       store: Object.assign(store, {
         hashKv: () => effect({ hash: 1, compactRevision: -1, hashRevision: 2 }),
         hash: () => effect({ hash: 1 }),
