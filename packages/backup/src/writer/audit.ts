@@ -26,6 +26,8 @@ export interface Coverage {
   readonly isComplete: boolean;
   /** The newest position that can be restored, and when it was the newest. */
   readonly restorable: { readonly to: Position; readonly runMs: number; readonly atMs: number } | undefined;
+  /** When the oldest damaged object was written, in the time that writers have run. */
+  readonly damagedRunMs?: number | undefined;
   /** The newest intact base backup, and the bytes of changes after it. */
   readonly base: Copy | undefined;
   readonly changesBytes: number;
@@ -159,6 +161,7 @@ export function coverageOf(
     isListed: true,
     isComplete: last !== undefined && !isBefore(last.to, shipped.position),
     restorable: last && { to: last.to, runMs: last.runMs, atMs: last.atMs },
+    damagedRunMs: damaged.map(({ runMs }) => runMs).sort((a, b) => a - b)[0],
     base,
     changesBytes: since.reduce((sum, { rawBytes }) => sum + rawBytes, 0),
     writers: base === undefined ? [] : [...new Set([writerOfBase(base), ...since.map(({ writer }) => writer)])],

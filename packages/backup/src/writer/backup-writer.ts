@@ -234,8 +234,9 @@ export class BackupWriter {
     if (audit?.isCovered) {
       return unshippedMs === undefined ? undefined : Math.max(nowMs - unshippedMs, audit.shipping.inheritedAgeMs);
     }
-    const restorable = audit?.coverage.restorable;
-    const restorableAgeMs = restorable === undefined ? 0 : (audit?.shipping.runMs ?? 0) - restorable.runMs;
+    // If damage has left no recovery point, everything from the damaged object on is missing.
+    const restorableRunMs = audit?.coverage.restorable?.runMs ?? audit?.coverage.damagedRunMs;
+    const restorableAgeMs = restorableRunMs === undefined ? 0 : (audit?.shipping.runMs ?? 0) - restorableRunMs;
     const sinceMs = Math.min(unshippedMs ?? nowMs, this.#coveredMs ?? nowMs, this.#saved.unsavedSinceMs ?? nowMs);
     return Math.max(restorableAgeMs, nowMs - sinceMs);
   }

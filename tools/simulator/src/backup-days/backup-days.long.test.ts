@@ -28,3 +28,5 @@ it.for(isMany ? [1, 2, 3, 4, 5, 6, 7, 8] : [1, 2])('the backups of whole members
   const { violation } = await simulate({ seed, settings: { ...fewClients, users: 1, backups: 1 } });
   expect(violation).toBeUndefined();
 });
+
+it('the gauge counts from before the only base backup of a timeline once that is damaged', () => run(35, 0.01));
