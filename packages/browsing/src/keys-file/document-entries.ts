@@ -103,14 +103,24 @@ function storedEntries(
   const known = declared ?? options.encoding ?? (hasWrapped ? 'text' : undefined);
   const encoding = known ?? (isJson ? 'base64' : undefined);
   // etcdctl leaves out an empty value, and with --keys-only all values. What names its encoding leaves out none.
-  const omitsEmpty = declared === undefined && pairs.some((pair) => pair.fields.has('value'));
-  const entries = pairs.map((pair) => entryOf(pair, encoding, omitsEmpty && pair.fields.has('version')));
+  const omitsEmpty = declared === undefined && pairs.some((pair) => pair.fields.has('value') && !hasNullValue(pair));
+  const entries = pairs.map((pair) => {
+    if (!hasNullValue(pair)) return entryOf(pair, encoding, omitsEmpty && pair.fields.has('version'));
+    const fields = new Map([...pair.fields].filter(([name]) => name !== 'value'));
+    return entryOf({ ...pair, fields }, encoding, omitsEmpty);
+  });
   const [first] = entries;
   if (first && known === undefined && encoding === 'base64' && entries.every(mayBeText)) {
     const problem = `${quoted(toBase64(first.key))} may be text or base64`;
     throw new Mistake(first.offset, `${problem}: add "encoding": "text" or "encoding": "base64" beside "kvs"`, true);
   }
   return entries;
+}
+
+/** That is what jq makes of a value that is left out. */
+function hasNullValue({ fields }: Pair): boolean {
+  const value = fields.get('value');
+  return value?.kind === 'literal' && value.text === 'null';
 }
 
 function encodingIn(fields: Fields): Encoding | undefined {

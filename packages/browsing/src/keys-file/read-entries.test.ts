@@ -66,6 +66,13 @@ describe('what get prints', () => {
     expect(read(json({ key: 'YQ==', version: 1 }, { key: 'Yg==', version: 1, value: 'Yw==' }))).toEqual(['a=', 'b=c']);
   });
 
+  it('may have null for that value, as jq writes it, but not for all', () => {
+    const empty = { key: 'YQ==', value: null };
+    expect(read(JSON.stringify({ kvs: [empty, { key: 'Yg==', value: 'Yw==' }] }))).toEqual(['a=', 'b=c']);
+    expect(() => read(json(empty, { key: 'Yg==', value: null }))).toThrow('--keys-only');
+    expect(() => read(json({ key: 'Yg==', version: 1 }, empty))).toThrow('--keys-only');
+  });
+
   it('may be several responses, or one without keys', () => {
     expect(read(`${yaml('value: 1')}---\nheader: {}\n---\nkvs: [{ key: /b, value: 2 }]\n---\n`)).toEqual([
       '/a=1',
