@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { readCatalogs, readCatalogsWith, readOutlines, segmentCountOf, sizeOf } from './catalog/catalog.ts';
 import { expired, removeExpired } from './catalog/expired.ts';
 import { baseFolder, damageNoteName, newTimeline, partName, segmentName } from './catalog/names.ts';
+import { DatabaseSource } from './source/database-source.ts';
 import { FaultyTarget } from './testdata/faulty-target.ts';
 import { LoggedCluster } from './testdata/logged-cluster.ts';
 import { clusterId } from './testdata/small-cluster.ts';
@@ -112,4 +113,16 @@ it('the writer reports what ended timelines and other ids keep in the target, un
   await target.remove(target.named('-0000000a/'));
   await clock.advance(130 * second);
   expect(writer.status).toMatchObject({ endedBytes: 0, abandonedBytes: 0 });
+});
+
+it('the writer reports another id within an hour, if that was still written when it began', async () => {
+  const cluster = await LoggedCluster.create();
+  const old = await LoggedCluster.create({ beside: cluster });
+  const former = old.start({ source: new DatabaseSource({ clusterId: 'f'.repeat(16), store: old.store, log: old }) });
+  const writer = cluster.start();
+  await cluster.clock.advance(130 * second);
+  expect(writer.status.abandonedBytes).toBe(0);
+  former.stop();
+  await cluster.clock.advance(3600 * second);
+  expect(writer.status.abandonedBytes).toBeGreaterThan(0);
 });

@@ -1,3 +1,4 @@
+import { silentLogger } from '@quorate/ports';
 import { SimulatedDisk } from '@quorate/simulated-ports';
 import { describe, expect, it } from 'vitest';
 import { readCatalogs } from './catalog/catalog.ts';
@@ -20,6 +21,12 @@ async function contentsOfChoices(cluster: LoggedCluster) {
   const contents = (await choicesOf(cluster)).map(async (point) => (await cluster.restore({ point })).content);
   return new Set(await Promise.all(contents));
 }
+
+const twoMembers = {
+  name: 'a',
+  initialCluster: 'a=http://10.0.0.1:2380,b=http://10.0.0.2:2380',
+  initialAdvertisePeerUrls: 'http://10.0.0.1:2380',
+};
 
 describe('a member whose data differs', () => {
   /** Two members of a cluster of three. The third has the data of `right`. */
@@ -150,6 +157,32 @@ describe('a clone', () => {
     expect([...(await contentsOfChoices(original))]).toEqual(expect.arrayContaining([original.content, clone.content]));
   });
 
+  it('with a timeline of its own is reported by both writers and by a restore, until that is removed', async () => {
+    const original = await LoggedCluster.create();
+    const { clock, target } = original;
+    const warnings: string[] = [];
+    const writer = original.start({ logger: { ...silentLogger, warn: (message) => void warnings.push(message) } });
+    await original.write(40);
+    expect(writer.status.rivalTimelines).toBe(0);
+    expect(await original.restore(twoMembers)).toMatchObject({ hasRivals: false, isRevisionAmbiguous: false });
+    const clone = await LoggedCluster.create({ beside: original });
+    const other = clone.start();
+    await clone.write(10);
+    await clock.advance(minute);
+    expect([writer, other].map(({ status }) => status.rivalTimelines)).toEqual([1, 1]);
+    expect(warnings).toEqual([expect.stringContaining('another cluster with this id')]);
+    const restores = (await choicesOf(original)).map((point) => original.restore({ point, ...twoMembers }));
+    expect(await Promise.all(restores)).toMatchObject([
+      { revision: 11, hasRivals: true, isRevisionAmbiguous: true },
+      { revision: 41, hasRivals: true, isRevisionAmbiguous: false },
+    ]);
+    other.stop();
+    await target.remove(target.named('/000002-'));
+    await clock.advance(minute);
+    expect(writer.status.rivalTimelines).toBe(0);
+    expect(await original.restore()).toMatchObject({ content: original.content, hasRivals: false });
+  });
+
   it('that has shared a timeline unnoticed, as with an earlier release, leaves both histories restorable', async () => {
     const { original, clone, writer, write } = await cloned();
     const { target } = original;
@@ -186,8 +219,10 @@ describe('after a lost disk', () => {
     'a restore shows both timelines, if %i writes came before the first base backup',
     async (writes) => {
       const { original, empty } = await emptied(writes);
-      empty.start();
+      const writer = empty.start();
       await empty.clock.advance(10 * second);
+      expect(writer.status.rivalTimelines).toBe(1);
+      for (const point of await choicesOf(original)) expect((await original.restore({ point })).hasRivals).toBe(true);
       expect(await contentsOfChoices(original)).toEqual(new Set([empty.content, original.content]));
     },
   );
@@ -221,9 +256,10 @@ describe('after a lost disk', () => {
     const [, point = ''] = await choicesOf(original);
     writer.stop();
     const { cluster } = await original.restore({ point, bumpRevision: 1000 });
-    cluster.start();
+    const next = cluster.start();
     await cluster.clock.advance(10 * second);
-    expect((await cluster.restore()).content).toEqual(original.content);
+    expect(next.status.rivalTimelines).toBe(0);
+    expect(await cluster.restore()).toMatchObject({ content: original.content, hasRivals: false });
   });
 });
 
@@ -266,6 +302,23 @@ describe('an earlier timeline', () => {
     expect(await readCatalogs(cluster.target)).toHaveLength(2);
     if (isSame) expect((await cluster.restore()).content).toEqual(cluster.content);
     else expect(await choicesOf(cluster)).toHaveLength(2);
+  });
+
+  it.each([0, 1])('that is empty and proves nothing is reported if %i writes are left out', async (writes) => {
+    const cluster = await LoggedCluster.create();
+    const { requestAt, clock } = cluster;
+    cluster.requestAt = (index) => (index > 1 ? requestAt(index) : new Uint8Array(0));
+    const former = cluster.start();
+    await clock.advance(3 * second);
+    former.stop();
+    cluster.setRole('reader');
+    await cluster.write(writes);
+    cluster.restart();
+    const writer = cluster.start();
+    await clock.advance(10 * second);
+    expect(await readCatalogs(cluster.target)).toHaveLength(2);
+    expect(writer.status).toMatchObject({ restarts: writes, rivalTimelines: 0 });
+    expect((await cluster.restore()).content).toEqual(cluster.content);
   });
 
   it.each([-200, 200])('is no rival if it arrives late, from a clock that is %i s off', async (seconds) => {

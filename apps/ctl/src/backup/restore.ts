@@ -47,8 +47,10 @@ export function restoreFromBackup(context: CommandContext): Promise<void> {
     io.stdout.write(`Restored revision ${revision} of cluster ${originalClusterId} to ${dataDirectory}\n`);
     io.stdout.write(`Recovery point ${point} of ${timeText(atMs)}: ${distanceOf(restored)}\n`);
     if (restored.members.length === 1) return;
-    io.stdout.write(`Use --revision ${revision} for the other members.\n`);
-    io.stdout.write('Or, to be sure of the same users, roles and leases too:\n');
+    if (!restored.isRevisionAmbiguous) {
+      io.stdout.write(`Use --revision ${revision} for the other members.\n`);
+      io.stdout.write('Or, to be sure of the same users, roles and leases too:\n');
+    }
     io.stdout.write(`Use --point ${point}+${raise} for the other members.\n`);
   });
 }
@@ -63,7 +65,8 @@ async function warnOfRunningCluster(context: CommandContext, { revision }: Resto
   );
 }
 
-function distanceOf({ revision, atMs, history, newest, hasLaterState }: RestoredBackup): string {
+function distanceOf({ revision, atMs, history, newest, hasLaterState, hasRivals }: RestoredBackup): string {
+  if (hasRivals) return 'the target also has a timeline of another cluster with this id, such as a clone';
   const write = `the newest known write (revision ${newest.revision}, stored ${timeText(newest.atMs)})`;
   if (newest.history.id !== history.id) return `${write} is in another timeline, ${shortIdOf(newest.history)}`;
   if (hasLaterState)

@@ -38,6 +38,11 @@ export function backupMetrics(backups: MemberBackups): MetricGroup {
         'Backups in the same target of cluster ids that no longer write there. They never expire.',
         () => backups.status.abandonedBytes,
       ),
+      gauge(
+        'quorate_backup_rival_timelines',
+        'Timelines in the target of other clusters with this id, such as a clone. With any, a restore needs --point.',
+        () => backups.status.rivalTimelines,
+      ),
       counter(
         'quorate_backup_evictions_total',
         'Times that backups were removed early because of --backup-size-limit.',

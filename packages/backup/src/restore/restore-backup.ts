@@ -7,7 +7,7 @@ import { BackupError, DamagedObjectError } from '../backup-error.ts';
 import { type Catalog, newestKnown, readCatalogsWith } from '../catalog/catalog.ts';
 import { type History, isFormat1, shortIdOf } from '../catalog/names.ts';
 import { isBefore, laterOf, type Position, parsePointId, pointId } from '../catalog/position.ts';
-import { windowsOf } from '../catalog/spans.ts';
+import { currentTimelines, windowsOf } from '../catalog/spans.ts';
 import { format1Compaction } from '../format-1/find-point.ts';
 import { StoredMarks } from '../format-1/stored-marks.ts';
 import { type Compression, zstd } from '../piece/compression.ts';
@@ -16,10 +16,12 @@ import { entryKind, readEntries, readNumber } from '../piece/entry.ts';
 import type { ReadFormat } from '../piece/piece.ts';
 import { SegmentReader, type Summary } from '../piece/segment.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
+import type { Reading } from '../writer/own-timeline.ts';
 import { fillDatabase, type RestoreProgress } from './fill-database.ts';
 import type { FoundMoment, UntimedChanges } from './found-moment.ts';
 import { findMomentIn, type Moment } from './moment.ts';
 import { type Replayed, replay } from './replay.ts';
+import { rivalTimelines } from './rivals.ts';
 
 /** How often a restore begins again because segments were merged while it read them, and because of damage. */
 const attemptsMax = 3;
@@ -81,6 +83,10 @@ export interface RestoredBackup extends RestoredMember {
   readonly newest: { readonly revision: number; readonly atMs: number; readonly history: History };
   /** Whether the timeline may have later changes of users, roles, leases or alarms at its newest revision. */
   readonly hasLaterState?: boolean;
+  /** Whether the target has writes of several clusters with this id, such as a clone. `newest` may be of any. */
+  readonly hasRivals?: boolean;
+  /** Whether `revision` would not lead the other members to these keys. False if there are no other members. */
+  readonly isRevisionAmbiguous?: boolean;
   /** Whether some of it was stored by a member whose data has turned out to differ from the others'. */
   readonly isSuspect?: boolean;
   /** The alarms that were raised at that point, and are restored with it. */
@@ -199,6 +205,8 @@ async function restoreFound(
     alarms,
     isSuspect: found.isSuspect ?? false,
     hasLaterState: !options.isTemporary && (await hasLaterState(found, reader)),
+    hasRivals: !options.isTemporary && (await hasRivals(found, catalogs, { target, format })),
+    isRevisionAmbiguous: restored.members.length > 1 && (await isRevisionAmbiguous(wanted, catalogs, format, options)),
     raise,
     highestRevision,
     hasExactState,
@@ -236,6 +244,24 @@ function newestWrite(catalog: Catalog): RestoredBackup['newest'] {
   const { end, atMs } = newestKnown(catalog);
   const segment = catalog.changes.find(({ after, to }) => after < to && to === end.revision);
   return { revision: end.revision, atMs: segment?.toMs ?? atMs, history: catalog.history };
+}
+
+async function hasRivals(found: FoundMoment, catalogs: readonly Catalog[], reading: Reading): Promise<boolean> {
+  const own = catalogs.filter(({ history }) => history.clusterId === found.clusterId);
+  if (found.writer !== undefined || currentTimelines(own).length > 1) return true;
+  // The restore is complete, and does not need the other timelines.
+  return (await rivalTimelines(own, reading).catch(() => [])).length > 0;
+}
+
+async function isRevisionAmbiguous(
+  { catalog, revision, writer }: FoundMoment,
+  catalogs: readonly Catalog[],
+  format: ReadFormat,
+  { target, clusterId }: RestoreBackupOptions,
+): Promise<boolean> {
+  const moment = clusterId === undefined ? { revision } : { revision, clusterId };
+  const found = await findMomentIn(catalogs, target, format, moment).catch(() => undefined);
+  return writer !== undefined || found?.catalog !== catalog;
 }
 
 /** Steps also pass without any change, so only the segments tell. */

@@ -4,7 +4,7 @@ import type { Copy } from '../catalog/listed-bases.ts';
 import { baseRequestPrefix, notesPrefix, writerOfBase } from '../catalog/names.ts';
 import { hasWritten } from '../catalog/plan.ts';
 import { isBefore, type Position } from '../catalog/position.ts';
-import { type Window, windowsOf } from '../catalog/spans.ts';
+import { currentTimelines, type Window, windowsOf } from '../catalog/spans.ts';
 import { type Left, newestRunMs, overlapsWithItself } from './begin-shipping.ts';
 import type { Shipping } from './shipping.ts';
 import type { WriterContext } from './writer-context.ts';
@@ -136,6 +136,13 @@ export function listPauseMsOf(catalogs: readonly Catalog[]): number {
 export function endedBytesOf(catalogs: readonly Catalog[], wallMs: number): number {
   const ended = catalogs.filter((catalog) => newestKnown(catalog).atMs <= wallMs - endedMsMin);
   return ended.reduce((sum, catalog) => sum + sizeOf(catalog), 0);
+}
+
+/** How many timelines of other clusters with this id keep a restore from choosing the one that is being written. */
+export function rivalCountOf(catalogs: readonly Catalog[], { history, rivals = [] }: Shipping): number {
+  if (!catalogs.some((each) => each.history.id === history.id)) return 0;
+  const passedOver = catalogs.filter((each) => each.copies.length > 0 && rivals.includes(each.history.id));
+  return new Set([...currentTimelines(catalogs), ...passedOver].filter((each) => each.history.id !== history.id)).size;
 }
 
 function isUnproven(window: Window, base: Copy, { position, writer }: Pick<Shipping, 'position' | 'writer'>): boolean {

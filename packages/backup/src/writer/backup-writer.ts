@@ -7,7 +7,7 @@ import { type Compression, zstd } from '../piece/compression.ts';
 import type { EncryptionKey } from '../piece/encryption-key.ts';
 import type { BackupSource } from '../source/backup-source.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
-import { Audit, type Coverage, coverageOf, endedBytesOf, endedMsMin, listPauseMsOf } from './audit.ts';
+import { Audit, type Coverage, coverageOf, endedBytesOf, endedMsMin, listPauseMsOf, rivalCountOf } from './audit.ts';
 import { BaseBackups } from './base-backups.ts';
 import { beginShipping, type Left, rememberMilestones, shippingFromHead, shippingFromNow } from './begin-shipping.ts';
 import { Job } from './job.ts';
@@ -96,6 +96,8 @@ export interface BackupStatus {
    */
   readonly endedBytes?: number;
   readonly abandonedBytes?: number;
+  /** The timelines of other clusters with this id, as last listed. While there are any, a restore needs a point. */
+  readonly rivalTimelines?: number;
   /** How often backups were removed early because of `sizeBytesMax`. */
   readonly evictions?: number;
   /** Why the last attempt failed; undefined if it succeeded. */
@@ -129,6 +131,7 @@ export class BackupWriter {
   #left: Left | undefined;
   #nextMilestone = 1;
   #endedBytes = 0;
+  #rivalCount = 0;
   /** What the last listing of the whole target showed, and when the next one is due at the earliest and latest. */
   #survey: { readonly abandonedBytes: number; readonly soonMs: number; readonly lateMs: number } | undefined;
   #restarts = 0;
@@ -185,6 +188,7 @@ export class BackupWriter {
       sizeBytes: coverage?.sizeBytes ?? 0,
       endedBytes: shipping === undefined ? 0 : this.#endedBytes,
       abandonedBytes: this.#survey?.abandonedBytes ?? 0,
+      rivalTimelines: shipping === undefined ? 0 : this.#rivalCount,
       evictions: this.#evictions,
       problem: jobs.find(({ problem }) => problem !== undefined)?.problem,
     };
@@ -282,7 +286,7 @@ export class BackupWriter {
     this.#bases.wanted = 'the data of a member differs';
   }
 
-  /** Lists other clusters' backups too: once a day, and more often while they may be what fills the target. */
+  /** Lists other clusters' backups too: once a day, and more often while there are any, or the target may be full. */
   #surveyIfDue(): void {
     const { source, target, clock, logger } = this.#context;
     const nowMs = clock.monotonicMs();
@@ -300,7 +304,9 @@ export class BackupWriter {
         const byCluster = [...Map.groupBy(ofOthers, ({ history }) => history.clusterId).values()];
         const gone = byCluster.filter((all) => all.every((each) => endedBytesOf([each], clock.wallMs()) > 0));
         const soonMs = clock.monotonicMs() + Math.max(endedMsMin, listPauseMsOf(catalogs));
-        this.#survey = { ...running, abandonedBytes: endedBytesOf(gone.flat(), clock.wallMs()), soonMs };
+        // The cluster that this one was restored from may be stopped only later.
+        const lateMs = gone.length < byCluster.length ? running.soonMs : running.lateMs;
+        this.#survey = { abandonedBytes: endedBytesOf(gone.flat(), clock.wallMs()), soonMs, lateMs };
       },
       (error) => logger.debug('the backups of other clusters cannot be listed', { error }),
     );
@@ -376,6 +382,7 @@ export class BackupWriter {
       if (finding !== undefined && finding !== 'damaged') this.#audit = undefined;
       const others = catalogs.filter(({ history }) => history.id !== shipping.history.id);
       this.#endedBytes = endedBytesOf(others, clock.wallMs());
+      if (audit === this.#audit) this.#reportRivals(rivalCountOf(catalogs, shipping));
       if (audit.isCovered) memory.update({ timelineId: shipping.history.id });
       this.#findExpired(catalogs, shipping);
     });
@@ -388,6 +395,16 @@ export class BackupWriter {
     if (reason !== 'replaced') this.#restarts++;
     const saved = savedRevision === undefined ? {} : { 'saved-revision': savedRevision };
     logger.warn(restartReasons[reason], { 'backup-to': target.url, ...saved });
+  }
+
+  #reportRivals(count: number): void {
+    const { logger, target } = this.#context;
+    if (count > this.#rivalCount) {
+      logger.warn('another cluster with this id has a timeline in the backup target, so a restore needs --point', {
+        'backup-to': target.url,
+      });
+    }
+    this.#rivalCount = count;
   }
 
   async #takeBaseIfDue(): Promise<void> {

@@ -20,8 +20,8 @@ import type { WriterContext } from './writer-context.ts';
 export interface Begun {
   readonly shipping: Shipping;
   /**
-   * Why it has a new timeline, if that is worth a warning. `unrelated`: the newest one in the target has keys and does
-   * not lead to the source's data. `suspect`: a member whose data differs has written to its own.
+   * Why it has a new timeline, if that is worth a warning. `unrelated`: the newest one in the target does not lead to
+   * the source's data, and one of them has keys. `suspect`: a member whose data differs has written to its own.
    */
   readonly reason?: 'unrelated' | 'suspect' | undefined;
 }
@@ -57,7 +57,9 @@ export async function beginShipping(
   const rivals = end === undefined ? await rivalsOf(context, catalogs, forked) : (end.summary?.rivals ?? []);
   const history = newTimeline(source.clusterId, number, clock.wallMs(), random);
   const shipping = await shippingFromNow(context, { history, runMs, rivals });
-  const isUnrelated = end === undefined && newest !== undefined && newestKnown(newest).end.revision > 1;
+  // Nothing proves whose an empty base backup is. The writes between it and the next one cannot be restored.
+  const leavesGap = newest !== undefined && newest.copies.length > 0 && shipping.position.revision > 1;
+  const isUnrelated = end === undefined && newest !== undefined && (leavesGap || newestKnown(newest).end.revision > 1);
   return { shipping, reason: hasSuspects ? 'suspect' : isUnrelated && !left ? 'unrelated' : undefined };
 }
 

@@ -18,6 +18,8 @@ export function backupFindings(view: ClusterView): Finding[] {
     ...(seconds > missingSecondsMax ? [`The last ${formatDuration(seconds)} are not backed up.`] : []),
   ];
   const advice = "Check that the backup target can be reached and has space. The members' logs name the cause.";
+  const rivals =
+    'The backup target has a timeline of another cluster with this id: a clone, or this one before it lost its data. So a restore needs --point. Give a clone a target of its own, and remove a timeline only if you do not need its data.';
   const notes = [
     ended > 0 &&
       problems.length > 0 &&
@@ -28,6 +30,7 @@ export function backupFindings(view: ClusterView): Finding[] {
   const command = quoratectl(view, 'backup list');
   return [
     ...(problems.length > 0 ? [{ level: 'warning', text: `${problems.join(' ')} ${advice}`, command } as const] : []),
+    ...(most('quorate_backup_rival_timelines') > 0 ? [{ level: 'warning', text: rivals, command } as const] : []),
     ...notes.map((note) => ({ level: 'note', text: `${note} The list says how to remove them.`, command }) as const),
   ];
 }

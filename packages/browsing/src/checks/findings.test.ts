@@ -307,6 +307,12 @@ it('backups that never expire are named, and earlier timelines if backups fail',
   expect(withMetrics('quorate_backup_failing 1').slice(1)).toEqual(like(/^note: Earlier timelines take 2/));
 });
 
+it('warns of another cluster with the same id in the backup target', () => {
+  const withRivals = (count: number) => shown(three({}, { metrics: `quorate_backup_rival_timelines ${count}\n` }));
+  expect(withRivals(0)).toEqual([]);
+  expect(withRivals(1)).toEqual(like(/^warning: .*another cluster with this id.*needs --point/));
+});
+
 it('says when a limit will be reached, unless that is far away', () => {
   const metrics =
     'quorate_space_remaining_seconds{resource="disk"} 10800\nquorate_space_remaining_seconds{resource="quota"} 9e6\n';
