@@ -13,7 +13,12 @@ const restoresPerWindow = 6;
  * Checks that the newest state is backed up, that nothing is missing before it unless members had forgotten it, and
  * that recovery points come back with the keys, users, roles and leases that they had. Throws a Violation.
  */
-export async function checkBackups(backups: Backups, history: AgreedHistory, random: SeededRandom): Promise<void> {
+export async function checkBackups(
+  backups: Backups,
+  history: AgreedHistory,
+  random: SeededRandom,
+  hasNewMembers = false,
+): Promise<void> {
   const catalogs = await readCatalogs(backups.target);
   const newest = Math.max(0, ...catalogs.flatMap(reachableSpans).map(({ toRevision }) => toRevision));
   if (newest !== history.lastRevision) {
@@ -37,7 +42,14 @@ export async function checkBackups(backups: Backups, history: AgreedHistory, ran
       }
     }
   }
-  await checkPoint(backups, history, Math.max(...backups.states.keys()), undefined);
+  const step = Math.max(...backups.states.keys());
+  await checkPoint(backups, history, step, undefined).catch((error) => {
+    // A leader that joined after the log was cut may be unable to prove whose earlier timeline that is. A restore then
+    // asks, and must offer the right point first.
+    const [, point] = /--point: (\S+)/.exec(String(error)) ?? [];
+    if (!hasNewMembers || point === undefined) throw error;
+    return checkPoint(backups, history, step, point);
+  });
 }
 
 /** Changes are stored without a gap, whatever is compacted, as long as no member has forgotten anything. */
