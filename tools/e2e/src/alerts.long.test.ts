@@ -174,7 +174,14 @@ describe(`alerts${remark}`, () => {
     await using member = await MemberProcess.single({ flags: ['--quota-prefix=a=64KiB'] });
     const body = JSON.stringify({ key: 'YQ==', value: Buffer.alloc(100_000).toString('base64') });
     const write = () => fetch(`${member.endpoint}/v3/kv/put`, { method: 'POST', body });
-    await expectAlerts(['QuoratePrefixQuotaRefusing'], [member], write, async () => {});
+    // The alert ends ten minutes after the last refusal, so the client keeps trying.
+    let retries: NodeJS.Timeout | undefined;
+    using _ = { [Symbol.dispose]: () => clearInterval(retries) };
+    const keepWriting = async () => {
+      await write();
+      retries = setInterval(() => write().catch(() => {}), 200);
+    };
+    await expectAlerts(['QuoratePrefixQuotaRefusing'], [member], keepWriting, async () => {});
   });
 
   it.concurrent('certificates that are replaced with ones that expire soon', async () => {
