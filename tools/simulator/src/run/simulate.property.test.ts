@@ -3,8 +3,13 @@ import { fewClients } from '../mutants/mutant.ts';
 import { lineDigest } from '../trace/trace.ts';
 import { simulate } from './simulate.ts';
 
-/** Each takes seconds. Ten cover every kind of fault. */
-const seeds = Array.from({ length: process.env.QUORATE_CASES === undefined ? 0 : 10 }, (_, at) => at + 1);
+const cases = process.env.QUORATE_CASES;
+
+/** Each takes seconds. `npm run test:all` searches further ones. */
+const seeds = Array.from({ length: cases === undefined ? 0 : cases === 'many' ? 10 : 3 }, (_, at) => at + 1);
+
+/** Keeps `npm test` short. */
+const brief = cases === undefined ? { members: 3, faultsMs: 6_000, backups: 0, drills: 0, diskLosses: 0 } : undefined;
 
 /** Runs a seed, which must keep every promise, and returns a digest of all that happened. */
 async function digestOf(seed: number): Promise<string> {
@@ -14,7 +19,7 @@ async function digestOf(seed: number): Promise<string> {
     lines++;
     digest.add(line);
   };
-  const { violation, acknowledged } = await simulate({ seed, trace });
+  const { violation, acknowledged } = await simulate({ seed, trace, settings: brief });
   expect(violation, `npm run simulate -- --seed ${seed} --trace`).toBeUndefined();
   expect(acknowledged).toBeGreaterThan(20);
   expect(lines).toBeGreaterThan(2000);
