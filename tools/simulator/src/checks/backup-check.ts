@@ -13,12 +13,7 @@ const restoresPerWindow = 6;
  * Checks that the newest state is backed up, that nothing is missing before it unless members had forgotten it, and
  * that recovery points come back with the keys, users, roles and leases that they had. Throws a Violation.
  */
-export async function checkBackups(
-  backups: Backups,
-  history: AgreedHistory,
-  random: SeededRandom,
-  hasNewMembers = false,
-): Promise<void> {
+export async function checkBackups(backups: Backups, history: AgreedHistory, random: SeededRandom): Promise<void> {
   const catalogs = await readCatalogs(backups.target);
   const newest = Math.max(0, ...catalogs.flatMap(reachableSpans).map(({ toRevision }) => toRevision));
   if (newest !== history.lastRevision) {
@@ -44,10 +39,10 @@ export async function checkBackups(
   }
   const step = Math.max(...backups.states.keys());
   await checkPoint(backups, history, step, undefined).catch((error) => {
-    // A leader that joined after the log was cut may be unable to prove whose earlier timeline that is. A restore then
-    // asks, and must offer the right point first.
+    // After compactions, a leader may be unable to prove whose timeline another one is. A restore then asks. The
+    // members must have said so, and the first choice must be right.
     const [, point] = /--point: (\S+)/.exec(String(error)) ?? [];
-    if (!hasNewMembers || point === undefined) throw error;
+    if (!backups.hasWarnedOfRivals || point === undefined) throw error;
     return checkPoint(backups, history, step, point);
   });
 }

@@ -119,8 +119,7 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
     if (isHealed && cluster.backups && !violations.first) {
       // The longest pause after a failure, and the time in which changes are stored.
       await passTime(clock, 80_000, violations);
-      const hasNewMembers = cluster.members.some(({ id }) => id > settings.members);
-      await checkBackups(cluster.backups, history, random.fork('restores'), hasNewMembers);
+      await checkBackups(cluster.backups, history, random.fork('restores'));
     }
     if (!violations.first) {
       cluster.acting = undefined;
