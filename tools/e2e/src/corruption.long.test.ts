@@ -187,7 +187,7 @@ describe('a member with a flipped bit in the file of its database', () => {
     member.restart();
     expect(await member.ended()).toEqual({ code: 1, signal: null });
     expect(member.log.tail()).toMatch(
-      /member\/snap\/db: page \d+ \(at byte \d+ of the file\) is damaged: its checksum is wrong; if other members have the data, remove this member/,
+      /member\/snap\/db: page \d+ \(at byte \d+ of the file\) is damaged: its checksum is wrong.* If other members have the data, remove this member/,
     );
     expect((await readFile(path)).equals(file)).toBe(true);
   });
