@@ -24,10 +24,21 @@ process.env.QUORATE_CASES ??= 'some';
 /** `npm test` has run the tests with random cases, except for the simulator's seeds that cover every kind of fault. */
 const propertyTests = hasManyCases ? 'property.test' : 'simulate.property.test';
 
+/** These take the most processor time, and run only with QUORATE_CASES=many, so that a slow machine finishes the rest. */
+const costliest = [
+  'console',
+  'console-million-keys',
+  'failpoints',
+  'held-version',
+  'interop-cluster',
+  'memory',
+  'mutants',
+];
+
 /** Checks that search for failures within a budget. The simulator gets the same seeds every time. */
 const searches = [
   ['packages/http2/src/fuzz/main.ts', '--budget', hasManyCases ? '60s' : '15s'],
-  ['tools/simulator/src/main.ts', '--seed', '700000', '--seeds', hasManyCases ? '50' : '10', '--jobs', '2'],
+  ['tools/simulator/src/main.ts', '--seed', '700000', '--seeds', hasManyCases ? '50' : '6', '--jobs', '2'],
 ];
 
 const runSource = (args) => tryRun('node', ['--conditions=@quorate/source', ...args]);
@@ -47,8 +58,10 @@ for (const { names, purpose } of programs) {
 }
 
 const projects = excluded.map((name) => `--project=!@quorate/${name}`);
+const atNight = hasManyCases ? [] : costliest;
+if (atNight.length > 0) leaveOut(`the long tests ${atNight.join(', ')}`, 'they run with QUORATE_CASES=many');
 const runs = [
-  ['long.test', propertyTests, '--exclude=**/git-install.long.test.ts'],
+  ['long.test', propertyTests, ...['git-install', ...atNight].map((name) => `--exclude=**/${name}.long.test.ts`)],
   // On its own, because it builds on all processors for minutes, and others watch the time.
   ['git-install.long.test'],
 ].map((files) => runVitest('vitest.long.config.ts', [...files, ...projects]));
