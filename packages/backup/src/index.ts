@@ -12,7 +12,8 @@ export { type RestoreBackupOptions, type RestoredBackup, restoreBackup } from '.
 export { DatabaseSource } from './source/database-source.ts';
 export { FolderTarget } from './target/folder-target.ts';
 export { openTarget, type TargetOpeners } from './target/open-target.ts';
-export { type BackupStatus, BackupWriter, type BackupWriterOptions } from './writer/backup-writer.ts';
+export type { BackupStatus } from './writer/backup-status.ts';
+export { BackupWriter, type BackupWriterOptions } from './writer/backup-writer.ts';
 
 // What a target contains.
 

@@ -8,6 +8,7 @@ import type { EncryptionKey } from '../piece/encryption-key.ts';
 import type { BackupSource } from '../source/backup-source.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
 import { Audit, type Coverage, coverageOf, endedBytesOf, endedMsMin, listPauseMsOf, rivalCountOf } from './audit.ts';
+import type { BackupStatus } from './backup-status.ts';
 import { BaseBackups } from './base-backups.ts';
 import { beginShipping, type Left, rememberMilestones, shippingFromHead, shippingFromNow } from './begin-shipping.ts';
 import { Job } from './job.ts';
@@ -68,40 +69,6 @@ export interface BackupWriterOptions {
    * emptied bucket is reported. A second file beside it keeps across a restart for how long changes have waited.
    */
   readonly memory?: KnownPlaceOptions;
-}
-
-/** For status and metrics. A writer's own has every field. */
-export interface BackupStatus {
-  /** Whether this member writes the backups. */
-  readonly isWriting: boolean;
-  /** The time and revision of the newest recovery point that can be restored; undefined if none is known. */
-  readonly savedMs: number | undefined;
-  readonly savedRevision: number | undefined;
-  /** When the newest intact base backup was begun. */
-  readonly copiedMs: number | undefined;
-  /**
-   * The age of the oldest change that cannot be restored, by the monotonic clock. A follower notices it after minutes.
-   */
-  readonly missingMs?: number;
-  /** The same as a time; undefined if there is no such change. */
-  readonly unsavedSinceMs: number | undefined;
-  readonly failures: number;
-  /** How often backups began anew because the earlier ones, or changes that they lacked, were gone. */
-  readonly restarts: number;
-  /** The size of the cluster's backups in bytes, as last listed. */
-  readonly sizeBytes?: number;
-  /**
-   * The bytes in timelines that nobody writes to any more, as last listed: of this cluster's id, and of other ids,
-   * which never expire.
-   */
-  readonly endedBytes?: number;
-  readonly abandonedBytes?: number;
-  /** The timelines of other clusters with this id, as last listed. While there are any, a restore needs a point. */
-  readonly rivalTimelines?: number;
-  /** How often backups were removed early because of `sizeBytesMax`. */
-  readonly evictions?: number;
-  /** Why the last attempt failed; undefined if it succeeded. */
-  readonly problem: string | undefined;
 }
 
 /**
