@@ -82,6 +82,11 @@ it.concurrent('after a catch-up by snapshot, the alarm names the member that dif
   await restart(late);
   expect(late.log.raw.join()).toContain('receiving database snapshot');
   await vi.waitFor(async () => expect(await notesOf(late)).not.toContain('"copy"'), patience);
+  // Another snapshot would replace the difference.
+  for (const member of [sound, late]) {
+    await member.stop();
+    await restart(member, '--snapshot-catchup-entries=5000');
+  }
   const [, id] = (await etcdctl(odd, 'endpoint', 'status')).split(', ');
   await stopAndChange(odd);
   odd.restart();

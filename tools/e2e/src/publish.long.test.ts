@@ -23,7 +23,7 @@ const programs = {
     create) echo false >release ;;
     esac`,
   docker: `${fail}
-    for word; do case $word in --tag=*) touch "published/$(basename "$word")" ;; esac; done`,
+    for word; do case $word in --tag=*) touch "published/$(basename -- "$word")" ;; esac; done`,
 };
 
 let folder: string;
