@@ -3,7 +3,7 @@ import { gunzipSync } from 'node:zlib';
 import { compressionAlgorithms } from '@grpc/grpc-js';
 import { etcdVersion, PutRequest, RangeRequest, services } from '@quorate/protocol';
 import { freePort } from '@quorate/real-etcd';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { callUnary, openChannel } from '../client/unary-call.ts';
 import { DnsZone, missingForDnsZone } from '../network/dns-zone.ts';
 import { MemoryBucket } from '../object-store/memory-bucket.ts';
@@ -143,7 +143,8 @@ export function describeAcceptance(title: string, artifact: () => Artifact): voi
 }
 
 async function backUpAndRestore(installed: Installation, name: string): Promise<void> {
-  await installed.ctl('backup', 'base');
+  // A member that has just started may have stored nothing yet.
+  await vi.waitFor(() => installed.ctl('backup', 'base'), { timeout: 120_000, interval: 500 });
   await installed.ctl('backup', 'restore', `--data-dir=${installed.path(name)}`);
   expect(readFileSync(installed.path(`${name}/member/snap/db`), 'latin1')).toContain('greeting');
 }
