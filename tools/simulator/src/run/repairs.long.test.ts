@@ -1,14 +1,17 @@
-import { expect, it } from 'vitest';
+import { afterAll, expect, it } from 'vitest';
 import { fewClients } from '../mutants/mutant.ts';
 import { simulate } from './simulate.ts';
 
-const seeds = Array.from({ length: process.env.QUORATE_CASES === undefined ? 2 : 20 }, (_, at) => at + 1);
+const seeds = Array.from({ length: process.env.QUORATE_CASES === 'many' ? 20 : 4 }, (_, at) => at + 1);
+let repairs = 0;
+
+// In some runs the damage hits only free pages, or a leader's snapshot comes first.
+afterAll(() => expect(repairs).toBeGreaterThan(0));
 
 it.each(seeds)(
   'damaged databases are repaired although the power fails, seed %i',
   { timeout: 300_000 },
   async (seed) => {
-    let repairs = 0;
     const { violation } = await simulate({
       seed,
       kinds: ['damaged-pages', 'power-cut', 'isolate', 'compact'],
@@ -18,6 +21,5 @@ it.each(seeds)(
       },
     });
     expect(violation).toBeUndefined();
-    expect(repairs).toBeGreaterThan(0);
   },
 );

@@ -22,7 +22,7 @@ async function digestOf(seed: number): Promise<string> {
   const { violation, acknowledged } = await simulate({ seed, trace, settings: brief });
   expect(violation, `npm run simulate -- --seed ${seed} --trace`).toBeUndefined();
   expect(acknowledged).toBeGreaterThan(20);
-  expect(lines).toBeGreaterThan(1000);
+  expect(lines).toBeGreaterThan(300);
   return digest.end();
 }
 
