@@ -107,6 +107,9 @@ export class UnstableLog {
   truncateAndAppend(entries: readonly Entry[]): void {
     const first = entries[0];
     assert(first !== undefined, 'there is something to append');
+    if (Math.max(first.index, this.#offset) < this.#offsetInProgress) {
+      mark('entries are overwritten while they are being written');
+    }
     if (first.index <= this.#offset) {
       // Writing these also overwrites entries in the storage from this index on.
       this.#entries = entries.slice();
@@ -117,7 +120,6 @@ export class UnstableLog {
     const kept = first.index - this.#offset;
     assert(kept <= this.#entries.length, 'unstable entries have no gaps');
     if (kept < this.#entries.length) {
-      mark('entries are overwritten while they are being written');
       this.#entries = this.#entries.slice(0, kept);
       this.#offsetInProgress = Math.min(this.#offsetInProgress, first.index);
     }

@@ -1,4 +1,4 @@
-import { type Entry, MessageType, type RaftMessage } from '@quorate/protocol';
+import { type Entry, MessageType, RaftMessage } from '@quorate/protocol';
 import type { Violations } from './violation.ts';
 
 export interface LogPosition {
@@ -79,6 +79,24 @@ export class RaftSafety {
   mayFollow(entry: Entry, previousTerm: number): boolean {
     const known = this.#entries.get(`${entry.term}/${entry.index}`);
     return known ? known.previousTerm === previousTerm && isSame(known.entry, entry) : entry.term >= previousTerm;
+  }
+
+  /** An append that continues a leader's append or snapshot, with entries that this leader has sent to anybody. */
+  appendAfter(
+    { from, to, term, commit, snapshot, ...earlier }: RaftMessage,
+    countMax: number,
+  ): RaftMessage | undefined {
+    const index = snapshot?.metadata.index ?? earlier.index + earlier.entries.length;
+    const log = this.#logOf(term);
+    const entries: Entry[] = [];
+    for (let at = index + 1; entries.length < countMax; at++) {
+      const known = this.#entries.get(`${log.get(at)}/${at}`);
+      if (!known) break;
+      entries.push(known.entry);
+    }
+    const logTerm = log.get(index);
+    if (logTerm === undefined || entries.length === 0) return undefined;
+    return RaftMessage.create({ type: MessageType.MsgApp, from, to, term, index, logTerm, entries, commit });
   }
 
   #logOf(term: number): Map<number, number> {

@@ -33,6 +33,8 @@ export class SimulatedNetwork {
   distanceMs = 0;
   /** Added to the delay of a message, in milliseconds. Undefined if it is lost. */
   streamDelayMs: (message: RaftMessage) => number | undefined = () => 0;
+  /** Returns a message that arrives in the same turn as this one. */
+  pipelined: ((message: RaftMessage) => RaftMessage | undefined) | undefined;
   /** Replaces the weather for forwarded proposals. */
   proposalWeather: Weather | undefined;
   /** Called once, when a member has started to receive a snapshot. */
@@ -123,7 +125,12 @@ export class SimulatedNetwork {
     if (times.length === 0) return;
     const bytes = RaftMessage.encode(message);
     const leastMs = this.distanceMs + (streamMs ?? 0);
-    for (const delayMs of times) this.#clock.setTimer(leastMs + delayMs, () => this.#arrive(from, to, bytes));
+    for (const delayMs of times) {
+      this.#clock.setTimer(leastMs + delayMs, () => {
+        this.#arrive(from, to, bytes);
+        if (message.type === MessageType.MsgApp) this.#pipeline(from, message);
+      });
+    }
   }
 
   /** Sends a MsgSnap with its database. Both members and the connection must last until it is complete. */
@@ -148,7 +155,10 @@ export class SimulatedNetwork {
           receiver.onSender?.(from.id);
           this.#snapshotArrives(receiver.id);
           receiver.handler.receiveSnapshot(RaftMessage.decode(encoded), this.#inTransit(from, receiver, chunks)).then(
-            () => answered(true),
+            () => {
+              this.#pipeline(from, message);
+              answered(true);
+            },
             () => answered(false),
           );
         });
@@ -199,6 +209,11 @@ export class SimulatedNetwork {
       if (receiver.handler.isRemoved(from.id)) this.#tellRemoved(from, to);
       else receiver.handler.receive(RaftMessage.decode(bytes));
     });
+  }
+
+  #pipeline(from: NetworkProcess, message: RaftMessage): void {
+    const next = this.pipelined?.(message);
+    if (next) this.#arrive(from, next.to, RaftMessage.encode(next));
   }
 
   #tellRemoved(to: NetworkProcess, from: bigint): void {

@@ -28,3 +28,11 @@ export function spoilStreams(cluster: SimulatedCluster, random: SeededRandom): (
     network.streamDelayMs = () => 0;
   };
 }
+
+/** Lets further entries arrive right behind an append or a snapshot. Returns a function that ends this. */
+export function pipelineAppends({ network, safety }: SimulatedCluster, random: SeededRandom): () => void {
+  network.pipelined = (message) => (random.oneIn(4) ? undefined : safety.appendAfter(message, 1 + random.below(30)));
+  return () => {
+    network.pipelined = undefined;
+  };
+}

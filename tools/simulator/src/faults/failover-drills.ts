@@ -130,7 +130,7 @@ export class FailoverDrills {
   async #put(machine: SimulatedMember, valueBytes: number): Promise<void> {
     const value = `${++this.#written}`.padEnd(valueBytes);
     const request = PutRequest.create({ key: Buffer.from('drill'), value: Buffer.from(value) });
-    const { history, violations } = this.#cluster;
+    const { history, settings, violations } = this.#cluster;
     const installs = machine.snapshotsInstalled;
     try {
       const { revision } = await machine.call((member) =>
@@ -141,6 +141,9 @@ export class FailoverDrills {
     } catch (error) {
       // Users and roles may have changed since the write was accepted.
       if ((error as Error).name === 'AuthError') return;
+      // Each segment and snapshot costs several syncs. With that many, a slow disk falls behind, whoever leads.
+      const syncsOften = settings.walSegmentBytes <= 4096 || settings.snapshotEntries <= 5;
+      if (syncsOften && machine.trouble.slowMsMax > 0 && String(error).includes('timed out')) return;
       // A member cannot know whether a snapshot includes its write.
       if (machine.snapshotsInstalled === installs) this.#failed(machine, error);
     }

@@ -8,7 +8,7 @@ import { between, fairWeather, type Weather } from '../cluster/link-weather.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { SimulatedMember } from '../cluster/simulated-member.ts';
 import { BadDisks } from './bad-disks.ts';
-import { spoilStreams } from './bad-streams.ts';
+import { pipelineAppends, spoilStreams } from './bad-streams.ts';
 import { keepBareQuorum } from './bare-quorum.ts';
 import { describeFault, type FaultKind, type PlannedFault } from './fault-plan.ts';
 import { mayLoseData } from './may-lose-data.ts';
@@ -103,17 +103,24 @@ export class FaultInjector {
     const random = this.#random.fork(`fault ${fault.number}`);
     this.#cluster.trace.tell('fault', () => describeFault(fault));
     const machine = victim ?? this.#victim(random);
-    const end = machine && this.#inject(fault.kind, machine, random);
-    if (!machine || end === undefined) return;
-    for (const listener of this.#cluster.onEvent) listener(machine, fault.kind);
-    this.counts.set(fault.kind, (this.counts.get(fault.kind) ?? 0) + 1);
+    if (!machine) return;
+    this.#cause(fault, machine, random);
+    if (fault.also)
+      this.#cause({ ...fault, ...fault.also, lastsMs: fault.lastsMs + fault.also.lastsMs }, machine, random);
+  }
+
+  #cause({ number, kind, lastsMs }: PlannedFault, machine: SimulatedMember, random: SeededRandom): void {
+    const end = this.#inject(kind, machine, random);
+    if (end === undefined) return;
+    for (const listener of this.#cluster.onEvent) listener(machine, kind);
+    this.counts.set(kind, (this.counts.get(kind) ?? 0) + 1);
     const endOnce = () => {
       if (!this.#open.delete(endOnce)) return;
-      this.#cluster.trace.tell('fault', () => `${fault.number} ends`);
+      this.#cluster.trace.tell('fault', () => `${number}: ${kind} ends`);
       end();
     };
     this.#open.add(endOnce);
-    this.#cluster.clock.setTimer(fault.lastsMs, endOnce);
+    this.#cluster.clock.setTimer(lastsMs, endOnce);
   }
 
   /** Causes a fault, and returns a function that ends it. Returns undefined if there is nothing to affect. */
@@ -153,6 +160,8 @@ export class FaultInjector {
         return () => {
           this.#cluster.network.distanceMs = 0;
         };
+      case 'eager-leaders':
+        return pipelineAppends(this.#cluster, random);
       case 'busy-process':
         return makeBusy(this.#cluster.members, random);
       case 'pause':

@@ -21,6 +21,8 @@ export const faultKinds = [
   'bad-streams',
   /** Messages take about as long as a heartbeat. */
   'far-apart',
+  /** Leaders send further entries without waiting for a response. Raft allows that, and ours rarely does it. */
+  'eager-leaders',
   /** Nothing of the process runs for a while, then everything that has become due at once. */
   'pause',
   'isolate',
@@ -79,6 +81,8 @@ export interface PlannedFault {
   readonly lastsMs: number;
   /** If given, the fault waits from `atMs` on until a member reaches this mark, and mostly hits that member. */
   readonly after?: Trigger;
+  /** A second fault that hits the same member at the same time, and lasts `lastsMs` longer. */
+  readonly also?: { readonly kind: FaultKind; readonly lastsMs: number };
 }
 
 /** The marks after which faults are aimed. */
@@ -100,7 +104,14 @@ export const triggers = [
 export type Trigger = (typeof triggers)[number];
 
 /** Faults that change how everything else goes, and last until all faults end. */
-const lasting: ReadonlySet<FaultKind> = new Set(['bare-quorum', 'busy-process', 'stalls', 'bad-streams', 'far-apart']);
+const lasting: ReadonlySet<FaultKind> = new Set([
+  'bare-quorum',
+  'busy-process',
+  'stalls',
+  'bad-streams',
+  'far-apart',
+  'eager-leaders',
+]);
 
 /** How long the cluster gets to start before the first fault, in most runs. */
 const firstMs = 2_000;
@@ -137,6 +148,8 @@ export function planFaults(
   const isDrawn = (kind: FaultKind) => {
     // It leaves no member that could fall behind while it runs.
     if (kind === 'bare-quorum') return random.oneIn(4);
+    // It hinders nobody, so it hides nothing.
+    if (kind === 'eager-leaders') return !random.oneIn(4);
     if (lasting.has(kind)) return random.below(100) < extremePercent;
     if (kind === 'damaged-pages') return repairs > 0;
     return (kind === 'damaged-files' && wreck > 0) || random.oneIn(odds);
@@ -162,10 +175,15 @@ export function planFaults(
   for (const kind of kinds)
     if (lasting.has(kind)) faults.push({ kind, atMs: fromMs + random.below(firstMs), lastsMs: durationMs });
   faults.sort((a, b) => a.atMs - b.atMs);
-  return faults.map((fault, at) => ({ number: at + 1, ...fault }));
+  return faults.map((fault, at) => {
+    const isPair = !lasting.has(fault.kind) && random.oneIn(4);
+    const kind = isPair ? drawn[random.below(drawn.length)] : undefined;
+    const also = kind && kind !== fault.kind ? { also: { kind, lastsMs: random.below(1_000) } } : {};
+    return { number: at + 1, ...fault, ...also };
+  });
 }
 
-export function describeFault({ number, kind, atMs, lastsMs, after }: PlannedFault): string {
+export function describeFault({ number, kind, atMs, lastsMs, after, also }: PlannedFault): string {
   const when = after ? `when ${after} after` : 'at';
-  return `${number}: ${kind} ${when} ${(atMs / 1000).toFixed(3)} s for ${(lastsMs / 1000).toFixed(3)} s`;
+  return `${number}: ${kind}${also ? ` and ${also.kind}` : ''} ${when} ${(atMs / 1000).toFixed(3)} s for ${(lastsMs / 1000).toFixed(3)} s`;
 }
