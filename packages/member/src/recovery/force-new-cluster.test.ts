@@ -23,6 +23,25 @@ it('the last member of a lost cluster keeps writes that the others acknowledged 
   expect(await left.get('after')).toBe('v');
 });
 
+it('a member whose keys differed serves them again only when an operator makes it the cluster', async () => {
+  const options = { forceNewCluster: false };
+  const cluster = new TestCluster(3, options);
+  await cluster.start();
+  const { leader } = cluster;
+  await leader.put('k', 'v');
+  leader.member.state.damage.report({ kind: 'content', problem: 'its keys differ' });
+  await cluster.clock.advance(1000);
+  for (const member of cluster.members) member.crash();
+  await leader.start();
+  expect(leader.member.state.damage.found?.kind).toBe('content');
+  leader.crash();
+  options.forceNewCluster = true;
+  await leader.start();
+  await cluster.clock.runUntil(() => leader.member.leadership.isLeader, 5_000);
+  expect(leader.member.state.damage.found).toBeUndefined();
+  expect(await leader.get('k')).toBe('v');
+});
+
 /** A cluster with a key and a learner, whose id is 9. */
 async function withLearner(voters: number) {
   const options = { forceNewCluster: false, strictReconfigCheck: false };

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { makeDurableDirectory, mark, parentOf } from '@quorate/ports';
+import { makeDurableDirectory, parentOf } from '@quorate/ports';
 import { hexId } from '@quorate/protocol';
 import { type ClusterMember, decodeMember, encodeMember } from '@quorate/snapshot';
 import { readFile, writeDurably } from '@quorate/snapshot/internal';
@@ -162,7 +162,6 @@ export class RecoveryState {
     const known = await this.readDamage();
     if (known && !isAlone) state.damage.report(known);
     else if (known) {
-      mark('the only member keeps a database with wrong keys');
       logger.warn('the only member continues with a database that was damaged', { error: known.problem });
       await this.forgetDamage();
     }

@@ -121,7 +121,6 @@ const weights: Partial<Record<FaultKind, number>> = {
   'kill-in-operation': 20,
   isolate: 20,
   'power-cut-of-all': 4,
-  'older-log': 4,
   'wrong-record': 4,
   'failing-sync': 4,
   'full-disk': 4,
@@ -144,13 +143,16 @@ export function planFaults(
   only: readonly FaultKind[] | undefined = undefined,
 ): PlannedFault[] {
   if (durationMs === 0) return [];
-  const odds = 2 + random.below(3);
+  // A run with only two or three kinds repeats them often enough to go deep.
+  const odds = random.oneIn(3) ? 12 : 2 + random.below(3);
   const isDrawn = (kind: FaultKind) => {
     // It leaves no member that could fall behind while it runs.
     if (kind === 'bare-quorum') return random.oneIn(4);
     // It hinders nobody, so it hides nothing.
     if (kind === 'eager-leaders') return !random.oneIn(4);
     if (lasting.has(kind)) return random.below(100) < extremePercent;
+    // Only a leader that is cut off gets a tail that is replaced.
+    if (kind === 'isolate') return !random.oneIn(3);
     if (kind === 'damaged-pages') return repairs > 0;
     return (kind === 'damaged-files' && wreck > 0) || random.oneIn(odds);
   };
