@@ -304,6 +304,21 @@ describe('an earlier timeline', () => {
     else expect(await choicesOf(cluster)).toHaveLength(2);
   });
 
+  it('may be a rival if the segment that would tell cannot be read', async () => {
+    const cluster = await LoggedCluster.create();
+    const { target } = cluster;
+    const former = cluster.start();
+    await cluster.write(10);
+    former.stop();
+    const { point, cluster: restored } = await cluster.restore({ bumpRevision: 1000 });
+    restored.start();
+    await restored.write(10);
+    expect((await cluster.restore({ point })).hasRivals).toBe(false);
+    const get = target.get.bind(target);
+    target.get = (name) => (name.includes('/000002-') ? Promise.reject(new Error('down')) : get(name));
+    expect((await cluster.restore({ point })).hasRivals).toBe(true);
+  });
+
   it.each([0, 1])('that is empty and proves nothing is reported if %i writes are left out', async (writes) => {
     const cluster = await LoggedCluster.create();
     const { requestAt, clock } = cluster;

@@ -66,7 +66,7 @@ async function warnOfRunningCluster(context: CommandContext, { revision }: Resto
 }
 
 function distanceOf({ revision, atMs, history, newest, hasLaterState, hasRivals }: RestoredBackup): string {
-  if (hasRivals) return 'the target also has a timeline of another cluster with this id, such as a clone';
+  if (hasRivals) return "the target also has another timeline with this cluster id, which may be a clone's";
   const write = `the newest known write (revision ${newest.revision}, stored ${timeText(newest.atMs)})`;
   if (newest.history.id !== history.id) return `${write} is in another timeline, ${shortIdOf(newest.history)}`;
   if (hasLaterState)

@@ -83,7 +83,7 @@ export interface RestoredBackup extends RestoredMember {
   readonly newest: { readonly revision: number; readonly atMs: number; readonly history: History };
   /** Whether the timeline may have later changes of users, roles, leases or alarms at its newest revision. */
   readonly hasLaterState?: boolean;
-  /** Whether the target has writes of several clusters with this id, such as a clone. `newest` may be of any. */
+  /** Whether the target may have writes of several clusters with this id, such as a clone. `newest` may be of any. */
   readonly hasRivals?: boolean;
   /** Whether `revision` would not lead the other members to these keys. False if there are no other members. */
   readonly isRevisionAmbiguous?: boolean;
@@ -249,8 +249,9 @@ function newestWrite(catalog: Catalog): RestoredBackup['newest'] {
 async function hasRivals(found: FoundMoment, catalogs: readonly Catalog[], reading: Reading): Promise<boolean> {
   const own = catalogs.filter(({ history }) => history.clusterId === found.clusterId);
   if (found.writer !== undefined || currentTimelines(own).length > 1) return true;
-  // The restore is complete, and does not need the other timelines.
-  return (await rivalTimelines(own, reading).catch(() => [])).length > 0;
+  // The restore is complete, so a failed read must not end it. But that read rules out no rival either.
+  const rivals = await rivalTimelines(own, reading).catch(() => undefined);
+  return rivals === undefined || rivals.length > 0;
 }
 
 async function isRevisionAmbiguous(
