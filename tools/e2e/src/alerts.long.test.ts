@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { mkdtemp, open, rename, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, mkdtempDisposable, open, rename, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { EtcdClient } from '@quorate/client';
@@ -35,6 +35,24 @@ const remark = canTest ? '' : ' (not tried: promtool of the package prometheus i
 /** The number of scrapes before and during a fault. To Prometheus, each takes a minute. */
 const before = 4;
 const during = 14;
+
+/** After failures, a writer of backups pauses for up to a minute before it tries again. */
+const patiently = { interval: 500, timeout: 150_000 };
+
+const backupMetric = (member: MemberProcess, name: string) => async () =>
+  (await scrape(member)).get(`quorate_backup_${name}`)?.samples.get(`quorate_backup_${name}`);
+
+/** A folder that becomes a file and a folder again, each in one step, so that a writer cannot create it in between. */
+async function mountedFolder() {
+  const parent = await mkdtempDisposable(join(tmpdir(), 'quorate-backups-'));
+  const at = (name: string) => join(parent.path, name);
+  const linkTo = (name: string) => symlink(name, at('next')).then(() => rename(at('next'), at('folder')));
+  await mkdir(at('disk'));
+  await writeFile(at('file'), 'not a folder');
+  await linkTo('disk');
+  const [mount, unmount] = [() => linkTo('disk'), () => linkTo('file')];
+  return { path: at('folder'), mount, unmount, [Symbol.asyncDispose]: parent.remove };
+}
 
 describe(`alerts${remark}`, () => {
   let network: PeerNetwork;
@@ -144,7 +162,7 @@ describe(`alerts${remark}`, () => {
     await expectAlerts(['QuorateSpaceLow', 'QuorateAlarm'], [member], fill, async () => {});
   });
 
-  it.concurrent('a database that grows steadily', async () => {
+  it.concurrent('a database that grows steadily', async ({ expect }) => {
     if (!canTest) return;
     await using member = await MemberProcess.single({ flags: ['--quota-backend-bytes=64MiB'] });
     const recording = await Recording.begin();
@@ -241,21 +259,22 @@ describe(`alerts${remark}`, () => {
     await expectAlerts(['QuorateMembersDiffer'], [member], change, async () => {});
   });
 
-  it.concurrent('a place for backups that is gone', async () => {
+  it.concurrent('a place for backups that is gone', async ({ expect }) => {
     if (!canTest) return;
-    const place = await mkdtemp(join(tmpdir(), 'quorate-backups-'));
-    const folder = join(place, 'folder');
-    await using member = await MemberProcess.single({ flags: [`--backup-to=file://${folder}`, '--backup-verify=3s'] });
+    await using folder = await mountedFolder();
+    await using member = await MemberProcess.single({
+      flags: [`--backup-to=file://${folder.path}`, '--backup-verify=3s'],
+    });
     const put = () => fetch(`${member.endpoint}/v3/kv/put`, { method: 'POST', body: '{"key":"YQ=="}' });
     await put();
-    const verified = async () => (await scrape(member)).get('quorate_backup_verified_timestamp_seconds')?.samples;
-    await expect.poll(async () => [...((await verified()) ?? [])][0]?.[1], { timeout: 30_000 }).toBeGreaterThan(0);
+    await expect.poll(backupMetric(member, 'verified_timestamp_seconds'), patiently).toBeGreaterThan(0);
     const lose = async () => {
-      await rename(folder, join(place, 'elsewhere'));
-      await writeFile(folder, 'not a folder');
+      await folder.unmount();
       await put();
       // An alert must not fire for what an object store does now and then.
-      await new Promise((resolve) => setTimeout(resolve, 30_000));
+      await expect.poll(backupMetric(member, 'missing_seconds'), patiently).toBeGreaterThan(30);
+      await expect.poll(backupMetric(member, 'failing'), patiently).toBe(1);
+      await expect.poll(backupMetric(member, 'verification_failures_total'), patiently).toBeGreaterThan(0);
     };
     const expected = [
       'QuorateBackupBehind',
@@ -263,56 +282,52 @@ describe(`alerts${remark}`, () => {
       'QuorateBackupNotRestorable',
       'QuorateBackupUnverified',
     ];
-    await expectAlerts(expected, [member], lose, () => rm(place, { recursive: true }));
-  });
+    await expectAlerts(expected, [member], lose, async () => {});
+  }, 400_000);
 
-  it.concurrent('changes that were compacted before they were backed up', async () => {
+  it.concurrent('changes that were compacted before they were backed up', async ({ expect }) => {
     if (!canTest) return;
-    const place = await mkdtemp(join(tmpdir(), 'quorate-backups-'));
-    const folder = join(place, 'folder');
-    const elsewhere = join(place, 'elsewhere');
-    await using member = await MemberProcess.single({ flags: [`--backup-to=file://${folder}`] });
+    await using folder = await mountedFolder();
+    await using member = await MemberProcess.single({ flags: [`--backup-to=file://${folder.path}`] });
     const post = async (path: string, body: object) => {
       const response = await fetch(`${member.endpoint}/v3/kv/${path}`, { method: 'POST', body: JSON.stringify(body) });
       expect(response.status).toBe(200);
       return (await response.json()) as { readonly header: { readonly revision: string } };
     };
     await post('put', { key: 'YQ==' });
-    const copied = async () => (await scrape(member)).get('quorate_backup_copied_timestamp_seconds')?.samples;
-    await expect.poll(async () => [...((await copied()) ?? [])][0]?.[1], { timeout: 30_000 }).toBeGreaterThan(0);
+    await expect.poll(backupMetric(member, 'copied_timestamp_seconds'), patiently).toBeGreaterThan(0);
     const lose = async () => {
-      await rename(folder, elsewhere);
-      await writeFile(folder, 'not a folder');
+      await folder.unmount();
       // More than a member keeps in memory for its backups.
       const value = Buffer.alloc(1_000_000).toString('base64');
       let revision = '';
       for (let n = 0; n < 100; n++) revision = (await post('put', { key: 'YQ==', value })).header.revision;
       await post('compaction', { revision });
-      await rm(folder);
-      await rename(elsewhere, folder);
+      await folder.mount();
+      await expect.poll(backupMetric(member, 'restarts_total'), patiently).toBeGreaterThan(0);
     };
-    await expectAlerts(['QuorateBackupBeganAnew'], [member], lose, () => rm(place, { recursive: true }));
-  });
+    await expectAlerts(['QuorateBackupBeganAnew'], [member], lose, async () => {});
+  }, 400_000);
 
   it.concurrent('backups that outgrow their size limit', async ({ expect }) => {
     if (!canTest) return;
-    const folder = await mkdtemp(join(tmpdir(), 'quorate-backups-'));
-    await using member = await MemberProcess.single({ flags: [`--backup-to=${folder}`, '--backup-size-limit=4MiB'] });
+    await using folder = await mountedFolder();
+    await using member = await MemberProcess.single({
+      flags: [`--backup-to=${folder.path}`, '--backup-size-limit=4MiB'],
+    });
     const post = (path: string, body: object) =>
       fetch(`${member.endpoint}/v3/kv/${path}`, { method: 'POST', body: JSON.stringify(body) }).then((response) =>
         response.text(),
       );
-    const evictions = async () =>
-      [...((await scrape(member)).get('quorate_backup_evictions_total')?.samples ?? [])][0]?.[1];
     const outgrow = async () => {
       for (let revision = 2; revision < 100; revision++) {
         await post('put', { key: 'YQ==', value: randomBytes(250_000).toString('base64') });
         await post('compaction', { revision, physical: true });
       }
-      await expect.poll(evictions, { timeout: 90_000 }).toBeGreaterThan(0);
+      await expect.poll(backupMetric(member, 'evictions_total'), patiently).toBeGreaterThan(0);
     };
-    await expectAlerts(['QuorateBackupWindowShortened'], [member], outgrow, () => rm(folder, { recursive: true }));
-  });
+    await expectAlerts(['QuorateBackupWindowShortened'], [member], outgrow, async () => {});
+  }, 400_000);
 
   it.concurrent('an audit log that cannot be written', async () => {
     if (!canTest) return;
