@@ -22,12 +22,11 @@ interface BroughtUp {
 export class SnapshotCheck {
   readonly #clock: Clock;
   readonly #violations: Violations;
-  /**
-   * A member that is at most this many entries behind counts as caught up, since the leader keeps these for everyone.
-   */
+  /** The leader keeps this many entries before its latest snapshot. A member that needs no more has caught up. */
   readonly #catchUpEntries: number;
   readonly #members = new Map<bigint, BroughtUp>();
-  #committed = 0;
+  /** The index of each member's latest own snapshot. */
+  readonly #saved = new Map<bigint, number>();
 
   constructor(clock: Clock, violations: Violations, catchUpEntries: number) {
     this.#clock = clock;
@@ -36,10 +35,14 @@ export class SnapshotCheck {
   }
 
   /** Call this for every message. The responses to appends show how long a member's log is. */
-  see({ from, type, index, commit, reject }: RaftMessage): void {
-    this.#committed = Math.max(this.#committed, commit);
-    const isLevel = type === MessageType.MsgAppResp && !reject && index + this.#catchUpEntries >= this.#committed;
-    if (isLevel) this.#members.delete(from);
+  see({ from, to, type, index, reject }: RaftMessage): void {
+    if (type !== MessageType.MsgAppResp || reject) return;
+    if (index + this.#catchUpEntries >= (this.#saved.get(to) ?? 0)) this.#members.delete(from);
+  }
+
+  /** A member has taken a snapshot, and may drop the entries before it. */
+  saved(id: bigint, index: number): void {
+    this.#saved.set(id, index);
   }
 
   /** A MsgSnap is sent. `connectedSinceMs` is when the two members' current connection began. */

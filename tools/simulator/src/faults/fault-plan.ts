@@ -120,6 +120,7 @@ const firstMs = 2_000;
 const weights: Partial<Record<FaultKind, number>> = {
   'kill-in-operation': 20,
   isolate: 20,
+  'hung-disk': 20,
   'power-cut-of-all': 4,
   'wrong-record': 4,
   'failing-sync': 4,

@@ -46,6 +46,6 @@ export const durabilityMutants: readonly Mutant[] = [
     bug: 'a follower whose log hangs goes on applying, so that its index overstates what is on its disk',
     known,
     edits: [{ file: loop, find: 'this.#appending.unwrittenMs > this.#tickMs', replace: 'false' }],
-    scenario: anyRun('a member whose log hangs stops applying'),
+    scenario: { ...anyRun('a member whose log hangs stops applying'), kinds: ['hung-disk'] },
   },
 ];
