@@ -1,6 +1,7 @@
 import type { CompactionHash } from '@quorate/mvcc-store';
 import { type Clock, type Logger, pause } from '@quorate/ports';
 import { hexId } from '@quorate/protocol';
+import { readCompactMarks } from '@quorate/protocol/internal';
 import type { ClusterMember } from '@quorate/snapshot';
 import type { Member } from '../member.ts';
 import { judge, type MemberHash, type Opinion, type Verdict } from './hash-comparison.ts';
@@ -50,7 +51,7 @@ interface AllKeysOptions {
   readonly timeoutMs?: number | undefined;
   /** The current one by default. */
   readonly revision?: number;
-  /** A member that is ahead of the leader differs too. */
+  /** A member that is ahead of the leader differs too, and so does the leader if its own hash changes meanwhile. */
   readonly isLeader?: boolean;
   /** Waits for members that lag, but only until a majority agrees. */
   readonly needsOnlyMajority?: boolean;
@@ -81,17 +82,37 @@ export class Comparison {
     const { state, databaseNotes, id } = this.#member;
     const { store } = state;
     const { copy } = databaseNotes;
-    const look = () => {
+    let isUnsteady = false;
+    const look = async () => {
       const { revision = store.revision } = options;
       // For the revision of a compaction, members that ran it would answer with the hash from before it.
       const asked = revision === store.revision && revision === store.compactRevision ? 0 : revision;
-      return this.#gather(this.#hashKvQuestion(store.hashKv(asked), asked, options), options.needsOnlyMajority);
+      const { finished = -1 } = readCompactMarks(store.backend);
+      const own = store.hashKv(asked);
+      const found = await this.#gather(this.#hashKvQuestion(own, asked, options), options.needsOnlyMajority);
+      if (options.isLeader && found.suspectIds.length === 0) {
+        isUnsteady = await this.#hasChanged(await own, asked, finished);
+      }
+      return found;
     };
     let compared = await look();
+    // Nobody can say which of its two hashes is right, so this is no reason to replace its database.
+    if (isUnsteady) return { ...compared, suspectIds: [id] };
     // If no key is left, the hashes of healthy members differ during a compaction. So a difference must show twice.
     if (compared.suspectIds.length > 0) compared = await pause(this.#options.clock, secondLookMs).then(look);
     if (options.revision === undefined && compared.independentIds.includes(id)) await databaseNotes.confirm(copy);
     return this.#conclude(compared);
+  }
+
+  /** Hashes the same keys again. `finished` is the last compaction that was complete before the first hash. */
+  async #hasChanged(first: CompactionHash, asked: number, finished: number): Promise<boolean> {
+    const { store } = this.#member.state;
+    const { backend } = store;
+    if (store.compactRevision > finished) return false;
+    const { hash, hashRevision } = await store.hashKv(asked);
+    const isSame =
+      backend === store.backend && store.compactRevision <= finished && hashRevision === first.hashRevision;
+    return isSame && hash !== first.hash;
   }
 
   #hashKvQuestion(own: Promise<CompactionHash>, asked: number, options: AllKeysOptions): Question {

@@ -130,6 +130,46 @@ describe('the periodic comparison', () => {
     await cluster.leader.put('k', 'taken');
   });
 
+  it('makes the leader suspect itself if its hash of a revision changes, also if the others are down', async () => {
+    const { cluster } = await startedCluster({});
+    const { leader } = cluster;
+    const hashOf = async () => {
+      await pause(cluster.clock, 100);
+      if (isChanging) changeRecord(leader);
+      isChanging = false;
+      throw new Error('no response');
+    };
+    let isChanging = false;
+    new CorruptionChecks(leader.member, {
+      clock: cluster.clock,
+      logger: silentLogger,
+      hashOf,
+      periodicMs: 1000,
+    }).start();
+    await cluster.clock.advance(1500);
+    expect(alarmsOf(leader)).toEqual([]);
+    isChanging = true;
+    await cluster.clock.advance(1500);
+    expect(alarmsOf(leader)).toMatchObject([{ memberId: leader.id, alarm: AlarmType.Corrupt }]);
+  });
+
+  it.each(['revision', 'compactRevision'])('suspects a member whose %s is ahead of the leader', async (field) => {
+    const { cluster, odd } = await startedCluster({});
+    const { leader } = cluster;
+    const hashOf = async ([url]: readonly string[], revision: number) => ({
+      ...(await leader.member.state.store.hashKv(revision)),
+      ...(memberOf(odd.id).peerUrls[0] === url && { [field]: revision + 1 }),
+    });
+    new CorruptionChecks(leader.member, {
+      clock: cluster.clock,
+      logger: silentLogger,
+      hashOf,
+      periodicMs: 1000,
+    }).start();
+    await cluster.clock.advance(3000);
+    expect(alarmsOf(leader)).toMatchObject([{ memberId: odd.id, alarm: AlarmType.Corrupt }]);
+  });
+
   it('does not run unless configured', async () => {
     const { cluster, odd } = await startedCluster({});
     changeRecord(odd);
