@@ -143,7 +143,7 @@ export class FailoverDrills {
       if ((error as Error).name === 'AuthError') return;
       // Each segment and snapshot costs several syncs. With that many, a slow disk falls behind, whoever leads.
       const syncsOften = settings.walSegmentBytes <= 4096 || settings.snapshotEntries <= 5;
-      if (syncsOften && machine.trouble.slowMsMax > 0 && String(error).includes('timed out')) return;
+      if (syncsOften && machine.trouble.slowMsMax > 0 && /timed out|deadline/.test(String(error))) return;
       // A member cannot know whether a snapshot includes its write.
       if (machine.snapshotsInstalled === installs) this.#failed(machine, error);
     }

@@ -63,6 +63,8 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
   const { seed, faults, kinds, trace: listener } = options;
   const random = new SeededRandom(seed);
   const settings = { ...settingsOf(random.fork('settings')), ...options.settings };
+  // Without pre-vote, a member that lags can spoil any number of elections, and no drill could expect a leader.
+  settings.preVote ||= settings.drills > 0;
   if (settings.backupDays > 0) return simulateBackupDays(random, settings, listener);
   const drawn = planFaults(random.fork('plan'), settings, kinds);
   const plan = drawn.filter(({ number }) => !faults || faults.includes(number));
