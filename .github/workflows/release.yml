@@ -122,7 +122,8 @@ jobs:
     timeout-minutes: 30
     environment: release
     permissions:
-      contents: read
+      # For the tag, which keeps other commits from publishing the rest of this version.
+      contents: write
       packages: write
       # npm trusts this workflow by its identity, and signs where the packages come from. There is no token to lose.
       id-token: write

@@ -1,6 +1,7 @@
 // Runs the steps of the release workflow against scripts that play npm, gh and docker, and keep what they are given.
+// Git is real, with a repository and a remote of its own.
 
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -28,17 +29,31 @@ const programs = {
 
 let folder: string;
 
+const environment = () => ({ PATH: `${join(folder, 'bin')}:/usr/bin:/bin`, GIT_DIR: join(folder, 'clone.git') });
+const git = (...args: string[]) =>
+  execFileSync('git', args, { cwd: folder, env: environment(), encoding: 'utf8' }).trim();
+
+function commit(): string {
+  git('-c', 'user.name=test', '-c', 'user.email=test@example.com', 'commit', '--allow-empty', '--message=change');
+  return git('rev-parse', 'HEAD');
+}
+
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'quorate-publish-'));
   for (const name of ['bin', 'published']) mkdirSync(join(folder, name));
   for (const [name, text] of Object.entries(programs)) {
     writeFileSync(join(folder, 'bin', name), `#!/bin/sh\ncd '${folder}'\n${text}\n`, { mode: 0o755 });
   }
+  git('init', '--quiet');
+  git('config', 'core.bare', 'false');
+  git('init', '--quiet', '--bare', 'origin.git');
+  git('remote', 'add', 'origin', join(folder, 'origin.git'));
+  commit();
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
 function step(name: string, failing = 'nothing') {
-  const env = { PATH: `${join(folder, 'bin')}:/usr/bin:/bin`, FAIL: failing };
+  const env = { ...environment(), FAIL: failing };
   return spawnSync(process.execPath, [inRepository('scripts/publish.mjs'), name, folder], { env, encoding: 'utf8' });
 }
 
@@ -60,6 +75,22 @@ it.each(['publish *quorate-raft-*', 'push */etcd:*', 'release create *'])(
     expect(publishes('[pl][uo]*'), 'a further attempt neither loads nor pushes anything').toBe(true);
   },
 );
+
+it('only the commit that has begun a release can complete it', () => {
+  const first = git('rev-parse', 'HEAD');
+  expect(publishes('publish *quorate-raft-*')).toBe(false);
+  const published = readdirSync(join(folder, 'published'));
+  const later = commit();
+  for (const name of ['pending', 'packages', 'images', 'announce']) {
+    expect(step(name), name).toMatchObject({ status: 1, stderr: expect.stringContaining(`from commit ${first}`) });
+  }
+  expect(readdirSync(join(folder, 'published'))).toEqual(published);
+  git('update-ref', 'HEAD', first);
+  expect(publishes()).toBe(true);
+  expect(git('ls-remote', '--tags', 'origin')).toMatch(new RegExp(`^${first}\\trefs/tags/v[^\\n]+$`));
+  git('update-ref', 'HEAD', later);
+  expect(step('pending').stdout).toBe('product=false\nanything=false\n');
+});
 
 it('a query that fails does not count as "not published"', () => {
   expect(step('pending', 'release view *')).toMatchObject({ status: 1, stdout: '' });
