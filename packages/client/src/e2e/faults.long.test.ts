@@ -172,7 +172,7 @@ describe.each(servers)('with faults, on %s', (kind) => {
     for (const proxy of proxies) await proxy[Symbol.asyncDispose]();
   });
 
-  it.concurrent('an election has one leader at a time, and a new one if that one is cut off', async () => {
+  it.concurrent('an election has one leader at a time, and a new one if that one is cut off', async ({ expect }) => {
     await using server = await startServer();
     const proxies = await Promise.all([0, 1, 2].map(() => TcpProxy.start(server.port)));
     const clients = proxies.map(({ endpoint }) => new EtcdClient({ ...quickKeepalive, endpoints: endpoint }));
