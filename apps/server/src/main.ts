@@ -3,9 +3,8 @@
 // The versions of `engines` in package.json: the first with Zstandard.
 const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
 if (major < 22 || (major === 22 && minor < 15) || (major === 23 && minor < 8)) {
-  process.stderr.write(
-    `quorate needs Node ${major === 23 ? '23.8' : '22.15'} or newer; this is Node ${process.versions.node}\n`,
-  );
+  const refusal = `quorate needs Node ${major === 23 ? '23.8' : '22.15'} or newer; this is Node ${process.versions.node}\n`;
+  await new Promise((resolve) => process.stderr.write(refusal, resolve));
   process.exit(1);
 }
 
