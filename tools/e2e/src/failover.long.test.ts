@@ -73,7 +73,7 @@ const servers = [
   {
     name: 'the first release',
     kind: 'quorate' as const,
-    found: findEarlierRelease('861e032ddbb5a6f4b0387cf925f2032ca4b5e865'),
+    found: findEarlierRelease('861e032d'),
   },
 ].flatMap(({ found, ...server }) => ('path' in found ? [{ ...server, program: [found.path] }] : []));
 
