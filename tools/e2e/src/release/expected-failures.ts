@@ -20,8 +20,18 @@ export const expectedFailures: readonly { readonly names: RegExp; readonly reaso
   { names: /: a custom resource is shown as YAML/, reason: 'a bare `yes` is a boolean, as it is for kubectl' },
   { names: /: drops an endpoint for another domain$/, reason: 'the error has the text of etcd' },
   { names: /soon answer a write that was lost with the leader$/, reason: 'the write is proposed again, and succeeds' },
+  {
+    names: /^apps\/ctl\/src\/e2e\/compare-(proxy|quorate|three-members)\.test\.ts: .*\bwatch .*--rev 2/,
+    reason: 'an interrupt ends a watch by its signal, as with etcd',
+  },
+  {
+    names: /^packages\/bbolt\/src\/(copy\.test\.ts: a copy that ends early|read-error\.test\.ts: a (bucket|commit) )/,
+    reason: 'a read that fails only once is repeated, and succeeds',
+  },
+  { names: /: a snapshot restored by us \(/, reason: 'changes of membership are encoded as by etcd 3.7' },
 
   // Complete lists that have grown.
+  { names: /: completion in bash quoratectl snapshot $/, reason: 'there is also `snapshot salvage`' },
   {
     names: /^packages\/protocol\/src\/(codecs\.test\.ts$|services\.test\.ts: every rpc)/,
     reason: 'there are more messages and services',
@@ -37,6 +47,11 @@ export const expectedFailures: readonly { readonly names: RegExp; readonly reaso
   },
 
   // How the work is done, which programs cannot rely on.
+  { names: /: a leader's snapshot is a copy too/, reason: 'the file `recovery` has taken the place of `db.copied`' },
+  {
+    names: /does not put the database ahead of a log that hangs$/,
+    reason: 'a follower stops applying while its log hangs',
+  },
   {
     names: /: a backup continues after another member took over$|past-moments\.test\.ts: (one restore|a reader learns)/,
     reason: 'they look for `copies/` in the target, which format 2 calls `bases/`',
