@@ -304,6 +304,30 @@ describe('an earlier timeline', () => {
     else expect(await choicesOf(cluster)).toHaveLength(2);
   });
 
+  it.each([
+    ['is no rival for a leader from a snapshot, once a member responds that remembers the log', 'same', 0],
+    ['is a rival for such a leader if the members remember another log', 'other', 1],
+    ['is a rival for such a leader if no member responds', 'silent', 1],
+  ])('%s', async (_, others, rivalTimelines) => {
+    const cluster = await LoggedCluster.create();
+    const former = cluster.start();
+    await cluster.write(20);
+    former.stop();
+    const remembered = others === 'same' ? former.milestones : { ...former.milestones, 8: 1 };
+    let answer: typeof remembered | undefined;
+    moveOn(cluster);
+    const peers = { memberId: 'new', memberIds: () => undefined, suspects: () => [], confirm: async () => true };
+    cluster.restart({ ...peers, othersMilestones: async () => [{}, answer] });
+    const writer = cluster.start({ memory: await memory() });
+    await cluster.clock.advance(10 * second);
+    expect(writer.status.problem).toContain('does not respond');
+    if (others !== 'silent') answer = remembered;
+    await cluster.clock.advance(2 * minute);
+    expect(writer.status).toMatchObject({ rivalTimelines, problem: undefined });
+    if (rivalTimelines === 0) expect((await cluster.restore()).content).toEqual(cluster.content);
+    else expect(await choicesOf(cluster)).toHaveLength(2);
+  });
+
   it('may be a rival if the segment that would tell cannot be read', async () => {
     const cluster = await LoggedCluster.create();
     const { target } = cluster;

@@ -111,7 +111,7 @@ export async function openNetwork(config: ServerConfig, surroundings: Surroundin
       reportMember(config, services.member, transport, log);
       closeServices = await offerServices(config, services, { clock, sharing, log, tls, tracing, transport, clients });
     },
-    servePeers(member) {
+    servePeers(member, backups) {
       const version = () => JSON.stringify({ ...versionsOf(member), etcdserver: member.version.offeredVersion });
       peerSide.serve(
         transport,
@@ -119,6 +119,7 @@ export async function openNetwork(config: ServerConfig, surroundings: Surroundin
           ...peerRequests(member, version, failpoints),
           ...databaseRequests(config, member),
           gateway: () => ownGateway(config, tls.clientListener),
+          milestones: () => JSON.stringify(backups?.milestones ?? {}),
           replace: (lost, request) => answerReplaceRequest(member, config.autoReplace === true, lost, request),
         },
         config.requestBytesMax,

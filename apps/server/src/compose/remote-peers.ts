@@ -25,6 +25,7 @@ export function remotePeers(http: PeerHttp, self: OwnIdentity, tls: ClientTls | 
       }
     },
     catchUp: (urls, timeoutMs) => client.catchUp(urls, timeoutMs),
+    milestones: (urls, timeoutMs) => client.milestones(urls, timeoutMs),
     replace: (urls, lost, timeoutMs) =>
       client.replace(urls, encodeMember(lost), timeoutMs).then(
         () => undefined,

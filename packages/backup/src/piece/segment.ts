@@ -64,10 +64,15 @@ export interface LogStamp {
 }
 
 /**
- * The checksums of the requests at the log's indexes that are powers of two. Members remember them, so they tell a
- * cluster from another one with the same id when log and history have been compacted.
+ * The checksums of the requests at some indexes of the log. Members remember them, so they tell a cluster from another
+ * one with the same id when log and history have been compacted.
  */
 export type Milestones = Readonly<Record<string, number>>;
+
+/** Milestones are at powers of two. The first 16 entries all count, because many of them have no request. */
+export function milestoneAfter(index: number): number {
+  return index < 16 ? index + 1 : 2 * index;
+}
 
 /** Whether two stamps prove that they come from different logs. */
 export function contradict(a: LogStamp | undefined, b: LogStamp | undefined): boolean {

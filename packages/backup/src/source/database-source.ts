@@ -8,7 +8,7 @@ import { limits } from '@quorate/sharing';
 import { BackupError } from '../backup-error.ts';
 import type { Position } from '../catalog/position.ts';
 import type { EntryBlocks } from '../piece/entry.ts';
-import type { Compaction, LogStamp, Milestones } from '../piece/segment.ts';
+import { type Compaction, type LogStamp, type Milestones, milestoneAfter } from '../piece/segment.ts';
 import type { BackupSource, SourceCopy, SourceView } from './backup-source.ts';
 import { DatabaseView } from './database-view.ts';
 import { RecentRecords } from './recent-records.ts';
@@ -48,7 +48,8 @@ export interface DatabaseSourceOptions {
 }
 
 /** How the member's data compares with that of the others. `BackupSource` explains the functions. */
-export type Peers = Required<Pick<BackupSource, 'memberId' | 'memberIds' | 'suspects' | 'confirm'>>;
+export type Peers = Required<Pick<BackupSource, 'memberId' | 'memberIds' | 'suspects' | 'confirm'>> &
+  Pick<BackupSource, 'othersMilestones'>;
 
 /** Backs up a member beside its normal work: the newest changes as they are made, and others from its database. */
 export class DatabaseSource implements BackupSource {
@@ -166,11 +167,19 @@ export class DatabaseSource implements BackupSource {
   }
 
   milestones(): Milestones {
-    for (; this.#nextMilestone <= (this.#log?.appliedIndex ?? 0); this.#nextMilestone *= 2) {
+    for (
+      ;
+      this.#nextMilestone <= (this.#log?.appliedIndex ?? 0);
+      this.#nextMilestone = milestoneAfter(this.#nextMilestone)
+    ) {
       const request = this.#log?.requestAt(this.#nextMilestone);
       if (request !== undefined && request.length > 0) this.#milestones[this.#nextMilestone] = zlib.crc32(request);
     }
     return this.#milestones;
+  }
+
+  async othersMilestones(): Promise<readonly (Milestones | undefined)[]> {
+    return (await this.#peers?.othersMilestones?.()) ?? [];
   }
 
   async catchUp(): Promise<void> {

@@ -5,6 +5,7 @@ import { type Expired, expired, isEmpty, removeExpired } from '../catalog/expire
 import { memberTagOf, tagDigits } from '../catalog/names.ts';
 import { type Compression, zstd } from '../piece/compression.ts';
 import type { EncryptionKey } from '../piece/encryption-key.ts';
+import { type Milestones, milestoneAfter } from '../piece/segment.ts';
 import type { BackupSource } from '../source/backup-source.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
 import { Audit, type Coverage, coverageOf, endedBytesOf, endedMsMin, listPauseMsOf, rivalCountOf } from './audit.ts';
@@ -29,6 +30,8 @@ const takeoverMsMax = 5 * 60_000;
 const handedOverMsMax = 10_000;
 /** How long a writer that begins waits for the listing, before it goes by the head of the timeline, in milliseconds. */
 const listingMsMax = 1000;
+/** How often it tries again, in about a minute, while only a silent member could say whose a timeline is. */
+const beginAttemptsMax = 5;
 
 const minuteMs = 60_000;
 const dayMs = 24 * 60 * minuteMs;
@@ -161,6 +164,11 @@ export class BackupWriter {
     };
   }
 
+  /** What this member remembers of its cluster's log. */
+  get milestones(): Milestones {
+    return { ...this.#context.memory.value.milestones, ...this.#context.source.milestones?.() };
+  }
+
   start(): void {
     this.#timer = this.#options.clock.setTimer(tickMs, () => {
       this.start();
@@ -216,7 +224,7 @@ export class BackupWriter {
     const { source, marks, clock } = this.#context;
     marks.note(source);
     if ((source.step ?? 0) >= this.#nextMilestone) void rememberMilestones(this.#context);
-    while ((source.step ?? 0) >= this.#nextMilestone) this.#nextMilestone *= 2;
+    while ((source.step ?? 0) >= this.#nextMilestone) this.#nextMilestone = milestoneAfter(this.#nextMilestone);
     if (this.#isFlushing) return;
     this.#pollSuspects();
     this.#saved.tick();
@@ -333,7 +341,8 @@ export class BackupWriter {
     }
     const catalogs = await listing;
     if (await this.#place?.check(catalogs)) this.#reportRestart('emptied');
-    const { shipping, reason } = await beginShipping(this.#context, catalogs, this.#left);
+    const mayWait = this.#jobs.ship.consecutiveFailures < beginAttemptsMax;
+    const { shipping, reason } = await beginShipping(this.#context, catalogs, this.#left, mayWait);
     if (reason !== undefined) this.#reportRestart(reason);
     return this.#use(shipping, coverageOf(catalogs, shipping));
   }

@@ -33,11 +33,12 @@ export interface Left {
   readonly isForked: boolean;
 }
 
-/** Continues the cluster's timeline, or else begins one. */
+/** Continues the cluster's timeline, or else begins one. With `mayWait`, it rejects if a silent member is needed. */
 export async function beginShipping(
   context: WriterContext,
   catalogs: readonly Catalog[],
   left: Left | undefined,
+  mayWait: boolean,
 ): Promise<Begun> {
   const { source, target, format, clock } = context;
   const runMs = newestRunMs(catalogs);
@@ -54,7 +55,7 @@ export async function beginShipping(
   const number = (newest === undefined ? 0 : numberOf(newest.history)) + 1;
   const random = Buffer.from(format.random.bytes(4)).toString('hex');
   const forked = left?.isForked ? left.history : undefined;
-  const rivals = end === undefined ? await rivalsOf(context, catalogs, forked) : (end.summary?.rivals ?? []);
+  const rivals = end === undefined ? await rivalsOf(context, catalogs, forked, mayWait) : (end.summary?.rivals ?? []);
   const history = newTimeline(source.clusterId, number, clock.wallMs(), random);
   const shipping = await shippingFromNow(context, { history, runMs, rivals });
   // Nothing proves whose an empty base backup is. The writes between it and the next one cannot be restored.
@@ -130,12 +131,22 @@ export async function rememberMilestones({ source, memory }: WriterContext, inhe
 
 /**
  * Whether the milestones show that a segment's cluster began as this one did; undefined if they have none in common.
+ * A member that has caught up by snapshot lacks them, and asks the others.
  */
-async function hasSameMilestones(context: WriterContext, { summary }: SegmentEnd): Promise<boolean | undefined> {
+async function hasSameMilestones(
+  context: WriterContext,
+  { summary }: SegmentEnd,
+  mayWait = false,
+): Promise<boolean | undefined> {
   await rememberMilestones(context);
-  const own = context.memory.value.milestones ?? {};
-  const common = Object.entries(summary?.milestones ?? {}).filter(([index]) => index in own);
-  return common.length === 0 ? undefined : common.every(([index, crc]) => own[index] === crc);
+  const stored = Object.entries(summary?.milestones ?? {});
+  const compare = (known: Milestones = {}) => stored.flatMap(([at, crc]) => (at in known ? [known[at] === crc] : []));
+  const own = compare(context.memory.value.milestones);
+  const answers = own.length === 0 && stored.length > 0 ? ((await context.source.othersMilestones?.()) ?? []) : [];
+  const matches = [...own, ...answers.flatMap((answer) => compare(answer))];
+  if (matches.length > 0) return !matches.includes(false);
+  if (!mayWait || !answers.includes(undefined)) return undefined;
+  throw new Error('a member that may know whether the last timeline is of this cluster does not respond');
 }
 
 /**
@@ -168,6 +179,7 @@ async function rivalsOf(
   context: WriterContext,
   catalogs: readonly Catalog[],
   forked: History | undefined,
+  mayWait: boolean,
 ): Promise<readonly string[]> {
   const { source, memory } = context;
   const previous = catalogs.find(({ copies }) => copies.length > 0);
@@ -180,12 +192,15 @@ async function rivalsOf(
   const { revision } = newestKnown(previous).end;
   const relation = end ? await relationTo(source, end) : source.revision < revision ? 'foreign' : 'unknown';
   // A member that still has its disk remembers the milestones, or the timeline. A clone has the same early milestones.
-  const isAlike = end && (await hasSameMilestones(context, end));
-  const isKnown = memory.value.timelineId === previous.history.id || (isAlike === true && rivals.length === 0);
+  const isRemembered = memory.value.timelineId === previous.history.id;
+  const isAlike = end && (await hasSameMilestones(context, end, mayWait && relation === 'unknown' && !isRemembered));
+  const isKnown = isRemembered || (isAlike === true && rivals.length === 0);
   const isStranger = isAlike === false || (stamp !== undefined && memory.isDurable && !isKnown);
   // A source without a log cannot say that it was restored.
   const mayBeRestored = stamp === undefined && end?.segment.kind !== 'polled' && source.revision >= revision;
   const isRival = revision > 1 && !mayBeRestored && (relation === 'foreign' || (relation === 'unknown' && isStranger));
+  // The next leader may have only the early ones.
+  if (isAlike && !isRival) await rememberMilestones(context, end?.summary?.milestones);
   const ids = [...rivals, ...(isRival ? [previous.history.id] : []), ...(isForked ? [forked.id] : [])];
   return catalogs.map(({ history }) => history.id).filter((id) => ids.includes(id));
 }

@@ -21,13 +21,13 @@ export interface JobOptions {
  */
 export class Job {
   failures = 0;
+  consecutiveFailures = 0;
   /** Why the last run failed; undefined if it succeeded. */
   problem: string | undefined;
   /** Resolves when the current run has ended; undefined if there is none. */
   running: Promise<void> | undefined;
   readonly #options: JobOptions;
   #notBeforeMs = 0;
-  #consecutiveFailures = 0;
   #isStopped = false;
 
   constructor(options: JobOptions) {
@@ -54,7 +54,7 @@ export class Job {
   /** The work that failed is no longer needed, so no run will show that the problem is over. */
   forgetProblem(): void {
     this.problem = undefined;
-    this.#consecutiveFailures = 0;
+    this.consecutiveFailures = 0;
   }
 
   /** From now on, failures are not reported: the database may be closed. */
@@ -69,7 +69,7 @@ export class Job {
       await work();
       if (this.problem !== undefined) logger.info('backups work again', fields);
       this.problem = undefined;
-      this.#consecutiveFailures = 0;
+      this.consecutiveFailures = 0;
     } catch (error) {
       if (this.#isStopped) return;
       this.failures++;
@@ -77,8 +77,8 @@ export class Job {
       const advice = error instanceof BackupError && error.code === 'key' ? { 'what-to-do': keyAdvice } : {};
       if (problem !== this.problem) logger.warn('a backup failed and will be retried', { ...fields, error, ...advice });
       this.problem = problem;
-      this.#consecutiveFailures++;
-      this.#notBeforeMs = clock.monotonicMs() + exponentialBackoffMs(this.#consecutiveFailures, pauseMsMin, pauseMsMax);
+      this.consecutiveFailures++;
+      this.#notBeforeMs = clock.monotonicMs() + exponentialBackoffMs(this.consecutiveFailures, pauseMsMin, pauseMsMax);
     }
   }
 }

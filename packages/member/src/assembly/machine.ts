@@ -58,6 +58,8 @@ export interface Peers extends Pick<RepairOptions, 'fetchDatabase'> {
   catchUp(urls: readonly string[], timeoutMs: number): Promise<void>;
   /** Resolves with undefined once the successor is a member. */
   replace(urls: readonly string[], lost: ClusterMember, timeoutMs: number): Promise<ReplacementRefusal | undefined>;
+  /** What its backups remember of the log; nothing if it makes none. */
+  milestones(urls: readonly string[], timeoutMs: number): Promise<MemberBackups['milestones']>;
   /** The hash of all its keys at a revision, or of a range of revisions. */
   hashOf(
     urls: readonly string[],
@@ -91,7 +93,7 @@ export interface Network extends Pick<MemberOptions, 'createTransport' | 'remote
 
   /** Binds the client ports, where requests wait. The member's files are open, but it does not run yet. */
   listen(services: Services): Promise<void>;
-  servePeers(member: Member): void;
+  servePeers(member: Member, backups: MemberBackups | undefined): void;
   serveClients(member: Member): void;
   /** Tells clients that the member is about to stop. */
   onStopping?(): void;

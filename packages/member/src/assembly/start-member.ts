@@ -84,6 +84,7 @@ async function startOpened(start: Start, opened: OpenedMember, ended: Promise<Me
       member,
       isReachable,
       confirmKeys: (revision) => corruption.confirmKeys(revision),
+      milestonesOf: (urls, timeoutMs) => network.peers.milestones(urls, timeoutMs),
     });
   const defragmenter = new Defragmenter(member, {
     ...defragmenting,
@@ -117,7 +118,7 @@ async function startOpened(start: Start, opened: OpenedMember, ended: Promise<Me
   ];
   member.start();
   for (const task of tasks) task?.start();
-  network.servePeers(member);
+  network.servePeers(member, backups);
 
   let hasFailed = false;
   void ended.then(({ kind }) => {

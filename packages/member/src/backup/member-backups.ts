@@ -18,6 +18,8 @@ import type { Member } from '../member.ts';
 
 /** How long a member that stops waits for the target, in milliseconds. Containers usually get ten seconds to stop. */
 const flushMsMax = 5000;
+/** How long it waits for the milestones of another member, in milliseconds. */
+const milestonesMsMax = 2000;
 
 /** Where and how the cluster is backed up. */
 export interface BackupSettings {
@@ -51,6 +53,7 @@ export interface MemberBackupsOptions {
   readonly isReachable: (memberId: bigint) => boolean;
   /** Whether a majority has this member's keys at a revision. Rejects if that is not known. */
   readonly confirmKeys: (revision: number) => Promise<boolean>;
+  readonly milestonesOf: (urls: readonly string[], timeoutMs: number) => Promise<BackupWriter['milestones']>;
   readonly clock: Clock;
   readonly random: Random;
   readonly disk: Disk;
@@ -87,6 +90,11 @@ export class MemberBackups {
       memberIds: () => member.state.membership.list().map(({ id }) => hex16(id)),
       suspects: () => suspectsOf(member).map(hex16),
       confirm: confirmKeys,
+      othersMilestones() {
+        const others = member.state.membership.list().filter(({ id }) => id !== member.id);
+        const asked = others.map(({ peerUrls }) => options.milestonesOf(peerUrls, milestonesMsMax));
+        return Promise.all(asked.map((answer) => answer.catch(() => undefined)));
+      },
     };
     const requireIntact = () => damage.requireNone();
     const source = new DatabaseSource({ clusterId, store, log: member, peers, requireIntact });
@@ -119,6 +127,11 @@ export class MemberBackups {
 
   get status(): Required<BackupStatus> {
     return this.#parts.writer.status;
+  }
+
+  /** For a leader that has not seen that part of the log itself. */
+  get milestones(): BackupWriter['milestones'] {
+    return this.#parts.writer.milestones;
   }
 
   get verification(): VerifierStatus {

@@ -73,6 +73,17 @@ export class PeerClient {
     return documentIn(await this.#ask(urls, { path: '/members/gateway', method: 'GET', headers: {} }, timeoutMs));
   }
 
+  /** Gets the checksums that a member remembers of its cluster's log, by index. etcd and earlier releases have none. */
+  async milestones(urls: readonly string[], timeoutMs: number): Promise<Record<string, number>> {
+    try {
+      const answer = await this.#ask(urls, { path: '/members/milestones', method: 'GET', headers: {} }, timeoutMs);
+      return Object.fromEntries(Object.entries(documentIn(answer)).filter(([, crc]) => Number.isInteger(crc)));
+    } catch (error) {
+      if (error instanceof PeerError && error.status === 404) return {};
+      throw error;
+    }
+  }
+
   /** Asks the leader to renew a lease. Resolves with its TTL in seconds, or undefined if the lease does not exist. */
   async renewLease(urls: readonly string[], id: bigint, timeoutMs: number): Promise<number | undefined> {
     const request = {

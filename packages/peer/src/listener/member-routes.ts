@@ -63,10 +63,10 @@ export class MemberRoutes {
     response.writeHead(200).end(this.#requests.version());
   }
 
-  gateway(response: ServerResponse): void {
-    if (this.#requests.gateway === undefined) throw new PeerRequestError(404, '404 page not found');
+  document(name: 'gateway' | 'milestones', response: ServerResponse): void {
+    if (this.#requests[name] === undefined) throw new PeerRequestError(404, '404 page not found');
     response.setHeader('Content-Type', 'application/json');
-    response.writeHead(200).end(this.#requests.gateway());
+    response.writeHead(200).end(this.#requests[name]());
   }
 
   async promote(request: IncomingMessage, response: ServerResponse, id: string): Promise<void> {

@@ -71,7 +71,9 @@ function findRoute(
     case '/members/database':
       return { method: 'GET', route: (req, res) => sendDatabase(options, req, res, third) };
     case '/members/gateway':
-      return { method: 'GET', route: (_req, res) => member.gateway(res) };
+      return { method: 'GET', route: (_req, res) => member.document('gateway', res) };
+    case '/members/milestones':
+      return { method: 'GET', route: (_req, res) => member.document('milestones', res) };
     case '/members/hashkv':
       return { method: 'GET', route: (req, res) => member.hashKv(req, res) };
     case '/members/hashrange':

@@ -33,6 +33,8 @@ export interface PeerRequests {
   version(): string;
   /** Returns a JSON document that says how to reach this member's JSON gateway. Not in etcd. */
   gateway?(): string;
+  /** Returns a JSON object with the checksums that this member remembers of the log, by index. Not in etcd. */
+  milestones?(): string;
   /**
    * Promotes a learner; resolves with the members as a JSON list. `authorization` is the request's header, if it has
    * one.

@@ -72,19 +72,24 @@ export class Backups {
     };
     const { target } = this;
     let listedRevision = 0;
+    let sawKeysMs = Number.POSITIVE_INFINITY;
     const put = (name: string, content: Uint8Array): Promise<void> => {
       const [, timeline = ''] = name.split('/');
       // Without the last stored record, nothing may be left to prove that a timeline is the cluster's own.
       const mayLackRecord = this.forgottenAt.length > 0 && member.state.store.compactRevision >= listedRevision;
       // Two leaders that begin a timeline at the same time give it the same number. A third one settles that.
       const numbers = new Set([...this.timelines.keys()].map((id) => Number.parseInt(id, 10)));
-      const isNeedless = listedRevision > 1 && !mayLackRecord && numbers.size === this.timelines.size;
+      const isConcurrent = numbers.has(Number.parseInt(timeline, 10)) || numbers.size < this.timelines.size;
+      // What arrives after a writer has begun its timeline cannot have stopped it.
+      const sawKeys = sawKeysMs <= Number(timeline.split('-')[1]);
+      const isNeedless = sawKeys && !mayLackRecord && !isConcurrent;
       if (!this.timelines.has(timeline)) this.timelines.set(timeline, isNeedless);
       return target.put(name, content);
     };
     const list: BackupTarget['list'] = async (prefix) => {
       const objects = await reach(() => target.list(prefix));
       for (const { name } of objects) listedRevision = Math.max(listedRevision, endRevisionOf(name));
+      if (listedRevision > 1) sawKeysMs = Math.min(sawKeysMs, life.clock.wallMs());
       return objects;
     };
     return {

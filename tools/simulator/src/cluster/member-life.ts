@@ -1,5 +1,5 @@
 import type { Member } from '@quorate/member';
-import type { Defragmenter } from '@quorate/member/internal';
+import type { Defragmenter, Services } from '@quorate/member/internal';
 import type { ProcessClock } from './process-clock.ts';
 import type { NetworkProcess } from './simulated-network.ts';
 
@@ -20,6 +20,7 @@ export interface Life {
   /** Whether the member has published itself. Until then it answers no client. */
   isServing?: boolean;
   defragmenter?: Defragmenter;
+  backups?: Services['backups'];
   /** Whether it has no data, and waits to found the cluster. */
   isFounding?: boolean;
   /** Of the data that its log begins with. */

@@ -20,7 +20,7 @@ const noNetwork: Omit<Network, 'listen'> = {
     async stop() {},
   }),
   remote: { serverVersion: refuse, renewLease: refuse, leaseTimeToLive: refuse, promote: refuse },
-  peers: { view: refuse, catchUp: refuse, replace: refuse, hashOf: refuse, fetchDatabase: nobody },
+  peers: { view: refuse, catchUp: refuse, replace: refuse, hashOf: refuse, milestones: refuse, fetchDatabase: nobody },
   fingerprintOf: () => undefined,
   onFounding() {},
   servePeers() {},

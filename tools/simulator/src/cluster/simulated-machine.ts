@@ -70,10 +70,10 @@ function networkOf(cluster: MachineCluster, machine: SimulatedMember, life: Life
     onFounding(isFounding) {
       life.isFounding = isFounding;
     },
-    async listen({ member, defragmenter }) {
+    async listen({ member, defragmenter, backups }) {
       // Nothing continues in a process that has died meanwhile.
       if (life.clock.isDead) await new Promise(() => {});
-      Object.assign(life, { member, defragmenter });
+      Object.assign(life, { member, defragmenter, backups });
       cluster.opened(machine, life, member);
     },
     servePeers() {},

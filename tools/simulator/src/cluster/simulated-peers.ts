@@ -75,6 +75,9 @@ export class SimulatedPeers implements Peers {
         ),
     );
 
+  readonly milestones: Peers['milestones'] = (urls, timeoutMs) =>
+    this.#call(urls, timeoutMs, false, async (callee) => (servingIn(callee) && callee.backups?.milestones) ?? {});
+
   readonly hashOf: Peers['hashOf'] = (urls, _asker, question, timeoutMs) =>
     this.#ask(urls, timeoutMs, (member) =>
       typeof question === 'number' ? member.hashForPeer(question) : member.agreement.answer(question),
