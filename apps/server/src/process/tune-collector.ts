@@ -5,11 +5,16 @@ import { processMemoryBytes } from './process-memory.ts';
 /** Interval between looks at the heap, in milliseconds. */
 const periodMs = 1_000;
 
+/** A process that uses this many cores has little time to spare, because one thread does most of its work. */
+const busyCores = 0.75;
+
 /**
  * By how much the heap may grow between two collections. A large one may double, since a server shares its machine. A
- * small one may grow by more if there is memory for it, or else a busy member would collect ten times a second.
+ * small one may grow by more while the process is busy and has the memory, or else it would collect ten times a second.
+ * Otherwise that is not worth it, because the allocator keeps most of the memory that garbage has once taken.
  */
-export function heapGrowingPercent(heapBytes: number, processBytes: number): number {
+export function heapGrowingPercent(heapBytes: number, processBytes: number, usedCores: number): number {
+  if (usedCores < busyCores) return 100;
   const times = Math.floor(bytesAllowed(limits.garbage, processBytes) / heapBytes);
   return 100 * Math.min(4, Math.max(1, times));
 }
@@ -20,9 +25,11 @@ export function heapGrowingPercent(heapBytes: number, processBytes: number): num
  */
 export function tuneCollector(processBytes: number = processMemoryBytes()): void {
   let percent = 0;
+  let cpuMs = usedCpuMs();
   const look = () => {
-    const before = percent;
-    percent = heapGrowingPercent(getHeapStatistics().used_heap_size, processBytes);
+    const [before, cpuMsBefore] = [percent, cpuMs];
+    cpuMs = usedCpuMs();
+    percent = heapGrowingPercent(getHeapStatistics().used_heap_size, processBytes, (cpuMs - cpuMsBefore) / periodMs);
     if (percent !== before) setFlagsFromString(`--heap-growing-percent=${percent}`);
   };
   look();
@@ -34,4 +41,9 @@ export function tuneCollector(processBytes: number = processMemoryBytes()): void
   if (Number.parseInt(process.versions.node, 10) < 26) return;
   setFlagsFromString('--external-memory-accounted-in-global-limit');
   setFlagsFromString('--external-memory-max-growing-factor=1.1');
+}
+
+function usedCpuMs(): number {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1000;
 }
