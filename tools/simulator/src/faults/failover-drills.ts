@@ -33,7 +33,9 @@ export class FailoverDrills {
       await this.#drill((leader) => this.#moveFrom(leader));
       await this.#missOwnWrite();
     }
-    await this.#slowDisk();
+    // Each segment and snapshot costs several syncs. With very many, a slow disk falls behind, whoever leads.
+    const { walSegmentBytes, snapshotEntries } = this.#cluster.settings;
+    if (walSegmentBytes > 4096 && snapshotEntries > 5) await this.#slowDisk();
   }
 
   async #drill(act: (leader: SimulatedMember) => void): Promise<void> {
@@ -130,7 +132,7 @@ export class FailoverDrills {
   async #put(machine: SimulatedMember, valueBytes: number): Promise<void> {
     const value = `${++this.#written}`.padEnd(valueBytes);
     const request = PutRequest.create({ key: Buffer.from('drill'), value: Buffer.from(value) });
-    const { history, settings, violations } = this.#cluster;
+    const { history, violations } = this.#cluster;
     const installs = machine.snapshotsInstalled;
     try {
       const { revision } = await machine.call((member) =>
@@ -141,9 +143,6 @@ export class FailoverDrills {
     } catch (error) {
       // Users and roles may have changed since the write was accepted.
       if ((error as Error).name === 'AuthError') return;
-      // Each segment and snapshot costs several syncs. With that many, a slow disk falls behind, whoever leads.
-      const syncsOften = settings.walSegmentBytes <= 4096 || settings.snapshotEntries <= 5;
-      if (syncsOften && machine.trouble.slowMsMax > 0 && /timed out|deadline/.test(String(error))) return;
       // A member cannot know whether a snapshot includes its write.
       if (machine.snapshotsInstalled === installs) this.#failed(machine, error);
     }
