@@ -150,7 +150,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: The backups of {{ $labels.instance }} lack the last {{ $value | humanizeDuration }}
-          description: The backup target does not respond, is too slow, full or not mounted, or no intact base backup leads to the newest changes. The log of this member says why. Nothing is lost while the cluster runs.
+          description: The backup target does not respond, is too slow, full or not mounted, no intact base backup leads to the newest changes, or a restore needs --point because of another timeline. The log of this member says why. Nothing is lost while the cluster runs.
 
       - alert: QuorateBackupBeganAnew
         expr: increase(quorate_backup_restarts_total[3h]) > 0

@@ -9,4 +9,4 @@ export { currentTimelines, lastPointOf, spansOf, unreachable, type Window, windo
 export { readKeyFile } from './piece/read-key-file.ts';
 export { storedWithinMs } from './restore/moment.ts';
 export { openPoint } from './restore/open-moment.ts';
-export { reportDamage, requestBase } from './verify/checks.ts';
+export { reportDamage, requestBase, requestDefault } from './verify/checks.ts';

@@ -153,7 +153,7 @@ describe('a clone', () => {
     await write(30);
     await original.clock.advance(minute);
     expect(writers.some(({ status }) => status.restarts > 0)).toBe(true);
-    expect(writers.map(({ status }) => status.missingMs)).toEqual([0, 0]);
+    expect(writers.map(({ status }) => status.missingMs > 30 * second)).toEqual([true, true]);
     expect([...(await contentsOfChoices(original))]).toEqual(expect.arrayContaining([original.content, clone.content]));
   });
 
@@ -298,7 +298,7 @@ describe('an earlier timeline', () => {
     const writer = cluster.start(options);
     await cluster.write(3);
     await cluster.clock.advance(10 * second);
-    expect(writer.status.missingMs).toBe(0);
+    expect(writer.status.missingMs === 0).toBe(isSame);
     expect(await readCatalogs(cluster.target)).toHaveLength(2);
     if (isSame) expect((await cluster.restore()).content).toEqual(cluster.content);
     else expect(await choicesOf(cluster)).toHaveLength(2);

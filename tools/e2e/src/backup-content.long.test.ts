@@ -151,7 +151,7 @@ it.concurrent(
 );
 
 it.concurrent(
-  'after a lost disk, restore shows both timelines until one is removed',
+  'after a lost disk, restore shows both timelines until one is made the default',
   async () => {
     const target = join(folder, 'lost');
     await using member = await MemberProcess.single({ flags: [`--backup-to=${target}`] });
@@ -173,12 +173,18 @@ it.concurrent(
     expect(refusal).toMatch(/choose one with --point: .*revision 2,.*revision 4,/);
     const [current, old] = refusal.match(/[\da-f]{8}(?=-\d+-\d+)/g) ?? [];
     expect(await backup('remove', `--timeline=${current}`, '--yes')).toContain('is still in use');
+    expect(await backup('base', '--make-default=00000000')).toContain('has no timeline 00000000');
+    await until(
+      () => logOf(member),
+      (found) => expect(found).toContain(`--make-default ${current}`),
+    );
+    expect(await backup('base', `--make-default=${current}`)).toContain('in the new timeline');
+    expect(await restore()).toContain('Restored revision 2');
     await until(
       () => backup('list'),
       (found) => expect(found).toMatch(new RegExp(`is kept until .* backup remove --timeline ${old}`)),
     );
     expect(await backup('remove', `--timeline=${old}`, '--yes')).toContain('Removed');
-    expect(await restore()).toContain('Restored revision 2');
   },
   testMsMax,
 );

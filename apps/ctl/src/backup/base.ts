@@ -1,6 +1,14 @@
 import { setTimeout } from 'node:timers/promises';
-import { type ListedCatalog, readCatalogs, timeText } from '@quorate/backup';
-import { currentTimelines, isFormat1, newestKnown, pointId, requestBase, shortIdOf } from '@quorate/backup/internal';
+import { type BackupTarget, type ListedCatalog, readCatalogs, timeText } from '@quorate/backup';
+import {
+  currentTimelines,
+  isFormat1,
+  newestKnown,
+  pointId,
+  requestBase,
+  requestDefault,
+  shortIdOf,
+} from '@quorate/backup/internal';
 import { type CommandContext, CtlError, exitCode } from '@quorate/ctl/extend';
 import { backupPlace, chosenCluster, explained } from './backup-place.ts';
 
@@ -13,7 +21,10 @@ export function takeBaseBackup(context: CommandContext): Promise<void> {
   const { io } = context;
   return explained(async () => {
     const { target } = await backupPlace(context);
-    const before = chosenTimeline(await readCatalogs(target, chosenCluster(context).clusterId), target.url);
+    const catalogs = await readCatalogs(target, chosenCluster(context).clusterId);
+    const timeline = context.flags.string('make-default');
+    if (timeline !== '') return makeDefault(context, target, catalogs, timeline);
+    const before = chosenTimeline(catalogs, target.url);
     const { history } = before;
     const request = await requestBase(target, history, Date.now());
     io.stderr.write('Waiting for the writer, which polls for requests every 15 seconds\n');
@@ -39,6 +50,38 @@ export function takeBaseBackup(context: CommandContext): Promise<void> {
     }
     throw new CtlError(exitCode.error, 'interrupted');
   });
+}
+
+/** Asks the writer of a timeline for a new one without rivals, and waits for its first base backup. */
+async function makeDefault(
+  { io }: CommandContext,
+  target: BackupTarget,
+  before: readonly ListedCatalog[],
+  timeline: string,
+): Promise<void> {
+  const { history } = before.find((each) => shortIdOf(each.history) === timeline && !isFormat1(each.history)) ?? {};
+  const hint = "The log of the cluster's leader names its timeline.";
+  if (history === undefined)
+    throw new CtlError(exitCode.badArguments, `${target.url} has no timeline ${timeline}`, hint);
+  const request = await requestDefault(target, history, Date.now());
+  io.stderr.write('Waiting for the writer, which polls for requests every 15 seconds\n');
+  try {
+    for (let [parts, partMs] = [0, performance.now()]; performance.now() - partMs <= silentMsMax; ) {
+      await setTimeout(listEveryMs);
+      if (io.interrupted.aborted) throw new CtlError(exitCode.error, 'interrupted');
+      const [newest] = await readCatalogs(target, history.clusterId);
+      if (newest === undefined || before.some((each) => each.history.id === newest.history.id)) continue;
+      if (newest.copies.length > 0) {
+        io.stdout.write(`Stored a base backup in the new timeline ${shortIdOf(newest.history)}\n`);
+        return;
+      }
+      if (newest.unfinished.length > parts) [parts, partMs] = [newest.unfinished.length, performance.now()];
+    }
+    throw new CtlError(exitCode.error, `no writer of timeline ${timeline} has stored a base backup`, hint);
+  } finally {
+    // A cluster that comes back much later must not find it.
+    await target.remove([request]);
+  }
 }
 
 function chosenTimeline(catalogs: readonly ListedCatalog[], url: string): ListedCatalog {

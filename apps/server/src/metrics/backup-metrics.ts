@@ -8,7 +8,7 @@ export function backupMetrics(backups: MemberBackups): MetricGroup {
     families: [
       gauge(
         'quorate_backup_missing_seconds',
-        'Age of the oldest change that cannot be restored from the backups.',
+        'Age of the oldest change that cannot be restored from the backups, or only with --point.',
         () => backups.missingSeconds,
       ),
       gauge(

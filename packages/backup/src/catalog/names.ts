@@ -13,11 +13,12 @@ import type { Position } from './position.ts';
  *   verified/REVISION-AT_MS            says that REVISION was restored and compared
  *   notes/damaged-HASH                 says that the object whose name has this SHA-256 cannot be read
  *   notes/base-RANDOM                  asks the writer for a base backup
+ *   notes/default-RANDOM               asks the writer for a new timeline without rivals
  *   notes/suspect-TAG                  says that the member whose WRITER begins with TAG had other data than the rest
  * CLUSTER.heads/NUMBER-BEGUN_MS-RANDOM names the newest segment of a timeline; only members read it
  * ```
  *
- * Format 2 is the same without heads and notes about suspects. Format 1 is only read:
+ * Format 2 is the same without heads and the last two kinds of notes. Format 1 is only read:
  *
  * ```text
  * CLUSTER/BEGUN_MS-WRITER/
@@ -35,7 +36,7 @@ const namePattern = /^([\da-f]{16})\/((?:(\d{6})-)?(\d{13})-[\da-f]{8})\/([a-z]+
 const segmentPattern = /^(\d+(?:-\d+){11})-(exact|gap|polled)-([\da-f]{8})$/;
 const basePattern = /^((\d+(?:-\d+){5})-[\da-f]{8})\/(\d{6})-(\d+)-(\d+)(\.last)?$/;
 const checkPattern = /^(\d{19})-(\d{13})$/;
-const notePattern = /^(damaged|base|suspect)-[\da-f]+$/;
+const notePattern = /^(damaged|base|default|suspect)-[\da-f]+$/;
 const changesPattern = /^(\d{19}-\d{19}-\d{13}-\d{13})-([\da-f]{8})$/;
 const copyPattern = /^((\d{19}-\d{13})-[\da-f]{8})\/(\d{6})(\.last)?$/;
 
@@ -175,6 +176,10 @@ export function damageNoteName(history: History, objectName: string): string {
 
 export function baseRequestPrefix(history: History): string {
   return `${notesPrefix(history)}base-`;
+}
+
+export function defaultRequestPrefix(history: History): string {
+  return `${notesPrefix(history)}default-`;
 }
 
 /** Without a tag, the prefix of all such notes. */

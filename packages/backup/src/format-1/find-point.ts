@@ -35,8 +35,10 @@ async function untimedAfter(
   atMs: number,
 ): Promise<Span | undefined> {
   const segment = changes.find(({ after, to }) => after <= revision && revision < to);
-  // The point does not need this segment, so it must not fail because of it.
-  const stored = segment === undefined ? [] : await marks.of(segment.name).catch(() => []);
+  if (segment === undefined) return undefined;
+  // The point does not need this segment, so it must not fail because of it. But then all of it is in doubt.
+  const stored = await marks.of(segment.name).catch(() => undefined);
+  if (!stored) return { fromMs: atMs, toMs: segment.toMs, fromRevision: revision + 1, toRevision: segment.to };
   const inDoubt = stored.filter(
     ({ revision: its, untimedSinceMs = atMs }) => its > revision && untimedSinceMs + exactMs < atMs,
   );

@@ -244,6 +244,6 @@ function ambiguousNewest(
   const advice = `choose one with --point: ${choices.join('; ')}`;
   return new BackupError(
     'ambiguous',
-    `several clusters with the same id have written the newest state, for instance a clone, or a member that has started on an empty disk; ${advice}`,
+    `several clusters with the same id have written the newest state, for instance a clone, or a member that has started on an empty disk, or the backups cannot rule that out; ${advice}`,
   );
 }

@@ -3,28 +3,43 @@
 import { mainOf } from '@quorate/protocol';
 import { BackupError } from '../backup-error.ts';
 import type { Catalog, Changes } from '../catalog/catalog.ts';
-import { type History, isFormat1, shortIdOf } from '../catalog/names.ts';
+import { isFormat1, shortIdOf } from '../catalog/names.ts';
 import { branchOf, hasWritten } from '../catalog/plan.ts';
 import { isBefore, pointId } from '../catalog/position.ts';
 import { timeText, windowsOf } from '../catalog/spans.ts';
 import { entryKind, readEntries } from '../piece/entry.ts';
-import { contradict, SegmentReader } from '../piece/segment.ts';
-import { ignoreUnreadable, type Reading, readEnd, readSegmentEnd } from '../writer/own-timeline.ts';
+import { contradict, SegmentReader, type Summary } from '../piece/segment.ts';
+import { ignoreUnreadable, type Reading, readEnd, readSegmentEnd, type SegmentEnd } from '../writer/own-timeline.ts';
 import type { FoundMoment } from './found-moment.ts';
 
 /** The earlier timelines that can be restored, and that a cluster's newest one does not descend from. */
-export async function rivalTimelines(
+export async function rivalTimelines(catalogs: readonly Catalog[], reading: Reading): Promise<readonly Catalog[]> {
+  const [newest, ...earlier] = catalogs;
+  if (newest === undefined || earlier.every(({ copies }) => copies.length === 0)) return [];
+  return rivalsNamedBy(catalogs, descentOf(await readEnd(newest, reading)));
+}
+
+/** What a timeline's segments say about where its cluster comes from. */
+export interface Descent extends Pick<Summary, 'rivals' | 'stamp'> {
+  readonly isPolled: boolean;
+}
+
+export function descentOf(end: SegmentEnd | undefined): Descent | undefined {
+  return end && { rivals: end.summary?.rivals, stamp: end.summary?.stamp, isPolled: end.segment.kind === 'polled' };
+}
+
+/** The same without reading. If no segment of the newest timeline tells, none of the others is ruled out. */
+export function rivalsNamedBy(
   [newest, ...earlier]: readonly Catalog[],
-  reading: Reading,
-): Promise<readonly Catalog[]> {
+  descent: Descent | undefined,
+): readonly Catalog[] {
   const restorable = earlier.filter(({ copies }) => copies.length > 0);
-  if (newest === undefined || restorable.length === 0) return [];
-  const { summary, segment } = (await readEnd(newest, reading).catch(ignoreUnreadable)) ?? {};
-  const { rivals, stamp } = summary ?? {};
+  if (newest === undefined || (descent === undefined && !isFormat1(newest.history))) return restorable;
+  const { rivals, stamp, isPolled } = descent ?? {};
   if (rivals !== undefined) return restorable.filter(({ history }) => rivals.includes(history.id));
   // An earlier release has not recorded them. A member that has lost its disk begins again with low revisions.
   const first = newest.copies[0]?.revision ?? Number.POSITIVE_INFINITY;
-  const mayBeRestored = isFormat1(newest.history) || segment?.kind === 'polled' || stamp?.origin !== undefined;
+  const mayBeRestored = isFormat1(newest.history) || isPolled || stamp?.origin !== undefined;
   if (mayBeRestored && first > 1) return [];
   return restorable.filter((each) => (windowsOf(each).at(-1)?.to.revision ?? 0) > first);
 }
@@ -50,8 +65,12 @@ export async function requireOneBranch(found: FoundMoment, isNewest: boolean, re
   );
   const tips = branch.slice(-1);
   for (const segment of new Map(others.map((each) => [each.writer, each])).values()) {
-    const isOther = await differs(catalog.history, segment, branch, reading).catch(ignoreUnreadable);
-    if (isOther) tips.push(...branchOf(window, segment.writer).slice(-1));
+    // One that has been merged meanwhile needs another listing. A damaged one may be a clone's.
+    const end = await readSegmentEnd(catalog.history, segment, reading).catch((error) =>
+      error.code === 'missing' ? Promise.reject(error) : ignoreUnreadable(error),
+    );
+    if (end === undefined || (await differs(end, branch, reading)))
+      tips.push(...branchOf(window, segment.writer).slice(-1));
   }
   if (tips.length < 2) return;
   const choices = tips.map(({ writer, end, toMs }) => {
@@ -60,18 +79,16 @@ export async function requireOneBranch(found: FoundMoment, isNewest: boolean, re
   });
   throw new BackupError(
     'ambiguous',
-    `several clusters, such as a clone and its original, have written to timeline ${shortIdOf(catalog.history)}; choose one with --point: ${choices.join('; ')}`,
+    `several clusters, such as a clone and its original, have written to timeline ${shortIdOf(catalog.history)}, or a segment that would rule that out is damaged; choose one with --point: ${choices.join('; ')}`,
   );
 }
 
 /** Whether a branch has another entry of the log or another record than the last one of a segment. */
 async function differs(
-  history: History,
-  segment: Changes,
+  { history, segment, lastRecord, summary }: SegmentEnd,
   branch: readonly Changes[],
   reading: Reading,
 ): Promise<boolean> {
-  const { lastRecord, summary } = await readSegmentEnd(history, segment, reading);
   const revision = lastRecord === undefined ? 0 : mainOf(lastRecord.key);
   const withRecord = branch.find(({ after, to }) => after < revision && revision <= to);
   const withEnd = branch.find(({ end }) => !isBefore(end, segment.end));

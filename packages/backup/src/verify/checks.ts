@@ -1,6 +1,6 @@
 import type { Catalog, Check } from '../catalog/catalog.ts';
 import type { Catalog as AnyCatalog } from '../catalog/earlier-shapes.ts';
-import { baseRequestPrefix, checkName, damageNoteName, type History } from '../catalog/names.ts';
+import { baseRequestPrefix, checkName, damageNoteName, defaultRequestPrefix, type History } from '../catalog/names.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
 
 /** The newest successful check of a cluster's backups; undefined if there was none. */
@@ -28,6 +28,13 @@ export async function reportDamage(target: BackupTarget, history: History, names
 /** Asks the writer of a timeline for a base backup, and returns the request's name. `id` is a number used once. */
 export async function requestBase(target: BackupTarget, history: History, id: number): Promise<string> {
   const name = `${baseRequestPrefix(history)}${Math.trunc(id).toString(16)}`;
+  await target.put(name, new Uint8Array(0));
+  return name;
+}
+
+/** The same for a new timeline, which a restore takes without asking although others with this id are there. */
+export async function requestDefault(target: BackupTarget, history: History, id: number): Promise<string> {
+  const name = `${defaultRequestPrefix(history)}${Math.trunc(id).toString(16)}`;
   await target.put(name, new Uint8Array(0));
   return name;
 }

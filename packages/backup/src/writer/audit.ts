@@ -1,10 +1,10 @@
 import { Gate } from '@quorate/sharing';
 import { type Catalog, isSuspect, newestKnown, readOutlines, segmentCountOf, sizeOf } from '../catalog/catalog.ts';
 import type { Copy } from '../catalog/listed-bases.ts';
-import { baseRequestPrefix, notesPrefix, writerOfBase } from '../catalog/names.ts';
+import { baseRequestPrefix, defaultRequestPrefix, notesPrefix, writerOfBase } from '../catalog/names.ts';
 import { hasWritten } from '../catalog/plan.ts';
 import { isBefore, type Position } from '../catalog/position.ts';
-import { currentTimelines, type Window, windowsOf } from '../catalog/spans.ts';
+import { type Window, windowsOf } from '../catalog/spans.ts';
 import { type Left, newestRunMs, overlapsWithItself } from './begin-shipping.ts';
 import type { Shipping } from './shipping.ts';
 import type { WriterContext } from './writer-context.ts';
@@ -48,9 +48,10 @@ export interface Coverage {
 
 /**
  * What a listing is the first to show about the timeline: damage, a segment of another cluster, a note about a
- * member whose data differs, or another timeline of the same cluster that overlaps with it.
+ * member whose data differs, or another timeline of the same cluster that overlaps with it. Or an operator's request
+ * to make this cluster the one that a restore takes.
  */
-export type Finding = 'damaged' | 'forked' | 'suspect' | 'overlap';
+export type Finding = 'damaged' | 'forked' | 'suspect' | 'overlap' | 'chosen';
 
 type OnListed = (catalogs: readonly Catalog[], finding: Finding | undefined) => void;
 
@@ -80,7 +81,6 @@ export class Audit {
     this.coverage = coverage;
     this.#firstAuthRevision = shipping.tail.authRevision;
     this.#onListed = onListed;
-    shipping.isCovered = () => this.isCovered;
   }
 
   /** Whether everything that was shipped can be restored, with its users and roles. */
@@ -120,7 +120,16 @@ export class Audit {
       this.#listAtMs = clock.monotonicMs() + listPauseMsOf(catalogs);
       // An emptied target is reported when the next segment is shipped.
       const hasBroken = wasWhole && !isWhole(this.coverage) && catalogs.length > 0;
-      const end = isForked ? 'forked' : own && isSuspect(own) ? 'suspect' : overlaps ? 'overlap' : undefined;
+      const isChosen = own?.notes.some((name) => name.startsWith(defaultRequestPrefix(history)));
+      const end = isChosen
+        ? 'chosen'
+        : isForked
+          ? 'forked'
+          : own && isSuspect(own)
+            ? 'suspect'
+            : overlaps
+              ? 'overlap'
+              : undefined;
       this.#onListed(catalogs, end ?? (hasBroken ? 'damaged' : undefined));
       return catalogs;
     };
@@ -136,13 +145,6 @@ export function listPauseMsOf(catalogs: readonly Catalog[]): number {
 export function endedBytesOf(catalogs: readonly Catalog[], wallMs: number): number {
   const ended = catalogs.filter((catalog) => newestKnown(catalog).atMs <= wallMs - endedMsMin);
   return ended.reduce((sum, catalog) => sum + sizeOf(catalog), 0);
-}
-
-/** How many timelines of other clusters with this id keep a restore from choosing the one that is being written. */
-export function rivalCountOf(catalogs: readonly Catalog[], { history, rivals = [] }: Shipping): number {
-  if (!catalogs.some((each) => each.history.id === history.id)) return 0;
-  const passedOver = catalogs.filter((each) => each.copies.length > 0 && rivals.includes(each.history.id));
-  return new Set([...currentTimelines(catalogs), ...passedOver].filter((each) => each.history.id !== history.id)).size;
 }
 
 function isUnproven(window: Window, base: Copy, { position, writer }: Pick<Shipping, 'position' | 'writer'>): boolean {

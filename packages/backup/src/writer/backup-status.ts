@@ -9,6 +9,7 @@ export interface BackupStatus {
   readonly copiedMs: number | undefined;
   /**
    * The age of the oldest change that cannot be restored, by the monotonic clock. A follower notices it after minutes.
+   * It also counts while there are `rivalTimelines`.
    */
   readonly missingMs?: number;
   /** The same as a time; undefined if there is no such change. */

@@ -8,13 +8,14 @@ import type { EncryptionKey } from '../piece/encryption-key.ts';
 import { type Milestones, milestoneAfter } from '../piece/segment.ts';
 import type { BackupSource } from '../source/backup-source.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
-import { Audit, type Coverage, coverageOf, endedBytesOf, endedMsMin, listPauseMsOf, rivalCountOf } from './audit.ts';
+import { Audit, type Coverage, coverageOf, endedBytesOf, endedMsMin, listPauseMsOf } from './audit.ts';
 import type { BackupStatus } from './backup-status.ts';
 import { BaseBackups } from './base-backups.ts';
 import { beginShipping, type Left, rememberMilestones, shippingFromHead, shippingFromNow } from './begin-shipping.ts';
 import { Job } from './job.ts';
 import { KnownPlace } from './known-place.ts';
 import { lastMsOf, Marks } from './marks.ts';
+import { RivalWatch } from './rival-watch.ts';
 import { SavedPoint } from './saved-point.ts';
 import type { Shipping } from './shipping.ts';
 import { OutvotedError, Suspects } from './suspects.ts';
@@ -46,6 +47,7 @@ const restartReasons = {
     'another cluster, such as a clone of this one, writes to the same timeline, so the backups start a new one; give each cluster a target of its own',
   suspect: 'a member whose data differs has written backups, so they start a new timeline with a base backup',
   overlap: 'two leaders have written to different timelines at the same time, so the backups start a new one',
+  chosen: 'this cluster was made the default for restores, so the backups start a new timeline',
   emptied: 'the target had backups of this cluster and has none any more, so the backups start over',
 } as const;
 
@@ -85,6 +87,7 @@ export class BackupWriter {
   readonly #bases: BaseBackups;
   readonly #saved: SavedPoint;
   readonly #suspects: Suspects;
+  readonly #rivals: RivalWatch;
   readonly #limits: { readonly keepMs: number; readonly sizeBytesMax: number };
   readonly #jobs: Readonly<Record<'ship' | 'base' | 'audit' | 'expiry' | 'suspects', Job>>;
   #timer: Timer | undefined;
@@ -101,7 +104,6 @@ export class BackupWriter {
   #left: Left | undefined;
   #nextMilestone = 1;
   #endedBytes = 0;
-  #rivalCount = 0;
   /** What the last listing of the whole target showed, and when the next one is due at the earliest and latest. */
   #survey: { readonly abandonedBytes: number; readonly soonMs: number; readonly lateMs: number } | undefined;
   #restarts = 0;
@@ -128,6 +130,7 @@ export class BackupWriter {
     this.#place = memory && new KnownPlace(memory, this.#context);
     this.#saved = new SavedPoint(this.#context);
     this.#suspects = new Suspects(this.#context);
+    this.#rivals = new RivalWatch(this.#context);
     this.#limits = { keepMs, sizeBytesMax };
     this.#bases = new BaseBackups(this.#context, { everyMs, ...this.#limits });
     const job = (name: string, pauseMsMin: number, pauseMsMax: number) =>
@@ -144,7 +147,8 @@ export class BackupWriter {
   get status(): Required<BackupStatus> {
     const { shipping, coverage } = this.#audit ?? {};
     const jobs = Object.values(this.#jobs);
-    const missingMs = this.#missingMs();
+    const [unsavedMs, rivalMs] = [this.#missingMs(), this.#rivals.ageMs];
+    const missingMs = rivalMs === undefined ? unsavedMs : Math.max(unsavedMs ?? 0, rivalMs);
     const mark = coverage?.isComplete ? shipping?.tail.mark : undefined;
     return {
       isWriting: shipping !== undefined,
@@ -158,7 +162,7 @@ export class BackupWriter {
       sizeBytes: coverage?.sizeBytes ?? 0,
       endedBytes: shipping === undefined ? 0 : this.#endedBytes,
       abandonedBytes: this.#survey?.abandonedBytes ?? 0,
-      rivalTimelines: shipping === undefined ? 0 : this.#rivalCount,
+      rivalTimelines: this.#rivals.count,
       evictions: this.#evictions,
       problem: jobs.find(({ problem }) => problem !== undefined)?.problem,
     };
@@ -235,6 +239,7 @@ export class BackupWriter {
     if (!this.#options.isResponsible()) {
       [this.#audit, this.#expired, this.#coveredMs, this.#survey] = [undefined, undefined, undefined, undefined];
       source.release?.(marks.forgetOlderThan(nowMs - takeoverMsMax) - 1);
+      this.#rivals.count = 0;
       this.#place?.learn();
       this.#saved.follow();
       for (const job of [jobs.ship, jobs.base, jobs.audit, jobs.expiry]) job.forgetProblem();
@@ -344,6 +349,7 @@ export class BackupWriter {
     const mayWait = this.#jobs.ship.consecutiveFailures < beginAttemptsMax;
     const { shipping, reason } = await beginShipping(this.#context, catalogs, this.#left, mayWait);
     if (reason !== undefined) this.#reportRestart(reason);
+    this.#rivals.onListed(catalogs, shipping);
     return this.#use(shipping, coverageOf(catalogs, shipping));
   }
 
@@ -352,35 +358,29 @@ export class BackupWriter {
     const audit: Audit = new Audit(this.#context, shipping, coverage, this.#left, (catalogs, finding) => {
       if (audit !== this.#audit) return;
       if (finding === 'forked') this.#left = { history: shipping.history, isForked: true };
-      if (finding === 'overlap') this.#left = { history: (catalogs[0] ?? shipping).history, isForked: false };
+      if (finding === 'overlap' || finding === 'chosen') {
+        this.#left = { history: (catalogs[0] ?? shipping).history, isForked: false, isChosen: finding === 'chosen' };
+      }
       // The next start reports a suspect member.
       if (finding !== undefined && finding !== 'suspect') this.#reportRestart(finding);
       if (finding !== undefined && finding !== 'damaged') this.#audit = undefined;
       const others = catalogs.filter(({ history }) => history.id !== shipping.history.id);
       this.#endedBytes = endedBytesOf(others, clock.wallMs());
-      if (audit === this.#audit) this.#reportRivals(rivalCountOf(catalogs, shipping));
+      if (audit === this.#audit) this.#rivals.onListed(catalogs, shipping);
       if (audit.isCovered) memory.update({ timelineId: shipping.history.id });
       this.#findExpired(catalogs, shipping);
     });
+    // The next leader may go by the head, and must not be green before it has seen the rivals.
+    shipping.isCovered = () => audit.isCovered && this.#rivals.count === 0;
     this.#audit = audit;
     return audit;
   }
 
   #reportRestart(reason: keyof typeof restartReasons, savedRevision?: number): void {
     const { logger, target } = this.#context;
-    if (reason !== 'replaced') this.#restarts++;
+    if (reason !== 'replaced' && reason !== 'chosen') this.#restarts++;
     const saved = savedRevision === undefined ? {} : { 'saved-revision': savedRevision };
     logger.warn(restartReasons[reason], { 'backup-to': target.url, ...saved });
-  }
-
-  #reportRivals(count: number): void {
-    const { logger, target } = this.#context;
-    if (count > this.#rivalCount) {
-      logger.warn('another cluster with this id has a timeline in the backup target, so a restore needs --point', {
-        'backup-to': target.url,
-      });
-    }
-    this.#rivalCount = count;
   }
 
   async #takeBaseIfDue(): Promise<void> {

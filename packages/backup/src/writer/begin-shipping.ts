@@ -3,6 +3,7 @@ import { type Catalog, isSuspect, newestKnown } from '../catalog/catalog.ts';
 import { type History, isFormat1, newTimeline, notesPrefix, numberOf } from '../catalog/names.ts';
 import { currentTimelines } from '../catalog/spans.ts';
 import type { Milestones } from '../piece/segment.ts';
+import { descentOf, rivalsNamedBy } from '../restore/rivals.ts';
 import { reportDamage } from '../verify/checks.ts';
 import { readHeads } from './heads.ts';
 import {
@@ -31,6 +32,8 @@ export interface Left {
   readonly history: History;
   /** Whether it did so because another cluster has written to it. */
   readonly isForked: boolean;
+  /** Whether an operator has chosen this cluster over that timeline and all before it. */
+  readonly isChosen?: boolean;
 }
 
 /** Continues the cluster's timeline, or else begins one. With `mayWait`, it rejects if a silent member is needed. */
@@ -55,7 +58,12 @@ export async function beginShipping(
   const number = (newest === undefined ? 0 : numberOf(newest.history)) + 1;
   const random = Buffer.from(format.random.bytes(4)).toString('hex');
   const forked = left?.isForked ? left.history : undefined;
-  const rivals = end === undefined ? await rivalsOf(context, catalogs, forked, mayWait) : (end.summary?.rivals ?? []);
+  const isChosen = left?.isChosen && left.history.id === newest?.history.id;
+  const rivals = isChosen
+    ? []
+    : end
+      ? inheritedRivals(catalogs, end.catalog, end)
+      : await rivalsOf(context, catalogs, forked, mayWait);
   const history = newTimeline(source.clusterId, number, clock.wallMs(), random);
   const shipping = await shippingFromNow(context, { history, runMs, rivals });
   // Nothing proves whose an empty base backup is. The writes between it and the next one cannot be restored.
@@ -184,23 +192,33 @@ async function rivalsOf(
   const { source, memory } = context;
   const previous = catalogs.find(({ copies }) => copies.length > 0);
   if (previous === undefined) return [];
-  const end = await readEnd(previous, context).catch(ignoreUnreadable);
-  const { stamp, rivals = [] } = end?.summary ?? {};
+  // The key may have been set since. An object that was merged meanwhile needs another listing.
+  const end = await readEnd(previous, { ...context, format: { ...context.format, allowsUnencrypted: true } }).catch(
+    (error) => (error.code === 'missing' ? Promise.reject(error) : ignoreUnreadable(error)),
+  );
+  const [stamp, rivals] = [end?.summary?.stamp, inheritedRivals(catalogs, previous, end)];
+  const isUnreadable = end === undefined && !isFormat1(previous.history);
   const isForked = forked !== undefined && catalogs.some(({ history }) => history.id === forked.id);
   // Whoever has restored the cluster has made the choice.
-  if (!isForked && source.origin !== undefined && source.origin !== stamp?.origin) return [];
+  if (!isForked && !isUnreadable && source.origin !== undefined && source.origin !== stamp?.origin) return [];
   const { revision } = newestKnown(previous).end;
   const relation = end ? await relationTo(source, end) : source.revision < revision ? 'foreign' : 'unknown';
   // A member that still has its disk remembers the milestones, or the timeline. A clone has the same early milestones.
   const isRemembered = memory.value.timelineId === previous.history.id;
   const isAlike = end && (await hasSameMilestones(context, end, mayWait && relation === 'unknown' && !isRemembered));
   const isKnown = isRemembered || (isAlike === true && rivals.length === 0);
-  const isStranger = isAlike === false || (stamp !== undefined && memory.isDurable && !isKnown);
+  const isStranger = isAlike === false || (!isKnown && (isUnreadable || (stamp !== undefined && memory.isDurable)));
   // A source without a log cannot say that it was restored.
-  const mayBeRestored = stamp === undefined && end?.segment.kind !== 'polled' && source.revision >= revision;
+  const mayBeRestored =
+    !isUnreadable && stamp === undefined && end?.segment.kind !== 'polled' && source.revision >= revision;
   const isRival = revision > 1 && !mayBeRestored && (relation === 'foreign' || (relation === 'unknown' && isStranger));
   // The next leader may have only the early ones.
   if (isAlike && !isRival) await rememberMilestones(context, end?.summary?.milestones);
   const ids = [...rivals, ...(isRival ? [previous.history.id] : []), ...(isForked ? [forked.id] : [])];
   return catalogs.map(({ history }) => history.id).filter((id) => ids.includes(id));
+}
+
+function inheritedRivals(catalogs: readonly Catalog[], from: Catalog, end: SegmentEnd | undefined): readonly string[] {
+  const named = rivalsNamedBy(catalogs.slice(catalogs.indexOf(from)), descentOf(end));
+  return end?.summary?.rivals ?? named.map(({ history }) => history.id);
 }

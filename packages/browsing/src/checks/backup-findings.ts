@@ -13,13 +13,15 @@ export function backupFindings(view: ClusterView): Finding[] {
   const most = (name: string) => Math.max(0, ...members.map((member) => metricOf(member, name) ?? 0));
   const seconds = most('quorate_backup_missing_seconds');
   const [ended, abandoned] = [most('quorate_backup_ended_bytes'), most('quorate_backup_abandoned_bytes')];
+  // Rivals make that gauge count, although the changes are stored.
+  const hasRivals = most('quorate_backup_rival_timelines') > 0;
   const problems = [
     ...(failing.length > 0 ? [`Backups fail at ${namesOf(failing)}.`] : []),
-    ...(seconds > missingSecondsMax ? [`The last ${formatDuration(seconds)} are not backed up.`] : []),
+    ...(seconds > missingSecondsMax && !hasRivals ? [`The last ${formatDuration(seconds)} are not backed up.`] : []),
   ];
   const advice = "Check that the backup target can be reached and has space. The members' logs name the cause.";
   const rivals =
-    'The backup target has a timeline of another cluster with this id: a clone, or this one before it lost its data. So a restore needs --point. Give a clone a target of its own, and remove a timeline only if you do not need its data.';
+    "The backup target may have a timeline of another cluster with this id: a clone, or this one before it lost its data. So a restore needs --point. Give a clone a target of its own. If this cluster has the right data, run backup base --make-default with the timeline that the leader's log names.";
   const notes = [
     ended > 0 &&
       problems.length > 0 &&
@@ -30,7 +32,7 @@ export function backupFindings(view: ClusterView): Finding[] {
   const command = quoratectl(view, 'backup list');
   return [
     ...(problems.length > 0 ? [{ level: 'warning', text: `${problems.join(' ')} ${advice}`, command } as const] : []),
-    ...(most('quorate_backup_rival_timelines') > 0 ? [{ level: 'warning', text: rivals, command } as const] : []),
+    ...(hasRivals ? [{ level: 'warning', text: rivals, command } as const] : []),
     ...notes.map((note) => ({ level: 'note', text: `${note} The list says how to remove them.`, command }) as const),
   ];
 }

@@ -308,7 +308,10 @@ it('backups that never expire are named, and earlier timelines if backups fail',
 });
 
 it('warns of another cluster with the same id in the backup target', () => {
-  const withRivals = (count: number) => shown(three({}, { metrics: `quorate_backup_rival_timelines ${count}\n` }));
+  const withRivals = (count: number) =>
+    shown(
+      three({}, { metrics: `quorate_backup_rival_timelines ${count}\nquorate_backup_missing_seconds ${60 * count}\n` }),
+    );
   expect(withRivals(0)).toEqual([]);
   expect(withRivals(1)).toEqual(like(/^warning: .*another cluster with this id.*needs --point/));
 });

@@ -92,7 +92,16 @@ export function backupCommand(works: BackupWorks): CommandSpec {
         load: works.verify,
       },
       ...(works.base
-        ? [{ name: 'base', short: 'Requests a base backup now, and waits for it', load: works.base }]
+        ? [
+            {
+              name: 'base',
+              short: 'Requests a base backup now, and waits for it',
+              flags: [
+                stringFlag('make-default', '', 'Id of the timeline whose cluster a restore is to take without --point'),
+              ],
+              load: works.base,
+            },
+          ]
         : []),
       ...(works.remove
         ? [

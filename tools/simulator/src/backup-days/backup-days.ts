@@ -1,3 +1,4 @@
+import { requestDefault } from '@quorate/backup/internal';
 import { Database } from '@quorate/bbolt';
 import { outcome } from '../checks/backup-check.ts';
 import { Violation } from '../checks/violation.ts';
@@ -34,6 +35,8 @@ export class BackupDays {
   #troubledMs = 0;
   /** Timelines with a wrong value of a cluster that is gone. */
   readonly #unknowable = new Set<string>();
+  /** Clusters that an operator has made the default. */
+  readonly #chosen = new Set<ClusterModel>();
 
   constructor(world: World) {
     this.#world = world;
@@ -53,6 +56,7 @@ export class BackupDays {
         await this.#calm(Math.min(calmMs, Math.max(0, days * dayMs - world.nowMs)));
       }
       await this.#checkHealing();
+      if (world.random.oneIn(2)) await this.#runClone();
     }
   }
 
@@ -135,14 +139,19 @@ export class BackupDays {
     world.calendar.calmUntil(endMs);
     while (world.nowMs < endMs) {
       await this.#pass(Math.min(2 * hourMs, endMs - world.nowMs), periodMs);
+      if (wasHealthy) this.#checkParted(startMs);
       await this.#check();
     }
+  }
+
+  #checkParted(startMs: number): void {
+    const world = this.#world;
     const late = [...world.target.objects].filter(
       ([name, { storedMs }]) => name.includes('/segments/') && storedMs > startMs + partingMsMax,
     );
     for (const [timeline, segments] of Map.groupBy(late, ([name]) => name.split('/')[1])) {
       const models = new Set(segments.map(([name]) => world.writers.get(name.slice(-8))));
-      if (wasHealthy && models.size > 1) throw new Violation('clones part ways', `two clusters write to ${timeline}`);
+      if (models.size > 1) throw new Violation('clones part ways', `two clusters write to ${timeline}`);
     }
   }
 
@@ -172,40 +181,61 @@ export class BackupDays {
     await this.#restores.any(all);
   }
 
-  /** If the gauge is green, a restore that names nothing gives the cluster, or makes the operator choose. */
+  /** If the gauge is green, a restore that names nothing gives the cluster. */
   async #checkGreen(): Promise<void> {
     const world = this.#world;
     await world.clock.advance(settleMs);
-    const { model, leader } = this.#main;
-    const process = leader?.process;
+    const process = this.#main.leader?.process;
     if (process?.writer.status.missingMs !== 0 || !knowsTarget(world, process) || world.calendar.isCalm) return;
-    // What another cluster has just stored shows in the gauge, or as a rival, after this one's next segment.
-    const othersMs = Math.max(...[...world.storedMs].map(([each, ms]) => (each === model ? 0 : ms)));
-    if (othersMs + settleMs < (world.storedMs.get(model) ?? 0)) await this.#checkNewest();
+    // What another cluster has just stored shows in the gauge once a listing is evaluated, which a slow target delays.
+    const isSlow = !world.target.isHealthy || world.nowMs - this.#troubledMs < periodMs;
+    const knownMs = process.writer.status.sizeBytes === 0 ? 0 : process.listedMs - (isSlow ? periodMs : 0);
+    const isNews = [...world.target.objects].some(
+      ([name, { storedMs }]) => storedMs >= knownMs && this.#isOfOthers(name),
+    );
+    if (!isNews) await this.#checkNewest(false);
   }
 
-  async #checkNewest(): Promise<void> {
-    const { target, owners, writers } = this.#world;
+  #isOfOthers(name: string): boolean {
+    const { owners, writers } = this.#world;
+    const [, timeline = '', folder, rest = ''] = name.split('/');
+    if (folder !== 'segments' && folder !== 'bases') return false;
+    return (writers.get(rest.slice(-8)) ?? owners.get(timeline)) !== this.#main.model;
+  }
+
+  /** If the leader reports rivals, there must be a cause. The operator then makes its cluster the default. */
+  async #settleRivals(): Promise<void> {
+    const world = this.#world;
+    const { rivalTimelines = 0, missingMs } = this.#main.leader?.process?.writer.status ?? {};
+    const own = newestOf(await readPromises(world), this.#main);
+    if (rivalTimelines === 0 || own === undefined) return;
+    if (missingMs === 0) throw new Violation('the gauge is true', 'it is green beside a rival');
+    if (this.models.length === 1 && world.target.damagedMs < 0) {
+      throw new Violation('one cluster has no rival', `${rivalTimelines} are reported`);
+    }
+    await this.#checkNewest(true);
+    const request = await requestDefault(world.target, own.catalog.history, world.nowMs);
+    this.#chosen.add(this.#main.model);
+    world.count('defaults chosen');
+    await this.#calm(2 * hourMs);
+    await world.target.remove([request]);
+  }
+
+  async #checkNewest(hasRivals: boolean): Promise<void> {
+    const { target } = this.#world;
     const { model } = this.#main;
     const all = await readPromises(this.#world);
-    const modelsOf = (name: string) => [owners.get(name.split('/')[1] ?? ''), writers.get(name.slice(-8)) ?? model];
-    const hasOthers = (name: string) => modelsOf(name).some((each) => each !== model);
     const ownSinceMs = model.entries.find(({ author }) => author === model.name)?.atMs ?? 0;
-    const isShared = [...target.objects].some(([name, { storedMs }]) => hasOthers(name) && storedMs >= ownSinceMs);
     const isOld = (name = '') => (target.objects.get(name)?.storedMs ?? ownSinceMs) < ownSinceMs;
     const isLost = all.some(
       ({ window, ...each }) =>
         each.model === model.lost && window.from.revision > 1 && isOld(window.copies[0].parts.at(-1)),
     );
-    // A cluster that began empty, or is restored from the same point again, descends from none of the others.
-    const isStranger = all.some(
-      (each) => each.model !== model && (model.origin === undefined || each.model.origin === model.origin),
-    );
-    const mustChoose = isLost && target.damagedMs < ownSinceMs;
-    await this.#restores.newest(model, model.lastIndex, isShared || isStranger, mustChoose);
+    const mustChoose = isLost && target.damagedMs < ownSinceMs && !this.#chosen.has(model);
+    await this.#restores.newest(model, model.lastIndex, hasRivals, mustChoose);
   }
 
-  /** Ends all faults. Without an operator, the backups must become whole, be verified, and keep to their limits. */
+  /** Ends all faults. The backups must become whole, be verified, and keep to their limits. */
   async #checkHealing(): Promise<void> {
     const world = this.#world;
     const { target, calendar, schedule } = world;
@@ -223,6 +253,7 @@ export class BackupDays {
       if (world.nowMs - healedMs > world.verifyEveryMs + verifierPatienceMs) throw fail(JSON.stringify(status()));
       await this.#calm(2 * hourMs);
     } while (!isVerified());
+    await this.#settleRivals();
     await world.clock.advance(minuteMs);
     const { model, leader } = this.#main;
     const { missingMs, problem, savedRevision } = leader?.process?.writer.status ?? {};
@@ -233,7 +264,7 @@ export class BackupDays {
     if (newest?.last !== model.lastIndex || !(await this.#restores.byPoint(newest, newest.last))?.hasExactState) {
       throw fail(`entry ${model.lastIndex} cannot be restored exactly`);
     }
-    await this.#checkNewest();
+    await this.#checkNewest(false);
     const [unmarked] = [...world.unmarked].filter(
       (name) => target.objects.has(name) && !this.#unknowable.has(name.split('/')[1] ?? ''),
     );
@@ -245,6 +276,18 @@ export class BackupDays {
       throw new Violation('the size limit holds', `the target has ${target.sizeBytes} bytes`);
     }
     world.count('healings');
+  }
+
+  /** Among other faults, a clone seldom continues its original's timeline and lasts until they must have parted. */
+  async #runClone(): Promise<void> {
+    const { clock } = this.#world;
+    await clock.advance(settleMs);
+    const clone = await this.#main.clone(`c${this.models.length + 1}`);
+    if (clone === undefined) return;
+    this.#clusters.push(clone);
+    await clock.advance(settleMs);
+    await this.#calm(2 * partingMsMax);
+    this.#clusters.pop()?.kill();
   }
 
   #anyCluster(): BackedUpCluster {

@@ -196,6 +196,8 @@ export class RestoreCheck {
       ({ timeline }) => (moment.point?.slice(0, 8) ?? moment.timeline ?? timeline) === timeline,
     );
     const isTainted = candidates.some(({ catalog }) => tainted.has(catalog.history.id));
+    // No listing shows a changed byte, and the segment may be the only one that rules out another cluster.
+    const hidesClone = candidates.some(({ catalog }) => catalog.changes.some(({ name }) => target.flipped.has(name)));
     const what = JSON.stringify(moment);
     const bump = this.#random.oneIn(2) ? { bumpRevision } : {};
     let hasReadFlipped = false;
@@ -206,7 +208,8 @@ export class RestoreCheck {
     const content = await restoreContent({ ...format, ...moment, ...bump, target, onDamage }).catch((error) => {
       if (!(error instanceof BackupError)) throw error;
       const excuses: Partial<Record<string, boolean>> = {
-        ambiguous: mayBeAmbiguous || (!moment.point && (isTainted || candidates.some(({ isForked }) => isForked))),
+        ambiguous:
+          mayBeAmbiguous || (!moment.point && (isTainted || hidesClone || candidates.some(({ isForked }) => isForked))),
         unreachable: mayBeUnreachable,
         damaged: hasReadFlipped || isTainted,
       };

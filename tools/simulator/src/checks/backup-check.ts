@@ -37,14 +37,7 @@ export async function checkBackups(backups: Backups, history: AgreedHistory, ran
       }
     }
   }
-  const step = Math.max(...backups.states.keys());
-  await checkPoint(backups, history, step, undefined).catch((error) => {
-    // After compactions, a leader may be unable to prove whose timeline another one is. A restore then asks. The
-    // members must have said so, and the first choice must be right.
-    const [, point] = /--point: (\S+)/.exec(String(error)) ?? [];
-    if (!backups.hasWarnedOfRivals || point === undefined) throw error;
-    return checkPoint(backups, history, step, point);
-  });
+  await checkPoint(backups, history, Math.max(...backups.states.keys()), undefined);
 }
 
 /** Changes are stored without a gap, whatever is compacted, as long as no member has forgotten anything. */

@@ -20,8 +20,6 @@ export class Backups {
   readonly target: BackupTarget;
   /** Whether the place fails sometimes. Ends with the other faults. */
   isUnreliable = true;
-  /** Whether a member has logged that a restore needs `--point`. */
-  hasWarnedOfRivals = false;
   /**
    * The cluster's revision whenever a member lost the changes that it keeps for backups, because it restarted or took
    * over a database. From then on, a compaction may leave a gap.

@@ -216,7 +216,6 @@ export class SimulatedCluster implements MachineHost {
       if (life.clock.isDead) return;
       const detail = fields.reason ?? fields.error ?? fields['member-id'] ?? '';
       this.trace.tell(machine.name, () => `logs "${message}" ${detail}`);
-      if (this.backups && message.endsWith('a restore needs --point')) this.backups.hasWarnedOfRivals = true;
       if (message === 'saved snapshot to disk') this.#snapshots.saved(machine.id, Number(fields['snapshot-index']));
       if (message === 'starting auto compaction') {
         this.history.compactRevision = Math.max(this.history.compactRevision, Number(fields.revision));

@@ -1,0 +1,43 @@
+import type { Catalog } from '../catalog/catalog.ts';
+import { shortIdOf } from '../catalog/names.ts';
+import { currentTimelines } from '../catalog/spans.ts';
+import { rivalsNamedBy } from '../restore/rivals.ts';
+import type { Shipping } from './shipping.ts';
+import type { WriterContext } from './writer-context.ts';
+
+/** Tells a writer whether other timelines keep a restore that names nothing from taking its own. */
+export class RivalWatch {
+  /** How many did so in the last listing. */
+  count = 0;
+  readonly #context: WriterContext;
+  /** By the monotonic clock. */
+  #sinceMs = 0;
+
+  constructor(context: WriterContext) {
+    this.#context = context;
+  }
+
+  /** For how long that has been so, in milliseconds; undefined if it is not. */
+  get ageMs(): number | undefined {
+    return this.count === 0 ? undefined : this.#context.clock.monotonicMs() - this.#sinceMs;
+  }
+
+  onListed(catalogs: readonly Catalog[], { history, tail }: Shipping): void {
+    const { source, clock, logger, target } = this.#context;
+    const [newest] = catalogs;
+    const own = catalogs.find((each) => each.history.id === history.id);
+    if (own === undefined || newest === undefined) return;
+    const descent = own.changes.length === 0 ? undefined : { ...tail, isPolled: source.step === undefined };
+    const rivals = [...currentTimelines(catalogs), ...rivalsNamedBy(catalogs.slice(catalogs.indexOf(own)), descent)];
+    const count = new Set(rivals.filter((each) => each !== own)).size;
+    // Each leader counts from the same time, unless the clock that named the timeline was ahead.
+    if (this.count === 0) this.#sinceMs = clock.monotonicMs() - Math.max(1, clock.wallMs() - newest.history.begunMs);
+    if (count > this.count) {
+      logger.warn('another cluster with this id may have a timeline in the backup target, so a restore needs --point', {
+        'backup-to': target.url,
+        'what-to-do': `give a clone its own target; if this cluster has the right data, run quoratectl backup base --make-default ${shortIdOf(history)}`,
+      });
+    }
+    this.count = count;
+  }
+}
