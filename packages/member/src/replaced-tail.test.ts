@@ -1,5 +1,5 @@
 import { PutRequest } from '@quorate/protocol';
-import { inspectWal } from '@quorate/wal';
+import { validSnapshotRecords } from '@quorate/wal';
 import { expect, it } from 'vitest';
 import { TestCluster, type TestMember } from './testdata/test-cluster.ts';
 
@@ -29,9 +29,7 @@ it('entries that a former leader has replaced do not make it vote for a member t
     keys.push(`key${keys.length}`);
     await b.put(keys.at(-1) as string, 'acknowledged');
     await clock.advance(300);
-    const log = await inspectWal(a.disk, '/data/member/wal');
-    if (log.condition !== 'whole') throw new Error(`the log is ${log.condition}`);
-    snapshotIndex = log.from.index;
+    snapshotIndex = Math.max(...(await validSnapshotRecords(a.disk, '/data/member/wal')).map(({ index }) => index));
   }
   expect(keys.length).toBeLessThan(50);
   a.crash('all');

@@ -1,11 +1,9 @@
 export type { FlushReport } from './append/flusher.ts';
 export {
   hasWal,
-  inspectWal,
   type ReadWalOptions,
   readWal,
   validSnapshotRecords,
-  type WalInspection,
   type WalListing,
 } from './read-wal.ts';
 export type { WalRepair } from './repair.ts';

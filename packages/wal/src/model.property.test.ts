@@ -1,9 +1,10 @@
 import type { Entry, HardState } from '@quorate/protocol';
 import { SeededRandom, SimulatedDisk, VirtualClock } from '@quorate/simulated-ports';
 import { expect, it } from 'vitest';
-import { inspectWal, Wal } from './index.ts';
+import { Wal } from './index.ts';
 import { committedEntries } from './internal.ts';
 import { directory, metadata, origin, someEntries } from './testdata/history.ts';
+import { inspectWal } from './testdata/inspect-wal.ts';
 
 const seeds = process.env.QUORATE_CASES === 'many' ? 500 : 40;
 

@@ -5,7 +5,6 @@ import { RecordType } from './record/record-type.ts';
 import { LogContents, type SnapshotPosition } from './replay/log-contents.ts';
 import { type RecordVisitor, replaySegments } from './replay/segment-replay.ts';
 import { findLogFiles, listSegments } from './segment/segment-list.ts';
-import { WalError } from './wal-error.ts';
 
 /** The contents of a log, read without locking or changing it. */
 export interface WalListing {
@@ -70,32 +69,6 @@ export async function validSnapshotRecords(
   };
   await replaySegments(disk, { ...files, onShort }, visit, new Uint8Array(windowBytes));
   return snapshots.filter(({ index }) => index <= commit);
-}
-
-/** What `Wal.open` would find. */
-export type WalInspection =
-  /** `torn`: opening drops the remains of the last write, which may have been acknowledged if the disk damaged it. */
-  | ({ readonly condition: 'whole' | 'torn'; readonly from: SnapshotPosition } & WalListing)
-  | { readonly condition: 'damaged'; readonly error: WalError }
-  | { readonly condition: 'missing' };
-
-/**
- * Checks the whole log and reads it from its newest valid snapshot on, without locking or changing anything. Rejects
- * only with the disk's own errors.
- */
-export async function inspectWal(disk: Disk, directory: string): Promise<WalInspection> {
-  if (!(await hasWal(disk, directory))) return { condition: 'missing' };
-  try {
-    let from = { index: 0, term: 0 };
-    for (const { index, term } of await validSnapshotRecords(disk, directory)) {
-      if (index >= from.index) from = { index, term };
-    }
-    const listing = await readWal({ disk, directory, from });
-    return { condition: listing.end.torn ? 'torn' : 'whole', from, ...listing };
-  } catch (error) {
-    if (error instanceof WalError) return { condition: 'damaged', error };
-    throw error;
-  }
 }
 
 /** Whether there is a log in the directory. */

@@ -1,8 +1,9 @@
 import { Entry } from '@quorate/protocol';
 import { SeededRandom, SimulatedDisk } from '@quorate/simulated-ports';
 import { expect, it } from 'vitest';
-import { inspectWal, Wal } from './index.ts';
+import { Wal } from './index.ts';
 import { directory, metadata } from './testdata/history.ts';
+import { inspectWal } from './testdata/inspect-wal.ts';
 
 const seeds = process.env.QUORATE_CASES === 'many' ? 1_500 : 100;
 

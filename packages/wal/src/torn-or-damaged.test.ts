@@ -2,8 +2,9 @@ import { readFileSync } from 'node:fs';
 import { Entry } from '@quorate/protocol';
 import { SimulatedDisk, VirtualClock } from '@quorate/simulated-ports';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { inspectWal, readWal, Wal } from './index.ts';
+import { readWal, Wal } from './index.ts';
 import { directory, metadata, openAll, origin, someEntries } from './testdata/history.ts';
+import { inspectWal } from './testdata/inspect-wal.ts';
 
 const segmentBytes = 32_768;
 const path = `${directory}/0000000000000000-0000000000000000.wal`;
