@@ -1,3 +1,4 @@
+export { decodeSyncedEnd, syncedEndName } from '@quorate/wal/internal';
 export type { ClusterView, Machine, Mounts, Network, Peers, Services, Witness } from './assembly/machine.ts';
 export type { InitialCluster, MemberSettings } from './assembly/member-settings.ts';
 export { type RunningMember, runMember } from './assembly/run-member.ts';

@@ -1,2 +1,3 @@
 export { lockLog } from './open-log.ts';
 export { committedEntries, segmentsWith } from './replay/committed-entries.ts';
+export { decodeSyncedEnd, syncedEndName } from './segment/synced-end.ts';

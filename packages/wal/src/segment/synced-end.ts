@@ -8,7 +8,7 @@ export interface SyncedEnd {
 }
 
 /** etcd and earlier releases ignore names that end like this. They only append, so the position stays true. */
-const syncedEndName = 'synced.tmp';
+export const syncedEndName = 'synced.tmp';
 
 /** Sequence and offset as 64-bit numbers, and their checksum. It fits in a sector, so it is never torn. */
 const fileBytes = 20;
@@ -23,7 +23,11 @@ export async function readSyncedEnd(disk: Disk, directory: string): Promise<Sync
   const bytes = Buffer.alloc(fileBytes);
   const file = await disk.open(path, 'read');
   await file.read(bytes, 0).finally(() => file.close());
-  if (bytes.readUInt32LE(16) !== crc32c(bytes, 0, 0, 16)) return undefined;
+  return decodeSyncedEnd(bytes);
+}
+
+export function decodeSyncedEnd(bytes: Buffer): SyncedEnd | undefined {
+  if (bytes.length < fileBytes || bytes.readUInt32LE(16) !== crc32c(bytes, 0, 0, 16)) return undefined;
   return { sequence: Number(bytes.readBigUInt64LE(0)), offset: Number(bytes.readBigUInt64LE(8)) };
 }
 

@@ -1,3 +1,5 @@
+import { decodeSyncedEnd, syncedEndName } from '@quorate/member/internal';
+import { hex16 } from '@quorate/protocol';
 import type { SeededRandom, SimulatedDisk } from '@quorate/simulated-ports';
 import { directories } from '../cluster/disk-trouble.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
@@ -7,7 +9,7 @@ import { mayBeMember, mayLoseData } from './may-lose-data.ts';
 import type { Operator } from './operator.ts';
 
 const databasePath = `${directories.database}/db`;
-const syncedEndPath = `${directories.log}/synced.tmp`;
+const syncedEndPath = `${directories.log}/${syncedEndName}`;
 
 /** After so long, a write has been synced and its acknowledgement has arrived, in milliseconds. */
 const settledMs = 1_500;
@@ -110,8 +112,8 @@ export class BadDisks {
   #damage(machine: SimulatedMember, file: Parameters<typeof damageBlock>[1], random: SeededRandom): void {
     const damage = blockDamages[random.below(blockDamages.length)] as BlockDamage;
     const at = damageBlock(machine.disk, file, damage, random);
-    if (at !== undefined)
-      this.#cluster.trace.tell('fault', () => `${damage} at ${at} in ${file.path} of ${machine.name}`);
+    if (at === undefined) return;
+    this.#cluster.trace.tell('fault', () => `${damage} at ${at} in ${file.path} of ${machine.name}`);
     this.#cluster.disks.damaged(machine);
   }
 
@@ -133,9 +135,8 @@ export class BadDisks {
   }
 }
 
-/** How much of the newest segment is known to be synced. If later writes vanish without a trace, nobody can know. */
+/** How much of the newest segment is known to be synced. Damage beyond that may be just what a power cut leaves. */
 function recordedBytes(disk: SimulatedDisk, segment: string): number {
-  const end = Buffer.from(contentsOf(disk, syncedEndPath));
-  const sequence = end.length >= 16 ? end.readBigUInt64LE(0).toString(16).padStart(16, '0') : undefined;
-  return segment.startsWith(`${directories.log}/${sequence}-`) ? Number(end.readBigUInt64LE(8)) : 0;
+  const end = decodeSyncedEnd(Buffer.from(contentsOf(disk, syncedEndPath)));
+  return end && segment.startsWith(`${directories.log}/${hex16(end.sequence)}-`) ? end.offset : 0;
 }
