@@ -496,6 +496,12 @@ describe('a configuration file', () => {
     expect(config).toMatchObject({ name: 'f', heartbeatIntervalMs: 50, snapshotCount: 10_000, walFilesMax: 5 });
   });
 
+  it('warns of auto-replace without verified peers', async () => {
+    const warnings = async (text: string) => (await messages(['--config-file=c.yml'], file(text))).join();
+    expect(await warnings('auto-replace: true')).toContain('peers are not verified');
+    expect(await warnings('name: f')).not.toContain('peers are not verified');
+  });
+
   it('gets a warning that names the flags and variables without effect', async () => {
     const result = await plan(['--config-file=c.yml', '--force-new-cluster'], {
       ...file('name: f'),

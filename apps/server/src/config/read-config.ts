@@ -4,6 +4,7 @@ import { buildConfig } from './build-config.ts';
 import { type CommandLine, parseCommandLine } from './command-line.ts';
 import { ConfigError, type ConfigNotice } from './config-error.ts';
 import { type Environment, environmentName, readEnvironment, unquoted } from './environment.ts';
+import { isSecure } from './etcd-url.ts';
 import { type FlagInput, type FlagName, type FlagValues, flagDefinition, flagNames } from './flags.ts';
 import { type FormerSetting, formerFlags, refuseRemovedBootstrap, withFormerSettings } from './former-flags.ts';
 import type { ServerConfig, TransportSecurity } from './server-config.ts';
@@ -195,6 +196,17 @@ function adviceFor(config: ServerConfig, values: FlagValues, given: ReadonlySet<
     });
   }
   notices.push(...namesWithoutEffect(config.clientTls, ''), ...namesWithoutEffect(config.peerTls, 'peer-'));
+  const { peerTls, initialAdvertisePeerUrls } = config;
+  const verifiesPeers = peerTls.clientCertAuth || peerTls.trustedCaFile !== '';
+  if (config.autoReplace && !(verifiesPeers && initialAdvertisePeerUrls.some(isSecure))) {
+    notices.push({
+      level: 'warn',
+      message: '--auto-replace cannot replace a member that has lost its disk, because peers are not verified',
+      fields: {
+        'what-to-do': 'use https peer URLs, with --peer-cert-file, --peer-key-file and --peer-trusted-ca-file',
+      },
+    });
+  }
   if (!given.has('data-dir')) {
     notices.push({
       level: 'warn',
