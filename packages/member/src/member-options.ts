@@ -44,6 +44,8 @@ export interface MemberOptions {
     readonly fingerprint?: string | undefined;
   }) => PeerTransport;
   readonly remote: RemoteMembers;
+  /** Asks another member whom it knows. Without it, a member with a new log cannot learn that it has run before. */
+  readonly membersOf?: (urls: readonly string[]) => Promise<readonly ClusterMember[]>;
   readonly auth: AuthOptions;
   /** Filled in by the member, for the caller to read. */
   readonly measures: MemberMeasures;

@@ -70,6 +70,32 @@ describe('a member that may have lost what it acknowledged', { timeout: 300_000 
     },
   );
 
+  it.each([
+    ['the last write of its log', /the log is damaged.*was synced up to/],
+    ['its disk', /has already been bootstrapped.*quoratectl member replace/],
+  ])('stops if it has lost %s, and makes no majority with a member that lags', async (loss, message) => {
+    await using cluster = await Cluster.start([{}, {}, {}]);
+    const [complete, victim, lagging] = cluster.members as Three;
+    await write(lagging, 1);
+    await lagging.stop();
+    await write(complete, 10);
+    const wal = join(victim.dataDir, 'member/wal');
+    const segment = join(wal, readdirSync(wal).find((name) => name.endsWith('.wal')) ?? '');
+    // The record of how far the log is synced follows it with a delay.
+    const recorded = () => Number(readFileSync(join(wal, 'synced.tmp')).readBigUInt64LE(8));
+    await vi.waitFor(() => expect(readFileSync(segment).subarray(0, recorded()).includes('k/9')).toBe(true), patience);
+    await Promise.all([complete.stop('SIGKILL'), victim.stop('SIGKILL')]);
+    if (loss === 'its disk') await victim.wipe();
+    else zero(segment, (bytes) => bytes.indexOf('k/9') & ~511, 4096);
+    victim.restart();
+    if (loss === 'its disk') await vi.waitFor(() => fetch(`${victim.peerUrl}/version`), patience);
+    lagging.restart();
+    expect(await victim.ended()).toMatchObject({ code: 1 });
+    expect(victim.log.tail()).toMatch(message);
+    complete.restart();
+    expect(await keysOf(lagging)).toBe(10);
+  });
+
   it('stops on an older copy of its directory, and with --auto-replace has itself replaced', async () => {
     using authority = new Authority();
     const flags = tlsFlags(authority.issue('member')).filter((flag) => flag.startsWith('--peer-'));

@@ -44,6 +44,7 @@ export const rules: readonly Decision[] = [
   rule({ ...lost, mount: ['unproven'] }, 'stop', 'its files may be on a disk that is not mounted'),
   rule({ ...lost, peers: ['refused'] }, 'stop', 'the others refuse'),
   rule(lost, 'replace', 'a quorum of the others has all acknowledged writes'),
+  rule({ ...empty, marker: ['witness'], peers: ['founding'] }, 'stop', 'it has run here before'),
   rule(empty, 'first-start', 'nothing on its disk says that it has run before'),
   rule({ log: ['short', 'damaged', 'none'] }, 'stop', 'it must not vote with what is left of its log'),
   rule({ database: ['foreign'] }, 'stop', 'only an operator knows whether the log or the database is right'),

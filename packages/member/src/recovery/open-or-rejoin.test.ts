@@ -34,11 +34,14 @@ function machine() {
     if (id === 'damaged') throw new WalError('corrupt', segment, 'the log is damaged');
     return id;
   };
-  const start = async (changes: Partial<Mounts> & { peers?: typeof peers; names?: string[] } = {}) => {
+  const start = async (
+    changes: Partial<Mounts> & { peers?: typeof peers; names?: string[]; autoReplace?: boolean } = {},
+  ) => {
+    const { autoReplace = true } = changes;
     const members = new Map((changes.names ?? ['m1', 'm2', 'm3']).map((name) => [name, [name]]));
     const initialCluster = { members, founding };
     const joiner = {
-      settings: { name: 'm3', dataDirectory: '/data', walDirectory: '/log/wal', autoReplace: true, initialCluster },
+      settings: { name: 'm3', dataDirectory: '/data', walDirectory: '/log/wal', autoReplace, initialCluster },
       machine: {
         clock,
         disk,
@@ -144,6 +147,15 @@ it('a member whose flags name only itself asks the peers in its witness, and nev
   expect(await startAlone(undefined)).toBe('3');
   expect(await startAlone([])).toContain('only if you delete /.data.quorate');
   expect(await startAlone([['m1']])).toBe(`${successorOf(member(3n)).id}`);
+});
+
+it('without --auto-replace, a witness keeps a member from founding again, but not from joining', async () => {
+  const { cluster, peers, start } = machine();
+  const changes = { autoReplace: false, findWitness: async () => ({ path: '/.data.quorate', otherUrls: [] }) };
+  const view = () => Promise.reject(new Error('down'));
+  expect(await start({ ...changes, peers: { ...peers, view } })).toContain('only if you delete /.data.quorate');
+  cluster.members = [member(1n), member(2n), successorOf(member(3n))];
+  expect(await start(changes)).toBe(`${successorOf(member(3n)).id}`);
 });
 
 it('continues a replacement that an earlier release has noted', async () => {

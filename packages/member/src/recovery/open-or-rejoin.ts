@@ -90,18 +90,23 @@ class Rejoin {
     const disk = { log, database, replace, repair: 'on', marker: 'none', mount: 'present', peers: 'unasked' } as const;
     if (decide(disk).action === 'stop') throw damage;
     const initial = (await network.discover?.()) ?? settings.initialCluster;
-    if (decide(disk).action === 'first-start') return bootstrapOf(this.#joiner, initial, walDirectory);
+    const witness = (await Promise.all(roots.map((root) => machine.mounts.findWitness(root)))).find(Boolean);
+    const hint = witness && `it has run here before, and founds a new cluster only if you delete ${witness.path}`;
+    if (decide(disk).action === 'first-start') {
+      const identity = await bootstrapOf(this.#joiner, initial, walDirectory);
+      const peers = identity.state === 'new' && !settings.forceNewCluster ? 'founding' : 'unused';
+      if (!hint || decide({ ...disk, marker: 'witness', peers }).action !== 'stop') return identity;
+      throw failure(`there is no log in ${walDirectory}`, hint);
+    }
 
     const isEmpty = log === 'none' && database === 'none';
     const absence = `there is ${isEmpty ? 'no data' : 'a database, but no log'} in ${dataDirectory}`;
     const error = damage ? problemIn(damage) : absence;
     await this.#recovery.load();
-    const witness = (await Promise.all(roots.map((root) => machine.mounts.findWitness(root)))).find(Boolean);
     const { founding } = initial;
     const { ownUrls, otherUrls } = urlsOf(settings.name, initial);
     // The flags of the first member of a cluster that grew name nobody else.
     const others = new Map([...otherUrls, ...(witness?.otherUrls ?? [])].map((urls) => [`${urls}`, urls]));
-    const hint = witness && `it has run here before, and founds a new cluster only if you delete ${witness.path}`;
     let told = { reason: '', atMs: 0 };
     for (let report: Report = { peers: 'unasked' }; ; ) {
       const marker = this.#recovery.replacing ? 'replacing' : witness ? 'witness' : 'none';

@@ -98,6 +98,40 @@ it.each(['returns', 'is dead'])('after a torn write, a member waits for a while 
   expect(await victim.get('acknowledged')).toBe(fate === 'returns' ? 'by two' : undefined);
 });
 
+it.each(['its first start', 'a later start'])(
+  'a member that has lost its disk and starts alone gives no majority to one that lags, in %s',
+  async (start) => {
+    const { cluster, complete, victim, lagging } = await writtenByTwo();
+    await victim.disk.removeTree('/data');
+    await victim.start();
+    await cluster.clock.advance(3000);
+    if (start === 'a later start') await victim.stop().then(() => victim.start());
+    await lagging.start();
+    await cluster.clock.advance(8000);
+    if (start === 'its first start') {
+      expect(victim.end).toMatchObject({ error: { message: expect.stringContaining('already been bootstrapped') } });
+      await victim.stop().then(() => victim.start());
+    }
+    await cluster.clock.advance(start === 'its first start' ? 70_000 : 20_000);
+    expect(hasLeader(cluster)).toBe(false);
+    await complete.start();
+    await cluster.clock.advance(8000);
+    expect(await lagging.get('acknowledged')).toBe('by two');
+  },
+);
+
+it('a founder that starts late for the first time makes a majority', async () => {
+  const cluster = new RepairingCluster(3);
+  const late = cluster.members[2] as TestMember;
+  for (const member of cluster.members.slice(0, 2)) await member.start();
+  await cluster.clock.advance(5000);
+  await cluster.leader.put('acknowledged', 'by two');
+  cluster.leader.crash();
+  await late.start();
+  await cluster.clock.advance(8000);
+  expect(await late.get('acknowledged')).toBe('by two');
+});
+
 it('a member on an older copy ends when the leader shows that, and remembers it', async () => {
   const cluster = await RepairingCluster.started(3);
   const victim = cluster.followers[0] as TestMember;

@@ -28,7 +28,8 @@ export class RepairingCluster extends TestCluster {
 
   override optionsOf(member: TestMember): MemberOptions {
     const repair = this.repair && { fetchDatabase: this.#fetch.bind(this), hashOf: async (urls: readonly string[], _request: DatabaseRequest, revision: number) => this.#at(urls).member.hashForPeer(revision), damage: this.#damage, ...this.repair };
-    return { ...super.optionsOf(member), scrubBytesPerSecond: 2 ** 20, repair };
+    const membersOf = async (urls: readonly string[]) => this.#at(urls).member.state.membership.list();
+    return { ...super.optionsOf(member), scrubBytesPerSecond: 2 ** 20, repair, membersOf };
   }
 
   /** Waits until a member ends because of damage, and starts it again as the server does. */
