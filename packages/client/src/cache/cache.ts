@@ -15,8 +15,9 @@ export interface CacheOptions {
 export interface CacheEvents {
   event: [WatchEvent];
   /**
-   * The range was read again, because the history in between had been compacted, or the cluster was started empty,
-   * restored or replaced. The differences were emitted as events. The revision may be lower than before.
+   * The range was read again, because the history in between had been compacted, the cluster was started empty,
+   * restored or replaced, or the keys could not be compared. The differences were emitted as events. The revision may
+   * be lower than before.
    */
   resync: [revision: number];
   /**
@@ -24,7 +25,7 @@ export interface CacheEvents {
    * known state.
    */
   stale: [Error];
-  /** Follows `stale`: the cache has caught up with the store. */
+  /** Follows `stale`: the cache has caught up, and has compared all its keys with the store's or read them again. */
   current: [revision: number];
   error: [Error];
   end: [];

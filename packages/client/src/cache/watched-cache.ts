@@ -101,8 +101,7 @@ export class WatchedCache extends EventEmitter<CacheEvents> implements Cache {
       try {
         const seen = await this.#load();
         failures = 0;
-        await this.#follow(seen);
-        break;
+        if ((await this.#follow(seen)) === 'ended') break;
       } catch (error) {
         if (this.#signal.aborted) break;
         if (isEtcdError(error) && error.code === 'compacted') continue;
@@ -164,8 +163,12 @@ export class WatchedCache extends EventEmitter<CacheEvents> implements Cache {
     this.emit('current', this.#revision);
   }
 
-  /** Reads the store's current revision and waits until the watch has reached it. */
-  async #catchUp(): Promise<void> {
+  /**
+   * Reads the store's current revision and waits until the watch has reached it.
+   *
+   * @param onDiffering if given, the keys are compared too, and it is called unless they are shown to be the same
+   */
+  async #catchUp(onDiffering?: () => void): Promise<void> {
     this.#catchingUp?.abort();
     this.#catchingUp = new AbortController();
     const signal = AbortSignal.any([this.#signal, this.#catchingUp.signal]);
@@ -178,16 +181,43 @@ export class WatchedCache extends EventEmitter<CacheEvents> implements Cache {
         await sleep(backoffMs(attempts), signal).catch(() => undefined);
       }
     }
-    if (!signal.aborted) this.#becomeCurrent();
+    const isSame = onDiffering === undefined || (await this.#equalsStore(signal).catch(() => false));
+    if (signal.aborted) return;
+    if (isSame) this.#becomeCurrent();
+    else onDiffering?.();
   }
 
-  async #follow(seen: SeenHistory): Promise<void> {
+  /**
+   * Compares all keys and values with the store's at the cache's revision. A restored cluster uses revisions again, so
+   * nothing less shows that the watch has resumed on the same history.
+   */
+  async #equalsStore(signal: AbortSignal): Promise<boolean> {
+    signal.throwIfAborted();
+    // The watch goes on meanwhile, and does not change this list.
+    const cached = this.#keys.list();
+    let count = 0;
+    for await (const { kvs } of this.#store.kv.pages(this.#selector, { revision: this.#revision, signal })) {
+      for (const kv of kvs) if (this.#filter(kv) && !isSameKv(kv, cached[count++])) return false;
+    }
+    return count === cached.length;
+  }
+
+  async #follow(seen: SeenHistory): Promise<'ended' | 'differing'> {
     const options: ContinuingOptions = { startRevision: this.#revision + 1, signal: this.#signal, seen };
     const watcher = this.#store.watch(this.#selector, options);
     this.#watcher = watcher;
-    watcher.on('interrupted', (error) => this.#becomeStale(error));
+    let outcome: 'ended' | 'differing' = 'ended';
+    let wasInterrupted = false;
+    const onDiffering = () => {
+      outcome = 'differing';
+      void watcher.close();
+    };
+    watcher.on('interrupted', (error) => {
+      wasInterrupted = true;
+      this.#becomeStale(error);
+    });
     watcher.on('created', () => {
-      if (this.#isStale) void this.#catchUp();
+      if (this.#isStale) void this.#catchUp(wasInterrupted ? onDiffering : undefined);
     });
     try {
       for await (const { events, revision } of watcher.batches()) {
@@ -195,6 +225,7 @@ export class WatchedCache extends EventEmitter<CacheEvents> implements Cache {
         this.#moveTo(revision);
         for (const change of changes) this.emit('event', change);
       }
+      return outcome;
     } finally {
       this.#watcher = undefined;
       this.#catchingUp?.abort();
@@ -229,6 +260,17 @@ export class WatchedCache extends EventEmitter<CacheEvents> implements Cache {
     this.#waiting.push({ revision, resolve });
     return promise;
   }
+}
+
+function isSameKv(one: KeyValue, other: KeyValue | undefined): boolean {
+  return (
+    one.modRevision === other?.modRevision &&
+    one.createRevision === other.createRevision &&
+    one.version === other.version &&
+    one.lease === other.lease &&
+    Buffer.compare(one.key, other.key) === 0 &&
+    Buffer.compare(one.value, other.value) === 0
+  );
 }
 
 /** Keys and values are views into the buffer of a whole response. Copying them lets that buffer be freed. */

@@ -85,6 +85,44 @@ describe.each(servers)('after %s has lost only writes outside the range', (kind)
   }, 120_000);
 });
 
+describe.each(servers)('after %s has repeated the last write at the same revision', (kind) => {
+  it('only the caches whose older keys or values differ reload', async () => {
+    await using server = await ServerProcess.start(kind);
+    await using proxy = await TcpProxy.start(server.port);
+    await using client = new EtcdClient({ endpoints: proxy.endpoint });
+    const write = async (age: string) => {
+      await using writer = new EtcdClient({ endpoints: server.endpoint });
+      await writer.kv.put('value/a', age);
+      await writer.kv.put(`key/${age}`, '1');
+      await writer.kv.put('same/hidden', age);
+      for (const key of ['value/z', 'key/z', 'same/z']) await writer.kv.put(key, '1');
+    };
+    await write('old');
+    await using values = client.cache(prefix('value/'));
+    await using keys = client.cache(prefix('key/'));
+    await using same = client.cache(prefix('same/'), { filter: ({ key }) => text(key) !== 'same/hidden' });
+    const caches = [values, keys, same];
+    await Promise.all(caches.map((cache) => cache.waitFor(7)));
+    const whenCurrent = caches.map((cache) => {
+      const heard: string[] = [];
+      cache.on('resync', () => heard.push('resync'));
+      const pairs = () => cache.list().map(({ key, value }) => `${text(key)}=${text(value)}`);
+      return new Promise((resolve) => cache.once('current', () => resolve([...heard, ...pairs()])));
+    });
+
+    proxy.refuse();
+    await server.restartEmpty();
+    await write('new');
+    proxy.refuse(false);
+
+    expect(await Promise.all(whenCurrent)).toEqual([
+      ['resync', 'value/a=new', 'value/z=1'],
+      ['resync', 'key/new=1', 'key/z=1'],
+      ['same/z=1'],
+    ]);
+  }, 120_000);
+});
+
 it.runIf(servers.includes('etcd'))(
   "a watch that etcd's proxy has joined to another resumes on an idle cluster",
   async () => {
