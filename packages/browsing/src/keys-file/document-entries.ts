@@ -174,7 +174,12 @@ function wrapped(part: Part): Part | undefined {
 function textOf(part: Part, what: string): string {
   // Programs such as jq write `null` for a field that is missing.
   if (part.kind === 'text' || (part.kind === 'literal' && part.text !== 'null')) return part.text;
-  throw new Mistake(part.offset, `${what} must be text: put it in quotes`);
+  const found = part.kind === 'literal' ? 'null' : part.kind === 'list' ? 'a list' : 'a map';
+  const remedy =
+    found === 'null'
+      ? 'If it is empty, write "", or (.value // "") in jq'
+      : 'Write nested keys in full, such as "/a/b", and a document as one string, in YAML after |';
+  throw new Mistake(part.offset, `${what} must be text, not ${found}${what === 'the value' ? `. ${remedy}` : ''}`);
 }
 
 function fieldsOf(part: Part, names: readonly string[]): Fields {

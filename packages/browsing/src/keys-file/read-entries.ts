@@ -17,6 +17,7 @@ export function readEntries(file: Uint8Array, options: ReadOptions = {}): FileEn
     const offsets = new Map<string, number>();
     const entries = entriesIn(text, options);
     refuseHiddenBase64(entries);
+    warnOfBase64Values(entries, options);
     const leased = entries.filter(({ hasLease }) => hasLease).length;
     if (leased > 0) {
       options.warn?.(
@@ -51,6 +52,17 @@ function refuseHiddenBase64(entries: readonly FoundEntry[]): void {
   if (found === undefined) return;
   const decoded = quoted(decoder.decode(fromBase64(found.text)));
   throw new Mistake(found.offset, `the keys look like base64: ${quoted(found.text)} would be ${decoded}`, true);
+}
+
+/** Only the keys may have been decoded. But secrets are often stored in base64, so no value is refused or shown. */
+function warnOfBase64Values(entries: readonly FoundEntry[], { warn, encodingAdvice }: ReadOptions): void {
+  const decoder = new TextDecoder();
+  const assumed = entries.filter((entry) => entry.isAssumedText);
+  if (!assumed.every(({ value }) => isBase64(decoder.decode(value)))) return;
+  const isReadable = (text: string) => /^([^\p{C}\ufffd]|[\t\r\n])+$/u.test(text.slice(0, 1000));
+  if (!assumed.some(({ value }) => isReadable(decoder.decode(fromBase64(decoder.decode(value)))))) return;
+  const remedy = 'To store them decoded, leave the keys in base64 too.';
+  warn?.(`All values look like base64, but are read as text. ${remedy}${encodingAdvice ? ` ${encodingAdvice}.` : ''}`);
 }
 
 function entriesIn(text: string, options: ReadOptions): FoundEntry[] {
