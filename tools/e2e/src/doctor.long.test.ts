@@ -252,6 +252,9 @@ describe.concurrent('a member that', () => {
     expect((await ctl(member, 'doctor')).stdout).toMatch(
       /holds 1,100 leases without keys for a client at 127.0.0.1.*\n.*lease prune 127.0.0.1/,
     );
+    expect(await ctl(member, 'lease', 'prune', 'leeky')).toMatchObject({
+      stderr: expect.stringContaining('No member knows a client "leeky"'),
+    });
     expect(await prune()).toBe('1,100 leases without keys revoked\n');
     expect((await ctl(member, 'lease', 'list')).stdout).toMatch(/^found 1 leases/);
   });

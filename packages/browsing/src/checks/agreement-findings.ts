@@ -20,9 +20,13 @@ export function agreementOf({ members }: ClusterView): Agreement | undefined {
     return { revision: 0, text: `etcd and earlier releases take no part in comparing keys: ${namesOf(others)}.` };
   }
   const revision = Math.min(...revisions);
-  const text =
-    revision > 0 ? `All members agree up to revision ${revision}.` : 'Not all members are known to agree yet.';
-  return { revision, text };
+  if (revision <= 0) return { revision, text: 'Not all members are known to agree yet.' };
+  const latest = Math.max(...members.map(({ status }) => status?.revision ?? 0));
+  // The comparison gets no further while a member is missing or differs.
+  const isRunning = members.every((member) => member.status && !metricOf(member, 'quorate_differing_members'));
+  const rest =
+    isRunning && revision < latest ? ` The comparison is still running: the cluster is at revision ${latest}.` : '';
+  return { revision, text: `All members agree up to revision ${revision}.${rest}` };
 }
 
 /** Members whose keys differ without a verdict, and endpoints that belong to another cluster. */

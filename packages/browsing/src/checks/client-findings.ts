@@ -1,6 +1,6 @@
 import type { ActivityCaller, ActivityHolder } from '@quorate/protocol/internal';
 import type { ClusterSource } from './cluster-source.ts';
-import { type ClusterView, type MemberView, metricOf, nameOf } from './cluster-view.ts';
+import { type ClusterView, type MemberView, metricOf, nameOf, namesOf } from './cluster-view.ts';
 import { quoratectl, quoted } from './commands.ts';
 import type { Finding } from './finding.ts';
 import { formatCount, plural } from './format.ts';
@@ -31,11 +31,13 @@ interface LagJson {
 export async function readClients(
   source: ClusterSource,
   member: MemberView,
+  members: readonly MemberView[],
 ): Promise<Pick<MemberView, 'laggingWatches' | 'holders'>> {
   const hasSlow = Boolean(metricOf(member, 'etcd_debugging_mvcc_slow_watcher_total'));
-  const hasMany = ['mvcc_watcher', 'lease_granted'].some(
-    (name) => (metricOf(member, `etcd_debugging_${name}_total`) ?? 0) >= heldMany,
-  );
+  const counts = (name: string) => members.map((each) => metricOf(each, `etcd_debugging_${name}_total`) ?? 0);
+  // Every member counts all grants, but only its own watches.
+  const watches = counts('mvcc_watcher').reduce((sum, count) => sum + count, 0);
+  const hasMany = Math.max(watches, ...counts('lease_granted')) >= heldMany;
   if (member.status?.build === undefined || !(hasSlow || hasMany)) return {};
   type Json = { lagging?: readonly LagJson[]; holders?: readonly HolderJson[] };
   const { lagging = [], holders = [] } = await source.call<Json>('activity/status', {}, member.id);
@@ -68,38 +70,33 @@ export function callerText({ user, commonName, address }: Partial<ActivityCaller
  * These are notes, because one sample cannot tell a leak from a need, or a stuck watch from one that is catching up.
  */
 export function clientFindings(view: ClusterView): Finding[] {
-  return [...lagFindings(view), ...view.members.flatMap((member) => leakFindings(view, member))];
+  return [...lagFindings(view), ...leakFindings(view)];
 }
 
-function leakFindings(view: ClusterView, member: MemberView): Finding[] {
-  const byClient = Map.groupBy(member.holders ?? [], ({ caller }) => callerText(hostOf(caller)));
-  // A client with a pool of connections leaks on each of them.
-  const holders = [...byClient.values()].flatMap((all) => {
-    const large = all.filter((each) => Math.max(each.emptyLeases, each.watches) >= heldMany);
-    const sum = (field: 'emptyLeases' | 'watches') => all.reduce((total, each) => total + each[field], 0);
-    return large.length === 1
-      ? large
-      : [{ caller: hostOf(all[0]?.caller), emptyLeases: sum('emptyLeases'), watches: sum('watches') }];
-  });
-  return holders.flatMap(({ caller, emptyLeases, watches }) => {
-    const has = (what: string) =>
-      `${nameOf(member)} holds ${what} for ${callerText(caller)}. If that grows, the client leaks them.`;
-    const findings: Finding[] = [];
-    if (emptyLeases >= heldMany) {
+/** A client with a pool of connections leaks on each of them, and so at several members. */
+function leakFindings(view: ClusterView): Finding[] {
+  const held = view.members.flatMap((member) => (member.holders ?? []).map((holder) => ({ ...holder, member })));
+  const clients = [...Map.groupBy(held, ({ caller }) => callerText(hostOf(caller))).values()];
+  return clients.flatMap((all) =>
+    (['emptyLeases', 'watches'] as const).flatMap((field): Finding[] => {
+      const sum = (some: typeof all) => some.reduce((total, each) => total + each[field], 0);
+      if (sum(all) < heldMany) return [];
+      // One connection is named if it alone is to blame.
+      const large = all.find((each) => each[field] >= heldMany && sum(all) - each[field] < heldMany);
+      const blamed = large ? [large] : all.filter((each) => each[field] > 0);
+      const caller = large ? large.caller : hostOf(blamed[0]?.caller);
+      const members = [...new Set(blamed.map(({ member }) => member))];
+      const has = (what: string) =>
+        `${namesOf(members)} ${members.length > 1 ? 'hold' : 'holds'} ${formatCount(sum(blamed))} ${what} for ${callerText(caller)}. If that grows, the client leaks them.`;
+      if (field === 'watches') {
+        const text = `${has('watches')} They end when it is restarted.`;
+        return [{ level: 'note', text, command: quoratectl(view, 'top --cluster') }];
+      }
       const client = caller?.address || caller?.user || caller?.commonName;
       const command = client ? `lease prune ${client.startsWith('-') ? '-- ' : ''}${quoted(client)}` : 'top --cluster';
-      findings.push({
-        level: 'note',
-        text: has(`${formatCount(emptyLeases)} leases without keys`),
-        command: quoratectl(view, command),
-      });
-    }
-    if (watches >= heldMany) {
-      const text = `${has(`${formatCount(watches)} watches`)} They end when it is restarted.`;
-      findings.push({ level: 'note', text, command: quoratectl(view, 'top --cluster') });
-    }
-    return findings;
-  });
+      return [{ level: 'note', text: has('leases without keys'), command: quoratectl(view, command) }];
+    }),
+  );
 }
 
 /** Without the port. IPv6 addresses are in brackets. */

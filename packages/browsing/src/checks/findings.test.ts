@@ -53,7 +53,11 @@ it('members agree up to the lowest revision that one of them has confirmed, unle
     return agreementOf({ timeMs: 0, clusterId: 'c', servingId: '1', members, alarms: [] })?.text;
   };
   const upTo = (revision: number) => `quorate_agreed_revision ${revision}\n`;
-  expect(textFor(upTo(9), upTo(7))).toBe('All members agree up to revision 7.');
+  expect(textFor(upTo(50), upTo(50))).toBe('All members agree up to revision 50.');
+  expect(textFor(upTo(9), upTo(7))).toBe(
+    'All members agree up to revision 7. The comparison is still running: the cluster is at revision 50.',
+  );
+  expect(textFor(`${upTo(9)}quorate_differing_members 1\n`, upTo(7))).toBe('All members agree up to revision 7.');
   expect(textFor(upTo(9), upTo(0))).toBe('Not all members are known to agree yet.');
   expect(textFor(upTo(9), '')).toBe('etcd and earlier releases take no part in comparing keys: m2.');
   expect(textFor('', '')).toBeUndefined();
@@ -270,6 +274,32 @@ it('a certificate is one finding, however many members and files have it', () =>
   expect(having(certificate('ca', 'old', -1), certificate('ca', 'new', 900))).toEqual(like(/^warning: .*or remove it/));
   const clients = having(...[...'abcdefgh'].map((name) => certificate('client', name, 5)));
   expect(clients.slice(5)).toEqual(like(/3 more client certificates expire within 28 d/));
+});
+
+it('a write that is too large for an almost empty quota is not blamed on what fills it', () => {
+  const prefixQuotas = [{ prefix: 'a/', usedBytes: 0, limitBytes: MiB, refusals: 1 }];
+  expect(shown(three({}, { prefixQuotas }))).toEqual(like(/^warning: Writes below a. are too large .* smaller values/));
+});
+
+it('leases and watches are added up by host and user, over all connections and members', () => {
+  const holder = (user: string, port: number, count: number) => ({
+    caller: { user, commonName: '', address: `10.0.0.7:${port}` },
+    leases: count,
+    emptyLeases: count,
+    watches: count,
+  });
+  const holding = (...each: ReturnType<typeof holder>[]) =>
+    shown(each.map((one, at) => ({ ...member(at + 1), holders: [one] })));
+  expect(holding(holder('a', 1, 512), holder('a', 2, 512), holder('a', 3, 176))).toEqual(
+    like(
+      /^note: m1, m2 and m3 hold 1,200 leases without keys for a at 10.0.0.7\. .* lease prune 10.0.0.7$/,
+      /^note: m1, m2 and m3 hold 1,200 watches for a at 10.0.0.7\. /,
+    ),
+  );
+  expect(holding(holder('a', 1, 512), holder('b', 2, 512), holder('a', 3, 176))).toEqual([]);
+  expect(holding(holder('a', 1, 5), holder('a', 2, 1000), holder('a', 3, 5))).toEqual(
+    like(/^note: m2 holds 1,000 leases .* lease prune 10.0.0.7:2$/, /^note: m2 holds 1,000 watches/),
+  );
 });
 
 it('members that reject writes for lack of memory are reported', () => {

@@ -9,18 +9,17 @@ async function problemsWith(
   metrics = '',
   withNotes = false,
 ): Promise<string[]> {
-  const header = { member_id: '1' };
   const answers: Record<string, object> = {
-    'cluster/member/list': { header, members: [{ ID: '1', name: 'm1', clientURLs: ['http://m1:2379'] }] },
-    'maintenance/status': { header, version: '3.7.0', leader: '1' },
+    'cluster/member/list': { members: [{ ID: '1', name: 'm1', clientURLs: ['http://m1:2379'] }] },
+    'maintenance/status': { version: '3.7.0', leader: '1' },
     'build/status': { version: '0.1.0', commit: 'a' },
     ...changes,
   };
   const source: ClusterSource = {
-    async call<Answer>(path: string) {
+    async call<Answer>(path: string, _request: object, memberId = '1') {
       const answer = answers[path] ?? {};
       if (answer instanceof Error) throw answer;
-      return answer as Answer;
+      return { ...answer, header: { member_id: memberId } } as Answer;
     },
     fetchText: async () => metrics,
     keyText: (key) => new TextDecoder().decode(key),
@@ -63,4 +62,15 @@ it('a watch that is far behind, or whose client does not read, gets a note', asy
   expect(await notesWith({ lagging: [lag('10')] })).toEqual([]);
   expect(await notesWith({ lagging: [lag('2000')] }, 0)).toEqual([]);
   expect(await notesWith(new Error('permission denied'))).toEqual([]);
+});
+
+it('members are asked who holds their watches if they have many together', async () => {
+  const members = ['1', '2', '3'].map((id) => ({ ID: id, name: `m${id}`, clientURLs: [`http://m${id}:2379`] }));
+  const changes = {
+    'cluster/member/list': { members },
+    'activity/status': { holders: [{ caller: { user: 'ann', address: 'c:1' }, watches: '400' }] },
+  };
+  expect(await problemsWith(changes, 'etcd_debugging_mvcc_watcher_total 400\n', true)).toContainEqual(
+    expect.stringMatching(/^note: m1, m2 and m3 hold 1,200 watches for ann at c\./),
+  );
 });

@@ -47,10 +47,14 @@ interface StatusJson {
 export async function readCluster(source: ClusterSource, earlier?: ClusterView): Promise<ClusterView> {
   const gaps: Gap[] = [];
   const list = await source.call<{ header: HeaderJson; members?: readonly MemberJson[] }>('cluster/member/list', {});
-  const [alarms, members] = await Promise.all([
+  const [alarms, read] = await Promise.all([
     alarmsOf(source).catch(noteGap(gaps, 'the alarms')),
     Promise.all((list.members ?? []).map((member) => viewOf(source, member, gaps))),
   ]);
+  // Clients lead only to notes, so a user who may not see them must not get another exit status.
+  const members = await Promise.all(
+    read.map(async (member) => ({ ...member, ...(await readClients(source, member, read).catch(() => undefined)) })),
+  );
   const view = {
     timeMs: Date.now(),
     clusterId: hexId(list.header.cluster_id ?? '0'),
@@ -108,9 +112,7 @@ async function viewOf(source: ClusterSource, member: MemberJson, gaps: Gap[]): P
   }
   // Before 3.6, the status lacks the quota.
   const quotaBytes = status.quotaBytes || metricOf({ ...responding, metrics }, 'etcd_server_quota_backend_bytes');
-  // They lead only to a note, so a user who may not see them must not get another exit status.
-  const clients = await readClients(source, { ...responding, metrics }).catch(() => undefined);
-  return { ...responding, status: { ...status, quotaBytes }, metrics, certificates, prefixQuotas, ...clients };
+  return { ...responding, status: { ...status, quotaBytes }, metrics, certificates, prefixQuotas };
 }
 
 async function certificatesOf(source: ClusterSource, member: MemberView): Promise<readonly Certificate[]> {

@@ -147,6 +147,11 @@ function prefixFindings(view: ClusterView): Finding[] {
     const { share = 0, limitBytes = 0 } = quotas[0] ?? {};
     const refusals = quotas.reduce((sum, quota) => sum + (quota.refusals ?? 0), 0);
     if (share < quotaShareMax && refusals === 0) return [];
+    if (share < 0.5) {
+      // Most of the quota is free, so there is little to gain by making room.
+      const text = `Writes below ${prefix} are too large for its quota of ${formatBytes(limitBytes)}, of which ${formatShare(share)} is in use. Rejected in the last ten minutes: ${plural(refusals, 'write')}. Write smaller values, or raise --quota-prefix.`;
+      return [{ level: 'warning', text }];
+    }
     const lately = refusals > 0 ? `: ${plural(refusals, 'write')} in the last ten minutes` : '';
     return [
       {

@@ -29,5 +29,9 @@ export async function leasePrune(context: CommandContext): Promise<number> {
     }
   }
   io.stdout.write(`${plural(leases, 'lease')} without keys ${request.dryRun ? 'would be revoked' : 'revoked'}\n`);
+  if (leases === 0 && !hasFailed) {
+    const advice = 'Check the name: top --cluster shows who holds leases';
+    io.stderr.write(`No member knows a client ${JSON.stringify(client)} with leases that have no keys. ${advice}\n`);
+  }
   return hasFailed ? exitCode.error : exitCode.ok;
 }
