@@ -26,6 +26,8 @@ export interface DiskOperation {
   readonly path: string;
   /** Bytes read or written; the new size for `truncate`; 0 otherwise. */
   readonly bytes: number;
+  /** Where in its file a write begins. */
+  readonly position?: number;
 }
 
 /** A fault in an operation. */

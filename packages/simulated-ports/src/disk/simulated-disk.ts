@@ -207,9 +207,15 @@ export class SimulatedDisk implements Disk, FileDevice {
    * @internal Performs a counted operation. `effect` runs during the call; the promise settles when the operation is
    * over.
    */
-  async perform<T>(kind: OperationKind, path: string, bytes: number, effect: (shortTo?: number) => T): Promise<T> {
+  async perform<T>(
+    kind: OperationKind,
+    path: string,
+    bytes: number,
+    effect: (shortTo?: number) => T,
+    position?: number,
+  ): Promise<T> {
     const operation = this.#count(kind, path, bytes);
-    const result = this.#takeEffect(operation, effect);
+    const result = this.#takeEffect(position === undefined ? operation : { ...operation, position }, effect);
     const life = this.#life;
     await this.#duration(operation);
     if (life !== this.#life) throw powerError(path);

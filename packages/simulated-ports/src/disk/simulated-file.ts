@@ -7,7 +7,13 @@ export interface FileDevice {
   readonly hasSlowReads: boolean;
   readonly powered: boolean;
   /** Settles when the operation is over. `effect` runs during the call. */
-  perform<T>(kind: OperationKind, path: string, bytes: number, effect: (shortTo?: number) => T): Promise<T>;
+  perform<T>(
+    kind: OperationKind,
+    path: string,
+    bytes: number,
+    effect: (shortTo?: number) => T,
+    position?: number,
+  ): Promise<T>;
   performNow<T>(kind: OperationKind, path: string, bytes: number, effect: () => T): T;
   /** Throws `no-space` if there is no room for `growthBytes` more. */
   reserve(path: string, growthBytes: number): void;
@@ -62,14 +68,15 @@ export class SimulatedFile implements DiskFile {
   async writeAll(sources: readonly Uint8Array[], position: number): Promise<void> {
     this.#checkUsable('write', true);
     const total = sources.reduce((sum, source) => sum + source.length, 0);
-    await this.#disk.perform('write', this.path, total, (shortTo = total) => {
+    const write = (shortTo = total) => {
       this.#disk.reserve(this.path, position + shortTo - this.#node.size);
       let done = 0;
       for (const source of sources) {
         this.#node.write(source.subarray(0, Math.max(0, shortTo - done)), position + done);
         done += Math.min(source.length, Math.max(0, shortTo - done));
       }
-    });
+    };
+    await this.#disk.perform('write', this.path, total, write, position);
   }
 
   async writeDurably(sources: readonly Uint8Array[], position: number): Promise<void> {

@@ -1,6 +1,8 @@
 import type { DiskOperation, Fault, FaultPlan, SeededRandom, Survival } from '@quorate/simulated-ports';
 import { between } from './link-weather.ts';
 
+const sectorBytes = 512;
+
 /** The log and the database can be on separate disks, which fail independently. */
 export type DiskPart = 'log' | 'database' | 'all';
 
@@ -69,7 +71,7 @@ export class DiskTrouble {
   };
 
   readonly faults: FaultPlan = (operation: DiskOperation): Fault | undefined => {
-    const { kind, path } = operation;
+    const { kind, path, position = 0 } = operation;
     this.onOperation(operation);
     const isCut = this.operationsToPowerCut !== undefined && --this.operationsToPowerCut <= 0;
     const survival = isCut ? 'some' : this.crashesAt?.(operation);
@@ -85,7 +87,9 @@ export class DiskTrouble {
       return { kind: 'fail', code: 'io' };
     }
     if (!this.isFull) return undefined;
-    if (kind === 'write') return { kind: 'short-write', bytes: this.#random.below(2048), code: 'no-space' };
+    // A file system runs out of whole blocks. A record that ended within a sector would rightly pass for damage.
+    const bytes = Math.max(0, sectorBytes * this.#random.below(5) - (position % sectorBytes));
+    if (kind === 'write') return { kind: 'short-write', bytes, code: 'no-space' };
     return kind === 'create' || kind === 'make-directory' ? { kind: 'fail', code: 'no-space' } : undefined;
   };
 }
