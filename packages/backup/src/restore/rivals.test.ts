@@ -59,3 +59,21 @@ it('a writer rules out no rival if the segments of the timeline before cannot be
   expect(writer.status.rivalTimelines).toBe(1);
   await expect(empty.restore()).rejects.toMatchObject({ code: 'ambiguous' });
 });
+
+it('a timeline that arrives late is no rival for a leader whose log is too short for a stamp', async () => {
+  const cluster = await LoggedCluster.create();
+  const { target } = cluster;
+  const former = cluster.start();
+  await cluster.write(20);
+  former.stop();
+  const late = new Map(target.objects);
+  target.objects.clear();
+  cluster.requestAt = () => undefined;
+  const writer = cluster.start();
+  await cluster.write(3);
+  for (const [name, content] of late) target.objects.set(name, content);
+  await cluster.write(90);
+  await cluster.clock.advance(10_000);
+  expect(writer.status).toMatchObject({ missingMs: 0, rivalTimelines: 0, restarts: 1 });
+  expect((await cluster.restore()).content).toEqual(cluster.content);
+});

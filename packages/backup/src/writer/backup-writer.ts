@@ -359,7 +359,8 @@ export class BackupWriter {
       if (audit !== this.#audit) return;
       if (finding === 'forked') this.#left = { history: shipping.history, isForked: true };
       if (finding === 'overlap' || finding === 'chosen') {
-        this.#left = { history: (catalogs[0] ?? shipping).history, isForked: false, isChosen: finding === 'chosen' };
+        const why = finding === 'chosen' ? { isChosen: true } : { overlaps: (this.#left?.overlaps ?? 0) + 1 };
+        this.#left = { history: (catalogs[0] ?? shipping).history, isForked: false, ...why };
       }
       // The next start reports a suspect member.
       if (finding !== undefined && finding !== 'suspect') this.#reportRestart(finding);

@@ -18,6 +18,9 @@ import { tailOf } from './read-batch.ts';
 import { Shipping } from './shipping.ts';
 import type { WriterContext } from './writer-context.ts';
 
+/** A former leader's objects may arrive late again. What goes on after this many new timelines is a clone. */
+const overlapsMax = 2;
+
 export interface Begun {
   readonly shipping: Shipping;
   /**
@@ -34,6 +37,8 @@ export interface Left {
   readonly isForked: boolean;
   /** Whether an operator has chosen this cluster over that timeline and all before it. */
   readonly isChosen?: boolean;
+  /** How often in a row it has left one because another timeline overlapped with it. */
+  readonly overlaps?: number;
 }
 
 /** Continues the cluster's timeline, or else begins one. With `mayWait`, it rejects if a silent member is needed. */
@@ -167,11 +172,16 @@ export async function overlapsWithItself(
   shipping: Shipping,
   left: Left | undefined,
 ): Promise<boolean> {
+  if (!shipping.hasStored) return false;
+  const settled = (left?.overlaps ?? overlapsMax) < overlapsMax ? undefined : left;
   for (const catalog of currentTimelines(catalogs)) {
-    if (catalog.history.id === shipping.history.id || !isLater(catalog.history, left)) continue;
+    if (catalog.history.id === shipping.history.id || !isLater(catalog.history, settled)) continue;
     const end = await readEnd(catalog, context).catch(ignoreUnreadable);
     const { stamp, rivals = [] } = end?.summary ?? {};
-    if (end === undefined || stamp === undefined || shipping.tail.stamp === undefined) continue;
+    if (end === undefined) continue;
+    // Just after a snapshot, the log has no entry for a stamp.
+    const hasStamps = stamp !== undefined && shipping.tail.stamp !== undefined;
+    if (!hasStamps && !(await hasSameMilestones(context, end))) continue;
     if (rivals.some((id) => !shipping.rivals?.includes(id))) continue;
     const relation = await relationTo(context.source, end);
     if (relation === 'unknown' ? await hasSameMilestones(context, end) : relation !== 'foreign') return true;
