@@ -4,6 +4,7 @@ import * as fs from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { inspect, promisify } from 'node:util';
 import { inRepository } from '../programs/repository.ts';
+import { skippedTests } from './expected-failures.ts';
 import { PublicNames } from './public-names.ts';
 
 /** Failures by name, with the start of the reason. */
@@ -167,6 +168,7 @@ function configOf(include: readonly string[]): object {
     resolve: { alias: { '@quorate/real-etcd': inRepository('tools/real-etcd/src/index.ts') } },
     test: {
       include,
+      testNamePattern: `^${skippedTests.map(({ name }) => `(?!${name})`).join('')}`,
       globalSetup: namesTools ? ['apps/ctl/src/e2e/tool-names.ts'] : [],
       server: { deps: { external: [/\/dist\//] } },
       maxWorkers: 3,

@@ -5,13 +5,21 @@
 export const expectedFailures: readonly { readonly names: RegExp; readonly reason: string }[] = [
   // Wrong results that were corrected.
   {
-    names: /: as etcdctl, (with wrong arguments and with no server |step by step --prefix get from$)/,
+    names: /: as etcdctl, with wrong arguments and with no server |\/compare-.* --prefix get from$/,
     reason: 'the usage has the format of etcd 3.7',
   },
   {
-    names: /: as etcdctl, step by step .*\bwatch /,
-    reason: 'an interrupt ends the process by its signal, as with etcd',
+    names: /: as etcdutl (completion bash --nope|foo|defrag|defrag --nope|snapshot restore .* --bump-revision x)$/,
+    reason: 'an error is printed once',
   },
+  { names: /: as etcdutl snapshot restore( \$FILE)?$/, reason: '--data-dir has a default, as in etcd 3.7' },
+  { names: /: as etcdutl completion$/, reason: 'it fails without a shell, as in etcd 3.7' },
+  { names: /\/compare-tls.* -w fields get foo --hex$/, reason: '--hex applies to ids, as in etcd 3.7' },
+  {
+    names: /\/compare-.* (-w json watch x --rev 1$|with no server --endpoints http:\/\/127\.0\.0\.1:9 )/,
+    reason: 'an empty list is `null` in JSON, as in etcd 3.7',
+  },
+  { names: /\/compare-.*\bwatch .*--rev 2/, reason: 'an interrupt ends a watch by its signal, as with etcd' },
   { names: /connectTimeoutMs: two seconds unless given/, reason: 'a call waits for a server as long as it may take' },
   {
     names: /run-ctl\.test\.ts: the environment is (shown with --debug|read as files)/,
@@ -20,10 +28,6 @@ export const expectedFailures: readonly { readonly names: RegExp; readonly reaso
   { names: /: a custom resource is shown as YAML/, reason: 'a bare `yes` is a boolean, as it is for kubectl' },
   { names: /: drops an endpoint for another domain$/, reason: 'the error has the text of etcd' },
   { names: /soon answer a write that was lost with the leader$/, reason: 'the write is proposed again, and succeeds' },
-  {
-    names: /^apps\/ctl\/src\/e2e\/compare-(proxy|quorate|three-members)\.test\.ts: .*\bwatch .*--rev 2/,
-    reason: 'an interrupt ends a watch by its signal, as with etcd',
-  },
   {
     names: /^packages\/bbolt\/src\/(copy\.test\.ts: a copy that ends early|read-error\.test\.ts: a (bucket|commit) )/,
     reason: 'a read that fails only once is repeated, and succeeds',
@@ -76,4 +80,14 @@ export const expectedFailures: readonly { readonly names: RegExp; readonly reaso
     names: /^apps\/ctl\/src\/main\.test\.ts: an old Node|^packages\/wal\/src\/kill\.test\.ts: /,
     reason: 'they start a source file that is not public',
   },
+  { names: /: .* a watch that fails without an error listener /, reason: 'its program asks for the sources' },
+  {
+    names: /: a lone member, which keeps no old log entries, takes in a second one/,
+    reason: "in the test's network, the late stop of a crashed member disconnects its successor",
+  },
+];
+
+/** Tests that are not run, because their failure makes the rest of their file fail. */
+export const skippedTests: readonly { readonly name: string; readonly reason: string }[] = [
+  { name: 'handshakes that end with the connection are reported once', reason: 'the log says more; it keeps its port' },
 ];
