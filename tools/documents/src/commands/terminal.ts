@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 
 /** A command has failed if it neither ends nor becomes ready within this time. */
-const commandMsMax = 60_000;
+const commandMsMax = 180_000;
 
 /** The message a member prints once it serves clients. */
 const memberIsReady = 'ready to serve client requests';
