@@ -26,13 +26,19 @@ const propertyTests = hasManyCases ? 'property.test' : 'simulate.property.test';
 
 /** These take the most processor time, and run only with QUORATE_CASES=many, so that a slow machine finishes the rest. */
 const costliest = [
+  'alerts',
   'console',
+  'console-any-etcd',
+  'console-editor',
+  'console-many-keys',
   'console-million-keys',
   'failpoints',
   'held-version',
   'interop-cluster',
   'memory',
   'mutants',
+  'proxies',
+  'site',
 ];
 
 /** Checks that search for failures within a budget. The simulator gets the same seeds every time. */

@@ -1,1 +1,5 @@
-export { default } from '../../vitest.shared.ts';
+import { mergeConfig } from 'vitest/config';
+import shared from '../../vitest.shared.ts';
+
+/** Several clusters share the processors, so a test that takes half a minute alone may take minutes. */
+export default mergeConfig(shared, { test: { testTimeout: 300_000 } });
