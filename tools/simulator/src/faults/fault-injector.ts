@@ -262,14 +262,16 @@ export class FaultInjector {
   }
 
   /** Nothing is in the system's cache, so a synchronous read would hold up the whole member. */
-  #slowReads({ disk, trouble, name }: SimulatedMember): () => void {
+  #slowReads(machine: SimulatedMember): () => void {
+    const { disk, trouble, name, member } = machine;
     const before = disk.slowReads;
     disk.hasSlowReads = trouble.slowPart !== 'log';
     return () => {
       trouble.slowMsMax = 0;
       disk.hasSlowReads = false;
       const reads = disk.slowReads - before;
-      if (reads <= slowReadsMax) return;
+      // A start reads synchronously, and holds up nobody.
+      if (reads <= slowReadsMax || !member || machine.member !== member) return;
       this.#cluster.violations.add('a member does not stand still while it reads', `${name} did so ${reads} times`);
     };
   }
