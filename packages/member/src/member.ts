@@ -14,7 +14,7 @@ import type { LoggedRequests, RequestKind } from './entry/request-envelope.ts';
 import type { Leadership } from './leadership/leadership.ts';
 import type { LeaseRequests } from './lease/lease-requests.ts';
 import { type MemberEnd, MemberEnds } from './member-end.ts';
-import { explained } from './member-error.ts';
+import { explained, MemberError } from './member-error.ts';
 import type { MemberMeasures } from './member-measures.ts';
 import { type MemberOptions, requestTimeoutMsOf } from './member-options.ts';
 import { type MemberParts, memberParts } from './member-parts.ts';
@@ -158,16 +158,26 @@ export class Member {
   /** Publishes name and client URLs, retrying until it succeeds. Resolves with false if the member stops first. */
   async publish(): Promise<boolean> {
     const isStopped = () => this.#stopped || this.#hasFailed;
+    const { abstention, leadership, reads } = this.#parts;
+    const catchUp = async () => {
+      const isLed = await leadership.until(
+        () => leadership.hasLeader || isStopped(),
+        requestTimeoutMsOf(this.#options),
+      );
+      if (!isLed) throw new MemberError('timeout');
+      await reads.barrier();
+    };
     const isPublished = await publish({
       ...this.#options,
       memberId: this.id,
       clusterId: this.clusterId,
       isStopped,
+      prepare: () => abstention.fillNewLog(catchUp, isStopped),
       nextInstall: () => this.#parts.exchange.nextInstall,
       propose: (request, raw) => this.propose('clusterMemberAttrSet', request, raw),
     });
     // If this fails, the doubt stays until the next start.
-    if (isPublished) await this.#parts.abstention.caughtUp(isStopped).catch(() => {});
+    if (isPublished) await abstention.caughtUp(isStopped).catch(() => {});
     return isPublished;
   }
 

@@ -1,6 +1,7 @@
 import fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import { DiskError } from '@quorate/ports';
 import { diskChecks } from '@quorate/simulated-ports';
 import { afterAll, describe, expect, it } from 'vitest';
@@ -30,6 +31,20 @@ it('only the owner may read what it creates', async () => {
   expect(fs.statSync(`${directory}/a`).mode & 0o777).toBe(0o700);
   expect(fs.statSync(`${directory}/a/b`).mode & 0o777).toBe(0o700);
   expect(fs.statSync(`${directory}/a/b/f`).mode & 0o777).toBe(0o600);
+});
+
+it('a file keeps its birth through a write and a rename, and a copy has another', async ({ skip }) => {
+  const directory = freshDirectory();
+  fs.writeFileSync(`${directory}/a`, 'one');
+  const birth = await disk.birthOf(`${directory}/a`);
+  if (birth === undefined) skip('this file system records no time of creation');
+  // File times advance in steps of some milliseconds.
+  await setTimeout(30);
+  fs.appendFileSync(`${directory}/a`, 'two');
+  fs.renameSync(`${directory}/a`, `${directory}/b`);
+  fs.cpSync(`${directory}/b`, `${directory}/c`, { preserveTimestamps: true });
+  expect(await disk.birthOf(`${directory}/b`)).toBe(birth);
+  expect([birth, undefined]).not.toContain(await disk.birthOf(`${directory}/c`));
 });
 
 it('reports a directory that cannot be created', async () => {

@@ -60,6 +60,14 @@ export class NodeDisk implements Disk {
     }
   }
 
+  async birthOf(path: string): Promise<bigint | undefined> {
+    const look = (at: string) => attempt('look at', at, fs.promises.stat(at, { bigint: true }));
+    const { birthtimeNs, ctimeNs } = await look(path);
+    // Where the system call for it is missing or forbidden, Node gives every file the time of its last change instead.
+    const isReal = birthtimeNs !== ctimeNs || (await look('/').then((root) => root.birthtimeNs !== root.ctimeNs));
+    return isReal && birthtimeNs > 0n ? birthtimeNs : undefined;
+  }
+
   async makeDirectory(path: string): Promise<void> {
     await attempt('create directory', path, makeDirectories(path));
   }

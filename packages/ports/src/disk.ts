@@ -77,6 +77,11 @@ export interface Disk {
   listInPages?(path: string): AsyncIterable<string[]>;
   /** Whether the path is a file or a directory; undefined if it does not exist. */
   kind(path: string): Promise<'file' | 'directory' | undefined>;
+  /**
+   * When a file was created; undefined if the file system does not record that. A rename keeps it, and a copy has its
+   * own. Only equality has a meaning.
+   */
+  birthOf?(path: string): Promise<bigint | undefined>;
   /** Creates a directory and any missing parents, with mode 0700. Does nothing if it exists. */
   makeDirectory(path: string): Promise<void>;
   /** Renames a file or directory; replaces an existing file at `to`. */

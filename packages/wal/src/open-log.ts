@@ -5,6 +5,7 @@ import { keepBroken, type WalRepair } from './repair.ts';
 import { LogContents, type SnapshotPosition } from './replay/log-contents.ts';
 import { type LogEnd, replaySegments } from './replay/segment-replay.ts';
 import { findLogFiles, listSegments, segmentsFrom } from './segment/segment-list.ts';
+import { isCopy } from './segment/synced-end.ts';
 import { corrupt, WalError } from './wal-error.ts';
 
 /** A log that is locked and ready for appending. */
@@ -31,7 +32,7 @@ export async function openLog(
   from: SnapshotPosition,
   segmentBytes: number,
   onShort: ((problem: string) => void) | undefined,
-  beforeRepair?: (metadata: Uint8Array) => Promise<void>,
+  onDoubt?: (doubt: 'torn' | 'copied', metadata: Uint8Array) => Promise<void>,
 ): Promise<ReadLog> {
   // Check this before locking, which would create the lock file even if there is no log.
   segmentsFrom(directory, await listSegments(disk, directory), from.index);
@@ -51,7 +52,8 @@ export async function openLog(
     if (metadata === undefined) throw corrupt(end.segment.path, 0, 'it does not say which member it belongs to');
     const tail = await disk.open(end.segment.path, 'read-write');
     opened.push(tail);
-    if (end.torn) await beforeRepair?.(metadata);
+    if (await isCopy(disk, directory, files.synced)) await onDoubt?.('copied', metadata);
+    else if (end.torn) await onDoubt?.('torn', metadata);
     const repaired = end.torn ? await keepBroken(disk, end) : undefined;
     await settleTail(tail, end, segmentBytes);
     await disk.syncDirectory(directory);

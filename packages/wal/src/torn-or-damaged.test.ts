@@ -185,6 +185,21 @@ it('entries that follow a synced snapshot are no proof that the commit indexes b
   expect(await conditionOf(contents().fill(0, 512, 1_024))).toBe('torn');
 });
 
+it('a copy of a log is doubted once, and a log that was renamed is not', async () => {
+  const wal = await create(new VirtualClock());
+  await wal.append(state(0), someEntries(1, 0, 1));
+  await wal.close();
+  const doubtsIn = async (directory: string) => {
+    const doubts: string[] = [];
+    const onDoubt = async (doubt: string) => void doubts.push(doubt);
+    await (await Wal.open({ disk, directory, segmentBytes, from: origin, onDoubt })).wal.close();
+    return doubts;
+  };
+  for (const each of disk.paths()) disk.place(each.replace(directory, '/copy'), disk.contents(each) as Uint8Array);
+  await disk.rename(directory, '/renamed');
+  expect([await doubtsIn('/renamed'), await doubtsIn('/copy'), await doubtsIn('/copy')]).toEqual([[], ['copied'], []]);
+});
+
 describe('a log that lost its end is damaged', () => {
   it.each(['a fifth of a second later', 'after closing'])('%s', async (when) => {
     const clock = new VirtualClock();
@@ -195,7 +210,7 @@ describe('a log that lost its end is damaged', () => {
     if (when === 'after closing') await wal.append(state(1), []).then(() => clock.advance(100));
     await wal.append(undefined, someEntries(1, 1, 1));
     await (when === 'after closing' ? wal.close() : clock.advance(200));
-    disk.crash('all');
+    disk.crash('none');
     disk.place(path, older);
     await expectRefused('but was synced up to byte');
   });

@@ -53,8 +53,11 @@ export interface CreateWalOptions extends WalOptions {
 export interface OpenWalOptions extends WalOptions {
   /** The snapshot after which to start reading; index 0 and term 0 for the whole log. */
   readonly from: SnapshotPosition;
-  /** Awaited before a torn write is cut off, since a later `open` cannot tell that there was one. */
-  readonly beforeRepair?: (metadata: Uint8Array) => Promise<void>;
+  /**
+   * Told if the log may lack synced writes: it ends in a torn one, or its files are copies. Awaited before anything is
+   * changed, since a later `open` cannot tell.
+   */
+  readonly onDoubt?: (doubt: 'torn' | 'copied', metadata: Uint8Array) => Promise<void>;
   /** Accepts a log whose only fault is that it ends before what was synced, and is told so. */
   readonly onShort?: ((problem: string) => void) | undefined;
 }
@@ -115,17 +118,10 @@ export class Wal {
    * nothing is changed.
    */
   static async open(options: OpenWalOptions): Promise<OpenedWal> {
-    const { disk, directory, from, segmentBytes = defaultSegmentBytes, beforeRepair } = options;
+    const { disk, directory, from, segmentBytes = defaultSegmentBytes, onDoubt } = options;
     let shortfall: string | undefined;
     const onShort = options.onShort && ((problem: string) => (shortfall = problem));
-    const { log, hardState, entries, repaired } = await openLog(
-      disk,
-      directory,
-      from,
-      segmentBytes,
-      onShort,
-      beforeRepair,
-    );
+    const { log, hardState, entries, repaired } = await openLog(disk, directory, from, segmentBytes, onShort, onDoubt);
     const wal = new Wal(options, log);
     // A short log stays recognizable until it is written to, in case the caller gives up.
     if (shortfall === undefined || options.noSync) await wal.#files.saveEnd();

@@ -44,31 +44,33 @@ function zero(path: string, startOf: (bytes: Buffer) => number, length: number):
 }
 
 describe('a member that may have lost what it acknowledged', { timeout: 300_000 }, () => {
-  it.each(['has a hole', 'is an older copy'])(
-    'does not vote if its database has no header, and its log %s',
-    async (fault) => {
-      await using cluster = await Cluster.start([{}, {}, {}]);
-      const [complete, victim, lagging] = cluster.members as Three;
-      await lagging.stop();
-      const rollBack = keep(victim, 'member/wal');
-      await write(complete, 100);
-      await Promise.all([complete.stop('SIGKILL'), victim.stop('SIGKILL')]);
-      const wal = join(victim.dataDir, 'member/wal');
-      const segment = join(wal, readdirSync(wal).find((name) => name.endsWith('.wal')) ?? '');
-      if (fault === 'has a hole') zero(segment, (bytes) => bytes.indexOf('k/30') & ~4095, 4096);
-      else rollBack();
-      zero(join(victim.dataDir, 'member/snap/db'), () => 0, 8192);
-      lagging.restart();
-      await vi.waitFor(() => fetch(`${lagging.peerUrl}/version`), patience);
-      victim.restart();
-      if (fault === 'has a hole') {
-        expect(await victim.ended()).toMatchObject({ code: 1 });
-        expect(victim.log.tail()).toMatch(/the log is damaged.*quoratectl member replace/);
-      } else await victim.log.waitFor('waits for all voters before it votes', patience.timeout);
-      complete.restart();
-      for (const member of cluster.members.filter(({ isRunning }) => isRunning)) expect(await keysOf(member)).toBe(100);
-    },
-  );
+  it.each([
+    ['has a hole', 'has no header'],
+    ['is an older copy', 'has no header'],
+    ['is an older copy', 'is as old'],
+  ])('does not vote if its log %s, and its database %s', async (fault, database) => {
+    await using cluster = await Cluster.start([{}, {}, {}]);
+    const [complete, victim, lagging] = cluster.members as Three;
+    await Promise.all([lagging.stop(), victim.stop()]);
+    const rollBack = keep(victim, database === 'is as old' ? 'member' : 'member/wal');
+    victim.restart();
+    await write(complete, 100);
+    await Promise.all([complete.stop('SIGKILL'), victim.stop('SIGKILL')]);
+    const wal = join(victim.dataDir, 'member/wal');
+    const segment = join(wal, readdirSync(wal).find((name) => name.endsWith('.wal')) ?? '');
+    if (fault === 'has a hole') zero(segment, (bytes) => bytes.indexOf('k/30') & ~4095, 4096);
+    else rollBack();
+    if (database === 'has no header') zero(join(victim.dataDir, 'member/snap/db'), () => 0, 8192);
+    lagging.restart();
+    await vi.waitFor(() => fetch(`${lagging.peerUrl}/version`), patience);
+    victim.restart();
+    if (fault === 'has a hole') {
+      expect(await victim.ended()).toMatchObject({ code: 1 });
+      expect(victim.log.tail()).toMatch(/the log is damaged.*quoratectl member replace/);
+    } else await victim.log.waitFor('waits for all voters before it votes', patience.timeout);
+    complete.restart();
+    for (const member of cluster.members.filter(({ isRunning }) => isRunning)) expect(await keysOf(member)).toBe(100);
+  });
 
   it.each([
     ['the last write of its log', /the log is damaged.*was synced up to/],

@@ -42,6 +42,7 @@ it('a member waits quietly while it applies a backlog, and warns of other failur
     clientUrls: [],
     logger: { ...silentLogger, warn: (_, fields) => warnings.push(fields?.error) },
     isStopped: () => false,
+    prepare: async () => {},
     nextInstall: () => new Promise(() => {}),
     propose: async () => {
       const code = refusals[attempts++];

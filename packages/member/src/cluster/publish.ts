@@ -17,6 +17,8 @@ export interface PublishOptions {
   readonly logger: Logger;
   readonly failpoints?: Failpoints | undefined;
   readonly isStopped: () => boolean;
+  /** Awaited before each attempt. */
+  readonly prepare: () => Promise<void>;
   /** Resolves when the member next installs a leader's database. */
   readonly nextInstall: () => Promise<void>;
   readonly propose: (request: ClusterMemberAttrSetRequest, raw: Uint8Array) => Promise<unknown>;
@@ -30,6 +32,7 @@ export async function publish(options: PublishOptions): Promise<boolean> {
   while (!isStopped()) {
     try {
       await failpoints?.hit('beforePublishing');
+      await options.prepare();
       const applied = propose(request, ClusterMemberAttrSetRequest.encode(request)).then(() => true);
       // If the database includes the entry, this member never applies it, and would wait for the timeout.
       if (!(await Promise.race([applied, options.nextInstall()]))) continue;

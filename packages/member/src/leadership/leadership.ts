@@ -141,6 +141,7 @@ export class Leadership {
   stop(): void {
     this.#lost?.cancel();
     this.#lostListeners.clear();
+    for (const waiter of [...this.#waiters]) waiter();
   }
 
   // The texts are those of etcd's raft, because operators and tools search the log for them.

@@ -1,16 +1,20 @@
 import { mark, recoveryAdvice } from '@quorate/ports';
 import { foundingTerm, hexId, MessageType, type RaftMessage } from '@quorate/protocol';
 import type { RawNode } from '@quorate/raft';
-import { FatalMemberError, IncompleteLogError } from '../member-error.ts';
+import { FatalMemberError, IncompleteLogError, MemberError } from '../member-error.ts';
 import type { MemberOptions } from '../member-options.ts';
 import type { BootedMember } from './boot-member.ts';
+import type { RecoveryState } from './recovery-state.ts';
 import { hasRun } from './successor.ts';
 
-/**
- * For how many election timeouts a member holds out. A crash and damage look alike in the last write, and waiting for
- * ever would let a power cut and one dead member stop the cluster. An older copy of all files looks like any restart.
- */
-const patience = { none: 3, torn: 60, unchecked: Number.POSITIVE_INFINITY };
+/** For how many election timeouts a member without a doubt holds out: a disk's older snapshot looks like a restart. */
+const patienceElections = 3;
+
+const doubts = {
+  torn: 'its last write was incomplete',
+  copied: 'its log is a copy, which may be an old one',
+  unchecked: 'it has lost files since it last caught up',
+};
 
 interface Parts {
   readonly node: RawNode;
@@ -31,16 +35,15 @@ export class Abstention {
   #untilMs: number | undefined;
   #toldMs = Number.NEGATIVE_INFINITY;
   #isOutdated = false;
-  #isCaughtUp = false;
-  /** While no leader has written to its log: whether a leader was heard, and what the others know about this member. */
-  #hasHeardLeader = false;
-  #isKnownToHaveRun = false;
-  readonly #candidates = new Map<bigint, 'asked' | 'cleared'>();
+  #isNew: boolean;
+  /** While the log is new: those with whom it could form a majority, and what the others have said since. */
+  readonly #electors = new Map<bigint, 'asked' | 'cleared' | 'has-run'>();
 
   constructor(options: MemberOptions, booted: BootedMember, parts: Parts) {
     this.#options = options;
     this.#booted = booted;
     this.#parts = parts;
+    this.#isNew = booted.recovery.notes.isNew === true;
     if (!booted.isRestart) this.#untilMs = Number.NEGATIVE_INFINITY;
   }
 
@@ -59,76 +62,80 @@ export class Abstention {
       );
     }
     if (this.#isOutdated) return false;
-    if (type === MessageType.MsgHeartbeat || type === MessageType.MsgApp) this.#hasHeardLeader = true;
     if (type === MessageType.MsgVote || type === MessageType.MsgPreVote) {
       this.#logEnds.set(from, message);
-      return this.#isLogItsFirst(message) && this.#mayElect(message);
+      return this.#isLogItsFirst(from, message.logTerm) && this.#mayElect(message);
     }
     if (reject || (type !== MessageType.MsgVoteResp && type !== MessageType.MsgPreVoteResp)) return true;
     const index = this.#booted.storage.lastIndex();
     const own = { index, logTerm: this.#booted.storage.term(index) ?? 0 };
     // Whoever grants a vote has no more than the candidate.
     if (!this.#logEnds.has(from)) this.#logEnds.set(from, own);
-    return this.#mayElect(own);
+    return this.#isLogItsFirst(from, own.logTerm) && this.#mayElect(own);
+  }
+
+  /**
+   * Call it before the member publishes itself. A new log first gets all that is committed. So if the others have seen
+   * this member run while its log is new, it has lost an earlier one.
+   */
+  async fillNewLog(catchUp: () => Promise<void>, isStopped: () => boolean): Promise<void> {
+    if (!this.#isNew) return;
+    await catchUp();
+    await this.#noteOnceLogged({ isNew: undefined }, isStopped);
+    this.#isNew = false;
   }
 
   /** Call it when the member has applied an entry that it proposed after its start, and so all earlier ones. */
   async caughtUp(isStopped: () => boolean): Promise<void> {
-    const { recovery, state } = this.#booted;
-    this.#isCaughtUp = true;
-    if (recovery.notes.doubt) {
-      // A follower applies entries before its log has them, but a commit waits for the log.
-      await state.flush();
-      if (!isStopped() && !this.#isOutdated) await recovery.note({ doubt: undefined, acknowledged: undefined });
-    }
+    const { doubt } = this.#booted.recovery.notes;
+    if (doubt) await this.#noteOnceLogged({ doubt: undefined, acknowledged: undefined }, isStopped);
     this.#untilMs = Number.NEGATIVE_INFINITY;
   }
 
-  /**
-   * A member that has lost its disk passes for new if it starts while the others are down. So a founder's new log
-   * asks whether it has run before it votes in a cluster that has had a leader. The candidate repeats its request.
-   */
-  #isLogItsFirst({ from, logTerm }: RaftMessage): boolean {
-    const { log, storage, isRestart, layout } = this.#booted;
-    const { node } = this.#parts;
-    // A member that joins has no entries yet, and has asked the cluster at its start.
-    const isFounder = log.snapshot.index === 0 && node.basicStatus().lastIndex > 0;
-    const isNew = isFounder && (storage.term(storage.lastIndex()) ?? 0) <= foundingTerm;
-    if (!isNew || this.#isCaughtUp || logTerm <= foundingTerm || !this.#options.membersOf) return true;
-    if (!this.#isKnownToHaveRun) {
-      if (!this.#candidates.has(from)) void this.#askAround(from, this.#options.membersOf);
-      return this.#candidates.get(from) === 'cleared';
-    }
-    // It may have published itself through a leader whose entries it never got. That is a doubt as after a torn write.
-    if (isRestart || this.#hasHeardLeader) return true;
-    this.#endOutdated(
-      `member ${hexId(node.id)} has already been bootstrapped, but there was no log in ${layout.walDirectory}`,
-    );
-    return false;
+  async #noteOnceLogged(changes: RecoveryState['notes'], isStopped: () => boolean): Promise<void> {
+    // A follower applies entries before its log has them, but a commit waits for the log.
+    await this.#booted.state.flush();
+    if (isStopped() || this.#isOutdated) throw new MemberError('stopped');
+    await this.#booted.recovery.note(changes);
   }
 
-  async #askAround(candidateId: bigint, membersOf: NonNullable<MemberOptions['membersOf']>): Promise<void> {
-    const { id: ownId } = this.#parts.node;
-    const listed = this.#booted.state.membership.list();
-    const others = (listed.length > 0 ? listed : this.#options.bootstrap.members).filter(({ id }) => id !== ownId);
-    this.#candidates.set(candidateId, 'asked');
-    const views = await Promise.all(others.map(({ peerUrls }) => membersOf(peerUrls).catch(() => undefined)));
-    const wasSeen = views.flat().some((member) => member?.id === ownId && hasRun(member));
-    if (wasSeen && !this.#isKnownToHaveRun && !this.#isCaughtUp) {
-      this.#isKnownToHaveRun = true;
-      this.#untilMs = undefined;
+  /**
+   * A member that has lost its disk passes for new if it starts while the others are down. So a new log asks whether it
+   * has run before it takes part in an election in a cluster that has had a leader. The election is then repeated.
+   */
+  #isLogItsFirst(peerId: bigint, logTerm: number): boolean {
+    const { membersOf } = this.#options;
+    const { recovery, layout } = this.#booted;
+    const isLossKnown = recovery.notes.acknowledged !== undefined;
+    if (!this.#isNew || isLossKnown || logTerm <= foundingTerm || !membersOf) return true;
+    if (!this.#electors.has(peerId)) void this.#askAround(peerId, membersOf);
+    if (this.#electors.get(peerId) === 'has-run') {
+      const id = hexId(this.#parts.node.id);
+      this.#endOutdated(`member ${id} has already been bootstrapped, but there was no log in ${layout.walDirectory}`);
     }
-    if (others.some(({ id }, at) => id === candidateId && !views[at])) this.#candidates.delete(candidateId);
-    else this.#candidates.set(candidateId, 'cleared');
+    return this.#electors.get(peerId) === 'cleared';
+  }
+
+  async #askAround(peerId: bigint, membersOf: NonNullable<MemberOptions['membersOf']>): Promise<void> {
+    const { id: ownId } = this.#parts.node;
+    // A log that is being filled may name only earlier members.
+    const known = [...this.#options.bootstrap.members, ...this.#booted.state.membership.list()];
+    const others = [...new Map(known.filter(({ id }) => id !== ownId).map(({ id, peerUrls }) => [id, peerUrls]))];
+    this.#electors.set(peerId, 'asked');
+    const views = await Promise.all(others.map(([, peerUrls]) => membersOf(peerUrls).catch(() => undefined)));
+    if (views.flat().some((member) => member?.id === ownId && hasRun(member))) this.#electors.set(peerId, 'has-run');
+    else if (others.some(([id], at) => id === peerId && !views[at])) this.#electors.delete(peerId);
+    else this.#electors.set(peerId, 'cleared');
   }
 
   #mayElect({ logTerm, index }: Pick<RaftMessage, 'logTerm' | 'index'>): boolean {
     const { clock, electionMs, logger } = this.#options;
     const { node, isReachable } = this.#parts;
-    const { doubt = this.#isKnownToHaveRun ? 'torn' : undefined, acknowledged } = this.#booted.recovery.notes;
+    const { notes, path } = this.#booted.recovery;
+    const { doubt, acknowledged } = notes;
     const nowMs = clock.monotonicMs();
-    this.#untilMs ??= nowMs + patience[doubt ?? 'none'] * electionMs;
-    if (nowMs >= this.#untilMs) return true;
+    this.#untilMs ??= nowMs + patienceElections * electionMs;
+    if (!doubt && nowMs >= this.#untilMs) return true;
     const { voters } = node.status().confState;
     // It has lost entries, and does not know whom to wait for.
     if (acknowledged && voters.length === 0) return false;
@@ -142,8 +149,9 @@ export class Abstention {
     if (doubt && nowMs - this.#toldMs >= 10 * electionMs) {
       this.#toldMs = nowMs;
       logger.warn('this member may have lost the end of its log, and waits for all voters before it votes', {
+        reason: doubts[doubt],
         'waits-for': awaited.map(hexId),
-        'what-to-do': 'start them; if they are lost, use --force-new-cluster on the member with the highest raft index',
+        'what-to-do': `start them; to give up writes that only they have, stop this member, delete ${path} and start it`,
       });
     }
     return false;

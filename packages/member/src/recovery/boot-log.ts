@@ -4,7 +4,7 @@ import { type ConfState, type Entry, foundingTerm, type HardState } from '@quora
 import { bytesAllowed, limits } from '@quorate/sharing';
 import { foundingLog } from '@quorate/snapshot';
 import { decodeLogIdentity, emptyFingerprint, encodeLogIdentity, isFingerprint } from '@quorate/snapshot/internal';
-import { validSnapshotRecords, Wal, type WalOptions, type WalRepair } from '@quorate/wal';
+import { type OpenWalOptions, validSnapshotRecords, Wal, type WalOptions, type WalRepair } from '@quorate/wal';
 import { IncompleteLogError } from '../member-error.ts';
 import type { MemberOptions } from '../member-options.ts';
 import type { DataLayout } from './data-layout.ts';
@@ -56,14 +56,14 @@ export async function openLog(options: MemberOptions, directory: string): Promis
   // may be recorded after it, and the log does not have the entries between the two.
   const records = await validSnapshotRecords(options.disk, directory, onShort && (() => {}));
   const { index = 0, term = 0, confState } = records.sort((one, other) => one.index - other.index).at(-1) ?? {};
-  const beforeRepair = async (metadata: Uint8Array) => {
+  const onDoubt: OpenWalOptions['onDoubt'] = async (doubt, metadata) => {
     const { nodeId: memberId, ...identity } = decodeLogIdentity(metadata);
     const recovery = new RecoveryState(options, dataLayout(options.dataDirectory, directory));
     await recovery.load({ memberId, ...identity });
-    await recovery.note({ doubt: recovery.notes.doubt ?? 'torn' });
+    await recovery.note({ doubt: recovery.notes.doubt ?? doubt });
   };
   const from = { index, term };
-  const { metadata, ...opened } = await Wal.open({ ...walOptions(options, directory), from, beforeRepair, onShort });
+  const { metadata, ...opened } = await Wal.open({ ...walOptions(options, directory), from, onDoubt, onShort });
   const { nodeId: memberId, clusterId, fingerprint } = decodeLogIdentity(metadata);
   if (memberId === 0n || clusterId === 0n) {
     await opened.wal.close();

@@ -105,6 +105,8 @@ async function openFiles(options: MemberOptions): Promise<MemberFiles> {
       // It must not meet the log of another cluster.
       if (await disk.kind(layout.fetchedPath)) await disk.remove(layout.fetchedPath);
     }
+    const isNew = (log.entries.at(-1) ?? log.snapshot).term <= foundingTerm;
+    if (isNew && !recovery.notes.isNew) await recovery.note({ isNew });
     await requireLogOfRestore(disk, layout, log);
     const files = { layout, log, recovery, isRestart };
     await placeReceivedDatabase(options, files);
@@ -160,7 +162,7 @@ async function inspect(options: MemberOptions, { layout, log, recovery }: Member
   const lastIndex = log.snapshot.index + log.entries.length;
   const ends = `the log in ${walDirectory} ends at ${lastIndex}`;
   const found: Found = {
-    log: acknowledged > lastIndex ? 'outdated' : (doubt ?? 'intact'),
+    log: acknowledged > lastIndex ? 'outdated' : doubt ? 'unchecked' : 'intact',
     database: 'intact',
     marker: (await disk.kind(layout.fetchedPath)) ? 'fetched' : 'none',
     mount: 'present',

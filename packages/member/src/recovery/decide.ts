@@ -1,6 +1,6 @@
 /** All that a start can find. `docs/repair.md` explains the values. */
 export const findings = {
-  log: ['intact', 'torn', 'unchecked', 'outdated', 'short', 'damaged', 'none'],
+  log: ['intact', 'unchecked', 'outdated', 'short', 'damaged', 'none'],
   database: ['intact', 'damaged', 'unreadable', 'old', 'missing', 'foreign', 'none'],
   marker: ['none', 'fetched', 'replacing', 'witness'],
   mount: ['present', 'unproven'],
@@ -59,7 +59,7 @@ export const rules: readonly Decision[] = [
   rule({ ...unusable, peers: ['refused'] }, 'stop', 'it tries to repair its database at each start'),
   rule(unusable, 'fetch', "another member's database and its own log have everything"),
   rule({ database: ['none'] }, 'start-with-doubt', 'its log rebuilds the database, but may lack its end'),
-  rule({ log: ['torn', 'unchecked', 'outdated'] }, 'start-with-doubt', 'its log may lack its end'),
+  rule({ log: ['unchecked', 'outdated'] }, 'start-with-doubt', 'its log may lack its end'),
   rule({}, 'start', 'its files are intact and belong together'),
 ];
 

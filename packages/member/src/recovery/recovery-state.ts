@@ -28,7 +28,9 @@ interface Notes {
   /** The member that `db.fetched` came from. */
   readonly donor?: string | undefined;
   /** Why the log may lack entries that the member has acknowledged. */
-  readonly doubt?: 'torn' | 'unchecked' | undefined;
+  readonly doubt?: 'torn' | 'copied' | 'unchecked' | undefined;
+  /** The log has never caught up with a leader, so the member has not published itself with it. */
+  readonly isNew?: true | undefined;
   /** A leader has shown that the log lacks acknowledged entries, at least until it reaches this index. */
   readonly acknowledged?: number | undefined;
   /** The member that this one has asked to replace, as JSON. Its successor has never run on this disk. */

@@ -1,4 +1,4 @@
-import { PutRequest } from '@quorate/protocol';
+import { Entry, MessageType, PutRequest, RaftMessage } from '@quorate/protocol';
 import { expect, it } from 'vitest';
 import { IncompleteLogError } from '../member-error.ts';
 import {
@@ -18,12 +18,13 @@ async function rollBack({ disk }: TestMember, files: Files, prefix: string): Pro
   for (const [path, content] of files) if (path.startsWith(prefix)) disk.place(path, content);
 }
 
-/** Two members have acknowledged a write that the third lacks, and all are down. `old` is from before that write. */
+/** Two members have acknowledged a write that the third lacks, and all are down. `old` and `image` lack it too. */
 async function writtenByTwo(seed = 1) {
   const cluster = await RepairingCluster.started(3);
   const complete = cluster.leader;
   const [victim, lagging] = cluster.followers as [TestMember, TestMember];
-  const old = filesOf(victim.disk);
+  await cluster.clock.advance(500);
+  const [old, image] = [filesOf(victim.disk), victim.disk.copy()];
   cluster.network.isolate(lagging.id);
   await complete.put('acknowledged', 'by two');
   for (const member of cluster.members) {
@@ -32,7 +33,7 @@ async function writtenByTwo(seed = 1) {
   }
   await cluster.clock.advance(10_000);
   cluster.network.heal();
-  return { cluster, complete, victim, lagging, old };
+  return { cluster, complete, victim, lagging, old, image };
 }
 
 const hasLeader = ({ running }: RepairingCluster) => running.some(({ member }) => member.leadership.isLeader);
@@ -61,9 +62,9 @@ it.each([
   expect(victim.member.databaseNotes.notes.doubt).toBeUndefined();
 });
 
-it.each([1, 2, 3])('an older copy of all files does not outvote a complete copy that runs (%i)', async (seed) => {
-  const { cluster, complete, victim, lagging, old } = await writtenByTwo(seed);
-  await rollBack(victim, old, '/data');
+it.each([1, 2, 3])('an older image of a disk does not outvote a complete copy that runs (%i)', async (seed) => {
+  const { cluster, complete, victim, lagging, image } = await writtenByTwo(seed);
+  victim.disk.revertTo(image);
   await lagging.start();
   await victim.start();
   await cluster.clock.advance(0.8 * cluster.optionsOf(victim).electionMs);
@@ -72,30 +73,54 @@ it.each([1, 2, 3])('an older copy of all files does not outvote a complete copy 
   expect(await lagging.get('acknowledged')).toBe('by two');
 });
 
-it.each(['returns', 'is dead'])('after a torn write, a member waits for a while for one that %s', async (fate) => {
-  const { cluster, complete, victim, lagging, old } = await writtenByTwo();
-  const segment = victim.disk
-    .paths()
-    .filter((path) => path.endsWith('.wal'))
-    .sort()
-    .at(-1) as string;
+type Written = Awaited<ReturnType<typeof writtenByTwo>>;
+
+async function tearLastWrite({ victim, image }: Written): Promise<void> {
+  const segment = victim.disk.paths().findLast((path) => path.endsWith('.wal')) as string;
   const bytes = Buffer.from(victim.disk.contents(segment) ?? []);
-  await rollBack(victim, old, '/data');
+  victim.disk.revertTo(image);
   victim.disk.place(segment, bytes.subarray(0, bytes.indexOf('by two')));
-  // The first start is killed as soon as it has cut the log.
-  victim.disk.faults = ({ kind, path }) =>
-    kind === 'truncate' && path === segment ? { kind: 'power-cut-after' } : undefined;
+}
+
+it.each([
+  ['torn', 'returns', tearLastWrite],
+  ['torn', 'is given up', tearLastWrite],
+  ['copied', 'returns', ({ victim, old }: Written) => rollBack(victim, old, '/data')],
+])('a member whose log is %s waits for a voter until that %s', async (doubt, fate, damage) => {
+  const written = await writtenByTwo();
+  const { cluster, complete, victim, lagging } = written;
+  await damage(written);
+  // The first start is killed as soon as it has removed the evidence.
+  const [kind, name] = doubt === 'torn' ? ['truncate', '.wal'] : ['write', 'synced.tmp'];
+  victim.disk.faults = (each) =>
+    each.kind === kind && each.path.endsWith(name) ? { kind: 'power-cut-after' } : undefined;
   await expect(victim.start()).rejects.toThrow();
-  victim.disk.faults = undefined;
   victim.disk.kill();
   await lagging.start();
   await victim.start();
+  expect(victim.member.databaseNotes.notes.doubt).toBe(doubt);
   const { electionMs } = cluster.optionsOf(victim);
-  await cluster.clock.advance(30 * electionMs);
+  await cluster.clock.advance(200 * electionMs);
   expect(hasLeader(cluster)).toBe(false);
   if (fate === 'returns') await complete.start();
-  await cluster.clock.advance((fate === 'returns' ? 8 : 40) * electionMs);
+  else {
+    await victim.stop();
+    await victim.disk.remove('/data/member/recovery');
+    await victim.start();
+  }
+  await cluster.clock.advance(8 * electionMs);
   expect(await victim.get('acknowledged')).toBe(fate === 'returns' ? 'by two' : undefined);
+});
+
+it('a cluster whose directories have all been copied starts, and no longer needs every member', async () => {
+  const { cluster, complete, victim } = await writtenByTwo();
+  for (const member of cluster.members) await rollBack(member, filesOf(member.disk), '/data');
+  for (const member of cluster.members) await member.start();
+  await cluster.clock.advance(8000);
+  for (const member of cluster.members) member.crash();
+  for (const member of cluster.members.filter((each) => each !== complete)) await member.start();
+  await cluster.clock.advance(8000);
+  expect(await victim.get('acknowledged')).toBe('by two');
 });
 
 it.each(['its first start', 'a later start'])(
@@ -108,17 +133,41 @@ it.each(['its first start', 'a later start'])(
     if (start === 'a later start') await victim.stop().then(() => victim.start());
     await lagging.start();
     await cluster.clock.advance(8000);
-    if (start === 'its first start') {
-      expect(victim.end).toMatchObject({ error: { message: expect.stringContaining('already been bootstrapped') } });
-      await victim.stop().then(() => victim.start());
-    }
-    await cluster.clock.advance(start === 'its first start' ? 70_000 : 20_000);
+    expect(victim.end).toMatchObject({ error: { message: expect.stringContaining('already been bootstrapped') } });
+    await victim.stop().then(() => victim.start());
+    await cluster.clock.advance(70_000);
     expect(hasLeader(cluster)).toBe(false);
     await complete.start();
     await cluster.clock.advance(8000);
     expect(await lagging.get('acknowledged')).toBe('by two');
   },
 );
+
+it('a member that has lost its disk gives no majority with the part of the log that it has got back', async () => {
+  const cluster = await RepairingCluster.started(3);
+  const [victim, lagging] = cluster.followers as [TestMember, TestMember];
+  const complete = cluster.leader;
+  await cluster.clock.advance(500);
+  cluster.network.isolate(lagging.id);
+  await complete.put('acknowledged', 'by two');
+  for (const member of [victim, complete]) member.crash();
+  await victim.disk.removeTree('/data');
+  cluster.network.heal();
+  await victim.start();
+  // What a leader that died meanwhile may have sent.
+  const { term } = lagging.member.status();
+  const entries = [Entry.create({ term, index: 4 })];
+  const append = { type: MessageType.MsgApp, term, logTerm: 1, index: 3, commit: 4, entries };
+  cluster.network.release(RaftMessage.create({ ...append, from: complete.id, to: victim.id }));
+  await cluster.clock.advance(100);
+  expect(victim.member.status().committedIndex).toBe(4);
+  await victim.stop().then(() => victim.start());
+  await cluster.clock.advance(70_000);
+  expect(hasLeader(cluster)).toBe(false);
+  await complete.start();
+  await cluster.clock.advance(8000);
+  expect(await lagging.get('acknowledged')).toBe('by two');
+});
 
 it('a founder that starts late for the first time makes a majority', async () => {
   const cluster = new RepairingCluster(3);

@@ -17,6 +17,7 @@ export class TestMember {
   readonly id: bigint;
   readonly disk = new SimulatedDisk();
   readonly #cluster: TestCluster;
+  isPublished = false;
   #member: Member | undefined;
   end: MemberEnd | undefined;
   leaderPriority = 0;
@@ -44,7 +45,8 @@ export class TestMember {
     });
     this.#member = await this.#cluster.finish(opening);
     this.#member.start();
-    void this.#member.publish();
+    this.isPublished = false;
+    void this.#member.publish().then((isPublished) => (this.isPublished ||= isPublished));
   }
 
   /** Stops the member cleanly. */
@@ -112,11 +114,11 @@ export class TestCluster {
     this.#founders = this.members.map(({ id }) => memberOf(id));
   }
 
-  /** Starts all members and waits until there are a leader and a cluster version. */
+  /** Starts all members and waits until they are published and know the cluster version. */
   async start(): Promise<void> {
     for (const member of this.members) await member.start();
     await this.clock.runUntil(
-      () => this.running.every(({ member }) => member.state.clusterStore.clusterVersion),
+      () => this.running.every(({ member, isPublished }) => isPublished && member.state.clusterStore.clusterVersion),
       30_000,
     );
   }

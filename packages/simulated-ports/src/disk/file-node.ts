@@ -26,6 +26,7 @@ interface Unsynced {
 export class FileNode {
   readonly kind = 'file';
   size = 0;
+  birth = 0n;
   /** The handle that holds the lock. */
   lockedBy: object | undefined;
   /** A page is replaced instead of changed, so that old versions and copies of the file can share it. */
@@ -140,6 +141,7 @@ export class FileNode {
   copy(): FileNode {
     const copy = new FileNode();
     copy.size = this.size;
+    copy.birth = this.birth;
     copy.#pages = new Map(this.#pages);
     copy.#unsynced = this.#unsynced.map(({ sizeBefore, sectors }) => ({ sizeBefore, sectors: new Map(sectors) }));
     copy.#doubtful = new Map(this.#doubtful);

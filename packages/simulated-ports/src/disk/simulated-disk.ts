@@ -43,8 +43,9 @@ export class SimulatedDisk implements Disk, FileDevice {
   readOnly = false;
   readonly operations: DiskOperation[] = [];
   readonly #options: SimulatedDiskOptions;
-  readonly #tree = new DirectoryTree();
+  #tree = new DirectoryTree();
   #operationCount = 0;
+  #births = 0n;
   #openFiles = 0;
   #powered = true;
   /** Number of crashes. File handles and running operations from before the last one are invalid. */
@@ -95,7 +96,16 @@ export class SimulatedDisk implements Disk, FileDevice {
   copy(): SimulatedDisk {
     const copy = new SimulatedDisk();
     copy.#tree.copyFrom(this.#tree);
+    copy.#births = this.#births;
     return copy;
+  }
+
+  /** Returns to an earlier `copy`, as a virtual machine returns to a snapshot. Nothing shows that. Not counted. */
+  revertTo(earlier: SimulatedDisk): void {
+    this.kill();
+    this.#tree = new DirectoryTree();
+    this.#tree.copyFrom(earlier.#tree);
+    this.settle();
   }
 
   /** Makes everything durable, as after a long time without writes. */
@@ -117,7 +127,7 @@ export class SimulatedDisk implements Disk, FileDevice {
   place(path: string, content: Uint8Array): void {
     this.#tree.makeDirectory(`${path}/..`);
     const { directory, name } = this.#tree.find(path);
-    const node = new FileNode();
+    const node = this.#newFile();
     node.write(content, 0);
     node.settle();
     this.#tree.change([{ directory, name, node }]);
@@ -162,6 +172,13 @@ export class SimulatedDisk implements Disk, FileDevice {
     } catch {
       return undefined;
     }
+  }
+
+  async birthOf(path: string): Promise<bigint> {
+    this.#checkPower(path);
+    const { node } = this.#tree.find(path);
+    if (node?.kind !== 'file') throw new DiskError('not-found', path, `cannot look at ${path}: no such file`);
+    return node.birth;
   }
 
   makeDirectory(path: string): Promise<void> {
@@ -249,7 +266,7 @@ export class SimulatedDisk implements Disk, FileDevice {
     if (this.#openFiles >= (this.#options.openFilesMax ?? Number.POSITIVE_INFINITY)) {
       throw new DiskError('too-many-files', path, `cannot open ${path}: too many open files`);
     }
-    const file = node ?? new FileNode();
+    const file = node ?? this.#newFile();
     if (node === undefined) this.#tree.change([{ directory, name, node: file }]);
     this.#openFiles++;
     const life = this.#life;
@@ -257,6 +274,10 @@ export class SimulatedDisk implements Disk, FileDevice {
       isAlive: () => life === this.#life,
       closed: () => this.#openFiles--,
     });
+  }
+
+  #newFile(): FileNode {
+    return Object.assign(new FileNode(), { birth: ++this.#births });
   }
 
   #count(kind: OperationKind, path: string, bytes: number): DiskOperation {

@@ -5,15 +5,17 @@ import type { Clock, Disk, Timer } from '@quorate/ports';
 export interface SyncedEnd {
   readonly sequence: number;
   readonly offset: number;
+  /** When the file with this position was created, by `Disk.birthOf`; 0 if that was not known. */
+  readonly birth?: bigint;
 }
 
 /** etcd and earlier releases ignore names that end like this. They only append, so the position stays true. */
 export const syncedEndName = 'synced.tmp';
 
-/** Sequence and offset as 64-bit numbers, and their checksum. It fits in a sector, so it is never torn. */
-const fileBytes = 20;
+/** Sequence, offset and birth as 64-bit numbers, and their checksum. It fits in a sector, so it is never torn. */
+const fileBytes = 28;
 
-/** How long the file may lag behind the log, in milliseconds. Under load, one write then covers hundreds of syncs. */
+/** How long the file may lag behind the log, in milliseconds. Under load, one write then covers hundreds of others. */
 const lagMsMax = 200;
 
 /** The position up to which the log is known to have been synced; undefined if the file is missing or damaged. */
@@ -27,13 +29,20 @@ export async function readSyncedEnd(disk: Disk, directory: string): Promise<Sync
 }
 
 export function decodeSyncedEnd(bytes: Buffer): SyncedEnd | undefined {
-  if (bytes.length < fileBytes || bytes.readUInt32LE(16) !== crc32c(bytes, 0, 0, 16)) return undefined;
-  return { sequence: Number(bytes.readBigUInt64LE(0)), offset: Number(bytes.readBigUInt64LE(8)) };
+  if (bytes.length < fileBytes || bytes.readUInt32LE(24) !== crc32c(bytes, 0, 0, 24)) return undefined;
+  const [sequence, offset] = [Number(bytes.readBigUInt64LE(0)), Number(bytes.readBigUInt64LE(8))];
+  return { sequence, offset, birth: bytes.readBigInt64LE(16) };
+}
+
+/** Whether this was read from another file than it was written to. A copy of all files may be older than the log. */
+export async function isCopy(disk: Disk, directory: string, end: SyncedEnd | undefined): Promise<boolean> {
+  if (!end?.birth) return false;
+  return ((await disk.birthOf?.(`${directory}/${syncedEndName}`)) ?? end.birth) !== end.birth;
 }
 
 /**
  * Records how far the log has been synced, because a log that lost its end looks like a shorter one. A position is
- * written only after its sync, so the file may lag or be lost, but is never ahead.
+ * written only after its sync, so the file may lag, but is never ahead.
  */
 export class SyncedEndWriter {
   readonly #disk: Disk;
@@ -44,6 +53,7 @@ export class SyncedEndWriter {
   #timer: Timer | undefined;
   #isDue = false;
   #isLogBusy = false;
+  #isNameDurable = false;
   #writing: Promise<void> | undefined;
 
   /** With `noSync`, no position would be true, so the file is removed instead. */
@@ -65,7 +75,7 @@ export class SyncedEndWriter {
     this.#isLogBusy = false;
     this.#unwritten = end ?? this.#unwritten;
     if (this.#unwritten === undefined) return;
-    if (this.#isDue && this.#writing === undefined) return void this.#start(this.#unwritten, false);
+    if (this.#isDue && this.#writing === undefined) return void this.#start(this.#unwritten);
     this.#timer ??= this.#clock.setTimer(lagMsMax, () => {
       this.#timer = undefined;
       this.#isDue = true;
@@ -73,10 +83,10 @@ export class SyncedEndWriter {
     });
   }
 
-  /** Writes the position and syncs it. */
+  /** Writes the position now. */
   async save(end: SyncedEnd): Promise<void> {
     while (this.#writing !== undefined) await this.#writing;
-    await this.#start(end, true);
+    await this.#start(end);
   }
 
   async close(): Promise<void> {
@@ -84,12 +94,11 @@ export class SyncedEndWriter {
     await (this.#unwritten === undefined ? this.#writing : this.save(this.#unwritten));
   }
 
-  #start(end: SyncedEnd, durably: boolean): Promise<void> {
+  #start(end: SyncedEnd): Promise<void> {
+    const path = `${this.#directory}/${syncedEndName}`;
     this.#unwritten = undefined;
     this.#isDue = false;
-    this.#writing = (
-      this.#noSync ? this.#disk.remove(`${this.#directory}/${syncedEndName}`) : this.#write(end, durably)
-    )
+    this.#writing = (this.#noSync ? this.#disk.remove(path) : this.#write(path, end))
       // The log itself is intact, and an older position is still true.
       .catch(() => {})
       .then(() => {
@@ -98,18 +107,20 @@ export class SyncedEndWriter {
     return this.#writing;
   }
 
-  async #write({ sequence, offset }: SyncedEnd, durably: boolean): Promise<void> {
-    const bytes = Buffer.alloc(fileBytes);
-    bytes.writeBigUInt64LE(BigInt(sequence), 0);
-    bytes.writeBigUInt64LE(BigInt(offset), 8);
-    bytes.writeUInt32LE(crc32c(bytes, 0, 0, 16), 16);
-    const file = await this.#disk.open(`${this.#directory}/${syncedEndName}`, 'create');
+  async #write(path: string, { sequence, offset }: SyncedEnd): Promise<void> {
+    const file = await this.#disk.open(path, 'create');
     try {
+      const bytes = Buffer.alloc(fileBytes);
+      bytes.writeBigUInt64LE(BigInt(sequence), 0);
+      bytes.writeBigUInt64LE(BigInt(offset), 8);
+      bytes.writeBigInt64LE((await this.#disk.birthOf?.(path)) ?? 0n, 16);
+      bytes.writeUInt32LE(crc32c(bytes, 0, 0, 24), 24);
       await file.write(bytes, 0);
-      if (durably) await file.sync();
+      await file.sync();
     } finally {
       await file.close();
     }
-    if (durably) await this.#disk.syncDirectory(this.#directory);
+    if (!this.#isNameDurable) await this.#disk.syncDirectory(this.#directory);
+    this.#isNameDurable = true;
   }
 }

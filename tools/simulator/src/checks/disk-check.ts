@@ -100,6 +100,17 @@ export class DiskCheck {
     if (recover) this.#cluster.violations.checkLater(recover);
   }
 
+  /** Call it when the log was replaced with a copy: the start that follows must not vote with it. */
+  copied({ name, options, disk }: SimulatedMember): void {
+    if (!options) return;
+    const [copy, random] = [disk.copy(), this.#random.fork('copied')];
+    this.#cluster.violations.checkLater(async () => {
+      this.#cluster.acting = undefined;
+      const recovered = await recoverDisk(copy, { ...options, random }).catch(() => undefined);
+      if (recovered?.hasDoubt === false) throw new Violation('a copied log is doubted', `${name} trusts it`);
+    });
+  }
+
   #isDrawn(situation: string, odds: number): boolean {
     const count = (this.#situations.get(situation) ?? 0) + 1;
     this.#situations.set(situation, count);

@@ -12,6 +12,8 @@ export interface RecoveredDisk {
   readonly memberId: bigint;
   /** Whether there was no log, so that the start has made one. */
   readonly isNew: boolean;
+  /** Whether it waits for all voters before it votes. */
+  readonly hasDoubt: boolean;
   readonly hardState: HardState;
   /** Where the log begins. */
   readonly snapshot: LogPosition;
@@ -31,11 +33,12 @@ export async function recoverDisk(disk: SimulatedDisk, usual: MemberOptions): Pr
   const failure = Promise.withResolvers<never>();
   const delegate = { expired() {}, checkpoint: async () => {}, fail: failure.reject };
   const booting = bootMember({ ...options, disk, clock, logger: silentLogger }, delegate);
-  const { log, state, storage, isRestart } = await outcome(Promise.race([booting, failure.promise]), clock);
+  const { log, state, storage, isRestart, recovery } = await outcome(Promise.race([booting, failure.promise]), clock);
   const [first, index] = [storage.firstIndex(), storage.lastIndex()];
   const recovered = {
     memberId: log.memberId,
     isNew: !isRestart,
+    hasDoubt: recovery.notes.doubt !== undefined,
     hardState: storage.initialState().hardState,
     snapshot: { index: first - 1, term: storage.term(first - 1) ?? 0 },
     entries: storage.entries(first, index + 1, Number.POSITIVE_INFINITY),

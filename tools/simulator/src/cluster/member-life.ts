@@ -19,6 +19,8 @@ export interface Life {
   hadDiskFault: boolean;
   /** Whether the member has published itself. Until then it answers no client. */
   isServing?: boolean;
+  /** The voters without which it last refused to vote. */
+  waitsFor?: readonly bigint[];
   defragmenter?: Defragmenter;
   backups?: Services['backups'];
   /** Whether it has no data, and waits to found the cluster. */

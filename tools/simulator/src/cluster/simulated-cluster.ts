@@ -223,6 +223,7 @@ export class SimulatedCluster implements MachineHost {
       if ('suspected-member-id' in fields && !this.hasDecoy && !this.members.some(({ isDamaged }) => isDamaged)) {
         this.violations.add('healthy members agree', `${machine.name} logs "${message}" ${JSON.stringify(fields)}`);
       }
+      if (Array.isArray(fields['waits-for'])) life.waitsFor = fields['waits-for'].map((id) => BigInt(`0x${id}`));
       this.autoReplace?.logged(machine, life, message, fields);
     };
     return { debug() {}, info: say, warn: say, error: say };

@@ -81,32 +81,39 @@ export class BadDisks {
   }
 
   /**
-   * Brings back an older log, alone or with all other files. Nothing on the disk shows that, so it waits until the
-   * others have committed something without this member.
+   * Brings back an older log, alone or with all other files. A start must notice that the files are copies. But nothing
+   * shows an older image of the whole disk, so the fault waits until the others have committed something without it.
    */
   rollBackLog(machine: SimulatedMember, random: SeededRandom): () => void {
     const { clock, history } = this.#cluster;
     const [older, id] = [machine.member && machine.disk.copy(), machine.id];
     return () => {
-      if (!older || !this.#maySpare(machine)) return;
+      if (!older || machine.id !== id || !machine.disk.powered || !this.#maySpare(machine)) return;
       machine.crash('all', 'an older copy of its files is put back');
+      if (random.oneIn(2) && contentsOf(older, syncedEndPath).length > 0) {
+        return this.#rollBack(machine, older, random.oneIn(3) ? directories.log : '/data');
+      }
       machine.heldDown++;
       clock.setTimer(settledMs, () => {
         const { lastRevision } = history;
         clock.setTimer(settledMs, () => {
           machine.heldDown--;
           const isSafe = history.lastRevision > lastRevision + 1 && machine.id === id && this.#maySpare(machine);
-          if (isSafe) this.#rollBack(machine, older, random.oneIn(3) ? directories.log : '/data');
+          if (isSafe) this.#rollBack(machine, older);
         });
       });
     };
   }
 
-  #rollBack(machine: SimulatedMember, older: SimulatedDisk, root: string): void {
-    this.#cluster.trace.tell('fault', () => `${root} of ${machine.name} is rolled back`);
+  #rollBack(machine: SimulatedMember, older: SimulatedDisk, root?: string): void {
+    this.#cluster.trace.tell('fault', () => `${root ?? 'the disk'} of ${machine.name} is rolled back`);
     this.#note(machine);
+    if (root === undefined) machine.disk.revertTo(older);
+    else {
+      rollBack(machine.disk, older, root);
+      this.#cluster.disks.copied(machine);
+    }
     machine.hasOlderLog = true;
-    rollBack(machine.disk, older, root);
   }
 
   #damage(machine: SimulatedMember, file: Parameters<typeof damageBlock>[1], random: SeededRandom): void {

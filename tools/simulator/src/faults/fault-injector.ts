@@ -89,6 +89,7 @@ export class FaultInjector {
     checkNoFalseAlarm(this.#cluster);
     for (const member of this.#cluster.members) if (this.#cluster.wasTold(member)) member.start();
     this.#replaceLost();
+    this.#operator.endFutileWaits();
     this.#cluster.clock.setTimer(superviseMs, () => this.supervise());
   }
 

@@ -4,6 +4,7 @@ import type { SeededRandom } from '@quorate/simulated-ports';
 import { asRoot } from '../clients/as-root.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { SimulatedMember } from '../cluster/simulated-member.ts';
+import { rollBack } from './damage-file.ts';
 import { fillSpace, makeRoom, type SpaceTools } from './fill-space.ts';
 
 const retryMs = 500;
@@ -33,6 +34,18 @@ export class Operator {
     await this.#work(async () => {
       if (await this.#remove(target)) await this.#add();
     });
+  }
+
+  /** Follows the advice of a sound member that waits, after a torn write, only for voters that have lost their log. */
+  endFutileWaits(): void {
+    const { members, leader } = this.#cluster;
+    const isLost = (id: bigint) => members.every((each) => each.id !== id || each.isGone || each.hasLostDisk);
+    for (const machine of leader ? [] : members) {
+      const isTorn = !machine.mayLackData && machine.member?.databaseNotes.notes.doubt === 'torn';
+      if (!isTorn || !machine.disk.powered || !machine.life?.waitsFor?.every(isLost)) continue;
+      machine.crash('all', 'the operator gives up the voters that it waits for');
+      rollBack(machine.disk, undefined, '/data/member/recovery');
+    }
   }
 
   /** Runs a task, and counts as busy until it is done. */

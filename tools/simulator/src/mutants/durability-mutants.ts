@@ -1,4 +1,4 @@
-import type { Mutant } from './mutant.ts';
+import { fewClients, type Mutant } from './mutant.ts';
 
 const replay = 'packages/wal/src/replay/log-contents.ts';
 const loop = 'packages/member/src/loop/raft-loop.ts';
@@ -47,5 +47,14 @@ export const durabilityMutants: readonly Mutant[] = [
     known,
     edits: [{ file: loop, find: 'this.#appending.unwrittenMs > this.#tickMs', replace: 'false' }],
     scenario: { ...anyRun('a member whose log hangs stops applying'), kinds: ['hung-disk'] },
+  },
+  {
+    name: 'copied-log-is-trusted',
+    bug: 'a member votes with an older copy of its data directory',
+    known: 'our own review',
+    edits: [
+      { file: 'packages/wal/src/open-log.ts', find: 'await isCopy(disk, directory, files.synced)', replace: 'false' },
+    ],
+    scenario: { seed: 1, kinds: ['older-log'], settings: fewClients, promises: ['a copied log is doubted'] },
   },
 ];
