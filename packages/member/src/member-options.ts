@@ -76,6 +76,8 @@ export interface MemberOptions {
   readonly repair?: RepairOptions | undefined;
   /** `--auto-replace` */
   readonly autoReplace?: boolean | undefined;
+  /** `--lost-members`: voters for which a member whose log is in doubt does not wait. */
+  readonly lostMemberIds?: readonly bigint[] | undefined;
   /** How fast the database is read in the background to find damage. By default it is not. */
   readonly scrubBytesPerSecond?: number | undefined;
 

@@ -324,6 +324,11 @@ export function memberParts(
     membershipRequests,
     replacements,
     selfPromotion,
-    abstention: new Abstention(options, booted, { node, isReachable, onFailure }),
+    abstention: new Abstention(options, booted, {
+      node,
+      isReachable,
+      urlsOf: (id) => transport.urlsOf?.(id),
+      onFailure,
+    }),
   };
 }

@@ -150,6 +150,10 @@ export class HttpPeerTransport {
     if (this.#peers.delete(id)) this.#options.logger.info('removed remote peer', { 'remote-peer-id': hexId(id) });
   }
 
+  urlsOf(id: bigint): readonly string[] | undefined {
+    return this.#reachable(id)?.urls.all;
+  }
+
   activeSinceMs(id: bigint): number | undefined {
     return this.#peers.get(id)?.activity.sinceMs;
   }

@@ -5,7 +5,7 @@ import { keepBroken, type WalRepair } from './repair.ts';
 import { LogContents, type SnapshotPosition } from './replay/log-contents.ts';
 import { type LogEnd, replaySegments } from './replay/segment-replay.ts';
 import { findLogFiles, listSegments, segmentsFrom } from './segment/segment-list.ts';
-import { isCopy } from './segment/synced-end.ts';
+import { isSyncedEndInDoubt } from './segment/synced-end.ts';
 import { corrupt, WalError } from './wal-error.ts';
 
 /** A log that is locked and ready for appending. */
@@ -25,14 +25,19 @@ interface ReadLog {
   readonly repaired: WalRepair | undefined;
 }
 
+interface OpenLogOptions {
+  readonly disk: Disk;
+  readonly directory: string;
+  readonly from: SnapshotPosition;
+  readonly noSync?: boolean;
+  readonly onDoubt?: (doubt: 'torn' | 'copied', metadata: Uint8Array) => Promise<void>;
+}
+
 /** Locks a log, reads it from a snapshot on, and prepares its end for appending. */
 export async function openLog(
-  disk: Disk,
-  directory: string,
-  from: SnapshotPosition,
+  { disk, directory, from, noSync, onDoubt }: OpenLogOptions,
   segmentBytes: number,
   onShort: ((problem: string) => void) | undefined,
-  onDoubt?: (doubt: 'torn' | 'copied', metadata: Uint8Array) => Promise<void>,
 ): Promise<ReadLog> {
   // Check this before locking, which would create the lock file even if there is no log.
   segmentsFrom(directory, await listSegments(disk, directory), from.index);
@@ -52,7 +57,8 @@ export async function openLog(
     if (metadata === undefined) throw corrupt(end.segment.path, 0, 'it does not say which member it belongs to');
     const tail = await disk.open(end.segment.path, 'read-write');
     opened.push(tail);
-    if (await isCopy(disk, directory, files.synced)) await onDoubt?.('copied', metadata);
+    // Whoever marks its writes also records how far they are synced.
+    if (await isSyncedEndInDoubt(disk, directory, contents.hasMarks && !noSync)) await onDoubt?.('copied', metadata);
     else if (end.torn) await onDoubt?.('torn', metadata);
     const repaired = end.torn ? await keepBroken(disk, end) : undefined;
     await settleTail(tail, end, segmentBytes);

@@ -54,8 +54,8 @@ export interface OpenWalOptions extends WalOptions {
   /** The snapshot after which to start reading; index 0 and term 0 for the whole log. */
   readonly from: SnapshotPosition;
   /**
-   * Told if the log may lack synced writes: it ends in a torn one, or its files are copies. Awaited before anything is
-   * changed, since a later `open` cannot tell.
+   * Told if the log may lack synced writes: it ends in a torn one, or its files are copies or lack `synced.tmp`.
+   * Awaited before anything is changed, since a later `open` cannot tell.
    */
   readonly onDoubt?: (doubt: 'torn' | 'copied', metadata: Uint8Array) => Promise<void>;
   /** Accepts a log whose only fault is that it ends before what was synced, and is told so. */
@@ -109,7 +109,9 @@ export class Wal {
    */
   static async create(options: CreateWalOptions): Promise<Wal> {
     const { disk, directory, metadata, segmentBytes = defaultSegmentBytes } = options;
-    return new Wal(options, await createLog(disk, directory, metadata, segmentBytes));
+    const wal = new Wal(options, await createLog(disk, directory, metadata, segmentBytes));
+    if (options.clock) await wal.#files.saveEnd();
+    return wal;
   }
 
   /**
@@ -118,10 +120,10 @@ export class Wal {
    * nothing is changed.
    */
   static async open(options: OpenWalOptions): Promise<OpenedWal> {
-    const { disk, directory, from, segmentBytes = defaultSegmentBytes, onDoubt } = options;
+    const { segmentBytes = defaultSegmentBytes } = options;
     let shortfall: string | undefined;
     const onShort = options.onShort && ((problem: string) => (shortfall = problem));
-    const { log, hardState, entries, repaired } = await openLog(disk, directory, from, segmentBytes, onShort, onDoubt);
+    const { log, hardState, entries, repaired } = await openLog(options, segmentBytes, onShort);
     const wal = new Wal(options, log);
     // A short log stays recognizable until it is written to, in case the caller gives up.
     if (shortfall === undefined || options.noSync) await wal.#files.saveEnd();

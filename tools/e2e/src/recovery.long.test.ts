@@ -98,6 +98,20 @@ describe('a member that may have lost what it acknowledged', { timeout: 300_000 
     expect(await keysOf(lagging)).toBe(10);
   });
 
+  it('on a moved directory, waits for a dead member until the operator gives that up', async () => {
+    await using cluster = await Cluster.start([{}, {}, {}]);
+    const [dead, moved] = cluster.members as Three;
+    await write(moved, 10);
+    await Promise.all([dead.stop('SIGKILL'), moved.stop('SIGKILL')]);
+    keep(moved, 'member')();
+    moved.restart();
+    await moved.log.waitFor('waits for all voters before it votes', patience.timeout);
+    const advice = moved.log.raw.findLast((line) => line.includes('--lost-members'))?.match(/--lost-members=\w+/) ?? [];
+    await moved.stop();
+    moved.restart(moved.kind, [...advice]);
+    expect(await keysOf(moved)).toBe(10);
+  });
+
   it('stops on an older copy of its directory, and with --auto-replace has itself replaced', async () => {
     using authority = new Authority();
     const flags = tlsFlags(authority.issue('member')).filter((flag) => flag.startsWith('--peer-'));

@@ -43,6 +43,7 @@ export async function memberSettings(config: ServerConfig, log: RootLogger): Pro
     prioritisesLeaseRevoke: featureGates.PriorityRequest,
     autoRepair: config.autoRepair,
     autoReplace: config.autoReplace,
+    lostMemberIds: config.lostMemberIds,
     initialCorruptCheck: featureGates.InitialCorruptCheck,
     corruptCheckMs: config.corruptCheckTimeMs,
     compactHashCheckMs: featureGates.CompactHashCheck ? config.compactHashCheckTimeMs : undefined,

@@ -5,6 +5,7 @@ import { ConfigError } from './config-error.ts';
 import { discoverySettings } from './discovery-settings.ts';
 import type { EtcdUrl } from './etcd-url.ts';
 import { parseFeatureGates } from './feature-gates.ts';
+import { parseMemberIds } from './flag-kind.ts';
 import type { FlagName, FlagValues } from './flags.ts';
 import { type InitialCluster, readInitialCluster } from './initial-cluster.ts';
 import { parseLogLevel } from './log-level.ts';
@@ -92,6 +93,7 @@ function clustering(values: FlagValues, given: ReadonlySet<FlagName>) {
     autoRepair: values['auto-repair'],
     autoReplace: values['auto-replace'],
     trustMounts: values['trust-mounts'],
+    lostMemberIds: parseMemberIds(values['lost-members']),
     holdClusterVersion: values['hold-cluster-version'],
     strictReconfigCheck: values['strict-reconfig-check'],
     learnersMax: values['max-learners'],

@@ -2,6 +2,7 @@ import { parseGoDuration } from '@quorate/go-duration';
 import { parseBoolean } from '@quorate/node-ports';
 import { splitList } from '@quorate/ports';
 import { parseSize } from '@quorate/ports/internal';
+import { parseHexId } from '@quorate/protocol';
 import { EtcdUrlError, parseEtcdUrls } from './etcd-url.ts';
 
 /** The value is not valid for its flag. The message is the part after `invalid value "…" for flag -name: `. */
@@ -191,3 +192,12 @@ export const flag = {
     return { kind, default: value, help };
   },
 };
+
+/** Reads member ids as `member list` and the log print them, with commas between them. */
+export function parseMemberIds(text: string): bigint[] {
+  return (text.match(/[^\s,]+/g) ?? []).map((word) => {
+    const id = parseHexId(word);
+    if (id === undefined) throw new FlagValueError(`"${word}" is not a member id in hexadecimal`);
+    return id;
+  });
+}

@@ -1,6 +1,6 @@
 import { memoryBytesMin } from '../process/process-memory.ts';
 import { parseGatePairs } from './feature-gates.ts';
-import { type FlagDefinition, type FlagKind, flag } from './flag-kind.ts';
+import { type FlagDefinition, type FlagKind, flag, parseMemberIds } from './flag-kind.ts';
 
 const member = {
   name: flag.string('default', 'Name of this member, as used in --initial-cluster.'),
@@ -74,6 +74,11 @@ const clustering = {
   'trust-mounts': flag.boolean(
     false,
     'Tell --auto-replace that a mount at the data directory or its parent is always the right disk. Not in etcd.',
+  ),
+  'lost-members': flag.checked(
+    '',
+    'Ids of members whose data is lost for good. A member that waits before it votes does not wait for them. Not in etcd.',
+    parseMemberIds,
   ),
   'hold-cluster-version': flag.boolean(
     false,

@@ -108,6 +108,7 @@ export interface ServerConfig {
   readonly autoRepair?: boolean;
   readonly autoReplace?: boolean;
   readonly trustMounts?: boolean;
+  readonly lostMemberIds?: readonly bigint[];
   readonly holdClusterVersion?: boolean;
   readonly strictReconfigCheck: boolean;
   readonly learnersMax: number;

@@ -12,13 +12,14 @@ const patienceElections = 3;
 
 const doubts = {
   torn: 'its last write was incomplete',
-  copied: 'its log is a copy, which may be an old one',
+  copied: 'its log is a copy, which may be an old one, or the record of its end is lost',
   unchecked: 'it has lost files since it last caught up',
 };
 
 interface Parts {
   readonly node: RawNode;
   readonly isReachable: (id: bigint) => boolean;
+  readonly urlsOf: (id: bigint) => readonly string[] | undefined;
   readonly onFailure: (error: unknown) => void;
 }
 
@@ -36,8 +37,9 @@ export class Abstention {
   #toldMs = Number.NEGATIVE_INFINITY;
   #isOutdated = false;
   #isNew: boolean;
-  /** While the log is new: those with whom it could form a majority, and what the others have said since. */
-  readonly #electors = new Map<bigint, 'asked' | 'cleared' | 'has-run'>();
+  /** The voters that each peer in an election lists; undefined while it is being asked. */
+  readonly #votersOf = new Map<bigint, readonly bigint[] | undefined>();
+  #wasSeenToRun = false;
 
   constructor(options: MemberOptions, booted: BootedMember, parts: Parts) {
     this.#options = options;
@@ -64,14 +66,14 @@ export class Abstention {
     if (this.#isOutdated) return false;
     if (type === MessageType.MsgVote || type === MessageType.MsgPreVote) {
       this.#logEnds.set(from, message);
-      return this.#isLogItsFirst(from, message.logTerm) && this.#mayElect(message);
+      return this.#hasAsked(from, message.logTerm) && this.#mayElect(from, message);
     }
     if (reject || (type !== MessageType.MsgVoteResp && type !== MessageType.MsgPreVoteResp)) return true;
     const index = this.#booted.storage.lastIndex();
     const own = { index, logTerm: this.#booted.storage.term(index) ?? 0 };
     // Whoever grants a vote has no more than the candidate.
     if (!this.#logEnds.has(from)) this.#logEnds.set(from, own);
-    return this.#isLogItsFirst(from, own.logTerm) && this.#mayElect(own);
+    return this.#hasAsked(from, own.logTerm) && this.#mayElect(from, own);
   }
 
   /**
@@ -100,46 +102,58 @@ export class Abstention {
   }
 
   /**
-   * A member that has lost its disk passes for new if it starts while the others are down. So a new log asks whether it
-   * has run before it takes part in an election in a cluster that has had a leader. The election is then repeated.
+   * A member that has lost its disk passes for new if it starts while the others are down, and an older log may lack
+   * voters. So both ask before they take part in an election in a cluster that has had a leader. It is then repeated.
    */
-  #isLogItsFirst(peerId: bigint, logTerm: number): boolean {
+  #hasAsked(peerId: bigint, logTerm: number): boolean {
     const { membersOf } = this.#options;
-    const { recovery, layout } = this.#booted;
-    const isLossKnown = recovery.notes.acknowledged !== undefined;
-    if (!this.#isNew || isLossKnown || logTerm <= foundingTerm || !membersOf) return true;
-    if (!this.#electors.has(peerId)) void this.#askAround(peerId, membersOf);
-    if (this.#electors.get(peerId) === 'has-run') {
-      const id = hexId(this.#parts.node.id);
-      this.#endOutdated(`member ${id} has already been bootstrapped, but there was no log in ${layout.walDirectory}`);
-    }
-    return this.#electors.get(peerId) === 'cleared';
+    const { recovery } = this.#booted;
+    if (!(this.#isNew || recovery.notes.doubt) || logTerm <= foundingTerm || !membersOf) return true;
+    if (!this.#votersOf.has(peerId)) void this.#askAround(peerId, membersOf);
+    if (this.#isNew && this.#wasSeenToRun && !recovery.notes.doubt) this.#noteLostLog();
+    return !this.#isOutdated && this.#votersOf.get(peerId) !== undefined;
   }
 
   async #askAround(peerId: bigint, membersOf: NonNullable<MemberOptions['membersOf']>): Promise<void> {
-    const { id: ownId } = this.#parts.node;
-    // A log that is being filled may name only earlier members.
-    const known = [...this.#options.bootstrap.members, ...this.#booted.state.membership.list()];
-    const others = [...new Map(known.filter(({ id }) => id !== ownId).map(({ id, peerUrls }) => [id, peerUrls]))];
-    this.#electors.set(peerId, 'asked');
-    const views = await Promise.all(others.map(([, peerUrls]) => membersOf(peerUrls).catch(() => undefined)));
-    if (views.flat().some((member) => member?.id === ownId && hasRun(member))) this.#electors.set(peerId, 'has-run');
-    else if (others.some(([id], at) => id === peerId && !views[at])) this.#electors.delete(peerId);
-    else this.#electors.set(peerId, 'cleared');
+    const { node, urlsOf } = this.#parts;
+    const known = this.#isNew ? [...this.#options.bootstrap.members, ...this.#booted.state.membership.list()] : [];
+    const ids = new Set([peerId, ...known.map(({ id }) => id).filter((id) => id !== node.id)]);
+    const listed = (id: bigint) => this.#booted.state.membership.get(id) ?? known.find((each) => each.id === id);
+    this.#votersOf.set(peerId, undefined);
+    const views = await Promise.all(
+      [...ids].map((id) => membersOf(urlsOf(id) ?? listed(id)?.peerUrls ?? []).catch(() => undefined)),
+    );
+    this.#wasSeenToRun ||= views.flat().some((member) => member?.id === node.id && hasRun(member));
+    const voters = views[0]?.filter(({ isLearner }) => !isLearner).map(({ id }) => id);
+    if (voters) this.#votersOf.set(peerId, voters);
+    else this.#votersOf.delete(peerId);
   }
 
-  #mayElect({ logTerm, index }: Pick<RaftMessage, 'logTerm' | 'index'>): boolean {
-    const { clock, electionMs, logger } = this.#options;
+  #noteLostLog(): void {
+    const { storage, recovery, layout } = this.#booted;
+    const { node, onFailure } = this.#parts;
+    // Entries of a leader may also mean that etcd has run on this log, and has published the member.
+    if ((storage.term(storage.lastIndex()) ?? 0) > foundingTerm) recovery.note({ doubt: 'unchecked' }).catch(onFailure);
+    else {
+      this.#endOutdated(
+        `member ${hexId(node.id)} has already been bootstrapped, but there was no log in ${layout.walDirectory}`,
+      );
+    }
+  }
+
+  #mayElect(peerId: bigint, { logTerm, index }: Pick<RaftMessage, 'logTerm' | 'index'>): boolean {
+    const { clock, electionMs, logger, lostMemberIds = [] } = this.#options;
     const { node, isReachable } = this.#parts;
-    const { notes, path } = this.#booted.recovery;
-    const { doubt, acknowledged } = notes;
+    const { recovery, state } = this.#booted;
+    const { doubt, acknowledged } = recovery.notes;
     const nowMs = clock.monotonicMs();
     this.#untilMs ??= nowMs + patienceElections * electionMs;
     if (!doubt && nowMs >= this.#untilMs) return true;
-    const { voters } = node.status().confState;
+    const voters = [...new Set([...node.status().confState.voters, ...(this.#votersOf.get(peerId) ?? [])])];
     // It has lost entries, and does not know whom to wait for.
     if (acknowledged && voters.length === 0) return false;
-    const others = voters.filter((id) => id !== node.id && (doubt || isReachable(id)));
+    const isGone = (id: bigint) => lostMemberIds.includes(id) || state.membership.isRemoved(id);
+    const others = voters.filter((id) => id !== node.id && !isGone(id) && (doubt || isReachable(id)));
     const awaited = others.filter((id) => {
       const end = this.#logEnds.get(id);
       return !end || (logTerm - end.logTerm || index - end.index) < 0;
@@ -151,7 +165,9 @@ export class Abstention {
       logger.warn('this member may have lost the end of its log, and waits for all voters before it votes', {
         reason: doubts[doubt],
         'waits-for': awaited.map(hexId),
-        'what-to-do': `start them; to give up writes that only they have, stop this member, delete ${path} and start it`,
+        'what-to-do':
+          `start them; if their data is lost for good, restart this member with --lost-members=${awaited.map(hexId)}, ` +
+          'which gives up the writes that only they had',
       });
     }
     return false;

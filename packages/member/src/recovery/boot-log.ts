@@ -1,11 +1,11 @@
 import { formatGoDuration } from '@quorate/go-duration';
-import { type Disk, mark } from '@quorate/ports';
+import { type Disk, mark, recoveryAdvice } from '@quorate/ports';
 import { type ConfState, type Entry, foundingTerm, type HardState } from '@quorate/protocol';
 import { bytesAllowed, limits } from '@quorate/sharing';
 import { foundingLog } from '@quorate/snapshot';
 import { decodeLogIdentity, emptyFingerprint, encodeLogIdentity, isFingerprint } from '@quorate/snapshot/internal';
 import { type OpenWalOptions, validSnapshotRecords, Wal, type WalOptions, type WalRepair } from '@quorate/wal';
-import { IncompleteLogError } from '../member-error.ts';
+import { FatalMemberError, IncompleteLogError } from '../member-error.ts';
 import type { MemberOptions } from '../member-options.ts';
 import type { DataLayout } from './data-layout.ts';
 import { dataLayout } from './data-layout.ts';
@@ -58,7 +58,15 @@ export async function openLog(options: MemberOptions, directory: string): Promis
   const { index = 0, term = 0, confState } = records.sort((one, other) => one.index - other.index).at(-1) ?? {};
   const onDoubt: OpenWalOptions['onDoubt'] = async (doubt, metadata) => {
     const { nodeId: memberId, ...identity } = decodeLogIdentity(metadata);
-    const recovery = new RecoveryState(options, dataLayout(options.dataDirectory, directory));
+    const layout = dataLayout(options.dataDirectory, directory);
+    // The disk would hide the note once it is mounted.
+    if (index > 0 && !(await isDataMounted(options, layout))) {
+      throw new FatalMemberError(
+        `there is no database for the log in ${directory}. Check that the disk for ${layout.dataDirectory} is mounted. ` +
+          `If it is lost, also move ${directory} away; ${recoveryAdvice}`,
+      );
+    }
+    const recovery = new RecoveryState(options, layout);
     await recovery.load({ memberId, ...identity });
     await recovery.note({ doubt: recovery.notes.doubt ?? doubt });
   };
@@ -83,6 +91,12 @@ export async function openLog(options: MemberOptions, directory: string): Promis
   if (log.hardState.term > 0 || index > 0) return log;
   mark('a founder writes its first entries again');
   return founded(options, log);
+}
+
+/** Whether something shows that the disk of the data directory is there, which may be another than the log's. */
+export async function isDataMounted({ disk, repair }: MemberOptions, layout: DataLayout): Promise<boolean> {
+  if (layout.walDirectory.startsWith(`${layout.memberDirectory}/`)) return true;
+  return (await disk.list(layout.snapDirectory)).length > 0 || (await repair?.isMounted?.()) === true;
 }
 
 /** A member that was added gets its first entries from the leader, even if its flags have changed since. */

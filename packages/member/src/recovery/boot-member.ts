@@ -9,7 +9,7 @@ import { FatalMemberError, IncompleteLogError, mismatchAdvice } from '../member-
 import type { MemberOptions } from '../member-options.ts';
 import { MemberState, type StateDelegate } from '../state/member-state.ts';
 import type { MemberFiles } from './boot-log.ts';
-import { type BootedLog, createLog, openLog } from './boot-log.ts';
+import { type BootedLog, createLog, isDataMounted, openLog } from './boot-log.ts';
 import { type DataLayout, dataLayout } from './data-layout.ts';
 import { damageIn, problemIn } from './database-damage.ts';
 import { decide, type Findings } from './decide.ts';
@@ -106,7 +106,9 @@ async function openFiles(options: MemberOptions): Promise<MemberFiles> {
       if (await disk.kind(layout.fetchedPath)) await disk.remove(layout.fetchedPath);
     }
     const isNew = (log.entries.at(-1) ?? log.snapshot).term <= foundingTerm;
-    if (isNew && !recovery.notes.isNew) await recovery.note({ isNew });
+    const { doubt } = recovery.notes;
+    // A restored directory is often copied to its machine. It is as good as any new log.
+    if (isNew) await recovery.note({ isNew, doubt: doubt === 'copied' ? undefined : doubt });
     await requireLogOfRestore(disk, layout, log);
     const files = { layout, log, recovery, isRestart };
     await placeReceivedDatabase(options, files);
@@ -157,7 +159,7 @@ async function placeReceivedDatabase({ disk, logger }: MemberOptions, { layout, 
 /** Compares the position of the database with the log, and changes neither. */
 async function inspect(options: MemberOptions, { layout, log, recovery }: MemberFiles): Promise<Found> {
   const { disk, repair, autoReplace, forceNewCluster: isForced } = options;
-  const { databasePath: path, walDirectory, memberDirectory, snapDirectory } = layout;
+  const { databasePath: path, walDirectory } = layout;
   const { doubt, acknowledged = 0 } = recovery.notes;
   const lastIndex = log.snapshot.index + log.entries.length;
   const ends = `the log in ${walDirectory} ends at ${lastIndex}`;
@@ -178,8 +180,7 @@ async function inspect(options: MemberOptions, { layout, log, recovery }: Member
   const isNew = log.snapshot.index === 0 && log.hardState.term <= foundingTerm;
   if ((await sizeOf(disk, path)) === 0) {
     if (log.snapshot.index === 0) return { ...found, database: isNew ? 'intact' : 'none' };
-    const isBesideLog = walDirectory.startsWith(`${memberDirectory}/`);
-    const isThere = isBesideLog || (await disk.list(snapDirectory)).length > 0 || (await repair?.isMounted?.());
+    const isThere = await isDataMounted(options, layout);
     const problem = `${noSnapshotDatabase}: ${path} is missing or empty, and the log in ${walDirectory} does not reach back to the beginning`;
     return { ...found, database: 'missing', mount: isThere ? 'present' : 'unproven', problem };
   }

@@ -9,7 +9,7 @@ import {
   RepairingCluster,
   stoppedFollower,
 } from '../testdata/repairing-cluster.ts';
-import type { TestMember } from '../testdata/test-cluster.ts';
+import { memberOf, type TestMember } from '../testdata/test-cluster.ts';
 
 type Files = ReadonlyMap<string, Uint8Array>;
 
@@ -82,10 +82,21 @@ async function tearLastWrite({ victim, image }: Written): Promise<void> {
   victim.disk.place(segment, bytes.subarray(0, bytes.indexOf('by two')));
 }
 
+const syncedEndPath = '/data/member/wal/synced.tmp';
+
+const loseEnd =
+  (damage: (disk: TestMember['disk']) => unknown) =>
+  async ({ victim, image }: Written) => {
+    victim.disk.revertTo(image);
+    await damage(victim.disk);
+  };
+
 it.each([
   ['torn', 'returns', tearLastWrite],
   ['torn', 'is given up', tearLastWrite],
   ['copied', 'returns', ({ victim, old }: Written) => rollBack(victim, old, '/data')],
+  ['copied', 'returns, also if the record of its end is lost', loseEnd((disk) => disk.remove(syncedEndPath))],
+  ['copied', 'returns, also if the record of its end is damaged', loseEnd((disk) => disk.flipBit(syncedEndPath, 9, 1))],
 ])('a member whose log is %s waits for a voter until that %s', async (doubt, fate, damage) => {
   const written = await writtenByTwo();
   const { cluster, complete, victim, lagging } = written;
@@ -102,14 +113,36 @@ it.each([
   const { electionMs } = cluster.optionsOf(victim);
   await cluster.clock.advance(200 * electionMs);
   expect(hasLeader(cluster)).toBe(false);
-  if (fate === 'returns') await complete.start();
+  if (fate.startsWith('returns')) await complete.start();
   else {
     await victim.stop();
-    await victim.disk.remove('/data/member/recovery');
+    victim.lostMemberIds = [complete.id];
     await victim.start();
   }
   await cluster.clock.advance(8 * electionMs);
-  expect(await victim.get('acknowledged')).toBe(fate === 'returns' ? 'by two' : undefined);
+  expect(await victim.get('acknowledged')).toBe(fate.startsWith('returns') ? 'by two' : undefined);
+});
+
+it('an older copy also waits for a voter that was added since', async () => {
+  const cluster = await RepairingCluster.started(2);
+  const [victim, lagging] = [cluster.leader, cluster.followers[0] as TestMember];
+  const old = filesOf(victim.disk);
+  await cluster.clock.advance(6000);
+  await cluster.finish(victim.member.membershipRequests.add(memberOf(3n)));
+  const complete = cluster.addJoining(3n);
+  await complete.start();
+  await cluster.clock.advance(2000);
+  cluster.network.isolate(lagging.id);
+  await victim.put('acknowledged', 'by two');
+  for (const member of [victim, complete]) member.crash();
+  await rollBack(victim, old, '/data');
+  cluster.network.heal();
+  await victim.start();
+  await cluster.clock.advance(20_000);
+  expect(hasLeader(cluster)).toBe(false);
+  await complete.start();
+  await cluster.clock.advance(8000);
+  expect(await lagging.get('acknowledged')).toBe('by two');
 });
 
 it('a cluster whose directories have all been copied starts, and no longer needs every member', async () => {
@@ -253,6 +286,18 @@ it('no database is fetched onto a disk that may not be mounted', async () => {
   await victim.disk.removeTree('/data');
   for (let attempt = 0; attempt < 2; attempt++)
     await expect(victim.start()).rejects.toThrow('the disk for /data is mounted');
+});
+
+it('a doubt is not noted on a disk that may not be mounted', async () => {
+  const cluster = await RepairingCluster.started(3, { snapshotEntries: 5, walDirectory: '/log' });
+  const victim = await stoppedFollower(cluster);
+  await rollBack(victim, filesOf(victim.disk), '/log');
+  await victim.disk.rename('/data', '/unmounted');
+  await expect(victim.start()).rejects.toThrow('the disk for /data is mounted');
+  await victim.disk.removeTree('/data');
+  await victim.disk.rename('/unmounted', '/data');
+  await victim.start();
+  expect(victim.member.databaseNotes.notes.doubt).toBe('copied');
 });
 
 it('what was set aside stays until a comparison has confirmed the result, even if space is short', async () => {

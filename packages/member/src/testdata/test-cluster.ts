@@ -21,6 +21,7 @@ export class TestMember {
   #member: Member | undefined;
   end: MemberEnd | undefined;
   leaderPriority = 0;
+  lostMemberIds: readonly bigint[] = [];
   /** How often it has been started. */
   starts = 0;
 
@@ -159,12 +160,13 @@ export class TestCluster {
     return promise;
   }
 
-  optionsOf({ id, disk, leaderPriority }: TestMember): MemberOptions {
+  optionsOf({ id, disk, leaderPriority, lostMemberIds }: TestMember): MemberOptions {
     const isFounder = this.#founders.some((founder) => founder.id === id);
     return {
       clock: this.clock,
       random: this.#random.fork(`member ${id}`),
       disk,
+      lostMemberIds,
       logger: silentLogger,
       createTransport: () => this.network.transport(id),
       remote: {

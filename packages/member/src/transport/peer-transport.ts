@@ -26,6 +26,8 @@ export interface PeerTransport {
    * version can do without this method.
    */
   entryKindsOf?(id: bigint): ReadonlySet<string> | 'etcd' | undefined;
+  /** Where messages to this id go. It knows that also of a sender that is no member here yet. */
+  urlsOf?(id: bigint): readonly string[] | undefined;
   /** Closes all connections. */
   stop(): Promise<void>;
 }

@@ -1,7 +1,7 @@
 import { recoveryAdvice } from '@quorate/ports';
 import { Entry, HardState, WalSnapshot } from '@quorate/protocol';
 import type { RecordReader } from '../record/record-reader.ts';
-import { RecordType } from '../record/record-type.ts';
+import { RecordType, WriteMark } from '../record/record-type.ts';
 import { WalError } from '../wal-error.ts';
 import type { LogEnd } from './segment-replay.ts';
 
@@ -31,6 +31,8 @@ interface Received extends SnapshotPosition {
 export class LogContents {
   metadata: Uint8Array | undefined;
   hardState: HardState = HardState.create();
+  /** Whether a record has a `WriteMark`. */
+  hasMarks = false;
   /** All snapshot records that were read, in the order in which they were written. */
   readonly snapshots: WalSnapshot[] = [];
   readonly #from: SnapshotPosition;
@@ -70,6 +72,7 @@ export class LogContents {
 
   visit(reader: RecordReader): void {
     const { type, bytes, dataStart, dataEnd, offset } = reader;
+    this.hasMarks ||= reader.mark !== WriteMark.None;
     const entry = type === RecordType.Entry ? Entry.decode(bytes, dataStart, dataEnd) : undefined;
     if (entry !== undefined && this.#continuesReceived(entry)) {
       this.#unconfirmed ??= { entries: [], offset, crc: this.#crc };

@@ -34,9 +34,13 @@ export function decodeSyncedEnd(bytes: Buffer): SyncedEnd | undefined {
   return { sequence, offset, birth: bytes.readBigInt64LE(16) };
 }
 
-/** Whether this was read from another file than it was written to. A copy of all files may be older than the log. */
-export async function isCopy(disk: Disk, directory: string, end: SyncedEnd | undefined): Promise<boolean> {
-  if (!end?.birth) return false;
+/**
+ * Whether the file fails to vouch for the log: it is a copy, which may be an older one, or it is missing or damaged
+ * although it `isExpected`.
+ */
+export async function isSyncedEndInDoubt(disk: Disk, directory: string, isExpected: boolean): Promise<boolean> {
+  const end = await readSyncedEnd(disk, directory);
+  if (!end?.birth) return end === undefined && isExpected;
   return ((await disk.birthOf?.(`${directory}/${syncedEndName}`)) ?? end.birth) !== end.birth;
 }
 

@@ -42,7 +42,7 @@ export interface ClusterParts {
 
 /** What a run with lost disks watches and changes. */
 interface ReplacementWatch {
-  readonly check: { starts(machine: SimulatedMember, id: bigint): void };
+  readonly check: { readonly lostIds: ReadonlySet<bigint>; starts(machine: SimulatedMember, id: bigint): void };
   readonly unmounted: ReadonlySet<SimulatedMember>;
   logged(machine: SimulatedMember, life: Life, message: string, fields: LogFields): void;
 }
@@ -200,7 +200,7 @@ export class SimulatedCluster implements MachineHost {
     if (!isFounder && members.some(({ peerUrls }) => peerUrls.includes(machine.url))) this.#tell(machine, members);
     const initialCluster = this.#initialClusters.get(machine);
     if (!initialCluster) throw new Error(`${machine.name} was told of no cluster`);
-    return memberSettings(this.settings, machine, initialCluster);
+    return { ...memberSettings(this.settings, machine, initialCluster), lostMemberIds: machine.lostMemberIds };
   }
 
   portsOf(machine: SimulatedMember, process: MemberProcess): Machine {

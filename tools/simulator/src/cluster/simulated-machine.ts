@@ -62,7 +62,8 @@ function networkOf(cluster: MachineCluster, machine: SimulatedMember, life: Life
     createTransport({ memberId, fingerprint }) {
       if (!life.clock.isDead) machine.id = memberId;
       life.fingerprint = fingerprint;
-      return new SimulatedTransport(cluster.network, memberId, life, machine.isOld ? [] : announcedEntryKinds);
+      const urlsOf = (id: bigint) => cluster.members.flatMap((each) => (each.id === id ? each.url : []));
+      return new SimulatedTransport(cluster.network, memberId, life, machine.isOld ? [] : announcedEntryKinds, urlsOf);
     },
     remote: peers.remote,
     peers,

@@ -95,6 +95,8 @@ export class SimulatedMember {
   priority = 0;
   /** How often its database was replaced by a leader's. */
   snapshotsInstalled = 0;
+  /** `--lost-members` */
+  lostMemberIds: readonly bigint[] = [];
   /** How many faults currently prevent it from starting. */
   heldDown = 0;
   /** What its member has left outside its data directory. */

@@ -9,11 +9,19 @@ export class SimulatedTransport implements PeerTransport {
   readonly #id: bigint;
   readonly #life: Life;
   readonly #entryKinds: ReadonlySet<string>;
+  readonly #urlsOf: (id: bigint) => string[];
   readonly #peers = new Set<bigint>();
   /** Unknown members that have sent a message to this one. etcd's transport also remembers them. */
   readonly #remotes = new Set<bigint>();
 
-  constructor(network: SimulatedNetwork, id: bigint, life: Life, entryKinds: readonly string[]) {
+  constructor(
+    network: SimulatedNetwork,
+    id: bigint,
+    life: Life,
+    entryKinds: readonly string[],
+    urlsOf: (id: bigint) => string[],
+  ) {
+    this.#urlsOf = urlsOf;
     this.#network = network;
     this.#id = id;
     this.#life = life;
@@ -30,6 +38,10 @@ export class SimulatedTransport implements PeerTransport {
     };
     this.#life.endpoint = endpoint;
     this.#network.attach(endpoint);
+  }
+
+  urlsOf(id: bigint): readonly string[] | undefined {
+    return this.#remotes.has(id) ? this.#urlsOf(id) : undefined;
   }
 
   send(messages: readonly RaftMessage[]): void {

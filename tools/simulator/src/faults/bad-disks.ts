@@ -63,7 +63,7 @@ export class BadDisks {
       disk.settle();
       this.#note(machine);
       const segments = disk.paths().filter((path) => path.startsWith(`${directories.log}/`) && path.endsWith('.wal'));
-      const others = disk.paths().filter((path) => !path.endsWith('.wal') && path !== syncedEndPath);
+      const others = disk.paths().filter((path) => !path.endsWith('.wal'));
       const groups = [segments, segments.slice(-1), [databasePath], others].filter(() => random.oneIn(2));
       for (const paths of groups) {
         const path = paths[random.below(Math.max(1, paths.length))] ?? databasePath;
@@ -86,11 +86,11 @@ export class BadDisks {
    */
   rollBackLog(machine: SimulatedMember, random: SeededRandom): () => void {
     const { clock, history } = this.#cluster;
-    const [older, id] = [machine.member && machine.disk.copy(), machine.id];
+    const [older, id] = [machine.life?.isServing && machine.disk.copy(), machine.id];
     return () => {
       if (!older || machine.id !== id || !machine.disk.powered || !this.#maySpare(machine)) return;
       machine.crash('all', 'an older copy of its files is put back');
-      if (random.oneIn(2) && contentsOf(older, syncedEndPath).length > 0) {
+      if (random.oneIn(2)) {
         return this.#rollBack(machine, older, random.oneIn(3) ? directories.log : '/data');
       }
       machine.heldDown++;

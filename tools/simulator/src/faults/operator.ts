@@ -4,7 +4,6 @@ import type { SeededRandom } from '@quorate/simulated-ports';
 import { asRoot } from '../clients/as-root.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { SimulatedMember } from '../cluster/simulated-member.ts';
-import { rollBack } from './damage-file.ts';
 import { fillSpace, makeRoom, type SpaceTools } from './fill-space.ts';
 
 const retryMs = 500;
@@ -36,15 +35,16 @@ export class Operator {
     });
   }
 
-  /** Follows the advice of a sound member that waits, after a torn write, only for voters that have lost their log. */
+  /** Follows the advice of a member that waits only for voters that have lost their log. */
   endFutileWaits(): void {
-    const { members, leader } = this.#cluster;
-    const isLost = (id: bigint) => members.every((each) => each.id !== id || each.isGone || each.hasLostDisk);
+    const { members, leader, autoReplace } = this.#cluster;
+    const isLost = (id: bigint) =>
+      autoReplace?.check.lostIds.has(id) || members.every((each) => each.id !== id || each.isGone);
     for (const machine of leader ? [] : members) {
-      const isTorn = !machine.mayLackData && machine.member?.databaseNotes.notes.doubt === 'torn';
-      if (!isTorn || !machine.disk.powered || !machine.life?.waitsFor?.every(isLost)) continue;
+      const awaited = machine.life?.waitsFor;
+      if (!awaited?.every(isLost) || !machine.member?.databaseNotes.notes.doubt) continue;
+      machine.lostMemberIds = [...machine.lostMemberIds, ...awaited];
       machine.crash('all', 'the operator gives up the voters that it waits for');
-      rollBack(machine.disk, undefined, '/data/member/recovery');
     }
   }
 

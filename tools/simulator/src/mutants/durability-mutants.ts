@@ -53,7 +53,11 @@ export const durabilityMutants: readonly Mutant[] = [
     bug: 'a member votes with an older copy of its data directory',
     known: 'our own review',
     edits: [
-      { file: 'packages/wal/src/open-log.ts', find: 'await isCopy(disk, directory, files.synced)', replace: 'false' },
+      {
+        file: 'packages/wal/src/open-log.ts',
+        find: 'await isSyncedEndInDoubt(disk, directory, contents.hasMarks && !noSync)',
+        replace: 'false',
+      },
     ],
     scenario: { seed: 1, kinds: ['older-log'], settings: fewClients, promises: ['a copied log is doubted'] },
   },
