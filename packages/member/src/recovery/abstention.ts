@@ -10,6 +10,11 @@ import { hasRun } from './successor.ts';
 /** For how many election timeouts a member without a doubt holds out: a disk's older snapshot looks like a restart. */
 const patienceElections = 3;
 
+/** A leader without a quorum steps down within two election timeouts. */
+const probationElections = 2.5;
+
+const fromLeader: readonly MessageType[] = [MessageType.MsgHeartbeat, MessageType.MsgApp, MessageType.MsgSnap];
+
 const doubts = {
   torn: 'its last write was incomplete',
   copied: 'its log is a copy, which may be an old one, or the record of its end is lost',
@@ -40,6 +45,8 @@ export class Abstention {
   /** The voters that each peer in an election lists; undefined while it is being asked. */
   readonly #votersOf = new Map<bigint, readonly bigint[] | undefined>();
   #wasSeenToRun = false;
+  /** By term, from when on a member in doubt follows its leader. */
+  readonly #followsFromMs = new Map<number, number>();
 
   constructor(options: MemberOptions, booted: BootedMember, parts: Parts) {
     this.#options = options;
@@ -64,6 +71,10 @@ export class Abstention {
       );
     }
     if (this.#isOutdated) return false;
+    if (this.#booted.recovery.notes.doubt) {
+      if (fromLeader.includes(type)) return this.#mayFollow(term);
+      if (type === MessageType.MsgVote) this.#followsFromMs.set(term, Number.NEGATIVE_INFINITY);
+    }
     if (type === MessageType.MsgVote || type === MessageType.MsgPreVote) {
       this.#logEnds.set(from, message);
       return this.#hasAsked(from, message.logTerm) && this.#mayElect(from, message);
@@ -99,6 +110,19 @@ export class Abstention {
     await this.#booted.state.flush();
     if (isStopped() || this.#isOutdated) throw new MemberError('stopped');
     await this.#booted.recovery.note(changes);
+  }
+
+  /**
+   * A member in doubt may have forgotten a later term, and must not give a quorum to a leader that was deposed while it
+   * stood still. So it follows only one whose election it has seen, or who has kept a quorum without it.
+   */
+  #mayFollow(term: number): boolean {
+    const { clock, electionMs } = this.#options;
+    const nowMs = clock.monotonicMs();
+    const fromMs = this.#followsFromMs.get(term) ?? nowMs + probationElections * electionMs;
+    this.#followsFromMs.set(term, fromMs);
+    // Raft tells the leader of an earlier term to step down.
+    return nowMs >= fromMs || term < this.#parts.node.term;
   }
 
   /**

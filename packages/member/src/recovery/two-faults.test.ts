@@ -145,6 +145,33 @@ it('an older copy also waits for a voter that was added since', async () => {
   expect(await lagging.get('acknowledged')).toBe('by two');
 });
 
+it('an older copy gives no quorum to a leader that stood still while it was deposed', async () => {
+  const cluster = await RepairingCluster.started(3);
+  const deposed = cluster.leader;
+  const old = cluster.followers.map((member) => [member, filesOf(member.disk)] as const);
+  const { term, committedIndex: commit } = deposed.member.status();
+  deposed.crash();
+  await cluster.clock.advance(5000);
+  await cluster.leader.put('acknowledged', 'by two');
+  for (const [member] of old) member.crash();
+  await cluster.clock.advance(10_000);
+  const [victim, files] = old[0] as (typeof old)[0];
+  victim.end = undefined;
+  await rollBack(victim, files, '/data');
+  await victim.start();
+  const sent: MessageType[] = [];
+  cluster.network.intercept = ({ type }) => sent.push(type) < 0;
+  // What it sends once it runs again, until it has found out that it has no quorum.
+  for (let ms = 0; ms < 2 * cluster.optionsOf(victim).electionMs; ms += 100) {
+    const heartbeat = { type: MessageType.MsgHeartbeat, from: deposed.id, to: victim.id, term, commit };
+    cluster.network.release(RaftMessage.create(heartbeat));
+    await cluster.clock.advance(100);
+  }
+  expect(victim.end).toBeUndefined();
+  expect(sent).toContain(MessageType.MsgPreVote);
+  expect(sent).not.toContain(MessageType.MsgHeartbeatResp);
+});
+
 it('a cluster whose directories have all been copied starts, and no longer needs every member', async () => {
   const { cluster, complete, victim } = await writtenByTwo();
   for (const member of cluster.members) await rollBack(member, filesOf(member.disk), '/data');
