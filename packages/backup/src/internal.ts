@@ -2,11 +2,12 @@
 
 export { isSuspect, newestKnown, sizeOf } from './catalog/catalog.ts';
 export { removeTimeline } from './catalog/expired.ts';
-export { isFormat1, shortIdOf, writerOfBase } from './catalog/names.ts';
+export { chosenNoteName, isFormat1, shortIdOf, writerOfBase } from './catalog/names.ts';
 export { branchOf } from './catalog/plan.ts';
 export { isBefore, pointId } from './catalog/position.ts';
 export { currentTimelines, lastPointOf, spansOf, unreachable, type Window, windowsOf } from './catalog/spans.ts';
 export { readKeyFile } from './piece/read-key-file.ts';
 export { storedWithinMs } from './restore/moment.ts';
 export { openPoint } from './restore/open-moment.ts';
+export { verifyOneBranch } from './restore/rivals.ts';
 export { reportDamage, requestBase, requestDefault } from './verify/checks.ts';

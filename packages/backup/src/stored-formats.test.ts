@@ -70,6 +70,22 @@ describe.for(recordings)('a recorded backup of format $format, $name', ({ format
     }
   });
 
+  if (format < 2) return;
+
+  it('is continued in its timeline by the cluster that has written it', async () => {
+    const { empty, target } = await recorded();
+    const { cluster } = await empty.restore({ key });
+    const steps = (await readCatalogs(target)).flatMap(({ changes }) => changes.map(({ end }) => end.step));
+    Object.assign(cluster, { origin: undefined, appliedIndex: Math.max(...steps), requestAt: () => undefined });
+    cluster.restart();
+    const writer = cluster.start({ key });
+    await cluster.write(5);
+    await cluster.clock.advance(10_000);
+    expect(writer.status).toMatchObject({ missingMs: 0, failures: 0, restarts: 0, rivalTimelines: 0 });
+    expect((await readCatalogs(target)).map(({ copies }) => copies.length)).toEqual([2]);
+    expect((await cluster.restore({ key })).content).toEqual(cluster.content);
+  });
+
   if (format < 3) return;
 
   it('is not restored by default once a note calls its writer suspect', async () => {

@@ -171,6 +171,7 @@ it.concurrent(
     const restore = () => backup('restore', `--data-dir=${join(member.folder, 'restored')}`);
     const refusal = await restore();
     expect(refusal).toMatch(/choose one with --point: .*revision 2,.*revision 4,/);
+    expect(refusal).toContain(`:${member.dataDir}"`);
     const [current, old] = refusal.match(/[\da-f]{8}(?=-\d+-\d+)/g) ?? [];
     expect(await backup('remove', `--timeline=${current}`, '--yes')).toContain('is still in use');
     expect(await backup('base', '--make-default=00000000')).toContain('has no timeline 00000000');

@@ -1,6 +1,7 @@
 import { setTimeout } from 'node:timers/promises';
 import { type BackupTarget, type ListedCatalog, readCatalogs, timeText } from '@quorate/backup';
 import {
+  chosenNoteName,
   currentTimelines,
   isFormat1,
   newestKnown,
@@ -69,11 +70,14 @@ async function makeDefault(
     for (let [parts, partMs] = [0, performance.now()]; performance.now() - partMs <= silentMsMax; ) {
       await setTimeout(listEveryMs);
       if (io.interrupted.aborted) throw new CtlError(exitCode.error, 'interrupted');
-      const [newest] = await readCatalogs(target, history.clusterId);
-      if (newest === undefined || before.some((each) => each.history.id === newest.history.id)) continue;
+      const catalogs = await readCatalogs(target, history.clusterId);
+      const newest = answerTo(history, before, catalogs);
+      if (newest === undefined) continue;
       if (newest.copies.length > 0) {
         io.stdout.write(`Stored a base backup in the new timeline ${shortIdOf(newest.history)}\n`);
-        return;
+        if (newest === catalogs[0] && currentTimelines(catalogs).length === 1) return;
+        const advice = `Stop it, and repeat this with --make-default ${shortIdOf(newest.history)}.`;
+        throw new CtlError(exitCode.error, 'another cluster with this id still writes to the target', advice);
       }
       if (newest.unfinished.length > parts) [parts, partMs] = [newest.unfinished.length, performance.now()];
     }
@@ -82,6 +86,17 @@ async function makeDefault(
     // A cluster that comes back much later must not find it.
     await target.remove([request]);
   }
+}
+
+/** The new timeline that the writer of `asked` has begun for the request. A clone may begin one at the same time. */
+export function answerTo(
+  asked: ListedCatalog['history'],
+  before: readonly ListedCatalog[],
+  now: readonly ListedCatalog[],
+): ListedCatalog | undefined {
+  const { notes = [] } = now.find(({ history }) => history.id === asked.id) ?? {};
+  const begun = now.filter(({ history }) => !before.some((each) => each.history.id === history.id));
+  return begun.find(({ history }) => notes.includes(chosenNoteName(asked, history)));
 }
 
 function chosenTimeline(catalogs: readonly ListedCatalog[], url: string): ListedCatalog {

@@ -17,7 +17,7 @@ import { cautionOn, describe, hasEnded, megabytes } from './remove.ts';
 const whereToLook = 'If there have been some, check that the target is right and its disk mounted.';
 const dayMs = 86_400_000;
 /** A shorter time says too little about the growth, in milliseconds. */
-const growthMsMin = 10_000;
+const growthMsMin = 3600_000;
 /** A timeline may be kept for ever, but a date has four digits. */
 const timeMsMax = Date.UTC(9999, 0);
 
@@ -30,7 +30,7 @@ export function listBackups(context: CommandContext): Promise<void> {
     const rows = spans.map((span) => [
       ...[span.clusterId, span.from, span.to, String(span.fromRevision), String(span.toRevision)],
       ...[megabytes(span.sizeBytes), span.verifiedMs === 0 ? 'never' : timeText(span.verifiedMs)],
-      ...[megabytes(span.growthBytesPerDay), span.lastPoint],
+      ...[span.growthBytesPerDay === 0 ? 'unknown' : megabytes(span.growthBytesPerDay), span.lastPoint],
     ]);
     for (const warning of catalogs.flatMap(warningsOf)) context.io.stderr.write(`warning: ${warning}\n`);
     for (const note of notesOn(catalogs, context.flags.string('from'))) context.io.stderr.write(`note: ${note}\n`);
@@ -68,14 +68,18 @@ function listedSpans(catalog: ListedCatalog) {
   );
 }
 
-/** What was added in the last day, or in a shorter time and scaled to a day. At least one base backup a day counts. */
-function growthOf(catalog: ListedCatalog): number {
+/**
+ * What was added in the last day, or in a shorter time and scaled to a day. At least one base backup a day counts.
+ * It is 0 if the timeline is too young to tell.
+ */
+export function growthOf(catalog: ListedCatalog): number {
   const { copies, changes } = catalog;
   const endMs = newestKnown(catalog).runMs;
   const startMs = Math.max(endMs - dayMs, copies[0]?.runMs ?? endMs);
+  if (endMs - startMs < growthMsMin) return 0;
   const perDay = (objects: readonly { runMs: number; sizeBytes: number }[]) => {
     const bytes = objects.reduce((sum, { runMs, sizeBytes }) => sum + (runMs > startMs ? sizeBytes : 0), 0);
-    return (bytes * dayMs) / Math.max(growthMsMin, endMs - startMs);
+    return (bytes * dayMs) / (endMs - startMs);
   };
   return Math.round(perDay(changes) + Math.max(perDay(copies), copies.at(-1)?.sizeBytes ?? 0));
 }

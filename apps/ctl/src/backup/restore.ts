@@ -47,11 +47,11 @@ export function restoreFromBackup(context: CommandContext): Promise<void> {
     io.stdout.write(`Restored revision ${revision} of cluster ${originalClusterId} to ${dataDirectory}\n`);
     io.stdout.write(`Recovery point ${point} of ${timeText(atMs)}: ${distanceOf(restored)}\n`);
     if (restored.members.length === 1) return;
-    if (!restored.isRevisionAmbiguous) {
-      io.stdout.write(`Use --revision ${revision} for the other members.\n`);
-      io.stdout.write('Or, to be sure of the same users, roles and leases too:\n');
-    }
     io.stdout.write(`Use --point ${point}+${raise} for the other members.\n`);
+    if (restored.isRevisionAmbiguous) return;
+    // Scripts read the second line.
+    io.stdout.write('Only if your script cannot pass that on, and users, roles and leases may differ:\n');
+    io.stdout.write(`Use --revision ${revision} for the other members.\n`);
   });
 }
 

@@ -1,4 +1,5 @@
 import { once } from 'node:events';
+import { hostname } from 'node:os';
 import { BackupWriter, type BackupWriterOptions } from '@quorate/backup';
 import { badArguments, type CommandContext, CtlError, exitCode } from '@quorate/ctl/extend';
 import { NodeClock, NodeRandom } from '@quorate/node-ports';
@@ -41,6 +42,7 @@ export function runBackups(context: CommandContext): Promise<void> {
         target,
         key,
         clock,
+        host: hostname(),
         random: new NodeRandom(),
         keepMs: flags.milliseconds('keep'),
         sizeBytesMax,

@@ -7,6 +7,7 @@ import {
   readCatalogs,
   storeCheck,
   timeText,
+  zstd,
 } from '@quorate/backup';
 import {
   currentTimelines,
@@ -16,6 +17,7 @@ import {
   requestBase,
   storedWithinMs,
   unreachable,
+  verifyOneBranch,
   type Window,
   windowsOf,
 } from '@quorate/backup/internal';
@@ -84,6 +86,7 @@ async function verify(verification: Verification): Promise<number> {
       );
     }
     if (earlier !== undefined || differences.length === 0) {
+      await verifyOneBranch(catalog, { target: place.target, format: { ...place, compression: zstd } }, Date.now());
       await storeCheck(place.target, catalog, window.to.revision, Date.now()).catch(() => {});
       return window.to.revision;
     }

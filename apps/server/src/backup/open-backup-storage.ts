@@ -1,3 +1,5 @@
+import { hostname } from 'node:os';
+import { resolve } from 'node:path';
 import { openTarget } from '@quorate/backup';
 import { readKeyFile } from '@quorate/backup/internal';
 import type { BackupStorage } from '@quorate/member/internal';
@@ -16,5 +18,7 @@ export async function openBackupStorage(
   const target = await openTarget(to, { disk: new NodeDisk(), loadS3: () => import('@quorate/backup-s3') });
   // Not awaited: a mount that does not respond must not keep the member from starting.
   void reportNewFolder(to, dataDir, log.named('backup/report-new-folder.ts')).catch(() => undefined);
-  return { target, key: await readKeyFile('--backup-key-file', keyFile), requireSpace: spaceCheck(dataDir) };
+  const key = await readKeyFile('--backup-key-file', keyFile);
+  // A clone has the member's name and id.
+  return { target, key, host: `${hostname()}:${resolve(dataDir)}`, requireSpace: spaceCheck(dataDir) };
 }

@@ -14,11 +14,12 @@ import type { Position } from './position.ts';
  *   notes/damaged-HASH                 says that the object whose name has this SHA-256 cannot be read
  *   notes/base-RANDOM                  asks the writer for a base backup
  *   notes/default-RANDOM               asks the writer for a new timeline without rivals
+ *   notes/chosen-RANDOM                says that the timeline which ends with RANDOM was begun for that request
  *   notes/suspect-TAG                  says that the member whose WRITER begins with TAG had other data than the rest
  * CLUSTER.heads/NUMBER-BEGUN_MS-RANDOM names the newest segment of a timeline; only members read it
  * ```
  *
- * Format 2 is the same without heads and the last two kinds of notes. Format 1 is only read:
+ * Format 2 is the same without heads and the last three kinds of notes. Format 1 is only read:
  *
  * ```text
  * CLUSTER/BEGUN_MS-WRITER/
@@ -36,7 +37,7 @@ const namePattern = /^([\da-f]{16})\/((?:(\d{6})-)?(\d{13})-[\da-f]{8})\/([a-z]+
 const segmentPattern = /^(\d+(?:-\d+){11})-(exact|gap|polled)-([\da-f]{8})$/;
 const basePattern = /^((\d+(?:-\d+){5})-[\da-f]{8})\/(\d{6})-(\d+)-(\d+)(\.last)?$/;
 const checkPattern = /^(\d{19})-(\d{13})$/;
-const notePattern = /^(damaged|base|default|suspect)-[\da-f]+$/;
+const notePattern = /^(damaged|base|default|chosen|suspect)-[\da-f]+$/;
 const changesPattern = /^(\d{19}-\d{19}-\d{13}-\d{13})-([\da-f]{8})$/;
 const copyPattern = /^((\d{19}-\d{13})-[\da-f]{8})\/(\d{6})(\.last)?$/;
 
@@ -182,6 +183,10 @@ export function defaultRequestPrefix(history: History): string {
   return `${notesPrefix(history)}default-`;
 }
 
+export function chosenNoteName(asked: History, begun: History): string {
+  return `${notesPrefix(asked)}chosen-${shortIdOf(begun)}`;
+}
+
 /** Without a tag, the prefix of all such notes. */
 export function suspectNoteName(history: History, tag = ''): string {
   return `${notesPrefix(history)}suspect-${tag}`;
@@ -270,8 +275,16 @@ function parseFormat1(history: History, folder: string | undefined, text: string
   return { is: 'part', history, folder: copy, facts, ...part };
 }
 
+/** Reads digits and hyphens without making strings, because a listing may have millions of names. */
 function numbersIn(text: string): number[] {
-  return text.split('-').map(Number);
+  const numbers: number[] = [];
+  let value = 0;
+  for (let at = 0; at <= text.length; at++) {
+    const digit = text.charCodeAt(at) - 0x30;
+    if (!(digit >= 0)) numbers.push(value);
+    value = digit >= 0 ? value * 10 + digit : 0;
+  }
+  return numbers;
 }
 
 export function folderOf({ clusterId, id }: History): string {

@@ -28,6 +28,10 @@ export interface Summary {
    * started on an empty disk. Undefined in segments of an earlier release.
    */
   readonly rivals?: readonly string[] | undefined;
+  /** The timeline with which an operator made this cluster the default, if it descends from one. */
+  readonly chosen?: string | undefined;
+  /** Where its writer ran. */
+  readonly host?: string | undefined;
   /** Those that its writer knew. */
   readonly milestones?: Milestones | undefined;
   /** For a polled cluster, the SHA-256 of the leases at `end`. */

@@ -1,7 +1,7 @@
 import { BackupError } from '../backup-error.ts';
 import { type Catalog, isSuspect, newestKnown, readCatalogs } from '../catalog/catalog.ts';
 import { isFormat1, shortIdOf, writerOfBase } from '../catalog/names.ts';
-import { planPositions } from '../catalog/plan.ts';
+import { branchOf, planPositions } from '../catalog/plan.ts';
 import {
   comparePositions,
   endOfRevision,
@@ -25,9 +25,10 @@ import { StoredMarks } from '../format-1/stored-marks.ts';
 import type { ReadFormat } from '../piece/piece.ts';
 import { SegmentReader } from '../piece/segment.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
+import type { Reading } from '../writer/own-timeline.ts';
 import type { FoundMoment } from './found-moment.ts';
 import { pointsAt } from './point-at-time.ts';
-import { requireOneBranch, rivalTimelines } from './rivals.ts';
+import { hostText, otherChoicesIn, requireOneBranch, rivalTimelines } from './rivals.ts';
 
 /** How long a writer takes to store the newest changes, or that there were none, in milliseconds. */
 export const storedWithinMs = 45_000;
@@ -89,7 +90,8 @@ export async function findMomentIn(
     return first;
   }
   const clusterIds = [...new Set(found.map((each) => each.clusterId))];
-  const choices = `choose one with --point: ${found.map(describe).join('; ')}`;
+  const described = await Promise.all(found.map((each) => describe(each, { target, format })));
+  const choices = `choose one with --point: ${described.join('; ')}`;
   const where = clusterIds.length > 1 ? `of several clusters (${clusterIds.join(', ')})` : 'more than once';
   throw new BackupError('ambiguous', `${target.url} has ${nameOf(moment)} ${where}; ${choices}`);
 }
@@ -100,11 +102,12 @@ function nameOf({ point, atMs, revision }: Moment): string {
   return atMs === undefined ? 'the newest state' : timeText(atMs);
 }
 
-function describe({ catalog, first, plan }: FoundMoment): string {
+async function describe({ catalog, first, plan }: FoundMoment, reading: Reading): Promise<string> {
   const { history } = catalog;
   const near = timeText(plan.changes.at(-1)?.toMs ?? plan.copy.atMs);
   const id = pointId({ ...first, timeline: shortIdOf(history) });
-  return `${id} (cluster ${history.clusterId}, timeline begun ${timeText(history.begunMs)}, stored ${near})`;
+  const host = await hostText(catalog, plan.changes.at(-1) ?? catalog.changes.at(-1), reading);
+  return `${id} (cluster ${history.clusterId}, timeline begun ${timeText(history.begunMs)}, stored ${near}${host})`;
 }
 
 /** The positions from `first` to `last`, if one of the timeline's windows has them. */
@@ -187,22 +190,25 @@ async function newest(
   // Several clusters that can be restored are refused anyway, with their ids.
   const [only = []] = restorable.length === 1 ? restorable : [];
   const rivals = await rivalTimelines(only, { target, format });
-  if (rivals.length > 0) throw ambiguousNewest([...new Set([...currentTimelines(only), ...rivals])], lastWindows);
+  if (rivals.length > 0) throw await ambiguousNewest([...only.slice(0, 1), ...rivals], { target, format });
   requireNoSuccessor(only, catalogs);
+  const isWhole = (catalog: Catalog) =>
+    !isBefore(lastWindows.get(catalog)?.to ?? endOfRevision(-1), newestKnown(catalog).end);
+  const shared = restorable.map(currentTimelines).find((current) => current.length > 1 && !current.every(isWhole));
+  if (shared !== undefined) throw await ambiguousNewest(shared, { target, format });
   return [...byCluster.values()].flatMap((own) =>
-    currentTimelines(own).flatMap((catalog, _, current) => {
+    currentTimelines(own).flatMap((catalog) => {
       const window = lastWindows.get(catalog);
       const { end } = newestKnown(catalog);
       if (window !== undefined && !isBefore(window.to, end)) {
         const found = between(catalog, [window], window.to, window.to);
-        if (!found[0]?.isSuspect || current.length > 1 || restorable.length > 1) return found;
+        if (!found[0]?.isSuspect || restorable.length > 1) return found;
         throw new BackupError(
           'damaged',
           "the newest state was stored by a member whose data has turned out to differ from the others', so some values may be wrong. " +
             `If the cluster runs, wait for its next base backup. Otherwise choose it with --point ${lastPointOf(catalog, window)}`,
         );
       }
-      if (current.length > 1) throw ambiguousNewest(current, lastWindows);
       const older = [catalog, ...own].find((each) => lastWindows.get(each) !== undefined);
       const last = older && lastWindows.get(older);
       if (older === undefined || last === undefined) return [];
@@ -229,19 +235,18 @@ function requireNoSuccessor([own]: readonly Catalog[], catalogs: readonly Catalo
 }
 
 /** Several timelines may have the state that is meant. The last point of one must not be the only advice. */
-function ambiguousNewest(
-  current: readonly Catalog[],
-  lastWindows: ReadonlyMap<Catalog, Window | undefined>,
-): BackupError {
-  const choices = current.map((catalog) => {
+async function ambiguousNewest(current: readonly Catalog[], reading: Reading): Promise<BackupError> {
+  const choices = current.map(async (catalog) => {
     const { history } = catalog;
-    const window = lastWindows.get(catalog);
+    const window = windowsOf(catalog).at(-1);
     const begun = `timeline begun ${timeText(history.begunMs)}`;
     if (window === undefined) return `nothing of ${shortIdOf(history)} can be restored (${begun})`;
     const lack = isBefore(window.to, newestKnown(catalog).end) ? ', later writes are missing or damaged' : '';
-    return `${lastPointOf(catalog, window)} (${begun}, revision ${window.to.revision}, stored ${timeText(window.atMs)}${lack})`;
+    const host = await hostText(catalog, branchOf(window).at(-1), reading);
+    const last = `${lastPointOf(catalog, window)} (${begun}, revision ${window.to.revision}, stored ${timeText(window.atMs)}${host}${lack})`;
+    return [last, ...(await otherChoicesIn(catalog, window, reading))].join('; ');
   });
-  const advice = `choose one with --point: ${choices.join('; ')}`;
+  const advice = `choose one with --point: ${(await Promise.all(choices)).join('; ')}`;
   return new BackupError(
     'ambiguous',
     `several clusters with the same id have written the newest state, for instance a clone, or a member that has started on an empty disk, or the backups cannot rule that out; ${advice}`,

@@ -7,7 +7,7 @@ import { BackupError, DamagedObjectError } from '../backup-error.ts';
 import { type Catalog, newestKnown, readCatalogsWith } from '../catalog/catalog.ts';
 import { type History, isFormat1, shortIdOf } from '../catalog/names.ts';
 import { isBefore, laterOf, type Position, parsePointId, pointId } from '../catalog/position.ts';
-import { currentTimelines, windowsOf } from '../catalog/spans.ts';
+import { windowsOf } from '../catalog/spans.ts';
 import { format1Compaction } from '../format-1/find-point.ts';
 import { StoredMarks } from '../format-1/stored-marks.ts';
 import { type Compression, zstd } from '../piece/compression.ts';
@@ -248,7 +248,7 @@ function newestWrite(catalog: Catalog): RestoredBackup['newest'] {
 
 async function hasRivals(found: FoundMoment, catalogs: readonly Catalog[], reading: Reading): Promise<boolean> {
   const own = catalogs.filter(({ history }) => history.clusterId === found.clusterId);
-  if (found.writer !== undefined || currentTimelines(own).length > 1) return true;
+  if (found.writer !== undefined) return true;
   // The restore is complete, so a failed read must not end it. But that read rules out no rival either.
   const rivals = await rivalTimelines(own, reading).catch(() => undefined);
   return rivals === undefined || rivals.length > 0;

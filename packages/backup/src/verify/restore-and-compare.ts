@@ -8,10 +8,11 @@ import { type Catalog, readOutlines } from '../catalog/catalog.ts';
 import { type History, shortIdOf } from '../catalog/names.ts';
 import { isBefore, type Position, pointId } from '../catalog/position.ts';
 import { windowsOf } from '../catalog/spans.ts';
-import type { Compression } from '../piece/compression.ts';
+import { type Compression, zstd } from '../piece/compression.ts';
 import type { EncryptionKey } from '../piece/encryption-key.ts';
 import { EntryBlocks, entryKind, readEntries } from '../piece/entry.ts';
 import { restorePoint } from '../restore/restore-backup.ts';
+import { verifyOneBranch } from '../restore/rivals.ts';
 import type { BackupSource } from '../source/backup-source.ts';
 import { addWholeState } from '../source/state-journal.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
@@ -97,7 +98,10 @@ export async function restoreAndCompare(
       throw new BackupError('unreachable', `the backups lack the users, roles and leases of revision ${revision}`);
     }
     const atMs = clock.wallMs();
-    await storeCheck(target, (await catalogOf(options, history)) ?? { history, checks: [] }, revision, atMs);
+    const catalog = await catalogOf(options, history);
+    const format = { key: options.key, compression: options.compression ?? zstd };
+    if (catalog !== undefined) await verifyOneBranch(catalog, { target, format }, atMs);
+    await storeCheck(target, catalog ?? { history, checks: [] }, revision, atMs);
     return { revision, atMs };
   } catch (error) {
     const isWrong = error instanceof BackupError && (error.code === 'different' || error.code === 'damaged');

@@ -5,7 +5,9 @@ import { baseRequestPrefix, defaultRequestPrefix, notesPrefix, writerOfBase } fr
 import { hasWritten } from '../catalog/plan.ts';
 import { isBefore, type Position } from '../catalog/position.ts';
 import { type Window, windowsOf } from '../catalog/spans.ts';
+import { otherBranchesOf } from '../restore/rivals.ts';
 import { type Left, newestRunMs, overlapsWithItself } from './begin-shipping.ts';
+import { relationTo } from './own-timeline.ts';
 import type { Shipping } from './shipping.ts';
 import type { WriterContext } from './writer-context.ts';
 
@@ -35,6 +37,8 @@ export interface Coverage {
   readonly writers: readonly string[];
   /** Whether another writer has taken it, and not stored the changes around it. It may be a clone's. */
   readonly isBaseUnproven: boolean;
+  /** Whether a restore might take another cluster's base backup, or ask which branch is meant. */
+  readonly isInDoubt: boolean;
   /** What had been shipped at the time of the listing. */
   readonly shippedBytes: number;
   /** Whether something newer than that base backup is damaged. */
@@ -65,6 +69,8 @@ export class Audit {
   /** One listing at a time, so that an older one never replaces a newer one. */
   readonly #gate = new Gate({ sizeMax: 1 });
   readonly #firstAuthRevision: number;
+  /** Segments beside the branch that agree with it. The verifier reads them again. */
+  readonly #agreeing = new Set<string>();
   #notesAtMs = 0;
   #listAtMs = 0;
 
@@ -85,9 +91,9 @@ export class Audit {
 
   /** Whether everything that was shipped can be restored, with its users and roles. */
   get isCovered(): boolean {
-    const { isComplete, isListed, base } = this.coverage;
+    const { isComplete, isInDoubt, isListed, base } = this.coverage;
     const { authRevision } = this.shipping.tail;
-    return isComplete && (isListed ? base?.authRevision : this.#firstAuthRevision) === authRevision;
+    return isComplete && !isInDoubt && (isListed ? base?.authRevision : this.#firstAuthRevision) === authRevision;
   }
 
   get isDue(): boolean {
@@ -111,29 +117,37 @@ export class Audit {
       const { history, position, shippedBytes, writer } = this.shipping;
       const catalogs = await readOutlines(target, source.clusterId, clock);
       const own = catalogs.find((each) => each.history.id === history.id);
-      const isForked = await this.shipping.hasForeignSegment(own?.changes ?? []);
+      const isForeign = await this.shipping.hasForeignSegment(own?.changes ?? []);
+      const branches = isForeign ? 'forked' : own && (await this.#otherBranches(own));
       const overlaps = await overlapsWithItself(this.#context, catalogs, this.shipping, this.#left);
-      if (!this.coverage.isListed) this.shipping.advanceRunMs(newestRunMs(catalogs));
+      if (!this.coverage.isListed || branches) this.shipping.advanceRunMs(newestRunMs(catalogs));
       const wasWhole = isWhole(this.coverage);
-      this.coverage = coverageOf(catalogs, { history, position, shippedBytes, writer });
+      const coverage = coverageOf(catalogs, { history, position, shippedBytes, writer });
+      this.coverage = branches ? { ...coverage, isInDoubt: true } : coverage;
       this.#notesAtMs = clock.monotonicMs() + notesEveryMs;
       this.#listAtMs = clock.monotonicMs() + listPauseMsOf(catalogs);
       // An emptied target is reported when the next segment is shipped.
       const hasBroken = wasWhole && !isWhole(this.coverage) && catalogs.length > 0;
       const isChosen = own?.notes.some((name) => name.startsWith(defaultRequestPrefix(history)));
-      const end = isChosen
-        ? 'chosen'
-        : isForked
-          ? 'forked'
-          : own && isSuspect(own)
-            ? 'suspect'
-            : overlaps
-              ? 'overlap'
-              : undefined;
+      const isLeft = isChosen ? 'chosen' : own && isSuspect(own) ? 'suspect' : overlaps ? 'overlap' : undefined;
+      // In a timeline that two clusters share, a request does not say which of them is meant.
+      const end = branches === 'forked' ? branches : isLeft;
       this.#onListed(catalogs, end ?? (hasBroken ? 'damaged' : undefined));
       return catalogs;
     };
     return this.#gate.run(() => this.shipping.withoutMerges(list));
+  }
+
+  /** What would make a restore ask: a clone's segments, or others that the next base backup makes irrelevant. */
+  async #otherBranches(own: Catalog): Promise<'forked' | 'stray' | undefined> {
+    const { source, isResponsible } = this.#context;
+    const others = await otherBranchesOf(own, this.#context, this.#agreeing);
+    for (const { end } of others) {
+      const relation = end && (await relationTo(source, end));
+      this.shipping.isForked ||= (relation === 'foreign' || relation === 'unknown') && isResponsible();
+      if (this.shipping.isForked) return 'forked';
+    }
+    return others.length > 0 ? 'stray' : undefined;
   }
 }
 
@@ -175,6 +189,7 @@ export function coverageOf(
     changesBytes: since.reduce((sum, { rawBytes }) => sum + rawBytes, 0),
     writers: base === undefined ? [] : [...new Set([writerOfBase(base), ...since.map(({ writer }) => writer)])],
     isBaseUnproven: last !== undefined && base !== undefined && isUnproven(last, base, shipped),
+    isInDoubt: last?.copies.every((copy) => isUnproven(last, copy, shipped)) ?? false,
     shippedBytes: shipped.shippedBytes,
     hasNewDamage: damaged.some(({ runMs }) => runMs >= (base?.runMs ?? 0)),
     notes,

@@ -6,6 +6,7 @@ import { memberTagOf, tagDigits } from '../catalog/names.ts';
 import { type Compression, zstd } from '../piece/compression.ts';
 import type { EncryptionKey } from '../piece/encryption-key.ts';
 import { type Milestones, milestoneAfter } from '../piece/segment.ts';
+import { hasStraySegments } from '../restore/rivals.ts';
 import type { BackupSource } from '../source/backup-source.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
 import { Audit, type Coverage, coverageOf, endedBytesOf, endedMsMin, listPauseMsOf } from './audit.ts';
@@ -69,6 +70,8 @@ export interface BackupWriterOptions {
   readonly copyEveryMs?: number;
   readonly key?: EncryptionKey | undefined;
   readonly compression?: Compression;
+  /** Where this runs. A restore shows it, so that the operator can tell a clone from its original. */
+  readonly host?: string | undefined;
   /**
    * Where to remember that the target had backups. With it, a folder whose disk is not mounted gets no new ones, and an
    * emptied bucket is reported. A second file beside it keeps across a restart for how long changes have waited.
@@ -121,6 +124,7 @@ export class BackupWriter {
       clock,
       logger,
       tag,
+      host: options.host,
       writer: `${tag}${digits.slice(tagDigits)}`,
       isResponsible: options.isResponsible,
       memory: new WriterMemory(memory, `${source.clusterId} ${target.url}`, logger),
@@ -299,6 +303,8 @@ export class BackupWriter {
     // It has found that it must begin again.
     if (this.#audit === undefined && ship.problem === undefined) await ship.run(() => this.#ship());
     if (ship.problem !== undefined) return false;
+    const audit = this.#audit;
+    if (audit?.coverage.isListed === false && !audit.isCovered) await this.#jobs.audit.run(() => audit.run());
     if (!this.#audit?.isCovered) await base.running;
     if (!this.#audit?.isCovered) await this.#takeBaseIfDue();
     return this.#audit?.isCovered ?? false;
@@ -350,7 +356,10 @@ export class BackupWriter {
     const { shipping, reason } = await beginShipping(this.#context, catalogs, this.#left, mayWait);
     if (reason !== undefined) this.#reportRestart(reason);
     this.#rivals.onListed(catalogs, shipping);
-    return this.#use(shipping, coverageOf(catalogs, shipping));
+    const own = catalogs.find(({ history }) => history.id === shipping.history.id);
+    // Only the audit reads the segments beside the branch.
+    const unread = own && hasStraySegments(own) ? { isListed: false, isInDoubt: true } : {};
+    return this.#use(shipping, { ...coverageOf(catalogs, shipping), ...unread });
   }
 
   #use(shipping: Shipping, coverage: Coverage): Audit {
@@ -359,7 +368,7 @@ export class BackupWriter {
       if (audit !== this.#audit) return;
       if (finding === 'forked') this.#left = { history: shipping.history, isForked: true };
       if (finding === 'overlap' || finding === 'chosen') {
-        const why = finding === 'chosen' ? { isChosen: true } : { overlaps: (this.#left?.overlaps ?? 0) + 1 };
+        const why = finding === 'chosen' ? { asked: shipping.history } : { overlaps: (this.#left?.overlaps ?? 0) + 1 };
         this.#left = { history: (catalogs[0] ?? shipping).history, isForked: false, ...why };
       }
       // The next start reports a suspect member.

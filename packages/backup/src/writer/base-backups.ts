@@ -57,6 +57,7 @@ export class BaseBackups {
     if (this.#context.clock.monotonicMs() < this.#restUntilMs) return undefined;
     if (hasNewDamage) return 'the target has a damaged object';
     if (coverage.isBaseUnproven) return 'the last one may be of another cluster';
+    if (coverage.isInDoubt) return 'another writer has stored other changes';
     // It may have been removed for its wrong data.
     const tags = [this.#context.tag, ...(this.#context.source.memberIds?.()?.map(memberTagOf) ?? [''])];
     if (writers.some((writer) => !tags.some((tag) => writer.startsWith(tag)))) return 'a writer is no longer a member';

@@ -1,18 +1,20 @@
 import { assert } from '@quorate/ports';
 import { type Catalog, isSuspect, newestKnown } from '../catalog/catalog.ts';
-import { type History, isFormat1, newTimeline, notesPrefix, numberOf } from '../catalog/names.ts';
+import { chosenNoteName, type History, isFormat1, newTimeline, notesPrefix, numberOf } from '../catalog/names.ts';
+import { descends, type Evidence, earlierRivalsOf } from '../catalog/rivals.ts';
 import { currentTimelines } from '../catalog/spans.ts';
-import type { Milestones } from '../piece/segment.ts';
-import { descentOf, rivalsNamedBy } from '../restore/rivals.ts';
+import type { Milestones, Summary } from '../piece/segment.ts';
 import { reportDamage } from '../verify/checks.ts';
-import { readHeads } from './heads.ts';
+import { readHeads, timelinesMax } from './heads.ts';
 import {
+  descentOf,
   findOwnTimeline,
   ignoreUnreadable,
   readEnd,
   readSegmentEnd,
   relationTo,
   type SegmentEnd,
+  type TimelineEnd,
 } from './own-timeline.ts';
 import { tailOf } from './read-batch.ts';
 import { Shipping } from './shipping.ts';
@@ -20,6 +22,9 @@ import type { WriterContext } from './writer-context.ts';
 
 /** A former leader's objects may arrive late again. What goes on after this many new timelines is a clone. */
 const overlapsMax = 2;
+
+/** What all segments of a timeline repeat about those before it. */
+type Lineage = Pick<Summary, 'rivals' | 'chosen'>;
 
 export interface Begun {
   readonly shipping: Shipping;
@@ -35,8 +40,8 @@ export interface Left {
   readonly history: History;
   /** Whether it did so because another cluster has written to it. */
   readonly isForked: boolean;
-  /** Whether an operator has chosen this cluster over that timeline and all before it. */
-  readonly isChosen?: boolean;
+  /** The timeline whose cluster an operator has chosen over `history` and all before it. */
+  readonly asked?: History;
   /** How often in a row it has left one because another timeline overlapped with it. */
   readonly overlaps?: number;
 }
@@ -62,15 +67,12 @@ export async function beginShipping(
   const [newest] = catalogs;
   const number = (newest === undefined ? 0 : numberOf(newest.history)) + 1;
   const random = Buffer.from(format.random.bytes(4)).toString('hex');
-  const forked = left?.isForked ? left.history : undefined;
-  const isChosen = left?.isChosen && left.history.id === newest?.history.id;
-  const rivals = isChosen
-    ? []
-    : end
-      ? inheritedRivals(catalogs, end.catalog, end)
-      : await rivalsOf(context, catalogs, forked, mayWait);
   const history = newTimeline(source.clusterId, number, clock.wallMs(), random);
-  const shipping = await shippingFromNow(context, { history, runMs, rivals });
+  // The operator has not seen a timeline that was begun since.
+  const asked = left?.history.id === newest?.history.id ? left?.asked : undefined;
+  if (asked) await target.put(chosenNoteName(asked, history), new Uint8Array(0));
+  const lineage = asked ? { rivals: [], chosen: history.id } : await lineageOf(context, catalogs, end, left, mayWait);
+  const shipping = await shippingFromNow(context, { history, runMs, tail: lineage });
   // Nothing proves whose an empty base backup is. The writes between it and the next one cannot be restored.
   const leavesGap = newest !== undefined && newest.copies.length > 0 && shipping.position.revision > 1;
   const isUnrelated = end === undefined && newest !== undefined && (leavesGap || newestKnown(newest).end.revision > 1);
@@ -91,6 +93,8 @@ export async function shippingFromHead(
     const end = await readSegmentEnd(history, segment, context).catch(ignoreUnreadable);
     if (end === undefined || !isLater(history, left)) return undefined;
     if ((await relationTo(context.source, end)) !== 'own') continue;
+    // The source may be a clone with a timeline of its own, unless it remembers this one.
+    if (end.summary?.chosen !== undefined && context.memory.value.timelineId !== history.id) return undefined;
     const notes = (await context.target.list(notesPrefix(history))).map(({ name }) => name);
     if (isSuspect({ history, notes })) return undefined;
     return { shipping: shippingAfter(context, end, runMs), isCovered: isCovered && notes.length === 0 };
@@ -101,15 +105,15 @@ export async function shippingFromHead(
 /** Ships what follows the source's newest position. None of it can be restored until there is a base backup. */
 export async function shippingFromNow(
   context: WriterContext,
-  { history, runMs, rivals }: Pick<Shipping, 'history' | 'runMs' | 'rivals'>,
+  { history, runMs, tail: { rivals, chosen } }: Pick<Shipping, 'history' | 'runMs'> & { readonly tail: Lineage },
 ): Promise<Shipping> {
   const { source } = context;
   const view = await source.open();
   const { revision, step = 0, compactRevision = source.compactRevision } = view;
   view.close();
   const tail = { end: { revision, step }, compactRevision, hasState: true, authRevision: source.authRevision ?? 0 };
-  const start = { history, runMs, tail: { ...tail, rivals, mark: undefined, lastRecord: undefined }, last: undefined };
-  return new Shipping(context, start);
+  const first = { ...tail, rivals, chosen, mark: undefined, lastRecord: undefined };
+  return new Shipping(context, { history, runMs, tail: first, last: undefined });
 }
 
 /** For how long writers have run so far. */
@@ -149,7 +153,7 @@ export async function rememberMilestones({ source, memory }: WriterContext, inhe
 async function hasSameMilestones(
   context: WriterContext,
   { summary }: SegmentEnd,
-  mayWait = false,
+  mayWait: boolean,
 ): Promise<boolean | undefined> {
   await rememberMilestones(context);
   const stored = Object.entries(summary?.milestones ?? {});
@@ -172,63 +176,93 @@ export async function overlapsWithItself(
   shipping: Shipping,
   left: Left | undefined,
 ): Promise<boolean> {
-  if (!shipping.hasStored) return false;
+  const { history, tail, hasStored } = shipping;
   const settled = (left?.overlaps ?? overlapsMax) < overlapsMax ? undefined : left;
-  for (const catalog of currentTimelines(catalogs)) {
-    if (catalog.history.id === shipping.history.id || !isLater(catalog.history, settled)) continue;
+  const others = currentTimelines(catalogs).filter((each) => each.history.id !== history.id);
+  if (!hasStored || !others.some((each) => isLater(each.history, settled))) return false;
+  for (const catalog of others) {
     const end = await readEnd(catalog, context).catch(ignoreUnreadable);
-    const { stamp, rivals = [] } = end?.summary ?? {};
-    if (end === undefined) continue;
+    if (end === undefined || end.summary?.rivals?.some((id) => !tail.rivals?.includes(id))) return false;
+    const evidence = await evidenceOn(context, catalog, end, tail, false);
     // Just after a snapshot, the log has no entry for a stamp.
-    const hasStamps = stamp !== undefined && shipping.tail.stamp !== undefined;
-    if (!hasStamps && !(await hasSameMilestones(context, end))) continue;
-    if (rivals.some((id) => !shipping.rivals?.includes(id))) continue;
-    const relation = await relationTo(context.source, end);
-    if (relation === 'unknown' ? await hasSameMilestones(context, end) : relation !== 'foreign') return true;
+    const hasStamps = end.summary?.stamp !== undefined && tail.stamp !== undefined;
+    // A clone may remember its original's timeline too, so only proof counts.
+    const proof = { ...evidence, isRemembered: false, mayBeRestored: false };
+    if (!(hasStamps || evidence.isAlike) || !descends(proof)) return false;
   }
-  return false;
+  return true;
 }
 
 /**
- * The timelines whose newest state a restore must not pass over in favour of one that the source begins: the last one
- * that can be restored, unless the source descends from it, and those that the same holds for there.
+ * What a timeline that the source begins must say about the others. Its rivals are the current ones that the source
+ * does not descend from, and the rivals of all current ones. `own` is one that it continues, but must not write to.
  */
-async function rivalsOf(
+async function lineageOf(
   context: WriterContext,
   catalogs: readonly Catalog[],
-  forked: History | undefined,
+  own: TimelineEnd | undefined,
+  left: Left | undefined,
   mayWait: boolean,
-): Promise<readonly string[]> {
-  const { source, memory } = context;
-  const previous = catalogs.find(({ copies }) => copies.length > 0);
-  if (previous === undefined) return [];
-  // The key may have been set since. An object that was merged meanwhile needs another listing.
-  const end = await readEnd(previous, { ...context, format: { ...context.format, allowsUnencrypted: true } }).catch(
-    (error) => (error.code === 'missing' ? Promise.reject(error) : ignoreUnreadable(error)),
-  );
-  const [stamp, rivals] = [end?.summary?.stamp, inheritedRivals(catalogs, previous, end)];
-  const isUnreadable = end === undefined && !isFormat1(previous.history);
-  const isForked = forked !== undefined && catalogs.some(({ history }) => history.id === forked.id);
-  // Whoever has restored the cluster has made the choice.
-  if (!isForked && !isUnreadable && source.origin !== undefined && source.origin !== stamp?.origin) return [];
-  const { revision } = newestKnown(previous).end;
-  const relation = end ? await relationTo(source, end) : source.revision < revision ? 'foreign' : 'unknown';
-  // A member that still has its disk remembers the milestones, or the timeline. A clone has the same early milestones.
-  const isRemembered = memory.value.timelineId === previous.history.id;
-  const isAlike = end && (await hasSameMilestones(context, end, mayWait && relation === 'unknown' && !isRemembered));
-  const isKnown = isRemembered || (isAlike === true && rivals.length === 0);
-  const isStranger = isAlike === false || (!isKnown && (isUnreadable || (stamp !== undefined && memory.isDurable)));
-  // A source without a log cannot say that it was restored.
-  const mayBeRestored =
-    !isUnreadable && stamp === undefined && end?.segment.kind !== 'polled' && source.revision >= revision;
-  const isRival = revision > 1 && !mayBeRestored && (relation === 'foreign' || (relation === 'unknown' && isStranger));
-  // The next leader may have only the early ones.
-  if (isAlike && !isRival) await rememberMilestones(context, end?.summary?.milestones);
-  const ids = [...rivals, ...(isRival ? [previous.history.id] : []), ...(isForked ? [forked.id] : [])];
-  return catalogs.map(({ history }) => history.id).filter((id) => ids.includes(id));
+): Promise<Lineage> {
+  const ids = catalogs.map(({ history }) => history.id);
+  const restorable = catalogs.filter((each) => each.copies.length > 0 || each === own?.catalog);
+  const rivals = ids.filter((id) => left?.isForked && id === left.history.id);
+  if (rivals.length === 0 && (await isNewlyRestored(context, restorable))) return { rivals };
+  let chosen: string | undefined;
+  for (const catalog of currentTimelines(restorable)) {
+    const end = await readAnyEnd(context, catalog);
+    const earlier = earlierRivalsOf(catalog, descentOf(end), catalogs).map(({ history }) => history.id);
+    rivals.push(...(end?.summary?.rivals ?? earlier));
+    if (descends(await evidenceOn(context, catalog, end, own?.summary, mayWait))) {
+      chosen ??= end?.summary?.chosen;
+      // The next leader may have only the early ones.
+      if (end && (await hasSameMilestones(context, end, false))) {
+        await rememberMilestones(context, end.summary?.milestones);
+      }
+    } else if (newestKnown(catalog).end.revision > 1 || end?.summary?.chosen) rivals.push(catalog.history.id);
+  }
+  return { rivals: ids.filter((id) => rivals.includes(id)), chosen };
 }
 
-function inheritedRivals(catalogs: readonly Catalog[], from: Catalog, end: SegmentEnd | undefined): readonly string[] {
-  const named = rivalsNamedBy(catalogs.slice(catalogs.indexOf(from)), descentOf(end));
-  return end?.summary?.rivals ?? named.map(({ history }) => history.id);
+/** Whoever has restored a cluster has chosen it, but only over the timelines before its first. */
+async function isNewlyRestored(context: WriterContext, restorable: readonly Catalog[]): Promise<boolean> {
+  const { origin } = context.source;
+  if (origin === undefined) return false;
+  for (const [index, catalog] of restorable.slice(0, timelinesMax).entries()) {
+    const end = await readAnyEnd(context, catalog);
+    if (end ? end.summary?.stamp?.origin === origin : index === 0 && !isFormat1(catalog.history)) return false;
+  }
+  return true;
+}
+
+/** The key may have been set since. An object that was merged meanwhile needs another listing. */
+function readAnyEnd({ target, format }: WriterContext, catalog: Catalog): Promise<TimelineEnd | undefined> {
+  return readEnd(catalog, { target, format: { ...format, allowsUnencrypted: true } }).catch((error) =>
+    error.code === 'missing' ? Promise.reject(error) : ignoreUnreadable(error),
+  );
+}
+
+/** `end` is undefined if it cannot be read. `own` is of a timeline that the source continues, if there is one. */
+async function evidenceOn(
+  context: WriterContext,
+  catalog: Catalog,
+  end: SegmentEnd | undefined,
+  own: Lineage | undefined,
+  mayWait: boolean,
+): Promise<Evidence> {
+  const { source, memory } = context;
+  const { stamp, rivals = [], chosen } = end?.summary ?? {};
+  const isBehind = () => source.revision < newestKnown(catalog).end.revision;
+  const relation = end ? await relationTo(source, end) : isBehind() ? 'foreign' : 'unknown';
+  const isUnreadable = end === undefined && !isFormat1(catalog.history);
+  const isRemembered = memory.value.timelineId === catalog.history.id;
+  const canRemember = isUnreadable || (stamp !== undefined && memory.isDurable);
+  return {
+    relation,
+    isAlike: end && (await hasSameMilestones(context, end, mayWait && relation === 'unknown' && !isRemembered)),
+    isRemembered: isRemembered || canRemember ? isRemembered : undefined,
+    isContested: rivals.length > 0 || chosen !== own?.chosen,
+    isOverruled: own !== undefined && chosen !== undefined && chosen !== own.chosen,
+    mayBeRestored: !isUnreadable && stamp === undefined && end?.segment.kind !== 'polled' && !isBehind(),
+  };
 }

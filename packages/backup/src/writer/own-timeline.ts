@@ -1,8 +1,9 @@
 import { mainOf } from '@quorate/protocol';
 import { DamagedObjectError } from '../backup-error.ts';
-import type { Catalog, Changes } from '../catalog/catalog.ts';
+import { type Catalog, type Changes, newestKnown } from '../catalog/catalog.ts';
 import { type History, isFormat1 } from '../catalog/names.ts';
 import { comparePositions, isBefore } from '../catalog/position.ts';
+import type { Descent, Relation } from '../catalog/rivals.ts';
 import { type BackupEntry, lastRecordIn } from '../piece/entry.ts';
 import type { ReadFormat } from '../piece/piece.ts';
 import { UnencryptedError } from '../piece/piece.ts';
@@ -30,17 +31,6 @@ export interface TimelineEnd extends SegmentEnd {
   readonly damaged: readonly string[];
 }
 
-/** How a source relates to a segment. */
-export type Relation =
-  /** it provably continues the segment */
-  | 'own'
-  /** it is the same cluster, but the segment was read in another way, or from a member with other data */
-  | 'related'
-  /** it is provably another cluster, or one that has lost the segment's changes */
-  | 'foreign'
-  /** the log is too short to tell, and the last record is compacted */
-  | 'unknown';
-
 export interface Reading {
   readonly target: BackupTarget;
   readonly format: ReadFormat;
@@ -58,15 +48,24 @@ export async function findOwnTimeline(
   catalogs: readonly Catalog[],
   options: OwnTimelineOptions,
 ): Promise<TimelineEnd | undefined> {
+  let chosen: TimelineEnd | undefined;
   for (const [index, catalog] of catalogs.slice(0, timelinesMax).entries()) {
+    // A clone also continues a chosen cluster that has been idle since. But its own timeline reaches further.
+    if (chosen !== undefined && !isBefore(chosen.segment.end, newestKnown(catalog).end)) continue;
     const end = await readEnd(catalog, options).catch((error) => {
       // With a key that is wrong for the newest timeline, nothing is written. Earlier ones may have had another.
       const isOfOthers = error instanceof UnencryptedError || (index > 0 && error.code === 'key');
       if (!isOfOthers) throw error;
     });
-    if (end !== undefined && (await relationTo(options.source, end)) === 'own') return end;
+    if (end === undefined || (await relationTo(options.source, end)) !== 'own') continue;
+    if (end.summary?.chosen === undefined) return end;
+    if (end.summary.chosen !== chosen?.summary?.chosen) chosen = end;
   }
-  return undefined;
+  return chosen;
+}
+
+export function descentOf(end: SegmentEnd | undefined): Descent | undefined {
+  return end && { ...end.summary, isPolled: end.segment.kind === 'polled' };
 }
 
 /** Undefined if none of the timeline's last segments can be read. */

@@ -8,7 +8,7 @@ import type { BackupSource, SourceView } from '../source/backup-source.ts';
 import type { Marks } from './marks.ts';
 
 /** The end of what is stored, as far as the next segment depends on it. */
-export interface Tail extends Pick<Summary, 'end' | 'stamp' | 'stateHash' | 'rivals'> {
+export interface Tail extends Pick<Summary, 'end' | 'stamp' | 'stateHash' | 'rivals' | 'chosen'> {
   readonly mark: TimeMark | undefined;
   readonly compactRevision: number;
   /** Whether users, roles and leases at `end` are stored. */
@@ -60,6 +60,7 @@ export async function readBatch(source: BackupSource, marks: Marks, tail: Tail):
       stamp: source.stamp?.() ?? tail.stamp,
       follows: tail.stamp,
       rivals: tail.rivals,
+      chosen: tail.chosen,
       stateHash: state.hash,
     };
     const kind = view.step === undefined ? 'polled' : hasGap ? 'gap' : 'exact';
@@ -78,10 +79,11 @@ async function continuesTail(view: SourceView, { end, lastRecord }: Tail): Promi
 }
 
 export function tailOf(summary: Batch['summary'], lastRecord: BackupEntry | undefined, authRevision: number): Tail {
-  const { end, stamp, stateHash, rivals, marks, compactions, gaps } = summary;
+  const { end, stamp, stateHash, rivals, chosen, marks, compactions, gaps } = summary;
   const compactRevision = compactions.at(-1)?.compactRevision ?? 0;
   const hasState = gaps.at(-1)?.isClosed ?? true;
-  return { end, stamp, stateHash, rivals, mark: marks.at(-1), compactRevision, hasState, lastRecord, authRevision };
+  const mark = marks.at(-1);
+  return { end, stamp, stateHash, rivals, chosen, mark, compactRevision, hasState, lastRecord, authRevision };
 }
 
 interface AddedState {

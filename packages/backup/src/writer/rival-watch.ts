@@ -1,7 +1,6 @@
 import type { Catalog } from '../catalog/catalog.ts';
 import { shortIdOf } from '../catalog/names.ts';
-import { currentTimelines } from '../catalog/spans.ts';
-import { rivalsNamedBy } from '../restore/rivals.ts';
+import { rivalsOf } from '../catalog/rivals.ts';
 import type { Shipping } from './shipping.ts';
 import type { WriterContext } from './writer-context.ts';
 
@@ -26,10 +25,10 @@ export class RivalWatch {
     const { source, clock, logger, target } = this.#context;
     const [newest] = catalogs;
     const own = catalogs.find((each) => each.history.id === history.id);
-    if (own === undefined || newest === undefined) return;
+    // Without a base backup, the gauge counts anyway.
+    if (!own?.copies.length || newest === undefined) return;
     const descent = own.changes.length === 0 ? undefined : { ...tail, isPolled: source.step === undefined };
-    const rivals = [...currentTimelines(catalogs), ...rivalsNamedBy(catalogs.slice(catalogs.indexOf(own)), descent)];
-    const count = new Set(rivals.filter((each) => each !== own)).size;
+    const count = rivalsOf(own, descent, catalogs).length;
     // Each leader counts from the same time, unless the clock that named the timeline was ahead.
     if (this.count === 0) this.#sinceMs = clock.monotonicMs() - Math.max(1, clock.wallMs() - newest.history.begunMs);
     if (count > this.count) {

@@ -108,10 +108,6 @@ export class Shipping {
     return this.#context.writer;
   }
 
-  get rivals(): Tail['rivals'] {
-    return this.tail.rivals;
-  }
-
   get position(): Position {
     return this.tail.end;
   }
@@ -228,7 +224,7 @@ export class Shipping {
   }
 
   async #encode({ summary, blocks, kind, tail }: Batch): Promise<Encoded> {
-    const { format, writer, clock, memory } = this.#context;
+    const { format, writer, host, clock, memory } = this.#context;
     const { start, end, marks } = summary;
     const times = marks.length > 0 ? marks.flatMap((mark) => [mark.fromMs, lastMsOf(mark)]) : [clock.wallMs()];
     const facts = {
@@ -246,7 +242,7 @@ export class Shipping {
       runMs: this.runMs,
       rawBytes: blocks.reduce((sum, { length }) => sum + length, 0),
     };
-    const first = encodeSummary({ ...summary, timelineId: this.history.id, milestones: memory.value.milestones });
+    const first = encodeSummary({ ...summary, timelineId: this.history.id, host, milestones: memory.value.milestones });
     const content = await encodePiece([first, ...blocks], format);
     return { name: segmentName(this.history, facts, content.length), content, facts };
   }

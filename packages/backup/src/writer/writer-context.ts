@@ -18,4 +18,5 @@ export interface WriterContext {
   /** The writer's id of 8 digits, and the first of them, which stand for the member. */
   readonly writer: string;
   readonly tag: string;
+  readonly host: string | undefined;
 }

@@ -40,6 +40,8 @@ export interface BackupStorage {
   readonly target: BackupTarget;
   readonly key?: EncryptionKey | undefined;
   readonly compression?: Compression;
+  /** Where the member runs, for the choices that a restore offers. */
+  readonly host?: string;
   /** Throws if the member's disk has too little space for a restored copy. */
   readonly requireSpace: () => void;
 }
