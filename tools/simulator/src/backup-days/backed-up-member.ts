@@ -135,7 +135,9 @@ export class BackedUpMember {
       ...common,
       store,
       clusterId,
-      target: target.reachedBy(clock),
+      target: target.reachedBy(clock, {
+        onPut: (name) => name.includes('/verified/') && world.verifiedMs.set(this.#model, world.nowMs),
+      }),
       everyMs: world.verifyEveryMs,
       disk: new SimulatedDisk(),
       folder: '/verified',

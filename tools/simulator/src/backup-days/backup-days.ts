@@ -20,8 +20,8 @@ const partingMsMax = 6 * periodMs;
 const verifierPatienceMs = 8 * hourMs;
 /** Backups outlast `keepMs` by at most this: the time in which no writer ran, and steps of the clock. */
 const expiryLateMsMax = 2 * dayMs;
-/** A longer run has longer calm hours, and so no more than about fifty spells of faults. */
-const denseDaysMax = 10;
+/** A longer run has longer calm hours, and so no more than about thirty spells of faults. */
+const denseDaysMax = 6;
 
 /** Days of a cluster's backups: troubled minutes, in which faults occur and overlap, and calm hours between them. */
 export class BackupDays {
@@ -280,14 +280,39 @@ export class BackupDays {
 
   /** Among other faults, a clone seldom continues its original's timeline and lasts until they must have parted. */
   async #runClone(): Promise<void> {
-    const { clock } = this.#world;
+    const { clock, random } = this.#world;
     await clock.advance(settleMs);
     const clone = await this.#main.clone(`c${this.models.length + 1}`);
     if (clone === undefined) return;
     this.#clusters.push(clone);
     await clock.advance(settleMs);
     await this.#calm(2 * partingMsMax);
+    if (!random.oneIn(4)) await this.#chooseOver(clone);
     this.#clusters.pop()?.kill();
+  }
+
+  /** The operator makes the cluster the default, and then it is lost for a while. Its clone must not take its place. */
+  async #chooseOver(clone: BackedUpCluster): Promise<void> {
+    const world = this.#world;
+    const { model } = this.#main;
+    const own = newestOf(await readPromises(world), this.#main);
+    if (own === undefined) return;
+    const request = await requestDefault(world.target, own.catalog.history, world.nowMs);
+    this.#chosen.add(model);
+    await this.#pass(minuteMs, 10_000);
+    await world.target.remove([request]);
+    const chosen = newestOf(await readPromises(world), this.#main);
+    if (chosen === undefined || chosen.timeline === own.timeline) return;
+    world.count('defaults chosen beside a clone');
+    this.#main.kill();
+    // Neither its log nor its history shows any more that it is a clone.
+    for (let count = 0; count < 200; count++) clone.churn();
+    for (let count = 0; count < 2; count++) clone.compact();
+    if (world.random.oneIn(3)) clone.kill();
+    clone.heal();
+    await this.#pass(periodMs, 60_000);
+    await this.#restores.newest(model, chosen.last, true);
+    this.#main.heal();
   }
 
   #anyCluster(): BackedUpCluster {

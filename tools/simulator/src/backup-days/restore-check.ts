@@ -21,6 +21,8 @@ import type { World } from './world.ts';
 const exactMs = 3000;
 /** What operators raise revisions by. It is small, so that restores of restores need multiples of it. */
 const bumpRevision = 1000;
+/** A verification has read the objects at most this many milliseconds before it ends. */
+const verifyingMsMax = 2 * periodMs;
 
 /** A window that the listing shows, and the entries of its cluster that it stands for. */
 export interface Promised {
@@ -32,6 +34,8 @@ export interface Promised {
   readonly last: number;
   /** Whether clones have written to it side by side. For all but the first, `timeline` is the id of a writer. */
   readonly isForked: boolean;
+  /** Whether it begins with the base backup of a clone, which the branch does not continue. */
+  readonly isMixed: boolean;
 }
 
 /** A restore that was found right, and the entry that it stands for. */
@@ -42,7 +46,16 @@ export interface Checked extends RestoredContent {
   readonly isSound: boolean;
 }
 
-export async function readPromises({ target, writers }: World): Promise<readonly Promised[]> {
+const listings = new WeakMap<World, { readonly version: number; readonly all: Promise<readonly Promised[]> }>();
+
+export function readPromises(world: World): Promise<readonly Promised[]> {
+  const [last, { version }] = [listings.get(world), world.target];
+  const listing = last?.version === version ? last : { version, all: listPromises(world) };
+  listings.set(world, listing);
+  return listing.all;
+}
+
+async function listPromises({ target, writers }: World): Promise<readonly Promised[]> {
   const modelOf = (writer: string) => writers.get(writer) as ClusterModel;
   return (await readCatalogs(target)).flatMap((catalog) =>
     windowsOf(catalog).flatMap((window) => {
@@ -53,7 +66,9 @@ export async function readPromises({ target, writers }: World): Promise<readonly
       const others = window.changes.filter(({ writer, end }) => isOfClone(writer, end));
       const promised = (each: ClusterModel, timeline: string, to: Window['to']): Promised => {
         const indexes = { first: each.indexOf(window.from), last: each.indexOf(to) };
-        return { catalog, timeline, window: { ...window, to }, model: each, ...indexes, isForked: others.length > 0 };
+        const isMixed = modelOf(writerOfBase(window.copies[0])).lastSharedWith(each) < indexes.first;
+        const forks = { isForked: others.length > 0, isMixed };
+        return { catalog, timeline, window: { ...window, to }, model: each, ...indexes, ...forks };
       };
       const tips = [...new Map(others.map((each) => [each.writer, each])).values()];
       const branches = tips.map(({ writer, end }) => promised(modelOf(writer), writer, end));
@@ -94,8 +109,8 @@ export class RestoreCheck {
   }
 
   /** Restores without naming anything. Of several clusters that write, none may be chosen silently. */
-  async newest(model: ClusterModel, index: number, mayBeAmbiguous: boolean, mustBe = false): Promise<void> {
-    const found = await this.#restore({}, mayBeAmbiguous);
+  async newest(model: ClusterModel, index: number, hasRivals: boolean, mustBe = false): Promise<void> {
+    const found = await this.#restore({}, hasRivals, false, hasRivals ? undefined : model);
     if (found === undefined) return;
     this.#world.count('default restores');
     if (mustBe)
@@ -187,8 +202,16 @@ export class RestoreCheck {
     throw new Violation('a time gives the state of that time', detail);
   }
 
-  /** Restores a member, and checks that it has what the model has at the point that the restore names. */
-  async #restore(moment: Moment, mayBeAmbiguous: boolean, mayBeUnreachable = false): Promise<Checked | undefined> {
+  /**
+   * Restores a member, and checks that it has what the model has at the point that the restore names. If the gauge of a
+   * cluster is `green`, only what nobody can know yet excuses a refusal.
+   */
+  async #restore(
+    moment: Moment,
+    mayBeAmbiguous: boolean,
+    mayBeUnreachable = false,
+    green?: ClusterModel,
+  ): Promise<Checked | undefined> {
     const world = this.#world;
     const { target, format, tainted, unmarked } = world;
     const all = await readPromises(world);
@@ -211,8 +234,15 @@ export class RestoreCheck {
         ambiguous:
           mayBeAmbiguous || (!moment.point && (isTainted || hidesClone || candidates.some(({ isForked }) => isForked))),
         unreachable: mayBeUnreachable,
-        damaged: hasReadFlipped || isTainted,
+        damaged: hasReadFlipped || isTainted || candidates.some(({ isMixed }) => isMixed),
       };
+      if (green !== undefined) {
+        const isUnread = target.damagedMs > (world.verifiedMs.get(green) ?? 0) - verifyingMsMax;
+        const isUncompared = [...unmarked].some((name) => world.writers.get(name.slice(-8)) === green);
+        const isUnknown = (isUnread && (hasReadFlipped || hidesClone)) || (isUncompared && error.code === 'damaged');
+        if (!isUnknown) throw new Violation('the gauge is true', `it is green, but ${error.message}`);
+        world.count('refused before anybody could know');
+      }
       if (!excuses[error.code]) throw new Violation('what is promised can be restored', `${what}: ${error.message}`);
       world.count(`refused as ${error.code}`);
     });

@@ -20,6 +20,8 @@ export class TroubledTarget implements BackupTarget {
   readonly flipped: Set<string> = new Set();
   /** The last true time at which something was damaged, or was found to be. */
   damagedMs: number = Number.NEGATIVE_INFINITY;
+  /** Counts the changes of `objects`. */
+  version = 0;
   /** The longest time that a request takes, the share of requests or responses that get lost, and the room. */
   latencyMsMax = 0;
   lossPercent = 0;
@@ -48,6 +50,7 @@ export class TroubledTarget implements BackupTarget {
     const object = this.objects.get(name);
     if (object === undefined || object.content.length === 0 || this.flipped.has(name)) return;
     this.damagedMs = this.#clock.monotonicMs();
+    this.version++;
     const at = this.#random.below(object.content.length);
     const content = Uint8Array.from(object.content.subarray(0, how === 'truncate' ? at : undefined));
     if (how === 'flip') content[at] = (content[at] ?? 0) ^ (1 << this.#random.below(8));
@@ -59,6 +62,7 @@ export class TroubledTarget implements BackupTarget {
   async put(name: string, content: Uint8Array): Promise<void> {
     const storedMs = this.#clock.monotonicMs();
     if (name.includes('/notes/damaged-')) this.damagedMs = storedMs;
+    this.version++;
     this.flipped.delete(name);
     this.objects.set(name, { content, storedMs });
   }
@@ -82,6 +86,7 @@ export class TroubledTarget implements BackupTarget {
   }
 
   async remove(names: readonly string[]): Promise<void> {
+    this.version++;
     for (const name of names) {
       this.objects.delete(name);
       this.flipped.delete(name);

@@ -30,6 +30,8 @@ export class World {
   readonly tainted: Set<string> = new Set();
   /** The last true time at which each cluster has stored a segment. */
   readonly storedMs: Map<ClusterModel, number> = new Map();
+  /** The last true time at which each cluster has verified its backups. */
+  readonly verifiedMs: Map<ClusterModel, number> = new Map();
   readonly models: ClusterModel[] = [];
   /** How often each fault has occurred, and each outcome of a check. */
   readonly counts: Map<string, number> = new Map();

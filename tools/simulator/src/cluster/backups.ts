@@ -75,13 +75,15 @@ export class Backups {
       const [, timeline = ''] = name.split('/');
       // Without the last stored record, nothing may be left to prove that a timeline is the cluster's own.
       const mayLackRecord = this.forgottenAt.length > 0 && member.state.store.compactRevision >= listedRevision;
-      // Two leaders that begin a timeline at the same time give it the same number. A third one settles that.
-      const numbers = new Set([...this.timelines.keys()].map((id) => Number.parseInt(id, 10)));
-      const isConcurrent = numbers.has(Number.parseInt(timeline, 10)) || numbers.size < this.timelines.size;
       // What arrives after a writer has begun its timeline cannot have stopped it.
       const sawKeys = sawKeysMs <= Number(timeline.split('-')[1]);
-      const isNeedless = sawKeys && !mayLackRecord && !isConcurrent;
-      if (!this.timelines.has(timeline)) this.timelines.set(timeline, isNeedless);
+      if (!this.timelines.has(timeline)) {
+        // Two leaders that begin a timeline at the same time give it the same number. One more timeline settles that.
+        const numbers = [...this.timelines.keys()].map((id) => Number.parseInt(id, 10));
+        const [number, highest] = [Number.parseInt(timeline, 10), Math.max(...numbers)];
+        const isConcurrent = number <= highest || numbers.indexOf(highest) < numbers.length - 1;
+        this.timelines.set(timeline, sawKeys && !mayLackRecord && !isConcurrent);
+      }
       return target.put(name, content);
     };
     const list: BackupTarget['list'] = async (prefix) => {

@@ -96,6 +96,13 @@ export const backupMutants: readonly Mutant[] = [
     'a lost disk makes the operator choose',
   ),
   mutant(
+    'backup-forgets-the-choice',
+    'a clone that still runs takes the place of the cluster that an operator has made the default',
+    ['writer/begin-shipping', '{ rivals: [], chosen: history.id }', '{ rivals: [] }'],
+    days,
+    'the newest state is restored',
+  ),
+  mutant(
     'backup-gauge-counts-from-election',
     'each election during an outage of the target resets the gauge',
     ['writer/backup-writer', ', this.#saved.unsavedSinceMs ?? nowMs)', ')'],
