@@ -1,10 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { KvClient } from './client/kv-client.ts';
 import { ClusterView } from './cluster/cluster-view.ts';
+import { forgetfulDisk } from './disk/forgetful-disk.ts';
 import { Etcdctl } from './etcdctl/etcdctl.ts';
 import { WriteLoad } from './load/write-load.ts';
 import { Cluster } from './process/cluster.ts';
 import type { MemberProcess } from './process/member-process.ts';
+import { hasManyCases } from './programs/cases.ts';
 
 const three = [{}, {}, {}];
 const others = (cluster: Cluster, gone: MemberProcess) => cluster.members.filter((member) => member !== gone);
@@ -112,8 +114,11 @@ describe('one member of three', () => {
     cluster.assertCleanLogs();
   });
 
-  it('recovers with the others after all were killed at once', async () => {
-    await using cluster = await Cluster.start(three);
+  it.each([
+    { fault: 'were killed', environment: {} },
+    ...(hasManyCases ? [{ fault: 'lost their power', environment: forgetfulDisk }] : []),
+  ])('recovers with the others after all $fault at once', async ({ environment }) => {
+    await using cluster = await Cluster.start(three.map(() => ({ environment })));
     using view = new ClusterView();
     await using load = new WriteLoad({ endpoints: cluster.endpoints, perSecond: 1000 });
     await load.more(1000);

@@ -6,7 +6,8 @@ import { KvClient } from './client/kv-client.ts';
 import { Authority, tlsFlags } from './cluster/certificates.ts';
 import { damageColdValue, putColdValue } from './damage/cold-value.ts';
 import { Cluster } from './process/cluster.ts';
-import type { MemberProcess } from './process/member-process.ts';
+import { MemberProcess } from './process/member-process.ts';
+import { hasManyCases } from './programs/cases.ts';
 
 type Three = readonly [MemberProcess, MemberProcess, MemberProcess];
 
@@ -111,6 +112,27 @@ describe('a member that may have lost what it acknowledged', { timeout: 300_000 
     moved.restart(moved.kind, [...advice]);
     expect(await keysOf(moved)).toBe(10);
   });
+
+  it.each(hasManyCases ? [49, 0] : [0])(
+    'does not take a flipped bit beside a sector of zeros for a torn write, with %i writes after it',
+    async (later) => {
+      await using member = await MemberProcess.single();
+      await withClient(member, (client) => client.put('zeros', `marker${'.'.repeat(1024)}${'\0'.repeat(1024)}.`));
+      await write(member, later);
+      await member.stop('SIGKILL');
+      const wal = join(member.dataDir, 'member/wal');
+      const segment = join(wal, readdirSync(wal).find((name) => name.endsWith('.wal')) ?? '');
+      const bytes = readFileSync(segment);
+      bytes.write('l', bytes.indexOf('marker'));
+      writeFileSync(segment, bytes);
+      // As in a log of etcd's, only the records themselves show the damage.
+      rmSync(join(wal, 'synced.tmp'), { force: true });
+      member.restart();
+      expect(await member.ended()).toMatchObject({ code: 1 });
+      expect(member.log.tail()).toMatch(/the log is damaged.*the checksum does not match the data/);
+      expect(readFileSync(segment).equals(bytes)).toBe(true);
+    },
+  );
 
   it('stops on an older copy of its directory, and with --auto-replace has itself replaced', async () => {
     using authority = new Authority();
