@@ -1,5 +1,6 @@
 import type { DiskOperation, SeededRandom, SimulatedDisk, Survival } from '@quorate/simulated-ports';
 import type { MachineHost, SimulatedMember } from '../cluster/simulated-member.ts';
+import { contentsOf } from '../faults/damage-file.ts';
 import { triggers } from '../faults/fault-plan.ts';
 import type { Settings } from '../run/settings.ts';
 import type { AgreedHistory } from './agreed-history.ts';
@@ -83,6 +84,7 @@ export class DiskCheck {
     const recent = this.#recent.get(machine);
     if (!recent || kind === 'read' || kind === 'open' || kind === 'lock') return;
     this.#hasChanged = true;
+    if (kind === 'remove') this.#checkRemoval(machine, path);
     // A crash finds the most unsynced data before a sync, and the result of a sync before the next operation.
     const operation = `${Math.min(recent.steps++, stepsMax)}, ${kind === 'sync'}, ${path.includes('wal')}`;
     const isTorn = recent.tornStepsLeft-- > 0 && kind === 'sync';
@@ -109,6 +111,13 @@ export class DiskCheck {
       const recovered = await recoverDisk(copy, { ...options, random }).catch(() => undefined);
       if (recovered?.hasDoubt === false) throw new Violation('a copied log is doubted', `${name} trusts it`);
     });
+  }
+
+  /** During a start, the notes on the disk say whether the database is an unconfirmed copy. */
+  #checkRemoval({ name, disk, life }: SimulatedMember, path: string): void {
+    if (!path.includes('/db.damaged') || life?.endpoint) return;
+    if (!Buffer.from(contentsOf(disk, '/data/member/recovery')).includes('"copy"')) return;
+    this.#cluster.violations.add('what was set aside stays until the copy is confirmed', `${name} deletes ${path}`);
   }
 
   #isDrawn(situation: string, odds: number): boolean {

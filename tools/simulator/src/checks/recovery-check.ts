@@ -1,4 +1,4 @@
-import type { MemberEnd } from '@quorate/member';
+import { clusterMember, type MemberEnd } from '@quorate/member';
 import type { MemberSettings } from '@quorate/member/internal';
 import { SimulatedDisk, VirtualClock } from '@quorate/simulated-ports';
 import { restoreSnapshot } from '@quorate/snapshot';
@@ -13,7 +13,7 @@ const electionMsMax = 60_000;
 
 /**
  * Tries on copies of the disks what operators do after a disaster: forcing a new cluster of a member or a former one,
- * and starting a restored database with the old log. Throws a Violation.
+ * starting a restored database with the old log, and starting a founder without its disk. Throws a Violation.
  */
 export async function checkRecoveries(cluster: SimulatedCluster): Promise<void> {
   const [running] = cluster.running;
@@ -25,6 +25,7 @@ export async function checkRecoveries(cluster: SimulatedCluster): Promise<void> 
     return { settings, disk, clock: new VirtualClock() };
   };
   await checkOldLogRefused(onCopyOf(running));
+  await checkSecondCluster(running, settings);
   // Former members were learners or voters, and may or may not know that they were removed.
   const former = cluster.members.findLast((machine) => machine.isGone && cluster.wasTold(machine) && hasLog(machine));
   const machine = former ?? running;
@@ -48,6 +49,24 @@ async function checkOldLogRefused({ settings, disk, clock }: Copy): Promise<void
   const opening = runAlone({ ...settings, dataDirectory, walDirectory: '/data/member/wal' }, { disk, clock });
   const result = await outcome(opening, clock).then(() => 'it starts', String);
   if (!result.includes('do not belong together')) throw new Violation('a restore refuses the old log', result);
+}
+
+/** The flags of kubeadm's first member name only itself, so with an empty disk it founds its cluster again. */
+async function checkSecondCluster({ id, url, name, member }: SimulatedMember, usual: MemberSettings): Promise<void> {
+  const former = member && { clusterId: member.clusterId, members: member.state.membership.list() };
+  if (!former || former.members.length < 2) return;
+  const members = [clusterMember({ id, peerUrls: [url] })];
+  const founding = { state: 'new', memberId: id, clusterId: former.clusterId, members } as const;
+  const settings = { ...usual, initialCluster: { members: new Map([[name, [url]]]), founding } };
+  const clock = new VirtualClock();
+  let result = 'it goes on';
+  const opening = runAlone(settings, { disk: new SimulatedDisk(), clock, former }, (end) => {
+    result = end.kind === 'failed' ? String(end.error) : end.kind;
+  });
+  const running = await outcome(opening, clock);
+  await clock.advance(5 * settings.electionMs);
+  await outcome(running.stop(), clock);
+  if (!result.includes('has founded a second cluster')) throw new Violation('a second cluster stops', result);
 }
 
 async function checkForced({ name, isGone }: SimulatedMember, { settings, disk, clock }: Copy): Promise<void> {

@@ -1,5 +1,11 @@
 import type { Member, MemberEnd } from '@quorate/member';
-import { type MemberSettings, type Network, type RunningMember, runMember } from '@quorate/member/internal';
+import {
+  type ClusterView,
+  type MemberSettings,
+  type Network,
+  type RunningMember,
+  runMember,
+} from '@quorate/member/internal';
 import { type Clock, type Disk, silentLogger } from '@quorate/ports';
 import { SeededRandom } from '@quorate/simulated-ports';
 
@@ -29,10 +35,26 @@ const noNetwork: Omit<Network, 'listen'> = {
   async close() {},
 };
 
-/** Runs a member that reaches nobody, on a copy of a disk. It leaves out whatever would wait for the others. */
+/** How often former peers call, in milliseconds. */
+const callMs = 500;
+
+function callsFrom(former: ClusterView, clock: Clock): Pick<Network, 'peers' | 'onStranger'> {
+  const onStranger: Network['onStranger'] = (listener) => {
+    clock.setTimer(callMs, () => {
+      for (const { id, peerUrls } of former.members) listener(id, peerUrls);
+      onStranger?.(listener);
+    });
+  };
+  return { peers: { ...noNetwork.peers, view: async () => former }, onStranger };
+}
+
+/**
+ * Runs a member without its cluster, on a copy of a disk. It leaves out whatever would wait for the others. If the
+ * `former` cluster is given, its members keep calling, and tell who belongs to it.
+ */
 export async function runAlone(
   settings: MemberSettings,
-  ports: { readonly clock: Clock; readonly disk: Disk },
+  { former, ...ports }: { readonly clock: Clock; readonly disk: Disk; readonly former?: ClusterView },
   onEnd: (end: MemberEnd) => void = () => {},
 ): Promise<RunningMember & { readonly member: Member }> {
   const opened = Promise.withResolvers<Member>();
@@ -43,10 +65,14 @@ export async function runAlone(
       random: new SeededRandom(1),
       log: { named: () => silentLogger },
       memoryBytes: Number.POSITIVE_INFINITY,
-      mounts: { isMounted: refuse, findWitness: refuse, record: refuse },
+      mounts: { isMounted: refuse, findWitness: async () => undefined, record: refuse },
       freeBytes: async () => Number.POSITIVE_INFINITY,
       openBackupStorage: refuse,
-      openNetwork: async () => ({ ...noNetwork, listen: async ({ member }) => opened.resolve(member) }),
+      openNetwork: async () => ({
+        ...noNetwork,
+        ...(former && callsFrom(former, ports.clock)),
+        listen: async ({ member }) => opened.resolve(member),
+      }),
     },
     onEnd,
   );

@@ -62,8 +62,9 @@ function networkOf(cluster: MachineCluster, machine: SimulatedMember, life: Life
     createTransport({ memberId, fingerprint }) {
       if (!life.clock.isDead) machine.id = memberId;
       life.fingerprint = fingerprint;
+      const entryKinds = machine.isEtcd ? 'etcd' : new Set(machine.isOld ? [] : announcedEntryKinds);
       const urlsOf = (id: bigint) => cluster.members.flatMap((each) => (each.id === id ? each.url : []));
-      return new SimulatedTransport(cluster.network, memberId, life, machine.isOld ? [] : announcedEntryKinds, urlsOf);
+      return new SimulatedTransport(cluster.network, memberId, life, entryKinds, urlsOf);
     },
     remote: peers.remote,
     peers,

@@ -91,6 +91,8 @@ export class SimulatedMember {
   lateMs: (() => number) | undefined;
   /** Whether it runs an old version, which announces no newer kinds of entries and cannot apply them. */
   isOld = false;
+  /** Whether it tells the others that it runs etcd. */
+  isEtcd = false;
   /** Its `--leader-priority`. */
   priority = 0;
   /** How often its database was replaced by a leader's. */

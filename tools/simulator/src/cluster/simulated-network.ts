@@ -4,13 +4,15 @@ import type { SeededRandom, VirtualClock } from '@quorate/simulated-ports';
 import { arrivals, fairWeather, type Weather } from './link-weather.ts';
 import type { ProcessClock } from './process-clock.ts';
 
+export type EntryKinds = ReadonlySet<string> | 'etcd';
+
 /** A process on the network. A restarted member is a new endpoint. */
 export interface NetworkProcess {
   readonly id: bigint;
   readonly clock: ProcessClock;
   readonly handler: PeerHandler;
   /** The newer kinds of log entries that the process can apply. It announces them when it connects. */
-  readonly entryKinds: ReadonlySet<string>;
+  readonly entryKinds: EntryKinds;
   /**
    * Called with the sender of each message, because a member that is behind must be able to answer one that joined
    * later.
@@ -44,7 +46,7 @@ export class SimulatedNetwork {
   readonly #wiretap: Wiretap;
   readonly #endpoints = new Map<bigint, NetworkProcess>();
   /** What each member announced last. It remains known while the member is down. */
-  readonly #entryKinds = new Map<bigint, ReadonlySet<string>>();
+  readonly #entryKinds = new Map<bigint, EntryKinds>();
   /** How many faults block each direction, by `from>to`. */
   readonly #blocks = new Map<string, number>();
   /** When the members of a pair were last unable to reach each other, in true milliseconds. */
@@ -74,7 +76,7 @@ export class SimulatedNetwork {
     this.#breakAll(endpoint.id);
   }
 
-  entryKindsOf(id: bigint): ReadonlySet<string> | undefined {
+  entryKindsOf(id: bigint): EntryKinds | undefined {
     return this.#entryKinds.get(id);
   }
 

@@ -1,14 +1,14 @@
 import type { PeerHandler, PeerTransport, SnapshotBody } from '@quorate/member';
 import type { RaftMessage } from '@quorate/protocol';
 import type { Life } from './member-life.ts';
-import type { SimulatedNetwork } from './simulated-network.ts';
+import type { EntryKinds, SimulatedNetwork } from './simulated-network.ts';
 
 /** Connects a member to the others over the simulated network. */
 export class SimulatedTransport implements PeerTransport {
   readonly #network: SimulatedNetwork;
   readonly #id: bigint;
   readonly #life: Life;
-  readonly #entryKinds: ReadonlySet<string>;
+  readonly #entryKinds: EntryKinds;
   readonly #urlsOf: (id: bigint) => string[];
   readonly #peers = new Set<bigint>();
   /** Unknown members that have sent a message to this one. etcd's transport also remembers them. */
@@ -18,14 +18,14 @@ export class SimulatedTransport implements PeerTransport {
     network: SimulatedNetwork,
     id: bigint,
     life: Life,
-    entryKinds: readonly string[],
+    entryKinds: EntryKinds,
     urlsOf: (id: bigint) => string[],
   ) {
     this.#urlsOf = urlsOf;
     this.#network = network;
     this.#id = id;
     this.#life = life;
-    this.#entryKinds = new Set(entryKinds);
+    this.#entryKinds = entryKinds;
   }
 
   setHandler(handler: PeerHandler): void {
@@ -75,7 +75,7 @@ export class SimulatedTransport implements PeerTransport {
     return sinceMs === undefined ? undefined : this.#life.clock.localMs(sinceMs);
   }
 
-  entryKindsOf(id: bigint): ReadonlySet<string> | undefined {
+  entryKindsOf(id: bigint): EntryKinds | undefined {
     return this.#network.entryKindsOf(id);
   }
 

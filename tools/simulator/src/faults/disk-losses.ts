@@ -4,6 +4,7 @@ import { AutoReplace } from '../cluster/auto-replace.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { SimulatedMember } from '../cluster/simulated-member.ts';
 import { passTime } from '../run/pass-time.ts';
+import { damageBlock } from './damage-file.ts';
 import { mayLoseData } from './may-lose-data.ts';
 import type { Operator } from './operator.ts';
 
@@ -115,11 +116,10 @@ export class DiskLosses {
 
   #damageLog({ disk }: SimulatedMember): void {
     const segments = disk.paths().filter((path) => /^\/data\/member\/wal\/.*\.wal$/.test(path));
+    const path = segments[this.#random.below(segments.length)] ?? '';
     // Damage further into the last segment could look like a write that was torn.
-    const at = this.#random.below(segments.length);
-    const path = segments[at] ?? '';
-    const from = at === segments.length - 1 ? 24 : this.#random.below((disk.contents(path)?.length ?? 0) - 16);
-    for (let position = from; position < from + 16; position++) disk.flipBit(path, position, 3);
+    const bytes = path === segments.at(-1) ? 40 : Number.POSITIVE_INFINITY;
+    damageBlock(disk, { path, bytes }, 'zeroed block', this.#random);
   }
 
   #unmount(machine: SimulatedMember): void {

@@ -1,5 +1,5 @@
 import type { FaultKind } from '../faults/fault-plan.ts';
-import type { Settings } from '../run/settings.ts';
+import { recoveryDrills, type Settings } from '../run/settings.ts';
 
 /** A piece of source code and its replacement. */
 export interface Edit {
@@ -41,10 +41,38 @@ export const fewClients = {
   users: 0,
   diskLosses: 0,
   drills: 0,
+  recoveryDrill: 0,
   backups: 0,
   repairs: 0,
   wreck: 0,
 } satisfies Partial<Settings>;
+
+/** What breaks when a member helps to elect a leader that lacks committed entries. */
+export const lostCommit = [
+  'state machine safety',
+  'election safety',
+  'one vote a term',
+  'a log calls only committed entries committed',
+  'no quorum of disks loses a write',
+];
+
+/** One drill and no faults, with a long log and none of the flags that change how a member recovers. */
+export function recoveryDrill(
+  drill: (typeof recoveryDrills)[number],
+  promises: readonly string[],
+  more: Partial<Settings> = {},
+): Scenario {
+  const log = {
+    snapshotEntries: 10_000,
+    walSegmentBytes: 512 * 1024,
+    retentionMs: 0,
+    retentionRevisions: 0,
+    autoDefragRatio: 0,
+  };
+  const flags = { autoReplace: 0, initialCorruptCheck: 0, corruptCheckMs: 0, priorities: 0 };
+  const only = { faultsMs: 0, thinkMsMax: 500, recoveryDrill: recoveryDrills.indexOf(drill) + 1 };
+  return { seed: 1, kinds: undefined, settings: { ...fewClients, ...log, ...flags, ...only, ...more }, promises };
+}
 
 /** A bug to introduce into our code. */
 export interface Mutant {

@@ -37,7 +37,10 @@ const quickNames: ReadonlySet<string> = new Set([
   'watch-repeats-itself',
   ...sharingMutants.map(({ name }) => name),
 ]);
-const quick = mutants.filter(({ name }) => quickNames.has(name));
+const isNightly = process.env.QUORATE_CASES === 'many';
+const quick = mutants.filter(
+  ({ name, scenario }) => quickNames.has(name) || (isNightly && scenario.settings?.recoveryDrill),
+);
 const kills = new Map<string, Kill>();
 
 /**
@@ -60,5 +63,5 @@ it.for(quick)('without the bug of $name the same run keeps every promise', async
 });
 
 it('every name that is quick to find exists', () => {
-  expect(quick).toHaveLength(quickNames.size);
+  expect(quick.filter(({ name }) => quickNames.has(name))).toHaveLength(quickNames.size);
 });

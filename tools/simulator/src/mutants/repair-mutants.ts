@@ -1,10 +1,12 @@
-import { fewClients, type Mutant } from './mutant.ts';
+import { fewClients, lostCommit, type Mutant, recoveryDrill } from './mutant.ts';
 
 const install = 'packages/member/src/recovery/install-database.ts';
 const record = 'if (!isRecorded) {';
 const kinds = ['damaged-pages'] as const;
 const settings = { ...fewClients, repairs: 1 };
 const replay = 'packages/wal/src/replay/segment-replay.ts';
+const boot = 'packages/member/src/recovery/boot-member.ts';
+const lostEntries = ['a disk keeps what was acknowledged', 'a disk keeps term and vote', ...lostCommit];
 const earlier = 'earlier releases of Quorate';
 const stuck = ['a member starts again', 'live again', 'whole again without an operator'];
 
@@ -22,7 +24,12 @@ export const repairMutants: readonly Mutant[] = [
           else {`,
       },
     ],
-    scenario: { seed: 1, kinds, settings, promises: ['a member goes on', 'live again', 'clients are served again'] },
+    scenario: {
+      seed: 1,
+      kinds,
+      settings,
+      promises: ['a disk keeps what was acknowledged', 'a member goes on', 'live again'],
+    },
   },
   {
     name: 'repair-ahead-of-log',
@@ -52,7 +59,10 @@ export const repairMutants: readonly Mutant[] = [
         replace: 'isUnreadable',
       },
     ],
-    scenario: { seed: 1, kinds, settings, promises: ['the scrub finds all damage'] },
+    scenario: recoveryDrill('zeroed page ends', ['the scrub finds all damage'], {
+      repairs: 1,
+      databaseCacheBytes: 2 ** 22,
+    }),
   },
   {
     name: 'damaged-log-passes-for-torn',
@@ -62,12 +72,66 @@ export const repairMutants: readonly Mutant[] = [
       { file: replay, find: 'later === undefined ? undefined', replace: 'true ? undefined' },
       { file: replay, find: 'synced && lackOf(end, synced)', replace: 'undefined' },
     ],
+    scenario: { ...recoveryDrill('hole in the log in a bare quorum', lostEntries), seed: 2 },
+  },
+  {
+    name: 'flipped-bit-passes-for-torn',
+    bug: 'a flipped bit passes for a torn write if the value of the entry has a sector of zeros',
+    known: earlier,
+    edits: [{ file: replay, find: 'chain.isOneBitOff(reader)', replace: 'false' }],
+    scenario: recoveryDrill('flipped bit beside zeros', lostEntries),
+  },
+  {
+    name: 'torn-write-passes-for-damage',
+    bug: 'after an ordinary power cut, members refuse their logs',
+    known: 'our own review',
+    edits: [
+      {
+        file: replay,
+        find: 'const isTorn = reader.isTorn(outcome) &&',
+        replace: "const isTorn = outcome === 'end' &&",
+      },
+    ],
     scenario: {
       seed: 1,
-      kinds: ['damaged-files'],
-      settings: { ...fewClients, burstClients: 1 },
-      promises: ['a disk keeps what was acknowledged', 'a disk keeps term and vote'],
+      kinds: ['power-cut-of-all', 'power-cut-in-operation'],
+      settings: { ...fewClients, burstClients: 1, valueBytesMax: 1500 },
+      promises: ['a member starts again'],
     },
+  },
+  {
+    name: 'unknown-position-votes',
+    bug: 'a member whose database cannot show that its log is complete votes with that log',
+    known: earlier,
+    edits: [{ file: boot, find: "action !== 'install', ", replace: 'false, ' }],
+    scenario: recoveryDrill('older log in a bare quorum', lostCommit),
+  },
+  {
+    name: 'older-database-stops',
+    bug: 'a member with an older database exits at every start',
+    known: earlier,
+    edits: [{ file: boot, find: "term === foundingTerm ? 'foreign' : 'old'", replace: "'foreign'" }],
+    scenario: recoveryDrill('older database', stuck, { snapshotEntries: 5 }),
+  },
+  {
+    name: 'deleted-database-stops',
+    bug: 'a member whose `member/snap` was deleted exits at every start',
+    known: earlier,
+    edits: [{ file: boot, find: "isThere ? 'present' : 'unproven'", replace: "'unproven'" }],
+    scenario: recoveryDrill('deleted database directory', stuck, { snapshotEntries: 5 }),
+  },
+  {
+    name: 'missing-checksum-passes',
+    bug: "a page whose end was zeroed passes for one of etcd's, and its last value is served with zeros",
+    known: earlier,
+    edits: [
+      {
+        file: 'packages/bbolt/src/pages/page.ts',
+        find: 'this.#checksum = checksum || 1;',
+        replace: "this.#checksum = checksum || 1; if (trailer === 'absent') expected = 0;",
+      },
+    ],
+    scenario: recoveryDrill('zeroed page ends', ['a database reads back as it was written']),
   },
   {
     name: 'parent-vouches-for-nothing',
@@ -92,7 +156,7 @@ export const repairMutants: readonly Mutant[] = [
     bug: 'a read that fails once makes a sound member unready',
     known: earlier,
     edits: [{ file: 'packages/bbolt/src/storage/rereading.ts', find: 'attemptsMax = 2', replace: 'attemptsMax = 1' }],
-    scenario: { seed: 1, kinds: ['failing-read-once'], settings, promises: ['good data raises no alarm'] },
+    scenario: { seed: 2, kinds: ['failing-read-once'], settings, promises: ['good data raises no alarm'] },
   },
   {
     name: 'copy-is-a-second-opinion',
@@ -105,12 +169,34 @@ export const repairMutants: readonly Mutant[] = [
         replace: 'true',
       },
     ],
-    scenario: {
-      seed: 25,
-      kinds: ['wrong-record', 'bare-quorum', 'damaged-pages'],
-      settings: { ...settings, watchers: 0, leaseHolders: 0, lockers: 0, electionMs: 500, initialCorruptCheck: 0 },
-      promises: ['good data raises no alarm'],
-    },
+    scenario: recoveryDrill('copy of a wrong member', ['good data raises no alarm']),
+  },
+  {
+    name: 'copy-is-never-confirmed',
+    bug: 'without `--auto-replace`, a member that has caught up by a snapshot never gets its voice back',
+    known: earlier,
+    edits: [
+      {
+        file: 'packages/member/src/corruption/range-check.ts',
+        find: 'this.#confirmed.upTo >= this.#firstRevision',
+        replace: 'false',
+      },
+    ],
+    scenario: recoveryDrill('older database', ['every copy is confirmed'], { snapshotEntries: 5 }),
+  },
+  {
+    name: 'repair-deletes-set-aside',
+    bug: 'a second repair deletes the database that the first has set aside, which may be the last good copy',
+    known: earlier,
+    edits: [{ file: 'packages/member/src/recovery/fetch-database.ts', find: 'recovery.copy ? [] : ', replace: '' }],
+    scenario: { seed: 1, kinds, settings, promises: ['what was set aside stays until the copy is confirmed'] },
+  },
+  {
+    name: 'etcd-member-goes-unnoticed',
+    bug: 'beside etcd, a txn may delete from a key on and put a key there, which etcd loses in a compaction',
+    known: 'etcd #22376',
+    edits: [{ file: 'packages/member/src/member.ts', find: 'this.#parts.support.includesEtcd', replace: 'false' }],
+    scenario: recoveryDrill('member runs etcd', ['members know who runs etcd']),
   },
   {
     name: 'members-never-compare',

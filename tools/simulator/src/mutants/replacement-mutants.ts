@@ -1,6 +1,7 @@
-import { fewClients, type Mutant, type Scenario } from './mutant.ts';
+import { fewClients, lostCommit, type Mutant, recoveryDrill, type Scenario } from './mutant.ts';
 
 const folder = 'packages/member/src/recovery';
+const earlier = 'earlier releases of Quorate';
 
 function losses(promises: readonly string[], kinds: Scenario['kinds'] = ['compact']): Scenario {
   return { seed: 1, kinds, settings: { ...fewClients, thinkMsMax: 500, diskLosses: 3 }, promises };
@@ -19,7 +20,33 @@ export const replacementMutants: readonly Mutant[] = [
         replace: '',
       },
     ],
-    scenario: losses(['a member that lost its log gets a new id'], ['isolate']),
+    scenario: { ...losses(['a member that lost its log gets a new id'], ['isolate']), seed: 2 },
+  },
+  {
+    name: 'wiped-founder-votes',
+    bug: 'a founder that lost its disk while the others were down votes without asking whether it has run before',
+    known: earlier,
+    edits: [{ file: `${folder}/abstention.ts`, find: 'logTerm <= foundingTerm || !membersOf', replace: 'true' }],
+    scenario: recoveryDrill('lost disk in a bare quorum', lostCommit),
+  },
+  {
+    name: 'second-cluster-serves',
+    bug: "kubeadm's first member founds a second cluster on an empty disk, and goes on when its former peers call",
+    known: earlier,
+    edits: [{ file: 'packages/member/src/assembly/start-member.ts', find: 'second.calledBy(id, urls)', replace: '{}' }],
+    scenario: {
+      seed: 1,
+      kinds: undefined,
+      settings: { ...fewClients, faultsMs: 0 },
+      promises: ['a second cluster stops'],
+    },
+  },
+  {
+    name: 'older-directory-stops',
+    bug: 'a member with an older copy of its directory exits at every start, even with `--auto-replace`',
+    known: earlier,
+    edits: [{ file: `${folder}/boot-member.ts`, find: "acknowledged > lastIndex ? 'outdated' : ", replace: '' }],
+    scenario: recoveryDrill('older directory', ['whole again'], { autoReplace: 1 }),
   },
   {
     name: 'unmounted-disk-counts-as-empty',
@@ -32,7 +59,7 @@ export const replacementMutants: readonly Mutant[] = [
         replace: "'present'",
       },
     ],
-    scenario: losses(['only a member that lost its log is replaced']),
+    scenario: { ...losses(['only a member that lost its log is replaced']), seed: 6 },
   },
   {
     name: 'replacement-ends-at-removal',

@@ -77,6 +77,9 @@ export async function checkHealed(run: HealedRun): Promise<boolean> {
   for (const watcher of clients.watchers) watcher.stop();
   // If all keys have been deleted, HashKV depends on the progress of a compaction, as in etcd.
   await until(run, 'every compaction ends', recoveryMsMax, () => hasCompacted(run));
+  await until(run, 'every copy is confirmed', recoveryMsMax, () =>
+    cluster.running.every(({ member }) => !member?.databaseNotes.copy),
+  );
   if (!run.violations.first) await checkHashes(run);
   checkUsers(run);
   return true;

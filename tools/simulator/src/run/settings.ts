@@ -1,5 +1,19 @@
 import { SeededRandom } from '@quorate/simulated-ports';
 
+/** The accidents that `RecoveryDrill` stages. */
+export const recoveryDrills = [
+  'lost disk in a bare quorum',
+  'older log in a bare quorum',
+  'hole in the log in a bare quorum',
+  'flipped bit beside zeros',
+  'zeroed page ends',
+  'copy of a wrong member',
+  'older directory',
+  'older database',
+  'deleted database directory',
+  'member runs etcd',
+] as const;
+
 /** Everything about a run except its faults. The seed decides all of it. */
 export interface Settings {
   readonly members: number;
@@ -46,6 +60,8 @@ export interface Settings {
   readonly priorities: number;
   /** How many rounds of `FailoverDrills` come before the faults. */
   readonly drills: number;
+  /** Which of `recoveryDrills` comes before the faults, counted from 1; 0 for none. It needs three members. */
+  readonly recoveryDrill: number;
   /** 1 if the cluster backs itself up continuously, which changes when databases are committed. */
   readonly backups: number;
   /** 1 if pages of databases are damaged, and members must find and repair that by themselves. */
@@ -130,6 +146,7 @@ export function settingsOf(random: SeededRandom): Settings {
     repairs: random.oneIn(4) ? 1 : 0,
     wreck: random.oneIn(5) ? 1 : 0,
     backupDays: 0,
+    recoveryDrill: drillOf(random.fork('recovery drill')),
     ...flagsOf(random.fork('flags')),
     ...(random.below(100) < extremePercent / 2 ? quiet : {}),
   };
@@ -146,6 +163,10 @@ const quiet = {
   burstClients: 2,
   thinkMsMax: 500,
 } satisfies Partial<Settings>;
+
+function drillOf(random: SeededRandom): number {
+  return random.oneIn(5) ? 1 + random.below(recoveryDrills.length) : 0;
+}
 
 function flagsOf(random: SeededRandom) {
   return {

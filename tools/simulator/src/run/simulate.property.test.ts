@@ -9,7 +9,10 @@ const cases = process.env.QUORATE_CASES;
 const seeds = Array.from({ length: cases === undefined ? 0 : cases === 'many' ? 10 : 3 }, (_, at) => at + 1);
 
 /** Keeps `npm test` short. */
-const brief = cases === undefined ? { members: 3, faultsMs: 6_000, backups: 0, drills: 0, diskLosses: 0 } : undefined;
+const brief =
+  cases === undefined
+    ? { members: 3, faultsMs: 6_000, backups: 0, drills: 0, recoveryDrill: 0, diskLosses: 0 }
+    : undefined;
 
 /** Runs a seed, which must keep every promise, and returns a digest of all that happened. */
 async function digestOf(seed: number): Promise<string> {

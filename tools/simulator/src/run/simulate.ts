@@ -21,6 +21,7 @@ import { FailoverDrills } from '../faults/failover-drills.ts';
 import { FaultInjector } from '../faults/fault-injector.ts';
 import { type FaultKind, type PlannedFault, planFaults } from '../faults/fault-plan.ts';
 import { Operator } from '../faults/operator.ts';
+import { RecoveryDrill } from '../faults/recovery-drills.ts';
 import { Trace } from '../trace/trace.ts';
 import { checkHealed } from './check-healed.ts';
 import { passTime } from './pass-time.ts';
@@ -109,6 +110,7 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
     injector.supervise();
     for (const client of clients.all) client.start();
     if (hasDrills) await new FailoverDrills(cluster).run(settings.drills);
+    await new RecoveryDrill(cluster, operator).run();
     injector.start(plan);
     losses?.start();
     await passTime(clock, settings.faultsMs, violations);
