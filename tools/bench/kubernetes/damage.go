@@ -15,7 +15,7 @@ func (c *cluster) damage(back func(*member)) {
 		if round == 1 {
 			m = leader
 		}
-		client, path := c.dial(m), fmt.Sprintf("%s/m%d/member/snap/db", c.dir, m.n)
+		client, path := c.dial(m), c.database(m)
 		value := strings.Repeat(fmt.Sprintf("to be damaged %d ", round), 600)
 		must(client.Put(bg, "/damaged", value))
 		time.Sleep(2 * time.Second)

@@ -3,6 +3,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"flag"
@@ -33,9 +34,12 @@ var (
 	podRate   = flag.Float64("pod-rate", 100, "updates of pods a second")
 	leaseRate = flag.Float64("lease-rate", 200, "updates of node leases a second")
 	seconds   = flag.Int("seconds", 15, "length of a phase")
-	phases    = flag.String("phases", allPhases, "what to run after the load")
+	phases    = flag.String("phases", "", "what to run after the load; all but rolling and damage by default")
 	out       = flag.String("json", "", "file for the figures")
 )
+
+// How long a member may take to serve.
+const patience = 20 * time.Minute
 
 var figures = map[string]float64{}
 
@@ -75,6 +79,9 @@ func measure(c *cluster, name string, phase func()) {
 		v := ms[what]
 		fmt.Printf("    %-16s %7.0f/s  median %7.1f  p99 %8.1f  max %8.1f ms\n", what, float64(len(v))/took, v[len(v)/2], v[len(v)*99/100], v[len(v)-1])
 		figures[name+"/"+what+"/rate"], figures[name+"/"+what+"/median"], figures[name+"/"+what+"/p99"] = float64(len(v))/took, v[len(v)/2], v[len(v)*99/100]
+		if strings.HasSuffix(what, " write") {
+			figures[name+"/longest write"] = max(figures[name+"/longest write"], v[len(v)-1])
+		}
 		figures[name+"/"+what+"/cpu"] = all.cpu * 1000 / float64(len(v))
 	}
 	for what, n := range errors {
@@ -88,9 +95,16 @@ func measure(c *cluster, name string, phase func()) {
 
 func main() {
 	flag.Parse()
+	if *gigabytes > 0 {
+		*pods = int(*gigabytes * 1e9 / float64(*podBytes) * podsPerUpdate / (podsPerUpdate + 1))
+		*phases = cmp.Or(*phases, sizePhases)
+		figures["gigabytes"] = *gigabytes
+	}
+	*phases = cmp.Or(*phases, allPhases)
+	known := allPhases + ",rolling,damage,snapshot,restore,repair,backup,restore-backup"
 	for _, name := range strings.Split(*phases, ",") {
-		if !slices.Contains(strings.Split(allPhases+",rolling,damage", ","), name) {
-			fmt.Fprintf(os.Stderr, "no phase %q; there are %s, rolling and damage\n", name, allPhases)
+		if !slices.Contains(strings.Split(known, ","), name) {
+			fmt.Fprintf(os.Stderr, "no phase %q; there are %s\n", name, known)
 			os.Exit(2)
 		}
 	}
@@ -98,6 +112,9 @@ func main() {
 	debug.SetGCPercent(400)
 	must(0, os.MkdirAll(*dir, 0o700))
 	c := &cluster{bin: *bin, dir: *dir, extra: strings.Fields(*extra), tls: certificates(*dir)}
+	if _, isQuorate := c.tool(); isQuorate && *gigabytes > 0 {
+		c.extra = append(c.extra, "--memory-limit=2GiB")
+	}
 	for i := range *size {
 		c.members = append(c.members, &member{n: i, port: *port + 3*i})
 	}
@@ -120,14 +137,17 @@ func main() {
 }
 
 func run(c *cluster, start func(*member, string)) {
-	for _, m := range c.members {
-		start(m, "new")
-	}
-	for _, m := range c.members {
-		if !c.serves(m, time.Minute) {
-			panic("a member does not start")
+	startAll := func(limit time.Duration) {
+		for _, m := range c.members {
+			start(m, "new")
+		}
+		for _, m := range c.members {
+			if !c.serves(m, limit) {
+				panic("a member does not start")
+			}
 		}
 	}
+	startAll(time.Minute)
 	newKind := func(name string, count, bytes int) *kind {
 		k := &kind{name: name, prefix: "/registry/" + name + "s/", size: bytes, revisions: make([]atomic.Int64, count), watched: make([]atomic.Int64, 3)}
 		for range 3 {
@@ -136,8 +156,14 @@ func run(c *cluster, start func(*member, string)) {
 		return k
 	}
 	pod, lease := newKind("pod", *pods, *podBytes), newKind("lease", 5000, 485)
+	empty := []*kind{pod, lease}
+	if *gigabytes > 0 {
+		c.fill(pod)
+		startAll(patience)
+		empty = empty[1:]
+	}
 	measure(c, "load", func() {
-		for _, k := range []*kind{pod, lease} {
+		for _, k := range empty {
 			var n atomic.Int64
 			crowd(64, func() bool { return n.Add(1) <= int64(len(k.revisions)) }, k.write)
 		}
@@ -149,10 +175,16 @@ func run(c *cluster, start func(*member, string)) {
 	admin, length := c.dial(c.members...), time.Duration(*seconds)*time.Second
 	back := func(m *member) {
 		since := time.Now()
-		if !c.serves(m, 10*time.Minute) {
-			panic("a member does not serve after ten minutes")
+		if !c.serves(m, patience) {
+			panic("a member does not serve")
 		}
 		seen.add("return", since, nil)
+	}
+	// The requests that were under way at a killed member have failed, whatever the server.
+	comeBack := func(m *member) {
+		seen.take()
+		start(m, "existing")
+		back(m)
 	}
 	crowded := func(k *kind, callers int) {
 		end := time.Now().Add(length)
@@ -163,6 +195,11 @@ func run(c *cluster, start func(*member, string)) {
 		"compact": func() {
 			since := time.Now()
 			_, err := admin.Compact(bg, c.status(c.members[0]).Header.Revision-2000, clientv3.WithCompactPhysical())
+			for _, m := range c.members {
+				if *gigabytes > 0 {
+					await(m, "etcd_debugging_mvcc_db_compaction_total_duration_milliseconds_count")
+				}
+			}
 			seen.add("compaction", since, err)
 			time.Sleep(2 * time.Second)
 		},
@@ -183,9 +220,9 @@ func run(c *cluster, start func(*member, string)) {
 		"restart": func() { // away for 10 s
 			_, follower := c.roles()
 			follower.kill()
+			c.chill()
 			time.Sleep(10 * time.Second)
-			start(follower, "existing")
-			back(follower)
+			comeBack(follower)
 		},
 		"replace": func() {
 			leader, follower := c.roles()
@@ -195,8 +232,31 @@ func run(c *cluster, start func(*member, string)) {
 			time.Sleep(6 * time.Second)
 			must(client.MemberRemove(bg, id))
 			must(client.MemberAdd(bg, []string{follower.peer()}))
+			comeBack(follower)
+		},
+		"repair": func() {
+			_, follower := c.roles()
+			follower.kill()
+			os.Remove(c.database(follower))
+			time.Sleep(time.Second)
+			comeBack(follower)
+		},
+		"snapshot": c.snapshot,
+		"restore": func() {
+			c.command("restore", "snapshot", "restore", c.dir+"/snapshot", "--data-dir="+c.dir+"/restored")
+		},
+		"backup": func() {
+			_, follower := c.roles()
+			follower.kill()
+			c.extra = append(c.extra, "--backup-to="+c.dir+"/backups")
 			start(follower, "existing")
 			back(follower)
+			c.chill()
+			seen.take()
+			c.leadWithBackups(follower)
+		},
+		"restore-backup": func() {
+			c.command("restore", "backup", "restore", "--from="+c.dir+"/backups", "--data-dir="+c.dir+"/restored")
 		},
 		"failover": func() {
 			leader, _ := c.roles()
@@ -213,6 +273,10 @@ func run(c *cluster, start func(*member, string)) {
 		"most-leases": func() { crowded(lease, 512) },
 	}
 	for _, name := range strings.Split(*phases, ",") {
+		if _, isQuorate := c.tool(); !isQuorate && (name == "repair" || strings.HasSuffix(name, "backup")) {
+			continue
+		}
+		c.chill()
 		ctx, stop := context.WithCancel(bg)
 		if !strings.HasPrefix(name, "most-") {
 			go at(ctx, *podRate, pod.write)
@@ -223,13 +287,19 @@ func run(c *cluster, start func(*member, string)) {
 		measure(c, name, all[name])
 		stop()
 		time.Sleep(time.Second)
+		if strings.HasPrefix(name, "restore") {
+			os.RemoveAll(c.dir + "/restored")
+			os.Remove(c.dir + "/snapshot")
+		}
 	}
 	time.Sleep(3 * time.Second)
-	revision, hashes := c.status(c.members[0]).Header.Revision, map[uint32]bool{}
-	for _, m := range c.members {
-		hashes[must(admin.HashKV(bg, m.url(), revision)).Hash] = true
+	revision, hashes := c.status(c.members[0]).Header.Revision, make([]uint32, len(c.members))
+	var group sync.WaitGroup
+	for i, m := range c.members {
+		group.Go(func() { hashes[i] = must(admin.HashKV(bg, m.url(), revision)).Hash })
 	}
-	if len(hashes) != 1 {
+	group.Wait()
+	if slices.Min(hashes) != slices.Max(hashes) {
 		panic(fmt.Sprintf("the members' hashes differ at revision %d", revision))
 	}
 }

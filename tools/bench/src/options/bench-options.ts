@@ -23,6 +23,8 @@ export interface BenchOptions {
   /** The number and size of pods in Kubernetes' load. */
   readonly pods: number;
   readonly podBytes: number;
+  /** If above 0, its databases are filled to this size instead, and its phases run with a cold page cache. */
+  readonly gigabytes: number;
   /** Its phases, separated by commas. All of them if undefined. */
   readonly phases: string | undefined;
   /** The length of those phases that do not end by themselves. */
@@ -60,6 +62,8 @@ export const usage = `Measures Quorate beside etcd with the same loads.
   --bulk-keys N          keys of the load "bulk" (default: 1000000; with --quick 100000)
   --pods N               pods of the load "kubernetes", which needs Go (default: 50000; with --quick 5000)
   --pod-bytes N          the size of each (default: 10000)
+  --gigabytes N          instead of --pods: fills the databases offline, and times with a cold page cache the phases
+                         restart, compact, defrag, replace, snapshot, restore, repair, backup, restore-backup
   --phases NAME[,NAME]   its phases: steady, compact, lists, defrag, restart, replace, failover, most-pods, most-leases
                          (default: these; with --quick steady,lists,most-pods), rolling, damage
   --members 1|3          members of each cluster (default: 1)
@@ -84,6 +88,9 @@ export function parseOptions(argv: readonly string[]): BenchOptions | undefined 
   const members = count('--members', values.members ?? '1');
   if (members !== 1 && members !== 3) throw new OptionError(`--members is 1 or 3, not ${members}`);
   const idle = values.idle === undefined ? 0 : count('--idle', values.idle);
+  const gigabytes = Number(values.gigabytes ?? 0);
+  if (values.gigabytes !== undefined && !(gigabytes >= 0.01 && gigabytes <= 50))
+    throw new OptionError(`--gigabytes is a number from 0.01 to 50, not ${values.gigabytes}`);
   return {
     against: values.against,
     ours: values.ours,
@@ -96,7 +103,8 @@ export function parseOptions(argv: readonly string[]): BenchOptions | undefined 
     bulkKeys: count('--bulk-keys', values['bulk-keys'] ?? (quick ? '100000' : '1000000')),
     pods: count('--pods', values.pods ?? (quick ? '5000' : '50000')),
     podBytes: count('--pod-bytes', values['pod-bytes'] ?? '10000'),
-    phases: values.phases ?? (quick ? 'steady,lists,most-pods' : undefined),
+    gigabytes,
+    phases: values.phases ?? (quick && gigabytes === 0 ? 'steady,lists,most-pods' : undefined),
     phaseSeconds: Math.ceil(duration('--seconds', values.seconds ?? (quick ? '3' : '15'))),
     members,
     tls: values.tls === true,
@@ -124,6 +132,7 @@ function parse(argv: readonly string[]) {
         'bulk-keys': { type: 'string' },
         pods: { type: 'string' },
         'pod-bytes': { type: 'string' },
+        gigabytes: { type: 'string' },
         phases: { type: 'string' },
         members: { type: 'string' },
         tls: { type: 'boolean' },

@@ -21,3 +21,10 @@ it('shows the median of each server and their ratio, for the phases that ran', (
     ['5', '0'],
   ]);
 });
+
+it('shows the steps of a run with a given size instead', () => {
+  const figures = { gigabytes: 2, 'repair/return/median': 9000, 'repair/failed': 0, 'steady/cores': 1 };
+  expect(kubernetesTable([round('quorate', figures)])).toMatch(
+    /^with 2 GB.*\nrepair, ms +9,000 *\n +failed requests +0 *$/,
+  );
+});

@@ -5,8 +5,10 @@ import type { Measurement } from './measurement.ts';
 import { ratioText } from './number-text.ts';
 import { layOut } from './table.ts';
 
-/** The rows' titles, and the names of the figures that each adds up. */
-const rows: readonly (readonly [title: string, ...names: string[]])[] = [
+/** A row's title, and the names of the figures that it adds up. */
+type Row = readonly [title: string, ...names: string[]];
+
+const rows: readonly Row[] = [
   ['pod updates a second, at full load', 'most-pods/pod write/rate'],
   ['members’ CPU per pod update there, ms', 'most-pods/pod write/cpu'],
   ['delay of pod events there, p99, ms', 'most-pods/pod event/p99'],
@@ -25,10 +27,30 @@ const rows: readonly (readonly [title: string, ...names: string[]])[] = [
   ['failed requests in a failover', 'failover/failed'],
 ];
 
+/** The steps that are timed with `--gigabytes`: their titles, phases and times. */
+const sizeRows: readonly Row[] = [
+  ['restart', 'restart', 'return'],
+  ['compaction on all members', 'compact', 'compaction'],
+  ['defragmentation', 'defrag', 'defragment'],
+  ['adding a member', 'replace', 'return'],
+  ['snapshot', 'snapshot', 'snapshot'],
+  ['its restore', 'restore', 'restore'],
+  ['repair', 'repair', 'return'],
+  ['base backup', 'backup', 'backup'],
+  ['its restore', 'restore-backup', 'restore'],
+].flatMap(([title, phase, time]): Row[] => [
+  [`${title}, ms`, `${phase}/${time}/median`],
+  ['  longest write, ms', `${phase}/longest write`],
+  ['  failed requests', `${phase}/failed`],
+  ['  a member’s anonymous memory, MiB', `${phase}/peak`],
+]);
+
 /** The medians of the rounds under Kubernetes' load. Phases that did not run have no rows. */
 export function kubernetesTable(measurements: readonly Measurement[]): string {
   const rounds = measurements.filter((measurement) => measurement.kind === 'kubernetes');
-  const lines = rows.flatMap(([title, ...names]) => {
+  const gigabytes = rounds[0]?.figures.gigabytes;
+  const heading = gigabytes ? `with ${gigabytes} GB` : 'under Kubernetes’ load';
+  const lines = (gigabytes ? sizeRows : rows).flatMap(([title, ...names]) => {
     const middle = (wanted: SideName) => {
       const values = rounds.flatMap(({ side, figures }) => (side === wanted ? (sum(figures, names) ?? []) : []));
       return values.length === 0 ? undefined : median(values);
@@ -37,7 +59,7 @@ export function kubernetesTable(measurements: readonly Measurement[]): string {
     if (ours === undefined && theirs === undefined) return [];
     return [[title, text(ours), text(theirs), ratioText(ours !== undefined && theirs ? ours / theirs : undefined)]];
   });
-  return lines.length === 0 ? '' : layOut([['under Kubernetes’ load', 'quorate', 'etcd', 'ratio'], ...lines], 1);
+  return lines.length === 0 ? '' : layOut([[heading, 'quorate', 'etcd', 'ratio'], ...lines], 1);
 }
 
 function sum(figures: KubernetesFigures, names: readonly string[]): number | undefined {

@@ -27,6 +27,7 @@ export async function measureKubernetes(
       `-port=${firstPort}`,
       `-pods=${options.pods}`,
       `-pod-bytes=${options.podBytes}`,
+      `-gigabytes=${options.gigabytes}`,
       `-seconds=${options.phaseSeconds}`,
       ...(options.phases === undefined ? [] : [`-phases=${options.phases}`]),
     ]);

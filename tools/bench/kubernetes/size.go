@@ -1,0 +1,152 @@
+package main
+
+import (
+	"encoding/binary"
+	"flag"
+	"fmt"
+	"io"
+	"math/rand"
+	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"sync"
+	"syscall"
+	"time"
+
+	"go.etcd.io/bbolt"
+	"go.etcd.io/etcd/api/v3/mvccpb"
+	"golang.org/x/sys/unix"
+	"google.golang.org/protobuf/proto"
+)
+
+const sizePhases = "restart,compact,defrag,replace,snapshot,restore,repair,backup,restore-backup"
+
+var gigabytes = flag.Float64("gigabytes", 0, "fill the databases offline to this size, and run each phase with a cold page cache")
+
+// Of this many pods, one has an older version for the compaction to remove.
+const podsPerUpdate = 20
+
+func (c *cluster) database(m *member) string { return fmt.Sprintf("%s/m%d/member/snap/db", c.dir, m.n) }
+
+// tool is quoratectl or etcdutl, whichever is beside the server.
+func (c *cluster) tool() (path string, isQuorate bool) {
+	path = filepath.Dir(c.bin) + "/quoratectl"
+	if _, err := os.Stat(path); err == nil {
+		return path, true
+	}
+	return filepath.Dir(c.bin) + "/etcdutl", false
+}
+
+// fill stops the members of a new cluster and writes all objects of a kind into their databases, in a random order.
+func (c *cluster) fill(k *kind) {
+	order := rand.Perm(len(k.revisions))
+	for i := 0; i < len(k.revisions); i += podsPerUpdate {
+		order = append(order, i)
+	}
+	var group sync.WaitGroup
+	for _, m := range c.members {
+		m.cmd.Process.Signal(syscall.SIGTERM)
+		<-m.done
+	}
+	for _, m := range c.members {
+		group.Go(func() { writeRecords(c.database(m), k, order) })
+	}
+	group.Wait()
+	for at, i := range order {
+		k.revisions[i].Store(int64(at + 2))
+	}
+}
+
+// writeRecords stores one version of an object for each number in order, from revision 2 on.
+func writeRecords(path string, k *kind, order []int) {
+	db := must(bbolt.Open(path, 0o600, &bbolt.Options{NoSync: true, NoGrowSync: true, NoFreelistSync: true, InitialMmapSize: 1 << 36}))
+	defer db.Close()
+	created := make([]int64, len(k.revisions))
+	for at := 0; at < len(order); {
+		must(0, db.Update(func(tx *bbolt.Tx) error {
+			bucket := tx.Bucket([]byte("key"))
+			bucket.FillPercent = 0.9
+			for end := min(at+1000, len(order)); at < end; at++ {
+				i, revision, version := order[at], int64(at+2), int64(2)
+				if created[i] == 0 {
+					created[i], version = revision, 1
+				}
+				key := append(binary.BigEndian.AppendUint64(nil, uint64(revision)), '_', 0, 0, 0, 0, 0, 0, 0, 0)
+				value := noise[at*2654435761%(len(noise)-k.size):][:k.size]
+				record := &mvccpb.KeyValue{Key: []byte(k.key(i)), CreateRevision: created[i], ModRevision: revision, Version: version, Value: value}
+				must(0, bucket.Put(key, must(proto.Marshal(record))))
+			}
+			return nil
+		}))
+	}
+	must(0, db.Sync())
+}
+
+// chill drops the files below the cluster's folder from the page cache. A running etcd keeps its database, because it has mapped it.
+func (c *cluster) chill() {
+	if *gigabytes == 0 {
+		return
+	}
+	filepath.WalkDir(c.dir, func(path string, _ os.DirEntry, _ error) error {
+		if file, err := os.Open(path); err == nil {
+			unix.Fadvise(int(file.Fd()), 0, 0, unix.FADV_DONTNEED)
+			file.Close()
+		}
+		return nil
+	})
+}
+
+func metric(m *member, name string) float64 {
+	response := must(http.Get(fmt.Sprintf("http://127.0.0.1:%d/metrics", m.port+2)))
+	defer response.Body.Close()
+	_, rest, _ := strings.Cut(string(must(io.ReadAll(response.Body))), "\n"+name+" ")
+	value, _, _ := strings.Cut(rest, "\n")
+	return must(strconv.ParseFloat(value, 64))
+}
+
+// await waits until a member's metric is above 0. It looks seldom, because each look costs the member some time.
+func await(m *member, name string) {
+	for since := time.Now(); metric(m, name) == 0; time.Sleep(min(2*time.Second, 200*time.Millisecond+time.Since(since)/20)) {
+		if time.Since(since) > patience {
+			panic(name + " stays 0")
+		}
+	}
+}
+
+func (c *cluster) snapshot() {
+	_, follower := c.roles()
+	client, file, since := c.dial(follower), must(os.Create(c.dir+"/snapshot")), time.Now()
+	defer client.Close()
+	defer file.Close()
+	// Synced as it arrives. One sync at the end would hold up the members' logs, which are on the same disk only here.
+	for stream, err := must(client.SnapshotWithVersion(bg)).Snapshot, error(nil); err != io.EOF; must(0, file.Sync()) {
+		if _, err = io.CopyN(file, stream, 32<<20); err != nil && err != io.EOF {
+			panic(err)
+		}
+	}
+	seen.add("snapshot", since, nil)
+}
+
+// command times a run of the server's tool.
+func (c *cluster) command(name string, args ...string) {
+	tool, _ := c.tool()
+	since := time.Now()
+	if output, err := exec.Command(tool, args...).CombinedOutput(); err != nil {
+		panic(fmt.Sprintf("%s %s: %v\n%s", tool, args, err, output))
+	}
+	seen.add(name, since, nil)
+}
+
+// leadWithBackups makes a member that has a backup target the leader, which then takes its first base backup.
+func (c *cluster) leadWithBackups(m *member) {
+	leader, _ := c.roles()
+	client := c.dial(leader)
+	defer client.Close()
+	must(client.MoveLeader(bg, c.status(m).Header.MemberId))
+	since := time.Now()
+	await(m, "quorate_backup_copied_timestamp_seconds")
+	seen.add("backup", since, nil)
+}
