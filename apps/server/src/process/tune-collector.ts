@@ -1,12 +1,17 @@
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { bytesAllowed, limits } from '@quorate/sharing';
+import { collectGarbage } from './collect-garbage.ts';
 import { processMemoryBytes } from './process-memory.ts';
+import { memoryReturner } from './return-memory.ts';
 
 /** Interval between looks at the heap, in milliseconds. */
-const periodMs = 1_000;
+const periodMs = 500;
 
 /** A process that uses this many cores has little time to spare, because one thread does most of its work. */
 const busyCores = 0.75;
+
+/** Below this, a burst is over. The heap's limit from that time holds until the next collection, so one is made. */
+const calmCores = 0.4;
 
 /**
  * By how much the heap may grow between two collections. A large one may double, since a server shares its machine. A
@@ -20,17 +25,23 @@ export function heapGrowingPercent(heapBytes: number, processBytes: number, used
 }
 
 /**
- * Sets when V8 collects garbage. Call this when everything is loaded: after a change of flags, V8 ignores the
- * precompiled code of Node's own modules, which costs a start a tenth of a second.
+ * Sets when V8 collects garbage, and returns unused memory. Call this when everything is loaded: after a change of
+ * flags, V8 ignores the precompiled code of Node's own modules, which costs a start a tenth of a second.
  */
 export function tuneCollector(processBytes: number = processMemoryBytes()): void {
   let percent = 0;
   let cpuMs = usedCpuMs();
+  let hasBurst = false;
+  const returnMemory = memoryReturner();
   const look = () => {
     const [before, cpuMsBefore] = [percent, cpuMs];
     cpuMs = usedCpuMs();
-    percent = heapGrowingPercent(getHeapStatistics().used_heap_size, processBytes, (cpuMs - cpuMsBefore) / periodMs);
+    const usedCores = (cpuMs - cpuMsBefore) / periodMs;
+    percent = heapGrowingPercent(getHeapStatistics().used_heap_size, processBytes, usedCores);
     if (percent !== before) setFlagsFromString(`--heap-growing-percent=${percent}`);
+    if (hasBurst && usedCores < calmCores) collectGarbage();
+    hasBurst = usedCores >= calmCores && (hasBurst || percent > 100);
+    if (usedCores < busyCores) returnMemory();
   };
   look();
   setInterval(look, periodMs).unref();

@@ -1,15 +1,24 @@
 import { silentLogger } from '@quorate/ports';
 import { ConfState, Entry } from '@quorate/protocol';
 import { MemoryStorage } from '@quorate/raft';
+import { limits } from '@quorate/sharing';
 import { VirtualClock } from '@quorate/simulated-ports';
 import { expect, it } from 'vitest';
 import { LogSnapshots, type LogSnapshotsOptions } from './log-snapshots.ts';
 
 /** A log of 20 entries and a database at entry 10. Each step on the disk takes a millisecond. */
-function setUp(memberCount: number, failingStep?: string) {
+function setUp(
+  memberCount: number,
+  failingStep?: string,
+  progress: { matchIndex: number }[] = [],
+  retainedBytes = 1e9,
+) {
+  const bytesMax = (limit: unknown) => (limit === limits.retainedLog ? retainedBytes : 1e9);
   const clock = new VirtualClock();
   const storage = new MemoryStorage();
-  storage.append(Array.from({ length: 20 }, (_, at) => Entry.create({ term: 1, index: at + 1 })));
+  storage.append(
+    Array.from({ length: 20 }, (_, at) => Entry.create({ term: 1, index: at + 1, data: new Uint8Array(10) })),
+  );
   const steps: string[] = [];
   const step = async (name: string) => {
     steps.push(`${name} at ${clock.monotonicMs()}`);
@@ -21,14 +30,15 @@ function setUp(memberCount: number, failingStep?: string) {
     storage,
     logger: silentLogger,
     snapshotEntries: 5,
-    catchUpEntries: 3,
+    catchUpEntries: retainedBytes > 0 ? 3 : 5000,
     walSegmentsMax: 1,
     snapshotIndex: 0,
-    node: { status: () => ({ confState: ConfState.create({ voters: [1n] }) }) },
+    node: { status: () => ({ confState: ConfState.create({ voters: [1n] }), progress }) },
     state: {
+      sizeBytes: 0,
       flush: () => step('database'),
       membership: { list: () => new Array(memberCount) },
-      store: { sharing: { bytesMax: () => 1e9 } },
+      store: { sharing: { bytesMax } },
     },
     exchange: { writeSnapFile: () => step('file'), purgeSnapFiles: async () => {} },
     wal: {
@@ -73,4 +83,15 @@ it.each([
   snapshots.installed(15);
   await clock.advance(10);
   expect([steps.at(-1), snapshots.snapshotIndex]).toEqual([last, 15]);
+});
+
+it.each([
+  [[], 11],
+  [[20, 4], 5],
+])('beyond its few bytes, the log keeps only what followers at %j lack', async (matches, firstIndex) => {
+  const progress = matches.map((matchIndex) => ({ matchIndex }));
+  const { clock, storage, snapshots } = setUp(3, undefined, progress, 0);
+  void snapshots.force();
+  await clock.advance(10);
+  expect(storage.firstIndex()).toBe(firstIndex);
 });

@@ -6,8 +6,12 @@ import type { MemberState } from '../state/member-state.ts';
 import type { LaggingMembers } from './lagging-members.ts';
 import type { SnapshotExchange } from './snapshot-exchange.ts';
 
-/** Segments kept while a member lags, since the entries that it needs may not fit into memory: more than 512 MiB. */
-const laggingSegments = 10;
+/**
+ * Segments kept while a member lags, since the entries that it needs may not fit into memory: more than 512 MiB. A
+ * large database takes longer to send, so one more is kept for each of this many bytes, about a quarter of its size.
+ */
+const laggingSegmentsMin = 10;
+const bytesPerLaggingSegment = 256 * 1024 ** 2;
 
 export interface LogSnapshotsOptions {
   readonly storage: MemoryStorage;
@@ -119,7 +123,7 @@ export class LogSnapshots {
   }
 
   async #compact(index: number): Promise<void> {
-    const { storage, wal, logger, walSegmentsMax, exchange, snapshotFilesMax, lagging } = this.#options;
+    const { storage, wal, logger, walSegmentsMax, exchange, snapshotFilesMax, lagging, state } = this.#options;
     await exchange.purgeSnapFiles(snapshotFilesMax);
     const compactIndex = this.#compactableTo(index);
     if (compactIndex >= storage.firstIndex()) {
@@ -127,17 +131,19 @@ export class LogSnapshots {
       logger.info('compacted Raft logs', { 'compact-index': compactIndex });
     }
     wal.releaseTo(index);
+    const laggingSegments = laggingSegmentsMin + Math.floor(state.sizeBytes / bytesPerLaggingSegment);
     if (walSegmentsMax > 0) await wal.purge(Math.max(walSegmentsMax, lagging.isEmpty ? 0 : laggingSegments));
   }
 
   /** Returns the index up to which the log may be dropped after a snapshot at `index`. */
   #compactableTo(index: number): number {
-    const { storage, state, catchUpEntries, lagging } = this.#options;
+    const { storage, state, node, catchUpEntries, lagging } = this.#options;
     // Nobody can ask a single member for entries, and a member that is added later starts with a snapshot.
     if (state.membership.list().length === 1) return index;
-    const wanted = Math.max(index - catchUpEntries, storage.indexToKeep(this.#bytesMax(limits.retainedLog)));
-    const oldestKept = storage.indexToKeep(this.#bytesMax(limits.retainedLogForSnapshot));
-    return Math.min(index, Math.max(lagging.compactableTo(wanted), oldestKept));
+    const keeping = (limit: MemoryLimit) => storage.indexToKeep(this.#bytesMax(limit));
+    const needed = Math.min(keeping(limits.retainedLog), ...node.status().progress.map(({ matchIndex }) => matchIndex));
+    const wanted = Math.max(index - catchUpEntries, needed, keeping(limits.retainedLogForFollower));
+    return Math.min(index, Math.max(lagging.compactableTo(wanted), keeping(limits.retainedLogForSnapshot)));
   }
 
   /** Entries are held in memory, so they are limited in bytes as well as in number. */
