@@ -6,6 +6,12 @@ import type { Clock, Disk, DiskFile, Histogram } from '@quorate/ports';
  */
 export const chunkBytes = 1024 * 1024;
 
+/**
+ * A long file is synced after this many bytes, so that the disk works meanwhile. Gigabytes of unwritten pages would
+ * hold up every log on that disk for seconds.
+ */
+const syncBytes = 32 * chunkBytes;
+
 /** The whole content of a file. */
 export async function readFile(disk: Disk, path: string): Promise<Uint8Array> {
   const file = await disk.open(path, 'read');
@@ -51,7 +57,7 @@ export async function writeAside<T>(
   const file = await disk.open(temporaryPath, 'create');
   try {
     await file.truncate(0);
-    const result = await fill(file);
+    const result = await syncingMeanwhile(file, fill);
     if (measures) await measures.syncs.time(measures.clock, () => file.sync());
     else await file.sync();
     await file.close();
@@ -63,4 +69,30 @@ export async function writeAside<T>(
     await disk.remove(temporaryPath).catch(() => {});
     throw error;
   }
+}
+
+/** Runs `fill` with a file that syncs its earlier writes while the next ones are made. */
+async function syncingMeanwhile<T>(file: DiskFile, fill: (file: DiskFile) => Promise<T>): Promise<T> {
+  let unsyncedBytes = 0;
+  let syncing: Promise<void> = Promise.resolve();
+  const write: DiskFile['write'] = async (source, position) => {
+    if (unsyncedBytes >= syncBytes) {
+      const before = syncing;
+      unsyncedBytes = 0;
+      syncing = before.then(() => file.sync());
+      syncing.catch(() => {});
+      await before;
+    }
+    unsyncedBytes += source.length;
+    await file.write(source, position);
+  };
+  const get = (_: DiskFile, name: keyof DiskFile) => {
+    const value = name === 'write' ? write : file[name];
+    return typeof value === 'function' ? value.bind(file) : value;
+  };
+  // The file must not be closed during a sync.
+  const result = await fill(new Proxy(file, { get })).finally(() => syncing.catch(() => {}));
+  // The system reports a failed sync only once, so a later one does not make up for it.
+  await syncing;
+  return result;
 }

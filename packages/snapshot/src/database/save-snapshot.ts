@@ -5,12 +5,6 @@ import { chunkBytes, type SaveMeasures, writeAside } from './files.ts';
 import { hasTrailer } from './snapshot-blobs.ts';
 
 /**
- * A received database is synced after this many bytes, so that the disk works during the transfer instead of after it,
- * and the system does not hold gigabytes of unwritten pages.
- */
-const syncBytes = 32 * chunkBytes;
-
-/**
  * Bytes per write of a received database. Linux caches each write in contiguous memory if it can. In a virtual machine,
  * free blocks of a megabyte have often been returned to the host, and such writes then take five times as long.
  */
@@ -65,19 +59,13 @@ export async function saveReceivedDatabase(
   return path;
 }
 
-/** Writes each block while the next one arrives, and syncs meanwhile. Resolves to the length of the file. */
+/** Writes each block while the next one arrives. Resolves to the length of the file. */
 async function writeBlocks(file: DiskFile, blocks: AsyncIterable<Uint8Array>): Promise<number> {
   let at = 0;
   let writing: Promise<unknown> = Promise.resolve();
-  let syncing: Promise<unknown> = Promise.resolve();
   try {
     for await (const block of blocks) {
       await writing;
-      if (at > 0 && at % syncBytes === 0) {
-        await syncing;
-        syncing = file.sync();
-        syncing.catch(() => {});
-      }
       writing = writeInPieces(file, block, at);
       // A failure is reported by the `await` above or below, which may be reached only after some time.
       writing.catch(() => {});
@@ -85,10 +73,9 @@ async function writeBlocks(file: DiskFile, blocks: AsyncIterable<Uint8Array>): P
     }
   } finally {
     // The file must not be closed before.
-    await Promise.allSettled([writing, syncing]);
+    await Promise.allSettled([writing]);
   }
-  // The system reports a failed sync only once, so a later one does not make up for it.
-  await Promise.all([writing, syncing]);
+  await writing;
   return at;
 }
 

@@ -35,7 +35,14 @@ export async function streamSnapshot(copy: DatabaseCopy, call: StreamCall): Prom
 async function* blobsOf(chunks: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Array> {
   let pending: Uint8Array = new Uint8Array(0);
   for await (const chunk of chunks) {
-    let rest = pending.length === 0 ? chunk : Buffer.concat([pending, chunk]);
+    let rest = chunk;
+    if (pending.length > 0) {
+      // Only one blob is copied, not the whole chunk.
+      rest = chunk.subarray(blobBytes - pending.length);
+      pending = Buffer.concat([pending, chunk.subarray(0, blobBytes - pending.length)]);
+      if (pending.length < blobBytes) continue;
+      yield pending;
+    }
     for (; rest.length >= blobBytes; rest = rest.subarray(blobBytes)) yield rest.subarray(0, blobBytes);
     pending = rest;
   }
