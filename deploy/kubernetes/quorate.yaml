@@ -195,7 +195,7 @@ spec:
           startupProbe:
             httpGet: { path: /livez, port: metrics }
             periodSeconds: 2
-            failureThreshold: 300
+            failureThreshold: 1800
           livenessProbe:
             httpGet: { path: /livez, port: metrics }
             timeoutSeconds: 5

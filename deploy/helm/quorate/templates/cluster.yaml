@@ -161,11 +161,11 @@ spec:
             - { name: client, containerPort: 2379 }
             - { name: peer, containerPort: 2380 }
             - { name: metrics, containerPort: 2381 }
-          # Reading a large database takes a while.
+          # A start reads the whole database, and a repair first fetches it.
           startupProbe:
             httpGet: { path: /livez, port: metrics }
             periodSeconds: 2
-            failureThreshold: 300
+            failureThreshold: 1800
           livenessProbe:
             httpGet: { path: /livez, port: metrics }
             timeoutSeconds: 5

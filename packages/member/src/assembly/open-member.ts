@@ -1,4 +1,5 @@
 import { limits, type Sharing } from '@quorate/sharing';
+import { backgroundHashMsMin, hashMsMax } from '../corruption/comparison.ts';
 import { Member } from '../member.ts';
 import type { MemberEnd } from '../member-end.ts';
 import { MemberMeasures } from '../member-measures.ts';
@@ -12,12 +13,14 @@ import type { PeerTransport } from '../transport/peer-transport.ts';
 import type { Machine, Network } from './machine.ts';
 import type { MemberSettings } from './member-settings.ts';
 
-/** Reads 2 GiB in 35 minutes, and costs far less than one percent of a core. */
+/** Reads 2 GiB in 35 minutes, and costs far less than one percent of a core. Larger databases are read faster. */
 const scrubBytesPerSecond = 1024 * 1024;
 
-/** For a repair: time for a member to show that it responds, and then to hash its keys, in milliseconds. */
+/** For a repair: time for a member to show that it responds, before it is asked to hash its keys, in milliseconds. */
 const answerMsMax = 5_000;
-const hashMsMax = 600_000;
+
+/** The size in bytes that is assumed of a database without a quota. */
+const databaseBytesMax = 64 * 1024 ** 3;
 
 /** A member that was added, and has a log, gets all that it needs from there or from the leader. */
 const withoutFlags: MemberBootstrap = { state: 'existing', memberId: 0n, clusterId: 0n, members: [] };
@@ -123,7 +126,9 @@ function repairOptions({ settings, machine, network: { peers }, damage }: Start)
     fetchDatabase: (...request) => peers.fetchDatabase(...request),
     async hashOf(urls, request, revision, signal) {
       signal.throwIfAborted();
-      const hash = peers.view(urls, answerMsMax).then(() => peers.hashOf(urls, request, revision, hashMsMax));
+      // Its own database may be lost, so the quota stands for the size of the others'.
+      const timeoutMs = hashMsMax(Math.min(settings.quotaBytes, databaseBytesMax), backgroundHashMsMin);
+      const hash = peers.view(urls, answerMsMax).then(() => peers.hashOf(urls, request, revision, timeoutMs));
       const aborted = Promise.withResolvers<never>();
       const abort = () => aborted.reject(signal.reason);
       signal.addEventListener('abort', abort);

@@ -1,6 +1,7 @@
 import { Sharing } from '@quorate/sharing';
 import { MemberBackups } from '../backup/member-backups.ts';
 import { autoCompactor } from '../compaction/auto-compaction.ts';
+import { hashMsMin } from '../corruption/comparison.ts';
 import { CorruptionChecks } from '../corruption/corruption-checks.ts';
 import { autoDefragmenter } from '../defragmentation/auto-defragmentation.ts';
 import { defragmentAtStart } from '../defragmentation/defragment-at-start.ts';
@@ -18,10 +19,7 @@ import { SameOrigin } from './same-origin.ts';
 import { SecondCluster } from './second-cluster.ts';
 import { stopMember } from './stop-member.ts';
 
-/** Time for a member to hash its keys, in milliseconds, unless a check allows more; as in etcd. */
-const hashTimeoutMs = 7000;
-
-/** The same for a range of revisions. A member that hangs delays each comparison of the others by this much. */
+/** Time for a member to hash a range of revisions, in milliseconds. One that hangs delays each round by this much. */
 const rangeTimeoutMs = 10_000;
 
 export interface StartedMember {
@@ -142,10 +140,10 @@ function corruptionChecks(
   return new CorruptionChecks(member, {
     clock: machine.clock,
     logger: machine.log.named('member/corruption.ts'),
-    hashOf: (urls, revision, timeoutMs = hashTimeoutMs) => network.peers.hashOf(urls, asker, revision, timeoutMs),
+    hashOf: (urls, revision, timeoutMs = hashMsMin) => network.peers.hashOf(urls, asker, revision, timeoutMs),
     ranges: {
       canAnswer: (id) => isReachable(id) && announces(id, hashesRanges),
-      hashOf: (urls, question) => network.peers.hashOf(urls, asker, question, rangeTimeoutMs),
+      hashOf: (urls, question, timeoutMs = rangeTimeoutMs) => network.peers.hashOf(urls, asker, question, timeoutMs),
     },
     repairsDivergence: settings.autoReplace === true && repairs(settings),
     ...(corruptCheckMs ? { periodicMs: corruptCheckMs } : {}),

@@ -49,11 +49,13 @@ export class Agreement {
     }
     const { revision, compactRevision, backend } = state.store;
     const { provenance } = this;
+    // The asker sees from the compaction's revision that this cannot be compared.
+    if (question.summed && compactRevision > question.floor) return { hash: 0, revision, compactRevision };
     // A member that lacks only the last writes agrees on every range that it can ask for.
     const surplus = state.storeIndex === question.index ? revision - question.revision : 0;
     const hash = ((await state.store.hashRange(question)).hash + surplus) >>> 0;
     if (backend !== state.backend) throw new Error('its database is being replaced');
-    if (hash !== question.hash) this.doubted = question;
+    if (hash !== question.hash && !question.summed) this.doubted = question;
     return { ...provenance, hash, revision, compactRevision };
   }
 }

@@ -4,10 +4,20 @@ import { hexId } from '@quorate/protocol';
 import { readCompactMarks } from '@quorate/protocol/internal';
 import type { ClusterMember } from '@quorate/snapshot';
 import type { Member } from '../member.ts';
+import type { RangeQuestion } from './agreement.ts';
 import { judge, type MemberHash, type Opinion, type Verdict } from './hash-comparison.ts';
 
-/** Time for a hash while nobody waits for it, in milliseconds: enough for 30 GB on a busy member. */
-export const backgroundHashMsMax = 600_000;
+/** A busy member with a slow disk hashes at least this many bytes of its database in a millisecond. */
+const hashedBytesPerMsMin = 10_000;
+
+/** Time for the hash of a small database, in milliseconds: as in etcd, and while nobody waits for it. */
+export const hashMsMin = 7_000;
+export const backgroundHashMsMin = 600_000;
+
+/** Time for the hash of a database of any size, in milliseconds. */
+export function hashMsMax(databaseBytes: number, msMin: number = hashMsMin): number {
+  return msMin + Math.floor(databaseBytes / hashedBytesPerMsMin);
+}
 
 /** Pause before a difference in all keys is looked for a second time, in milliseconds. */
 const secondLookMs = 1000;
@@ -75,6 +85,33 @@ export class Comparison {
   /** Compares the hash of a compaction, which etcd and Quorate members remember. */
   ofCompaction(own: CompactionHash, timeoutMs?: number): Promise<Compared> {
     return this.of(this.#hashKvQuestion(Promise.resolve(own), own.hashRevision, { timeoutMs }));
+  }
+
+  /**
+   * Compares all keys by the members' running sums, for which nobody reads the database again. This member's sum is
+   * from the file, as it was read at the start. Resolves with undefined if a member differs or gives no sum: that
+   * proves nothing, and {@link ofAllKeys} must decide.
+   */
+  async ofSums(
+    sumOf: (urls: readonly string[], question: RangeQuestion) => Promise<MemberHash>,
+  ): Promise<Compared | undefined> {
+    const { state, databaseNotes, id } = this.#member;
+    const { store, storeIndex: index } = state;
+    const { revision, compactRevision } = store;
+    const { copy } = databaseNotes;
+    const own = await store.hashRange({ from: 0, to: revision, floor: 0, summed: 1 });
+    let compactedLater = 0;
+    const ask = async (peer: ClusterMember) => {
+      const answer = await sumOf(peer.peerUrls, { ...own, index, revision });
+      if (answer.compactRevision === compactRevision) return answer;
+      // No other hash could be compared either.
+      if (answer.compactRevision > compactRevision) compactedLater++;
+      throw new Error(`it is compacted at revision ${answer.compactRevision}, and this member at ${compactRevision}`);
+    };
+    const compared = await this.#gather({ own: Promise.resolve({ ...own, hashRevision: revision }), ask });
+    if (compared.differingIds.length > 0 || compared.errors.length > compactedLater) return undefined;
+    if (compared.independentIds.includes(id)) await databaseNotes.confirm(copy);
+    return compared;
   }
 
   /** Compares all keys with etcd's HashKV, for which every member reads its whole database. */

@@ -5,11 +5,13 @@ import { exponentialBackoffMs } from '@quorate/protocol/internal';
 import type { Member } from '../member.ts';
 import { FatalMemberError } from '../member-error.ts';
 import {
-  backgroundHashMsMax,
+  backgroundHashMsMin,
   type Compared,
   Comparison,
   type ComparisonOptions,
   differenceFields,
+  hashMsMax,
+  hashMsMin,
 } from './comparison.ts';
 import { RangeCheck, type RangeCheckOptions, roundMs } from './range-check.ts';
 
@@ -17,6 +19,13 @@ import { RangeCheck, type RangeCheckOptions, roundMs } from './range-check.ts';
 const initialAttemptsMax = 10;
 const alarmAttemptsMax = 5;
 const confirmAttemptsMax = 3;
+
+/**
+ * How long a start waits for another member, in milliseconds: for its running sum, and for the hash of its database.
+ * The latter gets etcd's time, and what a fast disk needs to read the file. Slower members are compared later.
+ */
+const sumMsMax = 2_000;
+const startHashBytesPerMs = 500_000;
 
 /** Pauses in milliseconds: before each attempt to finish the initial check, and between looks at the alarm. */
 const initialPauseMs = 5_000;
@@ -81,7 +90,7 @@ export class CorruptionChecks {
     if (state.membership.list().every((member) => member.id === id)) {
       return logger.info('initial corruption check skipped; there is no other member', local);
     }
-    const compared = await this.#comparison.ofAllKeys({});
+    const compared = await this.#compareAll(hashMsMin + this.#member.state.sizeBytes / startHashBytesPerMs);
     const { suspectIds, differingIds, opinions, revision } = compared;
     for (const error of compared.errors) logger.warn('cannot fetch hash from remote peer', { ...local, error });
     if (opinions.length === 1) {
@@ -112,7 +121,7 @@ export class CorruptionChecks {
     if (state.membership.voters().every((voter) => voter.id === id)) return true;
     const { backend } = state.store;
     for (let attempt = 1; ; attempt++) {
-      const options = { revision, timeoutMs: backgroundHashMsMax, needsOnlyMajority: true };
+      const options = { revision, timeoutMs: this.#backgroundMsMax, needsOnlyMajority: true };
       const compared = await this.#comparison.ofAllKeys(options);
       // The caller has copied the database that was there at the beginning.
       if (backend !== state.store.backend) throw new Error('the database was replaced during the comparison');
@@ -143,6 +152,16 @@ export class CorruptionChecks {
     for (const timer of this.#timers) timer.cancel();
   }
 
+  get #backgroundMsMax(): number {
+    return hashMsMax(this.#member.state.sizeBytes, backgroundHashMsMin);
+  }
+
+  async #compareAll(timeoutMs: number): Promise<Compared> {
+    const { ranges } = this.#options;
+    const summed = ranges && (await this.#comparison.ofSums((...asked) => ranges.hashOf(...asked, sumMsMax)));
+    return summed ?? this.#comparison.ofAllKeys({ timeoutMs: Math.floor(timeoutMs) });
+  }
+
   #compareRanges(ranges: RangeCheckOptions): void {
     const create = () => new RangeCheck(this.#member, this.#comparison, ranges, this.#options.logger);
     let check = create();
@@ -159,7 +178,7 @@ export class CorruptionChecks {
       if (attempts >= initialAttemptsMax || this.#member.leadership.leaderId === 0n) return;
       await this.#member.linearizableBarrier();
       attempts++;
-      const compared = await this.#comparison.ofAllKeys({ timeoutMs: backgroundHashMsMax });
+      const compared = await this.#compareAll(this.#backgroundMsMax);
       this.#raiseAlarms('initial corruption check found different hashes', compared);
       if (compared.comparedIds.length > 1) {
         attempts = initialAttemptsMax;
@@ -175,7 +194,8 @@ export class CorruptionChecks {
   #comparePeriodically(intervalMs: number): void {
     this.#repeat(intervalMs, async () => {
       if (!this.#member.leadership.isLeader) return;
-      const compared = await this.#comparison.ofAllKeys({ isLeader: true });
+      const timeoutMs = hashMsMax(this.#member.state.sizeBytes);
+      const compared = await this.#comparison.ofAllKeys({ isLeader: true, timeoutMs });
       this.#raiseAlarms('same compact revision then hashes must match', compared);
       this.#options.logger.info('finished peer corruption check', peersChecked(compared));
     });
@@ -208,7 +228,7 @@ export class CorruptionChecks {
         waiting.dueMs = Number.POSITIVE_INFINITY;
         // The hash of a database that has been replaced since says nothing about this one.
         if (hashes.length > 0 && this.#needsHashKv())
-          await this.#comparison.ofCompaction(waiting.own, backgroundHashMsMax);
+          await this.#comparison.ofCompaction(waiting.own, this.#backgroundMsMax);
       }
       const [own] = hashes;
       if (own && own !== waiting?.own) waiting = { own, dueMs: clock.monotonicMs() + compactionDelayMs };
@@ -224,7 +244,7 @@ export class CorruptionChecks {
       else if (clock.monotonicMs() >= dueMs && this.#needsHashKv()) {
         dueMs = clock.monotonicMs() + exponentialBackoffMs(++attempts, copyPauseMsMin, copyPauseMsMax);
         await this.#member.linearizableBarrier();
-        await this.#comparison.ofAllKeys({ timeoutMs: backgroundHashMsMax });
+        await this.#comparison.ofAllKeys({ timeoutMs: this.#backgroundMsMax });
       }
     });
   }
@@ -248,7 +268,7 @@ export class CorruptionChecks {
       if (!alarms.isActive(AlarmType.Corrupt)) attempts = 0;
       if (!alarms.isActive(AlarmType.Corrupt) || damage.found || attempts >= alarmAttemptsMax) return;
       await member.linearizableBarrier();
-      const { majorityIds, isUnanimous } = await this.#comparison.ofAllKeys({ timeoutMs: backgroundHashMsMax });
+      const { majorityIds, isUnanimous } = await this.#comparison.ofAllKeys({ timeoutMs: this.#backgroundMsMax });
       const mayDisarm = member.recentRepairs > 0 && clock.monotonicMs() < disarmsUntilMs;
       const ids = mayDisarm && majorityIds.includes(member.id) ? [...majorityIds, ...(isUnanimous ? [0n] : [])] : [];
       for (const memberId of ids.filter((id) => alarms.isRaised(id, AlarmType.Corrupt))) {

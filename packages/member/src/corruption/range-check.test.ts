@@ -1,6 +1,6 @@
 import { silentLogger } from '@quorate/ports';
 import { AlarmType, CompactionRequest, mainOf, revisionKey } from '@quorate/protocol';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { damageColdValue, RepairingCluster } from '../testdata/repairing-cluster.ts';
 import { memberOf, type TestMember } from '../testdata/test-cluster.ts';
 import { CorruptionChecks } from './corruption-checks.ts';
@@ -146,4 +146,21 @@ it('a wrong member and its copy neither outvote the right one nor keep it from s
   expect(outvotedOf(cluster)).toEqual([]);
   expect(copy.member.databaseNotes.copy).toBeDefined();
   expect(right.member.agreement.differingIds).toEqual([copy.id, odd.id]);
+});
+
+it('a start compares running sums, and has the databases read only if they differ', async () => {
+  const cluster = await started();
+  const late = cluster.followers[0] as TestMember;
+  const hashKv = vi.spyOn(cluster.leader.member, 'hashForPeer');
+  await compact(cluster, 4);
+  await cluster.clock.advance(500);
+  await late.stop();
+  await late.start();
+  await cluster.finish(compare(cluster, late).compareWithPeers());
+  expect(hashKv).not.toHaveBeenCalled();
+  changeRecord(late, 3);
+  await late.stop();
+  await late.start();
+  await expect(cluster.finish(compare(cluster, late).compareWithPeers())).rejects.toThrow('found data inconsistency');
+  expect(hashKv).toHaveBeenCalled();
 });

@@ -25,7 +25,7 @@ const recentRevisions = 10_000;
 export interface RangeCheckOptions {
   /** Whether a member is reachable, and has announced that it hashes ranges. No other member is asked. */
   readonly canAnswer: (memberId: bigint) => boolean;
-  readonly hashOf: (urls: readonly string[], question: RangeQuestion) => Promise<MemberHash>;
+  readonly hashOf: (urls: readonly string[], question: RangeQuestion, timeoutMs?: number) => Promise<MemberHash>;
 }
 
 type Range = Pick<RevisionRange, 'from' | 'to'>;

@@ -5,6 +5,9 @@ import { damageIn, problemIn } from './database-damage.ts';
 /** Each pass waits first as if it had read this many bytes, so that a small database is not read all the time. */
 const restBytes = 10 * 1024 * 1024;
 
+/** A database is read faster than the given rate if a pass would take longer than this, in seconds. */
+const passSecondsMax = 3600;
+
 /** How long a disk gets to recover before a page is read again, and a commit that adds checksums before the next. */
 const pauseMs = 500;
 
@@ -40,7 +43,7 @@ export class Scrubber {
   }
 
   #waitFor(bytes: number): Promise<void> {
-    return this.#wait((1000 * bytes) / this.#bytesPerSecond);
+    return this.#wait((1000 * bytes) / Math.max(this.#bytesPerSecond, this.#state.sizeInUseBytes / passSecondsMax));
   }
 
   /** Never resolves after `stop`. */

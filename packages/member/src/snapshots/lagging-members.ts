@@ -6,6 +6,9 @@ import type { RawNode } from '@quorate/raft';
  */
 const patienceMs = 30_000;
 
+/** A member may read all of its new database before it goes on, at least this many bytes in a millisecond. */
+const installedBytesPerMsMin = 50_000;
+
 /** How long the log is kept for an unreachable member, in milliseconds: a little longer than a reconnect takes. */
 const absenceMs = 1_000;
 
@@ -15,7 +18,7 @@ const lookMs = 100;
 interface Lagging {
   /** Entries after this index must be kept for the member. */
   index: number;
-  /** When it last made progress or was still receiving the database; monotonic milliseconds. */
+  /** When it last made progress, or should have installed the database; monotonic milliseconds. */
   aliveMs: number;
   /** When it was last reachable; monotonic milliseconds. */
   reachableMs: number;
@@ -63,10 +66,11 @@ export class LaggingMembers {
     return this.#lagging.size === 0;
   }
 
-  /** Called when sending has ended, successfully or not. */
-  sent(id: bigint): void {
+  /** Called when sending has ended, successfully or not. `databaseBytes` is the size of what it has to install. */
+  sent(id: bigint, databaseBytes = 0): void {
     const member = this.#lagging.get(id);
-    if (member) Object.assign(member, { isSending: false, aliveMs: this.#clock.monotonicMs() });
+    const aliveMs = this.#clock.monotonicMs() + databaseBytes / installedBytesPerMsMin;
+    if (member) Object.assign(member, { isSending: false, aliveMs });
   }
 
   /**

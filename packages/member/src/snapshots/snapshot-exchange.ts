@@ -97,7 +97,7 @@ export class SnapshotExchange {
           chunks: copy.chunks(),
           recycle: (chunk) => copy.recycle?.(chunk),
           close: () => {
-            lagging.sent(message.to);
+            lagging.sent(message.to, copy.sizeBytes);
             copy.close();
           },
         },

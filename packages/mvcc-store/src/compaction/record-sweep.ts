@@ -1,4 +1,5 @@
 import type { Leaf } from '@quorate/bbolt';
+import { crc32c } from '@quorate/crc32c';
 import { mainOf, revisionKey, subOf } from '@quorate/protocol';
 import { KvHasher } from '../hash/kv-hasher.ts';
 import type { StoreState } from '../state/store-state.ts';
@@ -40,6 +41,7 @@ export class RecordSweep {
   #sub = 0;
   #isAtEnd = false;
   #superfluous: Uint8Array[] = [];
+  #superfluousSum = 0;
   /** The last leaf with such a record, and the bytes of all of them since the last commit. */
   #thinned: Leaf | undefined;
   #thinnedBytes = 0;
@@ -108,7 +110,9 @@ export class RecordSweep {
   remove(): void {
     for (const key of this.#superfluous) this.#state.backend.delete('key', key);
     this.#removed += this.#superfluous.length;
+    this.#state.recordSum = (this.#state.recordSum - this.#superfluousSum) | 0;
     this.#superfluous = [];
+    this.#superfluousSum = 0;
   }
 
   /** Ends its transaction. A later step begins another one. */
@@ -132,6 +136,7 @@ export class RecordSweep {
     if (!this.#kept.has(main, sub)) {
       // A copy, because the leaf's memory is reused.
       this.#superfluous.push(key.slice());
+      this.#superfluousSum = (this.#superfluousSum + crc32c(kv, crc32c(key))) | 0;
       if (leaf !== this.#thinned) this.#thinnedBytes += leaf.bytes.length;
       this.#thinned = leaf;
     }

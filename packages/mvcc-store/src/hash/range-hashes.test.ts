@@ -1,4 +1,5 @@
-import { revisionKey } from '@quorate/protocol';
+import { crc32c } from '@quorate/crc32c';
+import { isTombstoneKey, mainOf, revisionKey } from '@quorate/protocol';
 import { SeededRandom } from '@quorate/simulated-ports';
 import { expect, it } from 'vitest';
 import { put, remove } from '../testdata/requests.ts';
@@ -57,4 +58,28 @@ it('stops early if that is enough work, and refuses a floor that is compacted', 
   expect((await hashOf(test, { from: 0, to: 200, floor: 0 }, 1)).to).toBe(2);
   test.store.compact(50);
   await expect(hashOf(test, { from: 60, to: 200, floor: 49 })).rejects.toMatchObject({ code: 'compacted' });
+});
+
+it.each([1, 2])('the running sum is the hash of what a finished compaction leaves, with seed %i', async (seed) => {
+  const test = await filled(seed);
+  for (const floor of [0, 70, 150]) {
+    if (floor > 0) test.store.compact(floor);
+    test.store.put(put('k1', 'written meanwhile'));
+    await test.clock.advance(1000);
+    // A compaction keeps a tombstone of its own revision, which only the sum counts.
+    const tombstones = new Set<number>();
+    for (const to of [160, 200, test.store.revision]) {
+      const [summed, read] = [
+        await hashOf(test, { from: 0, to, floor, summed: 1 }),
+        await hashOf(test, { from: 0, to, floor }),
+      ];
+      tombstones.add((summed.hash - read.hash) | 0);
+    }
+    let expected = 0;
+    test.store.backend.bucket('key').forEach((key, kv) => {
+      if (isTombstoneKey(key) && mainOf(key) === floor)
+        expected = (expected + crc32c(kv as Uint8Array, crc32c(key))) | 0;
+    });
+    expect([...tombstones]).toEqual([expected]);
+  }
 });

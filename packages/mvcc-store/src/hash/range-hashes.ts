@@ -19,6 +19,11 @@ export interface RevisionRange {
   readonly to: number;
   /** Of the records up to this revision, only those count that are a key's value at that revision. */
   readonly floor: number;
+  /**
+   * 1 to get the hash of all records up to `to` from the store's running sum, which reads only the later ones. It
+   * includes what an unfinished compaction has not removed yet, and misses changes to the file since it was opened.
+   */
+  readonly summed?: number;
 }
 
 export interface RangeHash extends RevisionRange {
@@ -66,6 +71,16 @@ export class RangeHashes {
         release();
       }
     });
+  }
+
+  /** See {@link RevisionRange.summed}. */
+  async sumUpTo(to: number): Promise<RangeHash> {
+    const { recordSum, revision, compactRevision } = this.#state();
+    if (to < compactRevision) throw new StoreError('compacted');
+    if (to > revision) throw new StoreError('future-revision');
+    const floor = Math.max(0, compactRevision);
+    const later = await this.of({ from: to, to: revision, floor }, Number.POSITIVE_INFINITY);
+    return { from: 0, to, floor, summed: 1, hash: (recordSum - later.hash) >>> 0 };
   }
 
   async #firstPart(state: StoreState, range: RevisionRange, costBytesMax: number): Promise<Part> {

@@ -1,4 +1,5 @@
 import type { Leaf, OpeningScan } from '@quorate/bbolt';
+import { crc32c } from '@quorate/crc32c';
 import type { Clock } from '@quorate/ports';
 import { isRevisionKey, mainOf, revisionKeyBytes, subOf } from '@quorate/protocol';
 import { type Pace, Turns } from '@quorate/sharing';
@@ -24,6 +25,8 @@ export class RestoredKeys implements OpeningScan {
   gaplessFrom = 2;
   /** @internal */
   readonly recordCounts: RecordCounts = new RecordCounts();
+  /** @internal */
+  recordSum = 0;
   #sub = -1;
   readonly #reader = new RecordReader();
   readonly #builder = new IndexBuilder();
@@ -66,6 +69,7 @@ export class RestoredKeys implements OpeningScan {
     if (main > this.revision) this.revision = main;
     this.#sub = sub;
     this.recordCounts.set(main, sub + 1);
+    this.recordSum = (this.recordSum + crc32c(bytes, 0, start, end)) | 0;
     const reader = this.#reader;
     reader.read(bytes, kvStart, end);
     const { keyStart, keyEnd, lease } = reader;

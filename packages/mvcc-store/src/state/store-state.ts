@@ -41,12 +41,21 @@ export class StoreState {
   gaplessFrom = 2;
   /** Shows a missing last record of a revision, which leaves no gap. */
   recordCounts: RecordCounts = new RecordCounts();
+  /** The sum of the CRCs of all records up to `revision`, as they were found at the start or written since. */
+  recordSum = 0;
   #readAheadMs = Number.NEGATIVE_INFINITY;
 
   constructor(backend: Backend, index: TreeIndex, valueCacheBytesMax: number) {
     this.backend = backend;
     this.index = index;
     this.values = new ValueCache(valueCacheBytesMax);
+  }
+
+  /** Makes a revision the latest, once all its records are written. `sum` is that of their CRCs. */
+  complete(revision: number, records: number, sum: number): void {
+    this.revision = revision;
+    this.recordCounts.set(revision, records);
+    this.recordSum = (this.recordSum + sum) | 0;
   }
 
   /** The encoded KeyValue of a key's latest version. If `isTransient`, it is valid only until the next read. */

@@ -35,6 +35,7 @@ export function loadState(
   const { scheduled = -1, finished = -1 } = readCompactMarks(backend);
   state.compactRevision = finished;
   state.gaplessFrom = restored.gaplessFrom;
+  state.recordSum = restored.recordSum;
   state.recordCounts = restored.recordCounts;
   state.recordCounts.forgetBefore(finished);
   // The revision must not go backwards, even if a compaction removed the newest record because it was a tombstone.

@@ -341,7 +341,8 @@ export class Store {
   }
 
   /** Hash of a range of revisions, or of as much as `costBytesMax` allows. Rejects with `compacted` past its floor. */
-  hashRange({ from, to, floor }: RevisionRange, costBytesMax: number = Number.POSITIVE_INFINITY): Promise<RangeHash> {
+  hashRange({ from, to, floor, summed }: RevisionRange, costBytesMax: number = Infinity): Promise<RangeHash> {
+    if (summed) return this.#hashes.ranges.sumUpTo(to);
     return this.#hashes.ranges.of({ from, to, floor }, costBytesMax);
   }
 
@@ -436,12 +437,11 @@ export class Store {
   }
 
   /** Makes the changes visible to readers and watchers. */
-  #publish({ changes, revision }: Writing): void {
+  #publish({ changes, revision, recordSum }: Writing): void {
     if (changes.length === 0) return;
     const { failpoints } = this.#options;
     failpoints?.passes?.('beforeWritebackBuf');
-    this.#state.revision = revision;
-    this.#state.recordCounts.set(revision, changes.length);
+    this.#state.complete(revision, changes.length, recordSum);
     failpoints?.passes?.('afterWritebackBuf');
     for (const listener of this.#changeListeners.all) listener(revision, changes);
   }

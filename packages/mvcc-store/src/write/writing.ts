@@ -1,3 +1,4 @@
+import { crc32c } from '@quorate/crc32c';
 import { KeyValue, revisionKey, tombstoneKey } from '@quorate/protocol';
 import { encodeDeleted, encodeTombstone, encodeVersion, passingMemory } from '../state/key-value.ts';
 import type { StoreState } from '../state/store-state.ts';
@@ -70,6 +71,8 @@ export class Writing {
   /** The revision of the changes, if there are any. */
   readonly revision: number;
   readonly changes: Change[] = [];
+  /** The sum of the CRCs of their records. */
+  recordSum = 0;
   readonly #state: StoreState;
   readonly #leases: LeaseKeeper;
   readonly #sliceMax: number;
@@ -98,7 +101,7 @@ export class Writing {
 
   /** Puts a key. `entry` is its entry, or 0 if it has none. `bytes` and `value` are copied. */
   put(entry: number, bytes: Uint8Array, value: Uint8Array, lease: bigint): void {
-    const { backend, index, values } = this.#state;
+    const { index, values } = this.#state;
     const main = this.revision;
     const sub = this.changes.length;
     const { entries } = index;
@@ -108,7 +111,7 @@ export class Writing {
     const before = isAlive ? this.#before(entry) : undefined;
     const isCached = values.admitsWrite(sub, isAlive && before === undefined);
     const kv = encodeVersion(isCached ? values : passingMemory, bytes, created, main, version, value, lease);
-    backend.put('key', revisionKey(main, sub), kv);
+    this.#store(revisionKey(main, sub), kv);
     let written = entry;
     if (entry === 0) {
       written = index.add(bytes, main, sub, created, version);
@@ -123,6 +126,11 @@ export class Writing {
     if (lease !== 0n || (isAlive && this.#leases.hasKeys)) this.#moveToLease(keyText(bytes), lease);
   }
 
+  #store(recordKey: Uint8Array, kv: Uint8Array): void {
+    this.recordSum = (this.recordSum + crc32c(kv, crc32c(recordKey))) | 0;
+    this.#state.backend.put('key', recordKey, kv);
+  }
+
   #moveToLease(key: string, lease: bigint): void {
     const leaseBefore = this.#leases.leaseOf(key);
     if (leaseBefore !== 0n) this.#leases.detach(leaseBefore, key);
@@ -131,13 +139,13 @@ export class Writing {
 
   /** Deletes a live key. */
   delete(entry: number): void {
-    const { backend, index } = this.#state;
+    const { index } = this.#state;
     const main = this.revision;
     const sub = this.changes.length;
     const bytes = index.entries.key(entry);
     const key = keyText(bytes);
     const before = this.#before(entry);
-    backend.put('key', tombstoneKey(main, sub), encodeTombstone(bytes));
+    this.#store(tombstoneKey(main, sub), encodeTombstone(bytes));
     this.#state.values.release(index.entries.valueAt(entry));
     index.delete(entry, main, sub);
     index.meters?.addLatest(entry);

@@ -88,7 +88,7 @@ export class MemberRoutes {
 
   async hashRange(request: IncomingMessage, response: ServerResponse): Promise<void> {
     if (!this.#requests.hashRange) throw new PeerRequestError(404, '404 page not found');
-    const range = await this.#integersIn(request, ['from', 'to', 'floor', 'hash', 'index', 'revision']);
+    const range = await this.#integersIn(request, ['from', 'to', 'floor', 'hash', 'index', 'revision', 'summed']);
     if (Object.values(range).some((value) => value < 0)) throw new PeerRequestError(400, 'error unmarshalling request');
     sendHash(response, await this.#requests.hashRange(range));
   }

@@ -18,6 +18,9 @@ const answerLimits = { bytesMax: 64 * 1024, timeoutMs: 5000 };
  */
 const stallMsMax = 5 * 60_000;
 
+/** After the last byte, a peer checks the database, at least this many bytes in a millisecond. That is no stall. */
+const checkedBytesPerMsMin = 20_000;
+
 export interface SnapshotSenderOptions {
   readonly peerId: bigint;
   readonly identity: PeerIdentity;
@@ -93,7 +96,7 @@ export class SnapshotSender {
         headers: { ...requestHeaders(identity), 'Content-Type': 'application/octet-stream' },
         body: {
           sizeBytes,
-          chunks: envelope(message, body, () => watch.moved()),
+          chunks: envelope(message, body, (busyMs) => watch.moved(busyMs)),
           onWritten: (chunk) => body.recycle?.(chunk),
         },
         signal: abort.signal,
@@ -112,14 +115,15 @@ export class SnapshotSender {
   }
 }
 
-async function* envelope(message: Uint8Array, body: SnapshotBody, onMoved: () => void): AsyncGenerator<Uint8Array> {
+async function* envelope(message: Uint8Array, body: SnapshotBody, onMoved: (busyMs: number) => void) {
   const head = new Uint8Array(lengthBytes + message.length);
   head.set(message, writeLength(head, 0, message.length));
   yield head;
   for await (const chunk of body.chunks) {
-    onMoved();
+    onMoved(0);
     yield chunk;
   }
+  onMoved(Math.floor(body.sizeBytes / checkedBytesPerMsMin));
 }
 
 /** Calls back when a transfer has made no progress for too long. */
@@ -136,8 +140,9 @@ class StallWatch {
     this.#timer = this.#schedule(stallMsMax);
   }
 
-  moved(): void {
-    this.#movedMs = this.#clock.monotonicMs();
+  /** `busyMs` is how long the peer may work before the next progress is due. */
+  moved(busyMs: number): void {
+    this.#movedMs = this.#clock.monotonicMs() + busyMs;
   }
 
   stop(): void {
