@@ -20,11 +20,10 @@ export interface HashProvenance {
 }
 
 /** The revisions after `from` up to `to` as a compaction at `floor` leaves them, and the asker's hash and position. */
-export interface HashRangeRequest
-  extends Readonly<Record<'from' | 'to' | 'floor' | 'hash' | 'index' | 'revision', number>> {
+export type HashRangeRequest = Readonly<Record<'from' | 'to' | 'floor' | 'hash' | 'index' | 'revision', number>> & {
   /** 1 asks for the running sum of all records up to `to`, instead of reading them. */
   readonly summed?: number;
-}
+};
 
 /**
  * The requests that peers send to a member besides raft messages. If a method rejects with an error that has a numeric
