@@ -78,10 +78,10 @@ export class Backups {
       // What arrives after a writer has begun its timeline cannot have stopped it.
       const sawKeys = sawKeysMs <= Number(timeline.split('-')[1]);
       if (!this.timelines.has(timeline)) {
-        // Two leaders that begin a timeline at the same time give it the same number. One more timeline settles that.
-        const numbers = [...this.timelines.keys()].map((id) => Number.parseInt(id, 10));
-        const [number, highest] = [Number.parseInt(timeline, 10), Math.max(...numbers)];
-        const isConcurrent = number <= highest || numbers.indexOf(highest) < numbers.length - 1;
+        // Two leaders that begin a timeline at the same time give it the same number. A writer settles that with
+        // another one, and with a second if objects arrive late again.
+        const numbers = [...this.timelines.keys(), timeline].map((id) => Number.parseInt(id, 10));
+        const isConcurrent = numbers.slice(-4).some((number, at, last) => number <= (last[at - 1] ?? 0));
         this.timelines.set(timeline, sawKeys && !mayLackRecord && !isConcurrent);
       }
       return target.put(name, content);
