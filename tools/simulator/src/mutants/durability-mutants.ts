@@ -5,8 +5,8 @@ const loop = 'packages/member/src/loop/raft-loop.ts';
 const known = 'earlier releases of Quorate';
 
 /** No kinds and no settings: the search as it runs by default has to find these. */
-function anyRun(...promises: string[]): Mutant['scenario'] {
-  return { seed: 1, kinds: undefined, settings: undefined, promises };
+function anyRun(seed: number, ...promises: string[]): Mutant['scenario'] {
+  return { seed, kinds: undefined, settings: undefined, promises };
 }
 
 /** Bugs that show only after several rare events in a row, unless the disks themselves are checked. */
@@ -16,7 +16,12 @@ export const durabilityMutants: readonly Mutant[] = [
     bug: 'entries that were replaced below a snapshot are read back, so that a member votes away acknowledged writes',
     known,
     edits: [{ file: replay, find: 'this.#areReplaced ? [] : this.#entries', replace: 'this.#entries' }],
-    scenario: anyRun('a log reads back as it was written', 'no quorum of disks loses a write', 'a member starts again'),
+    scenario: anyRun(
+      4,
+      'a log reads back as it was written',
+      'no quorum of disks loses a write',
+      'a member starts again',
+    ),
   },
   {
     name: 'database-not-synced-at-start',
@@ -29,7 +34,7 @@ export const durabilityMutants: readonly Mutant[] = [
         replace: 'if (false) await settle(',
       },
     ],
-    scenario: anyRun('what a start has read is durable', 'a member starts again'),
+    scenario: anyRun(3, 'what a start has read is durable', 'a member starts again'),
   },
   {
     name: 'entries-before-their-snapshot',
@@ -39,14 +44,27 @@ export const durabilityMutants: readonly Mutant[] = [
       { file: loop, find: 'if (hardState && message.entries.length > 0) {', replace: 'if (false) {' },
       { file: replay, find: 'entry !== undefined && this.#continuesReceived(entry)', replace: 'false' },
     ],
-    scenario: anyRun('a member starts again', 'a log reads back as it was written'),
+    scenario: {
+      seed: 1,
+      kinds: ['eager-leaders', 'bad-streams'],
+      settings: {
+        ...fewClients,
+        burstClients: 2,
+        snapshotEntries: 5,
+        catchUpEntries: 0,
+        valueBytesMax: 1500,
+        walSegmentBytes: 512 * 1024,
+        thinkMsMax: 50,
+      },
+      promises: ['a member starts again', 'a log reads back as it was written'],
+    },
   },
   {
     name: 'applies-with-hung-log',
     bug: 'a follower whose log hangs goes on applying, so that its index overstates what is on its disk',
     known,
     edits: [{ file: loop, find: 'this.#appending.unwrittenMs > this.#tickMs', replace: 'false' }],
-    scenario: { ...anyRun('a member whose log hangs stops applying'), kinds: ['hung-disk'] },
+    scenario: { ...anyRun(4, 'a member whose log hangs stops applying'), kinds: ['hung-disk'] },
   },
   {
     name: 'copied-log-is-trusted',

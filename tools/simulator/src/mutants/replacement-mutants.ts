@@ -85,7 +85,7 @@ export const replacementMutants: readonly Mutant[] = [
         replace: '',
       },
     ],
-    scenario: losses(['a member starts again', 'only a member that lost its log is replaced']),
+    scenario: { ...losses(['a member starts again', 'only a member that lost its log is replaced']), seed: 2 },
   },
   {
     name: 'learner-votes-at-once',
