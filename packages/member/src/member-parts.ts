@@ -328,6 +328,7 @@ export function memberParts(
       node,
       isReachable,
       urlsOf: (id) => transport.urlsOf?.(id),
+      holdElectionTimer: () => loop.skipTicks(),
       onFailure,
     }),
   };

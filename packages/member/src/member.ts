@@ -250,9 +250,9 @@ export class Member {
     return { ...(await this.state.store.hashKv(revision)), ...this.agreement.provenance };
   }
 
-  /** Whether another member ran etcd when it last connected. */
+  /** Whether another member runs etcd, or has not connected yet and so may. */
   get hasEtcdPeer(): boolean {
-    return this.#parts.support.includesEtcd;
+    return this.#parts.support.mayIncludeEtcd;
   }
 
   /** Whether the member has failed, possibly in the middle of an entry. */

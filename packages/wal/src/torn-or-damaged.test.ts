@@ -192,7 +192,9 @@ it('a copy of a log is doubted once, and a log that was renamed is not', async (
   const doubtsIn = async (directory: string) => {
     const doubts: string[] = [];
     const onDoubt = async (doubt: string) => void doubts.push(doubt);
-    await (await Wal.open({ disk, directory, segmentBytes, from: origin, onDoubt })).wal.close();
+    await (
+      await Wal.open({ disk, directory, segmentBytes, from: origin, onDoubt, clock: new VirtualClock() })
+    ).wal.close();
     return doubts;
   };
   for (const each of disk.paths()) disk.place(each.replace(directory, '/copy'), disk.contents(each) as Uint8Array);

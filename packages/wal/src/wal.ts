@@ -110,7 +110,7 @@ export class Wal {
   static async create(options: CreateWalOptions): Promise<Wal> {
     const { disk, directory, metadata, segmentBytes = defaultSegmentBytes } = options;
     const wal = new Wal(options, await createLog(disk, directory, metadata, segmentBytes));
-    if (options.clock) await wal.#files.saveEnd();
+    await wal.#files.saveEnd();
     return wal;
   }
 

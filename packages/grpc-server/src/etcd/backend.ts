@@ -79,7 +79,7 @@ export interface MemberView {
   nextLeader?(): Promise<boolean> | undefined;
   /** A learner serves only Status, Snapshot, Defragment and serializable Range. */
   isLearner(): boolean;
-  /** Whether another member is known to run etcd. A txn that puts and deletes one key in any way is then refused. */
+  /** Whether another member may run etcd. A txn that puts and deletes one key in any way is then refused. */
   hasEtcdPeer?(): boolean;
   /** Whether the cluster version has been decided. Until then every call is refused as `not capable`. */
   isCapable(): boolean;

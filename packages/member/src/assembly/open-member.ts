@@ -4,7 +4,7 @@ import { Member } from '../member.ts';
 import type { MemberEnd } from '../member-end.ts';
 import { MemberMeasures } from '../member-measures.ts';
 import type { MemberBootstrap, MemberOptions } from '../member-options.ts';
-import { urlsOf, viewOf } from '../recovery/bootstrap.ts';
+import { membersTimeoutMs, urlsOf, viewOf } from '../recovery/bootstrap.ts';
 import { dataLayout } from '../recovery/data-layout.ts';
 import type { Damage } from '../recovery/database-damage.ts';
 import { openOrRejoin } from '../recovery/open-or-rejoin.ts';
@@ -67,7 +67,7 @@ export async function openMember(start: Start): Promise<OpenedMember> {
     measures,
     logger: machine.log.named('member/member.ts'),
     remote: network.remote,
-    membersOf: async (urls) => (await viewOf(network.peers, urls, settings.electionMs)).members,
+    membersOf: async (urls) => (await viewOf(network.peers, urls, membersTimeoutMs)).members,
     repair: repairs(settings) ? repairOptions(start) : undefined,
     wrapLog: (log) => network.wrapLog?.(log, measures) ?? log,
     createTransport(identity) {

@@ -24,6 +24,8 @@ export class Agreement {
   differingIds: readonly bigint[] = [];
   /** A range in which another member has found this one to differ, until this one compares it too. */
   doubted: RangeHash | undefined;
+  /** The latest compaction that another member has asked with. It fails on a member that has lost revisions. */
+  askedFloor = 0;
   readonly #state: MemberState;
   readonly #clock: Clock;
   readonly #notes: Pick<RecoveryState, 'copy'>;
@@ -47,6 +49,7 @@ export class Agreement {
       if (waitedMs >= catchUpMsMax) throw new Error(`it has applied ${state.storeIndex} of ${question.index} entries`);
       await pause(this.#clock, catchUpPollMs);
     }
+    this.askedFloor = Math.max(this.askedFloor, question.floor);
     const { revision, compactRevision, backend } = state.store;
     const { provenance } = this;
     // The asker sees from the compaction's revision that this cannot be compared.

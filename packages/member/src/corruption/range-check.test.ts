@@ -103,20 +103,24 @@ it('a difference in old data is found later, and after a repair all agree again'
   expect(cluster.leader.member.agreement.differingIds).toEqual([]);
 });
 
-it('a member that lacks the last write is outvoted, although nothing more is written', async () => {
-  const cluster = await started();
-  const odd = cluster.followers[0] as TestMember;
-  const { backend } = odd.member.state;
-  const cursor = backend.bucket('key').cursor();
-  cursor.last();
-  expect(mainOf(cursor.key)).toBe(6);
-  backend.delete('key', cursor.key.slice());
-  await odd.stop();
-  await odd.start();
-  for (const member of cluster.members) compare(cluster, member);
-  await cluster.clock.advance(11_000);
-  expect(outvotedOf(cluster)).toEqual([odd]);
-});
+it.each(['nothing more is written', 'the others compact at it'])(
+  'a member that lacks the last write is outvoted, although %s',
+  async (then) => {
+    const cluster = await started();
+    const odd = cluster.followers[0] as TestMember;
+    const { backend } = odd.member.state;
+    const cursor = backend.bucket('key').cursor();
+    cursor.last();
+    expect(mainOf(cursor.key)).toBe(6);
+    backend.delete('key', cursor.key.slice());
+    await odd.stop();
+    await odd.start();
+    if (then === 'the others compact at it') await compact(cluster, 6);
+    for (const member of cluster.members) compare(cluster, member);
+    await cluster.clock.advance(11_000);
+    expect(outvotedOf(cluster)).toEqual([odd]);
+  },
+);
 
 it('two members that differ wait for the third', async () => {
   const cluster = await started();

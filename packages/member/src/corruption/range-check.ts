@@ -116,12 +116,12 @@ export class RangeCheck {
   }
 
   /** Compares the beginning of a range. Resolves with the revision after which to continue. */
-  async #compare(wanted: Range, costBytesMax: number): Promise<number> {
+  async #compare(wanted: Range, costBytesMax: number, floorMin = 0): Promise<number> {
     const { id, state, agreement } = this.#member;
     const { canAnswer, hashOf } = this.#options;
     const { store, storeIndex: index } = state;
     const { revision } = store;
-    const floor = Math.max(0, store.compactRevision);
+    const floor = Math.max(floorMin, store.compactRevision);
     const to = Math.min(wanted.to, revision);
     const range = await store.hashRange({ from: Math.min(wanted.from, to), to, floor }, costBytesMax);
     const ask = async (peer: ClusterMember) => {
@@ -131,6 +131,9 @@ export class RangeCheck {
     if (store.backend !== this.backend) throw new Error('the database was replaced during the comparison');
     const compared = await this.#comparison.of({ own: Promise.resolve({ ...range, hashRevision: range.to }), ask });
     const { comparedIds, differingIds, isUnanimous } = compared;
+    if (comparedIds.length === 1 && floorMin === 0 && agreement.askedFloor > floor) {
+      return this.#compare(wanted, costBytesMax, agreement.askedFloor);
+    }
     this.#wasUnanimous = isUnanimous;
     if (isUnanimous) this.#agreed.add(range);
     if (compared.independentIds.includes(id)) this.#confirmed.add(range);

@@ -89,6 +89,7 @@ export class RaftLoop {
   #reportedCommit = 0;
   #isStarted = false;
   #tickTimer: Timer | undefined;
+  #ticksToSkip = 0;
   #turnScheduled = false;
   #inTurn = false;
   #stopped = false;
@@ -230,11 +231,17 @@ export class RaftLoop {
     }
   }
 
+  /** Stops raft's time until the next heartbeat is overdue. */
+  skipTicks(): void {
+    this.#ticksToSkip = 2;
+  }
+
   #scheduleTick(): void {
     this.#tickTimer = this.#clock.setTimer(this.#tickMs, () => {
       if (this.#stopped) return;
       void this.#appending.flush();
-      this.#node.tick();
+      if (this.#ticksToSkip > 0) this.#ticksToSkip--;
+      else this.#node.tick();
       this.#scheduleTick();
       this.turn();
     });

@@ -1,4 +1,4 @@
-import { mark, recoveryAdvice } from '@quorate/ports';
+import { type LogFields, mark, recoveryAdvice } from '@quorate/ports';
 import { foundingTerm, hexId, MessageType, type RaftMessage } from '@quorate/protocol';
 import type { RawNode } from '@quorate/raft';
 import { FatalMemberError, IncompleteLogError, MemberError } from '../member-error.ts';
@@ -25,6 +25,7 @@ interface Parts {
   readonly node: RawNode;
   readonly isReachable: (id: bigint) => boolean;
   readonly urlsOf: (id: bigint) => readonly string[] | undefined;
+  readonly holdElectionTimer: () => void;
   readonly onFailure: (error: unknown) => void;
 }
 
@@ -39,7 +40,7 @@ export class Abstention {
   readonly #parts: Parts;
   readonly #logEnds = new Map<bigint, Pick<RaftMessage, 'logTerm' | 'index'>>();
   #untilMs: number | undefined;
-  #toldMs = Number.NEGATIVE_INFINITY;
+  readonly #toldMs = new Map<string, number>();
   #isOutdated = false;
   #isNew: boolean;
   /** The voters that each peer in an election lists; undefined while it is being asked. */
@@ -122,7 +123,10 @@ export class Abstention {
     const fromMs = this.#followsFromMs.get(term) ?? nowMs + probationElections * electionMs;
     this.#followsFromMs.set(term, fromMs);
     // Raft tells the leader of an earlier term to step down.
-    return nowMs >= fromMs || term < this.#parts.node.term;
+    if (nowMs >= fromMs || term < this.#parts.node.term) return true;
+    // Without pre-vote, its campaign would depose the leader.
+    this.#parts.holdElectionTimer();
+    return false;
   }
 
   /**
@@ -143,14 +147,23 @@ export class Abstention {
     const known = this.#isNew ? [...this.#options.bootstrap.members, ...this.#booted.state.membership.list()] : [];
     const ids = new Set([peerId, ...known.map(({ id }) => id).filter((id) => id !== node.id)]);
     const listed = (id: bigint) => this.#booted.state.membership.get(id) ?? known.find((each) => each.id === id);
+    const errors = new Map<bigint, unknown>();
     this.#votersOf.set(peerId, undefined);
     const views = await Promise.all(
-      [...ids].map((id) => membersOf(urlsOf(id) ?? listed(id)?.peerUrls ?? []).catch(() => undefined)),
+      [...ids].map((id) =>
+        membersOf(urlsOf(id) ?? listed(id)?.peerUrls ?? []).catch((error) => void errors.set(id, error)),
+      ),
     );
     this.#wasSeenToRun ||= views.flat().some((member) => member?.id === node.id && hasRun(member));
     const voters = views[0]?.filter(({ isLearner }) => !isLearner).map(({ id }) => id);
     if (voters) this.#votersOf.set(peerId, voters);
-    else this.#votersOf.delete(peerId);
+    else {
+      this.#votersOf.delete(peerId);
+      this.#tell('this member does not vote until a peer has told it who the members are', {
+        'remote-peer-id': hexId(peerId),
+        error: String(errors.get(peerId)),
+      });
+    }
   }
 
   #noteLostLog(): void {
@@ -166,7 +179,7 @@ export class Abstention {
   }
 
   #mayElect(peerId: bigint, { logTerm, index }: Pick<RaftMessage, 'logTerm' | 'index'>): boolean {
-    const { clock, electionMs, logger, lostMemberIds = [] } = this.#options;
+    const { clock, electionMs, lostMemberIds = [] } = this.#options;
     const { node, isReachable } = this.#parts;
     const { recovery, state } = this.#booted;
     const { doubt, acknowledged } = recovery.notes;
@@ -184,17 +197,23 @@ export class Abstention {
     });
     if (awaited.length === 0) return true;
     mark('a member that may have lost entries abstains');
-    if (doubt && nowMs - this.#toldMs >= 10 * electionMs) {
-      this.#toldMs = nowMs;
-      logger.warn('this member may have lost the end of its log, and waits for all voters before it votes', {
+    if (doubt) {
+      this.#tell('this member may have lost the end of its log, and waits for all voters before it votes', {
         reason: doubts[doubt],
         'waits-for': awaited.map(hexId),
         'what-to-do':
-          `start them; if their data is lost for good, restart this member with --lost-members=${awaited.map(hexId)}, ` +
+          `start them; if they are removed or lost for good, restart this member with --lost-members=${awaited.map(hexId)}, ` +
           'which gives up the writes that only they had',
       });
     }
     return false;
+  }
+
+  #tell(message: string, fields: LogFields): void {
+    const { clock, electionMs, logger } = this.#options;
+    if (clock.monotonicMs() - (this.#toldMs.get(message) ?? -Infinity) < 10 * electionMs) return;
+    this.#toldMs.set(message, clock.monotonicMs());
+    logger.warn(message, fields);
   }
 
   #endOutdated(evidence: string, commit = 0): void {

@@ -106,9 +106,7 @@ async function openFiles(options: MemberOptions): Promise<MemberFiles> {
       if (await disk.kind(layout.fetchedPath)) await disk.remove(layout.fetchedPath);
     }
     const isNew = (log.entries.at(-1) ?? log.snapshot).term <= foundingTerm;
-    const { doubt } = recovery.notes;
-    // A restored directory is often copied to its machine. It is as good as any new log.
-    if (isNew) await recovery.note({ isNew, doubt: doubt === 'copied' ? undefined : doubt });
+    if (isNew && !recovery.notes.isNew) await recovery.note({ isNew });
     await requireLogOfRestore(disk, layout, log);
     const files = { layout, log, recovery, isRestart };
     await placeReceivedDatabase(options, files);

@@ -7,7 +7,7 @@ import type { MemberBootstrap } from '../member-options.ts';
 import { hasRun, isMarkedForPromotion } from './successor.ts';
 
 /** Time limit for asking a running cluster for its members, in milliseconds. */
-const membersTimeoutMs = 5000;
+export const membersTimeoutMs = 5000;
 
 /** Time limit for asking the other founders whether this member has run before, in milliseconds; etcd's. */
 const founderTimeoutMs = 1000;

@@ -168,8 +168,19 @@ it('an older copy gives no quorum to a leader that stood still while it was depo
     await cluster.clock.advance(100);
   }
   expect(victim.end).toBeUndefined();
-  expect(sent).toContain(MessageType.MsgPreVote);
-  expect(sent).not.toContain(MessageType.MsgHeartbeatResp);
+  expect(sent).toEqual([]);
+});
+
+it('a member in doubt follows a leader that has a quorum without it, and does not depose it', async () => {
+  const cluster = await RepairingCluster.started(3, { preVote: false });
+  const victim = await stoppedFollower(cluster);
+  const { term } = cluster.leader.member.status();
+  await rollBack(victim, filesOf(victim.disk), '/data');
+  await victim.start();
+  expect(victim.member.databaseNotes.notes.doubt).toBe('copied');
+  await cluster.clock.advance(5000);
+  expect(victim.member.databaseNotes.notes.doubt).toBeUndefined();
+  expect(victim.member.status().term).toBe(term);
 });
 
 it('a cluster whose directories have all been copied starts, and no longer needs every member', async () => {

@@ -64,9 +64,11 @@ it('a member that never started has no version yet', async () => {
   await addUser('a');
 });
 
-it('a member that has not connected is not taken for etcd, so that no txn is refused because one is down', () => {
-  cluster.network.entryKinds.delete(3n);
+it('a member that has not connected may run etcd, which would apply a txn wrongly when it returns', () => {
+  for (const id of [1n, 2n, 3n]) cluster.network.entryKinds.set(id, new Set());
   expect(upgraded.member.hasEtcdPeer).toBe(false);
+  cluster.network.entryKinds.delete(3n);
+  expect(upgraded.member.hasEtcdPeer).toBe(true);
   cluster.network.entryKinds.set(3n, 'etcd');
   expect(upgraded.member.hasEtcdPeer).toBe(true);
 });

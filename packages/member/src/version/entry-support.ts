@@ -74,12 +74,6 @@ export class EntrySupport {
     this.#options = options;
   }
 
-  /** Whether a member ran etcd when it last connected. */
-  get includesEtcd(): boolean {
-    const { memberId, state, transport } = this.#options;
-    return state.membership.list().some(({ id }) => id !== memberId && transport.entryKindsOf?.(id) === 'etcd');
-  }
-
   /** Whether a member runs etcd, or has not connected since this one started and so may. */
   get mayIncludeEtcd(): boolean {
     const { memberId, state, transport } = this.#options;

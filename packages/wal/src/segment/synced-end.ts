@@ -117,7 +117,8 @@ export class SyncedEndWriter {
       const bytes = Buffer.alloc(fileBytes);
       bytes.writeBigUInt64LE(BigInt(sequence), 0);
       bytes.writeBigUInt64LE(BigInt(offset), 8);
-      bytes.writeBigInt64LE((await this.#disk.birthOf?.(path)) ?? 0n, 16);
+      // Without a clock, this is a tool that prepares a log, which may then be copied to its member.
+      bytes.writeBigInt64LE((this.#clock && (await this.#disk.birthOf?.(path))) ?? 0n, 16);
       bytes.writeUInt32LE(crc32c(bytes, 0, 0, 24), 24);
       await file.write(bytes, 0);
       await file.sync();
