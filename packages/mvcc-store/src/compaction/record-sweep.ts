@@ -7,8 +7,9 @@ import type { KeptRevisions } from '../tree-index/kept-revisions.ts';
 
 /**
  * A step stops after this many bytes, whatever the number of records, so that large values do not block the event loop.
+ * They take about a millisecond. Each step also waits for a turn or two, so smaller ones make a busy member slow.
  */
-const stepBytesMax = 512 * 1024;
+const stepBytesMax = 2 * 1024 * 1024;
 
 /**
  * Removing a record keeps its whole leaf in memory until a commit is durable. So a commit is due after this many bytes
