@@ -86,7 +86,7 @@ export const limits = {
   walBacklog: memory(1024, 40, 'records that wait for the WAL, before the member stops; the limits above come first'),
   logBetweenSnapshots: memory(8, 3, 'applied entries, before a snapshot lets the member drop them from memory'),
   retainedLog: memory(2, 1, 'entries kept behind a snapshot; a slower member gets them from disk, or the database'),
-  retainedLogForFollower: memory(16, 4, 'the same on a leader, as far as a follower lacks them'),
+  retainedLogForFollower: memory(16, 4, 'the same, as far as another member lacks them or is absent'),
   retainedLogForSnapshot: memory(512, 12, 'entries kept while another member receives the whole database'),
   unsent: bytes(64, 'messages that wait for one slow member; beyond it they are dropped, and raft sends them again'),
   snapshotsToMembers: places(16, 'databases being sent to other members, each of which reads the whole file'),

@@ -66,9 +66,11 @@ async function startOpened(start: Start, opened: OpenedMember, ended: Promise<Me
   await second.admit(settings.forceNewCluster === true);
   network.onStranger?.((id, urls) => second.calledBy(id, urls));
   const defragmenting = { clock, databasePath, logger: log.named('defragmentation/defragment-at-start.ts') };
+  const { sizeBytes } = member.state;
   await defragmentAtStart(member, settings.startDefragBytes ?? 0, defragmenting);
   const corruption = corruptionChecks(start, opened);
-  if (isRestart && settings.initialCorruptCheck) await corruption.compareWithPeers();
+  if (isRestart && settings.initialCorruptCheck)
+    await corruption.compareWithPeers(member.state.sizeBytes !== sizeBytes);
   const backups =
     settings.backup &&
     new MemberBackups({

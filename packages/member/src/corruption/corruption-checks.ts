@@ -68,6 +68,8 @@ export class CorruptionChecks {
   readonly #comparison: Comparison;
   readonly #timers = new Set<Timer>();
   #isInitialCheckOpen = false;
+  /** Running sums miss what happened to a file after it was read, so they must not overrule a hash of it. */
+  #maySum = true;
   #isStopped = false;
 
   constructor(member: Member, options: CorruptionChecksOptions) {
@@ -80,9 +82,9 @@ export class CorruptionChecks {
    * `InitialCorruptCheck`: compares this member's keys with those of the running members. Call it before the member
    * starts. Rejects with a FatalMemberError if they differ and this member may be the wrong one; it must not start
    * then. If no member can be compared, or a copy stands in the way of a verdict, the check continues after
-   * {@link start}.
+   * {@link start}. `isRewritten` says that the file is no longer the one that was read at the start.
    */
-  async compareWithPeers(): Promise<void> {
+  async compareWithPeers(isRewritten = false): Promise<void> {
     const { id, state } = this.#member;
     const { logger, repairsDivergence } = this.#options;
     const local = { 'local-member-id': hexId(id) };
@@ -90,6 +92,7 @@ export class CorruptionChecks {
     if (state.membership.list().every((member) => member.id === id)) {
       return logger.info('initial corruption check skipped; there is no other member', local);
     }
+    this.#maySum = !isRewritten;
     const compared = await this.#compareAll(hashMsMin + this.#member.state.sizeBytes / startHashBytesPerMs);
     const { suspectIds, differingIds, opinions, revision } = compared;
     for (const error of compared.errors) logger.warn('cannot fetch hash from remote peer', { ...local, error });
@@ -99,6 +102,7 @@ export class CorruptionChecks {
     }
     if (suspectIds.length === 0) return this.#reportPassed(compared);
     logger.warn('found different hash values from remote peer', { ...local, ...differenceFields(compared) });
+    this.#maySum = false;
     const isUndecided = suspectIds.includes(0n);
     // The only correct member must not be turned away by a wrong one and its copy.
     this.#isInitialCheckOpen = isUndecided && opinions.some(({ isCopy, isOutvoted }) => isCopy || isOutvoted);
@@ -158,8 +162,9 @@ export class CorruptionChecks {
 
   async #compareAll(timeoutMs: number): Promise<Compared> {
     const { ranges } = this.#options;
-    const summed = ranges && (await this.#comparison.ofSums((...asked) => ranges.hashOf(...asked, sumMsMax)));
-    return summed ?? this.#comparison.ofAllKeys({ timeoutMs: Math.floor(timeoutMs) });
+    const summed =
+      ranges && this.#maySum && (await this.#comparison.ofSums((...asked) => ranges.hashOf(...asked, sumMsMax)));
+    return summed || this.#comparison.ofAllKeys({ timeoutMs: Math.floor(timeoutMs) });
   }
 
   #compareRanges(ranges: RangeCheckOptions): void {

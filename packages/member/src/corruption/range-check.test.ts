@@ -162,6 +162,10 @@ it('a start compares running sums, and has the databases read only if they diffe
   await late.start();
   await cluster.finish(compare(cluster, late).compareWithPeers());
   expect(hashKv).not.toHaveBeenCalled();
+  // The sums say nothing about a file that a defragmentation has written since.
+  await cluster.finish(compare(cluster, late).compareWithPeers(true));
+  expect(hashKv).toHaveBeenCalledOnce();
+  hashKv.mockClear();
   changeRecord(late, 3);
   await late.stop();
   await late.start();

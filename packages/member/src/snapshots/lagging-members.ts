@@ -7,7 +7,7 @@ import type { RawNode } from '@quorate/raft';
 const patienceMs = 30_000;
 
 /** A member may read all of its new database before it goes on, at least this many bytes in a millisecond. */
-const installedBytesPerMsMin = 50_000;
+export const installedBytesPerMsMin = 50_000;
 
 /** How long the log is kept for an unreachable member, in milliseconds: a little longer than a reconnect takes. */
 const absenceMs = 1_000;
@@ -60,6 +60,11 @@ export class LaggingMembers {
   /** Whether a member has received a database and has not caught up since. */
   hasDatabase(id: bigint): boolean {
     return this.#lagging.get(id)?.hasDatabase ?? false;
+  }
+
+  /** Whether one of these is out of reach, and so falls behind. */
+  includeAbsent(ids: readonly bigint[]): boolean {
+    return ids.some((id) => id !== this.#node.id && !this.#isReachable(id));
   }
 
   get isEmpty(): boolean {

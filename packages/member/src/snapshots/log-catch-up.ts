@@ -7,7 +7,7 @@ import { committedEntries, segmentsWith } from '@quorate/wal/internal';
 import type { DataLayout } from '../recovery/data-layout.ts';
 import type { MemberState } from '../state/member-state.ts';
 import type { PeerTransport } from '../transport/peer-transport.ts';
-import type { LaggingMembers } from './lagging-members.ts';
+import { installedBytesPerMsMin, type LaggingMembers } from './lagging-members.ts';
 
 /** The entries that the member has not acknowledged, in bytes. */
 const unacknowledgedBytesMax = 8 * limits.append.max;
@@ -15,7 +15,7 @@ const unacknowledgedBytesMax = 8 * limits.append.max;
 const pollMs = 10;
 /** An attempt ends after this many election timeouts without an acknowledgement. */
 const electionsMax = 3;
-/** How often a member is asked while it installs a database, during which it does not respond to appends. */
+/** How often a member is asked while it installs a small database, during which it does not respond to appends. */
 const installProbesMax = 20;
 
 export interface LogCatchUpOptions {
@@ -110,9 +110,10 @@ export class LogCatchUp {
 
   /** Waits until a member has installed or refused its database. Resolves with its match index. */
   async #installed(request: RaftMessage): Promise<number | undefined> {
-    const { transport, storage } = this.#options;
+    const { transport, storage, state, electionMs } = this.#options;
+    const probesMax = installProbesMax + state.sizeBytes / installedBytesPerMsMin / (electionsMax * electionMs);
     const hasRejected = () => this.#rejecting.has(request.to);
-    for (let probes = 0; probes < installProbesMax && this.#matchIndex(request) !== undefined; probes++) {
+    for (let probes = 0; probes < probesMax && this.#matchIndex(request) !== undefined; probes++) {
       const index = storage.firstIndex() - 1;
       this.#rejecting.delete(request.to);
       this.#append(request, { index, term: storage.term(index) ?? 0 }, []);

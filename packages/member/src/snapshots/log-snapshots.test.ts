@@ -12,6 +12,7 @@ function setUp(
   failingStep?: string,
   progress: { matchIndex: number }[] = [],
   retainedBytes = 1e9,
+  isOneAbsent = false,
 ) {
   const bytesMax = (limit: unknown) => (limit === limits.retainedLog ? retainedBytes : 1e9);
   const clock = new VirtualClock();
@@ -37,7 +38,7 @@ function setUp(
     state: {
       sizeBytes: 0,
       flush: () => step('database'),
-      membership: { list: () => new Array(memberCount) },
+      membership: { list: () => new Array(memberCount).fill({ id: 1n }) },
       store: { sharing: { bytesMax } },
     },
     exchange: { writeSnapFile: () => step('file'), purgeSnapFiles: async () => {} },
@@ -46,7 +47,7 @@ function setUp(
       releaseTo: (index: number) => steps.push(`release to ${index}`),
       purge: () => step('purge'),
     },
-    lagging: { isEmpty: true, compactableTo: (index: number) => index },
+    lagging: { isEmpty: true, includeAbsent: () => isOneAbsent, compactableTo: (index: number) => index },
     onFailure: (error: Error) => steps.push(`${error.message} failed`),
   } as unknown as LogSnapshotsOptions);
   return { clock, storage, steps, snapshots };
@@ -94,4 +95,11 @@ it.each([
   void snapshots.force();
   await clock.advance(10);
   expect(storage.firstIndex()).toBe(firstIndex);
+});
+
+it('a follower keeps more of the log while a member is absent', async () => {
+  const { clock, storage, snapshots } = setUp(3, undefined, [], 0, true);
+  void snapshots.force();
+  await clock.advance(10);
+  expect(storage.firstIndex()).toBe(1);
 });

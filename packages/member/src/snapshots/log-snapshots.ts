@@ -141,7 +141,10 @@ export class LogSnapshots {
     // Nobody can ask a single member for entries, and a member that is added later starts with a snapshot.
     if (state.membership.list().length === 1) return index;
     const keeping = (limit: MemoryLimit) => storage.indexToKeep(this.#bytesMax(limit));
-    const needed = Math.min(keeping(limits.retainedLog), ...node.status().progress.map(({ matchIndex }) => matchIndex));
+    // A follower does not know how far the others are, and may be the leader when one that is absent returns.
+    const isAllNeeded = lagging.includeAbsent(state.membership.list().map(({ id }) => id));
+    const matched = isAllNeeded ? [0] : node.status().progress.map(({ matchIndex }) => matchIndex);
+    const needed = Math.min(keeping(limits.retainedLog), ...matched);
     const wanted = Math.max(index - catchUpEntries, needed, keeping(limits.retainedLogForFollower));
     return Math.min(index, Math.max(lagging.compactableTo(wanted), keeping(limits.retainedLogForSnapshot)));
   }
