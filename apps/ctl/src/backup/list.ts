@@ -1,9 +1,10 @@
-import { type ListedCatalog, lastCheck, readCatalogs, timeText } from '@quorate/backup';
+import { type ListedCatalog, lastCheck, readCatalogs, timeText, zstd } from '@quorate/backup';
 import {
   isBefore,
   isSuspect,
   lastPointOf,
   newestKnown,
+  rivalTimelines,
   shortIdOf,
   sizeOf,
   spansOf,
@@ -11,7 +12,7 @@ import {
 } from '@quorate/backup/internal';
 import { quoted } from '@quorate/browsing/internal/checks';
 import { type CommandContext, print } from '@quorate/ctl/extend';
-import { backupPlace, chosenCluster, explained } from './backup-place.ts';
+import { type BackupPlace, backupPlace, chosenCluster, explained } from './backup-place.ts';
 import { cautionOn, describe, hasEnded, megabytes } from './remove.ts';
 
 const whereToLook = 'If there have been some, check that the target is right and its disk mounted.';
@@ -24,7 +25,8 @@ const timeMsMax = Date.UTC(9999, 0);
 /** `backup list`: a line for each span that can be restored, oldest first. Between two lines there is a gap. */
 export function listBackups(context: CommandContext): Promise<void> {
   return explained(async () => {
-    const { target } = await backupPlace(context);
+    const place = await backupPlace(context);
+    const { target } = place;
     const catalogs = (await readCatalogs(target, chosenCluster(context).clusterId)).toReversed();
     const spans = catalogs.flatMap(listedSpans);
     const rows = spans.map((span) => [
@@ -33,7 +35,8 @@ export function listBackups(context: CommandContext): Promise<void> {
       ...[span.growthBytesPerDay === 0 ? 'unknown' : megabytes(span.growthBytesPerDay), span.lastPoint],
     ]);
     for (const warning of catalogs.flatMap(warningsOf)) context.io.stderr.write(`warning: ${warning}\n`);
-    for (const note of notesOn(catalogs, context.flags.string('from'))) context.io.stderr.write(`note: ${note}\n`);
+    for await (const note of notesOn(catalogs, place, context.flags.string('from')))
+      context.io.stderr.write(`note: ${note}\n`);
     if (rows.length === 0) context.io.stderr.write(`${whereToLook}\n`);
     const headings = ['Cluster', 'From', 'To', 'From Revision', 'To Revision', 'Size', 'Verified'];
     await print(context, {
@@ -95,21 +98,28 @@ function warningsOf(catalog: ListedCatalog): readonly string[] {
 }
 
 /** Says why each timeline that has ended is still there. */
-function* notesOn(catalogs: readonly ListedCatalog[], from: string): Generator<string> {
+async function* notesOn(catalogs: readonly ListedCatalog[], place: BackupPlace, from: string): AsyncGenerator<string> {
   // Without a running member, the only timeline is probably about to be restored.
   if (catalogs.length < 2 && from !== '') return;
   for (const catalog of catalogs.filter(hasEnded)) {
     const command = `quoratectl backup remove --timeline ${shortIdOf(catalog.history)}${from && ` --from ${quoted(from)}`}`;
-    yield `${describe(catalog)} ${whyKept(catalog, catalogs)}${cautionOn(catalog, catalogs.toReversed())}. If you will never restore it: ${command}`;
+    yield `${describe(catalog)} ${await whyKept(catalog, catalogs, place)}${cautionOn(catalog, catalogs.toReversed())}. If you will never restore it: ${command}`;
   }
 }
 
-function whyKept(catalog: ListedCatalog, all: readonly ListedCatalog[]): string {
-  const inUse = all.filter((each) => each.history.clusterId === catalog.history.clusterId && !hasEnded(each));
+async function whyKept(catalog: ListedCatalog, all: readonly ListedCatalog[], place: BackupPlace): Promise<string> {
+  const ofCluster = all.filter(({ history }) => history.clusterId === catalog.history.clusterId).toReversed();
+  const inUse = ofCluster.filter((each) => !hasEnded(each));
   if (inUse.length === 0) return 'does not expire while no cluster with its id stores backups here';
   if (inUse.every(({ copies }) => copies.length === 0)) return 'is kept at least until the next one has a base backup';
+  // Without the key, the list cannot tell. What it says then is still true.
+  const reading = { target: place.target, format: { ...place, compression: zstd } };
+  const rivals = await rivalTimelines(ofCluster, reading, inUse[0]).catch((): readonly ListedCatalog[] => []);
+  if (catalog.copies.length > 0 && rivals.includes(catalog)) {
+    return 'may have the right data, so it does not expire until you choose another with backup base --make-default';
+  }
   const keepMs = catalog.copies.at(-1)?.keepMs ?? 0;
-  if (keepMs === 0) return 'is kept for --backup-keep';
+  if (keepMs === 0) return 'is kept for --backup-keep or longer';
   const until = timeText(Math.min(newestKnown(catalog).atMs + keepMs, timeMsMax));
   return `is kept until ${until} or longer, for the --backup-keep that it was written with`;
 }

@@ -1,7 +1,16 @@
 import { type BackupTarget, pagesOf, type StoredObject } from '../target/backup-target.ts';
 import { type Catalog, type Changes, type FoldedSegments, firstIndex, newestKnown, precedes } from './catalog.ts';
 import type { Copy } from './listed-bases.ts';
-import { damageNoteName, folderOf, type History, headName, isFormat1, notesPrefix, parseName } from './names.ts';
+import {
+  damageNoteName,
+  folderOf,
+  type History,
+  headName,
+  isFormat1,
+  notesPrefix,
+  parseName,
+  writerOfBase,
+} from './names.ts';
 import { isBefore } from './position.ts';
 
 /** An unfinished base backup of another writer is given this long to finish, in milliseconds. */
@@ -21,6 +30,10 @@ export interface Retention {
   readonly sizeBytesMax: number;
   /** Whether an object belongs to a base backup that is being written. */
   readonly isInProgress: (name: string) => boolean;
+  /** The segments that this writer has stored, by name. A clone of its machine uses the same writer's id. */
+  readonly ownSegments?: ReadonlyMap<string, unknown>;
+  /** The timelines that may have the right data. Each keeps its last recovery point until the operator has chosen. */
+  readonly rivals?: readonly Catalog[];
 }
 
 export interface Expired {
@@ -51,7 +64,8 @@ export function expired(catalogs: readonly Catalog[], retention: Retention): Exp
     for (const item of items) removed.add(keyOf(item));
   };
   const own = catalogs.find(({ history }) => history.id === retention.timelineId);
-  const isReplaced = (catalog: Catalog) => catalog !== own && own !== undefined && own.copies.length > 0;
+  const isRival = (catalog: Catalog) => catalog.copies.length > 0 && retention.rivals?.includes(catalog);
+  const isReplaced = (catalog: Catalog) => catalog !== own && Boolean(own?.copies.length) && !isRival(catalog);
   const ownObjects = [own?.copies ?? [], own?.changes ?? []].flat();
   const ownSinceMs = ownObjects.reduce((least, { runMs }) => Math.min(least, runMs), retention.runMs);
   const ended: Catalog[] = [];
@@ -66,7 +80,7 @@ export function expired(catalogs: readonly Catalog[], retention: Retention): Exp
       return ageMs >= keepMs && (atMs <= retention.wallMs - keepMs || atMs > retention.wallMs + futureMsMax);
     };
     const keepMs = Math.max(retention.keepMs, catalog === own ? 0 : (catalog.copies.at(-1)?.keepMs ?? 0));
-    const base = catalog.copies.findLast((copy) => isOlder(keepMs, copy));
+    const base = undisputedBases(catalog).findLast((copy) => isOlder(keepMs, copy));
     const hasEnded = catalog !== own && isOlder(silentMsMin, newest);
     if (hasEnded) ended.unshift(catalog);
     if (hasEnded && isReplaced(catalog) && isOlder(keepMs, newest)) remove(everythingIn(catalog));
@@ -74,7 +88,7 @@ export function expired(catalogs: readonly Catalog[], retention: Retention): Exp
     // Another cluster with the same id may need hours for its base backup.
     const graceMs = catalog === own ? unfinishedMsMax : futureMsMax;
     remove(catalog.unfinished.filter((part) => isOlder(graceMs, part) && !retention.isInProgress(part.name)));
-    remove([...merged(catalog), ...staleNotes(catalog)]);
+    remove([...merged(catalog, retention), ...staleNotes(catalog)]);
   }
   const expiredCount = removed.size;
   const limited = own === undefined ? ended : [...ended, own];
@@ -86,7 +100,7 @@ export function expired(catalogs: readonly Catalog[], retention: Retention): Exp
     remove(items);
   };
   for (const catalog of limited) {
-    const { copies } = catalog;
+    const copies = undisputedBases(catalog);
     const older = (index: number) => before(copies[index] as Copy, catalog);
     if (excessBytes > 0 && copies.length > 0) {
       evict(older(firstIndex(copies.length - 1, (index) => remainingBytes(older(index)) >= excessBytes)));
@@ -128,6 +142,19 @@ export async function removeExpired(target: BackupTarget, { bases, names, folded
   }
 }
 
+/**
+ * Leaves out a base backup if another writer has stored the changes that lead to it: one of the two may be a clone.
+ * An outline shows that only for the last few, but a timeline gets a proven one soon after a clone has written to it.
+ */
+function undisputedBases({ history, copies, changes }: Catalog): readonly Copy[] {
+  const isDisputed = (base: Copy, writer = writerOfBase(base)) =>
+    changes.some(
+      (each) => each.writer !== writer && isBefore(each.start, base.position) && !isBefore(each.end, base.position),
+    );
+  const from = isFormat1(history) ? undefined : changes[0]?.start;
+  return copies.filter((base) => from === undefined || !isBefore(from, base.position) || !isDisputed(base));
+}
+
 /** What only recovery points before a base backup need. */
 function before(base: Copy, { copies, changes, damaged, folded = [] }: Catalog): readonly Item[] {
   const isEarlier = (object: Pick<Changes, 'end' | 'runMs'>) => precedes(object, base);
@@ -146,13 +173,12 @@ function everythingIn(catalog: Catalog): readonly Item[] {
 }
 
 /** Small segments that were merged, but whose removal failed. */
-function merged({ history, changes }: Catalog): readonly Changes[] {
-  if (isFormat1(history)) return [];
-  const widest = new Map<string, Changes>();
+function merged({ changes }: Catalog, { ownSegments }: Retention): readonly Changes[] {
+  let wide: Changes | undefined;
   return changes.filter((segment) => {
-    const wide = widest.get(segment.writer);
+    if (!ownSegments?.has(segment.name)) return false;
     const isWithin = wide && isBefore(wide.start, segment.start) && isBefore(segment.end, wide.end);
-    if (wide === undefined || isBefore(wide.end, segment.end)) widest.set(segment.writer, segment);
+    if (wide === undefined || isBefore(wide.end, segment.end)) wide = segment;
     return isWithin;
   });
 }

@@ -64,7 +64,7 @@ export function planPositions(
 }
 
 /** Whether a base backup is certainly not a clone's. The users of a polled cluster are only in its newest one. */
-function isOnBranch(branch: readonly Changes[], base: Copy): boolean {
+export function isOnBranch(branch: readonly Changes[], base: Copy): boolean {
   return branch.at(-1)?.kind === 'polled' || hasWritten(branch, writerOfBase(base), base.position);
 }
 

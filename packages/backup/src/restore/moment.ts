@@ -28,7 +28,7 @@ import type { BackupTarget } from '../target/backup-target.ts';
 import type { Reading } from '../writer/own-timeline.ts';
 import type { FoundMoment } from './found-moment.ts';
 import { pointsAt } from './point-at-time.ts';
-import { hostText, otherChoicesIn, requireOneBranch, rivalTimelines } from './rivals.ts';
+import { hostText, newestChoiceIn, otherChoicesIn, requireOneBranch, rivalTimelines } from './rivals.ts';
 
 /** How long a writer takes to store the newest changes, or that there were none, in milliseconds. */
 export const storedWithinMs = 45_000;
@@ -84,9 +84,9 @@ export async function findMomentIn(
   const [first, second] = found;
   if (first === undefined) throw unreachable(nameOf(moment), ofCluster);
   // A writer that has left a timeline has the position at which it did so in both.
-  if (point !== undefined && (second === undefined || writer !== undefined)) return first;
-  if (second === undefined) {
-    await requireOneBranch(first, revision === undefined && atMs === undefined, { target, format });
+  if (second === undefined || writer !== undefined) {
+    const namedBy = point ? 'point' : (revision ?? atMs) === undefined ? 'nothing' : 'time or revision';
+    await requireOneBranch(first, namedBy, { target, format });
     return first;
   }
   const clusterIds = [...new Set(found.map((each) => each.clusterId))];
@@ -243,7 +243,7 @@ async function ambiguousNewest(current: readonly Catalog[], reading: Reading): P
     if (window === undefined) return `nothing of ${shortIdOf(history)} can be restored (${begun})`;
     const lack = isBefore(window.to, newestKnown(catalog).end) ? ', later writes are missing or damaged' : '';
     const host = await hostText(catalog, branchOf(window).at(-1), reading);
-    const last = `${lastPointOf(catalog, window)} (${begun}, revision ${window.to.revision}, stored ${timeText(window.atMs)}${host}${lack})`;
+    const last = `${newestChoiceIn(catalog, window)} (${begun}, revision ${window.to.revision}, stored ${timeText(window.atMs)}${host}${lack})`;
     return [last, ...(await otherChoicesIn(catalog, window, reading))].join('; ');
   });
   const advice = `choose one with --point: ${(await Promise.all(choices)).join('; ')}`;

@@ -1,14 +1,15 @@
 // Other clusters may have written to the same target: under the same id, and after a clone even to the same timeline.
 
+import { createHash } from 'node:crypto';
 import { mainOf } from '@quorate/protocol';
 import { BackupError, DamagedObjectError } from '../backup-error.ts';
 import type { Catalog, Changes } from '../catalog/catalog.ts';
-import { isFormat1, shortIdOf } from '../catalog/names.ts';
-import { branchOf, hasWritten, planPositions } from '../catalog/plan.ts';
-import { isBefore, type Position, pointId } from '../catalog/position.ts';
+import { type History, isFormat1, shortIdOf, writerOfBase } from '../catalog/names.ts';
+import { branchOf, hasWritten, isOnBranch, planPositions } from '../catalog/plan.ts';
+import { isBefore, laterOf, type Position, pointId } from '../catalog/position.ts';
 import { rivalsOf } from '../catalog/rivals.ts';
 import { timeText, type Window, windowsOf } from '../catalog/spans.ts';
-import { entryKind, readEntries } from '../piece/entry.ts';
+import { entryKind, readEntries, readNumber } from '../piece/entry.ts';
 import { contradict, SegmentReader } from '../piece/segment.ts';
 import { reportDamage, requestBase } from '../verify/checks.ts';
 import {
@@ -33,11 +34,14 @@ interface Branches {
   readonly strays: readonly Changes[];
 }
 
-/** The timelines that a restore must offer beside a cluster's newest one. */
-export async function rivalTimelines(catalogs: readonly Catalog[], reading: Reading): Promise<readonly Catalog[]> {
-  const [newest, ...earlier] = catalogs;
-  if (newest === undefined || earlier.every(({ copies }) => copies.length === 0)) return [];
-  return rivalsOf(newest, descentOf(await readEnd(newest, reading)), catalogs);
+/** The timelines that a restore must offer beside one of a cluster's, by default its newest. */
+export async function rivalTimelines(
+  catalogs: readonly Catalog[],
+  reading: Reading,
+  own: Catalog | undefined = catalogs[0],
+): Promise<readonly Catalog[]> {
+  if (own === undefined || catalogs.every((each) => each === own || each.copies.length === 0)) return [];
+  return rivalsOf(own, descentOf(await readEnd(own, reading)), catalogs);
 }
 
 /** Says where a segment was written, as the end of a sentence; empty if it does not tell. */
@@ -51,19 +55,46 @@ export async function hostText(catalog: Catalog, segment: Changes | undefined, r
  * Rejects with `ambiguous` if a clone has written other changes for a recovery point, or after the base backup that it
  * begins with. The choices name a writer in place of the timeline.
  */
-export async function requireOneBranch(found: FoundMoment, isNewest: boolean, reading: Reading): Promise<void> {
-  const { catalog, plan, first } = found;
+export async function requireOneBranch(
+  found: FoundMoment,
+  namedBy: 'point' | 'time or revision' | 'nothing',
+  reading: Reading,
+): Promise<void> {
+  const { catalog, plan, first, writer } = found;
   const window = windowsOf(catalog).find(({ copies }) => copies.includes(plan.copy));
   if (window === undefined || isFormat1(catalog.history)) return;
-  const branches = branchesOf(window, found);
-  const others = await readOtherBranches(catalog, branches, reading);
-  if (others.length === 0) return;
+  const branches = writer === undefined ? branchesOf(window, found) : { branch: branchOf(window, writer), strays: [] };
+  const read = await readOtherBranches(catalog, branches, reading);
+  // Damage in a segment that it does not need must not keep a point from being restored.
+  const others = read.filter(({ end }) => end !== undefined || namedBy !== 'point');
+  if (others.length === 0) return requireOwnBase(found, branches.branch, reading);
   const tips = [branches.branch, ...others.map(({ segment }) => branchOf(window, segment.writer))];
-  const choices = tips.map((branch) => describeBranch(catalog, branch, reading, isNewest ? undefined : first));
+  const choices = tips.map((branch) =>
+    describeBranch(catalog, branch, reading, namedBy === 'nothing' ? undefined : first),
+  );
   throw new BackupError(
     'ambiguous',
     `several clusters, such as a clone and its original, have written to timeline ${shortIdOf(catalog.history)}, or a segment that would rule that out is damaged; choose one with --point: ${(await Promise.all(choices)).flat().join('; ')}`,
   );
+}
+
+/** Rejects if the writer of the base backup has stored other changes before it than the branch has. */
+async function requireOwnBase(
+  { catalog: { history, changes }, plan: { copy } }: FoundMoment,
+  branch: readonly Changes[],
+  reading: Reading,
+): Promise<void> {
+  if (isOnBranch(branch, copy)) return;
+  const [writer, { position, parts }] = [writerOfBase(copy), copy];
+  const segment = changes.findLast(
+    (each) => each.writer === writer && isBefore(each.start, position) && isBefore(each.start, each.end),
+  );
+  if (segment && (await haveOtherChanges(history, segment, branch, position, reading).catch(ignoreUnreadable))) {
+    throw new BackupError(
+      'damaged',
+      `${parts[0]} is of another cluster than the segments after it: two clusters wrote to the timeline`,
+    );
+  }
 }
 
 /** What `requireOneBranch` would find for a timeline's newest point. Skips those in `agreeing`, and adds to it. */
@@ -77,6 +108,13 @@ export function otherBranchesOf(
     if (error instanceof DamagedObjectError) await reportDamage(reading.target, catalog.history, [error.objectName]);
     throw error;
   });
+}
+
+/** Names a timeline's newest point. Beside other segments, only its writer says for good which branch is meant. */
+export function newestChoiceIn(catalog: Catalog, window: Window): string {
+  const { branch, strays } = newestBranchesOf(catalog);
+  const tip = strays.length > 0 ? branch.at(-1) : undefined;
+  return pointId({ ...window.to, timeline: tip?.writer ?? shortIdOf(catalog.history) });
 }
 
 /** The last points of the histories that a timeline has beside its newest point, for a list of choices. */
@@ -161,7 +199,7 @@ async function readOtherBranches(
   return others;
 }
 
-/** Whether a branch has another entry of the log or another record than the last one of a segment. */
+/** Whether a branch has other changes than a segment, or another last entry of the log or record. */
 async function differs(
   { history, segment, lastRecord, summary }: SegmentEnd,
   branch: readonly Changes[],
@@ -172,6 +210,7 @@ async function differs(
   const withEnd = branch.find(({ end }) => !isBefore(end, segment.end));
   const reader = new SegmentReader(reading.target, reading.format, history);
   if (withEnd && contradict(summary?.stamp, (await reader.open(withEnd)).summary?.stamp)) return true;
+  if (await haveOtherChanges(history, segment, branch, segment.end, reading)) return true;
   if (lastRecord === undefined || withRecord === undefined) return false;
   for await (const block of (await reader.open(withRecord)).blocks) {
     for (const { kind, key, value } of readEntries(block)) {
@@ -181,4 +220,50 @@ async function differs(
     }
   }
   return true;
+}
+
+/** Whether a segment and a branch differ up to a position, as far as both have every change. */
+async function haveOtherChanges(
+  history: History,
+  segment: Changes,
+  branch: readonly Changes[],
+  limit: Position,
+  { target, format }: Reading,
+): Promise<boolean> {
+  const overlapping = branch.filter(({ start, end }) => isBefore(segment.start, end) && isBefore(start, limit));
+  const [first, last] = [overlapping[0], overlapping.at(-1)];
+  if (first === undefined || last === undefined || [segment, ...overlapping].some(({ kind }) => kind !== 'exact'))
+    return false;
+  const from = laterOf(segment.start, first.start);
+  const to = [segment.end, last.end].reduce((a, b) => (isBefore(a, b) ? a : b), limit);
+  const reader = new SegmentReader(target, format, history);
+  return (await hashOfChanges([segment], from, to, reader)) !== (await hashOfChanges(overlapping, from, to, reader));
+}
+
+/** Hashes the changes after one position and up to another, however they are divided into segments. */
+async function hashOfChanges(
+  segments: readonly Changes[],
+  from: Position,
+  to: Position,
+  reader: SegmentReader,
+): Promise<string> {
+  const [records, state] = [createHash('sha256'), createHash('sha256')];
+  let [reached, lastKey]: [Position, Uint8Array] = [from, new Uint8Array(0)];
+  for (const segment of segments) {
+    let position = reached;
+    for await (const block of (await reader.open(segment)).blocks) {
+      for (const { kind, key, value } of readEntries(block)) {
+        if (kind === entryKind.position) position = { revision: readNumber(key, 0), step: readNumber(key, 8) };
+        if (kind !== entryKind.record) {
+          if (isBefore(reached, position) && !isBefore(to, position))
+            state.update(Uint8Array.of(kind)).update(key).update(value);
+        } else if (from.revision < mainOf(key) && mainOf(key) <= to.revision && Buffer.compare(lastKey, key) < 0) {
+          records.update(key).update(value);
+          lastKey = key;
+        }
+      }
+    }
+    reached = laterOf(reached, segment.end);
+  }
+  return `${records.digest('hex')} ${state.digest('hex')}`;
 }

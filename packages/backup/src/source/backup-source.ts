@@ -38,6 +38,8 @@ export interface BackupSource {
   catchUp?(): Promise<void>;
   /** What the cluster was restored from, if it was. */
   readonly origin?: string | undefined;
+  /** Whether it is known not to have been restored. */
+  readonly beganEmpty?: boolean;
   /**
    * Resolves with true if a majority of the members has the keys of a revision as this source has them, and with false
    * if a majority has others. Rejects if that cannot be found out. It is called right after `copy`, with the copy's

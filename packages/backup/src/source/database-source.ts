@@ -29,6 +29,8 @@ export interface AppliedLog {
   readonly appliedIndex: number;
   /** Identifies the data that the cluster was restored from; undefined if it began empty, or that is not known. */
   readonly origin?: string | undefined;
+  /** Whether the member is known to have begun without data. */
+  readonly beganEmpty?: boolean;
   /** The request in an applied entry: empty if it has none, undefined if the log no longer has the entry. */
   requestAt(index: number): Uint8Array | undefined;
   /** Resolves when everything that is committed now has been applied. */
@@ -97,6 +99,10 @@ export class DatabaseSource implements BackupSource {
 
   get origin(): string | undefined {
     return this.#log?.origin;
+  }
+
+  get beganEmpty(): boolean {
+    return this.#log?.beganEmpty ?? false;
   }
 
   get memberId(): string | undefined {

@@ -1,17 +1,18 @@
 import { Gate } from '@quorate/sharing';
 import { type Catalog, isSuspect, newestKnown, readOutlines, segmentCountOf, sizeOf } from '../catalog/catalog.ts';
 import type { Copy } from '../catalog/listed-bases.ts';
-import { baseRequestPrefix, defaultRequestPrefix, notesPrefix, writerOfBase } from '../catalog/names.ts';
+import { baseRequestPrefix, defaultRequestPrefix, type History, notesPrefix, writerOfBase } from '../catalog/names.ts';
 import { hasWritten } from '../catalog/plan.ts';
 import { isBefore, type Position } from '../catalog/position.ts';
-import { type Window, windowsOf } from '../catalog/spans.ts';
+import { currentTimelines, type Window, windowsOf } from '../catalog/spans.ts';
 import { otherBranchesOf } from '../restore/rivals.ts';
 import { type Left, newestRunMs, overlapsWithItself } from './begin-shipping.ts';
+import { readHeads } from './heads.ts';
 import { relationTo } from './own-timeline.ts';
 import type { Shipping } from './shipping.ts';
 import type { WriterContext } from './writer-context.ts';
 
-/** How often the timeline's notes are read, which is one request, in milliseconds. */
+/** How often the timeline's notes and the heads of other timelines are read, in milliseconds. */
 const notesEveryMs = 15_000;
 /** The whole target is listed again after this time for each of its segments, within these bounds. */
 const listMsPerSegment = 100;
@@ -71,6 +72,8 @@ export class Audit {
   readonly #firstAuthRevision: number;
   /** Segments beside the branch that agree with it. The verifier reads them again. */
   readonly #agreeing = new Set<string>();
+  /** For each timeline, the running time up to which its segments are no news. */
+  readonly #knownRunMs = new Map<string, number>();
   #notesAtMs = 0;
   #listAtMs = 0;
 
@@ -100,13 +103,18 @@ export class Audit {
     return this.#context.clock.monotonicMs() >= this.#notesAtMs;
   }
 
-  /** Lists the target if that is due, or if the verifier or an operator has left a note. */
+  /** Lists the target if that is due, if the verifier or an operator has left a note, or a rival has appeared. */
   async run(): Promise<void> {
     const { target, clock } = this.#context;
     if (clock.monotonicMs() < this.#listAtMs) {
       const notes = await target.list(notesPrefix(this.shipping.history));
+      for await (const { history, segment } of readHeads(this.#context, this.shipping.history)) {
+        if (segment.runMs > (this.#knownRunMs.get(history.id) ?? -1)) this.#listAtMs = 0;
+        // A head may have outlived its segment, and must not cause a listing each time.
+        this.#learn(history, segment.runMs);
+      }
       this.#notesAtMs = clock.monotonicMs() + notesEveryMs;
-      if (notes.every(({ name }) => this.coverage.notes.includes(name))) return;
+      if (this.#listAtMs > 0 && notes.every(({ name }) => this.coverage.notes.includes(name))) return;
     }
     await this.list();
   }
@@ -121,6 +129,9 @@ export class Audit {
       const branches = isForeign ? 'forked' : own && (await this.#otherBranches(own));
       const overlaps = await overlapsWithItself(this.#context, catalogs, this.shipping, this.#left);
       if (!this.coverage.isListed || branches) this.shipping.advanceRunMs(newestRunMs(catalogs));
+      for (const each of catalogs) this.#learn(each.history, newestKnown(each).runMs);
+      // These count as rivals already, however much they write.
+      for (const each of currentTimelines(catalogs)) this.#learn(each.history, Number.POSITIVE_INFINITY);
       const wasWhole = isWhole(this.coverage);
       const coverage = coverageOf(catalogs, { history, position, shippedBytes, writer });
       this.coverage = branches ? { ...coverage, isInDoubt: true } : coverage;
@@ -136,6 +147,10 @@ export class Audit {
       return catalogs;
     };
     return this.#gate.run(() => this.shipping.withoutMerges(list));
+  }
+
+  #learn({ id }: History, runMs: number): void {
+    this.#knownRunMs.set(id, Math.max(runMs, this.#knownRunMs.get(id) ?? 0));
   }
 
   /** What would make a restore ask: a clone's segments, or others that the next base backup makes irrelevant. */

@@ -127,7 +127,7 @@ export class BackupWriter {
       host: options.host,
       writer: `${tag}${digits.slice(tagDigits)}`,
       isResponsible: options.isResponsible,
-      memory: new WriterMemory(memory, `${source.clusterId} ${target.url}`, logger),
+      memory: new WriterMemory(memory, `${source.clusterId} ${target.url}`, logger, options.host),
       marks: new Marks(clock),
       format: { compression, random, key },
     };
@@ -421,11 +421,11 @@ export class BackupWriter {
     });
   }
 
-  #findExpired(catalogs: readonly Catalog[], { history, runMs }: Shipping): void {
-    const { clock } = this.#options;
+  #findExpired(catalogs: readonly Catalog[], shipping: Shipping): void {
+    const now = { timelineId: shipping.history.id, runMs: shipping.runMs, wallMs: this.#options.clock.wallMs() };
     const isInProgress = (name: string) => this.#bases.isInProgress(name);
-    const retention = { timelineId: history.id, runMs, wallMs: clock.wallMs(), ...this.#limits, isInProgress };
-    const found = expired(catalogs, retention);
+    const rivals = this.#rivals.rivalsIn(catalogs, shipping);
+    const found = expired(catalogs, { ...now, ...this.#limits, isInProgress, ownSegments: shipping.stored, rivals });
     this.#expired = isEmpty(found) && this.#jobs.expiry.problem === undefined ? undefined : found;
   }
 

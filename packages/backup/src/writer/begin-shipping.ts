@@ -125,12 +125,11 @@ function shippingAfter(context: WriterContext, end: SegmentEnd, runMs: number): 
   const { history, segment, summary, lastRecord } = end;
   assert(summary !== undefined, 'only a timeline of format 2 is continued');
   void rememberMilestones(context, summary.milestones);
-  return new Shipping(context, {
-    history,
-    runMs,
-    tail: tailOf(summary, lastRecord, segment.authRevision),
-    last: segment,
-  });
+  const tail = tailOf(summary, lastRecord, segment.authRevision);
+  // The same last record says nothing about users, roles and leases. Only the log proves that they are the source's.
+  const isProven = tail.stamp ? context.source.hasApplied?.(tail.stamp) : context.source.stamp?.() === undefined;
+  const hasState = tail.hasState && isProven === true;
+  return new Shipping(context, { history, runMs, tail: { ...tail, hasState }, last: segment });
 }
 
 function isLater(history: History, than: Left | undefined): boolean {
@@ -256,13 +255,15 @@ async function evidenceOn(
   const relation = end ? await relationTo(source, end) : isBehind() ? 'foreign' : 'unknown';
   const isUnreadable = end === undefined && !isFormat1(catalog.history);
   const isRemembered = memory.value.timelineId === catalog.history.id;
+  const isUnstamped = !isUnreadable && stamp === undefined && end?.segment.kind !== 'polled';
   const canRemember = isUnreadable || (stamp !== undefined && memory.isDurable);
   return {
-    relation,
+    // A copy of a data directory has the memory and the milestones of its original.
+    relation: relation === 'unknown' && memory.hasMoved ? 'foreign' : relation,
     isAlike: end && (await hasSameMilestones(context, end, mayWait && relation === 'unknown' && !isRemembered)),
     isRemembered: isRemembered || canRemember ? isRemembered : undefined,
     isContested: rivals.length > 0 || chosen !== own?.chosen,
     isOverruled: own !== undefined && chosen !== undefined && chosen !== own.chosen,
-    mayBeRestored: !isUnreadable && stamp === undefined && end?.segment.kind !== 'polled' && !isBehind(),
+    mayBeRestored: isUnstamped && !source.beganEmpty && !isBehind(),
   };
 }

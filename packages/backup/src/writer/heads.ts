@@ -43,10 +43,10 @@ export async function readHead({ target, format }: WriterContext, name: string):
 }
 
 /** The heads of the cluster's timelines, newest first. */
-export async function* readHeads(context: WriterContext): AsyncGenerator<Head> {
+export async function* readHeads(context: WriterContext, except?: History): AsyncGenerator<Head> {
   const names = (await context.target.list(headsPrefix(context.source.clusterId))).map(({ name }) => name);
   for (const name of names.sort().reverse().slice(0, timelinesMax)) {
-    const head = await readHead(context, name);
+    const head = except && name === headName(except) ? undefined : await readHead(context, name);
     if (head !== undefined) yield head;
   }
 }

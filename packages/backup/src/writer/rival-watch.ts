@@ -21,14 +21,20 @@ export class RivalWatch {
     return this.count === 0 ? undefined : this.#context.clock.monotonicMs() - this.#sinceMs;
   }
 
-  onListed(catalogs: readonly Catalog[], { history, tail }: Shipping): void {
-    const { source, clock, logger, target } = this.#context;
+  rivalsIn(catalogs: readonly Catalog[], { history, tail }: Shipping): readonly Catalog[] {
+    const own = catalogs.find((each) => each.history.id === history.id);
+    const descent = own?.changes.length ? { ...tail, isPolled: this.#context.source.step === undefined } : undefined;
+    return own === undefined ? [] : rivalsOf(own, descent, catalogs);
+  }
+
+  onListed(catalogs: readonly Catalog[], shipping: Shipping): void {
+    const { clock, logger, target } = this.#context;
+    const { history } = shipping;
     const [newest] = catalogs;
     const own = catalogs.find((each) => each.history.id === history.id);
     // Without a base backup, the gauge counts anyway.
     if (!own?.copies.length || newest === undefined) return;
-    const descent = own.changes.length === 0 ? undefined : { ...tail, isPolled: source.step === undefined };
-    const count = rivalsOf(own, descent, catalogs).length;
+    const count = this.rivalsIn(catalogs, shipping).length;
     // Each leader counts from the same time, unless the clock that named the timeline was ahead.
     if (this.count === 0) this.#sinceMs = clock.monotonicMs() - Math.max(1, clock.wallMs() - newest.history.begunMs);
     if (count > this.count) {

@@ -60,6 +60,8 @@ export class Shipping {
   isForked = false;
   /** Whether what is stored can be restored, as far as the writer knows. */
   isCovered = (): boolean => false;
+  /** The running time of each segment that it has tried to store, by name, until listings leave it out. */
+  readonly stored: Map<string, number> = new Map();
   readonly #context: WriterContext;
   #runOffsetMs: number;
   /** Segments that end after this position are compared with the source, if other writers have stored them. */
@@ -165,7 +167,11 @@ export class Shipping {
 
   /** Whether one of the timeline's segments proves that another cluster has written to it since this shipping began. */
   async hasForeignSegment(segments: readonly Changes[]): Promise<boolean> {
-    const others = segments.filter(({ writer, end }) => writer !== this.#context.writer && isBefore(this.#since, end));
+    const listed = new Set(segments.map(({ name }) => name));
+    const listedRunMs = segments.at(-1)?.runMs ?? 0;
+    for (const [name, runMs] of this.stored) if (runMs < listedRunMs && !listed.has(name)) this.stored.delete(name);
+    // A clone of a running machine has the same writer's id.
+    const others = segments.filter(({ name, end }) => !this.stored.has(name) && isBefore(this.#since, end));
     for (const segment of new Map(others.map((each) => [each.writer, each])).values()) {
       if (await this.#isForeign(segment)) return true;
     }
@@ -244,7 +250,9 @@ export class Shipping {
     };
     const first = encodeSummary({ ...summary, timelineId: this.history.id, host, milestones: memory.value.milestones });
     const content = await encodePiece([first, ...blocks], format);
-    return { name: segmentName(this.history, facts, content.length), content, facts };
+    const name = segmentName(this.history, facts, content.length);
+    this.stored.set(name, facts.runMs);
+    return { name, content, facts };
   }
 
   /** Replaces small segments by one, so that a month does not need hundreds of thousands of objects. */

@@ -27,14 +27,21 @@ export class WriterMemory {
   /** Resolves when the file has been read, and all changes so far are written. Never rejects. */
   settled: Promise<void>;
   readonly isDurable: boolean;
+  /** Whether the file was written on another host or in another directory, and no timeline was confirmed since. */
+  hasMoved = false;
   readonly #write: () => Promise<void>;
 
   /** `owner` names the cluster and the target. A file about others is ignored. */
-  constructor(options: KnownPlaceOptions | undefined, owner: string, logger: Logger) {
+  constructor(options: KnownPlaceOptions | undefined, owner: string, logger: Logger, host?: string) {
     const [disk, path] = [options?.disk, `${options?.path}.state`];
     this.isDurable = disk !== undefined;
+    // Docker names each new container with 12 random digits.
+    const place = host?.replace(/^[\da-f]{12}:/, ':');
+    let storedPlace: string | undefined;
     this.#write = async () => {
-      const content = Buffer.from(JSON.stringify({ owner, value: this.value }));
+      const content = Buffer.from(
+        JSON.stringify({ owner, place: this.hasMoved ? storedPlace : place, value: this.value }),
+      );
       if (disk === undefined) return;
       await writeDurably(disk, parentOf(path), path, content).catch((error) =>
         logger.warn('cannot record the state of the backups', { path, error }),
@@ -42,14 +49,19 @@ export class WriterMemory {
     };
     const read = async () => {
       const stored = disk && JSON.parse(Buffer.from(await readFile(disk, path)).toString());
-      if (stored?.owner === owner) this.value = { ...stored.value, ...this.value };
+      if (stored?.owner !== owner) return;
+      this.value = { ...stored.value, ...this.value };
+      storedPlace = stored.place;
+      this.hasMoved = storedPlace !== undefined && storedPlace !== place;
     };
     this.settled = read().catch(() => {});
   }
 
   update(change: Remembered): void {
     const value = { ...this.value, ...change };
-    if (JSON.stringify(value) === JSON.stringify(this.value)) return;
+    const hasArrived = this.hasMoved && change.timelineId !== undefined;
+    if (hasArrived) this.hasMoved = false;
+    else if (JSON.stringify(value) === JSON.stringify(this.value)) return;
     this.value = value;
     this.settled = this.settled.then(this.#write);
   }

@@ -21,11 +21,11 @@ export function backupFindings(view: ClusterView): Finding[] {
   ];
   const advice = "Check that the backup target can be reached and has space. The members' logs name the cause.";
   const rivals =
-    "The backup target may have a timeline of another cluster with this id: a clone, or this one before it lost its data. So a restore needs --point. Give a clone a target of its own. If this cluster has the right data, run backup base --make-default with the timeline that the leader's log names.";
+    "The backup target may have a timeline of another cluster with this id: a clone, or this one before it lost its data. So a restore needs --point, and that timeline does not expire. Give a clone a target of its own. If this cluster has the right data, run backup base --make-default with the timeline that the leader's log names.";
   const notes = [
     ended > 0 &&
       problems.length > 0 &&
-      `Earlier timelines take ${formatBytes(ended)} of the backup target. Each is kept for the --backup-keep that it was written with.`,
+      `Earlier timelines take ${formatBytes(ended)} of the backup target. Each is kept for the --backup-keep that it was written with${hasRivals ? ', or until you choose between the clusters' : ''}.`,
     abandoned > 0 &&
       `The backup target has ${formatBytes(abandoned)} of clusters that no longer write to it, such as this one before a restore changed its id. These backups never expire.`,
   ].filter((note) => note !== false);

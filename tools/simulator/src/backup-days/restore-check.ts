@@ -221,6 +221,7 @@ export class RestoreCheck {
     const isTainted = candidates.some(({ catalog }) => tainted.has(catalog.history.id));
     // No listing shows a changed byte, and the segment may be the only one that rules out another cluster.
     const hidesClone = candidates.some(({ catalog }) => catalog.changes.some(({ name }) => target.flipped.has(name)));
+    const namesWriter = candidates.every(({ timeline, catalog }) => timeline !== shortIdOf(catalog.history));
     const what = JSON.stringify(moment);
     const bump = this.#random.oneIn(2) ? { bumpRevision } : {};
     let hasReadFlipped = false;
@@ -232,7 +233,9 @@ export class RestoreCheck {
       if (!(error instanceof BackupError)) throw error;
       const excuses: Partial<Record<string, boolean>> = {
         ambiguous:
-          mayBeAmbiguous || (!moment.point && (isTainted || hidesClone || candidates.some(({ isForked }) => isForked))),
+          mayBeAmbiguous ||
+          (!moment.point && hidesClone) ||
+          (!namesWriter && (isTainted || candidates.some(({ isForked }) => isForked))),
         unreachable: mayBeUnreachable,
         damaged: hasReadFlipped || isTainted || candidates.some(({ isMixed }) => isMixed),
       };

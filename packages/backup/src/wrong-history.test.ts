@@ -1,0 +1,255 @@
+import { SimulatedDisk } from '@quorate/simulated-ports';
+import { describe, expect, it } from 'vitest';
+import { readCatalogs } from './catalog/catalog.ts';
+import { shortIdOf, writerOfBase } from './catalog/names.ts';
+import { pointId } from './catalog/position.ts';
+import { verifyOneBranch } from './restore/rivals.ts';
+import { LoggedCluster } from './testdata/logged-cluster.ts';
+import { compressionNow } from './testdata/small-cluster.ts';
+import { requestDefault } from './verify/checks.ts';
+
+const minute = 60_000;
+
+/** Two clusters with the same log so far. No writer has run. */
+async function twins() {
+  const original = await LoggedCluster.create();
+  const clone = await LoggedCluster.create({ beside: original });
+  for (const each of [original, clone]) each.put('shared', '');
+  const [{ appliedIndex, requestAt }, own] = [original, clone.requestAt];
+  clone.requestAt = (index) => (index <= appliedIndex ? requestAt(index) : own(index));
+  return { original, clone, clock: original.clock, target: original.target };
+}
+
+async function backUp(cluster: LoggedCluster, work = async () => {}, options = {}): Promise<void> {
+  const writer = cluster.start(options);
+  await cluster.clock.advance(2000);
+  await work();
+  await cluster.clock.advance(10_000);
+  writer.stop();
+}
+
+/** Returns the objects that `work` adds to the target, and leaves the target as it was. */
+async function heldBack({ target }: LoggedCluster, work: () => Promise<void>) {
+  const before = new Map(target.objects);
+  await work();
+  const added = [...target.objects].filter(([name]) => !before.has(name));
+  target.objects.clear();
+  for (const [name, content] of before) target.objects.set(name, content);
+  return () => {
+    for (const [name, content] of added) target.objects.set(name, content);
+  };
+}
+
+/** Leaves nothing in log and history that tells where the cluster comes from. */
+function forgetPast(cluster: LoggedCluster): void {
+  for (let count = 0; count < 10; count++) cluster.put('counter', `${count}`);
+  cluster.compact();
+  const { requestAt, appliedIndex } = cluster;
+  cluster.requestAt = (index) => (index >= appliedIndex ? requestAt(index) : undefined);
+}
+
+async function choicesOf(cluster: LoggedCluster, moment = {}): Promise<readonly string[]> {
+  const error = await cluster.restore(moment).catch((failure) => failure);
+  expect(error.code).toBe('ambiguous');
+  return error.message.match(/[\da-f]{8}-\d+-\d+/g);
+}
+
+function contentsOf(cluster: LoggedCluster, points: readonly string[]) {
+  return Promise.all(points.map(async (point) => (await cluster.restore({ point })).content));
+}
+
+it.each([{ keepMs: minute }, { sizeBytesMax: 1 }])('a rival outlasts %o until the operator chooses', async (limit) => {
+  const original = await LoggedCluster.create();
+  const { clock, target } = original;
+  await backUp(original, () => original.write(3), limit);
+  const empty = await LoggedCluster.create({ beside: original });
+  const writer = empty.start(limit);
+  await clock.advance(63 * minute);
+  expect(writer.status.missingMs).toBeGreaterThan(60 * minute);
+  expect(await contentsOf(empty, await choicesOf(empty))).toEqual([empty.content, original.content]);
+  for (const { history } of (await readCatalogs(target)).slice(0, 1)) await requestDefault(target, history, 1);
+  await clock.advance(63 * minute);
+  expect(target.named('/000001-')).toEqual([]);
+});
+
+describe("a clone's base backup", () => {
+  it('is not mixed with the changes of the original, although only a role differs', async () => {
+    const { original, clone, target } = await twins();
+    target.onPut = (name) => (name.includes('/bases/') ? new Error('down') : 0);
+    await backUp(original);
+    const arrive = await heldBack(clone, async () => {
+      target.onPut = () => 0;
+      clone.setRole('of the clone');
+      await backUp(clone);
+    });
+    target.onPut = (name) => (name.includes('/bases/') ? new Error('down') : 0);
+    original.setRole('of the original');
+    original.put('later', '');
+    await backUp(original);
+    arrive();
+    const [catalog] = await readCatalogs(target);
+    const { end, writer } = catalog?.changes.findLast(({ to }) => to === 3) ?? expect.fail();
+    for (const timeline of [writer, shortIdOf(catalog?.history ?? expect.fail())]) {
+      const outcome = await original.restore({ point: pointId({ ...end, timeline }) }).catch((error) => error);
+      expect(outcome.message).toMatch(/another cluster|a clone/);
+    }
+    const base = catalog?.copies[0] ?? expect.fail();
+    const point = pointId({ ...base.position, timeline: writerOfBase(base) });
+    expect((await clone.restore({ point })).content).toEqual(clone.content);
+  });
+
+  it("does not make the original's expire", async () => {
+    const { original, clone, clock } = await twins();
+    await backUp(original);
+    const arrive = await heldBack(clone, async () => {
+      clone.put('of', 'the clone');
+      await backUp(clone, undefined, { copyEveryMs: 5000 });
+    });
+    for (const value of ['the original', 'again']) original.put('of', value);
+    await backUp(original);
+    const { point, content } = await original.restore({ revision: 3 });
+    arrive();
+    original.start({ keepMs: minute });
+    await clock.advance(3 * minute);
+    expect(await contentsOf(original, await choicesOf(original, { point }))).toContainEqual(content);
+  });
+});
+
+describe('between two listings of a large target', () => {
+  async function listedSeldom(cluster: LoggedCluster) {
+    const { target, clock } = cluster;
+    const [name = ''] = target.named('/segments/').slice(-1);
+    for (let count = 0; count < 3000; count++) {
+      target.objects.set(name.replace(/-\d+(-\d+-\w+-\w+)$/, `-${count}$1`), await target.get(name));
+    }
+    const writer = cluster.start();
+    await clock.advance(5000);
+    expect(writer.status.missingMs).toBe(0);
+    return writer;
+  }
+
+  it.each(['begins', 'continues'])('the gauge notices a cluster that %s a timeline of its own', async (what) => {
+    const other = await LoggedCluster.create();
+    const { clock, target } = other;
+    const cluster = await LoggedCluster.create({ beside: other });
+    other.put('of', 'the other');
+    if (what === 'continues') await backUp(other);
+    await backUp(cluster, async () => {
+      for (const { history } of (await readCatalogs(target)).slice(0, 1)) await requestDefault(target, history, 1);
+      await clock.advance(20_000);
+    });
+    const writer = await listedSeldom(cluster);
+    other.start();
+    await clock.advance(50_000);
+    expect(writer.status.missingMs).toBeGreaterThan(0);
+    await choicesOf(cluster);
+  });
+});
+
+it('a writer that continues a timeline without proof from the log stores all of its roles', async () => {
+  const { original, clone } = await twins();
+  await backUp(original, async () => original.setRole('of the original'));
+  for (const name of ['of the clone', 'later']) clone.setRole(name);
+  const { requestAt, appliedIndex } = clone;
+  clone.requestAt = (index) => (index >= appliedIndex ? requestAt(index) : undefined);
+  await backUp(clone);
+  expect((await clone.restore()).content).toEqual(clone.content);
+});
+
+it('a member that began empty was not restored from a timeline without stamps', async () => {
+  const original = await LoggedCluster.create();
+  original.requestAt = () => undefined;
+  await backUp(original, () => original.write(3));
+  const empty = Object.assign(await LoggedCluster.create({ beside: original }), { beganEmpty: true });
+  for (let count = 0; count < 10; count++) empty.put('new', `${count}`);
+  await backUp(empty);
+  expect(await contentsOf(empty, await choicesOf(empty))).toEqual([empty.content, original.content]);
+});
+
+describe('when one branch of a timeline overtakes the other', () => {
+  /** The original has stored one write. The clone's two writes have not arrived. */
+  async function shared() {
+    const { original, clone } = await twins();
+    await backUp(original);
+    const arrive = await heldBack(clone, () => backUp(clone, () => clone.write(2)));
+    await backUp(original, () => original.write(1));
+    return { original, clone, arrive };
+  }
+
+  it('a point that names the timeline is refused', async () => {
+    const { original, arrive } = await shared();
+    const { point } = await original.restore();
+    arrive();
+    expect(await contentsOf(original, await choicesOf(original, { point }))).toContainEqual(original.content);
+  });
+
+  it('a verification fails, and asks for a base backup', async () => {
+    const { original, arrive } = await shared();
+    const { target } = original;
+    const verify = async () => {
+      const [catalog = expect.fail()] = await readCatalogs(target);
+      await verifyOneBranch(catalog, { target, format: { compression: compressionNow } }, 1);
+    };
+    await verify();
+    arrive();
+    await expect(verify()).rejects.toThrow('has other changes than the rest of its timeline');
+    expect(target.named('/notes/base-')).toHaveLength(1);
+  });
+
+  it('the choices keep their meaning', async () => {
+    const { original, clone, arrive } = await shared();
+    const { content } = original;
+    const overtake = await heldBack(original, () => backUp(original, () => original.write(5)));
+    arrive();
+    await backUp(await LoggedCluster.create({ beside: original }));
+    const choices = await choicesOf(original);
+    overtake();
+    expect(await contentsOf(original, choices)).toEqual([[], clone.content, content]);
+  });
+});
+
+describe("a segment of a running machine's clone, which has the same writer's id", () => {
+  async function withClonedSegment(seconds: number) {
+    const { original, clone, clock, target } = await twins();
+    const random = { bytes: (count: number) => new Uint8Array(count) };
+    await backUp(original);
+    for (let count = 0; count < 25; count++) clone.put('of', 'the clone');
+    const arrive = await heldBack(clone, () => backUp(clone, undefined, { random }));
+    const writer = original.start({ random } as object);
+    await original.write(seconds);
+    return { original, clock, target, writer, arrive };
+  }
+
+  it('turns the gauge red', async () => {
+    const { original, clock, writer, arrive } = await withClonedSegment(3);
+    arrive();
+    await clock.advance(minute);
+    expect(writer.status.missingMs).toBeGreaterThan(0);
+    expect((await contentsOf(original, (await choicesOf(original)).slice(0, 1)))[0]).toEqual(original.content);
+  });
+
+  it("is not taken for a merge of the original's", async () => {
+    const { original, clock, writer, arrive } = await withClonedSegment(30);
+    forgetPast(original);
+    arrive();
+    await clock.advance(minute);
+    expect(writer.status.missingMs).toBe(0);
+    expect((await original.restore()).content).toEqual(original.content);
+  });
+});
+
+it.each([
+  ['production:/data', 'staging:/data', 1],
+  ['production:/data', 'production:/data', 0],
+  ['0123456789ab:/data', 'ba9876543210:/data', 0],
+])('data from %s that has outrun its timeline on %s has %i rivals', async (first, second, rivalTimelines) => {
+  const cluster = await LoggedCluster.create();
+  const memory = { disk: new SimulatedDisk(), path: '/data/place' };
+  await memory.disk.makeDirectory('/data');
+  await backUp(cluster, () => cluster.write(3), { memory, host: first });
+  forgetPast(cluster);
+  cluster.restart();
+  const writer = cluster.start({ memory, host: second });
+  await cluster.clock.advance(10_000);
+  expect(writer.status).toMatchObject({ rivalTimelines, isWriting: true });
+});
