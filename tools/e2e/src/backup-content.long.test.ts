@@ -157,6 +157,11 @@ it.concurrent(
     await using member = await MemberProcess.single({ flags: [`--backup-to=${target}`] });
     const backup = (...words: string[]) => ctl('backup', ...words, `--from=${target}`);
     for (const key of ['a', 'b', 'c']) await at(member, 'put', key, 'old');
+    // A stop waits only seconds for the target, which a busy machine can exceed.
+    await until(
+      () => backup('base'),
+      (found) => expect(found).toContain('revision 4'),
+    );
     await member.stop();
     await member.wipe();
     member.restart('quorate', [`--backup-to=${target}-elsewhere`]);
@@ -169,8 +174,10 @@ it.concurrent(
       (found) => expect(found).toBe(2),
     );
     const restore = () => backup('restore', `--data-dir=${join(member.folder, 'restored')}`);
+    // The new timeline has a point only once its base backup is stored, but no restore may succeed before that either.
+    expect(await restore()).toContain('choose one with --point');
+    await until(restore, (found) => expect(found).toMatch(/choose one with --point: .*revision 2,.*revision 4,/));
     const refusal = await restore();
-    expect(refusal).toMatch(/choose one with --point: .*revision 2,.*revision 4,/);
     expect(refusal).toContain(`:${member.dataDir}"`);
     const [current, old] = refusal.match(/[\da-f]{8}(?=-\d+-\d+)/g) ?? [];
     expect(await backup('remove', `--timeline=${current}`, '--yes')).toContain('is still in use');
