@@ -6,7 +6,7 @@ import { pointId } from './catalog/position.ts';
 import { verifyOneBranch } from './restore/rivals.ts';
 import { LoggedCluster } from './testdata/logged-cluster.ts';
 import { compressionNow } from './testdata/small-cluster.ts';
-import { requestDefault } from './verify/checks.ts';
+import { requestBase, requestDefault } from './verify/checks.ts';
 
 const minute = 60_000;
 
@@ -70,6 +70,27 @@ it.each([{ keepMs: minute }, { sizeBytesMax: 1 }])('a rival outlasts %o until th
   for (const { history } of (await readCatalogs(target)).slice(0, 1)) await requestDefault(target, history, 1);
   await clock.advance(63 * minute);
   expect(target.named('/000001-')).toEqual([]);
+});
+
+it('a timeline that was written beside a newer one stays a rival when the beginning of that one expires', async () => {
+  const original = await LoggedCluster.create();
+  const { clock, target } = original;
+  await backUp(original, () => original.write(3));
+  const other = await LoggedCluster.create({ beside: original });
+  const writer = other.start({ keepMs: minute });
+  await clock.advance(2000);
+  for (const { history } of (await readCatalogs(target)).slice(0, 1)) await requestDefault(target, history, 1);
+  await clock.advance(5 * minute);
+  expect(writer.status.missingMs).toBe(0);
+  await backUp(original, () => original.write(3));
+  for (let round = 0; round < 3; round++) {
+    await clock.advance(5 * minute);
+    await other.write(3);
+    for (const { history } of (await readCatalogs(target)).slice(0, 1)) await requestBase(target, history, round);
+  }
+  await clock.advance(63 * minute);
+  expect(writer.status.missingMs).toBeGreaterThan(0);
+  expect(await contentsOf(other, await choicesOf(other))).toContainEqual(original.content);
 });
 
 describe("a clone's base backup", () => {

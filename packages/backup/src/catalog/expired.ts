@@ -106,6 +106,8 @@ export function expired(catalogs: readonly Catalog[], retention: Retention): Exp
       evict(older(firstIndex(copies.length - 1, (index) => remainingBytes(older(index)) >= excessBytes)));
     }
     if (excessBytes > 0 && isReplaced(catalog)) evict(everythingIn(catalog));
+    // What must stay of a rival does not cost the cluster its own history.
+    if (catalog !== own && isRival(catalog)) excessBytes -= remainingBytes(everythingIn(catalog));
   }
   const folded = catalogs.flatMap(({ history, changes, folded = [] }) => {
     const base = folded.findLast((each) => removed.has(each))?.base;

@@ -232,12 +232,16 @@ async function haveOtherChanges(
 ): Promise<boolean> {
   const overlapping = branch.filter(({ start, end }) => isBefore(segment.start, end) && isBefore(start, limit));
   const [first, last] = [overlapping[0], overlapping.at(-1)];
-  if (first === undefined || last === undefined || [segment, ...overlapping].some(({ kind }) => kind !== 'exact'))
-    return false;
+  const kinds = [segment, ...overlapping].map(({ kind }) => kind);
+  if (first === undefined || last === undefined || kinds.includes('polled')) return false;
   const from = laterOf(segment.start, first.start);
   const to = [segment.end, last.end].reduce((a, b) => (isBefore(a, b) ? a : b), limit);
   const reader = new SegmentReader(target, format, history);
-  return (await hashOfChanges([segment], from, to, reader)) !== (await hashOfChanges(overlapping, from, to, reader));
+  const [one, other] = [
+    await hashOfChanges([segment], from, to, reader),
+    await hashOfChanges(overlapping, from, to, reader),
+  ];
+  return one.records !== other.records || (!kinds.includes('gap') && one.state !== other.state);
 }
 
 /** Hashes the changes after one position and up to another, however they are divided into segments. */
@@ -246,7 +250,7 @@ async function hashOfChanges(
   from: Position,
   to: Position,
   reader: SegmentReader,
-): Promise<string> {
+): Promise<{ readonly records: string; readonly state: string }> {
   const [records, state] = [createHash('sha256'), createHash('sha256')];
   let [reached, lastKey]: [Position, Uint8Array] = [from, new Uint8Array(0)];
   for (const segment of segments) {
@@ -265,5 +269,5 @@ async function hashOfChanges(
     }
     reached = laterOf(reached, segment.end);
   }
-  return `${records.digest('hex')} ${state.digest('hex')}`;
+  return { records: records.digest('hex'), state: state.digest('hex') };
 }

@@ -258,8 +258,8 @@ async function evidenceOn(
   const isUnstamped = !isUnreadable && stamp === undefined && end?.segment.kind !== 'polled';
   const canRemember = isUnreadable || (stamp !== undefined && memory.isDurable);
   return {
-    // A copy of a data directory has the memory and the milestones of its original.
-    relation: relation === 'unknown' && memory.hasMoved ? 'foreign' : relation,
+    // A copy of a data directory has the memory and the milestones of its original. A polling writer has no data.
+    relation: relation === 'unknown' && memory.hasMoved && source.step !== undefined ? 'foreign' : relation,
     isAlike: end && (await hasSameMilestones(context, end, mayWait && relation === 'unknown' && !isRemembered)),
     isRemembered: isRemembered || canRemember ? isRemembered : undefined,
     isContested: rivals.length > 0 || chosen !== own?.chosen,

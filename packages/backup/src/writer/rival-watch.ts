@@ -34,7 +34,16 @@ export class RivalWatch {
     const own = catalogs.find((each) => each.history.id === history.id);
     // Without a base backup, the gauge counts anyway.
     if (!own?.copies.length || newest === undefined) return;
-    const count = this.rivalsIn(catalogs, shipping).length;
+    const rivals = this.rivalsIn(catalogs, shipping);
+    const count = rivals.length;
+    // That an earlier one was written beside this one shows only until the first objects of this one expire.
+    const earlierIds = rivals.flatMap((each) =>
+      catalogs.indexOf(each) > catalogs.indexOf(own) ? each.history.id : [],
+    );
+    const { tail } = shipping;
+    if (earlierIds.some((id) => !tail.rivals?.includes(id))) {
+      shipping.tail = { ...tail, rivals: [...new Set([...(tail.rivals ?? []), ...earlierIds])] };
+    }
     // Each leader counts from the same time, unless the clock that named the timeline was ahead.
     if (this.count === 0) this.#sinceMs = clock.monotonicMs() - Math.max(1, clock.wallMs() - newest.history.begunMs);
     if (count > this.count) {

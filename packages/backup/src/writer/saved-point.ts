@@ -89,11 +89,11 @@ export class SavedPoint {
     const context = this.#context;
     const isOwn = (head: Head | undefined): head is Head => {
       if (!head?.isCovered || head.stamp === undefined) return false;
+      const isInLog = context.source.hasApplied?.(head.stamp);
       // Under load, the log reaches back only a moment.
-      if (!(context.source.hasApplied?.(head.stamp) ?? head.history.id === context.memory.value.timelineId))
-        return false;
+      if (!(isInLog ?? head.history.id === context.memory.value.timelineId)) return false;
       this.#headName = headName(head.history);
-      context.memory.update({ timelineId: head.history.id });
+      if (isInLog) context.memory.update({ timelineId: head.history.id });
       this.#learn(head.segment.end);
       return true;
     };
