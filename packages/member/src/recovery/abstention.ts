@@ -54,6 +54,10 @@ export class Abstention {
     this.#booted = booted;
     this.#parts = parts;
     this.#isNew = booted.recovery.notes.isNew === true;
+    const unknown = options.lostMemberIds?.filter((id) => id === parts.node.id || !booted.state.membership.get(id));
+    if (unknown?.length) {
+      options.logger.warn('--lost-members has ids that are not those of other members', { ids: unknown.map(hexId) });
+    }
     if (!booted.isRestart) this.#untilMs = Number.NEGATIVE_INFINITY;
   }
 
