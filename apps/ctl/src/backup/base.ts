@@ -81,7 +81,11 @@ async function makeDefault(
       }
       if (newest.unfinished.length > parts) [parts, partMs] = [newest.unfinished.length, performance.now()];
     }
-    throw new CtlError(exitCode.error, `no writer of timeline ${timeline} has stored a base backup`, hint);
+    throw new CtlError(
+      exitCode.error,
+      `no running cluster writes timeline ${timeline}, so the default is unchanged`,
+      hint,
+    );
   } finally {
     // A cluster that comes back much later must not find it.
     await target.remove([request]);

@@ -49,7 +49,7 @@ export class RivalWatch {
     if (count > this.count) {
       logger.warn('another cluster with this id may have a timeline in the backup target, so a restore needs --point', {
         'backup-to': target.url,
-        'what-to-do': `give a clone its own target; if this cluster has the right data, run quoratectl backup base --make-default ${shortIdOf(history)}`,
+        'what-to-do': `if this cluster has lost its data, restore the earlier timeline; give a clone its own target; if this cluster has the right data, run quoratectl backup base --make-default ${shortIdOf(history)}`,
       });
     }
     this.count = count;

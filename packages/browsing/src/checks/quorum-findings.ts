@@ -25,7 +25,7 @@ export function quorumFindings(view: ClusterView): Finding[] {
     const reason = hidden[0]?.error?.replace(/\.$/, '');
     findings.push({
       level: 'warning',
-      text: `${namesOf(hidden)} ${hidden.length === 1 ? 'is' : 'are'} connected to the other members, but cannot be asked from here${reason ? `: ${reason}` : ''}. Check the advertised client URLs and their certificates.`,
+      text: `${namesOf(hidden)} ${hidden.length === 1 ? 'is' : 'are'} connected to the other members, but cannot be asked from here${reason ? `: ${reason}` : ''}. Check the advertised client URLs and their certificates. After a start, a member serves only once it has a leader.`,
     });
   }
   if (spare < 0 && view.hasCommitted) {
@@ -49,7 +49,7 @@ export function quorumFindings(view: ClusterView): Finding[] {
   if (leaderOf(members) === undefined && leaderless.length > 0 && spare >= 0) {
     findings.push({
       level: 'critical',
-      text: 'There is no leader, so nothing can be written. An election usually takes a few seconds. If this persists, check that the members can reach each other at their peer URLs.',
+      text: 'There is no leader, so nothing can be written. An election usually takes a few seconds. If this persists, check that the members can reach each other at their peer URLs. A member that waits for others before it votes says so in its log.',
       command: quoratectl(view, 'endpoint status --cluster -w table'),
     });
   } else if (leaderOf(members) !== undefined && leaderless.length > 0) {

@@ -50,7 +50,7 @@ async function withoutMembers(source: MemberSource, error: Error): Promise<Exami
     leaderless.length > 0
       ? {
           level: 'critical',
-          text: `There is no leader at ${leaderless.map(({ endpoint }) => endpoint).join(', ')}, so nothing can be written there, and nobody can log in with a password. Start the missing members, and check that they can reach each other at their peer URLs. Nothing else could be checked.`,
+          text: `There is no leader at ${leaderless.map(({ endpoint }) => endpoint).join(', ')}, so nothing can be written there, and nobody can log in with a password. Start the missing members, and check that they can reach each other at their peer URLs. A member that waits for others before it votes says so in its log. Nothing else could be checked.`,
         }
       : { level: 'unchecked', text: `Nothing could be checked: ${error.message}${hint}` };
   return { view: undefined, findings: [finding], metrics };
