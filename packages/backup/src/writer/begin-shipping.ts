@@ -126,9 +126,12 @@ function shippingAfter(context: WriterContext, end: SegmentEnd, runMs: number): 
   assert(summary !== undefined, 'only a timeline of format 2 is continued');
   void rememberMilestones(context, summary.milestones);
   const tail = tailOf(summary, lastRecord, segment.authRevision);
-  // The same last record says nothing about users, roles and leases. Only the log proves that they are the source's.
-  const isProven = tail.stamp ? context.source.hasApplied?.(tail.stamp) : context.source.stamp?.() === undefined;
-  const hasState = tail.hasState && isProven === true;
+  const { source, memory } = context;
+  // The same last record says nothing about users, roles and leases. The log proves that they are the source's. Under
+  // load it reaches back only a moment, and the member must have found the timeline to be its own before.
+  const isRemembered = memory.value.timelineId === history.id && !memory.hasMoved;
+  const isProven = tail.stamp ? (source.hasApplied?.(tail.stamp) ?? isRemembered) : source.stamp?.() === undefined;
+  const hasState = tail.hasState && isProven;
   return new Shipping(context, { history, runMs, tail: { ...tail, hasState }, last: segment });
 }
 

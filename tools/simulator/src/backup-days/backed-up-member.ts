@@ -216,7 +216,7 @@ export class BackedUpMember {
       tainted.add(timeline);
     }
     // Changes that were kept in memory are stored in whole blocks, which may begin before the segment.
-    if (wrongIndex <= to && rest.includes('-gap-')) tainted.add(timeline);
+    if (wrongIndex <= to) tainted.add(timeline);
     const madeMs = model.entries[after + 1]?.atMs ?? Number.POSITIVE_INFINITY;
     // After damage, a writer goes back to changes that it has stored and forgotten.
     const knowsFromMs = Math.max(process.startedMs + firstTickMs, process.electedMs - takeoverMs, target.damagedMs);
