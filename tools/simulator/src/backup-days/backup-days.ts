@@ -37,6 +37,7 @@ export class BackupDays {
   readonly #unknowable = new Set<string>();
   /** Clusters that an operator has made the default. */
   readonly #chosen = new Set<ClusterModel>();
+  #chosenMs = Number.NEGATIVE_INFINITY;
 
   constructor(world: World) {
     this.#world = world;
@@ -216,6 +217,7 @@ export class BackupDays {
     await this.#checkNewest(true);
     const request = await requestDefault(world.target, own.catalog.history, world.nowMs);
     this.#chosen.add(this.#main.model);
+    this.#chosenMs = world.nowMs;
     world.count('defaults chosen');
     await this.#calm(2 * hourMs);
     await world.target.remove([request]);
@@ -271,7 +273,8 @@ export class BackupDays {
     if (unmarked !== undefined) throw new Violation('what a member with wrong data has stored is marked', unmarked);
     const oldestMs = world.nowMs - schedule.keepMs - schedule.copyEveryMs - expiryLateMsMax;
     const [old] = [...target.objects].find(([, { storedMs }]) => storedMs < oldestMs) ?? [];
-    if (old !== undefined) throw new Violation('old backups expire', old);
+    // A rival is kept until the operator has chosen, and its time counts from then.
+    if (old !== undefined && this.#chosenMs < oldestMs) throw new Violation('old backups expire', old);
     if (target.sizeBytes > 2 * (schedule.sizeBytesMax ?? target.sizeBytes)) {
       throw new Violation('the size limit holds', `the target has ${target.sizeBytes} bytes`);
     }
