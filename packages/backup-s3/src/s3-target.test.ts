@@ -56,6 +56,14 @@ it('objects are stored below the prefix, listed over several pages, read and rem
   await expect(target.get('a/1')).rejects.toMatchObject({ code: 'missing' });
 });
 
+it('a list can begin after a name', async () => {
+  const target = openS3Target(url);
+  for (const name of ['a/1', 'a/2', 'a/3', 'a/4', 'a/5', 'b/1']) await target.put(name, Buffer.from(name));
+  const names = [];
+  for await (const page of target.listInPages?.('a/', 'a/2') ?? []) names.push(...page.map(({ name }) => name));
+  expect(names).toEqual(['a/3', 'a/4', 'a/5']);
+});
+
 it('credentials that were replaced in their file are used', async () => {
   vi.stubEnv('AWS_ACCESS_KEY_ID', undefined);
   vi.stubEnv('AWS_SECRET_ACCESS_KEY', undefined);

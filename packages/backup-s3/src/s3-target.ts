@@ -87,10 +87,10 @@ class S3Target implements BackupTarget {
     return pages.flat();
   }
 
-  async *listInPages(prefix: string): AsyncGenerator<readonly StoredObject[]> {
+  async *listInPages(prefix: string, after?: string): AsyncGenerator<readonly StoredObject[]> {
     const { Bucket, Key: Prefix } = this.#object(prefix);
     const visited = new Set<string>();
-    for (let from = {}; ; ) {
+    for (let from: object = after ? { StartAfter: this.#object(after).Key } : {}; ; ) {
       const page = await this.#explained('list', (client) =>
         client.send(new ListObjectsV2Command({ Bucket, Prefix, ...from })),
       );

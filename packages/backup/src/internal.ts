@@ -9,5 +9,5 @@ export { currentTimelines, lastPointOf, spansOf, unreachable, type Window, windo
 export { readKeyFile } from './piece/read-key-file.ts';
 export { storedWithinMs } from './restore/moment.ts';
 export { openPoint } from './restore/open-moment.ts';
-export { rivalTimelines, verifyOneBranch } from './restore/rivals.ts';
+export { hostOf, rivalTimelines, verifyOneBranch } from './restore/rivals.ts';
 export { reportDamage, requestBase, requestDefault } from './verify/checks.ts';

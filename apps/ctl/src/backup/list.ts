@@ -1,5 +1,6 @@
 import { type ListedCatalog, lastCheck, readCatalogs, timeText, zstd } from '@quorate/backup';
 import {
+  hostOf,
   isBefore,
   isSuspect,
   lastPointOf,
@@ -28,13 +29,22 @@ export function listBackups(context: CommandContext): Promise<void> {
     const place = await backupPlace(context);
     const { target } = place;
     const catalogs = (await readCatalogs(target, chosenCluster(context).clusterId)).toReversed();
-    const spans = catalogs.flatMap(listedSpans);
+    const reading = { target, format: { ...place, compression: zstd } };
+    const hosts: (string | undefined)[] = [];
+    for (const catalog of catalogs) hosts.push(await hostOf(catalog, catalog.changes.at(-1), reading));
+    const spans = catalogs.flatMap((catalog, at) =>
+      listedSpans(catalog).map((span) => ({ ...span, host: hosts[at] ?? '' })),
+    );
     const rows = spans.map((span) => [
       ...[span.clusterId, span.from, span.to, String(span.fromRevision), String(span.toRevision)],
       ...[megabytes(span.sizeBytes), span.verifiedMs === 0 ? 'never' : timeText(span.verifiedMs)],
       ...[span.growthBytesPerDay === 0 ? 'unknown' : megabytes(span.growthBytesPerDay), span.lastPoint],
     ]);
     for (const warning of catalogs.flatMap(warningsOf)) context.io.stderr.write(`warning: ${warning}\n`);
+    for (const [at, { history }] of new Set(hosts).size > 1 ? catalogs.entries() : []) {
+      const host = hosts[at] && JSON.stringify(hosts[at]);
+      if (host) context.io.stderr.write(`note: timeline ${shortIdOf(history)} was last written by ${host}\n`);
+    }
     for await (const note of notesOn(catalogs, place, context.flags.string('from')))
       context.io.stderr.write(`note: ${note}\n`);
     if (rows.length === 0) context.io.stderr.write(`${whereToLook}\n`);

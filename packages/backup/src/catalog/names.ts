@@ -131,6 +131,11 @@ export function newTimeline(clusterId: string, number: number, begunMs: number, 
   return { clusterId, id: `${digits(number, numberDigits)}-${digits(begunMs, timeDigits)}-${random}`, begunMs };
 }
 
+/** What all names in the timeline begin with that a writer would start after this one. */
+export function nextTimelinePrefix(history: History): string {
+  return `${history.clusterId}/${digits(numberOf(history) + 1, numberDigits)}-`;
+}
+
 export function segmentName(history: History, facts: SegmentFacts, sizeBytes: number): string {
   const { start, end, runMs, fromMs, mostMs, toMs, era, authRevision, rawBytes, kind, writer } = facts;
   const numbers = [
@@ -157,6 +162,11 @@ export function baseFolder(
 ): string {
   const numbers = [position.step, runMs, atMs, Math.min(keepMs, Number.MAX_SAFE_INTEGER), authRevision].map(Math.trunc);
   return `${folderOf(history)}/bases/${[digits(position.revision, revisionDigits), ...numbers, random].join('-')}`;
+}
+
+/** Sorts directly before the names of the segments or base backups that begin at a revision. */
+export function firstNameAt(history: History, folder: 'segments' | 'bases', revision: number): string {
+  return `${folderOf(history)}/${folder}/${digits(revision, revisionDigits)}`;
 }
 
 export function partName(folder: string, { number, rawBytes, sizeBytes, isLast }: PartFacts): string {

@@ -44,10 +44,19 @@ export async function rivalTimelines(
   return rivalsOf(own, descentOf(await readEnd(own, reading)), catalogs);
 }
 
-/** Says where a segment was written, as the end of a sentence; empty if it does not tell. */
-export async function hostText(catalog: Catalog, segment: Changes | undefined, reading: Reading): Promise<string> {
+/** Where a segment was written; undefined if it does not tell, or cannot be read. */
+export async function hostOf(
+  catalog: Catalog,
+  segment: Changes | undefined,
+  reading: Reading,
+): Promise<string | undefined> {
   const reader = new SegmentReader(reading.target, reading.format, catalog.history);
-  const host = segment && (await reader.open(segment).catch(() => undefined))?.summary?.host;
+  return segment && (await reader.open(segment).catch(() => undefined))?.summary?.host;
+}
+
+/** The same as the end of a sentence, or empty. */
+export async function hostText(catalog: Catalog, segment: Changes | undefined, reading: Reading): Promise<string> {
+  const host = await hostOf(catalog, segment, reading);
   return host === undefined ? '' : `, by ${JSON.stringify(host)}`;
 }
 

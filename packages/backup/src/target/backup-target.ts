@@ -20,9 +20,9 @@ export interface BackupTarget {
   list(prefix: string): Promise<readonly StoredObject[]>;
   /**
    * The same in pages, so that a long list needs little memory. The folders within a folder of a few entries come in
-   * the order of their names.
+   * the order of their names. Names that sort before `after` may be left out.
    */
-  listInPages?(prefix: string): AsyncIterable<readonly StoredObject[]>;
+  listInPages?(prefix: string, after?: string): AsyncIterable<readonly StoredObject[]>;
   /** Removes objects. Does nothing for those that do not exist. */
   remove(names: readonly string[]): Promise<void>;
 }
@@ -31,8 +31,12 @@ export interface BackupTarget {
 const pageObjectsMax = 1000;
 
 /** Lists any target in pages. The segments of a timeline come after its base backups and notes. */
-export async function* pagesOf(target: BackupTarget, prefix: string): AsyncGenerator<readonly StoredObject[]> {
-  if (target.listInPages !== undefined) return yield* target.listInPages(prefix);
+export async function* pagesOf(
+  target: BackupTarget,
+  prefix: string,
+  after?: string,
+): AsyncGenerator<readonly StoredObject[]> {
+  if (target.listInPages !== undefined) return yield* target.listInPages(prefix, after);
   const objects = await target.list(prefix);
   for (const wantsSegments of [false, true]) {
     for (let at = 0; at < objects.length; at += pageObjectsMax) {

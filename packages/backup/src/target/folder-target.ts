@@ -51,8 +51,8 @@ export class FolderTarget implements BackupTarget {
     return pages.flat();
   }
 
-  async *listInPages(prefix: string): AsyncGenerator<readonly StoredObject[]> {
-    for await (const page of this.#pagesBelow(prefix.slice(0, prefix.lastIndexOf('/') + 1))) {
+  async *listInPages(prefix: string, after = ''): AsyncGenerator<readonly StoredObject[]> {
+    for await (const page of this.#pagesBelow(prefix.slice(0, prefix.lastIndexOf('/') + 1), after)) {
       yield page.filter(({ name }) => name.startsWith(prefix));
     }
   }
@@ -73,15 +73,16 @@ export class FolderTarget implements BackupTarget {
   }
 
   /** The files below a folder, whose name ends with `/` unless it is empty. Segments are stored in between. */
-  async *#pagesBelow(folder: string): AsyncGenerator<readonly StoredObject[]> {
+  async *#pagesBelow(folder: string, after: string): AsyncGenerator<readonly StoredObject[]> {
+    const [first = ''] = after.startsWith(folder) ? after.slice(folder.length).split('/') : [];
     const pages = this.#namesIn(this.#pathOf(folder));
     const next = async () => (await this.#gate.run(() => pages.next())).value;
     try {
       for (let names = await next(); names !== undefined; names = await next()) {
         const found: StoredObject[] = [];
-        for (const name of names.filter((each) => !unfinished.test(each))) {
+        for (const name of names.filter((each) => each >= first && !unfinished.test(each))) {
           const size = await this.#gate.run(() => this.#sizeOf(this.#pathOf(`${folder}${name}`)));
-          if (size === 'directory') yield* this.#pagesBelow(`${folder}${name}/`);
+          if (size === 'directory') yield* this.#pagesBelow(`${folder}${name}/`, after);
           else if (size !== undefined) found.push({ name: `${folder}${name}`, sizeBytes: size });
         }
         yield found;

@@ -1,3 +1,4 @@
+import { parentOf } from '@quorate/ports';
 import { Gate } from '@quorate/sharing';
 import { type Catalog, isSuspect, newestKnown, readOutlines, segmentCountOf, sizeOf } from '../catalog/catalog.ts';
 import type { Copy } from '../catalog/listed-bases.ts';
@@ -8,12 +9,18 @@ import { currentTimelines, type Window, windowsOf } from '../catalog/spans.ts';
 import { otherBranchesOf } from '../restore/rivals.ts';
 import { type Left, newestRunMs, overlapsWithItself } from './begin-shipping.ts';
 import { readHeads } from './heads.ts';
-import { relationTo } from './own-timeline.ts';
+import { hasNextTimeline, listLatest } from './latest-objects.ts';
+import { hasForeignBase, relationTo } from './own-timeline.ts';
 import type { Shipping } from './shipping.ts';
 import type { WriterContext } from './writer-context.ts';
 
-/** How often the timeline's notes and the heads of other timelines are read, in milliseconds. */
+/** How often the timeline's notes and end, and the heads of other timelines are read, in milliseconds. */
 const notesEveryMs = 15_000;
+/** The end is listed less often if it has very many objects, or a folder must be searched for them. */
+const latestMsPerObject = 25;
+const latestMsPerSegment = 0.1;
+/** The end begins where shipping was at least this many milliseconds ago, because a clone's object may arrive late. */
+const latestMsMin = 60_000;
 /** The whole target is listed again after this time for each of its segments, within these bounds. */
 const listMsPerSegment = 100;
 const listMsMin = 30_000;
@@ -74,6 +81,14 @@ export class Audit {
   readonly #agreeing = new Set<string>();
   /** For each timeline, the running time up to which its segments are no news. */
   readonly #knownRunMs = new Map<string, number>();
+  /** The revisions at which the end begins now and next, and since when. */
+  #latest: { readonly revision: number; readonly next: number; readonly sinceMs: number };
+  /** The last parts of the base backups that the end had when it was last listed. */
+  #latestBases: readonly string[] = [];
+  /** By the last listing. */
+  #newestHistory: History | undefined;
+  #segmentCount = 0;
+  #latestAtMs = 0;
   #notesAtMs = 0;
   #listAtMs = 0;
 
@@ -90,12 +105,15 @@ export class Audit {
     this.coverage = coverage;
     this.#firstAuthRevision = shipping.tail.authRevision;
     this.#onListed = onListed;
+    const { revision } = shipping.since;
+    this.#latest = { revision, next: revision, sinceMs: context.clock.monotonicMs() };
   }
 
   /** Whether everything that was shipped can be restored, with its users and roles. */
   get isCovered(): boolean {
     const { isComplete, isInDoubt, isListed, base } = this.coverage;
     const { authRevision } = this.shipping.tail;
+    if (this.shipping.isForked) return false;
     return isComplete && !isInDoubt && (isListed ? base?.authRevision : this.#firstAuthRevision) === authRevision;
   }
 
@@ -113,6 +131,7 @@ export class Audit {
         // A head may have outlived its segment, and must not cause a listing each time.
         this.#learn(history, segment.runMs);
       }
+      if (clock.monotonicMs() >= this.#latestAtMs) await this.#readLatest();
       this.#notesAtMs = clock.monotonicMs() + notesEveryMs;
       if (this.#listAtMs > 0 && notes.every(({ name }) => this.coverage.notes.includes(name))) return;
     }
@@ -125,7 +144,11 @@ export class Audit {
       const { history, position, shippedBytes, writer } = this.shipping;
       const catalogs = await readOutlines(target, source.clusterId, clock);
       const own = catalogs.find((each) => each.history.id === history.id);
-      const isForeign = await this.shipping.hasForeignSegment(own?.changes ?? []);
+      const { changes = [], copies = [] } = own ?? {};
+      this.shipping.forgetAllBut(changes);
+      const isForeign =
+        (await this.shipping.hasForeignSegment(changes)) || (await hasForeignBase(this.#context, copies));
+      this.shipping.isForked ||= isForeign;
       const branches = isForeign ? 'forked' : own && (await this.#otherBranches(own));
       const overlaps = await overlapsWithItself(this.#context, catalogs, this.shipping, this.#left);
       if (!this.coverage.isListed || branches) this.shipping.advanceRunMs(newestRunMs(catalogs));
@@ -137,6 +160,7 @@ export class Audit {
       this.coverage = branches ? { ...coverage, isInDoubt: true } : coverage;
       this.#notesAtMs = clock.monotonicMs() + notesEveryMs;
       this.#listAtMs = clock.monotonicMs() + listPauseMsOf(catalogs);
+      [this.#newestHistory, this.#segmentCount] = [catalogs[0]?.history, segmentCountOf(catalogs)];
       // An emptied target is reported when the next segment is shipped.
       const hasBroken = wasWhole && !isWhole(this.coverage) && catalogs.length > 0;
       const isChosen = own?.notes.some((name) => name.startsWith(defaultRequestPrefix(history)));
@@ -147,6 +171,22 @@ export class Audit {
       return catalogs;
     };
     return this.#gate.run(() => this.shipping.withoutMerges(list));
+  }
+
+  /** Looks for what a clone has stored. A segment of its own ends shipping. Anything else needs the whole listing. */
+  async #readLatest(): Promise<void> {
+    const { target, clock, begunBases } = this.#context;
+    const [{ history, position }, nowMs] = [this.shipping, clock.monotonicMs()];
+    const { segments, bases, count } = await listLatest(target, history, this.#latest.revision);
+    await this.shipping.hasForeignSegment(segments);
+    const known = [...this.#latestBases, this.coverage.base?.parts.at(-1)];
+    if (bases.some((name) => !known.includes(name) && !begunBases.has(parentOf(name)))) this.#listAtMs = 0;
+    if (await hasNextTimeline(target, this.#newestHistory ?? history)) this.#listAtMs = 0;
+    this.#latestBases = bases;
+    if (nowMs - this.#latest.sinceMs >= latestMsMin) {
+      this.#latest = { revision: this.#latest.next, next: position.revision, sinceMs: nowMs };
+    }
+    this.#latestAtMs = nowMs + latestMsPerObject * count + latestMsPerSegment * this.#segmentCount;
   }
 
   #learn({ id }: History, runMs: number): void {

@@ -126,6 +126,7 @@ export class BackupWriter {
       tag,
       host: options.host,
       writer: `${tag}${digits.slice(tagDigits)}`,
+      begunBases: new Set(),
       isResponsible: options.isResponsible,
       memory: new WriterMemory(memory, `${source.clusterId} ${target.url}`, logger, options.host),
       marks: new Marks(clock),

@@ -97,6 +97,7 @@ export class BaseBackups {
     const folder = baseFolder(shipping.history, facts, writer);
     const names: string[] = [];
     let sizeBytes = 0;
+    this.#context.begunBases.add(folder);
     this.#folders = [...this.#folders.slice(-1), folder];
     try {
       for await (const { blocks, isLast } of inParts(chunks)) {

@@ -1,7 +1,9 @@
+import { parentOf } from '@quorate/ports';
 import { mainOf } from '@quorate/protocol';
 import { DamagedObjectError } from '../backup-error.ts';
 import { type Catalog, type Changes, newestKnown } from '../catalog/catalog.ts';
-import { type History, isFormat1 } from '../catalog/names.ts';
+import type { Copy } from '../catalog/listed-bases.ts';
+import { type History, isFormat1, writerOfBase } from '../catalog/names.ts';
 import { comparePositions, isBefore } from '../catalog/position.ts';
 import type { Descent, Relation } from '../catalog/rivals.ts';
 import { type BackupEntry, lastRecordIn } from '../piece/entry.ts';
@@ -11,6 +13,7 @@ import { SegmentReader, type Summary } from '../piece/segment.ts';
 import type { BackupSource } from '../source/backup-source.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
 import { timelinesMax } from './heads.ts';
+import type { WriterContext } from './writer-context.ts';
 
 /** How many of a timeline's last segments are tried. */
 const segmentsMax = 8;
@@ -97,6 +100,19 @@ export async function readSegmentEnd(
 /** For `catch`: an object may be merged, expired, damaged or under another key, and then tells nothing. */
 export function ignoreUnreadable(error: { readonly code?: string }): undefined {
   if (!['missing', 'damaged', 'key'].includes(error.code ?? '')) throw error;
+}
+
+/** Whether one of these base backups is provably a clone's, even if no segment of that clone is. */
+export async function hasForeignBase(context: WriterContext, bases: readonly Copy[]): Promise<boolean> {
+  const { source, writer, begunBases, isResponsible } = context;
+  // A clone of a running machine has the same writer's id.
+  if (bases.some((base) => writerOfBase(base) === writer && !begunBases.has(parentOf(base.parts[0] ?? ''))))
+    return true;
+  const isAhead = ({ position }: Copy) => isBefore({ revision: source.revision, step: source.step ?? 0 }, position);
+  // Only the steps of a log can be compared.
+  if (source.stamp?.() === undefined || !bases.some(isAhead)) return false;
+  await source.catchUp?.();
+  return bases.some(isAhead) && isResponsible();
 }
 
 export async function relationTo(source: BackupSource, end: SegmentEnd): Promise<Relation> {

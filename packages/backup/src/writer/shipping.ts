@@ -52,6 +52,8 @@ interface Encoded {
 /** Ships changes to a timeline without a gap, from the time that a member begins to until another one does. */
 export class Shipping {
   readonly history: History;
+  /** Segments that end after this position are compared with the source, if other writers have stored them. */
+  readonly since: Position;
   /** The end of what is stored. */
   tail: Tail;
   /** Bytes of changes that it has stored, before compression. */
@@ -64,8 +66,6 @@ export class Shipping {
   readonly stored: Map<string, number> = new Map();
   readonly #context: WriterContext;
   #runOffsetMs: number;
-  /** Segments that end after this position are compared with the source, if other writers have stored them. */
-  readonly #since: Position;
   /** For each other writer, its last segment that was compared. */
   readonly #compared = new Map<string, string>();
   /** The segment that the head named when it was last stored, and the storing that is under way. */
@@ -90,7 +90,7 @@ export class Shipping {
     this.tail = tail;
     this.#lastName = last?.name;
     this.#announcedName = last?.name;
-    this.#since = last?.start ?? tail.end;
+    this.since = last?.start ?? tail.end;
     if (last !== undefined) this.#compared.set(last.writer, last.name);
     this.#runOffsetMs = runMs + 1 - context.clock.monotonicMs();
     this.#eraBefore = tail.mark?.era ?? 0;
@@ -128,7 +128,7 @@ export class Shipping {
   get isDue(): boolean {
     const { source, marks, clock } = this.#context;
     const nowMs = clock.monotonicMs();
-    if (this.#pending !== undefined || source.isPieceFull?.(this.position.revision)) return true;
+    if (this.#pending !== undefined || this.isForked || source.isPieceFull?.(this.position.revision)) return true;
     const waitingSinceMs = source.step === undefined ? this.#readMs : marks.firstSeenAfter(this.position);
     return (waitingSinceMs ?? nowMs) <= nowMs - shipAfterMs || this.#storedMs <= nowMs - idleMsMax;
   }
@@ -136,6 +136,7 @@ export class Shipping {
   /** Stores the changes since the last call, at most one segment of them. */
   async ship(): Promise<ShipResult> {
     const { source, marks, target, clock } = this.#context;
+    if (this.isForked) return 'forked';
     const isRetry = this.#pending !== undefined;
     if (this.#pending === undefined) {
       this.#readMs = clock.monotonicMs();
@@ -155,7 +156,8 @@ export class Shipping {
     this.#pending = undefined;
     this.#lastName = encoded.name;
     this.#storedMs = clock.monotonicMs();
-    this.tail = batch.tail;
+    // A listing may have added a rival meanwhile.
+    this.tail = { ...batch.tail, rivals: this.tail.rivals };
     this.shippedBytes += encoded.facts.rawBytes;
     marks.forget(this.position);
     this.#announce();
@@ -165,13 +167,17 @@ export class Shipping {
     return batch.isComplete && !isRetry ? 'current' : 'behind';
   }
 
-  /** Whether one of the timeline's segments proves that another cluster has written to it since this shipping began. */
-  async hasForeignSegment(segments: readonly Changes[]): Promise<boolean> {
+  /** Forgets what it has stored, unless that is among all segments of the timeline, or newer. */
+  forgetAllBut(segments: readonly Changes[]): void {
     const listed = new Set(segments.map(({ name }) => name));
     const listedRunMs = segments.at(-1)?.runMs ?? 0;
     for (const [name, runMs] of this.stored) if (runMs < listedRunMs && !listed.has(name)) this.stored.delete(name);
+  }
+
+  /** Whether one of these segments proves that another cluster has written to the timeline since this shipping began. */
+  async hasForeignSegment(segments: readonly Changes[]): Promise<boolean> {
     // A clone of a running machine has the same writer's id.
-    const others = segments.filter(({ name, end }) => !this.stored.has(name) && isBefore(this.#since, end));
+    const others = segments.filter(({ name, end }) => !this.stored.has(name) && isBefore(this.since, end));
     for (const segment of new Map(others.map((each) => [each.writer, each])).values()) {
       if (await this.#isForeign(segment)) return true;
     }

@@ -18,5 +18,7 @@ export interface WriterContext {
   /** The writer's id of 8 digits, and the first of them, which stand for the member. */
   readonly writer: string;
   readonly tag: string;
+  /** The folders of all base backups that this process has begun. */
+  readonly begunBases: Set<string>;
   readonly host: string | undefined;
 }

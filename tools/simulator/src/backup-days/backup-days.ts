@@ -16,6 +16,8 @@ const flushMs = 10_000;
 const settleMs = 9000;
 /** In calm hours, a clone and its original notice each other within a few ticks, in milliseconds. */
 const partingMsMax = 6 * periodMs;
+/** The end of a timeline is listed within this many milliseconds. */
+const auditMs = 18_000;
 /** The verifier waits up to six hours for a quiet time, and an hour after a failure. */
 const verifierPatienceMs = 8 * hourMs;
 /** Backups outlast `keepMs` by at most this: the time in which no writer ran, and steps of the clock. */
@@ -58,6 +60,7 @@ export class BackupDays {
       }
       await this.#checkHealing();
       if (world.random.oneIn(2)) await this.#runClone();
+      else await this.#runDyingClone();
     }
   }
 
@@ -292,6 +295,23 @@ export class BackupDays {
     await this.#calm(2 * partingMsMax);
     if (!random.oneIn(4)) await this.#chooseOver(clone);
     this.#clusters.pop()?.kill();
+  }
+
+  /** A clone of an idle cluster dies between its first changes and the head that would announce them. */
+  async #runDyingClone(): Promise<void> {
+    const { clock, target } = this.#world;
+    await clock.advance(settleMs);
+    const clone = await this.#main.clone(`c${this.models.length + 1}`);
+    if (clone === undefined) return;
+    const heads = [...target.objects].filter(([name]) => name.includes('.heads/'));
+    clone.churn();
+    const { version } = target;
+    for (let ms = 0; ms < settleMs && target.version === version; ms += 100) await clock.advance(100);
+    clone.kill();
+    for (const [name, { content }] of heads) await target.put(name, content);
+    this.#world.count('clones that die before their head');
+    await clock.advance(auditMs);
+    if (this.#main.leader?.process?.writer.status.missingMs === 0) await this.#checkNewest(false);
   }
 
   /** The operator makes the cluster the default, and then it is lost for a while. Its clone must not take its place. */

@@ -89,6 +89,13 @@ export const backupMutants: readonly Mutant[] = [
     'clones part ways',
   ),
   mutant(
+    'backup-trusts-the-head',
+    'the gauge stays green after a clone has stored a segment and died before its head',
+    ['writer/audit', 'await this.shipping.hasForeignSegment(segments);', ''],
+    days,
+    'a recovery point has its keys',
+  ),
+  mutant(
     'backup-restores-the-empty-cluster',
     'after a lost disk, a restore takes the cluster that began empty',
     ['restore/moment', 'if (rivals.length > 0) throw', 'if (false) throw'],

@@ -1,0 +1,137 @@
+import { SeededRandom, SimulatedDisk } from '@quorate/simulated-ports';
+import { describe, expect, it, vi } from 'vitest';
+import { readCatalogs } from './catalog/catalog.ts';
+import { newTimeline, segmentName } from './catalog/names.ts';
+import { FolderTarget } from './target/folder-target.ts';
+import { LoggedCluster } from './testdata/logged-cluster.ts';
+import { clusterId, compressionNow } from './testdata/small-cluster.ts';
+import { requestBase, requestDefault } from './verify/checks.ts';
+import { shippingFromNow } from './writer/begin-shipping.ts';
+import { listLatest } from './writer/latest-objects.ts';
+import { Marks } from './writer/marks.ts';
+
+const second = 1000;
+
+/** An idle cluster whose target has so many segments that it is listed only once in five minutes, and its clone. */
+async function cloned() {
+  const original = await LoggedCluster.create();
+  const clone = await LoggedCluster.create({ beside: original });
+  const { target, clock } = original;
+  for (let revision = 1; revision <= 3000; revision++) target.objects.set(nameAt(revision), new Uint8Array(0));
+  const first = original.start();
+  await clock.advance(2 * second);
+  first.stop();
+  // A writer with the same seed has the same id.
+  const writer = original.start({ random: new SeededRandom(101) });
+  for (const cluster of [original, clone]) cluster.put('shared', '');
+  await clock.advance(40 * second);
+  const [{ appliedIndex }, own] = [original, clone.requestAt];
+  clone.requestAt = (index) => (index <= appliedIndex ? original.requestAt(index) : own(index));
+  expect(writer.status).toMatchObject({ missingMs: 0, rivalTimelines: 0 });
+  return { original, clone, writer, target, clock };
+}
+
+const earlier = newTimeline(clusterId, 1, 0, '0000000a');
+
+function nameAt(after: number): string {
+  const positions = {
+    after,
+    to: after + 1,
+    start: { revision: after, step: 0 },
+    end: { revision: after + 1, step: 0 },
+  };
+  const times = { runMs: 0, fromMs: 0, mostMs: 0, toMs: 0, era: 0 };
+  return segmentName(
+    earlier,
+    { ...positions, ...times, authRevision: 0, rawBytes: 0, kind: 'exact', writer: '0000000a' },
+    0,
+  );
+}
+
+describe.each([
+  ['directory', 102],
+  ['running machine', 101],
+])('a clone of a %s that dies before its head', (_, seed) => {
+  it.each(['keys', 'roles', 'a base backup'])(
+    'turns the gauge red with %s, until the operator chooses',
+    async (what) => {
+      const { original, clone, writer, target, clock } = await cloned();
+      const isWithheld = (name: string) =>
+        name.includes('.heads/') || (what === 'a base backup' && name.includes('/segments/'));
+      const put = (name: string, content: Uint8Array) =>
+        isWithheld(name) ? Promise.resolve() : target.put(name, content);
+      const request = `${clusterId}/${(await readCatalogs(target))[0]?.history.id}/notes/base-1`;
+      const list = async (prefix: string) => [
+        ...(await target.list(prefix)),
+        ...(what === 'a base backup' ? [{ name: request, sizeBytes: 0 }] : []),
+      ];
+      if (what === 'roles') clone.setRole('of the clone');
+      else clone.put('of the clone', '');
+      const { get, has, remove, url } = target;
+      const reached = { url, put, list, get: get.bind(target), has: has.bind(target), remove: remove.bind(target) };
+      const dying = clone.start({ random: new SeededRandom(seed), target: reached });
+      await clock.advance(3 * second);
+      dying.stop();
+      expect((await original.restore()).content).toEqual(clone.content);
+      await clock.advance(18 * second);
+      expect(writer.status.missingMs).toBeGreaterThan(0);
+      await clock.advance(60 * second);
+      expect(writer.status.rivalTimelines).toBe(1);
+      await expect(original.restore()).rejects.toMatchObject({ code: 'ambiguous' });
+      await requestDefault(target, (await readCatalogs(target))[0]?.history ?? earlier, 1);
+      await clock.advance(60 * second);
+      expect(writer.status.missingMs).toBe(0);
+      expect((await original.restore()).content).toEqual(original.content);
+    },
+  );
+});
+
+it('a clone that begins a timeline and stores no head turns the gauge red', async () => {
+  const { original, clone, writer, target, clock } = await cloned();
+  await original.write(1);
+  await clock.advance(10 * second);
+  target.onPut = (name) => (name.includes('.heads/000003') ? new Error('not stored') : 0);
+  const dying = clone.start();
+  await clock.advance(3 * second);
+  dying.stop();
+  await expect(original.restore()).rejects.toMatchObject({ code: 'ambiguous' });
+  await clock.advance(18 * second);
+  expect(writer.status.missingMs).toBeGreaterThan(0);
+});
+
+it('a listing during the storing of a segment keeps a rival that it has found', async () => {
+  const { original, clock } = await cloned();
+  const { source, target } = original;
+  const format = { compression: compressionNow, random: new SeededRandom(1) };
+  const context = { source, target, clock, format, marks: new Marks(clock), memory: { value: {} }, writer: '0000000b' };
+  const shipping = await shippingFromNow(context as never, { history: earlier, runMs: 0, tail: { rivals: [] } });
+  target.onPut = () => 500;
+  const shipped = shipping.ship();
+  await clock.runTurns();
+  shipping.tail = { ...shipping.tail, rivals: ['found'] };
+  await clock.advance(second);
+  await shipped;
+  expect(shipping.tail.rivals).toEqual(['found']);
+});
+
+it('a writer does not take its own objects, or those of the leader before it, for a clone’s', async () => {
+  const { original, writer, target, clock } = await cloned();
+  await requestBase(target, (await readCatalogs(target))[0]?.history ?? earlier, 1);
+  await original.write(700);
+  writer.stop();
+  const next = original.start();
+  await original.write(100);
+  await clock.advance(10 * second);
+  for (const { status } of [writer, next]) expect(status).toMatchObject({ restarts: 0, rivalTimelines: 0 });
+  expect(next.status.missingMs).toBe(0);
+});
+
+it('the end of a timeline is listed without opening the files before it', async () => {
+  const disk = new SimulatedDisk();
+  const target = new FolderTarget(disk, '/backups');
+  for (let revision = 90; revision < 110; revision++) await target.put(nameAt(revision), new Uint8Array(0));
+  const open = vi.spyOn(disk, 'open');
+  const { segments } = await listLatest(target, earlier, 99);
+  expect(segments.map(({ after }) => after)).toEqual([99, 100, 101, 102, 103, 104, 105, 106, 107, 108, 109]);
+  expect(open).toHaveBeenCalledTimes(11);
+});
