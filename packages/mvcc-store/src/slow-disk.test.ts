@@ -11,12 +11,12 @@ const keys = 5_000;
 const everything = range('key', 'kez');
 
 /** A store whose values have to be read from a slow disk. */
-async function openOnSlowDisk() {
+async function openOnSlowDisk(padding = '') {
   const disk = new SimulatedDisk();
   await disk.makeDirectory('d');
   const open = () => Database.open({ disk, path: 'd/db' });
   const filled = await openTestStore({}, await open());
-  for (let i = 0; i < keys; i++) filled.store.put(put(`key${i}`, `value of ${i}`));
+  for (let i = 0; i < keys; i++) filled.store.put(put(`key${i}`, `value of ${i}${padding}`));
   await settle(filled.clock, filled.store.close());
   await settle(filled.clock, filled.store.backend.close());
   await filled.database.close();
@@ -47,6 +47,18 @@ it('nothing waits for the disk while a watcher is caught up', async () => {
   await clock.runUntil(() => hub.counts.slowWatchers === 0, 60_000);
   expect(hub.counts.events).toBe(keys);
   expect(disk.slowReads).toBeLessThan(10);
+});
+
+it('nothing waits for the disk while a watcher is caught up with previous values', async () => {
+  const { store, clock, disk } = await openOnSlowDisk('x'.repeat(2000));
+  const startRevision = store.revision + 1;
+  for (let i = 0; i < 1000; i++) store.put(put(`key${(i * 2_311) % keys}`, 'again'));
+  disk.slowReads = 0;
+  const hub = new WatchHub({ store, clock });
+  new Listener(hub).watch(1, 'key', 'kez', { startRevision, prevKv: true });
+  await clock.runUntil(() => hub.counts.slowWatchers === 0, 60_000);
+  expect(hub.counts.events).toBe(1000);
+  expect(disk.slowReads).toBeLessThan(20);
 });
 
 it('nothing waits for the disk while history is removed', async () => {

@@ -1,4 +1,4 @@
-import { isTombstoneKey, mainOf } from '@quorate/protocol';
+import { isTombstoneKey, mainOf, RangeRequest, type RequestOp } from '@quorate/protocol';
 import { limits } from '@quorate/sharing';
 import { keyTextOf } from '../history/record-reader.ts';
 import { encodeDeleted } from '../state/key-value.ts';
@@ -18,6 +18,9 @@ const sectionRevisionsMax = 100_000;
 /** A step ends after this many records or bytes of events. Either takes a few milliseconds. */
 const stepRecordsMax = 4_000;
 const stepBytesMax = 4 * 1024 * 1024;
+
+/** On a slow disk, the previous versions of this many records are fetched together. */
+const recordsAhead = 100;
 
 /**
  * A section of history, read for some watchers in steps from the first revision that one of them has not received. It
@@ -57,9 +60,35 @@ export class HistorySection {
     this.#end = Math.min(store.revision, first + sectionRevisionsMax - 1);
   }
 
-  /** Resolves when the disk has what `read` reads next; undefined if it need not wait. */
-  fetch(): Promise<void> | undefined {
-    return this.#sets ? undefined : this.#store.fetchHistory(this.lastRevision + 1);
+  /** Resolves when what `read` needs next is in memory, if the disk is slow. Never rejects. */
+  async fetch(): Promise<void> {
+    if (this.#sets !== undefined) return;
+    await this.#store.fetchHistory(this.lastRevision + 1);
+    if (this.#store.backend.isSlow && this.watchers.some(({ prevKv }) => prevKv))
+      await this.#store.fetchFor(this.#nextPreviousVersions(), false);
+  }
+
+  /** They are anywhere in the file. Read one in each step, they would come more slowly than new events. */
+  #nextPreviousVersions(): RequestOp[] {
+    const { backend } = this.#store;
+    const { slowReads } = backend;
+    const reads: RequestOp[] = [];
+    let records = 0;
+    try {
+      this.#store.visitHistory(this.lastRevision + 1, (recordKey, kv) => {
+        const key = keyTextOf(kv);
+        let isWanted = false;
+        this.#index.visit(key, (set) => {
+          isWanted ||= set.wantsPrevious;
+        });
+        const value = RangeRequest.create({ key: keyBytes(key), revision: mainOf(recordKey) - 1 });
+        if (isWanted) reads.push({ request: { case: 'requestRange', value } });
+        return ++records < recordsAhead && backend.slowReads === slowReads;
+      });
+    } catch {
+      // `read` gets the same error, and cancels the watchers.
+    }
+    return reads;
   }
 
   /** Reads some more. Returns false once the section is complete. Throws if a page with that history is damaged. */

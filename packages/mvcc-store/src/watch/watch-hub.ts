@@ -268,8 +268,9 @@ export class WatchHub {
     this.#isCatchingUp = true;
     const pace = this.#store.sharing.turns.pace();
     while (this.#behind.size > 0 || this.#section !== undefined) {
+      // Directly after a pass, while the disk is still known to be slow if that pass had to wait for it.
+      if (this.#store.backend.isSlow) await this.#section?.fetch();
       await pace.pause();
-      await this.#section?.fetch();
       this.#runPass();
     }
     this.#isCatchingUp = false;
