@@ -143,6 +143,11 @@ function corruptionChecks(
     clock: machine.clock,
     logger: machine.log.named('member/corruption.ts'),
     hashOf: (urls, revision, timeoutMs = hashMsMin) => network.peers.hashOf(urls, asker, revision, timeoutMs),
+    responds: (urls) =>
+      network.peers.view(urls, hashMsMin).then(
+        (view) => view !== 'founding',
+        () => false,
+      ),
     ranges: {
       canAnswer: (id) => isReachable(id) && announces(id, hashesRanges),
       hashOf: (urls, question, timeoutMs = rangeTimeoutMs) => network.peers.hashOf(urls, asker, question, timeoutMs),

@@ -34,6 +34,8 @@ export interface ComparisonOptions {
    * answer in time: within `timeoutMs` if that is given.
    */
   readonly hashOf: (urls: readonly string[], revision: number, timeoutMs?: number) => Promise<MemberHash>;
+  /** Whether another member responds to its peers at all. If absent, every member is assumed to. */
+  readonly responds?: (urls: readonly string[]) => Promise<boolean>;
 }
 
 /** A verdict, and what it rests on. */
@@ -89,8 +91,8 @@ export class Comparison {
 
   /**
    * Compares all keys by the members' running sums, for which nobody reads the database again. This member's sum is
-   * from the file, as it was read at the start. Resolves with undefined if a member differs or gives no sum: that
-   * proves nothing, and {@link ofAllKeys} must decide.
+   * from the file, as it was read at the start. Resolves with undefined if a member differs, or runs and gives no
+   * sum: that proves nothing, and {@link ofAllKeys} must decide.
    */
   async ofSums(
     sumOf: (urls: readonly string[], question: RangeQuestion) => Promise<MemberHash>,
@@ -100,16 +102,19 @@ export class Comparison {
     const { revision, compactRevision } = store;
     const { copy } = databaseNotes;
     const own = await store.hashRange({ from: 0, to: revision, floor: 0, summed: 1 });
-    let compactedLater = 0;
-    const ask = async (peer: ClusterMember) => {
-      const answer = await sumOf(peer.peerUrls, { ...own, index, revision });
+    /** The members with which no other hash could be compared either. */
+    let incomparable = 0;
+    const ask = async ({ peerUrls }: ClusterMember) => {
+      const answer = await sumOf(peerUrls, { ...own, index, revision }).catch(async (error) => {
+        if ((await this.#options.responds?.(peerUrls)) === false) incomparable++;
+        throw error;
+      });
       if (answer.compactRevision === compactRevision) return answer;
-      // No other hash could be compared either.
-      if (answer.compactRevision > compactRevision) compactedLater++;
+      if (answer.compactRevision > compactRevision) incomparable++;
       throw new Error(`it is compacted at revision ${answer.compactRevision}, and this member at ${compactRevision}`);
     };
     const compared = await this.#gather({ own: Promise.resolve({ ...own, hashRevision: revision }), ask });
-    if (compared.differingIds.length > 0 || compared.errors.length > compactedLater) return undefined;
+    if (compared.differingIds.length > 0 || compared.errors.length > incomparable) return undefined;
     if (compared.independentIds.includes(id)) await databaseNotes.confirm(copy);
     return compared;
   }

@@ -16,9 +16,10 @@ function compare(cluster: RepairingCluster, { member }: TestMember): CorruptionC
     clock: cluster.clock,
     logger: silentLogger,
     hashOf: async (urls, revision) => at(urls).hashForPeer(revision),
+    responds: async ([url]) => cluster.running.some(({ id }) => memberOf(id).peerUrls[0] === url),
     ranges: {
       canAnswer: (id) => running(id) !== undefined,
-      hashOf: (urls, question) => at(urls).agreement.answer(question),
+      hashOf: async (urls, question) => at(urls).agreement.answer(question),
     },
   });
   checks.start();
@@ -171,4 +172,25 @@ it('a start compares running sums, and has the databases read only if they diffe
   await late.start();
   await expect(cluster.finish(compare(cluster, late).compareWithPeers())).rejects.toThrow('found data inconsistency');
   expect(hashKv).toHaveBeenCalled();
+});
+
+it.each([1, 2])('a start has no database read because %i of the others are down', async (down) => {
+  const cluster = await started();
+  const [late, ...others] = cluster.members as Three;
+  for (const member of [late, ...others.slice(0, down)]) await member.stop();
+  await late.start();
+  const hashKv = vi.spyOn(late.member.state.store, 'hashKv');
+  await cluster.finish(compare(cluster, late).compareWithPeers());
+  expect(hashKv).not.toHaveBeenCalled();
+});
+
+it('a start has the databases read if a running member gives no sum', async () => {
+  const cluster = await started();
+  const [late, other] = cluster.members as Three;
+  vi.spyOn(other.member.agreement, 'answer').mockRejectedValue(new Error('404 page not found'));
+  const hashKv = vi.spyOn(other.member, 'hashForPeer');
+  await late.stop();
+  await late.start();
+  await cluster.finish(compare(cluster, late).compareWithPeers());
+  expect(hashKv).toHaveBeenCalledOnce();
 });
