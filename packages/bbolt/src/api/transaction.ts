@@ -32,9 +32,9 @@ export interface ReadTransaction extends Disposable {
    * All entries of a top-level bucket that has no nested buckets, in order, several leaves at a time. Use it to read
    * everything once: it reads far ahead and bypasses the cache. Yields nothing if the bucket does not exist. Leaves,
    * and views of them, are valid until the next ones are requested. With `from`, it begins with the leaf where that key
-   * belongs.
+   * belongs. From the `'end'`, the leaves come in descending order.
    */
-  scan(bucket: BucketName, from?: Uint8Array): AsyncGenerator<readonly Leaf[]>;
+  scan(bucket: BucketName, from?: Uint8Array | 'end'): AsyncGenerator<readonly Leaf[]>;
   /** The names of the top-level buckets, in order. */
   bucketNames(): Uint8Array[];
   /** Ends the transaction. May be called twice. */

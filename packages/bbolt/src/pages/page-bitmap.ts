@@ -45,19 +45,19 @@ export class PageBitmap {
   /** The first of `span` consecutive pages that are all in the set, at or after `from` and before `to`. */
   findRun(span: number, from: number, to: number): number | undefined {
     let run = 0;
-    for (let id = from; id < to; id++) {
-      if ((id & 31) === 0 && (this.#words[id >>> 5] ?? 0) === 0) {
-        run = 0;
-        id += 31;
-      } else if (this.has(id)) {
-        run++;
-        if (run === span) {
-          return id - span + 1;
-        }
-      } else {
-        run = 0;
-      }
+    for (let id = from; id < to; ) {
+      // One step covers all following pages of this word that are in the set too, or are not in it either.
+      const rest = (this.#words[id >>> 5] ?? 0) >>> (id & 31);
+      const isIn = (rest & 1) === 1;
+      const length = Math.min(trailingZeros(isIn ? ~rest : rest), 32 - (id & 31), to - id);
+      id += length;
+      run = isIn ? run + length : 0;
+      if (run >= span) return id - run;
     }
     return undefined;
   }
+}
+
+function trailingZeros(word: number): number {
+  return word === 0 ? 32 : 31 - Math.clz32(word & -word);
 }

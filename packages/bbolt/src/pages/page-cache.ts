@@ -4,12 +4,6 @@ import { endsWithin, Page, pageLength } from './page.ts';
 import { PageAllocator, SpareMemory } from './page-memory.ts';
 import { SpanGuess } from './span-guess.ts';
 
-/**
- * Pages per chunk of the page table, as a power of two: large enough to keep the list of chunks short, small enough for
- * a sparse file.
- */
-const chunkBits = 10;
-const chunkMask = (1 << chunkBits) - 1;
 /** Memory overhead per page in bytes, for the objects around its content. */
 const pageOverheadBytes = 500;
 
@@ -60,7 +54,7 @@ export class PageCache implements PageSource {
   /** Pages read synchronously although the disk was slow. */
   slowReads = 0;
   #bytes = 0;
-  readonly #chunks: (Page | undefined)[][] = [];
+  readonly #pages = new Map<number, Page>();
   /** Pages that may be evicted, in no particular order, and the hand of the clock algorithm. */
   readonly #evictable: Page[] = [];
   #hand = 0;
@@ -94,7 +88,7 @@ export class PageCache implements PageSource {
    * The page with that id, read synchronously from the file if it is not cached. Throws `corrupt` or the disk's error.
    */
   page(id: number, checksum: number, isTransient = false): Page {
-    const page = this.#chunks[id >>> chunkBits]?.[id & chunkMask];
+    const page = this.#pages.get(id);
     if (page !== undefined) {
       if (isTransient && isLargeLeaf(page)) return page;
       page.referenced = true;
@@ -111,14 +105,14 @@ export class PageCache implements PageSource {
 
   /** The page if it is in memory. */
   peek(id: number): Page | undefined {
-    const page = this.#chunks[id >>> chunkBits]?.[id & chunkMask];
+    const page = this.#pages.get(id);
     if (page !== undefined) page.seen = true;
     return page;
   }
 
   /** Like `peek`, for a caller that keeps no view of the page's bytes. */
   peekTransient(id: number): Page | undefined {
-    return this.#chunks[id >>> chunkBits]?.[id & chunkMask];
+    return this.#pages.get(id);
   }
 
   /** Like `page`, but does not add the page to the cache. For reading everything once. */
@@ -158,7 +152,7 @@ export class PageCache implements PageSource {
   /** Removes a page that has become free. */
   drop(id: number): void {
     if (this.#transient?.id === id) this.#transient = undefined;
-    const page = this.#chunks[id >>> chunkBits]?.[id & chunkMask];
+    const page = this.#pages.get(id);
     if (page !== undefined) {
       this.#remove(page);
     }
@@ -180,18 +174,7 @@ export class PageCache implements PageSource {
 
   #insert(page: Page): void {
     this.drop(page.id);
-    const index = page.id >>> chunkBits;
-    let chunk = this.#chunks[index];
-    if (chunk === undefined) {
-      chunk = new Array(chunkMask + 1).fill(undefined);
-      while (this.#chunks.length < index) {
-        this.#chunks.push([]);
-      }
-      this.#chunks[index] = chunk;
-    } else if (chunk.length === 0) {
-      chunk.push(...new Array(chunkMask + 1).fill(undefined));
-    }
-    chunk[page.id & chunkMask] = page;
+    this.#pages.set(page.id, page);
     this.#bytes += pageOverheadBytes;
     if (page.memory.pagesHeld++ === 0) {
       this.#bytes += page.memory.buffer.byteLength;
@@ -213,7 +196,7 @@ export class PageCache implements PageSource {
       }
       page.evictionIndex = -1;
     }
-    (this.#chunks[page.id >>> chunkBits] as (Page | undefined)[])[page.id & chunkMask] = undefined;
+    this.#pages.delete(page.id);
     this.#bytes -= pageOverheadBytes;
     if (--page.memory.pagesHeld === 0) {
       this.#bytes -= page.memory.buffer.byteLength;

@@ -53,6 +53,20 @@ it.each(['memory', 'file'])('a scan gives all entries of a moment in order, from
   await database.close();
 });
 
+it('a scan from the end gives the leaves of a tree of three levels in descending order', async () => {
+  const database = await Database.open({ disk: new SimulatedDisk(), path: '/db', cacheBytes: 100_000 });
+  const expected = await fill(database, 40_000);
+  {
+    using transaction = database.beginRead();
+    const keys: string[] = [];
+    for await (const leaves of transaction.scan('all', 'end')) {
+      for (const leaf of leaves) for (let at = leaf.count - 1; at >= 0; at--) keys.push(`${Buffer.from(leaf.key(at))}`);
+    }
+    expect(keys).toEqual(expected.map((entry) => entry.slice(0, 8)).reverse());
+  }
+  await database.close();
+});
+
 it('a scan of large, scattered leaves waits for the disk far less often than once a leaf', async () => {
   const disk = new SimulatedDisk();
   const database = await Database.open({ disk, path: '/db', cacheBytes: 100_000 });

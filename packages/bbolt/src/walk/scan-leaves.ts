@@ -5,14 +5,14 @@ import { circle, depthMax } from '../tree/tree.ts';
 import { PageReader } from './page-reader.ts';
 
 /**
- * The leaves under a page in order, from that of the key `start` on, several at a time, bypassing the cache. Throws
- * `corrupt` or the disk's error.
+ * The leaves under a page in order, from that of the key `start` on or backwards from the end, several at a time,
+ * bypassing the cache. Throws `corrupt` or the disk's error.
  */
 export async function* scanLeaves(
   store: PageStore,
   highWater: number,
   root: Page,
-  start?: Uint8Array,
+  start?: Uint8Array | 'end',
 ): AsyncGenerator<readonly Page[]> {
   if (root.isLeaf) yield [root];
   else yield* readAhead(leavesUnder(store, new PageReader(store.cache, store.file, highWater), root, 0, start));
@@ -40,12 +40,13 @@ async function* leavesUnder(
   reader: PageReader,
   branch: Page,
   depth: number,
-  start: Uint8Array | undefined,
+  start: Uint8Array | 'end' | undefined,
 ): AsyncGenerator<readonly Page[]> {
   if (depth > depthMax) throw circle(branch.id);
-  for (let from = start === undefined ? 0 : branch.childIndexFor(start); from < branch.count; ) {
+  const child = (index: number) => branch.childReference(start === 'end' ? branch.count - 1 - index : index);
+  for (let from = start instanceof Uint8Array ? branch.childIndexFor(start) : 0; from < branch.count; ) {
     const to = Math.min(branch.count, from + reader.batchPages);
-    const children = Array.from({ length: to - from }, (_, index) => branch.childReference(from + index));
+    const children = Array.from({ length: to - from }, (_, index) => child(from + index));
     const pages = (await reader.fetch(children)).map((page) => {
       if (!(page instanceof DatabaseError)) return page;
       const error = damagedFile(store.file?.path, page.message, { cause: page });

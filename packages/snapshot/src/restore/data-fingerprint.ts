@@ -31,14 +31,18 @@ export async function dataFingerprint(transaction: ReadTransaction, pause: () =>
   const keys = createHash('sha256');
   const survivors = new Survivors();
   let bytes = 0;
-  for (let found = cursor?.last(); cursor && found; found = cursor.prev()) {
-    const { key, value = noBytes } = cursor;
-    // A restore that raises the revision leaves an empty record behind.
-    if (value.length > 0 && (mainOf(key) > compacted || survivors.includes(key, value))) addPair(keys, key, value);
-    bytes += key.length + value.length;
-    if (bytes < sliceBytes) continue;
-    bytes = 0;
-    await pause();
+  for await (const leaves of transaction.scan('key', 'end')) {
+    for (const leaf of leaves) {
+      for (let index = leaf.count - 1; index >= 0; index--) {
+        const [key, value] = [leaf.key(index), leaf.value(index)];
+        // A restore that raises the revision leaves an empty record behind.
+        if (value.length > 0 && (mainOf(key) > compacted || survivors.includes(key, value))) addPair(keys, key, value);
+        bytes += key.length + value.length;
+        if (bytes < sliceBytes) continue;
+        bytes = 0;
+        await pause();
+      }
+    }
   }
   return fingerprintOf(transaction, { revision, compacted }, keys);
 }
