@@ -15,6 +15,7 @@ import (
 	"sync"
 	"syscall"
 	"time"
+	"unsafe"
 
 	"go.etcd.io/bbolt"
 	"go.etcd.io/etcd/api/v3/mvccpb"
@@ -85,10 +86,13 @@ func writeRecords(path string, k *kind, order []int) {
 	must(0, db.Sync())
 }
 
-// chill drops the files below the cluster's folder from the page cache. A running etcd keeps its database, because it has mapped it.
+// chill drops the files below the cluster's folder from the page cache.
 func (c *cluster) chill() {
 	if *gigabytes == 0 {
 		return
+	}
+	for _, m := range c.members {
+		pageOut(m.cmd.Process.Pid, c.database(m))
 	}
 	filepath.WalkDir(c.dir, func(path string, _ os.DirEntry, _ error) error {
 		if file, err := os.Open(path); err == nil {
@@ -97,6 +101,31 @@ func (c *cluster) chill() {
 		}
 		return nil
 	})
+}
+
+// pageOut evicts a file that a process has mapped, as etcd has its database. The system ignores other advice for such a file.
+func pageOut(pid int, path string) {
+	process, err := unix.PidfdOpen(pid, 0)
+	if err != nil {
+		return // It has been killed.
+	}
+	defer unix.Close(process)
+	maps, _ := os.ReadFile(fmt.Sprintf("/proc/%d/maps", pid))
+	for _, line := range strings.Split(string(maps), "\n") {
+		if !strings.HasSuffix(line, must(filepath.Abs(path))) {
+			continue
+		}
+		var from, to uint64
+		must(fmt.Sscanf(line, "%x-%x", &from, &to))
+		// One call takes less than 2 GiB.
+		for ; from < to; from += 1 << 30 {
+			piece := [2]uint64{from, min(to-from, 1<<30)}
+			_, _, errno := unix.Syscall6(unix.SYS_PROCESS_MADVISE, uintptr(process), uintptr(unsafe.Pointer(&piece)), 1, unix.MADV_PAGEOUT, 0, 0)
+			if errno == unix.EPERM {
+				panic("a cold page cache for etcd needs root")
+			}
+		}
+	}
 }
 
 func metric(m *member, name string) float64 {
