@@ -7,7 +7,7 @@ import { LoggedCluster } from './testdata/logged-cluster.ts';
 import { clusterId, compressionNow } from './testdata/small-cluster.ts';
 import { requestBase, requestDefault } from './verify/checks.ts';
 import { shippingFromNow } from './writer/begin-shipping.ts';
-import { listLatest } from './writer/latest-objects.ts';
+import { hasNextTimeline, listLatest } from './writer/latest-objects.ts';
 import { Marks } from './writer/marks.ts';
 
 const second = 1000;
@@ -99,6 +99,56 @@ it('a clone that begins a timeline and stores no head turns the gauge red', asyn
   expect(writer.status.missingMs).toBeGreaterThan(0);
 });
 
+it('a clone that has only held elections does not hide a later change of roles', async () => {
+  const { original, clone, writer, clock } = await cloned();
+  const { appliedIndex, requestAt } = clone;
+  clone.requestAt = (index) => (index > appliedIndex ? new Uint8Array(0) : requestAt(index));
+  clone.appliedIndex += 2;
+  const dying = clone.start();
+  await clock.advance(3 * second);
+  dying.stop();
+  original.setRole('of the original');
+  await clock.advance(30 * second);
+  expect(writer.status.rivalTimelines).toBe(1);
+  await expect(original.restore()).rejects.toMatchObject({ code: 'ambiguous' });
+});
+
+it('an overruled clone that adds a segment without a head to its timeline turns the gauge red', async () => {
+  const { original, clone, writer, target, clock } = await cloned();
+  const [own] = await readCatalogs(target);
+  await original.write(10);
+  const first = clone.start();
+  await clone.write(10);
+  first.stop();
+  await requestDefault(target, own?.history ?? earlier, 1);
+  await clock.advance(90 * second);
+  expect(writer.status.missingMs).toBe(0);
+  target.onPut = (name) => (name.includes('.heads/000003') ? new Error('not stored') : 0);
+  const dying = clone.start();
+  await clone.write(3);
+  dying.stop();
+  await expect(original.restore()).rejects.toMatchObject({ code: 'ambiguous' });
+  await clock.advance(18 * second);
+  expect(writer.status.missingMs).toBeGreaterThan(0);
+});
+
+it('a cluster that began empty and has the same last record does not continue the timeline', async () => {
+  const original = await LoggedCluster.create();
+  const empty = await LoggedCluster.create({ beside: original });
+  const first = original.start();
+  original.put('old', '');
+  empty.put('new', '');
+  for (const cluster of [original, empty]) cluster.put('same', '');
+  await original.clock.advance(10 * second);
+  first.stop();
+  for (let count = 0; count < 10; count++) empty.put('later', '');
+  const { requestAt } = empty;
+  empty.requestAt = (index) => (index > 10 ? requestAt(index) : undefined);
+  empty.start();
+  await empty.clock.advance(10 * second);
+  await expect(empty.restore()).rejects.toMatchObject({ code: 'ambiguous' });
+});
+
 it('a listing during the storing of a segment keeps a rival that it has found', async () => {
   const { original, clock } = await cloned();
   const { source, target } = original;
@@ -126,12 +176,14 @@ it('a writer does not take its own objects, or those of the leader before it, fo
   expect(next.status.missingMs).toBe(0);
 });
 
-it('the end of a timeline is listed without opening the files before it', async () => {
+it('the end of a timeline is listed without opening other files', async () => {
   const disk = new SimulatedDisk();
   const target = new FolderTarget(disk, '/backups');
   for (let revision = 90; revision < 110; revision++) await target.put(nameAt(revision), new Uint8Array(0));
+  await target.put(`${clusterId}/1700000000000-0000000a/changes/of-format-1`, new Uint8Array(0));
   const open = vi.spyOn(disk, 'open');
   const { segments } = await listLatest(target, earlier, 99);
   expect(segments.map(({ after }) => after)).toEqual([99, 100, 101, 102, 103, 104, 105, 106, 107, 108, 109]);
+  expect(await hasNextTimeline(target, earlier)).toBe(false);
   expect(open).toHaveBeenCalledTimes(11);
 });

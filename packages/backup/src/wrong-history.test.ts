@@ -167,8 +167,17 @@ describe('between two listings of a large target', () => {
   });
 });
 
+/** Both apply the same entries, so that no milestone tells them apart for the next hundred. */
+function passMilestones(original: LoggedCluster, clone: LoggedCluster): void {
+  const [shared, own] = [original.requestAt, clone.requestAt];
+  for (const cluster of [original, clone]) cluster.appliedIndex = 128;
+  clone.requestAt = (index) => (index <= 128 ? shared(index) : own(index));
+  clone.restart();
+}
+
 it('a writer that continues a timeline without proof from the log stores all of its roles', async () => {
   const { original, clone } = await twins();
+  passMilestones(original, clone);
   await backUp(original, async () => original.setRole('of the original'));
   for (const name of ['of the clone', 'later']) clone.setRole(name);
   const { requestAt, appliedIndex } = clone;
@@ -233,6 +242,7 @@ describe("a segment of a running machine's clone, which has the same writer's id
   async function withClonedSegment(seconds: number) {
     const { original, clone, clock, target } = await twins();
     const random = { bytes: (count: number) => new Uint8Array(count) };
+    passMilestones(original, clone);
     await backUp(original);
     for (let count = 0; count < 25; count++) clone.put('of', 'the clone');
     const arrive = await heldBack(clone, () => backUp(clone, undefined, { random }));

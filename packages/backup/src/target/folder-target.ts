@@ -52,9 +52,7 @@ export class FolderTarget implements BackupTarget {
   }
 
   async *listInPages(prefix: string, after = ''): AsyncGenerator<readonly StoredObject[]> {
-    for await (const page of this.#pagesBelow(prefix.slice(0, prefix.lastIndexOf('/') + 1), after)) {
-      yield page.filter(({ name }) => name.startsWith(prefix));
-    }
+    yield* this.#pagesBelow(prefix.slice(0, prefix.lastIndexOf('/') + 1), prefix, after);
   }
 
   async remove(names: readonly string[]): Promise<void> {
@@ -73,16 +71,18 @@ export class FolderTarget implements BackupTarget {
   }
 
   /** The files below a folder, whose name ends with `/` unless it is empty. Segments are stored in between. */
-  async *#pagesBelow(folder: string, after: string): AsyncGenerator<readonly StoredObject[]> {
+  async *#pagesBelow(folder: string, prefix: string, after: string): AsyncGenerator<readonly StoredObject[]> {
     const [first = ''] = after.startsWith(folder) ? after.slice(folder.length).split('/') : [];
+    const start = prefix.slice(folder.length);
+    const isWanted = (name: string) => name >= first && name.startsWith(start) && !unfinished.test(name);
     const pages = this.#namesIn(this.#pathOf(folder));
     const next = async () => (await this.#gate.run(() => pages.next())).value;
     try {
       for (let names = await next(); names !== undefined; names = await next()) {
         const found: StoredObject[] = [];
-        for (const name of names.filter((each) => each >= first && !unfinished.test(each))) {
+        for (const name of names.filter(isWanted)) {
           const size = await this.#gate.run(() => this.#sizeOf(this.#pathOf(`${folder}${name}`)));
-          if (size === 'directory') yield* this.#pagesBelow(`${folder}${name}/`, after);
+          if (size === 'directory') yield* this.#pagesBelow(`${folder}${name}/`, prefix, after);
           else if (size !== undefined) found.push({ name: `${folder}${name}`, sizeBytes: size });
         }
         yield found;

@@ -2,13 +2,20 @@ import { parentOf } from '@quorate/ports';
 import { Gate } from '@quorate/sharing';
 import { type Catalog, isSuspect, newestKnown, readOutlines, segmentCountOf, sizeOf } from '../catalog/catalog.ts';
 import type { Copy } from '../catalog/listed-bases.ts';
-import { baseRequestPrefix, defaultRequestPrefix, type History, notesPrefix, writerOfBase } from '../catalog/names.ts';
+import {
+  baseRequestPrefix,
+  defaultRequestPrefix,
+  type History,
+  isFormat1,
+  notesPrefix,
+  writerOfBase,
+} from '../catalog/names.ts';
 import { hasWritten } from '../catalog/plan.ts';
 import { isBefore, type Position } from '../catalog/position.ts';
 import { currentTimelines, type Window, windowsOf } from '../catalog/spans.ts';
 import { otherBranchesOf } from '../restore/rivals.ts';
 import { type Left, newestRunMs, overlapsWithItself } from './begin-shipping.ts';
-import { readHeads } from './heads.ts';
+import { readHeads, timelinesMax } from './heads.ts';
 import { hasNextTimeline, listLatest } from './latest-objects.ts';
 import { hasForeignBase, relationTo } from './own-timeline.ts';
 import type { Shipping } from './shipping.ts';
@@ -17,7 +24,7 @@ import type { WriterContext } from './writer-context.ts';
 /** How often the timeline's notes and end, and the heads of other timelines are read, in milliseconds. */
 const notesEveryMs = 15_000;
 /** The end is listed less often if it has very many objects, or a folder must be searched for them. */
-const latestMsPerObject = 25;
+const latestMsPerObject = 3;
 const latestMsPerSegment = 0.1;
 /** The end begins where shipping was at least this many milliseconds ago, because a clone's object may arrive late. */
 const latestMsMin = 60_000;
@@ -87,6 +94,8 @@ export class Audit {
   #latestBases: readonly string[] = [];
   /** By the last listing. */
   #newestHistory: History | undefined;
+  /** Timelines that no restore takes, unless their cluster writes again, and where their last segments begin. */
+  #dormant: readonly { readonly history: History; readonly revision: number }[] = [];
   #segmentCount = 0;
   #latestAtMs = 0;
   #notesAtMs = 0;
@@ -127,9 +136,7 @@ export class Audit {
     if (clock.monotonicMs() < this.#listAtMs) {
       const notes = await target.list(notesPrefix(this.shipping.history));
       for await (const { history, segment } of readHeads(this.#context, this.shipping.history)) {
-        if (segment.runMs > (this.#knownRunMs.get(history.id) ?? -1)) this.#listAtMs = 0;
-        // A head may have outlived its segment, and must not cause a listing each time.
-        this.#learn(history, segment.runMs);
+        this.#notice(history, segment.runMs);
       }
       if (clock.monotonicMs() >= this.#latestAtMs) await this.#readLatest();
       this.#notesAtMs = clock.monotonicMs() + notesEveryMs;
@@ -155,6 +162,12 @@ export class Audit {
       for (const each of catalogs) this.#learn(each.history, newestKnown(each).runMs);
       // These count as rivals already, however much they write.
       for (const each of currentTimelines(catalogs)) this.#learn(each.history, Number.POSITIVE_INFINITY);
+      this.#dormant = catalogs
+        .filter(
+          (each) => each !== own && !isFormat1(each.history) && Number.isFinite(this.#knownRunMs.get(each.history.id)),
+        )
+        .slice(0, timelinesMax)
+        .map(({ history, changes }) => ({ history, revision: changes.at(-1)?.after ?? 0 }));
       const wasWhole = isWhole(this.coverage);
       const coverage = coverageOf(catalogs, { history, position, shippedBytes, writer });
       this.coverage = branches ? { ...coverage, isInDoubt: true } : coverage;
@@ -183,10 +196,22 @@ export class Audit {
     if (bases.some((name) => !known.includes(name) && !begunBases.has(parentOf(name)))) this.#listAtMs = 0;
     if (await hasNextTimeline(target, this.#newestHistory ?? history)) this.#listAtMs = 0;
     this.#latestBases = bases;
+    let othersCount = 0;
+    for (const other of this.#dormant) {
+      const latest = await listLatest(target, other.history, other.revision);
+      for (const segment of latest.segments) this.#notice(other.history, segment.runMs);
+      othersCount += latest.count;
+    }
     if (nowMs - this.#latest.sinceMs >= latestMsMin) {
       this.#latest = { revision: this.#latest.next, next: position.revision, sinceMs: nowMs };
     }
-    this.#latestAtMs = nowMs + latestMsPerObject * count + latestMsPerSegment * this.#segmentCount;
+    this.#latestAtMs = nowMs + latestMsPerObject * (count + othersCount) + latestMsPerSegment * this.#segmentCount;
+  }
+
+  /** A new segment in another timeline causes a listing, but only one: a head may have outlived its segment. */
+  #notice(history: History, runMs: number): void {
+    if (runMs > (this.#knownRunMs.get(history.id) ?? -1)) this.#listAtMs = 0;
+    this.#learn(history, runMs);
   }
 
   #learn({ id }: History, runMs: number): void {
@@ -195,10 +220,10 @@ export class Audit {
 
   /** What would make a restore ask: a clone's segments, or others that the next base backup makes irrelevant. */
   async #otherBranches(own: Catalog): Promise<'forked' | 'stray' | undefined> {
-    const { source, isResponsible } = this.#context;
+    const { isResponsible } = this.#context;
     const others = await otherBranchesOf(own, this.#context, this.#agreeing);
     for (const { end } of others) {
-      const relation = end && (await relationTo(source, end));
+      const relation = end && (await relationTo(this.#context, end));
       this.shipping.isForked ||= (relation === 'foreign' || relation === 'unknown') && isResponsible();
       if (this.shipping.isForked) return 'forked';
     }

@@ -92,7 +92,7 @@ export async function shippingFromHead(
     runMs = Math.max(runMs, segment.runMs);
     const end = await readSegmentEnd(history, segment, context).catch(ignoreUnreadable);
     if (end === undefined || !isLater(history, left)) return undefined;
-    if ((await relationTo(context.source, end)) !== 'own') continue;
+    if ((await relationTo(context, end)) !== 'own') continue;
     // The source may be a clone with a timeline of its own, unless it remembers this one.
     if (end.summary?.chosen !== undefined && context.memory.value.timelineId !== history.id) return undefined;
     const notes = (await context.target.list(notesPrefix(history))).map(({ name }) => name);
@@ -255,7 +255,7 @@ async function evidenceOn(
   const { source, memory } = context;
   const { stamp, rivals = [], chosen } = end?.summary ?? {};
   const isBehind = () => source.revision < newestKnown(catalog).end.revision;
-  const relation = end ? await relationTo(source, end) : isBehind() ? 'foreign' : 'unknown';
+  const relation = end ? await relationTo(context, end) : isBehind() ? 'foreign' : 'unknown';
   const isUnreadable = end === undefined && !isFormat1(catalog.history);
   const isRemembered = memory.value.timelineId === catalog.history.id;
   const isUnstamped = !isUnreadable && stamp === undefined && end?.segment.kind !== 'polled';

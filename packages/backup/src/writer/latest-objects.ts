@@ -33,7 +33,7 @@ export async function listLatest(target: BackupTarget, history: History, revisio
 
 /** Whether a timeline has been begun after this one, even if it has no head. */
 export async function hasNextTimeline(target: BackupTarget, history: History): Promise<boolean> {
-  const prefix = nextTimelinePrefix(history);
-  for await (const page of pagesOf(target, prefix, prefix)) if (page.some(({ name }) => parseName(name))) return true;
+  for await (const page of pagesOf(target, nextTimelinePrefix(history)))
+    if (page.some(({ name }) => parseName(name))) return true;
   return false;
 }

@@ -41,6 +41,8 @@ export interface Reading {
 
 export interface OwnTimelineOptions extends Reading {
   readonly source: BackupSource;
+  /** Has the milestones from before the source's start. */
+  readonly memory?: WriterContext['memory'];
 }
 
 /**
@@ -60,7 +62,7 @@ export async function findOwnTimeline(
       const isOfOthers = error instanceof UnencryptedError || (index > 0 && error.code === 'key');
       if (!isOfOthers) throw error;
     });
-    if (end === undefined || (await relationTo(options.source, end)) !== 'own') continue;
+    if (end === undefined || (await relationTo(options, end)) !== 'own') continue;
     if (end.summary?.chosen === undefined) return end;
     if (end.summary.chosen !== chosen?.summary?.chosen) chosen = end;
   }
@@ -115,16 +117,19 @@ export async function hasForeignBase(context: WriterContext, bases: readonly Cop
   return bases.some(isAhead) && isResponsible();
 }
 
-export async function relationTo(source: BackupSource, end: SegmentEnd): Promise<Relation> {
-  const relation = await relationNow(source, end);
+export async function relationTo(
+  own: Pick<OwnTimelineOptions, 'source' | 'memory'>,
+  end: SegmentEnd,
+): Promise<Relation> {
+  const relation = await relationNow(own, end);
   if (relation === 'own') return relation;
   // A new leader may not have applied all that the one before has stored.
-  await source.catchUp?.();
-  return relationNow(source, end);
+  await own.source.catchUp?.();
+  return relationNow(own, end);
 }
 
 async function relationNow(
-  source: BackupSource,
+  { source, memory }: Pick<OwnTimelineOptions, 'source' | 'memory'>,
   { history, segment, summary, lastRecord }: SegmentEnd,
 ): Promise<Relation> {
   const view = await source.open();
@@ -133,6 +138,10 @@ async function relationNow(
     const isInLog = summary?.stamp && source.hasApplied?.(summary.stamp);
     const step = (isAlike ? view.step : undefined) ?? segment.end.step;
     if (isInLog === false) return 'foreign';
+    // Two clusters that began empty may have the same last record, because their clients do the same.
+    const known = { ...memory?.value.milestones, ...source.milestones?.() };
+    const differs = ([index, crc]: [string, number]) => index in known && known[index] !== crc;
+    if (!isInLog && Object.entries(summary?.milestones ?? {}).some(differs)) return 'foreign';
     if (isBefore({ revision: view.revision, step }, segment.end)) return isInLog ? 'related' : 'foreign';
     if (lastRecord === undefined) {
       // Only a log tells a cluster from another one that had no keys yet. Without a log, every cluster continues that.

@@ -204,15 +204,25 @@ export class Shipping {
   async #hasForeignHead(): Promise<boolean> {
     const head = await readHead(this.#context, headName(this.history));
     if (head === undefined || head.name === this.#announcedName || head.name === this.#lastName) return false;
-    return !(head.stamp && this.#context.source.hasApplied?.(head.stamp)) && this.#isForeign(head.segment);
+    const isApplied = head.stamp && this.#context.source.hasApplied?.(head.stamp);
+    return (!isApplied || this.#isAhead(head.segment)) && this.#isForeign(head.segment);
+  }
+
+  /** Entries without a request, such as those of a clone's elections, show in no stamp. */
+  #isAhead({ kind, end }: Changes): boolean {
+    const { source } = this.#context;
+    return kind !== 'polled' && source.stamp?.() !== undefined && end.step > (source.step ?? 0);
   }
 
   async #isForeign(segment: Changes): Promise<boolean> {
-    const { source, isResponsible } = this.#context;
+    const { isResponsible } = this.#context;
     // A member that no longer leads may never apply what the next leader stores.
     if (this.#compared.get(segment.writer) === segment.name || !isResponsible()) return false;
     const end = await readSegmentEnd(this.history, segment, this.#context).catch(ignoreUnreadable);
-    if (end !== undefined && (await relationTo(source, end)) === 'foreign') {
+    const relation = end && (await relationTo(this.#context, end));
+    // The source has caught up before a segment is called related.
+    const isAhead = relation === 'related' && this.#isAhead(segment);
+    if (isAhead || relation === 'foreign') {
       this.isForked ||= isResponsible();
       return this.isForked;
     }

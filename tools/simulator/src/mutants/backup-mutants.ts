@@ -84,7 +84,7 @@ export const backupMutants: readonly Mutant[] = [
   mutant(
     'backup-overlooks-clones',
     'a clone and its original go on writing to one timeline',
-    ['writer/shipping', "=== 'foreign') {", '=== undefined) {'],
+    ['writer/shipping', "isAhead || relation === 'foreign'", 'false'],
     days,
     'clones part ways',
   ),
