@@ -174,7 +174,7 @@ export class Shipping {
     for (const [name, runMs] of this.stored) if (runMs < listedRunMs && !listed.has(name)) this.stored.delete(name);
   }
 
-  /** Whether one of these segments proves that another cluster has written to the timeline since this shipping began. */
+  /** Whether a segment proves that another cluster has written to the timeline since this shipping began. */
   async hasForeignSegment(segments: readonly Changes[]): Promise<boolean> {
     // A clone of a running machine has the same writer's id.
     const others = segments.filter(({ name, end }) => !this.stored.has(name) && isBefore(this.since, end));
