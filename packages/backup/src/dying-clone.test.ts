@@ -2,6 +2,7 @@ import { SeededRandom, SimulatedDisk } from '@quorate/simulated-ports';
 import { describe, expect, it, vi } from 'vitest';
 import { readCatalogs } from './catalog/catalog.ts';
 import { newTimeline, segmentName } from './catalog/names.ts';
+import { DatabaseSource } from './source/database-source.ts';
 import { FolderTarget } from './target/folder-target.ts';
 import { LoggedCluster } from './testdata/logged-cluster.ts';
 import { clusterId, compressionNow } from './testdata/small-cluster.ts';
@@ -147,6 +148,30 @@ it('a cluster that began empty and has the same last record does not continue th
   empty.start();
   await empty.clock.advance(10 * second);
   await expect(empty.restore()).rejects.toMatchObject({ code: 'ambiguous' });
+});
+
+it('milestones that have outlived a member’s data do not make its new cluster a clone', async () => {
+  const earlierCluster = await LoggedCluster.create();
+  const cluster = await LoggedCluster.create();
+  const memory = { disk: new SimulatedDisk(), path: '/backup-place' };
+  const before = earlierCluster.start({ memory, isResponsible: () => false });
+  await earlierCluster.write(20);
+  before.stop();
+
+  let isLeader = false;
+  const leader = cluster.start();
+  // The member gets all entries as a snapshot.
+  const log = { ...cluster, appliedIndex: 0, requestAt: () => undefined };
+  const source = new DatabaseSource({ clusterId, store: cluster.store, log });
+  const writer = cluster.start({ source, memory, isResponsible: () => isLeader });
+  for (let count = 0; count < 20; count++) cluster.put('key', '');
+  log.appliedIndex = cluster.appliedIndex;
+  await cluster.clock.advance(10 * second);
+  leader.stop();
+  isLeader = true;
+  await cluster.clock.advance(30 * second);
+  expect(writer.status).toMatchObject({ missingMs: 0, rivalTimelines: 0 });
+  expect((await cluster.restore()).content).toEqual(cluster.content);
 });
 
 it('a listing during the storing of a segment keeps a rival that it has found', async () => {

@@ -55,13 +55,14 @@ export function restoreFromBackup(context: CommandContext): Promise<void> {
   });
 }
 
-/** The member that has named the target may have writes that the target lacks. */
+/** The member that has named the target may have writes that the target lacks, or lack those of a clone. */
 async function warnOfRunningCluster(context: CommandContext, { revision }: RestoredBackup): Promise<void> {
   const status = withClient(context, ({ maintenance }) => maintenance.status({ timeoutMs: statusMsMax }));
-  const running = (await status.catch(() => undefined))?.header?.revision ?? 0;
-  if (running <= revision) return;
+  const running = (await status.catch(() => undefined))?.header?.revision ?? revision;
+  if (running === revision) return;
+  const cause = running < revision ? ": either that member is behind, or these are a clone's backups" : '';
   context.io.stderr.write(
-    `warning: the running cluster is at revision ${running}, and the backups end at ${revision}\n`,
+    `warning: the running cluster is at revision ${running}, and the backups end at ${revision}${cause}\n`,
   );
 }
 

@@ -132,6 +132,7 @@ export class BackupWriter {
       marks: new Marks(clock),
       format: { compression, random, key },
     };
+    this.#context.memory.forgetMilestonesAfter(source.step ?? 0);
     this.#place = memory && new KnownPlace(memory, this.#context);
     this.#saved = new SavedPoint(this.#context);
     this.#suspects = new Suspects(this.#context);

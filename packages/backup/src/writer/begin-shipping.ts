@@ -143,7 +143,6 @@ function isLater(history: History, than: Left | undefined): boolean {
 export async function rememberMilestones({ source, memory }: WriterContext, inherited?: Milestones): Promise<void> {
   await memory.settled;
   const all = Object.entries({ ...inherited, ...memory.value.milestones, ...source.milestones?.() });
-  // The file may have outlived the member's data.
   const reached = all.filter(([index]) => Number(index) <= (source.step ?? 0));
   if (all.length > 0) memory.update({ milestones: Object.fromEntries(reached) });
 }

@@ -57,6 +57,17 @@ export class WriterMemory {
     this.settled = read().catch(() => {});
   }
 
+  /** The file may have outlived the member's data. Call this at the start, before a snapshot can advance `step`. */
+  forgetMilestonesAfter(step: number): void {
+    this.settled = this.settled.then(() => {
+      const all = Object.entries(this.value.milestones ?? {});
+      const reached = all.filter(([index]) => Number(index) <= step);
+      if (reached.length === all.length) return;
+      this.value = { ...this.value, milestones: Object.fromEntries(reached) };
+      return this.#write();
+    });
+  }
+
   update(change: Remembered): void {
     const value = { ...this.value, ...change };
     const hasArrived = this.hasMoved && change.timelineId !== undefined;
