@@ -14,6 +14,7 @@ import type { ReadTransaction, WriteTransaction } from './api/transaction.ts';
 import { type CopyOptions, type DatabaseCopy, openCopy } from './copy.ts';
 import { DatabaseError } from './database-error.ts';
 import { type DefragmentHost, defragment } from './defragment/defragment.ts';
+import { RetiredFiles } from './defragment/retired-files.ts';
 import { pageSizeDefault } from './format/layout.ts';
 import { openStore, requirePageSize, scanAhead } from './storage/open-store.ts';
 import { PageStore } from './storage/page-store.ts';
@@ -39,8 +40,7 @@ export class Database {
   #isClosed = false;
   #hasReleasedPath = false;
   #defragmentation: Promise<DefragmentResult> | undefined;
-  /** Replaced files that open readers may still use. */
-  readonly #retired = new Set<PageStore>();
+  readonly #retired = new RetiredFiles();
   /** Called when the open write transaction ends. */
   #writerWatch: ((pagesWritten: number) => void) | undefined;
 
@@ -249,9 +249,12 @@ export class Database {
     if (this.#defragmentation !== undefined) {
       throw new DatabaseError('defragment-in-progress', 'the database is already being defragmented');
     }
+    const old = this.#store;
     this.#defragmentation = defragment(this.#defragmentHost(), options);
     try {
-      return await this.#defragmentation;
+      const result = await this.#defragmentation;
+      this.#retired.replaced(old, options.clock);
+      return result;
     } finally {
       this.#defragmentation = undefined;
     }
@@ -280,9 +283,8 @@ export class Database {
     try {
       await this.#store.flushed();
     } finally {
-      for (const store of [...this.#retired, this.#store]) {
-        await store.close();
-      }
+      await this.#retired.close();
+      await this.#store.close();
     }
   }
 
@@ -302,20 +304,8 @@ export class Database {
   #beginReader(store: PageStore, onClose?: () => void): Reader {
     return new Reader(store, () => {
       onClose?.();
-      if (store !== this.#store) {
-        this.#closeIfUnused(store);
-      }
+      if (store !== this.#store) this.#retired.freeIfUnused(store);
     });
-  }
-
-  #closeIfUnused(store: PageStore): void {
-    if (store.readerCount === 0) {
-      // Ignore errors: the file has been replaced, so failing to close it does no harm.
-      store.close().then(
-        () => this.#retired.delete(store),
-        () => this.#retired.delete(store),
-      );
-    }
   }
 
   #defragmentHost(): DefragmentHost {
@@ -352,7 +342,6 @@ export class Database {
     this.#store = store;
     this.#writer?.rebase(store);
     this.#retired.add(old);
-    this.#closeIfUnused(old);
   }
 
   #requireUsable(): void {

@@ -44,8 +44,15 @@ export class NodeFile implements DiskFile {
   }
 
   async size(): Promise<number> {
-    const stats = await this.#call<fs.Stats>('stat', (finish) => fs.fstat(this.#descriptor, finish));
-    return stats.size;
+    return (await this.#stat()).size;
+  }
+
+  async isUnlinked(): Promise<boolean> {
+    return (await this.#stat()).nlink === 0;
+  }
+
+  #stat(): Promise<fs.Stats> {
+    return this.#call<fs.Stats>('stat', (finish) => fs.fstat(this.#descriptor, finish));
   }
 
   async read(target: Uint8Array, position: number): Promise<number> {

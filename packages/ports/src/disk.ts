@@ -43,6 +43,8 @@ export interface DiskFile {
   writeDurably?(sources: readonly Uint8Array[], position: number): Promise<void>;
   /** Sets the size; bytes added are zero. */
   truncate(size: number): Promise<void>;
+  /** Whether the file has no name left, not even a hard link, so that closing it frees its space. */
+  isUnlinked?(): Promise<boolean>;
   /** Makes the data written so far durable, with the file's size (fdatasync). */
   sync(): Promise<void>;
   /**

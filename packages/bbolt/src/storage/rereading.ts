@@ -34,6 +34,7 @@ export function rereading(file: DiskFile): DiskFile {
       }
     },
     size: () => file.size(),
+    isUnlinked: async () => (await file.isUnlinked?.()) === true,
     write: (source, position) => file.write(source, position),
     writeAll: (sources, position) => file.writeAll(sources, position),
     truncate: (size) => file.truncate(size),

@@ -1,0 +1,64 @@
+import fs from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { NodeClock, NodeDisk } from '@quorate/node-ports';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { Database } from '../database.ts';
+import { toKey } from '../testdata/model.ts';
+
+const mebibyte = 2 ** 20;
+
+/** A database in a sparse file of 100 MiB, and the sizes to which that file has been cut. */
+async function opened() {
+  const directory = fs.mkdtempSync(join(tmpdir(), 'quorate-bbolt-'));
+  onTestFinished(() => fs.rmSync(directory, { recursive: true }));
+  const [disk, path] = [new NodeDisk(), join(directory, 'db')];
+  const open = vi.spyOn(disk, 'open');
+  const database = await Database.open({ disk, path });
+  onTestFinished(() => database.close().catch(() => {}));
+  const transaction = database.beginWrite();
+  transaction.createBucketIfMissing('key').put(toKey('k'), toKey('v'));
+  await transaction.commit();
+  fs.truncateSync(path, 100 * mebibyte);
+  const file = await open.mock.results[0]?.value;
+  const [truncate, close] = [vi.spyOn(file, 'truncate'), vi.spyOn(file, 'close')];
+  return {
+    disk,
+    path,
+    database,
+    defragment: () => database.defragment({ clock: new NodeClock(), tempPath: `${path}.tmp` }),
+    closed: () => vi.waitFor(() => expect(close).toHaveBeenCalled(), 10_000),
+    sizes: () => truncate.mock.calls.map(([bytes]) => Number(bytes) / mebibyte),
+  };
+}
+
+it('a replaced file is freed in steps, after its last reader', async () => {
+  const { database, defragment, closed, sizes } = await opened();
+  const reader = database.beginRead();
+  await defragment();
+  await defragment();
+  expect(sizes()).toEqual([]);
+  reader.close();
+  await closed();
+  expect(sizes()).toEqual([68, 36, 4]);
+});
+
+it('a hard link keeps all of it', async () => {
+  const { path, defragment, closed } = await opened();
+  fs.linkSync(path, `${path}.kept`);
+  await defragment();
+  await closed();
+  expect(fs.statSync(`${path}.kept`).size).toBe(100 * mebibyte);
+});
+
+it('it stays whole if a crash could bring it back', async () => {
+  const { disk, database, defragment, closed, sizes } = await opened();
+  const syncDirectory = disk.syncDirectory.bind(disk);
+  const rename = vi.spyOn(disk, 'rename');
+  disk.syncDirectory = (path) =>
+    rename.mock.calls.length > 0 ? Promise.reject(new Error('EIO')) : syncDirectory(path);
+  await expect(defragment()).rejects.toMatchObject({ code: 'write-failed' });
+  await database.close().catch(() => {});
+  await closed();
+  expect(sizes()).toEqual([]);
+});

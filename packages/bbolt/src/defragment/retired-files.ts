@@ -1,0 +1,51 @@
+import { type Clock, pause } from '@quorate/ports';
+import type { PageStore } from '../storage/page-store.ts';
+
+/**
+ * A replaced file is freed by this many bytes at a time, with a pause in milliseconds after each step. A file system
+ * that discards free blocks holds up the whole disk meanwhile, for about half a second per gigabyte.
+ */
+const stepBytes = 32 * 1024 * 1024;
+const pauseMs = 50;
+
+/** The files that defragmentations have replaced. Each stays open until it is durably replaced and has no reader. */
+export class RetiredFiles {
+  /** Each has a clock from when it is durably replaced until its space is being freed. */
+  readonly #stores = new Map<PageStore, Clock | undefined>();
+
+  add(store: PageStore): void {
+    this.#stores.set(store, undefined);
+  }
+
+  /** Call this once no crash can bring the file back. */
+  replaced(store: PageStore, clock: Clock): void {
+    if (!this.#stores.has(store)) return;
+    this.#stores.set(store, clock);
+    this.freeIfUnused(store);
+  }
+
+  freeIfUnused(store: PageStore): void {
+    const clock = this.#stores.get(store);
+    if (clock === undefined || store.readerCount > 0) return;
+    this.#stores.set(store, undefined);
+    // The file has been replaced, so errors do no harm.
+    void shrink(store, clock)
+      .finally(() => store.close())
+      .catch(() => {})
+      .then(() => this.#stores.delete(store));
+  }
+
+  /** Frees the rest at once. */
+  async close(): Promise<void> {
+    for (const store of this.#stores.keys()) await store.close();
+  }
+}
+
+async function shrink({ file, commits }: PageStore, clock: Clock): Promise<void> {
+  await commits.flushed();
+  if (!file || !(await file.isUnlinked?.())) return;
+  for (let bytes = (await file.size()) - stepBytes; bytes > 0; bytes -= stepBytes) {
+    await file.truncate(bytes);
+    await pause(clock, pauseMs);
+  }
+}
