@@ -133,22 +133,30 @@ it('an overruled clone that adds a segment without a head to its timeline turns 
   expect(writer.status.missingMs).toBeGreaterThan(0);
 });
 
-it('a cluster that began empty and has the same last record does not continue the timeline', async () => {
-  const original = await LoggedCluster.create();
-  const empty = await LoggedCluster.create({ beside: original });
-  const first = original.start();
-  original.put('old', '');
-  empty.put('new', '');
-  for (const cluster of [original, empty]) cluster.put('same', '');
-  await original.clock.advance(10 * second);
-  first.stop();
-  for (let count = 0; count < 10; count++) empty.put('later', '');
-  const { requestAt } = empty;
-  empty.requestAt = (index) => (index > 10 ? requestAt(index) : undefined);
-  empty.start();
-  await empty.clock.advance(10 * second);
-  await expect(empty.restore()).rejects.toMatchObject({ code: 'ambiguous' });
-});
+it.each(['the leader', 'another member'])(
+  'a cluster that began empty does not continue a timeline with its last record if %s has the milestones',
+  async (who) => {
+    const original = await LoggedCluster.create();
+    const empty = await LoggedCluster.create({ beside: original });
+    const first = original.start();
+    original.put('old', '');
+    empty.put('new', '');
+    for (const cluster of [original, empty]) cluster.put('same', '');
+    await original.clock.advance(10 * second);
+    first.stop();
+    for (let count = 0; count < 10; count++) empty.put('later', '');
+    const { requestAt } = empty;
+    const milestones = empty.source.milestones();
+    empty.requestAt = (index) => (index > 10 ? requestAt(index) : undefined);
+    if (who === 'another member') {
+      const others = { memberId: 'a', memberIds: () => ['a'], suspects: () => [], confirm: async () => true };
+      empty.restart({ ...others, othersMilestones: async () => [milestones] });
+    }
+    empty.start();
+    await empty.clock.advance(10 * second);
+    await expect(empty.restore()).rejects.toMatchObject({ code: 'ambiguous' });
+  },
+);
 
 it('milestones that have outlived a member’s data do not make its new cluster a clone', async () => {
   const earlierCluster = await LoggedCluster.create();

@@ -1,6 +1,6 @@
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cp, mkdtemp, readdir, rm } from 'node:fs/promises';
+import { cp, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
@@ -146,32 +146,6 @@ it.concurrent(
       };
       await until(differences, (found) => expect(found).toEqual(expect.arrayContaining([true, false])));
     }
-  },
-  testMsMax,
-);
-
-it.concurrent(
-  'restore warns if the backups are ahead of the member that has named the target',
-  async () => {
-    const [target, ofClone] = [join(folder, 'ahead'), join(folder, 'of-the-clone')];
-    await using member = await MemberProcess.single({ flags: [`--backup-to=${target}`] });
-    await using clone = await MemberProcess.single({ flags: [`--backup-to=${ofClone}`] });
-    await at(clone, 'put', 'of', 'the clone');
-    await until(
-      () => at(clone, 'backup', 'base'),
-      (found) => expect(found).toContain('revision 2'),
-    );
-    await clone.stop();
-    await until(
-      () => at(member, 'backup', 'base'),
-      (found) => expect(found).toContain('revision 1'),
-    );
-    const restore = (name: string, ...flags: string[]) =>
-      at(member, 'backup', 'restore', `--data-dir=${join(folder, name)}`, ...flags);
-    expect(await restore('own')).not.toContain('warning');
-    await cp(ofClone, target, { recursive: true });
-    const [clusterId] = (await readdir(ofClone)).filter((name) => /^[\da-f]{16}$/.test(name));
-    expect(await restore('foreign', `--cluster=${clusterId}`)).toContain("or these are a clone's backups");
   },
   testMsMax,
 );

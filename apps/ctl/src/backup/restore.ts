@@ -1,7 +1,7 @@
 import { type RestoredBackup, restoreBackup, timeText } from '@quorate/backup';
 import { shortIdOf } from '@quorate/backup/internal';
 import { type CommandContext, fileFailure, newMemberOptions, ProgressBar } from '@quorate/ctl/extend';
-import { AlarmType } from '@quorate/protocol';
+import { AlarmType, hex16, type ResponseHeader } from '@quorate/protocol';
 import { backupPlace, chosenMoment, explained, onceStored, warnOfDamage, warnOfDoubts } from './backup-place.ts';
 
 import { withClient } from './cluster-keys.ts';
@@ -55,15 +55,22 @@ export function restoreFromBackup(context: CommandContext): Promise<void> {
   });
 }
 
-/** The member that has named the target may have writes that the target lacks, or lack those of a clone. */
-async function warnOfRunningCluster(context: CommandContext, { revision }: RestoredBackup): Promise<void> {
+async function warnOfRunningCluster(context: CommandContext, restored: RestoredBackup): Promise<void> {
   const status = withClient(context, ({ maintenance }) => maintenance.status({ timeoutMs: statusMsMax }));
-  const running = (await status.catch(() => undefined))?.header?.revision ?? revision;
-  if (running === revision) return;
-  const cause = running < revision ? ": either that member is behind, or these are a clone's backups" : '';
-  context.io.stderr.write(
-    `warning: the running cluster is at revision ${running}, and the backups end at ${revision}${cause}\n`,
-  );
+  const header = (await status.catch(() => undefined))?.header;
+  const difference = header && differenceFrom(header, restored);
+  if (difference) context.io.stderr.write(`warning: ${difference}\n`);
+}
+
+/** The member that has named the target may have writes that the target lacks, or lack those of a clone. */
+export function differenceFrom(
+  running: Pick<ResponseHeader, 'clusterId' | 'revision'>,
+  { revision, originalClusterId }: Pick<RestoredBackup, 'revision' | 'originalClusterId'>,
+): string | undefined {
+  const text = `the running cluster is at revision ${running.revision}, and the backups end at ${revision}`;
+  if (running.revision > revision) return text;
+  const isBehind = running.revision < revision && hex16(running.clusterId) === originalClusterId;
+  return isBehind ? `${text}: either that member is behind, or these are a clone's backups` : undefined;
 }
 
 function distanceOf({ revision, atMs, history, newest, hasLaterState, hasRivals }: RestoredBackup): string {

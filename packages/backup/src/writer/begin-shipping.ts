@@ -10,6 +10,7 @@ import {
   descentOf,
   findOwnTimeline,
   ignoreUnreadable,
+  matchesOf,
   readEnd,
   readSegmentEnd,
   relationTo,
@@ -157,11 +158,11 @@ async function hasSameMilestones(
   mayWait: boolean,
 ): Promise<boolean | undefined> {
   await rememberMilestones(context);
-  const stored = Object.entries(summary?.milestones ?? {});
-  const compare = (known: Milestones = {}) => stored.flatMap(([at, crc]) => (at in known ? [known[at] === crc] : []));
-  const own = compare(context.memory.value.milestones);
-  const answers = own.length === 0 && stored.length > 0 ? ((await context.source.othersMilestones?.()) ?? []) : [];
-  const matches = [...own, ...answers.flatMap((answer) => compare(answer))];
+  const stored = summary?.milestones ?? {};
+  const own = matchesOf(stored, context.memory.value.milestones);
+  const asks = own.length === 0 && Object.keys(stored).length > 0;
+  const answers = asks ? ((await context.source.othersMilestones?.()) ?? []) : [];
+  const matches = [...own, ...answers.flatMap((answer) => matchesOf(stored, answer))];
   if (matches.length > 0) return !matches.includes(false);
   if (!mayWait || !answers.includes(undefined)) return undefined;
   throw new Error('a member that may know whether the last timeline is of this cluster does not respond');

@@ -9,7 +9,7 @@ import type { Descent, Relation } from '../catalog/rivals.ts';
 import { type BackupEntry, lastRecordIn } from '../piece/entry.ts';
 import type { ReadFormat } from '../piece/piece.ts';
 import { UnencryptedError } from '../piece/piece.ts';
-import { SegmentReader, type Summary } from '../piece/segment.ts';
+import { type Milestones, SegmentReader, type Summary } from '../piece/segment.ts';
 import type { BackupSource } from '../source/backup-source.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
 import { timelinesMax } from './heads.ts';
@@ -128,10 +128,27 @@ export async function relationTo(
   return relationNow(own, end);
 }
 
-async function relationNow(
+/** A member that has caught up by snapshot may have none to compare, and asks the others. */
+async function hasOtherMilestones(
   { source, memory }: Pick<OwnTimelineOptions, 'source' | 'memory'>,
+  stored: Milestones = {},
+): Promise<boolean> {
+  const own = matchesOf(stored, { ...memory?.value.milestones, ...source.milestones?.() });
+  if (own.length > 0 || Object.keys(stored).length === 0) return own.includes(false);
+  const answers = (await source.othersMilestones?.()) ?? [];
+  return answers.some((answer) => matchesOf(stored, answer).includes(false));
+}
+
+/** For each index that both have, whether the checksums are equal. */
+export function matchesOf(stored: Milestones, known: Milestones = {}): readonly boolean[] {
+  return Object.entries(stored).flatMap(([index, crc]) => (index in known ? [known[index] === crc] : []));
+}
+
+async function relationNow(
+  own: Pick<OwnTimelineOptions, 'source' | 'memory'>,
   { history, segment, summary, lastRecord }: SegmentEnd,
 ): Promise<Relation> {
+  const { source } = own;
   const view = await source.open();
   try {
     const isAlike = isFormat1(history) || (view.step === undefined) === (segment.kind === 'polled');
@@ -139,9 +156,7 @@ async function relationNow(
     const step = (isAlike ? view.step : undefined) ?? segment.end.step;
     if (isInLog === false) return 'foreign';
     // Two clusters that began empty may have the same last record, because their clients do the same.
-    const known = { ...memory?.value.milestones, ...source.milestones?.() };
-    const differs = ([index, crc]: [string, number]) => index in known && known[index] !== crc;
-    if (!isInLog && Object.entries(summary?.milestones ?? {}).some(differs)) return 'foreign';
+    if (!isInLog && (await hasOtherMilestones(own, summary?.milestones))) return 'foreign';
     if (isBefore({ revision: view.revision, step }, segment.end)) return isInLog ? 'related' : 'foreign';
     if (lastRecord === undefined) {
       // Only a log tells a cluster from another one that had no keys yet. Without a log, every cluster continues that.
