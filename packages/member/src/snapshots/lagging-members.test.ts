@@ -1,0 +1,20 @@
+import { VirtualClock } from '@quorate/simulated-ports';
+import { expect, it } from 'vitest';
+import { LaggingMembers } from './lagging-members.ts';
+
+it.each([
+  [0, 30],
+  [20, 430],
+])('the log is kept while a member installs %i GB, for %i s', async (gigabytes, seconds) => {
+  const clock = new VirtualClock();
+  const node = { id: 1n, status: () => ({ progress: [{ id: 2n, matchIndex: 0, state: 'snapshot' }] }) };
+  const lagging = new LaggingMembers(clock, node as never, () => true);
+  lagging.sending(2n, 100);
+  await clock.advance(3600_000);
+  expect(lagging.compactableTo(500)).toBe(100);
+  lagging.sent(2n, gigabytes * 1e9);
+  await clock.advance((seconds - 1) * 1000);
+  expect(lagging.compactableTo(500)).toBe(100);
+  await clock.advance(2000);
+  expect(lagging.compactableTo(500)).toBe(500);
+});
