@@ -11,7 +11,7 @@ it.each([
   const clock = new VirtualClock();
   const http = {
     async send({ body, signal }: { body: { chunks: AsyncIterable<Uint8Array> }; signal: AbortSignal }) {
-      await Array.fromAsync(body.chunks);
+      for await (const chunk of body.chunks) expect(chunk).not.toHaveLength(0);
       await new Promise((_, reject) => signal.addEventListener('abort', () => reject(signal.reason)));
     },
   };
