@@ -31,12 +31,15 @@ export function heapGrowingPercent(heapBytes: number, processBytes: number, used
 export function tuneCollector(processBytes: number = processMemoryBytes()): void {
   let percent = 0;
   let cpuMs = usedCpuMs();
+  let loop = performance.eventLoopUtilization();
   let hasBurst = false;
   const returnMemory = memoryReturner();
   const look = () => {
-    const [before, cpuMsBefore] = [percent, cpuMs];
-    cpuMs = usedCpuMs();
-    const usedCores = (cpuMs - cpuMsBefore) / periodMs;
+    const [before, cpuMsBefore, loopBefore] = [percent, cpuMs, loop];
+    [cpuMs, loop] = [usedCpuMs(), performance.eventLoopUtilization()];
+    // On a busy machine, the time in which the event loop waits for a processor is not to spare either.
+    const { utilization } = performance.eventLoopUtilization(loop, loopBefore);
+    const usedCores = Math.max((cpuMs - cpuMsBefore) / periodMs, utilization || 0);
     percent = heapGrowingPercent(getHeapStatistics().used_heap_size, processBytes, usedCores);
     if (percent !== before) setFlagsFromString(`--heap-growing-percent=${percent}`);
     if (hasBurst && usedCores < calmCores) collectGarbage();
