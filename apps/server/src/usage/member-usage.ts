@@ -63,10 +63,10 @@ export class MemberUsage {
 
   /** The quotas of prefixes, each with the refusals that it may still be causing: recent, and since it last shrank. */
   quotas(): PrefixQuotaUsage[] {
-    return this.#member.prefixQuotas.list().map((quota, at) => {
-      const shrank = this.#marks.findLastIndex(({ quotas }) => (quotas[at]?.usedBytes ?? 0) > quota.usedBytes);
-      const before = this.#marks[shrank + 1]?.quotas[at] ?? quota;
-      return { ...quota, refusals: quota.refusals - before.refusals };
+    const { prefixQuotas } = this.#member;
+    return prefixQuotas.list().map((quota, at) => {
+      const recent = quota.refusals - (this.#marks[0]?.quotas[at]?.refusals ?? 0);
+      return { ...quota, refusals: Math.min(recent, prefixQuotas.standingRefusals(at)) };
     });
   }
 

@@ -25,6 +25,12 @@ async function fill(leader: TestMember): Promise<void> {
   for (let i = 0; i < 9; i++) await leader.put('events/1', value);
 }
 
+async function compact(cluster: TestCluster, { member }: TestMember): Promise<void> {
+  const request = CompactionRequest.create({ revision: member.state.store.revision });
+  const { done } = await cluster.finish(member.propose('compaction', request, CompactionRequest.encode(request)));
+  await cluster.finish(done);
+}
+
 it('history counts, and a refused write is not proposed, raises no alarm and leaves other keys alone', async () => {
   const { leader, warnings } = await limitedCluster();
   await fill(leader);
@@ -45,12 +51,23 @@ it('the count survives a restart, and a deletion and a compaction make room', as
   await cluster.start();
   await leader.delete('events/1');
   await expect(leader.put('events/2', value)).rejects.toMatchObject(refused);
-  const request = CompactionRequest.create({ revision: leader.member.state.store.revision });
-  const { done } = await cluster.finish(
-    leader.member.propose('compaction', request, CompactionRequest.encode(request)),
-  );
-  await cluster.finish(done);
+  await compact(cluster, leader);
   await fill(leader);
+});
+
+it('a refusal stands until its prefix gets more room, however soon that is used again', async () => {
+  const { cluster, leader } = await limitedCluster();
+  const { prefixQuotas } = leader.member;
+  await fill(leader);
+  await expect(leader.put('events/1', value)).rejects.toMatchObject(refused);
+  await leader.delete('events/1');
+  expect(prefixQuotas.standingRefusals(0)).toBe(1);
+  await compact(cluster, leader);
+  await fill(leader);
+  await leader.put('events/small', 'v'.repeat(200));
+  expect(prefixQuotas.standingRefusals(0)).toBe(0);
+  await expect(leader.put('events/1', value)).rejects.toMatchObject(refused);
+  expect(prefixQuotas.standingRefusals(0)).toBe(1);
 });
 
 it('a put counts in any branch of a transaction, however deep', async () => {

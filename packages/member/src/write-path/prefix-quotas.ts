@@ -26,6 +26,9 @@ interface WatchedQuota extends PrefixQuota {
   /** What the writes that are on their way through the log may add. */
   reservedBytes: number;
   refusals: number;
+  /** What the prefix took at the last refusal, and the number of refusals when it next took less. */
+  refusedAtBytes: number;
+  relievedRefusals: number;
   /** What the log has said since the prefix was last below the warning share. */
   isWarned: boolean;
   isRefusalLogged: boolean;
@@ -42,8 +45,8 @@ export class PrefixQuotas {
 
   /** The store meters the prefixes of `quotas`, in the same order. */
   constructor(quotas: readonly PrefixQuota[], store: MeteredStore, logger: Logger) {
-    const unused = { reservedBytes: 0, refusals: 0, isWarned: false, isRefusalLogged: false };
-    this.#quotas = quotas.map((quota) => ({ ...quota, ...unused }));
+    const unused = { reservedBytes: 0, refusals: 0, refusedAtBytes: 0, relievedRefusals: 0 };
+    this.#quotas = quotas.map((quota) => ({ ...quota, ...unused, isWarned: false, isRefusalLogged: false }));
     this.#store = store;
     this.#logger = logger;
   }
@@ -53,6 +56,13 @@ export class PrefixQuotas {
     return this.#quotas.map(({ prefix, limitBytes, refusals }, at) => {
       return { prefix, limitBytes, refusals, usedBytes: this.#usedBytes(at) };
     });
+  }
+
+  /** How many writes the quota at this place in the list has refused since its prefix last got more room. */
+  standingRefusals(at: number): number {
+    const quota = this.#quotas[at] as WatchedQuota;
+    this.#noteRelief(at);
+    return quota.refusals - quota.relievedRefusals;
   }
 
   /**
@@ -68,6 +78,7 @@ export class PrefixQuotas {
       const cost =
         kind === 'put' ? this.#putCost(prefix, request as PutRequest) : this.#txnCost(prefix, request as TxnRequest);
       if (cost === 0) continue;
+      this.#noteRelief(at);
       if (this.#usedBytes(at) + reservedBytes + cost > limitBytes) throw this.#refuse(at);
       costs ??= this.#quotas.map(() => 0);
       costs[at] = cost;
@@ -79,6 +90,7 @@ export class PrefixQuotas {
   warn(): void {
     for (let at = 0; at < this.#quotas.length; at++) {
       const quota = this.#quotas[at] as WatchedQuota;
+      this.#noteRelief(at);
       const isHigh = this.#usedBytes(at) >= quota.limitBytes * warningShare;
       if (isHigh && !quota.isWarned) this.#log('a prefix is near its quota', at);
       if (!isHigh && quota.isWarned) quota.isRefusalLogged = false;
@@ -112,10 +124,16 @@ export class PrefixQuotas {
   #refuse(at: number): MemberError {
     const quota = this.#quotas[at] as WatchedQuota;
     quota.refusals++;
+    quota.refusedAtBytes = this.#usedBytes(at);
     if (!quota.isRefusalLogged) this.#log('refused a write beyond the quota of a prefix', at);
     quota.isRefusalLogged = true;
     const detail = `${keyText(quota.prefix)} may take ${quota.limitBytes} bytes with its history (--quota-prefix)`;
     return new MemberError('prefix-quota-exceeded', { detail });
+  }
+
+  #noteRelief(at: number): void {
+    const quota = this.#quotas[at] as WatchedQuota;
+    if (this.#usedBytes(at) < quota.refusedAtBytes) quota.relievedRefusals = quota.refusals;
   }
 
   #log(message: string, at: number): void {
