@@ -176,6 +176,26 @@ it('a failed sync is final: nothing is acknowledged after it, even if the disk r
   await wal.close();
 });
 
+it('a start writes again what a failed sync may have lost, and nothing that is known to be synced', async () => {
+  const disk = await emptyDisk();
+  const created = await Wal.create({ disk, directory, metadata, segmentBytes: 30_000 });
+  await created.append(undefined, someEntries(10, 0, 1, 900));
+  await created.close();
+  const { wal } = await openAll(disk, 30_000);
+  disk.faults = ({ kind }) => (kind === 'sync' || kind === 'truncate' ? { kind: 'fail', code: 'io' } : undefined);
+  await expect(wal.append(undefined, someEntries(2, 10, 1, 900))).rejects.toMatchObject({ code: 'failed' });
+  await wal.close();
+  disk.faults = undefined;
+
+  const before = disk.operations.length;
+  const restarted = await openAll(disk, 30_000);
+  expect(restarted.entries).toHaveLength(12);
+  const writes = disk.operations.slice(before).filter(({ kind, path }) => kind === 'write' && path.endsWith('.wal'));
+  expect(writes.reduce((sum, { bytes }) => sum + bytes, 0)).toBeLessThan(3 * 900);
+  disk.crash('none');
+  expect((await openAll(disk, 30_000)).entries).toEqual(restarted.entries);
+});
+
 it('a log that could not be created leaves no open file and can be created later', async () => {
   const operations = await operationsOfLife();
   const made = operations.findIndex(({ kind, path }) => kind === 'sync-directory' && path === '/data');

@@ -3,7 +3,7 @@ import type { Entry, HardState } from '@quorate/protocol';
 import type { LogPosition } from './append/encoder.ts';
 import { keepBroken, type WalRepair } from './repair.ts';
 import { LogContents, type SnapshotPosition } from './replay/log-contents.ts';
-import { type LogEnd, replaySegments } from './replay/segment-replay.ts';
+import { replaySegments } from './replay/segment-replay.ts';
 import { findLogFiles, listSegments, segmentsFrom } from './segment/segment-list.ts';
 import { isSyncedEndInDoubt } from './segment/synced-end.ts';
 import { corrupt, WalError } from './wal-error.ts';
@@ -58,10 +58,12 @@ export async function openLog(
     const tail = await disk.open(end.segment.path, 'read-write');
     opened.push(tail);
     // Whoever marks its writes also records how far they are synced.
-    if (await isSyncedEndInDoubt(disk, directory, contents.hasMarks && !noSync)) await onDoubt?.('copied', metadata);
+    const isInDoubt = await isSyncedEndInDoubt(disk, directory, contents.hasMarks && !noSync);
+    if (isInDoubt) await onDoubt?.('copied', metadata);
     else if (end.torn) await onDoubt?.('torn', metadata);
     const repaired = end.torn ? await keepBroken(disk, end) : undefined;
-    await settleTail(tail, end, segmentBytes);
+    const syncedBytes = !isInDoubt && files.synced?.sequence === end.segment.sequence ? files.synced.offset : 0;
+    await settleTail(tail, { syncedBytes, endBytes: end.offset, segmentBytes });
     await disk.syncDirectory(directory);
     await disk.syncDirectory(parentOf(directory));
     const { offset, crc } = end;
@@ -81,18 +83,22 @@ const chunkBytes = 1024 * 1024;
  *
  * When a sync fails, the operating system forgets which pages did not reach the disk, but still returns them to
  * readers. A member that stopped because of the failure and was restarted would then assume that these pages are
- * stored. Only the last segment can have such pages, so its records are written again. Everything after them is zeroed,
- * because the remains of a torn write could otherwise follow later records and look like damage.
+ * stored. Only the last segment can have such pages, so its records are written again, unless they are known to be
+ * synced. Everything after them is zeroed, because the remains of a torn write could otherwise follow later records and
+ * look like damage.
  */
-async function settleTail(tail: DiskFile, end: LogEnd, segmentBytes: number): Promise<void> {
-  await tail.truncate(end.offset);
-  const chunk = new Uint8Array(Math.min(chunkBytes, end.offset));
-  for (let at = 0; at < end.offset; at += chunk.length) {
-    const part = chunk.subarray(0, end.offset - at);
+async function settleTail(
+  tail: DiskFile,
+  { syncedBytes, endBytes, segmentBytes }: Record<'syncedBytes' | 'endBytes' | 'segmentBytes', number>,
+): Promise<void> {
+  await tail.truncate(endBytes);
+  const chunk = new Uint8Array(Math.min(chunkBytes, endBytes));
+  for (let at = syncedBytes; at < endBytes; at += chunk.length) {
+    const part = chunk.subarray(0, endBytes - at);
     assert((await tail.read(part, at)) === part.length, 'the last segment is as long as when it was read');
     await tail.write(part, at);
   }
-  await tail.truncate(Math.max(segmentBytes, end.offset));
+  await tail.truncate(Math.max(segmentBytes, endBytes));
   await tail.sync();
 }
 
