@@ -2,11 +2,8 @@ import type { WriteBucket } from '@quorate/bbolt';
 import { keyOf } from '@quorate/mvcc-store/internal';
 import { isTombstoneKey, mainOf, revisionKey, subOf } from '@quorate/protocol';
 import { BackupError } from '../backup-error.ts';
+import type { RecordBatch } from './base-records.ts';
 import { LatestRecords, type RecordId } from './latest-records.ts';
-
-/** A transaction changes at most this many records of a base backup, or visits this many bytes. */
-const stepRecordsMax = 2000;
-const stepBytesMax = 4 * 1024 * 1024;
 
 /**
  * Adds records to a database and compacts it on the way: a record goes as soon as one that replaces it arrives. The
@@ -20,9 +17,8 @@ export class RecordReplay {
   keyBytes = 0;
   readonly latest: LatestRecords = new LatestRecords();
   readonly #compactRevision: number;
-  /** The last record so far, and the first of the base backup that has not been visited. */
+  /** The last record so far. */
   #last: RecordId;
-  #unvisited: Uint8Array = revisionKey(0, 0);
 
   /** The base backup must have all records of `baseRevision`. */
   constructor(baseRevision: number, compactRevision: number) {
@@ -34,22 +30,12 @@ export class RecordReplay {
     return this.#last.main;
   }
 
-  /** Visits some records of the base backup, and drops those after its revision. Returns whether there are more. */
-  visitBase(keys: WriteBucket): boolean {
-    const cursor = keys.cursor();
-    const records: [Uint8Array, Uint8Array][] = [];
-    let isThere = cursor.seek(this.#unvisited);
-    for (let bytes = 0; isThere && records.length < stepRecordsMax && bytes < stepBytesMax; isThere = cursor.next()) {
-      const value = cursor.value ?? new Uint8Array(0);
-      records.push([new Uint8Array(cursor.key), new Uint8Array(keyOf(value))]);
-      bytes += value.length;
-    }
-    if (isThere) this.#unvisited = new Uint8Array(cursor.key);
+  /** Visits the next records of the base backup, and drops those after its revision. */
+  visitBase(keys: WriteBucket, { records }: RecordBatch): void {
     for (const [record, key] of records) {
       if (mainOf(record) > this.#last.main) keys.delete(record);
       else this.#supersede(keys, record, key);
     }
-    return isThere;
   }
 
   /** Adds a record if it is the next one. Segments overlap, and format 1 has single records ahead of their turn. */

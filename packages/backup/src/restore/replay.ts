@@ -9,12 +9,12 @@ import { isBefore, laterOf, type Position } from '../catalog/position.ts';
 import { Format1StateReplay } from '../format-1/state-replay.ts';
 import { entryKind, readEntries } from '../piece/entry.ts';
 import { contradict, type SegmentReader, type StateGap, type Summary } from '../piece/segment.ts';
+import { baseRecords } from './base-records.ts';
+import { BatchedWrites } from './batched-writes.ts';
 import type { FoundMoment } from './found-moment.ts';
 import { RecordReplay } from './record-replay.ts';
 import { StateReplay } from './state-replay.ts';
 
-/** Records are added in order, so that their pages can be filled. The number is etcd's. */
-const fillPercent = 0.9;
 /** The time to live of a lease that began and ended unseen, in seconds. */
 const unseenLeaseSeconds = 60;
 
@@ -45,16 +45,7 @@ export async function replay(database: Database, options: ReplayOptions): Promis
   const { found, reader, pace, onProgress } = options;
   const { copy, changes } = found.plan;
   const { last } = found;
-  const write = async <Result>(work: (transaction: WriteTransaction) => Result): Promise<Result> => {
-    await pace?.pause();
-    await database.commitCapacity();
-    using transaction = database.beginWrite();
-    transaction.createBucketIfMissing('key').fillPercent = fillPercent;
-    const result = work(transaction);
-    // Commits become durable in order, and the last one is awaited.
-    transaction.commit().catch(() => {});
-    return result;
-  };
+  using writes = new BatchedWrites(database, pace);
   const { baseCompaction, baseRevision } = revisionsOfBase(database);
   // A base backup of a polled cluster, or of format 1, is a little newer than its name says.
   if (baseCompaction > last.revision)
@@ -64,7 +55,10 @@ export async function replay(database: Database, options: ReplayOptions): Promis
   }
   const compactRevision = Math.max(baseCompaction, options.compactRevision);
   const records = new RecordReplay(copy.revision, compactRevision);
-  while (await write((transaction) => records.visitBase(transaction.createBucketIfMissing('key')))) {
+  for await (const batch of baseRecords(database)) {
+    await writes.write(batch.bytes, (transaction) =>
+      records.visitBase(transaction.createBucketIfMissing('key'), batch),
+    );
     onProgress(0, records.latest.byteLength);
   }
 
@@ -92,8 +86,8 @@ export async function replay(database: Database, options: ReplayOptions): Promis
       throw new DamagedObjectError(previous.name, 'is of another cluster than the segment after it');
     }
     previous = { name: segment.name, summary };
-    for await (const block of blocks) await write((transaction) => applyBlock(transaction, block));
-    await write((transaction) => state.endSegment(transaction, segment.end));
+    for await (const block of blocks) await writes.write(block.length, (transaction) => applyBlock(transaction, block));
+    await writes.write(0, (transaction) => state.endSegment(transaction, segment.end));
     const gaps = summary?.gaps.filter(({ start, end }) => isBefore(reached, end) && isBefore(start, last)) ?? [];
     for (const each of gaps) {
       // One that is not closed goes on in the next.
@@ -110,7 +104,7 @@ export async function replay(database: Database, options: ReplayOptions): Promis
 
   const isPolled = changes.some(({ kind }) => kind === 'polled');
   const isInGap = lastGap !== undefined && isWithin(last, lastGap);
-  await write((transaction) => {
+  await writes.write(0, (transaction) => {
     if (format1 === undefined && (isInGap || isPolled)) addMissingLeases(transaction, records, state);
     if (compactRevision > 0) markCompacted(transaction, compactRevision);
     // etcd 3.5 compacts the newest record too if it is a deletion, and a raised revision is counted from that record.
@@ -119,7 +113,7 @@ export async function replay(database: Database, options: ReplayOptions): Promis
       transaction.createBucketIfMissing('key').put(revisionKey(last.revision, 0), new Uint8Array(0));
     }
   });
-  await database.flushed();
+  await writes.flush();
   // Within a gap, the first state of a revision is the one that ends the gap.
   const first = firstGap !== undefined && !isWithin(last, firstGap) ? laterOf(found.first, firstGap.end) : found.first;
   return {

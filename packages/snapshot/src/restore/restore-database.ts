@@ -26,9 +26,8 @@ export async function restoreDatabase(
 ): Promise<RestoredDatabase> {
   const { disk } = plan;
   await writeAside(disk, path, `${path}.part`, parentOf(path), (file) => origin.fill(file));
-  // Nobody uses the file before all of it is durable, so its many commits need not wait for the disk.
-  const database = await Database.open({ disk, path, noSync: true });
-  let restored: RestoredDatabase;
+  // Commits are synced, although nobody uses the file yet: many unwritten pages would hold up every log on the disk.
+  const database = await Database.open({ disk, path });
   try {
     // A file of a few pages without a valid meta looks like an interrupted creation, so the database would create it
     // again.
@@ -44,13 +43,10 @@ export async function restoreDatabase(
     using result = database.beginRead();
     // Asking the disk lets the event loop turn, and a restore has no clock to do that with.
     const fingerprint = plan.isTemporary ? undefined : await dataFingerprint(result, () => disk.kind(path));
-    restored = { transactionId: result.transactionId, fingerprint };
+    return { transactionId: result.transactionId, fingerprint };
   } finally {
     await database.close();
   }
-  const file = await disk.open(path, 'read-write');
-  await file.sync().finally(() => file.close());
-  return restored;
 }
 
 function replaceMembership(transaction: WriteTransaction, { members }: RestorePlan): void {
