@@ -1,7 +1,7 @@
 import { makeTable, type Polynomial, stride } from './table.ts';
 
-/** What is left of data after folding, in bytes: whole strides, and at least the degree of a polynomial's multiple. */
-const foldedBytes = 304;
+/** Folding pays if it removes at least this many bytes. */
+const foldBytesMin = 64;
 /** Positions in the module's memory, in bytes: the tables, the folded data, zeros, and the data. */
 const foldedStart = 16 * 1024;
 const dataStart = foldedStart + 1024;
@@ -142,8 +142,10 @@ export function compileCrc(polynomial: Polynomial, table: Int32Array = makeTable
   const words = new Int32Array(memory.buffer);
   const data = new Uint8Array(memory.buffer, dataStart, dataBytesMax);
   words.set(table);
+  // What is left of data after folding: whole strides, and at least the degree of the polynomial's multiple.
+  const foldedBytes = Math.ceil(polynomial.multiple[0] / stride) * stride;
   const ofStrides = (value: number, length: number): number => {
-    if (length < 2 * foldedBytes) return update(value, dataStart, dataStart + length);
+    if (length < foldedBytes + foldBytesMin) return update(value, dataStart, dataStart + length);
     words[dataStart / 4] = (words[dataStart / 4] as number) ^ value;
     fold(dataStart, 0, length - foldedBytes);
     return update(0, foldedStart, fold(foldedStart, length - foldedBytes, length));
@@ -152,9 +154,13 @@ export function compileCrc(polynomial: Polynomial, table: Int32Array = makeTable
     const stridesEnd = bytesEnd - ((bytesEnd - start) % stride);
     let value = ~seed;
     for (let from = start; from < stridesEnd; from += dataBytesMax) {
-      const part = bytes.subarray(from, Math.min(stridesEnd, from + dataBytesMax));
-      data.set(part);
-      value = ofStrides(value, part.length);
+      const length = Math.min(stridesEnd - from, dataBytesMax);
+      data.set(
+        from === 0 && bytes.length < length + stride && length < dataBytesMax
+          ? bytes
+          : bytes.subarray(from, from + length),
+      );
+      value = ofStrides(value, length);
     }
     for (let index = stridesEnd; index < bytesEnd; index++) {
       value = (table[(value ^ (bytes[index] as number)) & 255] as number) ^ (value >>> 8);

@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { unusedMemoryWatch } from './return-memory.ts';
 
 it.each([
@@ -14,4 +14,14 @@ it.each([
   });
   for (const mebibytes of looks) note(mebibytes * 1024 ** 2);
   expect(trims).toBe(expected);
+});
+
+it('what a burst has left is returned at the first look, unless it is little', () => {
+  const trim = vi.fn(() => 50 * 1024 ** 2);
+  const note = unusedMemoryWatch(trim);
+  note(50 * 1024 ** 2);
+  note(60 * 1024 ** 2, true);
+  expect(trim).toHaveBeenCalledTimes(0);
+  note(90 * 1024 ** 2, true);
+  expect(trim).toHaveBeenCalledTimes(1);
 });

@@ -8,15 +8,15 @@ const unusedBytesMin = 16 * 1024 ** 2;
 
 /**
  * Returns a function to call with the resident bytes that are neither heap nor buffers. It calls `trim`, which returns
- * the same figure afterwards, once they have stayed well above their lowest.
+ * the same figure afterwards, once they have stayed well above their lowest, or at once if a burst has just ended.
  */
-export function unusedMemoryWatch(trim: () => number): (otherBytes: number) => void {
+export function unusedMemoryWatch(trim: () => number): (otherBytes: number, isAfterBurst?: boolean) => void {
   let lowestBytes = Number.POSITIVE_INFINITY;
   let looks = 0;
-  return (otherBytes) => {
+  return (otherBytes, isAfterBurst = false) => {
     lowestBytes = Math.min(lowestBytes, otherBytes);
     looks = otherBytes - lowestBytes < unusedBytesMin ? 0 : looks + 1;
-    if (looks === looksMin) [lowestBytes, looks] = [trim(), 0];
+    if (looks >= (isAfterBurst ? 1 : looksMin)) [lowestBytes, looks] = [trim(), 0];
   };
 }
 
@@ -24,15 +24,15 @@ export function unusedMemoryWatch(trim: () => number): (otherBytes: number) => v
  * Returns a function to call twice a second, which gives the memory that a burst has left unused back to the system. By
  * itself, glibc returns only the end of its heap. Does nothing with another C library, or before Node 26.
  */
-export function memoryReturner(): () => void {
+export function memoryReturner(): (isAfterBurst: boolean) => void {
   const trim = findTrim();
   const note = unusedMemoryWatch(() => {
     trim?.(0n);
     return otherBytes();
   });
-  return () => {
+  return (isAfterBurst) => {
     try {
-      if (trim) note(otherBytes());
+      if (trim) note(otherBytes(), isAfterBurst);
     } catch {
       // The process may open no more files, and the system reports its memory in one.
     }

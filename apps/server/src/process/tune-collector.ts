@@ -1,25 +1,28 @@
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
+import { measureMemory } from 'node:vm';
 import { bytesAllowed, limits } from '@quorate/sharing';
-import { collectGarbage } from './collect-garbage.ts';
 import { processMemoryBytes } from './process-memory.ts';
 import { memoryReturner } from './return-memory.ts';
 
 /** Interval between looks at the heap, in milliseconds. */
 const periodMs = 500;
 
-/** A process that uses this many cores has little time to spare, because one thread does most of its work. */
-const busyCores = 0.75;
+/** A burst begins when the event loop is in use for this share of the time, and ends below the second one. */
+const burstUtilization = 0.6;
+const calmUtilization = 0.45;
 
-/** Below this, a burst is over. The heap's limit from that time holds until the next collection, so one is made. */
-const calmCores = 0.4;
+/** The utilization includes the time in which the event loop waits for a processor, which is not to spare either. */
+export function isInBurst(utilization: number, wasInBurst: boolean): boolean {
+  return utilization >= (wasInBurst ? calmUtilization : burstUtilization);
+}
 
 /**
  * By how much the heap may grow between two collections. A large one may double, since a server shares its machine. A
  * small one may grow by more while the process is busy and has the memory, or else it would collect ten times a second.
  * Otherwise that is not worth it, because the allocator keeps most of the memory that garbage has once taken.
  */
-export function heapGrowingPercent(heapBytes: number, processBytes: number, usedCores: number): number {
-  if (usedCores < busyCores) return 100;
+export function heapGrowingPercent(heapBytes: number, processBytes: number, isBusy: boolean): number {
+  if (!isBusy) return 100;
   const times = Math.floor(bytesAllowed(limits.garbage, processBytes) / heapBytes);
   return 100 * Math.min(4, Math.max(1, times));
 }
@@ -30,26 +33,26 @@ export function heapGrowingPercent(heapBytes: number, processBytes: number, used
  */
 export function tuneCollector(processBytes: number = processMemoryBytes()): void {
   let percent = 0;
-  let cpuMs = usedCpuMs();
   let loop = performance.eventLoopUtilization();
-  let hasBurst = false;
+  let [isBusy, hasCollected] = [false, false];
   const returnMemory = memoryReturner();
   const look = () => {
-    const [before, cpuMsBefore, loopBefore] = [percent, cpuMs, loop];
-    [cpuMs, loop] = [usedCpuMs(), performance.eventLoopUtilization()];
-    // On a busy machine, the time in which the event loop waits for a processor is not to spare either.
-    const { utilization } = performance.eventLoopUtilization(loop, loopBefore);
-    const usedCores = Math.max((cpuMs - cpuMsBefore) / periodMs, utilization || 0);
-    percent = heapGrowingPercent(getHeapStatistics().used_heap_size, processBytes, usedCores);
+    const [before, loopBefore] = [percent, loop];
+    loop = performance.eventLoopUtilization();
+    isBusy = isInBurst(performance.eventLoopUtilization(loop, loopBefore).utilization, isBusy);
+    percent = heapGrowingPercent(getHeapStatistics().used_heap_size, processBytes, isBusy);
     if (percent !== before) setFlagsFromString(`--heap-growing-percent=${percent}`);
-    if (hasBurst && usedCores < calmCores) collectGarbage();
-    hasBurst = usedCores >= calmCores && (hasBurst || percent > 100);
-    if (usedCores < busyCores) returnMemory();
+    if (!isBusy) returnMemory(hasCollected);
+    // The heap's limit from the burst holds until the next collection.
+    hasCollected = !isBusy && before > percent;
+    if (hasCollected) beginCollection();
   };
   look();
   setInterval(look, periodMs).unref();
   // After one burst, V8 may conclude for good that the objects of requests live long, and then collects far more often.
   setFlagsFromString('--no-allocation-site-pretenuring');
+  // With a young generation this small, helper threads cost more than they save.
+  setFlagsFromString('--no-parallel-scavenge');
   // By default, every few dozen megabytes of new buffers start a collection, which takes a tenth of the time of a bulk
   // load. Older versions of V8 do not know these flags.
   if (Number.parseInt(process.versions.node, 10) < 26) return;
@@ -57,7 +60,10 @@ export function tuneCollector(processBytes: number = processMemoryBytes()): void
   setFlagsFromString('--external-memory-max-growing-factor=1.1');
 }
 
-function usedCpuMs(): number {
-  const { user, system } = process.cpuUsage();
-  return (user + system) / 1000;
+/**
+ * A measurement begins an ordinary collection. A forced one would also drop the classes of which no object is alive
+ * just then, and with them the optimised code of every request's path.
+ */
+function beginCollection(): void {
+  measureMemory({ execution: 'eager' }).catch(() => {});
 }

@@ -18,11 +18,14 @@ const stepBytesMax = 2 * 1024 * 1024;
 const thinnedBytesMax = 8 * 1024 * 1024;
 
 /**
- * One transaction reads this share of the file, or at least this many bytes. The file may grow by as much, because the
- * pages that are freed meanwhile can be reused only after it.
+ * One transaction thins out this share of the file, or at least this many bytes. The file may grow by as much, because
+ * the pages that are freed meanwhile can be reused only after it.
  */
 const transactionShare = 1 / 64;
 const transactionBytesMin = 1024 * 1024;
+
+/** It reads at most this many times as much. Each new one needs new memory, and reads some leaves again. */
+const readPerThinnedMax = 8;
 
 /**
  * Removes the records that a compaction does not keep, oldest first, and computes the compaction's hash along the way.
@@ -43,9 +46,10 @@ export class RecordSweep {
   #isAtEnd = false;
   #superfluous: Uint8Array[] = [];
   #superfluousSum = 0;
-  /** The last leaf with such a record, and the bytes of all of them since the last commit. */
+  /** The last leaf with such a record, and the bytes of all of them: so far, and at the last commit. */
   #thinned: Leaf | undefined;
   #thinnedBytes = 0;
+  #committedBytes = 0;
   #committed: Promise<void> | undefined;
   #records = 0;
   #removed = 0;
@@ -83,11 +87,11 @@ export class RecordSweep {
    */
   async step(recordsMax: number): Promise<boolean> {
     const { backend } = this.#state;
-    if (this.#thinnedBytes >= thinnedBytesMax) {
+    if (this.#thinnedBytes - this.#committedBytes >= thinnedBytesMax) {
       await this.#committed;
       // A failure stops the member, and fails the compaction's last commit.
       this.#committed = backend.forceCommit().catch(() => {});
-      this.#thinnedBytes = 0;
+      this.#committedBytes = this.#thinnedBytes;
     }
     const end = this.#records + recordsMax;
     for (let bytes = 0; !this.#isAtEnd && this.#records < end && bytes < stepBytesMax; ) {
@@ -150,15 +154,17 @@ export class RecordSweep {
   async *#scan(): AsyncGenerator<readonly Leaf[], void> {
     const { database } = this.#state.backend;
     const transactionBytesMax = Math.max(transactionBytesMin, database.sizeBytes() * transactionShare);
-    for (let bytes = transactionBytesMax; bytes >= transactionBytesMax; ) {
+    for (let isCut = true; isCut; ) {
       using transaction = database.beginRead();
-      const recordsBefore = this.#records;
-      bytes = 0;
+      const [recordsBefore, thinnedBefore] = [this.#records, this.#thinnedBytes];
+      let readBytes = 0;
+      isCut = false;
       for await (const leaves of transaction.scan('key', revisionKey(Math.max(0, this.#main), this.#sub))) {
         yield leaves;
         // Otherwise a single huge leaf would be read again and again.
-        if (this.#records > recordsBefore) for (const leaf of leaves) bytes += leaf.bytes.length;
-        if (bytes >= transactionBytesMax) break;
+        if (this.#records > recordsBefore) for (const leaf of leaves) readBytes += leaf.bytes.length;
+        isCut = Math.max(this.#thinnedBytes - thinnedBefore, readBytes / readPerThinnedMax) >= transactionBytesMax;
+        if (isCut) break;
       }
     }
   }
