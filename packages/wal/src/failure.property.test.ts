@@ -1,8 +1,15 @@
 import type { Entry } from '@quorate/protocol';
-import { type DiskOperation, type Fault, SeededRandom, SimulatedDisk } from '@quorate/simulated-ports';
+import {
+  type DiskOperation,
+  type Fault,
+  type FaultPlan,
+  SeededRandom,
+  SimulatedDisk,
+  VirtualClock,
+} from '@quorate/simulated-ports';
 import { describe, expect, it } from 'vitest';
 import { Wal } from './index.ts';
-import { directory, History, metadata, openAll, someEntries } from './testdata/history.ts';
+import { directory, History, metadata, openAll, origin, someEntries } from './testdata/history.ts';
 
 const segmentBytes = 3_000;
 
@@ -176,24 +183,61 @@ it('a failed sync is final: nothing is acknowledged after it, even if the disk r
   await wal.close();
 });
 
-it('a start writes again what a failed sync may have lost, and nothing that is known to be synced', async () => {
-  const disk = await emptyDisk();
-  const created = await Wal.create({ disk, directory, metadata, segmentBytes: 30_000 });
-  await created.append(undefined, someEntries(10, 0, 1, 900));
-  await created.close();
-  const { wal } = await openAll(disk, 30_000);
-  disk.faults = ({ kind }) => (kind === 'sync' || kind === 'truncate' ? { kind: 'fail', code: 'io' } : undefined);
-  await expect(wal.append(undefined, someEntries(2, 10, 1, 900))).rejects.toMatchObject({ code: 'failed' });
-  await wal.close();
-  disk.faults = undefined;
+describe('a start writes again what a failed sync may have lost', () => {
+  const failing: FaultPlan = ({ kind, path }) =>
+    path.endsWith('.wal') && (kind === 'sync' || kind === 'truncate') ? { kind: 'fail', code: 'io' } : undefined;
+  const place = { directory, from: origin, segmentBytes: 30_000 };
 
-  const before = disk.operations.length;
-  const restarted = await openAll(disk, 30_000);
-  expect(restarted.entries).toHaveLength(12);
-  const writes = disk.operations.slice(before).filter(({ kind, path }) => kind === 'write' && path.endsWith('.wal'));
-  expect(writes.reduce((sum, { bytes }) => sum + bytes, 0)).toBeLessThan(3 * 900);
-  disk.crash('none');
-  expect((await openAll(disk, 30_000)).entries).toEqual(restarted.entries);
+  /** A log of ten entries, whose synced end was recorded by a member or, without a clock, by a tool. */
+  async function writtenLog(clock: VirtualClock | undefined): Promise<SimulatedDisk> {
+    const disk = await emptyDisk();
+    const created = await Wal.create({ ...place, disk, metadata });
+    await created.append(undefined, someEntries(10, 0, 1, 900));
+    await created.close();
+    await (await Wal.open({ ...place, disk, ...(clock && { clock }) })).wal.close();
+    return disk;
+  }
+
+  async function failToAppend(disk: SimulatedDisk, onShort?: () => void): Promise<void> {
+    const { wal, entries } = await Wal.open({ ...place, disk, clock: new VirtualClock(), ...(onShort && { onShort }) });
+    disk.faults = failing;
+    await expect(wal.append(undefined, someEntries(12, entries.length, 1, 900))).rejects.toMatchObject({
+      code: 'failed',
+    });
+    await wal.close();
+    disk.faults = undefined;
+  }
+
+  /** Resolves with the bytes that the start has written. */
+  async function expectDurableAfterStart(disk: SimulatedDisk, count: number): Promise<number> {
+    const before = disk.operations.length;
+    const { entries } = await Wal.open({ ...place, disk });
+    const writes = disk.operations.slice(before).filter(({ kind, path }) => kind === 'write' && path.endsWith('.wal'));
+    expect(entries).toHaveLength(count);
+    disk.crash('none');
+    expect((await Wal.open({ ...place, disk })).entries).toEqual(entries);
+    return writes.reduce((sum, { bytes }) => sum + bytes, 0);
+  }
+
+  it('and nothing that is known to be synced', async () => {
+    const disk = await writtenLog(new VirtualClock());
+    await failToAppend(disk);
+    expect(await expectDurableAfterStart(disk, 22)).toBeLessThan(13 * 1000);
+  });
+
+  it('which is everything in a log that may have been copied', async () => {
+    expect(await expectDurableAfterStart(await writtenLog(undefined), 10)).toBeGreaterThan(10 * 900);
+  });
+
+  it('also where a log that had lost its end was once synced', async () => {
+    const disk = await writtenLog(new VirtualClock());
+    const [path = ''] = disk.paths().filter((each) => each.endsWith('.wal'));
+    const older = await emptyDisk();
+    await (await Wal.create({ ...place, disk: older, metadata })).close();
+    disk.place(path, older.contents(path) ?? new Uint8Array(0));
+    await failToAppend(disk, () => {});
+    await expectDurableAfterStart(disk, 12);
+  });
 });
 
 it('a log that could not be created leaves no open file and can be created later', async () => {

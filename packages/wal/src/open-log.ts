@@ -3,9 +3,9 @@ import type { Entry, HardState } from '@quorate/protocol';
 import type { LogPosition } from './append/encoder.ts';
 import { keepBroken, type WalRepair } from './repair.ts';
 import { LogContents, type SnapshotPosition } from './replay/log-contents.ts';
-import { replaySegments } from './replay/segment-replay.ts';
+import { type LogEnd, replaySegments } from './replay/segment-replay.ts';
 import { findLogFiles, listSegments, segmentsFrom } from './segment/segment-list.ts';
-import { isSyncedEndInDoubt } from './segment/synced-end.ts';
+import { isSyncedEndInDoubt, type SyncedEnd } from './segment/synced-end.ts';
 import { corrupt, WalError } from './wal-error.ts';
 
 /** A log that is locked and ready for appending. */
@@ -62,7 +62,7 @@ export async function openLog(
     if (isInDoubt) await onDoubt?.('copied', metadata);
     else if (end.torn) await onDoubt?.('torn', metadata);
     const repaired = end.torn ? await keepBroken(disk, end) : undefined;
-    const syncedBytes = !isInDoubt && files.synced?.sequence === end.segment.sequence ? files.synced.offset : 0;
+    const syncedBytes = isInDoubt ? 0 : syncedBytesOf(end, files.synced);
     await settleTail(tail, { syncedBytes, endBytes: end.offset, segmentBytes });
     await disk.syncDirectory(directory);
     await disk.syncDirectory(parentOf(directory));
@@ -73,6 +73,11 @@ export async function openLog(
     for (const file of opened) await file.close();
     throw error;
   }
+}
+
+/** How much of the last segment is known to be on disk. Without a birth, it may be a copy that never got there. */
+function syncedBytesOf({ segment, offset }: LogEnd, synced: SyncedEnd | undefined): number {
+  return synced?.birth && synced.sequence === segment.sequence && synced.offset <= offset ? synced.offset : 0;
 }
 
 /** Bytes rewritten per write. */

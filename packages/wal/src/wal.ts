@@ -127,6 +127,7 @@ export class Wal {
     const wal = new Wal(options, log);
     // A short log stays recognizable until it is written to, in case the caller gives up.
     if (shortfall === undefined || options.noSync) await wal.#files.saveEnd();
+    else wal.#files.isEndAhead = true;
     if (shortfall !== undefined) options.onShort?.(shortfall);
     return { wal, metadata: log.metadata, hardState, entries, repaired };
   }
