@@ -31,7 +31,9 @@ export const zstd: Compression = {
   },
   async decompress(block) {
     requireZstd();
-    return promisify(zlib.zstdDecompress)(block, { chunkSize: restoredBytes });
+    const restored = await promisify(zlib.zstdDecompress)(block, { chunkSize: restoredBytes });
+    // A small one would keep the whole chunk alive.
+    return restored.length < restoredBytes / 2 ? Buffer.from(restored) : restored;
   },
 };
 

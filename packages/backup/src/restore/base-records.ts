@@ -2,8 +2,8 @@ import type { Database } from '@quorate/bbolt';
 import { keyOf } from '@quorate/mvcc-store/internal';
 
 /**
- * One transaction reads this share of the file, or at least this many bytes. The file may grow by as much, because the
- * pages that are freed meanwhile can be reused only after it.
+ * One transaction ends when it has read this share of the file, or at least this many bytes, or when the file has grown
+ * by as much: the pages that are freed meanwhile can be reused only after it.
  */
 const transactionShare = 1 / 64;
 const transactionBytesMin = 1024 * 1024;
@@ -22,9 +22,10 @@ export interface RecordBatch {
 export async function* baseRecords(database: Database): AsyncGenerator<RecordBatch> {
   const transactionBytesMax = Math.max(transactionBytesMin, database.sizeBytes() * transactionShare);
   let last: Uint8Array | undefined;
-  for (let readBytes = transactionBytesMax; readBytes >= transactionBytesMax; ) {
+  for (let isCut = true; isCut; ) {
     using transaction = database.beginRead();
-    readBytes = 0;
+    let readBytes = 0;
+    isCut = false;
     for await (const leaves of transaction.scan('key', last)) {
       let batch: RecordBatch = { records: [], bytes: 0 };
       for (const leaf of leaves) {
@@ -42,7 +43,8 @@ export async function* baseRecords(database: Database): AsyncGenerator<RecordBat
         batch = { records: [], bytes: 0 };
       }
       yield batch;
-      if (readBytes >= transactionBytesMax) break;
+      isCut = Math.max(readBytes, database.sizeBytes() - transaction.sizeBytes) >= transactionBytesMax;
+      if (isCut) break;
     }
   }
 }
