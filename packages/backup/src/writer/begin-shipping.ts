@@ -7,10 +7,10 @@ import type { Milestones, Summary } from '../piece/segment.ts';
 import { reportDamage } from '../verify/checks.ts';
 import { readHeads, timelinesMax } from './heads.ts';
 import {
+  compareMilestones,
   descentOf,
   findOwnTimeline,
   ignoreUnreadable,
-  matchesOf,
   readEnd,
   readSegmentEnd,
   relationTo,
@@ -148,23 +148,16 @@ export async function rememberMilestones({ source, memory }: WriterContext, inhe
   if (all.length > 0) memory.update({ milestones: Object.fromEntries(reached) });
 }
 
-/**
- * Whether the milestones show that a segment's cluster began as this one did; undefined if they have none in common.
- * A member that has caught up by snapshot lacks them, and asks the others.
- */
+/** With `mayWait`, it throws while a silent member may know. */
 async function hasSameMilestones(
   context: WriterContext,
   { summary }: SegmentEnd,
   mayWait: boolean,
 ): Promise<boolean | undefined> {
   await rememberMilestones(context);
-  const stored = summary?.milestones ?? {};
-  const own = matchesOf(stored, context.memory.value.milestones);
-  const asks = own.length === 0 && Object.keys(stored).length > 0;
-  const answers = asks ? ((await context.source.othersMilestones?.()) ?? []) : [];
-  const matches = [...own, ...answers.flatMap((answer) => matchesOf(stored, answer))];
-  if (matches.length > 0) return !matches.includes(false);
-  if (!mayWait || !answers.includes(undefined)) return undefined;
+  const { source, memory } = context;
+  const { isAlike, isAnyoneSilent } = await compareMilestones(source, memory.value.milestones, summary?.milestones);
+  if (isAlike !== undefined || !mayWait || !isAnyoneSilent) return isAlike;
   throw new Error('a member that may know whether the last timeline is of this cluster does not respond');
 }
 

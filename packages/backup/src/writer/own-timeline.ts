@@ -128,20 +128,22 @@ export async function relationTo(
   return relationNow(own, end);
 }
 
-/** A member that has caught up by snapshot may have none to compare, and asks the others. */
-async function hasOtherMilestones(
-  { source, memory }: Pick<OwnTimelineOptions, 'source' | 'memory'>,
+/**
+ * Whether stored milestones show that their cluster began as this one did; undefined if they have none in common. A
+ * member that has caught up by snapshot lacks them, and asks the others.
+ */
+export async function compareMilestones(
+  source: OwnTimelineOptions['source'],
+  known: Milestones | undefined,
   stored: Milestones = {},
-): Promise<boolean> {
-  const own = matchesOf(stored, { ...memory?.value.milestones, ...source.milestones?.() });
-  if (own.length > 0 || Object.keys(stored).length === 0) return own.includes(false);
-  const answers = (await source.othersMilestones?.()) ?? [];
-  return answers.some((answer) => matchesOf(stored, answer).includes(false));
-}
-
-/** For each index that both have, whether the checksums are equal. */
-export function matchesOf(stored: Milestones, known: Milestones = {}): readonly boolean[] {
-  return Object.entries(stored).flatMap(([index, crc]) => (index in known ? [known[index] === crc] : []));
+): Promise<{ readonly isAlike: boolean | undefined; readonly isAnyoneSilent: boolean }> {
+  const matchesOf = (other: Milestones = {}) =>
+    Object.entries(stored).flatMap(([index, crc]) => (index in other ? [other[index] === crc] : []));
+  const asks = matchesOf(known).length === 0 && Object.keys(stored).length > 0;
+  const answers = asks ? ((await source.othersMilestones?.()) ?? []) : [];
+  const matches = [known, ...answers].flatMap((each) => matchesOf(each));
+  const isAlike = matches.length > 0 ? !matches.includes(false) : undefined;
+  return { isAlike, isAnyoneSilent: answers.includes(undefined) };
 }
 
 async function relationNow(
@@ -156,7 +158,8 @@ async function relationNow(
     const step = (isAlike ? view.step : undefined) ?? segment.end.step;
     if (isInLog === false) return 'foreign';
     // Two clusters that began empty may have the same last record, because their clients do the same.
-    if (!isInLog && (await hasOtherMilestones(own, summary?.milestones))) return 'foreign';
+    const known = { ...own.memory?.value.milestones, ...source.milestones?.() };
+    if (!isInLog && (await compareMilestones(source, known, summary?.milestones)).isAlike === false) return 'foreign';
     if (isBefore({ revision: view.revision, step }, segment.end)) return isInLog ? 'related' : 'foreign';
     if (lastRecord === undefined) {
       // Only a log tells a cluster from another one that had no keys yet. Without a log, every cluster continues that.
