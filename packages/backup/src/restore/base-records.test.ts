@@ -38,8 +38,9 @@ it.each([
   }
   await writes.flush();
   expect(seen).toEqual(Array.from({ length: count }, (_, at) => `key ${at + 1}`));
-  const kept = (await Array.fromAsync(baseRecords(database))).flatMap(({ records }) => records);
-  expect(kept).toHaveLength(Math.floor(count / 3));
+  let kept = 0;
+  for await (const { records } of baseRecords(database)) kept += records.length;
+  expect(kept).toBe(Math.floor(count / 3));
 });
 
 it('many small steps share a commit, and one that fails is reported', async () => {
