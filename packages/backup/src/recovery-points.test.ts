@@ -39,6 +39,24 @@ describe('a recovery point', () => {
     expect(await cluster.restore({ atMs })).toMatchObject({ content, point: first.point });
   });
 
+  it('is restored in one attempt although its segments are merged meanwhile', async () => {
+    const cluster = await LoggedCluster.create();
+    const { target } = cluster;
+    cluster.start();
+    await cluster.write(25 * 60);
+    await cluster.clock.advance(10 * second);
+    const [{ content }, last] = [cluster, target.named('/segments/').at(-2)];
+    const get = target.get.bind(target);
+    let attempts = 0;
+    target.get = async (name) => {
+      if (name.includes('/bases/') && ++attempts === 1) await cluster.write(11 * 60);
+      return get(name);
+    };
+    expect((await cluster.restore()).content).toEqual(content);
+    expect(target.named('/segments/')).not.toContain(last);
+    expect(attempts).toBe(1);
+  });
+
   it('is the latest of a revision that had several states, and the others are named', async () => {
     const { cluster, content } = await passingRole();
     cluster.setRole('writer');

@@ -6,6 +6,10 @@ import { comparePositions, type Position } from '../catalog/position.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
 import { decodePiece, type PieceFormat } from './piece.ts';
 
+/** Small segments are merged into one that covers this time, in milliseconds, or this many bytes of changes. */
+export const mergeMsMax: number = 10 * 60_000;
+export const mergeBytesMax: number = 8 * 1024 * 1024;
+
 /**
  * The first block of a segment, as JSON. The other blocks have entries. The first record repeats the last one of the
  * segment before, so that a restore notices if they do not belong together.
@@ -94,6 +98,7 @@ export class SegmentReader {
   readonly #target: BackupTarget;
   readonly #format: Omit<PieceFormat, 'random'>;
   readonly #history: History;
+  readonly #held = new Map<string, Uint8Array>();
 
   constructor(target: BackupTarget, format: Omit<PieceFormat, 'random'>, history: History) {
     this.#target = target;
@@ -101,8 +106,20 @@ export class SegmentReader {
     this.#history = history;
   }
 
+  /** Reads the last of consecutive segments now, as far as a running writer may yet replace them by a merged one. */
+  async holdUnmerged(segments: readonly Changes[]): Promise<void> {
+    // A merge is due with the segment that passes a limit, so the last one does not count.
+    const untilMs = segments.at(-2)?.runMs ?? 0;
+    let bytes = -(segments.at(-1)?.rawBytes ?? 0);
+    for (const { name, rawBytes, runMs } of segments.toReversed()) {
+      bytes += rawBytes;
+      if (bytes >= mergeBytesMax || untilMs - runMs >= mergeMsMax) return;
+      this.#held.set(name, await this.#target.get(name));
+    }
+  }
+
   async open({ name, start, end }: Changes): Promise<OpenSegment> {
-    const blocks = decodePiece(await this.#target.get(name), this.#format, name);
+    const blocks = decodePiece(this.#held.get(name) ?? (await this.#target.get(name)), this.#format, name);
     if (isFormat1(this.#history)) return { summary: undefined, blocks };
     const summary = parseSummary((await blocks.next()).value);
     const isItself =

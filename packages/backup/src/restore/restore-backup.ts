@@ -159,6 +159,8 @@ async function restoreFound(
   const { catalog, plan, last } = found;
   const { history } = catalog;
   const reader = new SegmentReader(target, format, history);
+  // A large base backup takes longer to read than small segments last.
+  if (!isFormat1(history)) await reader.holdUnmerged(plan.changes);
   const highestRevision = catalogs.reduce((most, each) => Math.max(most, newestKnown(each).end.revision), 0);
   const raise = raiseOf(options, last.revision, highestRevision);
   const lastSegment = plan.changes.at(-1);

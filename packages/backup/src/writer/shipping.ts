@@ -3,7 +3,7 @@ import { type History, headName, type SegmentFacts, segmentName } from '../catal
 import { comparePositions, isBefore, type Position } from '../catalog/position.ts';
 import { EntryBlocks } from '../piece/entry.ts';
 import { encodePiece } from '../piece/piece.ts';
-import { encodeSummary } from '../piece/segment.ts';
+import { encodeSummary, mergeBytesMax, mergeMsMax } from '../piece/segment.ts';
 import { readHead, storeHead } from './heads.ts';
 import { lastMsOf } from './marks.ts';
 import { ignoreUnreadable, readSegmentEnd, relationTo } from './own-timeline.ts';
@@ -14,9 +14,6 @@ import type { WriterContext } from './writer-context.ts';
 const shipAfterMs = 6000;
 /** Without changes, a segment says so as often as this. */
 const idleMsMax = 30_000;
-/** Small segments are merged into one that covers this time, in milliseconds, or this many bytes of changes. */
-const mergeMsMax = 10 * 60_000;
-const mergeBytesMax = 8 * 1024 * 1024;
 
 /** Where shipping begins. */
 export interface ShippingStart {
