@@ -1,4 +1,4 @@
-import type { Disk } from '@quorate/ports';
+import type { Clock, Disk } from '@quorate/ports';
 import type {
   CheckOptions,
   DatabaseOptions,
@@ -14,7 +14,7 @@ import type { ReadTransaction, WriteTransaction } from './api/transaction.ts';
 import { type CopyOptions, type DatabaseCopy, openCopy } from './copy.ts';
 import { DatabaseError } from './database-error.ts';
 import { type DefragmentHost, defragment } from './defragment/defragment.ts';
-import { RetiredFiles } from './defragment/retired-files.ts';
+import { freeInSteps, RetiredFiles } from './defragment/retired-files.ts';
 import { pageSizeDefault } from './format/layout.ts';
 import { openStore, requirePageSize, scanAhead } from './storage/open-store.ts';
 import { PageStore } from './storage/page-store.ts';
@@ -286,6 +286,16 @@ export class Database {
       await this.#retired.close();
       await this.#store.close();
     }
+  }
+
+  /**
+   * Closes a database whose file has been removed and has no readers. Its space is freed in steps, which do not hold up
+   * other users of the disk, and at once when `isUrgent`.
+   */
+  async discard(clock: Clock, isUrgent?: () => boolean): Promise<void> {
+    // Closing frees the space too.
+    if (!this.#isClosed) await freeInSteps(this.#store, clock, isUrgent).catch(() => {});
+    await this.close();
   }
 
   #tellWriterWatch(pagesWritten: number): void {

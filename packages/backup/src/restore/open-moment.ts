@@ -23,7 +23,8 @@ export interface OpenMoment {
   readonly untimed?: UntimedChanges | undefined;
   /** Whether some of it was stored by a member whose data has turned out to differ from the others'. */
   readonly isSuspect?: boolean;
-  close(): Promise<void>;
+  /** If the folder has been removed, this frees its space in steps, until `isUrgent`. */
+  close(isUrgent?: () => boolean): Promise<void>;
 }
 
 /**
@@ -55,10 +56,10 @@ export async function openPoint(options: Parameters<typeof openMoment>[0] & Read
     clusterId: history.clusterId,
     untimed,
     isSuspect: restored.isSuspect ?? false,
-    async close() {
+    async close(isUrgent) {
       await store.close();
       await backend.close();
-      await database.close();
+      await database.discard(clock, isUrgent);
     },
   };
 }

@@ -197,6 +197,6 @@ export class PastMoments {
     this.#opened = undefined;
     opened?.memory?.release();
     // Nobody waits for this after the last request, and a temporary copy that fails must not end the member.
-    await opened?.close().catch(() => {});
+    await opened?.close(() => this.#isStopped).catch(() => {});
   }
 }

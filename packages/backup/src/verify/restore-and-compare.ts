@@ -89,10 +89,11 @@ export async function restoreAndCompare(
     await untilApplied(options, revision);
     const database = await Database.open({ disk, path: `${restored.snapDirectory}/db` });
     try {
+      await disk.removeTree(folder);
       await compareRecords(database, store, revision);
       if (present !== undefined && restored.hasExactState) await compareState(database, present.hashes, options);
     } finally {
-      await database.close();
+      await database.discard(clock, isStopped);
     }
     if (!restored.hasExactState && present !== undefined) {
       throw new BackupError('unreachable', `the backups lack the users, roles and leases of revision ${revision}`);

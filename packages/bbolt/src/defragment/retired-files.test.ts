@@ -43,6 +43,17 @@ it('a replaced file is freed in steps, after its last reader', async () => {
   expect(sizes()).toEqual([68, 36, 4]);
 });
 
+it.each([
+  ['is freed in steps', true, 9, [68, 36, 4]],
+  ['is freed at once when that is urgent', true, 1, [68]],
+  ['stays whole if it has not been removed', false, 9, []],
+])('a discarded file %s', async (_, isRemoved, stepsMax, expected) => {
+  const { path, database, sizes } = await opened();
+  if (isRemoved) fs.rmSync(path);
+  await database.discard(new NodeClock(), () => sizes().length >= stepsMax);
+  expect(sizes()).toEqual(expected);
+});
+
 it('a hard link keeps all of it', async () => {
   const { path, defragment, closed } = await opened();
   fs.linkSync(path, `${path}.kept`);

@@ -29,7 +29,7 @@ export class RetiredFiles {
     if (clock === undefined || store.readerCount > 0) return;
     this.#stores.set(store, undefined);
     // The file has been replaced, so errors do no harm.
-    void shrink(store, clock)
+    void freeInSteps(store, clock)
       .finally(() => store.close())
       .catch(() => {})
       .then(() => this.#stores.delete(store));
@@ -41,10 +41,11 @@ export class RetiredFiles {
   }
 }
 
-async function shrink({ file, commits }: PageStore, clock: Clock): Promise<void> {
+/** Frees the space of a file that has no name any more, until `isUrgent`. Closing it frees the rest. */
+export async function freeInSteps({ file, commits }: PageStore, clock: Clock, isUrgent?: () => boolean): Promise<void> {
   await commits.flushed();
   if (!file || !(await file.isUnlinked?.())) return;
-  for (let bytes = (await file.size()) - stepBytes; bytes > 0; bytes -= stepBytes) {
+  for (let bytes = (await file.size()) - stepBytes; bytes > 0 && !isUrgent?.(); bytes -= stepBytes) {
     await file.truncate(bytes);
     await pause(clock, pauseMs);
   }
