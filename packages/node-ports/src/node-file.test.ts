@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import fs, { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, it, vi } from 'vitest';
@@ -33,4 +33,19 @@ it('a file is slow for a while after several reads in a row that took long', asy
   read(100);
   expect(file.isSlow).toBe(false);
   await file.close();
+});
+
+it('a call that waits for a thread reaches its file although that is closed meanwhile', async () => {
+  mkdirSync(directory, { recursive: true });
+  const [first, next] = [join(directory, 'first'), join(directory, 'next')];
+  for (const path of [first, next]) writeFileSync(path, 'content');
+  const { ftruncate } = fs;
+  vi.spyOn(fs, 'ftruncate').mockImplementation((...values) => void setTimeout(ftruncate, 50, ...values));
+  const file = await new NodeDisk().open(first, 'create');
+  const truncated = file.truncate(3);
+  await file.close();
+  const other = await new NodeDisk().open(next, 'create');
+  await truncated;
+  await other.close();
+  expect([first, next].map((path) => readFileSync(path, 'utf8'))).toEqual(['con', 'content']);
 });

@@ -30,6 +30,9 @@ export class NodeFile implements DiskFile {
   readonly path: string;
   readonly #descriptor: number;
   #open = true;
+  /** Calls in the thread pool, and what to do after the last one. */
+  #calls = 0;
+  #onIdle: (() => void) | undefined;
   /** The average duration of `readNow`, and until when it is assumed to be slow. */
   #readMs = 0;
   #slowUntilMs = 0;
@@ -108,9 +111,13 @@ export class NodeFile implements DiskFile {
       const writeRest = (): void => {
         if (done === source.length) resolve();
         else if (!this.#open) reject(this.#closedError('write'));
-        else fs.write(descriptor, source, done, source.length - done, position + done, written);
+        else {
+          fs.write(descriptor, source, done, source.length - done, position + done, written);
+          this.#calls++;
+        }
       };
       const written: Finish<number> = (error, count) => {
+        this.#endCall();
         if (error) {
           reject(toDiskError(error, 'write', this.path));
           return;
@@ -196,6 +203,8 @@ export class NodeFile implements DiskFile {
   async close(): Promise<void> {
     if (!this.#open) return;
     this.#open = false;
+    // A call that has not begun yet would reach the next file that gets this descriptor.
+    if (this.#calls > 0) await new Promise<void>((resolve) => (this.#onIdle = resolve));
     this.#release?.();
     await this.#durable;
     const durable = this.#durableDescriptor;
@@ -208,8 +217,17 @@ export class NodeFile implements DiskFile {
   #call<T>(operation: string, start: (finish: Finish<T>) => void): Promise<T> {
     if (!this.#open) return Promise.reject(this.#closedError(operation));
     return new Promise<T>((resolve, reject) => {
-      start((error, value) => (error ? reject(toDiskError(error, operation, this.path)) : resolve(value)));
+      start((error, value) => {
+        this.#endCall();
+        if (error) reject(toDiskError(error, operation, this.path));
+        else resolve(value);
+      });
+      this.#calls++;
     });
+  }
+
+  #endCall(): void {
+    if (--this.#calls === 0) this.#onIdle?.();
   }
 
   #closedError(operation: string): DiskError {
