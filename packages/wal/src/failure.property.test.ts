@@ -229,14 +229,26 @@ describe('a start writes again what a failed sync may have lost', () => {
     expect(await expectDurableAfterStart(await writtenLog(undefined), 10)).toBeGreaterThan(10 * 900);
   });
 
-  it('also where a log that had lost its end was once synced', async () => {
+  async function shortLog(): Promise<SimulatedDisk> {
     const disk = await writtenLog(new VirtualClock());
     const [path = ''] = disk.paths().filter((each) => each.endsWith('.wal'));
     const older = await emptyDisk();
     await (await Wal.create({ ...place, disk: older, metadata })).close();
     disk.place(path, older.contents(path) ?? new Uint8Array(0));
+    return disk;
+  }
+
+  it('also where a log that had lost its end was once synced', async () => {
+    const disk = await shortLog();
     await failToAppend(disk, () => {});
     await expectDurableAfterStart(disk, 12);
+  });
+
+  it('and such a log takes no entry until its synced end is corrected', async () => {
+    const disk = await shortLog();
+    const { wal } = await Wal.open({ ...place, disk, clock: new VirtualClock(), onShort: () => {} });
+    disk.faults = ({ path }) => (path.endsWith('synced.tmp') ? { kind: 'fail', code: 'io' } : undefined);
+    await expect(wal.append(undefined, someEntries(12, 0, 1, 900))).rejects.toMatchObject({ code: 'failed' });
   });
 });
 

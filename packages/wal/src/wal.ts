@@ -90,11 +90,11 @@ export class Wal {
   #heldSinceMs = 0;
   #heldTimer: Timer | undefined;
 
-  private constructor(options: WalOptions, log: OpenedLog) {
+  private constructor(options: WalOptions, log: OpenedLog, isEndAhead = false) {
     const segmentBytes = options.segmentBytes ?? defaultSegmentBytes;
     this.#options = options;
     this.#encoder = new Encoder(log.metadata, segmentBytes, log.position);
-    this.#files = new SegmentFiles({ ...options, segmentBytes }, log.tail, log.position);
+    this.#files = new SegmentFiles({ ...options, segmentBytes }, log.tail, log.position, isEndAhead);
     this.#lock = log.lock;
     const { clock, onFlush: report, failpoints } = options;
     this.#flusher = new Flusher(this.#encoder, this.#files, { clock, report, failpoints }, (cause) =>
@@ -124,10 +124,10 @@ export class Wal {
     let shortfall: string | undefined;
     const onShort = options.onShort && ((problem: string) => (shortfall = problem));
     const { log, hardState, entries, repaired } = await openLog(options, segmentBytes, onShort);
-    const wal = new Wal(options, log);
     // A short log stays recognizable until it is written to, in case the caller gives up.
-    if (shortfall === undefined || options.noSync) await wal.#files.saveEnd();
-    else wal.#files.isEndAhead = true;
+    const isEndAhead = shortfall !== undefined && !options.noSync;
+    const wal = new Wal(options, log, isEndAhead);
+    if (!isEndAhead) await wal.#files.saveEnd();
     if (shortfall !== undefined) options.onShort?.(shortfall);
     return { wal, metadata: log.metadata, hardState, entries, repaired };
   }

@@ -23,14 +23,16 @@ export class SegmentFiles {
   /** Position up to which the last segment's blocks have been written since the log was opened. */
   #filledTo: number;
   /** Whether the recorded end lies beyond the log. It must not come to vouch for what is written there next. */
-  isEndAhead = false;
+  #isEndAhead: boolean;
 
   /** `tail` is written from `offset` on. After that, the file must contain only zeros. */
   constructor(
     place: { disk: Disk; directory: string; segmentBytes: number; clock?: Clock; noSync?: boolean },
     tail: DiskFile,
     { sequence, offset }: SyncedEnd,
+    isEndAhead: boolean,
   ) {
+    this.#isEndAhead = isEndAhead;
     this.#syncedEnd = new SyncedEndWriter(place.disk, place.directory, place.clock, place.noSync);
     this.#sequence = sequence;
     this.#disk = place.disk;
@@ -47,7 +49,8 @@ export class SegmentFiles {
    * write adds zeros after them, which allocates the next blocks: a sync without allocations takes a third less time.
    */
   async write(bytes: Uint8Array, durably = false): Promise<void> {
-    if (this.isEndAhead) await this.saveEnd();
+    if (this.#isEndAhead) await this.#syncedEnd.correct(this.#end);
+    this.#isEndAhead = false;
     const end = this.#offset + bytes.length;
     const fills = durably && bytes.length <= filledWriteBytesMax && end > this.#filledTo;
     const fill = fills ? this.#segmentBytes - end : 0;
@@ -75,7 +78,6 @@ export class SegmentFiles {
 
   /** Records durably that the log reaches this far. Everything written must have been synced. */
   saveEnd(): Promise<void> {
-    this.isEndAhead = false;
     return this.#syncedEnd.save(this.#end);
   }
 

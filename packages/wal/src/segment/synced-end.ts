@@ -93,6 +93,11 @@ export class SyncedEndWriter {
     await this.#start(end);
   }
 
+  /** Replaces a position that is no longer true, or rejects. */
+  correct(end: SyncedEnd): Promise<void> {
+    return this.#write(`${this.#directory}/${syncedEndName}`, end);
+  }
+
   async close(): Promise<void> {
     this.#timer?.cancel();
     await (this.#unwritten === undefined ? this.#writing : this.save(this.#unwritten));
