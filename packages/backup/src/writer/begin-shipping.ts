@@ -8,6 +8,7 @@ import { reportDamage } from '../verify/checks.ts';
 import { readHeads, timelinesMax } from './heads.ts';
 import {
   compareMilestones,
+  continues,
   descentOf,
   findOwnTimeline,
   ignoreUnreadable,
@@ -93,7 +94,7 @@ export async function shippingFromHead(
     runMs = Math.max(runMs, segment.runMs);
     const end = await readSegmentEnd(history, segment, context).catch(ignoreUnreadable);
     if (end === undefined || !isLater(history, left)) return undefined;
-    if ((await relationTo(context, end)) !== 'own') continue;
+    if (!(await continues(context, end))) continue;
     // The source may be a clone with a timeline of its own, unless it remembers this one.
     if (end.summary?.chosen !== undefined && context.memory.value.timelineId !== history.id) return undefined;
     const notes = (await context.target.list(notesPrefix(history))).map(({ name }) => name);

@@ -45,6 +45,8 @@ export interface OwnTimelineOptions extends Reading {
   readonly memory?: WriterContext['memory'];
 }
 
+type Member = Pick<OwnTimelineOptions, 'source' | 'memory'>;
+
 /**
  * Finds the timeline that a source provably continues; undefined if there is none. A cluster's id proves nothing: a
  * restored cluster has the same one, and so has any other with the same peer URLs.
@@ -62,7 +64,7 @@ export async function findOwnTimeline(
       const isOfOthers = error instanceof UnencryptedError || (index > 0 && error.code === 'key');
       if (!isOfOthers) throw error;
     });
-    if (end === undefined || (await relationTo(options, end)) !== 'own') continue;
+    if (end === undefined || !(await continues(options, end))) continue;
     if (end.summary?.chosen === undefined) return end;
     if (end.summary.chosen !== chosen?.summary?.chosen) chosen = end;
   }
@@ -117,10 +119,20 @@ export async function hasForeignBase(context: WriterContext, bases: readonly Cop
   return bases.some(isAhead) && isResponsible();
 }
 
-export async function relationTo(
-  own: Pick<OwnTimelineOptions, 'source' | 'memory'>,
-  end: SegmentEnd,
-): Promise<Relation> {
+/** Whether a source may add to a segment's timeline: not while a silent member may know that it is of other data. */
+export async function continues(own: Member, end: SegmentEnd): Promise<boolean> {
+  if ((await relationTo(own, end)) !== 'own') return false;
+  const { stamp, milestones } = end.summary ?? {};
+  if (stamp && own.source.hasApplied?.(stamp)) return true;
+  const { isAlike, isAnyoneSilent } = await compareMilestones(own.source, milestonesOf(own), milestones);
+  return isAlike ?? !isAnyoneSilent;
+}
+
+function milestonesOf({ source, memory }: Member): Milestones {
+  return { ...memory?.value.milestones, ...source.milestones?.() };
+}
+
+export async function relationTo(own: Member, end: SegmentEnd): Promise<Relation> {
   const relation = await relationNow(own, end);
   if (relation === 'own') return relation;
   // A new leader may not have applied all that the one before has stored.
@@ -146,10 +158,7 @@ export async function compareMilestones(
   return { isAlike, isAnyoneSilent: answers.includes(undefined) };
 }
 
-async function relationNow(
-  own: Pick<OwnTimelineOptions, 'source' | 'memory'>,
-  { history, segment, summary, lastRecord }: SegmentEnd,
-): Promise<Relation> {
+async function relationNow(own: Member, { history, segment, summary, lastRecord }: SegmentEnd): Promise<Relation> {
   const { source } = own;
   const view = await source.open();
   try {
@@ -158,7 +167,7 @@ async function relationNow(
     const step = (isAlike ? view.step : undefined) ?? segment.end.step;
     if (isInLog === false) return 'foreign';
     // Two clusters that began empty may have the same last record, because their clients do the same.
-    const known = { ...own.memory?.value.milestones, ...source.milestones?.() };
+    const known = milestonesOf(own);
     if (!isInLog && (await compareMilestones(source, known, summary?.milestones)).isAlike === false) return 'foreign';
     if (isBefore({ revision: view.revision, step }, segment.end)) return isInLog ? 'related' : 'foreign';
     if (lastRecord === undefined) {
