@@ -1,6 +1,6 @@
 import type { Store } from '@quorate/mvcc-store';
 import { type Clock, type Disk, pause, type Timer } from '@quorate/ports';
-import { Account, type Holding, type Sharing } from '@quorate/sharing';
+import { Account, type Sharing } from '@quorate/sharing';
 import { BackupError } from '../backup-error.ts';
 import { readCatalogs } from '../catalog/catalog.ts';
 import { shortIdOf } from '../catalog/names.ts';
@@ -57,7 +57,8 @@ export interface Opening {
  */
 export class PastMoments {
   readonly #options: PastMomentsOptions;
-  #opened: (OpenMoment & { readonly memory: Holding | undefined }) | undefined;
+  #opened: OpenMoment | undefined;
+  #closing: Promise<void> | undefined;
   #opening: { readonly done: Promise<void>; progress: Opening } | undefined;
   /** Why the last restore failed, until a reader has been told. */
   #failure: unknown;
@@ -142,7 +143,12 @@ export class PastMoments {
 
   #open(moment: Moment): { readonly done: Promise<void>; progress: Opening } {
     const { requireSpace, folder, disk, sharing } = this.#options;
-    const memory = sharing?.clients.holdingOf(new Account(() => this.#closeWhenIdle(0)));
+    let isMemoryWanted = false;
+    const account = new Account(() => {
+      isMemoryWanted = true;
+      this.#closeWhenIdle(0);
+    });
+    const memory = sharing?.clients.holdingOf(account);
     const restore = async (): Promise<void> => {
       await this.#close();
       await disk.removeTree(folder);
@@ -164,7 +170,9 @@ export class PastMoments {
           opening.progress = { doneBytes, totalBytes };
         },
       });
-      this.#opened = { ...opened, memory };
+      // The keys stay in memory while the file is freed.
+      const close = () => opened.close(() => isMemoryWanted || this.#isStopped).finally(() => memory?.release());
+      this.#opened = { ...opened, close };
       this.#closeWhenIdle();
       // The open file stays readable, and nothing remains if the process ends.
       await disk.removeTree(folder);
@@ -193,10 +201,9 @@ export class PastMoments {
 
   async #close(): Promise<void> {
     this.#idle?.cancel();
-    const opened = this.#opened;
-    this.#opened = undefined;
-    opened?.memory?.release();
     // Nobody waits for this after the last request, and a temporary copy that fails must not end the member.
-    await opened?.close(() => this.#isStopped).catch(() => {});
+    this.#closing = this.#opened?.close().catch(() => {}) ?? this.#closing;
+    this.#opened = undefined;
+    await this.#closing;
   }
 }
