@@ -92,6 +92,10 @@ it('entries are refused long before the WAL gives up', () => {
   expect(1.5 * (proposals.max + unwritten.max)).toBeLessThan(walBacklog.max);
 });
 
+it('a leader sends a member that is far behind only a few appends in one turn', () => {
+  expect(limits.appendBytes.max).toBeLessThanOrEqual(8 * limits.append.max);
+});
+
 it('a small process allows its clients less', () => {
   const clock = new VirtualClock();
   const mebibyte = 1024 ** 2;

@@ -79,7 +79,7 @@ export const limits = {
 
   append: bytes(1, 'entries in one message to a follower, as in etcd; a larger one is sent alone'),
   appends: places(512, 'messages with log entries that a follower has not acknowledged, as in etcd'),
-  appendBytes: memory(64, 4, 'the same in bytes, so that a follower whose disk hangs is not flooded'),
+  appendBytes: memory(8, 4, 'the same in bytes, since the leader serves no client while it encodes and encrypts them'),
   proposals: memory(256, 15, 'writes of all members that a leader has taken into the log and not applied'),
   unapplied: memory(256, 15, 'committed entries that wait for a hanging database, before a follower refuses more'),
   unwritten: memory(128, 8, 'entries that wait for a hanging WAL, before a follower refuses more'),

@@ -9,8 +9,6 @@ import type { MemberState } from '../state/member-state.ts';
 import type { PeerTransport } from '../transport/peer-transport.ts';
 import { installedBytesPerMsMin, type LaggingMembers } from './lagging-members.ts';
 
-/** The entries that the member has not acknowledged, in bytes. */
-const unacknowledgedBytesMax = 8 * limits.append.max;
 /** How often acknowledgements are looked for while nothing can be sent, in milliseconds. */
 const pollMs = 10;
 /** An attempt ends after this many election timeouts without an acknowledgement. */
@@ -153,7 +151,7 @@ export class LogCatchUp {
     const hasRoom = (matchIndex: number): boolean => {
       while ((unacknowledged[0]?.index ?? Number.POSITIVE_INFINITY) <= matchIndex) unacknowledged.shift();
       const isNeeded = (unacknowledged.at(-1)?.index ?? 0) + 1 < storage.firstIndex();
-      return isNeeded && unacknowledged.reduce((sum, { bytes }) => sum + bytes, 0) < unacknowledgedBytesMax;
+      return isNeeded && unacknowledged.reduce((sum, { bytes }) => sum + bytes, 0) < limits.appendBytes.max;
     };
     for await (const { previous, entries, bytes } of inAppends(committedEntries(disk, layout.walDirectory, after))) {
       if (!(await this.#until(request, hasRoom))) return;
