@@ -228,7 +228,7 @@ func run(c *cluster, start func(*member, string)) {
 			leader, follower := c.roles()
 			id, client := c.status(follower).Header.MemberId, c.dial(leader)
 			follower.kill()
-			os.RemoveAll(fmt.Sprintf("%s/m%d", c.dir, follower.n))
+			remove(fmt.Sprintf("%s/m%d", c.dir, follower.n))
 			time.Sleep(6 * time.Second)
 			must(client.MemberRemove(bg, id))
 			must(client.MemberAdd(bg, []string{follower.peer()}))
@@ -237,7 +237,7 @@ func run(c *cluster, start func(*member, string)) {
 		"repair": func() {
 			_, follower := c.roles()
 			follower.kill()
-			os.Remove(c.database(follower))
+			remove(c.database(follower))
 			time.Sleep(time.Second)
 			comeBack(follower)
 		},
@@ -288,8 +288,8 @@ func run(c *cluster, start func(*member, string)) {
 		stop()
 		time.Sleep(time.Second)
 		if strings.HasPrefix(name, "restore") {
-			os.RemoveAll(c.dir + "/restored")
-			os.Remove(c.dir + "/snapshot")
+			remove(c.dir + "/restored")
+			remove(c.dir + "/snapshot")
 		}
 	}
 	time.Sleep(3 * time.Second)

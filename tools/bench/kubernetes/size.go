@@ -86,6 +86,21 @@ func writeRecords(path string, k *kind, order []int) {
 	must(0, db.Sync())
 }
 
+// remove frees large files in steps. Freeing gigabytes at once stalls the disk, which the members share only here, into the next step.
+func remove(root string) {
+	const step = 64 << 20
+	filepath.Walk(root, func(path string, info os.FileInfo, err error) error {
+		if err == nil && *gigabytes > 0 {
+			for size := info.Size() - step; size > 0; size -= step {
+				must(0, os.Truncate(path, size))
+				time.Sleep(50 * time.Millisecond)
+			}
+		}
+		return nil
+	})
+	must(0, os.RemoveAll(root))
+}
+
 // chill drops the files below the cluster's folder from the page cache.
 func (c *cluster) chill() {
 	if *gigabytes == 0 {
