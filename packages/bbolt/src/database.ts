@@ -260,6 +260,11 @@ export class Database {
     }
   }
 
+  /** Resolves when the replaced files that nobody reads have been freed in steps. `close` frees them at once. */
+  freed(): Promise<void> {
+    return this.#retired.freed();
+  }
+
   /**
    * Call this before placing another file at this database's path. It prevents a defragmentation from overwriting that
    * file: a running one is stopped, or completes first if it is too late to stop, and no other can begin. The database

@@ -1,6 +1,7 @@
 import { type RestoredBackup, restoreBackup, timeText } from '@quorate/backup';
 import { shortIdOf } from '@quorate/backup/internal';
 import { type CommandContext, fileFailure, newMemberOptions, ProgressBar } from '@quorate/ctl/extend';
+import { NodeClock } from '@quorate/node-ports';
 import { AlarmType, hex16, type ResponseHeader } from '@quorate/protocol';
 import { backupPlace, chosenMoment, explained, onceStored, warnOfDamage, warnOfDoubts } from './backup-place.ts';
 
@@ -25,6 +26,7 @@ export function restoreFromBackup(context: CommandContext): Promise<void> {
         ...moment,
         ...newMemberOptions(flags),
         bumpRevision,
+        clock: new NodeClock(),
         markCompacted: bumpRevision > 0,
         onProgress: (done, total) => bar.show(done, total),
         onDamage: (error) => warnOfDamage(io, error),

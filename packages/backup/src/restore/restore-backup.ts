@@ -41,6 +41,8 @@ export interface RestoreBackupOptions extends NewMemberOptions, Moment {
    * the database has all revisions from the last base backup on, and needs room for all of them.
    */
   readonly spanMs?: number;
+  /** With it, a large temporary file is freed with pauses, which leave the disk to others. */
+  readonly clock?: Pick<Clock, 'nextTurn' | 'setTimer'>;
   /** An error that it throws ends the restore. */
   readonly onProgress?: RestoreProgress;
   /** Called for an object that cannot be read. The restore goes on without it if it can. */
@@ -55,7 +57,6 @@ export interface ReadingOptions {
   readonly isOutline?: boolean;
   /** On a member, the work waits for its turns. */
   readonly sharing?: Sharing | undefined;
-  readonly clock?: Pick<Clock, 'nextTurn'>;
   /** Gets the memory that the restore holds, in bytes. An error that it throws ends the restore. */
   readonly onMemory?: (bytes: number) => void;
 }
@@ -188,7 +189,7 @@ async function restoreFound(
     outcome.resolve(replayed);
     alarms.push(...alarmsIn(database));
     // For a reader, the size of the file does not matter.
-    if (!options.isTemporary) await shrink(database, replayed.removedBytes);
+    if (!options.isTemporary) await shrink(database, replayed.removedBytes, options.clock);
   };
   const bump = raise === (options.bumpRevision ?? 0) ? {} : { bumpRevision: raise, markCompacted: raise > 0 };
   const restored = await restoreMember(
@@ -297,11 +298,12 @@ function alarmsIn(database: Database): ReadonlySet<AlarmType> {
 }
 
 /** Rewrites the file if much of it is free pages, or pages that the compaction has thinned out. */
-async function shrink(database: Database, removedBytes: number): Promise<void> {
+async function shrink(database: Database, removedBytes: number, timers: RestoreBackupOptions['clock']): Promise<void> {
   const unusedBytes = Math.max(removedBytes, database.sizeBytes() - database.sizeInUseBytes());
   if (unusedBytes < Math.max(unusedBytesMin, unusedShareMax * database.sizeBytes())) return;
-  // Nothing else waits for this database, so its work needs no pauses.
-  const clock = { monotonicMs: () => 0, nextTurn: queueMicrotask } as Clock;
+  // Nothing else waits for this database, so only the freeing of the old file needs pauses.
+  const setTimer = (ms: number, run: () => void) => (timers ? timers.setTimer(ms, run) : queueMicrotask(run));
+  const clock = { monotonicMs: () => 0, nextTurn: queueMicrotask, setTimer } as Clock;
   await database.defragment({ clock, turns: new Turns(clock), tempPath: `${database.path}.tmp` });
 }
 

@@ -43,6 +43,13 @@ it('a replaced file is freed in steps, after its last reader', async () => {
   expect(sizes()).toEqual([68, 36, 4]);
 });
 
+it('a tool can wait for the last step before it closes the database', async () => {
+  const { database, defragment, sizes } = await opened();
+  await defragment();
+  await database.freed();
+  expect(sizes()).toEqual([68, 36, 4]);
+});
+
 it.each([
   ['is freed in steps', true, 9, [68, 36, 4]],
   ['is freed at once when that is urgent', true, 1, [68]],

@@ -12,6 +12,12 @@ const pauseMs = 50;
 export class RetiredFiles {
   /** Each has a clock from when it is durably replaced until its space is being freed. */
   readonly #stores = new Map<PageStore, Clock | undefined>();
+  #freed: Promise<unknown> = Promise.resolve();
+
+  /** Resolves when the files that are being freed are gone. */
+  async freed(): Promise<void> {
+    await this.#freed;
+  }
 
   add(store: PageStore): void {
     this.#stores.set(store, undefined);
@@ -29,10 +35,11 @@ export class RetiredFiles {
     if (clock === undefined || store.readerCount > 0) return;
     this.#stores.set(store, undefined);
     // The file has been replaced, so errors do no harm.
-    void freeInSteps(store, clock)
+    const freed = freeInSteps(store, clock)
       .finally(() => store.close())
       .catch(() => {})
       .then(() => this.#stores.delete(store));
+    this.#freed = this.#freed.then(() => freed);
   }
 
   /** Frees the rest at once. */

@@ -43,6 +43,7 @@ export async function restoreDatabase(
     using result = database.beginRead();
     // Asking the disk lets the event loop turn, and a restore has no clock to do that with.
     const fingerprint = plan.isTemporary ? undefined : await dataFingerprint(result, () => disk.kind(path));
+    await database.freed();
     return { transactionId: result.transactionId, fingerprint };
   } finally {
     await database.close();
