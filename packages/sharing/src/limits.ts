@@ -45,7 +45,7 @@ export const limits = {
   valueCache: memory(8, 3, 'latest values of keys, so that most reads need no page'),
   backups: memory(64, 4, 'the newest changes, until they are backed up; older ones are read from the database'),
   history: memory(64, 3, 'past events that are read at a time for watchers that have to catch up'),
-  garbage: memory(128, 4, 'garbage between two collections, or as much as the heap holds, if that is more'),
+  garbage: memory(256, 4, 'garbage between two collections, or as much as the heap holds, if that is more'),
 
   data: memory(Infinity, 85, 'keys, caches and the program, before the member refuses writes that add to them'),
   dataToResume: memory(Infinity, 80, 'keys, caches and the program, when the member takes such writes again'),

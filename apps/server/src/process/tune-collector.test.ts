@@ -3,9 +3,9 @@ import { heapGrowingPercent, isInBurst } from './tune-collector.ts';
 
 it.each([
   [25, 512, true, 100],
-  [25, 16_384, true, 400],
+  [25, 16_384, true, 800],
   [25, 16_384, false, 100],
-  [60, 16_384, true, 200],
+  [60, 16_384, true, 400],
   [900, 16_384, true, 100],
 ])('a heap of %i MiB in a process of %i MiB, busy: %s, may grow by %i percent', (heap, process, isBusy, percent) => {
   expect(heapGrowingPercent(heap * 1024 ** 2, process * 1024 ** 2, isBusy)).toBe(percent);

@@ -24,7 +24,7 @@ export function isInBurst(utilization: number, wasInBurst: boolean): boolean {
 export function heapGrowingPercent(heapBytes: number, processBytes: number, isBusy: boolean): number {
   if (!isBusy) return 100;
   const times = Math.floor(bytesAllowed(limits.garbage, processBytes) / heapBytes);
-  return 100 * Math.min(4, Math.max(1, times));
+  return 100 * Math.min(8, Math.max(1, times));
 }
 
 /**
@@ -34,7 +34,7 @@ export function heapGrowingPercent(heapBytes: number, processBytes: number, isBu
 export function tuneCollector(processBytes: number = processMemoryBytes()): void {
   let percent = 0;
   let loop = performance.eventLoopUtilization();
-  let [isBusy, hasCollected] = [false, false];
+  let isBusy = false;
   const returnMemory = memoryReturner();
   const look = () => {
     const [before, loopBefore] = [percent, loop];
@@ -42,10 +42,10 @@ export function tuneCollector(processBytes: number = processMemoryBytes()): void
     isBusy = isInBurst(performance.eventLoopUtilization(loop, loopBefore).utilization, isBusy);
     percent = heapGrowingPercent(getHeapStatistics().used_heap_size, processBytes, isBusy);
     if (percent !== before) setFlagsFromString(`--heap-growing-percent=${percent}`);
-    if (!isBusy) returnMemory(hasCollected);
+    if (isBusy) return;
+    returnMemory(false);
     // The heap's limit from the burst holds until the next collection.
-    hasCollected = !isBusy && before > percent;
-    if (hasCollected) beginCollection();
+    if (before > percent) void collect().then(() => returnSoon(returnMemory));
   };
   look();
   setInterval(look, periodMs).unref();
@@ -64,6 +64,11 @@ export function tuneCollector(processBytes: number = processMemoryBytes()): void
  * A measurement begins an ordinary collection. A forced one would also drop the classes of which no object is alive
  * just then, and with them the optimised code of every request's path.
  */
-function beginCollection(): void {
-  measureMemory({ execution: 'eager' }).catch(() => {});
+function collect(): Promise<unknown> {
+  return measureMemory({ execution: 'eager' }).catch(() => {});
+}
+
+/** Another thread frees the buffers that a collection has found unused, so it is not known when that has ended. */
+function returnSoon(returnMemory: (isAfterBurst: boolean) => void): void {
+  for (const ms of [50, 300]) setTimeout(returnMemory, ms, true).unref();
 }
