@@ -1,7 +1,7 @@
 import { crc32c } from '@quorate/crc32c';
 import { isTombstoneKey, mainOf, revisionKey } from '@quorate/protocol';
 import { SeededRandom } from '@quorate/simulated-ports';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { put, remove } from '../testdata/requests.ts';
 import { openTestStore, settle, type TestStore } from '../testdata/test-store.ts';
 import type { RevisionRange } from './range-hashes.ts';
@@ -51,6 +51,29 @@ it('a changed or missing record shows only in the ranges that have it', async ()
   expect(await hashesIn({ from: 0, to: 200, floor: 0 })).toBe(1);
   expect(await hashesIn({ from: 200, to: 201, floor: 0 })).toBe(3);
   expect(await hashesIn({ from: 0, to: 201, floor: 201 })).toBe(3);
+});
+
+it('a burst of new writes is hashed without reading it, and slices of it are read', async () => {
+  const [summed, read] = [await filled(1), await filled(1)];
+  await hashOf(summed, { from: 0, to: 200, floor: 0 });
+  for (const { store } of [summed, read]) {
+    for (let key = 0; key < 12; key++) store.put(put(`large${key}`, String(key % 10).repeat(2 ** 20)));
+    store.deleteRange(remove('large0', 'large3'));
+  }
+  const burst = { from: 201, to: 213, floor: 0 };
+  const beginRead = vi.spyOn(summed.store.backend, 'beginRead');
+  expect(await hashOf(summed, burst)).toEqual(await hashOf(read, burst));
+  expect(beginRead).not.toHaveBeenCalled();
+  for (const range of [
+    { ...burst, from: 199 },
+    { ...burst, floor: 213 },
+  ]) {
+    expect(await hashOf(summed, range)).toEqual(await hashOf(read, range));
+  }
+  summed.store.backend.delete('key', revisionKey(202, 0));
+  await summed.clock.advance(60_000);
+  await read.clock.advance(60_000);
+  expect(await hashOf(summed, burst, 2 ** 19)).not.toEqual(await hashOf(read, burst, 2 ** 19));
 });
 
 it('stops early if that is enough work, and refuses a floor that is compacted', async () => {

@@ -5,9 +5,16 @@ import { Gate, type Turns } from '@quorate/sharing';
 import { keyOf } from '../history/record-reader.ts';
 import type { StoreState } from '../state/store-state.ts';
 import { StoreError } from '../store-error.ts';
+import { WrittenSums } from './written-sums.ts';
 
 /** Visiting a record takes about as long as hashing this many more bytes. */
 export const recordCostBytes = 256;
+
+/**
+ * More new writes than this are hashed as they were written, because reading them back would take a tenth of a busy
+ * member's time. Smaller ranges, such as the slices of a pass over all data, show what the file has.
+ */
+const rereadBytesMax = 8 * 2 ** 20;
 
 /** All members ask for nearly the same revisions within seconds. Their hashes are reused for this many milliseconds. */
 const reuseMs = 20_000;
@@ -59,6 +66,9 @@ export class RangeHashes {
     return this.#gate.run(async () => {
       const state = this.#state();
       if (range.floor < state.compactRevision) throw new StoreError('compacted');
+      state.writtenSums ??= new WrittenSums(state.revision);
+      const written = range.floor <= range.from ? state.writtenSums.between(range.from, range.to) : undefined;
+      if (written && Math.min(written.bytes, costBytesMax) > rereadBytesMax) return { ...range, hash: written.hash };
       const release = state.pins.pin(range.floor);
       try {
         let [to, hash, costBytes] = [range.from, 0, 0];

@@ -1,6 +1,7 @@
 import { recoveryAdvice } from '@quorate/ports';
 import { mainOf, revisionKey, revisionKeyBytes, subOf, writeRevisionKey } from '@quorate/protocol';
 import type { Backend } from '../backend/backend.ts';
+import type { WrittenSums } from '../hash/written-sums.ts';
 import { RecordCounts } from '../history/record-counts.ts';
 import { StoreError } from '../store-error.ts';
 import { keyBytes, keyText } from '../tree-index/key-text.ts';
@@ -43,6 +44,8 @@ export class StoreState {
   recordCounts: RecordCounts = new RecordCounts();
   /** The sum of the CRCs of all records up to `revision`, as they were found at the start or written since. */
   recordSum = 0;
+  /** Kept from the first comparison with other members on. */
+  writtenSums: WrittenSums | undefined = undefined;
   #readAheadMs = Number.NEGATIVE_INFINITY;
 
   constructor(backend: Backend, index: TreeIndex, valueCacheBytesMax: number) {
@@ -52,10 +55,11 @@ export class StoreState {
   }
 
   /** Makes a revision the latest, once all its records are written. `sum` is that of their CRCs. */
-  complete(revision: number, records: number, sum: number): void {
+  complete(revision: number, records: number, sum: number, bytes: number): void {
     this.revision = revision;
     this.recordCounts.set(revision, records);
     this.recordSum = (this.recordSum + sum) | 0;
+    this.writtenSums?.add(revision, sum, bytes);
   }
 
   /** The encoded KeyValue of a key's latest version. If `isTransient`, it is valid only until the next read. */

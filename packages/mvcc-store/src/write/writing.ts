@@ -73,6 +73,7 @@ export class Writing {
   readonly changes: Change[] = [];
   /** The sum of the CRCs of their records. */
   recordSum = 0;
+  recordBytes = 0;
   readonly #state: StoreState;
   readonly #leases: LeaseKeeper;
   readonly #sliceMax: number;
@@ -128,6 +129,7 @@ export class Writing {
 
   #store(recordKey: Uint8Array, kv: Uint8Array): void {
     this.recordSum = (this.recordSum + crc32c(kv, crc32c(recordKey))) | 0;
+    this.recordBytes += kv.length;
     this.#state.backend.put('key', recordKey, kv);
   }
 
