@@ -133,7 +133,7 @@ it('an overruled clone that adds a segment without a head to its timeline turns 
   expect(writer.status.missingMs).toBeGreaterThan(0);
 });
 
-it.each(['the leader', 'another member', 'a silent member'])(
+it.each(['the leader', 'another member', 'a late member', 'a silent member'])(
   'a cluster that began empty does not continue a timeline with its last record if %s has the milestones',
   async (who) => {
     const original = await LoggedCluster.create();
@@ -149,11 +149,16 @@ it.each(['the leader', 'another member', 'a silent member'])(
     const milestones = empty.source.milestones();
     empty.requestAt = (index) => (index > 10 ? requestAt(index) : undefined);
     if (who !== 'the leader') {
+      const answerMs =
+        empty.clock.monotonicMs() + (who === 'another member' ? 0 : who === 'a late member' ? 8 : 999) * second;
       const others = { memberId: 'a', memberIds: () => ['a'], suspects: () => [], confirm: async () => true };
-      empty.restart({ ...others, othersMilestones: async () => [who === 'another member' ? milestones : undefined] });
+      empty.restart({
+        ...others,
+        othersMilestones: async () => [empty.clock.monotonicMs() >= answerMs ? milestones : undefined],
+      });
     }
     empty.start();
-    await empty.clock.advance(10 * second);
+    await empty.clock.advance(120 * second);
     if (who === 'a silent member') expect((await empty.restore()).content).toEqual(empty.content);
     else await expect(empty.restore()).rejects.toMatchObject({ code: 'ambiguous' });
   },

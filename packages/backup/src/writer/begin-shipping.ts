@@ -60,6 +60,7 @@ export async function beginShipping(
   const end = await findOwnTimeline(
     catalogs.filter(({ history }) => isLater(history, left)),
     context,
+    continues,
   );
   const hasSuspects = end !== undefined && isSuspect(end.catalog);
   if (end?.summary !== undefined && !hasSuspects) {
@@ -254,10 +255,11 @@ async function evidenceOn(
   const isRemembered = memory.value.timelineId === catalog.history.id;
   const isUnstamped = !isUnreadable && stamp === undefined && end?.segment.kind !== 'polled';
   const canRemember = isUnreadable || (stamp !== undefined && memory.isDurable);
+  const isUnproven = relation === 'unknown' || (relation === 'own' && !(stamp && source.hasApplied?.(stamp)));
   return {
     // A copy of a data directory has the memory and the milestones of its original. A polling writer has no data.
     relation: relation === 'unknown' && memory.hasMoved && source.step !== undefined ? 'foreign' : relation,
-    isAlike: end && (await hasSameMilestones(context, end, mayWait && relation === 'unknown' && !isRemembered)),
+    isAlike: end && (await hasSameMilestones(context, end, mayWait && isUnproven && !isRemembered)),
     isRemembered: isRemembered || canRemember ? isRemembered : undefined,
     isContested: rivals.length > 0 || chosen !== own?.chosen,
     isOverruled: own !== undefined && chosen !== undefined && chosen !== own.chosen,

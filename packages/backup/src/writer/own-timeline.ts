@@ -54,6 +54,7 @@ type Member = Pick<OwnTimelineOptions, 'source' | 'memory'>;
 export async function findOwnTimeline(
   catalogs: readonly Catalog[],
   options: OwnTimelineOptions,
+  isOwn: typeof continues = async (own, end) => (await relationTo(own, end)) === 'own',
 ): Promise<TimelineEnd | undefined> {
   let chosen: TimelineEnd | undefined;
   for (const [index, catalog] of catalogs.slice(0, timelinesMax).entries()) {
@@ -64,7 +65,7 @@ export async function findOwnTimeline(
       const isOfOthers = error instanceof UnencryptedError || (index > 0 && error.code === 'key');
       if (!isOfOthers) throw error;
     });
-    if (end === undefined || !(await continues(options, end))) continue;
+    if (end === undefined || !(await isOwn(options, end))) continue;
     if (end.summary?.chosen === undefined) return end;
     if (end.summary.chosen !== chosen?.summary?.chosen) chosen = end;
   }
