@@ -70,5 +70,6 @@ function collect(): Promise<unknown> {
 
 /** Another thread frees the buffers that a collection has found unused, so it is not known when that has ended. */
 function returnSoon(returnMemory: (isAfterBurst: boolean) => void): void {
-  for (const ms of [50, 300]) setTimeout(returnMemory, ms, true).unref();
+  setTimeout(returnMemory, 50, true).unref();
+  setTimeout(returnMemory, 300, true).unref();
 }
