@@ -9,8 +9,8 @@ import type { MemberHash } from './hash-comparison.ts';
 /** Time between two rounds, in milliseconds. */
 export const roundMs = 5_000;
 
-/** A pass over the old data takes about 16 hours at most, which leaves time for rounds that are slow or fail. */
-const roundsPerPass = (16 * 3_600_000) / roundMs;
+/** A pass over the old data takes about 11 hours at most. What is written meanwhile is read by the next one. */
+const roundsPerPass = (11 * 3_600_000) / roundMs;
 
 /** Work for old data in a round, in bytes. A copy does more, because it has no voice until it is through. */
 const oldBytesMin = 2 ** 19;

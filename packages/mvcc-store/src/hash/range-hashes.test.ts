@@ -62,6 +62,7 @@ it('a burst of new writes is hashed without reading it, and slices of it are rea
   }
   const burst = { from: 201, to: 213, floor: 0 };
   const beginRead = vi.spyOn(summed.store.backend, 'beginRead');
+  expect(await hashOf(summed, burst, 10 * 2 ** 20)).toEqual(await hashOf(read, burst, 10 * 2 ** 20));
   expect(await hashOf(summed, burst)).toEqual(await hashOf(read, burst));
   expect(beginRead).not.toHaveBeenCalled();
   for (const range of [

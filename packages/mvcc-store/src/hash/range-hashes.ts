@@ -67,8 +67,8 @@ export class RangeHashes {
       const state = this.#state();
       if (range.floor < state.compactRevision) throw new StoreError('compacted');
       state.writtenSums ??= new WrittenSums(state.revision);
-      const written = range.floor <= range.from ? state.writtenSums.between(range.from, range.to) : undefined;
-      if (written && Math.min(written.bytes, costBytesMax) > rereadBytesMax) return { ...range, hash: written.hash };
+      const written = state.writtenSums.hash(range.from, range.to, rereadBytesMax, costBytesMax);
+      if (written && range.floor <= range.from) return { ...range, ...written };
       const release = state.pins.pin(range.floor);
       try {
         let [to, hash, costBytes] = [range.from, 0, 0];

@@ -1,11 +1,11 @@
-/** Revisions that are remembered, in 2 MiB: those of about ten seconds at full load. */
+/** Revisions that are remembered, in 3 MiB: those of about ten seconds at full load. */
 const revisionsMax = 2 ** 18;
 
-/** Running totals of the records' CRCs and sizes, after each of the latest revisions. */
+/** Running totals of the records' CRCs and of the work to read them, after each of the latest revisions. */
 export class WrittenSums {
-  /** Totals wrap around, which leaves their differences right. Sizes are rounded up for each revision. */
+  /** They wrap around, which leaves their differences right. */
   readonly #sums = new Uint32Array(revisionsMax);
-  readonly #kibibytes = new Uint32Array(revisionsMax);
+  readonly #costs = new Float64Array(revisionsMax);
   #first: number;
   #last: number;
 
@@ -14,19 +14,27 @@ export class WrittenSums {
     this.#last = revision;
   }
 
-  add(revision: number, sum: number, bytes: number): void {
+  add(revision: number, sum: number, costBytes: number): void {
     if (revision !== this.#last + 1) this.#first = revision - 1;
-    const [before, at] = [(revision - 1) % revisionsMax, revision % revisionsMax];
-    this.#sums[at] = (this.#sums[before] as number) + sum;
-    this.#kibibytes[at] = (this.#kibibytes[before] as number) + Math.ceil(bytes / 1024);
+    this.#sums[revision % revisionsMax] = totalAt(this.#sums, revision - 1) + sum;
+    this.#costs[revision % revisionsMax] = totalAt(this.#costs, revision - 1) + costBytes;
     this.#last = revision;
   }
 
-  /** Of the records after the revision `from`, up to and including `to`. Undefined unless all are remembered. */
-  between(from: number, to: number): { readonly hash: number; readonly bytes: number } | undefined {
-    if (from < this.#first || from <= this.#last - revisionsMax || to < from || to > this.#last) return undefined;
-    const difference = (totals: Uint32Array) =>
-      ((totals[to % revisionsMax] as number) - (totals[from % revisionsMax] as number)) >>> 0;
-    return { hash: difference(this.#sums), bytes: difference(this.#kibibytes) * 1024 };
+  /**
+   * Hashes the revisions after `from`, up to `to` or the one that reaches `costBytesMax`. Undefined unless they are
+   * remembered, and those before the last one cost more than `costBytesMin`.
+   */
+  hash(from: number, to: number, costBytesMin: number, costBytesMax: number): { to: number; hash: number } | undefined {
+    if (from < this.#first || from <= this.#last - revisionsMax || to <= from || to > this.#last) return undefined;
+    const costUpTo = (revision: number) => totalAt(this.#costs, revision) - totalAt(this.#costs, from);
+    let end = from + 1;
+    while (end < to && costUpTo(end) < costBytesMax) end++;
+    if (costUpTo(end - 1) <= costBytesMin) return undefined;
+    return { to: end, hash: (totalAt(this.#sums, end) - totalAt(this.#sums, from)) >>> 0 };
   }
+}
+
+function totalAt(totals: Uint32Array | Float64Array, revision: number): number {
+  return totals[revision % revisionsMax] as number;
 }

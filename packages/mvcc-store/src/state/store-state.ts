@@ -55,11 +55,11 @@ export class StoreState {
   }
 
   /** Makes a revision the latest, once all its records are written. `sum` is that of their CRCs. */
-  complete(revision: number, records: number, sum: number, bytes: number): void {
+  complete(revision: number, records: number, sum: number, costBytes: number): void {
     this.revision = revision;
     this.recordCounts.set(revision, records);
     this.recordSum = (this.recordSum + sum) | 0;
-    this.writtenSums?.add(revision, sum, bytes);
+    this.writtenSums?.add(revision, sum, costBytes);
   }
 
   /** The encoded KeyValue of a key's latest version. If `isTransient`, it is valid only until the next read. */

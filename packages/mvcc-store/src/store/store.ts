@@ -437,11 +437,11 @@ export class Store {
   }
 
   /** Makes the changes visible to readers and watchers. */
-  #publish({ changes, revision, recordSum, recordBytes }: Writing): void {
+  #publish({ changes, revision, recordSum, costBytes }: Writing): void {
     if (changes.length === 0) return;
     const { failpoints } = this.#options;
     failpoints?.passes?.('beforeWritebackBuf');
-    this.#state.complete(revision, changes.length, recordSum, recordBytes);
+    this.#state.complete(revision, changes.length, recordSum, costBytes);
     failpoints?.passes?.('afterWritebackBuf');
     for (const listener of this.#changeListeners.all) listener(revision, changes);
   }

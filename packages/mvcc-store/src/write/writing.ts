@@ -1,5 +1,6 @@
 import { crc32c } from '@quorate/crc32c';
 import { KeyValue, revisionKey, tombstoneKey } from '@quorate/protocol';
+import { recordCostBytes } from '../hash/range-hashes.ts';
 import { encodeDeleted, encodeTombstone, encodeVersion, passingMemory } from '../state/key-value.ts';
 import type { StoreState } from '../state/store-state.ts';
 import type { LeaseKeeper } from '../store/store-options.ts';
@@ -73,7 +74,8 @@ export class Writing {
   readonly changes: Change[] = [];
   /** The sum of the CRCs of their records. */
   recordSum = 0;
-  recordBytes = 0;
+  /** The work to read them back and hash them. */
+  costBytes = 0;
   readonly #state: StoreState;
   readonly #leases: LeaseKeeper;
   readonly #sliceMax: number;
@@ -129,7 +131,7 @@ export class Writing {
 
   #store(recordKey: Uint8Array, kv: Uint8Array): void {
     this.recordSum = (this.recordSum + crc32c(kv, crc32c(recordKey))) | 0;
-    this.recordBytes += kv.length;
+    this.costBytes += recordCostBytes + recordKey.length + kv.length;
     this.#state.backend.put('key', recordKey, kv);
   }
 
