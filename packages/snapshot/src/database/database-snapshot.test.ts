@@ -202,7 +202,7 @@ describe('a database that a leader sends', () => {
     disk.faults = ({ kind }) => (kind === 'sync' && ++syncs === 1 ? { kind: 'fail', code: 'io' } : undefined);
     let syncsDuringTransfer = 0;
     async function* chunks() {
-      yield new Uint8Array(35 * 1024 ** 2);
+      yield new Uint8Array(11 * 1024 ** 2);
       syncsDuringTransfer = syncs;
     }
     await expect(saveReceivedDatabase(disk, '/d', 42, chunks())).rejects.toMatchObject({ code: 'io' });

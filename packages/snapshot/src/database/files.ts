@@ -10,7 +10,7 @@ export const chunkBytes = 1024 * 1024;
  * A long file is synced after this many bytes, so that the disk works meanwhile. Gigabytes of unwritten pages would
  * hold up every log on that disk for seconds.
  */
-const syncBytes = 32 * chunkBytes;
+const syncBytes = 8 * chunkBytes;
 
 /** The whole content of a file. */
 export async function readFile(disk: Disk, path: string): Promise<Uint8Array> {
