@@ -23,3 +23,32 @@ it('entries are applied once and in order, one slice in each turn, and the queue
   await clock.advance(10);
   expect(applied).toEqual(['1 at 0', '1 at 1', '1 at 2', '2 at 2', 'idle']);
 });
+
+it('keeps up with entries that arrive faster than the disk reads, and applies each once and in order', async () => {
+  const clock = new VirtualClock();
+  const applied: number[] = [];
+  let [fetchedIndex, longestMs] = [0, 0];
+  const queue = new ApplyQueue({
+    apply: (entries) => applied.push(...entries.map(({ index }) => index)) > 0,
+    turns: { next: async () => {} },
+    room(entries) {
+      const last = entries.at(-1)?.index ?? 0;
+      if (last <= fetchedIndex) return undefined;
+      return new Promise<void>((resolve) => clock.setTimer(10, resolve)).then(() => {
+        fetchedIndex = last;
+      });
+    },
+    failpoints: undefined,
+  });
+  const indexes = Array.from({ length: 100 }, (_, at) => at + 1);
+  for (const index of indexes) {
+    const addedMs = clock.monotonicMs();
+    void queue.add([Entry.create({ term: 1, index })]).then(() => {
+      longestMs = Math.max(longestMs, applied.includes(index) ? clock.monotonicMs() - addedMs : Infinity);
+    });
+    await clock.advance(3);
+  }
+  await clock.advance(1000);
+  expect(applied).toEqual(indexes);
+  expect(longestMs).toBeLessThanOrEqual(20);
+});

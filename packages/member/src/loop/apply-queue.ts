@@ -23,6 +23,8 @@ export class ApplyQueue {
   readonly #options: ApplyQueueOptions;
   #last: Promise<void> = Promise.resolve();
   #waiting = 0;
+  /** The entries behind those being applied. They share one wait for the disk, or the queue would grow under load. */
+  #gathered: Entry[] | undefined;
   /** Applying took so long that everything else has to run first. */
   #needsTurn = false;
   /** The last entry that has reached its failpoint. */
@@ -44,15 +46,24 @@ export class ApplyQueue {
 
   /** Applies the entries after all earlier ones. After a rejection the queue must not be used again. */
   add(entries: readonly Entry[]): Promise<void> {
-    const isFirst = this.#waiting++ === 0;
-    const applied = isFirst ? this.#run(entries) : this.#last.then(() => this.#run(entries));
-    this.#last = applied;
-    return applied;
+    if (this.#gathered) {
+      for (const entry of entries) this.#gathered.push(entry);
+    } else {
+      this.#last = this.#waiting++ === 0 ? this.#run(entries) : this.#runNext([...entries]);
+    }
+    return this.#last;
   }
 
   /** Resolves when no entries are waiting. */
   async idle(): Promise<void> {
     while (this.#waiting > 0) await this.#last;
+  }
+
+  async #runNext(entries: Entry[]): Promise<void> {
+    this.#gathered = entries;
+    await this.#last;
+    this.#gathered = undefined;
+    await this.#run(entries);
   }
 
   async #run(entries: readonly Entry[]): Promise<void> {
