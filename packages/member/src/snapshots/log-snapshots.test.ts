@@ -13,6 +13,7 @@ function setUp(
   progress: { matchIndex: number }[] = [],
   retainedBytes = 1e9,
   isOneAbsent = false,
+  sizeBytes = 0,
 ) {
   const bytesMax = (limit: unknown) => (limit === limits.retainedLog ? retainedBytes : 1e9);
   const clock = new VirtualClock();
@@ -21,6 +22,7 @@ function setUp(
     Array.from({ length: 20 }, (_, at) => Entry.create({ term: 1, index: at + 1, data: new Uint8Array(10) })),
   );
   const steps: string[] = [];
+  const keptSegments: number[] = [];
   const step = async (name: string) => {
     steps.push(`${name} at ${clock.monotonicMs()}`);
     await new Promise<void>((resolve) => clock.setTimer(1, resolve));
@@ -36,7 +38,7 @@ function setUp(
     snapshotIndex: 0,
     node: { status: () => ({ confState: ConfState.create({ voters: [1n] }), progress }) },
     state: {
-      sizeBytes: 0,
+      sizeBytes,
       flush: () => step('database'),
       membership: { list: () => new Array(memberCount).fill({ id: 1n }) },
       store: { sharing: { bytesMax } },
@@ -45,12 +47,12 @@ function setUp(
     wal: {
       saveSnapshot: () => step('record'),
       releaseTo: (index: number) => steps.push(`release to ${index}`),
-      purge: () => step('purge'),
+      purge: (count: number) => keptSegments.push(count) && step('purge'),
     },
     lagging: { isEmpty: true, includeAbsent: () => isOneAbsent, compactableTo: (index: number) => index },
     onFailure: (error: Error) => steps.push(`${error.message} failed`),
   } as unknown as LogSnapshotsOptions);
-  return { clock, storage, steps, snapshots };
+  return { clock, storage, steps, keptSegments, snapshots };
 }
 
 it.each([
@@ -102,4 +104,17 @@ it('a follower keeps more of the log while a member is absent', async () => {
   void snapshots.force();
   await clock.advance(10);
   expect(storage.firstIndex()).toBe(1);
+});
+
+it.each([
+  ['is absent', true, 20, 12, 48],
+  ['has returned and is behind the log in memory', false, 2, 12, 48],
+  ['is absent from a small database', true, 20, 0.1, 1],
+  ['is level', false, 20, 12, 1],
+])('the log on disk follows the size if a member %s', async (_, isAbsent, matchIndex, gibibytes, segments) => {
+  const { clock, storage, keptSegments, snapshots } = setUp(3, '', [{ matchIndex }], 0, isAbsent, gibibytes * 2 ** 30);
+  storage.compact(5);
+  void snapshots.force();
+  await clock.advance(10);
+  expect(keptSegments).toEqual([segments]);
 });

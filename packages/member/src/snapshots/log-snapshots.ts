@@ -123,7 +123,7 @@ export class LogSnapshots {
   }
 
   async #compact(index: number): Promise<void> {
-    const { storage, wal, logger, walSegmentsMax, exchange, snapshotFilesMax, lagging, state } = this.#options;
+    const { storage, wal, logger, walSegmentsMax, exchange, snapshotFilesMax } = this.#options;
     await exchange.purgeSnapFiles(snapshotFilesMax);
     const compactIndex = this.#compactableTo(index);
     if (compactIndex >= storage.firstIndex()) {
@@ -131,8 +131,16 @@ export class LogSnapshots {
       logger.info('compacted Raft logs', { 'compact-index': compactIndex });
     }
     wal.releaseTo(index);
-    const laggingSegments = laggingSegmentsMin + Math.floor(state.sizeBytes / bytesPerLaggingSegment);
-    if (walSegmentsMax > 0) await wal.purge(Math.max(walSegmentsMax, lagging.isEmpty ? 0 : laggingSegments));
+    if (walSegmentsMax > 0) await wal.purge(Math.max(walSegmentsMax, this.#segmentsForOthers()));
+  }
+
+  /** A member that repairs a large database is away for minutes, and must not need a second one when it returns. */
+  #segmentsForOthers(): number {
+    const { storage, state, node, lagging } = this.#options;
+    const bySize = Math.floor(state.sizeBytes / bytesPerLaggingSegment);
+    if (!lagging.isEmpty) return laggingSegmentsMin + bySize;
+    const isBehind = node.status().progress.some(({ matchIndex }) => matchIndex + 1 < storage.firstIndex());
+    return isBehind || lagging.includeAbsent(state.membership.list().map(({ id }) => id)) ? bySize : 0;
   }
 
   /** Returns the index up to which the log may be dropped after a snapshot at `index`. */
