@@ -1,6 +1,6 @@
-import { Entry } from '@quorate/protocol';
+import { Entry, EntryType } from '@quorate/protocol';
 import { VirtualClock } from '@quorate/simulated-ports';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { ApplyQueue } from './apply-queue.ts';
 
 it('entries are applied once and in order, one slice in each turn, and the queue is idle only after the last', async () => {
@@ -51,4 +51,22 @@ it('keeps up with entries that arrive faster than the disk reads, and applies ea
   await clock.advance(1000);
   expect(applied).toEqual(indexes);
   expect(longestMs).toBeLessThanOrEqual(20);
+});
+
+it('gathers a limited number of entries, and none with a change of members', async () => {
+  const batches: number[][] = [];
+  const queue = new ApplyQueue({
+    apply: (entries) => batches.push(entries.map(({ index }) => index)) > 0,
+    turns: { next: async () => {} },
+    room: vi.fn().mockResolvedValueOnce(undefined),
+    failpoints: undefined,
+  });
+  const indexes = Array.from({ length: 300 }, (_, at) => at + 1);
+  for (const index of indexes) {
+    const type = index === 4 ? EntryType.EntryConfChange : EntryType.EntryNormal;
+    void queue.add([Entry.create({ term: 1, index, type })]);
+  }
+  await queue.idle();
+  expect(batches.map(({ length }) => length)).toEqual([1, 2, 1, 256, 40]);
+  expect(batches.flat()).toEqual(indexes);
 });

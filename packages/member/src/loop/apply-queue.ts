@@ -2,6 +2,9 @@ import type { Failpoints } from '@quorate/ports';
 import { type Entry, EntryType } from '@quorate/protocol';
 import type { Turns } from '@quorate/sharing';
 
+/** Batches are gathered up to this many entries, whose records one wait for the disk can bring into memory. */
+const gatheredMax = 256;
+
 export interface ApplyQueueOptions {
   /**
    * Applies entries synchronously. Returns false if some are left for a later turn: then call it again with the same
@@ -23,7 +26,7 @@ export class ApplyQueue {
   readonly #options: ApplyQueueOptions;
   #last: Promise<void> = Promise.resolve();
   #waiting = 0;
-  /** The entries behind those being applied. They share one wait for the disk, or the queue would grow under load. */
+  /** The last batch, while later ones may join it. They share a wait for the disk, or the queue would grow. */
   #gathered: Entry[] | undefined;
   /** Applying took so long that everything else has to run first. */
   #needsTurn = false;
@@ -46,10 +49,19 @@ export class ApplyQueue {
 
   /** Applies the entries after all earlier ones. After a rejection the queue must not be used again. */
   add(entries: readonly Entry[]): Promise<void> {
-    if (this.#gathered) {
-      for (const entry of entries) this.#gathered.push(entry);
+    // Raft must learn of a change of members as soon as it is applied, or it drops the client's next one.
+    const mayShare = entries.every(({ type }) => type === EntryType.EntryNormal);
+    if (mayShare && this.#gathered && this.#gathered.length + entries.length <= gatheredMax) {
+      this.#gathered.push(...entries);
+    } else if (this.#waiting++ === 0) {
+      this.#last = this.#run(entries);
     } else {
-      this.#last = this.#waiting++ === 0 ? this.#run(entries) : this.#runNext([...entries]);
+      const batch = [...entries];
+      this.#gathered = mayShare ? batch : undefined;
+      this.#last = this.#last.then(() => {
+        if (this.#gathered === batch) this.#gathered = undefined;
+        return this.#run(batch);
+      });
     }
     return this.#last;
   }
@@ -57,13 +69,6 @@ export class ApplyQueue {
   /** Resolves when no entries are waiting. */
   async idle(): Promise<void> {
     while (this.#waiting > 0) await this.#last;
-  }
-
-  async #runNext(entries: Entry[]): Promise<void> {
-    this.#gathered = entries;
-    await this.#last;
-    this.#gathered = undefined;
-    await this.#run(entries);
   }
 
   async #run(entries: readonly Entry[]): Promise<void> {
