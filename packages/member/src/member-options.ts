@@ -104,6 +104,8 @@ export interface MemberOptions {
   readonly catchUpEntries: number;
   /** `--max-wals`: segments of the log to keep; 0 keeps all. */
   readonly walSegmentsMax: number;
+  /** The free space on the disk of the log. Without it, segments are kept for others whatever is free. */
+  readonly freeLogBytes?: () => Promise<number>;
   /** `--max-snapshots`: `.snap` files to keep; 0 keeps all. */
   readonly snapshotFilesMax: number;
   readonly learnersMax: number;

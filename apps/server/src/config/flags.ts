@@ -14,7 +14,10 @@ const member = {
   'listen-client-urls': flag.urls('http://localhost:2379', 'URLs to listen on for client traffic.'),
   'listen-client-http-urls': flag.urls('', 'URLs to listen on for HTTP clients; the client URLs then serve gRPC only.'),
   'max-snapshots': flag.unsigned(5, 'Snapshot files to keep; 0 keeps all. Deprecated.'),
-  'max-wals': flag.unsigned(5, 'Log files to keep; 0 keeps all. A member that was absent catches up from them.'),
+  'max-wals': flag.unsigned(
+    5,
+    'Log files to keep; 0 keeps all. Absent members catch up from them. If space allows, a large database keeps more meanwhile.',
+  ),
   'memory-mlock': flag.boolean(
     false,
     'Has no effect: Node.js cannot lock memory. Use MemorySwapMax=0 in the systemd unit.',

@@ -69,6 +69,7 @@ export async function openMember(start: Start): Promise<OpenedMember> {
     remote: network.remote,
     membersOf: async (urls) => (await viewOf(network.peers, urls, membersTimeoutMs)).members,
     repair: repairs(settings) ? repairOptions(start) : undefined,
+    freeLogBytes: () => machine.freeBytes(dataLayout(settings.dataDirectory, settings.walDirectory).walDirectory),
     wrapLog: (log) => network.wrapLog?.(log, measures) ?? log,
     createTransport(identity) {
       ({ fingerprint } = identity);

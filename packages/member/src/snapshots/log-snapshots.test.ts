@@ -3,6 +3,7 @@ import { ConfState, Entry } from '@quorate/protocol';
 import { MemoryStorage } from '@quorate/raft';
 import { limits } from '@quorate/sharing';
 import { VirtualClock } from '@quorate/simulated-ports';
+import { defaultSegmentBytes } from '@quorate/wal';
 import { expect, it } from 'vitest';
 import { LogSnapshots, type LogSnapshotsOptions } from './log-snapshots.ts';
 
@@ -35,6 +36,7 @@ function setUp(
     snapshotEntries: 5,
     catchUpEntries: retainedBytes > 0 ? 3 : 5000,
     walSegmentsMax: 1,
+    freeLogBytes: async () => 2 ** 30,
     snapshotIndex: 0,
     node: { status: () => ({ confState: ConfState.create({ voters: [1n] }), progress }) },
     state: {
@@ -107,8 +109,9 @@ it('a follower keeps more of the log while a member is absent', async () => {
 });
 
 it.each([
-  ['is absent', true, 20, 12, 48],
-  ['has returned and is behind the log in memory', false, 2, 12, 48],
+  ['is absent', true, 20, 12, 12],
+  ['is absent, up to the free space', true, 20, 100, Math.floor(2 ** 30 / defaultSegmentBytes)],
+  ['has returned and is behind the log in memory', false, 2, 12, 12],
   ['is absent from a small database', true, 20, 0.1, 1],
   ['is level', false, 20, 12, 1],
 ])('the log on disk follows the size if a member %s', async (_, isAbsent, matchIndex, gibibytes, segments) => {

@@ -1,7 +1,7 @@
 import { type Failpoints, type Logger, mark } from '@quorate/ports';
 import type { MemoryStorage, RawNode } from '@quorate/raft';
 import { limits, type MemoryLimit } from '@quorate/sharing';
-import type { Wal } from '@quorate/wal';
+import { defaultSegmentBytes, type Wal } from '@quorate/wal';
 import type { MemberState } from '../state/member-state.ts';
 import type { LaggingMembers } from './lagging-members.ts';
 import type { SnapshotExchange } from './snapshot-exchange.ts';
@@ -12,6 +12,11 @@ import type { SnapshotExchange } from './snapshot-exchange.ts';
  */
 const laggingSegmentsMin = 10;
 const bytesPerLaggingSegment = 256 * 1024 ** 2;
+/**
+ * A member that repairs a large database is away for minutes, and should not need a second one when it returns. Fewer
+ * are kept for it, since it may never return, and a start reads them all.
+ */
+const bytesPerAbsentSegment = 1024 ** 3;
 
 export interface LogSnapshotsOptions {
   readonly storage: MemoryStorage;
@@ -23,6 +28,8 @@ export interface LogSnapshotsOptions {
   readonly catchUpEntries: number;
   /** Segments of the log to keep; 0 keeps all. */
   readonly walSegmentsMax: number;
+  /** The free space on the disk of the log. */
+  readonly freeLogBytes?: () => Promise<number>;
   /** `.snap` files to keep; 0 keeps all. */
   readonly snapshotFilesMax: number;
   /** Index of the snapshot that the member started from. */
@@ -131,16 +138,21 @@ export class LogSnapshots {
       logger.info('compacted Raft logs', { 'compact-index': compactIndex });
     }
     wal.releaseTo(index);
-    if (walSegmentsMax > 0) await wal.purge(Math.max(walSegmentsMax, this.#segmentsForOthers()));
+    if (walSegmentsMax > 0) await wal.purge(Math.max(walSegmentsMax, await this.#segmentsForOthers()));
   }
 
-  /** A member that repairs a large database is away for minutes, and must not need a second one when it returns. */
-  #segmentsForOthers(): number {
-    const { storage, state, node, lagging } = this.#options;
-    const bySize = Math.floor(state.sizeBytes / bytesPerLaggingSegment);
-    if (!lagging.isEmpty) return laggingSegmentsMin + bySize;
-    const isBehind = node.status().progress.some(({ matchIndex }) => matchIndex + 1 < storage.firstIndex());
-    return isBehind || lagging.includeAbsent(state.membership.list().map(({ id }) => id)) ? bySize : 0;
+  /** Segments to keep for members that are behind. Those for a large database leave as much space as they take. */
+  async #segmentsForOthers(): Promise<number> {
+    const { storage, state, node, lagging, freeLogBytes } = this.#options;
+    const isAway =
+      lagging.includeAbsent(state.membership.list().map(({ id }) => id)) ||
+      node.status().progress.some(({ matchIndex }) => matchIndex + 1 < storage.firstIndex());
+    if (lagging.isEmpty && !isAway) return 0;
+    const [least, bytesPerSegment] = lagging.isEmpty
+      ? [0, bytesPerAbsentSegment]
+      : [laggingSegmentsMin, bytesPerLaggingSegment];
+    const freeBytes = (await freeLogBytes?.().catch(() => 0)) ?? Number.POSITIVE_INFINITY;
+    return least + Math.floor(Math.min(state.sizeBytes / bytesPerSegment, freeBytes / defaultSegmentBytes));
   }
 
   /** Returns the index up to which the log may be dropped after a snapshot at `index`. */
