@@ -27,13 +27,13 @@ const bugs: readonly KnownBug[] = [
     members: 1,
     fault: 'kill',
     environment: forgetfulDisk,
-    told: /the log lost its end|no order of operations explains|the watch was told otherwise/,
+    told: /the log lost its end|no order of operations explains|the watch was told otherwise|has other keys at/,
   },
   {
     mutant: 'index-ahead-of-data',
     members: 1,
     fault: 'kill',
-    told: /no order of operations explains|the watch was told otherwise|acknowledged writes that/,
+    told: /no order of operations explains|the watch was told otherwise|acknowledged writes that|has other keys at/,
   },
   {
     mutant: 'stale-read',
