@@ -145,14 +145,18 @@ export class LogSnapshots {
   async #segmentsForOthers(): Promise<number> {
     const { storage, state, node, lagging, freeLogBytes } = this.#options;
     const isAway =
-      lagging.includeAbsent(state.membership.list().map(({ id }) => id)) ||
-      node.status().progress.some(({ matchIndex }) => matchIndex + 1 < storage.firstIndex());
+      this.#isOneAbsent() || node.status().progress.some(({ matchIndex }) => matchIndex + 1 < storage.firstIndex());
     if (lagging.isEmpty && !isAway) return 0;
     const [least, bytesPerSegment] = lagging.isEmpty
       ? [0, bytesPerAbsentSegment]
       : [laggingSegmentsMin, bytesPerLaggingSegment];
     const freeBytes = (await freeLogBytes?.().catch(() => 0)) ?? Number.POSITIVE_INFINITY;
     return least + Math.floor(Math.min(state.sizeBytes / bytesPerSegment, freeBytes / defaultSegmentBytes));
+  }
+
+  #isOneAbsent(): boolean {
+    const { state, lagging } = this.#options;
+    return lagging.includeAbsent(state.membership.list().map(({ id }) => id));
   }
 
   /** Returns the index up to which the log may be dropped after a snapshot at `index`. */
@@ -162,8 +166,7 @@ export class LogSnapshots {
     if (state.membership.list().length === 1) return index;
     const keeping = (limit: MemoryLimit) => storage.indexToKeep(this.#bytesMax(limit));
     // A follower does not know how far the others are, and may be the leader when one that is absent returns.
-    const isAllNeeded = lagging.includeAbsent(state.membership.list().map(({ id }) => id));
-    const matched = isAllNeeded ? [0] : node.status().progress.map(({ matchIndex }) => matchIndex);
+    const matched = this.#isOneAbsent() ? [0] : node.status().progress.map(({ matchIndex }) => matchIndex);
     const needed = Math.min(keeping(limits.retainedLog), ...matched);
     const wanted = Math.max(index - catchUpEntries, needed, keeping(limits.retainedLogForFollower));
     return Math.min(index, Math.max(lagging.compactableTo(wanted), keeping(limits.retainedLogForSnapshot)));
