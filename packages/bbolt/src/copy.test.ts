@@ -5,6 +5,7 @@ import { Database } from './database.ts';
 import { drawShape, mutate } from './testdata/history.ts';
 import { compareBucket, ModelBucket, toKey } from './testdata/model.ts';
 import { problemsOf } from './testdata/problems-of.ts';
+import { PageReader } from './walk/page-reader.ts';
 
 function newDisk(): SimulatedDisk {
   const disk = new SimulatedDisk();
@@ -224,5 +225,28 @@ it('a file that was scanned ahead opens without being read again, unless it has 
   await change.commit();
   await opened.close();
   await expect(Database.open({ disk, path: 'd/renamed' }, scan)).rejects.toThrow('not at the commit that was checked');
+  await db.close();
+});
+
+it('a copy keeps pace with a slow check, and does not fall silent before its last chunk', async () => {
+  const { db } = await filled(() => {});
+  const tx = db.beginWrite();
+  const bucket = tx.createBucketIfMissing('b');
+  for (let index = 2000; index < 6000; index++) bucket.put(toKey(`k${index}`), Buffer.alloc(10_000));
+  await tx.commit();
+  await db.flushed();
+  const chunks = (await db.copy(undefined, { checksWhileRead: true })).chunks();
+  // Time is counted in the check's batches of pages.
+  let batches = 0;
+  const { fetch } = PageReader.prototype;
+  using _slow = vi.spyOn(PageReader.prototype, 'fetch').mockImplementation(async function (this: PageReader, ...args) {
+    await new Promise((resolve) => setTimeout(resolve, 5));
+    batches++;
+    return fetch.apply(this, args);
+  });
+  const arrivals = [0];
+  for await (const _chunk of chunks) arrivals.push(batches);
+  const silences = arrivals.slice(1).map((count, index) => count - (arrivals[index] as number));
+  expect(Math.max(...silences)).toBeLessThan(batches / 3);
   await db.close();
 });

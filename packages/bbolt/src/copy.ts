@@ -57,7 +57,7 @@ export async function openCopy(reader: Reader, options: CopyOptions = {}): Promi
   };
 }
 
-async function requireWhole(reader: Reader): Promise<void> {
+async function requireWhole(reader: Reader, onChecked?: (bytes: number) => void): Promise<void> {
   const { store, meta } = reader;
   if (store.file === undefined) {
     return;
@@ -66,6 +66,7 @@ async function requireWhole(reader: Reader): Promise<void> {
     reader: new PageReader(store.cache, store.file, meta.highWater, true),
     // The pages of a closed reader may have been reused, and would look damaged.
     beforeBatch: () => reader.root.tree.requireOpen(),
+    onPage: (page) => onChecked?.(page.span * store.pageSize),
     onProblem: (problem) => {
       const error = damagedFile(store.file?.path, problem);
       store.cache.onDamage?.(error);
@@ -76,16 +77,30 @@ async function requireWhole(reader: Reader): Promise<void> {
 
 async function* readChunks(reader: Reader, checks: boolean, spare: Uint8Array[]): AsyncGenerator<Uint8Array> {
   const { file, pageSize } = reader.store;
-  const check = checks ? requireWhole(reader) : Promise.resolve();
+  let checkedBytes = 2 * pageSize;
+  let wake: (() => void) | undefined;
+  const advance = (bytes: number) => {
+    checkedBytes += bytes;
+    wake?.();
+    wake = undefined;
+  };
+  const check = checks ? requireWhole(reader, advance) : Promise.resolve();
   let hasFailed = false;
-  const checked = check.catch(() => {
-    hasFailed = true;
-  });
+  const checked = check.then(
+    () => advance(Number.POSITIVE_INFINITY),
+    () => {
+      hasFailed = true;
+      advance(Number.POSITIVE_INFINITY);
+    },
+  );
   const reads: Promise<Uint8Array>[] = [];
   try {
     yield metaPages(reader);
     for (let at = 2 * pageSize, count = 1; at < reader.sizeBytes; at += chunkBytes, count++) {
       const chunk = await (reads.shift() ?? readChunk(reader, at, spare));
+      // The check reads in the tree's order, and may take minutes longer. If the chunks ran ahead, all of that wait
+      // would come before the last one, and the receiver would give up on a silent sender.
+      while (checkedBytes < at) await new Promise<void>((resolve) => (wake = resolve));
       if (at + chunkBytes >= reader.sizeBytes || hasFailed) await check;
       // Later chunks are read from the file while the caller sends this one, more of them as it goes on.
       while (file !== undefined && reads.length < Math.min(count, chunksAhead)) {
