@@ -24,7 +24,7 @@ async function filled() {
       ? 'database'
       : lines.some((line) => line.startsWith('sending entries')) && 'log';
   };
-  return { cluster, write, wayOf };
+  return { cluster, write, wayOf, lines };
 }
 
 it('a member that has missed less than the database gets the entries from the log on disk', async () => {
@@ -57,6 +57,24 @@ it('it does not wait for a timeout if the leader has changed meanwhile', async (
   await cluster.finish(cluster.leader.member.moveLeader(successor.id));
   expect(cluster.leader).toBe(successor);
   expect(await wayOf(absent, 70, value, 1000)).toBe('log');
+});
+
+it.each([
+  [4000, 'log'],
+  [15_000, 'log'],
+  [60_000, 'database'],
+])('one whose log stalls for %i ms during the catch-up gets the %s', async (stallMs, way) => {
+  const { cluster, write, wayOf, lines } = await filled();
+  const [absent] = cluster.followers as [TestMember];
+  absent.crash();
+  await write(70, value);
+  let stall: Promise<void> | undefined;
+  absent.disk.hangs = ({ path }) => {
+    if (!path.endsWith('.wal') || !lines.some((line) => line.startsWith('sending entries'))) return undefined;
+    stall ??= pause(cluster.clock, stallMs);
+    return stall;
+  };
+  expect(await wayOf(absent, 70, value, stallMs + 10_000)).toBe(way);
 });
 
 it('one whose entries are gone from the disk gets the database', async () => {

@@ -13,6 +13,11 @@ import { installedBytesPerMsMin, type LaggingMembers } from './lagging-members.t
 const pollMs = 10;
 /** An attempt ends after this many election timeouts without an acknowledgement. */
 const electionsMax = 3;
+/**
+ * How often such an attempt is repeated from the same index before the database is sent. The member may only be busy:
+ * its disk stalls, or it drops appends until it has applied earlier ones.
+ */
+const retriesMax = 5;
 /** How often a member is asked while it installs a small database, during which it does not respond to appends. */
 const installProbesMax = 20;
 
@@ -48,6 +53,8 @@ export class LogCatchUp {
   readonly #acknowledged = new Map<bigint, number>();
   /** The request for a snapshot that each member is being served for. */
   readonly #requests = new Map<bigint, RaftMessage>();
+  /** The index at which each member last stopped acknowledging, and in how many attempts. */
+  readonly #stalls = new Map<bigint, { readonly index: number; readonly attempts: number }>();
 
   constructor(options: LogCatchUpOptions) {
     this.#options = options;
@@ -84,6 +91,7 @@ export class LogCatchUp {
     const bytesMax = lagging.hasDatabase(to) ? Number.POSITIVE_INFINITY : state.sizeBytes;
     if (bytesMax <= walSegmentBytes || this.#matchIndex(request) === undefined) return 'no';
     lagging.sending(to, storage.firstIndex() - 1);
+    let hasStalled = false;
     try {
       if (lagging.hasDatabase(to)) matchIndex = (await this.#installed(request)) ?? matchIndex;
       matchIndex = Math.max(matchIndex, await this.#commitIndex(request));
@@ -95,7 +103,7 @@ export class LogCatchUp {
           'after-index': matchIndex,
         });
         mark('a member is caught up from the log on disk');
-        await this.#send(request, matchIndex);
+        hasStalled = !(await this.#send(request, matchIndex));
       }
     } catch (error) {
       logger.warn('cannot send entries from the log on disk', { 'member-id': hexId(to), error: String(error) });
@@ -103,7 +111,13 @@ export class LogCatchUp {
       if (this.#requests.get(to) === request) lagging.sent(to);
     }
     const reached = this.#matchIndex(request);
-    return reached === undefined ? 'done' : reached > matchIndex ? 'partly' : 'no';
+    if (reached === undefined) return 'done';
+    if (reached > matchIndex) return 'partly';
+    if (!hasStalled) return 'no';
+    const last = this.#stalls.get(to);
+    const attempts = last?.index === reached ? last.attempts + 1 : 1;
+    this.#stalls.set(to, { index: reached, attempts });
+    return attempts <= retriesMax ? 'partly' : 'no';
   }
 
   /** Waits until a member has installed or refused its database. Resolves with its match index. */
@@ -145,7 +159,8 @@ export class LogCatchUp {
     this.#options.transport.send([Object.assign(newMessage(MessageType.MsgApp, to), append)]);
   }
 
-  async #send(request: RaftMessage, after: number): Promise<void> {
+  /** Resolves with true if the member has acknowledged all that the log on disk has. */
+  async #send(request: RaftMessage, after: number): Promise<boolean> {
     const { disk, layout, storage } = this.#options;
     const unacknowledged: { readonly index: number; readonly bytes: number }[] = [];
     const hasRoom = (matchIndex: number): boolean => {
@@ -154,11 +169,11 @@ export class LogCatchUp {
       return isNeeded && unacknowledged.reduce((sum, { bytes }) => sum + bytes, 0) < limits.appendBytes.max;
     };
     for await (const { previous, entries, bytes } of inAppends(committedEntries(disk, layout.walDirectory, after))) {
-      if (!(await this.#until(request, hasRoom))) return;
+      if (!(await this.#until(request, hasRoom))) return false;
       this.#append(request, previous, entries);
       unacknowledged.push({ index: previous.index + entries.length, bytes });
     }
-    await this.#until(request, (matchIndex) => matchIndex >= (unacknowledged.at(-1)?.index ?? 0));
+    return this.#until(request, (matchIndex) => matchIndex >= (unacknowledged.at(-1)?.index ?? 0));
   }
 
   /** Waits for a condition on the member's progress. Resolves with false if it makes none, or raft no longer waits. */
