@@ -15,6 +15,7 @@ function setUp(
   retainedBytes = 1e9,
   isOneAbsent = false,
   sizeBytes = 0,
+  freeBytes = Number.POSITIVE_INFINITY,
 ) {
   const bytesMax = (limit: unknown) => (limit === limits.retainedLog ? retainedBytes : 1e9);
   const clock = new VirtualClock();
@@ -36,7 +37,7 @@ function setUp(
     snapshotEntries: 5,
     catchUpEntries: retainedBytes > 0 ? 3 : 5000,
     walSegmentsMax: 1,
-    freeLogBytes: async () => 2 ** 30,
+    freeLogBytes: async () => freeBytes,
     snapshotIndex: 0,
     node: { status: () => ({ confState: ConfState.create({ voters: [1n] }), progress }) },
     state: {
@@ -110,13 +111,23 @@ it('a follower keeps more of the log while a member is absent', async () => {
 
 it.each([
   ['is absent', true, 20, 12, 12],
-  ['is absent, up to the free space', true, 20, 100, Math.floor(2 ** 30 / defaultSegmentBytes)],
   ['has returned and is behind the log in memory', false, 2, 12, 12],
   ['is absent from a small database', true, 20, 0.1, 1],
   ['is level', false, 20, 12, 1],
 ])('the log on disk follows the size if a member %s', async (_, isAbsent, matchIndex, gibibytes, segments) => {
   const { clock, storage, keptSegments, snapshots } = setUp(3, '', [{ matchIndex }], 0, isAbsent, gibibytes * 2 ** 30);
   storage.compact(5);
+  void snapshots.force();
+  await clock.advance(10);
+  expect(keptSegments).toEqual([segments]);
+});
+
+it.each([
+  [99, 1],
+  [100.25, 1],
+  [101.25, Math.floor(2 ** 30 / defaultSegmentBytes)],
+])('with %d GiB free, the log for an absent member leaves room to copy 100 GiB', async (freeGibibytes, segments) => {
+  const { clock, keptSegments, snapshots } = setUp(3, '', [], 0, true, 100 * 2 ** 30, freeGibibytes * 2 ** 30);
   void snapshots.force();
   await clock.advance(10);
   expect(keptSegments).toEqual([segments]);

@@ -17,6 +17,8 @@ const bytesPerLaggingSegment = 256 * 1024 ** 2;
  * are kept for it, since it may never return, and a start reads them all.
  */
 const bytesPerAbsentSegment = 1024 ** 3;
+/** What a repair or a defragmentation needs at most beside its copy of the database, in bytes. */
+const copyMarginBytes = 256 * 1024 ** 2;
 
 export interface LogSnapshotsOptions {
   readonly storage: MemoryStorage;
@@ -141,17 +143,21 @@ export class LogSnapshots {
     if (walSegmentsMax > 0) await wal.purge(Math.max(walSegmentsMax, await this.#segmentsForOthers()));
   }
 
-  /** Segments to keep for members that are behind. Those for a large database leave as much space as they take. */
+  /**
+   * Segments to keep for members that are behind. Those for a large database leave as much space as they take. An
+   * absence may last, so its segments also leave room for a copy of the database.
+   */
   async #segmentsForOthers(): Promise<number> {
     const { storage, state, node, lagging, freeLogBytes } = this.#options;
     const isAway =
       this.#isOneAbsent() || node.status().progress.some(({ matchIndex }) => matchIndex + 1 < storage.firstIndex());
     if (lagging.isEmpty && !isAway) return 0;
-    const [least, bytesPerSegment] = lagging.isEmpty
-      ? [0, bytesPerAbsentSegment]
-      : [laggingSegmentsMin, bytesPerLaggingSegment];
+    const [least, bytesPerSegment, reservedBytes] = lagging.isEmpty
+      ? [0, bytesPerAbsentSegment, state.sizeBytes + copyMarginBytes]
+      : [laggingSegmentsMin, bytesPerLaggingSegment, 0];
     const freeBytes = (await freeLogBytes?.().catch(() => 0)) ?? Number.POSITIVE_INFINITY;
-    return least + Math.floor(Math.min(state.sizeBytes / bytesPerSegment, freeBytes / defaultSegmentBytes));
+    const usableBytes = Math.max(0, freeBytes - reservedBytes);
+    return least + Math.floor(Math.min(state.sizeBytes / bytesPerSegment, usableBytes / defaultSegmentBytes));
   }
 
   #isOneAbsent(): boolean {
