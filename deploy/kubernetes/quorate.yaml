@@ -195,7 +195,7 @@ spec:
           startupProbe:
             httpGet: { path: /livez, port: metrics }
             periodSeconds: 2
-            failureThreshold: 1800
+            failureThreshold: 10800
           livenessProbe:
             httpGet: { path: /livez, port: metrics }
             timeoutSeconds: 5

@@ -47,6 +47,11 @@ describe('on Kubernetes', () => {
     expect(problems.flatMap((found) => found ?? [])).toEqual([]);
   });
 
+  it('a start has six hours, to fetch and check a large database on a slow disk', () => {
+    const [{ startupProbe }] = find(readPlainManifests(), 'StatefulSet', 'quorate').spec.template.spec.containers;
+    expect(startupProbe.periodSeconds * startupProbe.failureThreshold).toBeGreaterThanOrEqual(6 * 3600);
+  });
+
   const helm = findHelm();
   it(`the chart makes these manifests, and others for other values${helm ? '' : ' (SKIPPED: no helm)'}`, async () => {
     if (!helm) return;
