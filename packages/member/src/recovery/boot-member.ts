@@ -7,6 +7,7 @@ import { lockLog } from '@quorate/wal/internal';
 import { addPublishedFromFiles } from '../apply/published-attributes.ts';
 import { FatalMemberError, IncompleteLogError, mismatchAdvice } from '../member-error.ts';
 import type { MemberOptions } from '../member-options.ts';
+import { installedBytesPerMsMin } from '../snapshots/lagging-members.ts';
 import { MemberState, type StateDelegate } from '../state/member-state.ts';
 import type { MemberFiles } from './boot-log.ts';
 import { type BootedLog, createLog, isDataMounted, openLog } from './boot-log.ts';
@@ -22,8 +23,8 @@ import { RecoveryState } from './recovery-state.ts';
 /** etcd's message for a log that refers to a missing database. Runbooks and alerts search for this text. */
 const noSnapshotDatabase = "failed to find database snapshot file (snap: snapshot file doesn't exist)";
 
-/** Attempts to fetch a database, one election timeout apart. After a power cut the others are starting too. */
-const attemptsMax = 10;
+/** Fewest attempts to fetch a database, an election timeout apart. After a power cut the others are starting too. */
+const attemptsMin = 10;
 
 /** A member's open files, checked against each other. */
 export interface BootedMember extends MemberFiles {
@@ -224,10 +225,14 @@ async function fetchWithPatience(options: MemberOptions, files: MemberFiles): Pr
   const peers = await knownPeers({ ...options, ...files });
   const voters = Math.max(peers.length + 1, confState?.voters.length ?? 0);
   const place = { indexMin, voters, signal: new AbortController().signal };
+  const { clock, disk, electionMs } = options;
+  // The others read their databases before they respond, and those are about as large as this one.
+  const untilMs = clock.monotonicMs() + (await sizeOf(disk, files.layout.databasePath)) / installedBytesPerMsMin;
   for (let attempt = 1; ; attempt++) {
     const refusal = await fetchDatabase(peers, { ...options, ...files, ...place }).then(() => undefined, problemIn);
-    if (refusal === undefined || attempt === attemptsMax || peers.length === 0) return refusal;
-    await pause(options.clock, options.electionMs);
+    const isOver = attempt >= attemptsMin && clock.monotonicMs() >= untilMs;
+    if (refusal === undefined || isOver || peers.length === 0) return refusal;
+    await pause(clock, electionMs);
   }
 }
 

@@ -1,3 +1,4 @@
+import type { Logger } from '@quorate/ports';
 import { judge, type MemberHash } from '../corruption/hash-comparison.ts';
 
 /** A compaction between two questions makes the answers incomparable. */
@@ -24,6 +25,7 @@ export async function chooseDonors(
   donors: readonly Donor[],
   voters: number,
   hashOf: HashOf,
+  logger: Logger,
 ): Promise<readonly Donor[]> {
   if (donors.length < 2) return donors;
   for (let attempt = 1; ; attempt++) {
@@ -39,7 +41,15 @@ export async function chooseDonors(
       ...recent.filter((answer) => answer.revision === revision),
     ];
     if (answers.length < current.length && attempt < attemptsMax) continue;
-    return agreeing(answers, voters, revision).map(({ donor }) => donor);
+    const chosen = agreeing(answers, voters, revision).map(({ donor }) => donor);
+    if (answers.length < current.length) {
+      logger.warn('cannot compare the keys of all other members before fetching a database', {
+        reason: 'they were compacted in between, or stopped responding',
+        'compared-peer-urls': answers.flatMap(({ donor }) => donor.peerUrls),
+        'what-to-do': 'after the repair, compare the members with `etcdctl endpoint hashkv --cluster`',
+      });
+    }
+    return chosen;
   }
 }
 

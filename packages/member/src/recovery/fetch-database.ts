@@ -45,7 +45,7 @@ export interface FetchOptions extends MemberFiles, Pick<MemberOptions, 'disk' | 
  * the reason of each member if there is none.
  */
 export async function fetchDatabase(peers: readonly Donor[], options: FetchOptions): Promise<void> {
-  const { repair, recovery, log, indexMin, voters, signal } = options;
+  const { repair, recovery, log, logger, indexMin, voters, signal } = options;
   assert(repair !== undefined, 'only a member that repairs itself fetches a database');
   const request = { memberId: log.memberId, clusterId: log.clusterId, fingerprint: startingFingerprint(log), indexMin };
   const repairs = await recovery.countRepairs();
@@ -55,7 +55,9 @@ export async function fetchDatabase(peers: readonly Donor[], options: FetchOptio
   }
   const hashOf = repair.hashOf?.bind(repair);
   if (peers.length > 0) await makeRoom(options);
-  const donors = hashOf ? await chooseDonors(peers, voters, (urls, at) => hashOf(urls, request, at, signal)) : peers;
+  const donors = hashOf
+    ? await chooseDonors(peers, voters, (urls, at) => hashOf(urls, request, at, signal), logger)
+    : peers;
   const problems: string[] = [];
   for (const donor of donors) {
     signal.throwIfAborted();

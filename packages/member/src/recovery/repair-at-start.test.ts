@@ -1,5 +1,6 @@
+import { silentLogger } from '@quorate/ports';
 import type { SimulatedDisk } from '@quorate/simulated-ports';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import {
   coldValue,
   damageColdValue,
@@ -128,4 +129,41 @@ it('passes over a database without a cluster version, which etcd 3.7 has under a
   cluster.silent.clear();
   await victim.start();
   expect(victim.member.state.clusterStore.clusterVersion).toBe(version);
+});
+
+it.each([true, false])('warns only if compactions keep the donors from being compared: %s', async (isCompacting) => {
+  const warn = vi.fn();
+  const cluster = await RepairingCluster.started(3, { logger: { ...silentLogger, warn } });
+  const victim = await stoppedFollower(cluster);
+  cluster.repair = {
+    async hashOf(urls, _request, revision) {
+      if (revision > 0 && isCompacting) throw new Error('required revision has been compacted');
+      return { hash: 1, compactRevision: 5, revision: urls.includes(`http://m${cluster.leader.id}:2380`) ? 11 : 10 };
+    },
+  };
+  damageColdValue(victim);
+  await victim.start();
+  expect(victim.peek('cold')).toBe(coldValue);
+  const warnings = warn.mock.calls.filter(([message]) => message.startsWith('cannot compare'));
+  expect(warnings).toHaveLength(isCompacting ? 1 : 0);
+});
+
+it('waits longer for the others to start if its database is large, but not forever', async () => {
+  const cluster = await RepairingCluster.started(3);
+  const victim = await stoppedFollower(cluster);
+  damageColdValue(victim);
+  const open = victim.disk.open.bind(victim.disk);
+  vi.spyOn(victim.disk, 'open').mockImplementation(async (path, ...rest) => {
+    const file = await open(path, ...rest);
+    if (path === databasePath) vi.spyOn(file, 'size').mockResolvedValue(2 ** 31);
+    return file;
+  });
+  for (const { id } of cluster.running) cluster.silent.add(id);
+  await expect(victim.start()).rejects.toThrow('no other member has sent its own');
+  cluster.clock.setTimer(30_000, () => {
+    cluster.silent.clear();
+    vi.mocked(victim.disk.open).mockRestore();
+  });
+  await victim.start();
+  expect(victim.peek('cold')).toBe(coldValue);
 });
