@@ -1,6 +1,6 @@
 import { pause, silentLogger } from '@quorate/ports';
 import { AlarmAction, AlarmRequest, AlarmType, CompactionRequest, DeleteRangeRequest } from '@quorate/protocol';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { memberOf, TestCluster, type TestMember } from '../testdata/test-cluster.ts';
 import { CorruptionChecks } from './corruption-checks.ts';
 
@@ -299,5 +299,41 @@ describe('the comparison at start', () => {
     checks.start();
     await cluster.clock.advance(90_000);
     expect(log.at(-1)).toBe('initial corruption check gave up; no other member could be compared');
+  });
+});
+
+describe.each([
+  ['too short for a small database', 2 ** 20, false],
+  ['long enough for a large database', 20 * 2 ** 30, true],
+])('the time for a slow hash is %s', (_name, sizeBytes, isInTime) => {
+  async function sizedCluster() {
+    const started = await startedCluster({});
+    const { members } = started.cluster;
+    for (const { member } of members) vi.spyOn(member.state, 'sizeBytes', 'get').mockReturnValue(sizeBytes);
+    return started;
+  }
+
+  it('at the start', async () => {
+    const { cluster, odd } = await sizedCluster();
+    const log: string[] = [];
+    await cluster.finish(checksOf(cluster, odd, { hashMs: 40_000, log }).compareWithPeers());
+    expect(log.includes('initial corruption checking passed; no corruption')).toBe(isInTime);
+  });
+
+  it('in the periodic comparison', async () => {
+    const { cluster, odd } = await sizedCluster();
+    changeRecord(odd);
+    checksOf(cluster, cluster.leader, { periodicMs: 1000, hashMs: 60_000 }).start();
+    await cluster.clock.advance(130_000);
+    expect(alarmsOf(cluster.leader).map(({ memberId }) => memberId)).toEqual(isInTime ? [odd.id] : []);
+  });
+
+  it('in the background', async () => {
+    const { cluster, odd } = await sizedCluster();
+    let isConfirmed = false;
+    const confirming = checksOf(cluster, odd, { hashMs: 700_000 }).confirmKeys(6);
+    void confirming.then((result) => (isConfirmed = result));
+    await cluster.clock.advance(710_000);
+    expect(isConfirmed).toBe(isInTime);
   });
 });
