@@ -18,6 +18,8 @@ export class DiskTrouble {
   /** The maximum delay of every write and sync on `slowPart`, in milliseconds. Reads take a fiftieth. */
   slowMsMax = 0;
   slowPart: DiskPart = 'all';
+  /** A further delay of every read, in milliseconds. */
+  readMs = 0;
   isFull = false;
   /** Makes all further syncs fail. */
   syncsFail = false;
@@ -67,7 +69,7 @@ export class DiskTrouble {
     const slowMs = path.startsWith(directories[this.slowPart]) ? this.slowMsMax : 0;
     if (kind === 'sync' || kind === 'sync-directory') return between(this.#random, 0.3, 2 + slowMs);
     if (kind === 'write' || kind === 'truncate') return between(this.#random, 0.01, 0.1 + slowMs / 4);
-    return kind === 'read' ? slowMs / 50 : 0;
+    return kind === 'read' ? this.readMs + slowMs / 50 : 0;
   };
 
   readonly faults: FaultPlan = (operation: DiskOperation): Fault | undefined => {

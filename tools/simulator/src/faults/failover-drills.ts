@@ -12,6 +12,12 @@ const calmMs = 100;
 /** Election timeouts in which leadership must have moved to a better member. Earlier handovers make it take longer. */
 const handoverElections = 100;
 
+/** Keys whose values of 1 KB exceed the smaller caches of a database. */
+const coldKeys = 200;
+const slowReadMs = 40;
+/** Time to apply what is left once the writes end. It takes under a second, or over 20 if each batch waits alone. */
+const drainMsMax = 5000;
+
 /**
  * Takes the leader from a healthy cluster in one way after the other, while every member accepts writes. Under random
  * faults a write may always fail. Here, none may at the members that stay.
@@ -34,8 +40,9 @@ export class FailoverDrills {
       await this.#missOwnWrite();
     }
     // Each segment and snapshot costs several syncs. With very many, a slow disk falls behind, whoever leads.
-    const { walSegmentBytes, snapshotEntries } = this.#cluster.settings;
+    const { walSegmentBytes, snapshotEntries, databaseCacheBytes } = this.#cluster.settings;
     if (walSegmentBytes > 4096 && snapshotEntries > 5) await this.#slowDisk();
+    if (databaseCacheBytes < coldKeys * 1000) await this.#slowReads();
   }
 
   async #drill(act: (leader: SimulatedMember) => void): Promise<void> {
@@ -96,6 +103,34 @@ export class FailoverDrills {
     }
     leader.trouble.slowMsMax = 0;
     await writes.end();
+  }
+
+  /** Writes that read their previous values arrive faster than a member's disk reads one. They must not queue up. */
+  async #slowReads(): Promise<void> {
+    const { clock, violations } = this.#cluster;
+    const writeAll = async (machine: SimulatedMember, valueBytes: number) => {
+      for (let at = 0; at < coldKeys; at++) {
+        const value = Buffer.alloc(valueBytes, '.');
+        const put = PutRequest.create({ key: Buffer.from(`cold/${at}`), value, prevKv: true });
+        machine.call((member) => member.propose('put', put, PutRequest.encode(put), asRoot(member))).catch(() => {});
+        await passTime(clock, busyMs, violations);
+      }
+    };
+    const slow = await this.#settle();
+    if (!slow) return;
+    await writeAll(slow, 1000);
+    await this.#settle();
+    // A restart empties the cache of values.
+    slow.stop();
+    const leader = await this.#settle();
+    if (!leader) return;
+    [slow.trouble.readMs, slow.disk.hasSlowReads] = [slowReadMs, true];
+    await writeAll(leader, 0);
+    const commit = leader.member?.raftStatus().hardState.commit ?? 0;
+    await passTime(clock, drainMsMax, violations);
+    const behind = commit - (slow.member?.status().appliedIndex ?? commit);
+    if (behind > 0) violations.add('applying keeps up with slow reads', `${slow.name} is ${behind} entries behind`);
+    [slow.trouble.readMs, slow.disk.hasSlowReads] = [0, false];
   }
 
   /** Resolves with the leader once all members have followed it for a while. */

@@ -8,7 +8,7 @@ const known = 'our own review';
 const busy = { ...fewClients, keyClients: 4, thinkMsMax: 50 };
 const lateProposals: Scenario = { seed: 1, kinds: ['late-proposals'], settings: busy, promises: ['at most once'] };
 
-function drills(promise: string): Scenario {
+function drills(promise: string, more: Scenario['settings'] = {}): Scenario {
   const shortLog = { snapshotEntries: 50, catchUpEntries: 5, walSegmentBytes: 8192 };
   const settings = {
     ...fewClients,
@@ -18,6 +18,7 @@ function drills(promise: string): Scenario {
     priorities: 1,
     drills: 1,
     faultsMs: 0,
+    ...more,
   };
   return { seed: 1, kinds: undefined, settings, promises: [promise] };
 }
@@ -75,5 +76,12 @@ export const failoverMutants: readonly Mutant[] = [
     known: 'TiKV PD #942',
     edits: [{ file: succession, find: 'this.#slow.begin(nowMs);', replace: '' }],
     scenario: drills('leadership does not flap'),
+  },
+  {
+    name: 'batches-wait-alone',
+    bug: 'each batch of entries waits for its own read from a slow disk, so the member falls further and further behind',
+    known,
+    edits: [{ file: 'packages/member/src/loop/apply-queue.ts', find: 'mayShare && this.#gathered', replace: 'false' }],
+    scenario: drills('applying keeps up with slow reads', { databaseCacheBytes: 16_384 }),
   },
 ];
