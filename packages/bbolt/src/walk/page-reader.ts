@@ -31,7 +31,7 @@ interface Read {
  * Reuses the memory of earlier reads. With new allocations for a whole database, garbage collection would cost more
  * than reading, since it runs after every few dozen megabytes.
  */
-class ReadMemory {
+export class ReadMemory {
   readonly #free: ArrayBuffer[] = [];
   /** Blocks of the latest fetch with leaves, which are still in use during the next one. */
   #previous: ArrayBuffer[] = [];
@@ -78,10 +78,20 @@ export class PageReader {
   readonly #file: DiskFile | undefined;
   readonly #highWater: number;
   readonly #fromFile: boolean;
-  readonly #memory = new ReadMemory();
+  readonly #memory: ReadMemory;
 
-  /** `fromFile`: read cached pages from the file too. All of them must already be written. */
-  constructor(cache: PageCache, file: DiskFile | undefined, highWater: number, fromFile = false) {
+  /**
+   * `fromFile`: read cached pages from the file too. All of them must already be written. `memory` can be that of an
+   * earlier reader, whose leaves are no longer used.
+   */
+  constructor(
+    cache: PageCache,
+    file: DiskFile | undefined,
+    highWater: number,
+    fromFile = false,
+    memory = new ReadMemory(),
+  ) {
+    this.#memory = memory;
     this.#cache = cache;
     this.#fromFile = fromFile;
     this.#file = file;

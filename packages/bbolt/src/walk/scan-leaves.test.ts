@@ -128,3 +128,19 @@ it('opening passes on the same entries, each as it is in memory', async () => {
     expect(found).toEqual(entries);
   }
 });
+
+it('a scan that ends soon reads little more than it needs, and can still go on to the end', async () => {
+  const disk = new SimulatedDisk();
+  const database = await Database.open({ disk, path: '/db', cacheBytes: 100_000 });
+  await fill(database, 40_000);
+  using transaction = database.beginRead();
+  const batches: number[] = [];
+  let last = '';
+  for await (const leaves of transaction.scan('all', key(1000), true)) {
+    batches.push(leaves.length);
+    for (const leaf of leaves) last = `${Buffer.from(leaf.key(leaf.count - 1))}`;
+  }
+  expect(Math.max(...batches.slice(0, 3))).toBeLessThan(12);
+  expect(Math.max(...batches)).toBeGreaterThan(40);
+  expect(last).toBe(`${key(39_999)}`);
+});

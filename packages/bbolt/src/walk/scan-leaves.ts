@@ -4,6 +4,9 @@ import type { PageStore } from '../storage/page-store.ts';
 import { circle, depthMax } from '../tree/tree.ts';
 import { PageReader } from './page-reader.ts';
 
+/** What is read ahead of a scan that ends soon is wasted, so its batches begin this small, and grow. */
+const firstBatchPages = 4;
+
 /**
  * The leaves under a page in order, from that of the key `start` on or backwards from the end, several at a time,
  * bypassing the cache. Throws `corrupt` or the disk's error.
@@ -13,9 +16,12 @@ export async function* scanLeaves(
   highWater: number,
   root: Page,
   start?: Uint8Array | 'end',
+  endsSoon = false,
 ): AsyncGenerator<readonly Page[]> {
+  const reader = new PageReader(store.cache, store.file, highWater);
+  if (endsSoon) reader.batchPages = firstBatchPages;
   if (root.isLeaf) yield [root];
-  else yield* readAhead(leavesUnder(store, new PageReader(store.cache, store.file, highWater), root, 0, start));
+  else yield* readAhead(leavesUnder(store, reader, root, 0, start));
 }
 
 /** Requests the next item from the source while the caller processes the current one. */

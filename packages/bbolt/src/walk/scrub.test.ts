@@ -1,5 +1,5 @@
 import { SimulatedDisk } from '@quorate/simulated-ports';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { Database } from '../database.ts';
 
 const pageSize = 1024;
@@ -55,5 +55,15 @@ it('keeps no page from being reused between its steps, and follows a tree that c
   }
   expect(steps).toBeGreaterThan(4);
   expect(db.sizeBytes()).toBe(before);
+  await db.close();
+});
+
+it('reads all its steps into the same memory', async () => {
+  const db = await filled(new SimulatedDisk());
+  using allocate = vi.spyOn(Buffer, 'allocUnsafeSlow');
+  const counts: number[] = [];
+  for await (const _bytes of db.scrub()) counts.push(allocate.mock.calls.length);
+  expect(counts.length).toBeGreaterThan(5);
+  expect(counts.at(-1)).toBeLessThan(5);
   await db.close();
 });

@@ -7,7 +7,7 @@ import type { Page, PageReference } from '../pages/page.ts';
 import { readMetas } from '../storage/read-metas.ts';
 import type { Reader } from '../transaction/reader.ts';
 import { circle, depthMax } from '../tree/tree.ts';
-import { PageReader } from './page-reader.ts';
+import { PageReader, ReadMemory } from './page-reader.ts';
 
 /** Leaves that one step reads at most. Each step also reads the few pages above them. */
 const stepLeaves = 64;
@@ -20,11 +20,13 @@ const first = new Uint8Array(0);
  * buckets are left out. Throws `corrupt` or the disk's error.
  */
 export async function* scrub(beginReader: () => Reader, options: ScrubOptions): AsyncGenerator<number, void> {
+  const memory = new ReadMemory();
+
   async function inStep<Result>(work: (step: Step) => Promise<Result>, mayRepeat = true): Promise<Result> {
     try {
       using reader = beginReader();
       await reader.store.flushed();
-      return await work(new Step(reader));
+      return await work(new Step(reader, memory));
     } catch (error) {
       const isOfDisk = error instanceof DiskError || (error instanceof DatabaseError && error.code === 'corrupt');
       if (!isOfDisk || !mayRepeat || !options.beforeRepeat) throw error;
@@ -68,11 +70,11 @@ class Step {
   readonly #reader: Reader;
   readonly #pages: PageReader;
 
-  constructor(reader: Reader) {
+  constructor(reader: Reader, memory: ReadMemory) {
     const { store, meta } = reader;
     this.root = { id: meta.root, checksum: meta.rootChecksum };
     this.#reader = reader;
-    this.#pages = new PageReader(store.cache, store.file, meta.highWater, store.file !== undefined);
+    this.#pages = new PageReader(store.cache, store.file, meta.highWater, store.file !== undefined, memory);
   }
 
   /** Writes the newest meta page again if the file does not have it. Resolves with whether it did. */

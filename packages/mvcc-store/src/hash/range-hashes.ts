@@ -67,8 +67,9 @@ export class RangeHashes {
       const state = this.#state();
       if (range.floor < state.compactRevision) throw new StoreError('compacted');
       state.writtenSums ??= new WrittenSums(state.revision);
-      const written = state.writtenSums.hash(range.from, range.to, rereadBytesMax, costBytesMax);
-      if (written && range.floor <= range.from) return { ...range, ...written };
+      const written =
+        range.floor <= range.from && state.writtenSums.hash(range.from, range.to, rereadBytesMax, costBytesMax);
+      if (written) return { ...range, ...written };
       const release = state.pins.pin(range.floor);
       try {
         let [to, hash, costBytes] = [range.from, 0, 0];
@@ -112,7 +113,8 @@ export class RangeHashes {
     const pace = this.#turns.pace({ requireWanted: this.#state });
     using transaction = await backend.beginRead();
     let [last, hash, costBytes] = [from, 0, 0];
-    for await (const leaves of transaction.scan('key', revisionKey(from + 1, 0))) {
+    const endsSoon = true;
+    for await (const leaves of transaction.scan('key', revisionKey(from + 1, 0), endsSoon)) {
       for (const leaf of leaves) {
         for (let at = 0; at < leaf.count; at++) {
           const { bytes } = leaf;
