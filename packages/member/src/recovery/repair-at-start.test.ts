@@ -148,8 +148,9 @@ it.each([true, false])('warns only if compactions keep the donors from being com
   expect(warnings).toHaveLength(isCompacting ? 1 : 0);
 });
 
-it('waits longer for the others to start if its database is large, but not forever', async () => {
-  const cluster = await RepairingCluster.started(3);
+it('waits longer for the others to start if its database is large, and says why', async () => {
+  const warn = vi.fn();
+  const cluster = await RepairingCluster.started(3, { logger: { ...silentLogger, warn } });
   const victim = await stoppedFollower(cluster);
   damageColdValue(victim);
   const open = victim.disk.open.bind(victim.disk);
@@ -160,6 +161,8 @@ it('waits longer for the others to start if its database is large, but not forev
   });
   for (const { id } of cluster.running) cluster.silent.add(id);
   await expect(victim.start()).rejects.toThrow('no other member has sent its own');
+  const error = expect.stringContaining('no other member has sent its own');
+  expect(warn).toHaveBeenCalledWith('cannot repair the damaged database yet', { error });
   cluster.clock.setTimer(30_000, () => {
     cluster.silent.clear();
     vi.mocked(victim.disk.open).mockRestore();

@@ -16,6 +16,7 @@ function setUp(
   isOneAbsent = false,
   sizeBytes = 0,
   freeBytes = Number.POSITIVE_INFINITY,
+  walDirectory?: string,
 ) {
   const bytesMax = (limit: unknown) => (limit === limits.retainedLog ? retainedBytes : 1e9);
   const clock = new VirtualClock();
@@ -38,6 +39,7 @@ function setUp(
     catchUpEntries: retainedBytes > 0 ? 3 : 5000,
     walSegmentsMax: 1,
     freeLogBytes: async () => freeBytes,
+    walDirectory,
     snapshotIndex: 0,
     node: { status: () => ({ confState: ConfState.create({ voters: [1n] }), progress }) },
     state: {
@@ -131,4 +133,11 @@ it.each([
   void snapshots.force();
   await clock.advance(10);
   expect(keptSegments).toEqual([segments]);
+});
+
+it('the log on a disk of its own leaves no room for the database', async () => {
+  const { clock, keptSegments, snapshots } = setUp(3, '', [], 0, true, 100 * 2 ** 30, 2 ** 30, '/wal');
+  void snapshots.force();
+  await clock.advance(10);
+  expect(keptSegments).toEqual([Math.floor(2 ** 30 / defaultSegmentBytes)]);
 });

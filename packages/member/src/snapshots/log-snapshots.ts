@@ -32,6 +32,8 @@ export interface LogSnapshotsOptions {
   readonly walSegmentsMax: number;
   /** The free space on the disk of the log. */
   readonly freeLogBytes?: () => Promise<number>;
+  /** Set if the log has a directory of its own, which is taken to be on another disk than the database. */
+  readonly walDirectory?: string;
   /** `.snap` files to keep; 0 keeps all. */
   readonly snapshotFilesMax: number;
   /** Index of the snapshot that the member started from. */
@@ -148,12 +150,12 @@ export class LogSnapshots {
    * absence may last, so its segments also leave room for a copy of the database.
    */
   async #segmentsForOthers(): Promise<number> {
-    const { storage, state, node, lagging, freeLogBytes } = this.#options;
+    const { storage, state, node, lagging, freeLogBytes, walDirectory } = this.#options;
     const isAway =
       this.#isOneAbsent() || node.status().progress.some(({ matchIndex }) => matchIndex + 1 < storage.firstIndex());
     if (lagging.isEmpty && !isAway) return 0;
     const [least, bytesPerSegment, reservedBytes] = lagging.isEmpty
-      ? [0, bytesPerAbsentSegment, state.sizeBytes + copyMarginBytes]
+      ? [0, bytesPerAbsentSegment, walDirectory ? 0 : state.sizeBytes + copyMarginBytes]
       : [laggingSegmentsMin, bytesPerLaggingSegment, 0];
     const freeBytes = (await freeLogBytes?.().catch(() => 0)) ?? Number.POSITIVE_INFINITY;
     const usableBytes = Math.max(0, freeBytes - reservedBytes);
