@@ -16,7 +16,7 @@ const member = {
   'max-snapshots': flag.unsigned(5, 'Snapshot files to keep; 0 keeps all. Deprecated.'),
   'max-wals': flag.unsigned(
     5,
-    'Log files to keep; 0 keeps all. Absent members catch up from them. If space allows, a large database keeps more meanwhile.',
+    'Log files to keep; 0 keeps all. Absent members catch up from them. If space allows, a database over 5 GiB keeps one per GiB meanwhile.',
   ),
   'memory-mlock': flag.boolean(
     false,

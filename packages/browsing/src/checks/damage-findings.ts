@@ -14,7 +14,7 @@ export function damageFindings({ members }: ClusterView): Finding[] {
     const repairs = metricOf(member, 'quorate_database_repairs') ?? 0;
     const often = `${plural(repairs, 'time')} within 24 hours`;
     if (damage === undefined) {
-      const text = `${nameOf(member)} has repaired its damaged database ${often}. Check its disk, then delete member/snap/db.damaged in its data directory.`;
+      const text = `${nameOf(member)} has repaired its damaged database ${often}. Check its disk, then delete member/snap/db.damaged in its data directory, if it is there. This warning ends after those 24 hours.`;
       return repairs > 0 ? [{ level: 'warning', text }] : [];
     }
     const outlook =

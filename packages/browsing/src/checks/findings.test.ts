@@ -98,6 +98,9 @@ it('missing members are reported with the consequences', () => {
   expect(
     textsOf([member(1, { leaderId: '0' }), member(2, { leaderId: '0' }), member(3, { leaderId: '0' })])[0],
   ).toMatch(/^critical: There is no leader/);
+  expect(textsOf([member(1, { leaderId: '0' }), member(2, { leaderId: '0' }), silent(3)])).toContainEqual(
+    expect.stringContaining('m3 is not responding. The others have no leader, and may need its vote. Start it'),
+  );
 });
 
 it('a member that is connected to the others is not called down, and not to be replaced', () => {

@@ -20,6 +20,8 @@ export function quorumFindings(view: ClusterView): Finding[] {
   const quorum = quorumOf(voters.length);
   const spare = voters.length - silent.length - quorum;
   const names = namesOf(silent);
+  const leaderless = members.filter(({ status }) => status?.leaderId === '0');
+  const isLeaderless = leaderOf(members) === undefined && leaderless.length > 0;
   const findings: Finding[] = [];
   if (hidden.length > 0) {
     const reason = hidden[0]?.error?.replace(/\.$/, '');
@@ -40,13 +42,13 @@ export function quorumFindings(view: ClusterView): Finding[] {
     });
   } else if (silent.length > 0 && silent.some(({ name }) => name !== '')) {
     // A member that was never started has a finding of its own.
-    const outlook = spare === 0 ? 'If one more fails, writes will stop.' : `${spare} more may fail.`;
+    const margin = spare === 0 ? 'If one more fails, writes will stop.' : `${spare} more may fail.`;
+    const outlook = isLeaderless ? 'The others have no leader, and may need its vote.' : margin;
     const text = `${names} ${silent.length === 1 ? 'is' : 'are'} not responding. ${outlook}`;
     const advice = ' Start it again. If its data is lost, replace it.';
     findings.push({ level: 'warning', text: text + advice });
   }
-  const leaderless = members.filter(({ status }) => status?.leaderId === '0');
-  if (leaderOf(members) === undefined && leaderless.length > 0 && spare >= 0) {
+  if (isLeaderless && spare >= 0) {
     findings.push({
       level: 'critical',
       text: 'There is no leader, so nothing can be written. An election usually takes a few seconds. If this persists, check that the members can reach each other at their peer URLs. A member that waits for others before it votes says so in its log.',
