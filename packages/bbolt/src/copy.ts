@@ -86,13 +86,11 @@ async function* readChunks(reader: Reader, checks: boolean, spare: Uint8Array[])
   };
   const check = checks ? requireWhole(reader, advance) : Promise.resolve();
   let hasFailed = false;
-  const checked = check.then(
-    () => advance(Number.POSITIVE_INFINITY),
-    () => {
+  const checked = check
+    .catch(() => {
       hasFailed = true;
-      advance(Number.POSITIVE_INFINITY);
-    },
-  );
+    })
+    .then(() => advance(Number.POSITIVE_INFINITY));
   const reads: Promise<Uint8Array>[] = [];
   try {
     yield metaPages(reader);

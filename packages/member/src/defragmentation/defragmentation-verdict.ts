@@ -13,7 +13,7 @@ const quotaPartFreeMin = 1 / 10;
 const crowdedShare = 0.8;
 
 /** Free bytes that must remain on the disk next to the copy, for the log and snapshots. */
-const spareDiskBytesMin = 256 * 1024 * 1024;
+export const spareDiskBytesMin = 256 * 1024 * 1024;
 
 /**
  * Minimum time between two defragmentations of a member in milliseconds, because copying the file too often would wear

@@ -85,12 +85,11 @@ it('one whose entries are gone from the disk gets the database', async () => {
   expect(await wayOf(absent, 200, value)).toBe('database');
 });
 
-it.each([
-  ['more than the database', 60, 0],
-  ['more than the usual segments hold', 170, 0],
-  ['much, and the installation takes long', 60, 8000],
-])('one database is enough for a leader with little memory, if meanwhile it logs %s', async (_, count, installMs) => {
+/** A member that will need the database, whose transfer waits, from a leader with too little memory for its log. */
+async function needingDatabase(installMs: number) {
+  const lines: string[] = [];
   const cluster: TestCluster = new TestCluster(3, {
+    logger: { ...silentLogger, info: (message) => lines.push(message) },
     get sharing() {
       return new Sharing({ clock: cluster.clock, processBytes: 3e6 });
     },
@@ -100,7 +99,7 @@ it.each([
     },
   });
   await cluster.start();
-  const { leader, network, clock } = cluster;
+  const { leader, network } = cluster;
   const [absent] = cluster.followers as [TestMember];
   absent.crash();
   for (let key = 0; key < 25; key++) await leader.put(`old-${key}`, value);
@@ -110,12 +109,49 @@ it.each([
   databases.mockImplementation((...sent) => transfer.promise.then(() => deliver(...sent)));
   // These entries leave the database as it is.
   for (let entry = 0; entry < 60; entry++) await leader.delete(value);
+  return { leader, clock: cluster.clock, absent, transfer, databases, lines };
+}
+
+it.each([
+  ['more than the database', 60, 0],
+  ['more than the usual segments hold', 170, 0],
+  ['much, and the installation takes long', 60, 8000],
+])('one database is enough for a leader with little memory, if meanwhile it logs %s', async (_, count, installMs) => {
+  const { leader, clock, absent, transfer, databases } = await needingDatabase(installMs);
   await absent.start();
   await clock.runUntil(() => databases.mock.calls.length > 0, 10_000);
   for (let entry = 0; entry < count; entry++) await leader.delete(value);
   await leader.put('last', 'there');
   transfer.resolve();
   await clock.runUntil(() => absent.peek('last') === 'there', 30_000);
+  expect(absent.peek('last')).toBe('there');
+  expect(databases).toHaveBeenCalledTimes(1);
+});
+
+const largeBytes = 20 * 2 ** 30;
+
+it.each([
+  ['keeps probing during the slow installation of a large database', largeBytes, true],
+  ['stops probing sooner for a small one', 2 ** 20, false],
+])('a leader %s', async (_name, sizeBytes, waits) => {
+  const installMs = 150_000;
+  const { leader, clock, absent, transfer, databases, lines } = await needingDatabase(installMs);
+  const { state } = leader.member;
+  const copy = state.copy.bind(state);
+  // The log is kept equally long in both cases, so only the number of probes differs.
+  vi.spyOn(state, 'copy').mockImplementation(async (options) => {
+    const copied = await copy(options);
+    return { ...copied, database: { ...copied.database, sizeBytes: largeBytes } };
+  });
+  await absent.start();
+  await clock.runUntil(() => databases.mock.calls.length > 0, 10_000);
+  for (let entry = 0; entry < 60; entry++) await leader.delete(value);
+  await leader.put('last', 'there');
+  vi.spyOn(state, 'sizeBytes', 'get').mockReturnValue(sizeBytes);
+  transfer.resolve();
+  await clock.advance(installMs - 10_000);
+  expect(lines.some((line) => line.startsWith('sending entries'))).toBe(!waits);
+  await clock.advance(30_000);
   expect(absent.peek('last')).toBe('there');
   expect(databases).toHaveBeenCalledTimes(1);
 });

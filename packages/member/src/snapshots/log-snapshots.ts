@@ -2,6 +2,7 @@ import { type Failpoints, type Logger, mark } from '@quorate/ports';
 import type { MemoryStorage, RawNode } from '@quorate/raft';
 import { limits, type MemoryLimit } from '@quorate/sharing';
 import { defaultSegmentBytes, type Wal } from '@quorate/wal';
+import { spareDiskBytesMin } from '../defragmentation/defragmentation-verdict.ts';
 import type { MemberState } from '../state/member-state.ts';
 import type { LaggingMembers } from './lagging-members.ts';
 import type { SnapshotExchange } from './snapshot-exchange.ts';
@@ -17,8 +18,6 @@ const bytesPerLaggingSegment = 256 * 1024 ** 2;
  * are kept for it, since it may never return, and a start reads them all.
  */
 const bytesPerAbsentSegment = 1024 ** 3;
-/** What a repair or a defragmentation needs at most beside its copy of the database, in bytes. */
-const copyMarginBytes = 256 * 1024 ** 2;
 
 export interface LogSnapshotsOptions {
   readonly storage: MemoryStorage;
@@ -155,7 +154,7 @@ export class LogSnapshots {
       this.#isOneAbsent() || node.status().progress.some(({ matchIndex }) => matchIndex + 1 < storage.firstIndex());
     if (lagging.isEmpty && !isAway) return 0;
     const [least, bytesPerSegment, reservedBytes] = lagging.isEmpty
-      ? [0, bytesPerAbsentSegment, walDirectory ? 0 : state.sizeBytes + copyMarginBytes]
+      ? [0, bytesPerAbsentSegment, walDirectory ? 0 : state.sizeBytes + spareDiskBytesMin]
       : [laggingSegmentsMin, bytesPerLaggingSegment, 0];
     const freeBytes = (await freeLogBytes?.().catch(() => 0)) ?? Number.POSITIVE_INFINITY;
     const usableBytes = Math.max(0, freeBytes - reservedBytes);
