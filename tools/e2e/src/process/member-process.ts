@@ -18,6 +18,10 @@ const etcdLine = /^\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d WARNING: |"caller":"embed\/e
 export interface MemberOptions {
   readonly kind?: ServerKind;
   readonly name?: string;
+  /** The host in its URLs. Default: 127.0.0.1. */
+  readonly host?: string;
+  /** Its client and peer port, if it has a network of its own. Default: free ones. */
+  readonly ports?: readonly [number, number];
   /** The scheme of its client URL. For TLS, the caller provides the flags. */
   readonly scheme?: 'http' | 'https';
   /**
@@ -60,6 +64,8 @@ export class MemberProcess {
   #kind: ServerKind;
   readonly name: string;
   readonly folder: string;
+  /** The host in its URLs. A change takes effect with the next `start`. */
+  host: string;
   readonly clientPort: number;
   readonly peerPort: number;
   readonly log = new LogCollector();
@@ -91,6 +97,7 @@ export class MemberProcess {
     this.#kind = options.kind ?? serverUnderTest();
     this.name = options.name ?? 'm1';
     this.folder = folder;
+    this.host = options.host ?? '127.0.0.1';
     this.clientPort = clientPort;
     this.peerPort = peerPort;
     existing.add(this);
@@ -100,7 +107,8 @@ export class MemberProcess {
   static async prepare(options: MemberOptions = {}): Promise<MemberProcess> {
     const folder = await mkdtemp(join(tmpdir(), 'quorate-e2e-'));
     const disk = options.disk && (await MemberDisk.under(folder, options.disk));
-    return new MemberProcess(options, folder, disk, await freePort(), await freePort());
+    const [clientPort, peerPort] = options.ports ?? [await freePort(), await freePort()];
+    return new MemberProcess(options, folder, disk, clientPort, peerPort);
   }
 
   /** Starts a single-member cluster and waits until it serves clients. */
@@ -117,7 +125,7 @@ export class MemberProcess {
   }
 
   get endpoint(): string {
-    return `${this.#options.scheme ?? 'http'}://127.0.0.1:${this.clientPort}`;
+    return `${this.#options.scheme ?? 'http'}://${this.host}:${this.clientPort}`;
   }
 
   /** The URL at which other members reach it. */
@@ -186,7 +194,7 @@ export class MemberProcess {
 
   /** Starts the process with flags that tell it how to find its cluster. */
   startWith(bootstrap: readonly string[]): void {
-    this.#arguments = [
+    this.startWithOnly([
       `--name=${this.name}`,
       `--data-dir=${this.dataDir}`,
       `--listen-client-urls=${this.endpoint}`,
@@ -195,7 +203,12 @@ export class MemberProcess {
       `--initial-advertise-peer-urls=${this.peerUrl}`,
       ...bootstrap,
       ...(this.#options.flags ?? []),
-    ];
+    ]);
+  }
+
+  /** Starts the process with exactly these arguments. */
+  startWithOnly(words: readonly string[]): void {
+    this.#arguments = words;
     this.restart();
   }
 
@@ -292,6 +305,6 @@ export class MemberProcess {
   }
 
   #peerUrlAt(port: number): string {
-    return `${this.#options.peerScheme ?? 'http'}://127.0.0.1:${port}`;
+    return `${this.#options.peerScheme ?? 'http'}://${this.host}:${port}`;
   }
 }

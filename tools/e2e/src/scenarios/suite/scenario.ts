@@ -1,0 +1,31 @@
+import type { World } from './world.ts';
+
+/** Something that happens to operators, and what they expect of it. It runs on Quorate and on etcd. */
+export interface Scenario {
+  /** What is expected, as a sentence. It must be unique. */
+  readonly name: string;
+  /** Throws if the expectation is not met. Whatever it starts, mounts or writes ends with it. */
+  run(world: World): Promise<void>;
+  /** What etcd does instead, if it does not meet the expectation. */
+  readonly etcdFails?: string;
+  /** Set if Quorate is meant to fail, or to be slower. */
+  readonly difference?: Difference;
+}
+
+/** A deliberate difference from etcd. */
+export interface Difference {
+  /** Words of its item under "What differs from etcd" in docs/reference.md. The item must say "because". */
+  readonly listedAs: string;
+  /** The failure that is meant. Without it, Quorate must pass and may only be slower. */
+  readonly failsWith?: RegExp;
+}
+
+/** How a scenario went on one program. */
+export interface Outcome {
+  /** Why the expectation was not met. */
+  readonly failure?: string;
+  /** The last lines of the members' logs, after a failure. */
+  readonly logs?: string;
+  /** What `World.timed` has measured, in milliseconds. */
+  readonly timesMs: Readonly<Record<string, number>>;
+}

@@ -1,0 +1,145 @@
+import { execFile, execFileSync } from 'node:child_process';
+import { mkdtempSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { realEtcdProgram } from '@quorate/real-etcd';
+import type { CommandResult } from '../../etcdctl/etcdctl.ts';
+import { type MemberOptions, MemberProcess } from '../../process/member-process.ts';
+import { inRepository } from '../../programs/repository.ts';
+import type { ServerKind } from '../../programs/server-program.ts';
+import { writes } from './gateway.ts';
+import { NameServer } from './name-server.ts';
+
+/** The scenario's own address, where its DNS server listens too. */
+const ownAddress = '10.0.0.254';
+
+/** Makes file permissions count for root as for any other owner. */
+const withoutPrivileges = ['setpriv', '--bounding-set=-dac_override,-dac_read_search,-fowner', '--inh-caps=-all'];
+
+/** Three of something. */
+type Three<T> = [T, T, T];
+
+/**
+ * Machines on one switch, with a member on each: m1 at 10.0.0.1 on `eth0`, and so on, with the ports 2379 and 2380.
+ * They share the files, including /etc/hosts. Members obey file permissions, and the scenario does not.
+ */
+export class World {
+  readonly kind: ServerKind;
+  /** For the scenario's own files. */
+  readonly folder = mkdtempSync(join(tmpdir(), 'world-'));
+  readonly timesMs: Record<string, number> = {};
+  readonly #members: MemberProcess[] = [];
+  #machines = 0;
+
+  constructor(kind: ServerKind) {
+    this.kind = kind;
+    this.shell(`mount --bind ${this.file('hosts', '127.0.0.1 localhost\n')} /etc/hosts
+      mount --bind ${this.file('resolv.conf', `nameserver ${ownAddress}\n`)} /etc/resolv.conf
+      mount --bind ${this.file('nsswitch.conf', 'hosts: files dns\n')} /etc/nsswitch.conf
+      mount -t tmpfs tmpfs /run
+      ip link set lo up
+      ip link add switch address 02:00:00:00:00:fe up type bridge
+      ip address add ${ownAddress}/16 dev switch`);
+  }
+
+  /** The program under test, its etcdctl or its etcdutl. */
+  program(name: 'etcd' | 'etcdctl' | 'etcdutl'): string {
+    if (this.kind === 'etcd') return realEtcdProgram(name, '3.7');
+    return inRepository(name === 'etcd' ? 'bin/quorate' : 'bin/quoratectl');
+  }
+
+  /** Adds a machine with a member that is not started yet. */
+  async member(options: MemberOptions = {}): Promise<MemberProcess> {
+    const number = ++this.#machines;
+    const [name, address] = [options.name ?? `m${number}`, `10.0.0.${number}`];
+    this.shell(`ip netns add ${name}
+      ip link add ${name} up master switch type veth peer name eth0 netns ${name}
+      printf 'link set lo up\nlink set eth0 up\naddress add ${address}/16 dev eth0\n' | ip -n ${name} -batch -`);
+    const defaults = { kind: this.kind, program: [this.program('etcd')], host: address, ports: [2379, 2380] } as const;
+    const member = await MemberProcess.prepare({ ...defaults, ...options, name });
+    member.startThrough(this.on(member));
+    this.#members.push(member);
+    return member;
+  }
+
+  /** Adds three machines with members that are not started yet. */
+  async three(options: MemberOptions = {}): Promise<Three<MemberProcess>> {
+    return [await this.member(options), await this.member(options), await this.member(options)];
+  }
+
+  /** Starts a cluster of three, and waits until each member has acknowledged a write. */
+  async cluster(options: MemberOptions = {}): Promise<Three<MemberProcess>> {
+    const members = await this.three(options);
+    for (const member of members) member.start(members);
+    await writes(members);
+    return members;
+  }
+
+  /** Starts a cluster of one, and waits until it has acknowledged a write. */
+  async single(options: MemberOptions = {}): Promise<MemberProcess> {
+    const member = await this.member(options);
+    member.start([member]);
+    await writes([member]);
+    return member;
+  }
+
+  /** The command that starts a program on a member's machine. */
+  on(member: MemberProcess): string[] {
+    return ['nsenter', `--net=/run/netns/${member.name}`, ...withoutPrivileges];
+  }
+
+  /** Pulls or plugs in the cable of a member's machine. */
+  setCable(member: MemberProcess, state: 'up' | 'down'): void {
+    this.shell(`ip link set ${member.name} ${state}`);
+  }
+
+  /** Runs a script that must succeed, on a member's machine or on the scenario's own. Returns its output. */
+  shell(script: string, member?: MemberProcess): string {
+    const [program = '', ...words] = [...(member ? this.on(member) : []), 'sh', '-ec', script];
+    return execFileSync(program, words, { encoding: 'utf8', stdio: 'pipe', cwd: this.folder });
+  }
+
+  /** Runs a program to its end. */
+  run([program = '', ...words]: readonly string[]): Promise<CommandResult> {
+    const options = { cwd: this.folder, env: { PATH: process.env.PATH }, timeout: 90_000 };
+    return new Promise((resolve) => {
+      const child = execFile(program, words, options, (_, stdout, stderr) =>
+        resolve({ status: child.exitCode, stdout, stderr }),
+      );
+      child.stdin?.end();
+    });
+  }
+
+  /** Runs the program's etcdctl or etcdutl, which must succeed. Returns its output. */
+  async tool(name: 'etcdctl' | 'etcdutl', ...words: string[]): Promise<string> {
+    const patience = name === 'etcdctl' ? ['--dial-timeout=20s', '--command-timeout=20s'] : [];
+    const { status, stdout, stderr } = await this.run([this.program(name), ...patience, ...words]);
+    if (status !== 0) throw new Error(`${name} ${words.join(' ')} ended with ${status}: ${stderr}${stdout}`);
+    return stdout;
+  }
+
+  /** Writes a file in the scenario's folder, and returns its path. `hosts` and `resolv.conf` are those in /etc. */
+  file(name: string, content: string | Uint8Array): string {
+    const path = join(this.folder, name);
+    writeFileSync(path, content);
+    return path;
+  }
+
+  /** Starts the DNS server of all machines. Until then, queries are refused. */
+  nameServer(): Promise<NameServer> {
+    return NameServer.listen(ownAddress);
+  }
+
+  /** Measures a step, such as an outage. The comparison with etcd fails if it takes much longer than there. */
+  async timed(step: string, action: () => Promise<unknown>): Promise<void> {
+    const beganMs = performance.now();
+    await action();
+    this.timesMs[step] = Math.round(performance.now() - beganMs);
+  }
+
+  /** The last lines of each member's log. */
+  logs(): string {
+    const state = (member: MemberProcess) => (member.isRunning ? 'runs' : 'does not run');
+    return this.#members.map((member) => `${member.name} ${state(member)}:\n${member.log.tail(8)}`).join('\n');
+  }
+}
