@@ -958,9 +958,18 @@ importers:
       '@quorate/bbolt':
         specifier: workspace:*
         version: link:../../packages/bbolt
+      '@quorate/client-core':
+        specifier: workspace:*
+        version: link:../../packages/client-core
       '@quorate/crc32c':
         specifier: workspace:*
         version: link:../../packages/crc32c
+      '@quorate/grpc-server':
+        specifier: workspace:*
+        version: link:../../packages/grpc-server
+      '@quorate/http2':
+        specifier: workspace:*
+        version: link:../../packages/http2
       '@quorate/linearizability':
         specifier: workspace:*
         version: link:../../packages/linearizability
@@ -979,6 +988,9 @@ importers:
       '@quorate/raft':
         specifier: workspace:*
         version: link:../../packages/raft
+      '@quorate/server':
+        specifier: workspace:*
+        version: link:../../apps/server
       '@quorate/sharing':
         specifier: workspace:*
         version: link:../../packages/sharing

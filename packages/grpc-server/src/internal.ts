@@ -1,6 +1,6 @@
 // The gRPC client of the proxy and of the command line's short commands.
 
-export { handshake } from './client/handshake.ts';
+export { handshake, openHttp2 } from './client/handshake.ts';
 export {
   type AnswerHandler,
   callHeaders,

@@ -31,7 +31,7 @@ export interface EtcdServices {
 /** Creates all of etcd's services on top of a backend. */
 export function etcdServices(backend: EtcdBackend, options: Partial<EtcdServiceOptions> = {}): EtcdServices {
   const limits = { ...defaultServiceOptions, ...options };
-  const sharing = options.sharing ?? new Sharing({ clock: systemClock });
+  const sharing = options.sharing ?? new Sharing({ clock: options.clock ?? systemClock });
   const clientVersions = new ClientVersions();
   const watchMeasures = new WatchMeasures();
   return {

@@ -1,3 +1,5 @@
+import type { Http2Clock } from '@quorate/http2';
+import type { Random } from '@quorate/ports';
 import type { Sharing } from '@quorate/sharing';
 
 /** Limits of etcd's services, named after the flags that set them. */
@@ -13,6 +15,10 @@ export interface EtcdServiceOptions {
   readonly watchProgressIntervalMs: number;
   /** How clients share time. Default: that of the `GrpcServer`, if it gets all of `etcdServices`. */
   readonly sharing?: Sharing;
+  /** Times progress notifications. Default: the system's. */
+  readonly clock?: Http2Clock;
+  /** Spreads progress notifications. Default: `Math.random`. */
+  readonly random?: Random;
   /**
    * For fault tests: called before events are sent to a watcher. The events wait for the promise, and a rejection ends
    * the stream.

@@ -1,4 +1,4 @@
-import { type Http2Timer, systemClock } from '@quorate/http2';
+import { type Http2Clock, type Http2Timer, systemClock } from '@quorate/http2';
 
 /**
  * How late a call may be ended after its deadline, in milliseconds. Precise enough for a network, while needing few
@@ -21,9 +21,14 @@ export type DeadlineSlot = Set<Expiring>;
 export class DeadlineWheel {
   readonly #slots = new Map<number, DeadlineSlot>();
   #earliestTick = Number.POSITIVE_INFINITY;
+  readonly #clock: Http2Clock;
   #timer: Http2Timer | undefined;
 
-  /** Calls `expire` at `deadlineMs` (on the clock of `performance.now()`) or shortly after. */
+  constructor(clock: Http2Clock = systemClock) {
+    this.#clock = clock;
+  }
+
+  /** Calls `expire` at `deadlineMs` (on the wheel's clock) or shortly after. */
   add(expiring: Expiring, deadlineMs: number): DeadlineSlot {
     const tick = Math.ceil(deadlineMs / tickMs);
     let slot = this.#slots.get(tick);
@@ -39,12 +44,12 @@ export class DeadlineWheel {
   #schedule(tick: number): void {
     this.#timer?.cancel();
     this.#earliestTick = tick;
-    const delayMs = Math.max(0, tick * tickMs - performance.now());
-    this.#timer = systemClock.setTimer(delayMs, () => this.#turn());
+    const delayMs = Math.max(0, tick * tickMs - this.#clock.monotonicMs());
+    this.#timer = this.#clock.setTimer(delayMs, () => this.#turn());
   }
 
   #turn(): void {
-    const nowTick = Math.floor(performance.now() / tickMs);
+    const nowTick = Math.floor(this.#clock.monotonicMs() / tickMs);
     let next = Number.POSITIVE_INFINITY;
     for (const [tick, slot] of this.#slots) {
       if (tick > nowTick) {

@@ -42,7 +42,7 @@ export abstract class ServerCall implements StreamCall, Expiring {
     this.registered = registered;
     this.peer = peer;
     core.metrics.started(registered.slot);
-    if (core.isTimed) this.#startedMs = performance.now();
+    if (core.isTimed) this.#startedMs = this.core.clock.monotonicMs();
   }
 
   abstract header(name: string): string | undefined;
@@ -82,12 +82,12 @@ export abstract class ServerCall implements StreamCall, Expiring {
   }
 
   remainingMs(): number | undefined {
-    return this.#deadlineMs === 0 ? undefined : Math.max(0, this.#deadlineMs - performance.now());
+    return this.#deadlineMs === 0 ? undefined : Math.max(0, this.#deadlineMs - this.core.clock.monotonicMs());
   }
 
   /** Stores the client's deadline, which takes effect with `watchDeadline`. */
   setTimeoutMs(timeoutMs: number): void {
-    if (timeoutMs < timeoutMsMax) this.#deadlineMs = performance.now() + timeoutMs;
+    if (timeoutMs < timeoutMsMax) this.#deadlineMs = this.core.clock.monotonicMs() + timeoutMs;
   }
 
   /** Starts to enforce the deadline. Calls that are answered within the turn do not need this. */
@@ -245,7 +245,7 @@ export abstract class ServerCall implements StreamCall, Expiring {
 
   #reportDuration(error: RpcError | undefined, response: EncodedMessage | undefined): void {
     const { core, registered } = this;
-    const durationMs = performance.now() - this.#startedMs;
+    const durationMs = this.core.clock.monotonicMs() - this.#startedMs;
     core.metrics.took(registered.slot, durationMs);
     core.onHandled?.({
       path: registered.name.path,

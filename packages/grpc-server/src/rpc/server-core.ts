@@ -1,3 +1,4 @@
+import { type Http2Clock, systemClock } from '@quorate/http2';
 import { RpcError, toRpcError } from '../status/rpc-error.ts';
 import { StatusCode } from '../status/status-code.ts';
 import type { Call, StreamCall } from './call.ts';
@@ -13,7 +14,8 @@ const receiveBytesMax = 2_097_152;
 /** State shared by all calls of a server, whatever their transport. */
 export class ServerCore {
   readonly metrics: CallMetrics;
-  readonly deadlines = new DeadlineWheel();
+  readonly clock: Http2Clock;
+  readonly deadlines: DeadlineWheel;
   readonly gates: readonly CallGate[];
   readonly receiveBytesMax: number;
   readonly mapError: (error: unknown) => RpcError;
@@ -30,6 +32,8 @@ export class ServerCore {
   readonly #openStreams = new Set<StreamCall>();
 
   constructor(options: GrpcServerOptions) {
+    this.clock = options.clock ?? systemClock;
+    this.deadlines = new DeadlineWheel(this.clock);
     this.gates = options.gates ?? [];
     this.receiveBytesMax = options.receiveBytesMax ?? receiveBytesMax;
     this.mapError = options.mapError ?? toRpcError;

@@ -1,3 +1,4 @@
+import type { Http2Clock } from '@quorate/http2';
 import type { Sharing } from '@quorate/sharing';
 import type { EncodedMessage } from '../message/framing.ts';
 import type { RpcError } from '../status/rpc-error.ts';
@@ -31,6 +32,8 @@ export interface GrpcServerOptions {
   readonly shortStreams?: readonly string[];
   /** How clients share time and memory. Pass the same one to everything that serves them. Default: one of its own. */
   readonly sharing?: Sharing;
+  /** For deadlines, keepalive and connections. Default: the system's. */
+  readonly clock?: Http2Clock | undefined;
   /**
    * Reports unary calls that took longer than `limitMs` milliseconds, when they end. Enabling this makes every call
    * read the clock.

@@ -84,7 +84,7 @@ export class GrpcConnection implements ServerHandler, CallConnection, Reader {
       clock: options.clock,
       count: options.count,
     });
-    this.#keepalive = new Keepalive(this.http2, options.keepalive);
+    this.#keepalive = new Keepalive(this.http2, options.clock, options.keepalive);
   }
 
   onStream(stream: ServerStream, headers: RequestHeaders, endStream: boolean): StreamHandler<ServerStream> {

@@ -1,4 +1,4 @@
-import { type Http2Clock, type Http2Counter, http2Counters, systemClock, type Transport } from '@quorate/http2';
+import { type Http2Clock, type Http2Counter, http2Counters, type Transport } from '@quorate/http2';
 import { Sharing } from '@quorate/sharing';
 import type { HttpHandler } from '../http/http-message.ts';
 import type { Peer } from '../rpc/call.ts';
@@ -45,9 +45,14 @@ export class GrpcServer {
   /** Throws if two methods have the same path. */
   constructor(options: GrpcServerOptions) {
     this.#options = options;
-    this.sharing = options.sharing ?? new Sharing({ clock: systemClock });
-    this.#clock = { ...systemClock, nextTurn: (callback) => this.sharing.turns.urgent(callback) };
     this.#core = new ServerCore(options);
+    const { clock } = this.#core;
+    this.sharing = options.sharing ?? new Sharing({ clock });
+    this.#clock = {
+      monotonicMs: clock.monotonicMs.bind(clock),
+      setTimer: clock.setTimer.bind(clock),
+      nextTurn: (callback) => this.sharing.turns.urgent(callback),
+    };
   }
 
   /** Serves a connection until it ends, or drops it if the server is stopping. */

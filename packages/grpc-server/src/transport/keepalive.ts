@@ -1,4 +1,4 @@
-import { ErrorCode, type Http2ServerConnection, type Http2Timer, systemClock } from '@quorate/http2';
+import { ErrorCode, type Http2Clock, type Http2ServerConnection, type Http2Timer } from '@quorate/http2';
 import type { KeepaliveOptions } from '../rpc/server-options.ts';
 
 const defaults = { intervalMs: 7_200_000, timeoutMs: 20_000, clientIntervalMsMin: 5_000 };
@@ -16,6 +16,7 @@ const idleClientIntervalMsMin = 7_200_000;
 export class Keepalive {
   readonly #options: Required<KeepaliveOptions>;
   readonly #connection: Http2ServerConnection;
+  readonly #clock: Http2Clock;
   #timer: Http2Timer | undefined;
   #bytesReceived = 0;
   #awaitsAnswer = false;
@@ -24,7 +25,8 @@ export class Keepalive {
   /** Number of response frames sent by the time of the client's last ping. */
   #messageFramesSeen = 0;
 
-  constructor(connection: Http2ServerConnection, options: KeepaliveOptions = {}) {
+  constructor(connection: Http2ServerConnection, clock: Http2Clock, options: KeepaliveOptions) {
+    this.#clock = clock;
     this.#connection = connection;
     this.#options = { ...defaults, ...options };
     const { intervalMs, timeoutMs } = this.#options;
@@ -36,7 +38,7 @@ export class Keepalive {
    * proposal A8), so only pings without any response frame in between count as too frequent.
    */
   onPing(): void {
-    const nowMs = performance.now();
+    const nowMs = this.#clock.monotonicMs();
     const sinceLastPingMs = nowMs - this.#lastPingMs;
     this.#lastPingMs = nowMs;
     const { streamsOpen, messageFramesSent } = this.#connection.stats;
@@ -55,7 +57,7 @@ export class Keepalive {
   }
 
   #schedule(delayMs: number, action: () => void): void {
-    this.#timer = systemClock.setTimer(delayMs, action);
+    this.#timer = this.#clock.setTimer(delayMs, action);
   }
 
   /** Runs after each interval, and pings the client if it has sent nothing since the last one. */

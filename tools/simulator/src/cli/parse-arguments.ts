@@ -30,7 +30,7 @@ const longSeeds = 500;
 const longMs = 20 * 60_000;
 
 export const usage = `usage: npm run simulate -- [--seeds N] [--budget 60s] [--seed X] [--jobs N] [--faults 1,4] [--kinds pause,kill]
-                               [--with members=5] [--trace] [--no-shrink] [--marks]
+                               [--with members=5] [--workload sdk] [--trace] [--no-shrink] [--marks]
 
   --seeds N     run so many seeds
   --budget T    run for so long: 90s, 10m, 2h (default 60s, unless --seeds or --seed is given)
@@ -39,6 +39,7 @@ export const usage = `usage: npm run simulate -- [--seeds N] [--budget 60s] [--s
   --kinds A,B   faults of these kinds only: ${faultKinds.join(', ')}
   --with A=1,…  settings in place of the seed's own, such as members=5,preVote=false;
                 backupDays=30 runs a month of continuous backups instead
+  --workload W  sdk or proxy: runs the real SDK or gRPC proxy against the members
   --jobs N      so many seeds at a time, each in a process of its own (default 1)
   --trace       print the run event by event
   --no-shrink   do not look for a smaller set of faults that fails
@@ -53,10 +54,12 @@ export function parseArguments(words: readonly string[], fallbackSeed: number): 
   for (let at = 0; at < words.length; at++) {
     const [name = '', inline] = (words[at] ?? '').split('=', 2);
     if (['--trace', '--no-shrink', '--marks'].includes(name)) given.set(name, '');
-    else if (['--seeds', '--budget', '--seed', '--faults', '--kinds', '--with', '--jobs'].includes(name))
+    else if (['--seeds', '--budget', '--seed', '--faults', '--kinds', '--with', '--workload', '--jobs'].includes(name))
       given.set(name, inline ?? words[++at] ?? '');
     else throw new Error(`unknown argument ${words[at]}`);
   }
+  const workload = given.get('--workload');
+  if (workload !== undefined) given.set('--with', [`workload=${workload}`, given.get('--with') ?? []].flat().join(','));
   const number = (name: string) => {
     const text = given.get(name);
     if (text === undefined) return undefined;

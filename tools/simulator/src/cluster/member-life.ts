@@ -1,5 +1,9 @@
+import type { EtcdBackend, GrpcServer } from '@quorate/grpc-server';
 import type { Member } from '@quorate/member';
 import type { Defragmenter, Services } from '@quorate/member/internal';
+import type { Logger, Random } from '@quorate/ports';
+import type { Sharing } from '@quorate/sharing';
+import type { Violations } from '../checks/violation.ts';
 import type { ProcessClock } from './process-clock.ts';
 import type { NetworkProcess } from './simulated-network.ts';
 
@@ -22,6 +26,9 @@ export interface Life {
   /** The voters without which it last refused to vote. */
   waitsFor?: readonly bigint[];
   defragmenter?: Defragmenter;
+  /** What `serverOf` needs, and what it has created. */
+  ports?: { sharing: Sharing; random: Random; logger: Logger; violations: Violations; quotaBytes: number };
+  server?: { readonly backend: EtcdBackend; readonly grpc: GrpcServer };
   backups?: Services['backups'];
   /** Whether it has no data, and waits to found the cluster. */
   isFounding?: boolean;

@@ -1,6 +1,7 @@
 import { announcedEntryKinds, type Member } from '@quorate/member';
 import type { Machine, Mounts, Network } from '@quorate/member/internal';
 import { type Logger, pause } from '@quorate/ports';
+import type { Violations } from '../checks/violation.ts';
 import type { Settings } from '../run/settings.ts';
 import type { Backups } from './backups.ts';
 import type { Life } from './member-life.ts';
@@ -13,6 +14,7 @@ const drainLookMs = 5;
 
 export interface MachineCluster extends PeerCluster {
   readonly settings: Settings;
+  readonly violations: Violations;
   readonly members: readonly SimulatedMember[];
   readonly backups: Backups | undefined;
   readonly autoReplace: { readonly unmounted: ReadonlySet<SimulatedMember> } | undefined;
@@ -36,7 +38,13 @@ export function simulatedMachine(cluster: MachineCluster, machine: SimulatedMemb
     freeBytes: async () => (machine.trouble.isFull ? 0 : Number.POSITIVE_INFINITY),
     openBackupStorage: async (_settings, member) =>
       cluster.backups?.storageOf(process.life, member) ?? Promise.reject(new Error('the run has no backups')),
-    openNetwork: async () => networkOf(cluster, machine, process.beginLife()),
+    async openNetwork(sharing) {
+      const life = process.beginLife();
+      const { violations, settings } = cluster;
+      const random = cluster.random.fork(`server ${machine.name} ${life.number}`);
+      life.ports = { sharing, random, logger, violations, quotaBytes: settings.quotaBytes };
+      return networkOf(cluster, machine, life);
+    },
   };
 }
 
@@ -86,6 +94,7 @@ function networkOf(cluster: MachineCluster, machine: SimulatedMember, life: Life
       if (life.member) life.stopping = life.member;
       life.member = undefined;
       const untilMs = life.clock.monotonicMs() + graceMs;
+      void life.server?.grpc.shutdown(graceMs);
       while (life.callers.size > 0 && life.clock.monotonicMs() < untilMs) {
         await pause(life.clock, drainLookMs);
       }

@@ -3,6 +3,7 @@ import type { Member } from '@quorate/member';
 import { encodeMembers } from '@quorate/member';
 import { isCompacting } from '@quorate/mvcc-store';
 import { SimulatedDisk, type VirtualClock } from '@quorate/simulated-ports';
+import type { Workload } from '../bridge/workload.ts';
 import type { AgreedHistory } from '../checks/agreed-history.ts';
 import { isDifferenceUnknown } from '../checks/alarm-check.ts';
 import { Violation, type Violations } from '../checks/violation.ts';
@@ -36,6 +37,7 @@ export interface HealedRun {
   readonly observed: Observed;
   readonly history: AgreedHistory;
   readonly violations: Violations;
+  readonly workload?: Workload | undefined;
 }
 
 /**
@@ -57,6 +59,7 @@ export async function checkHealed(run: HealedRun): Promise<boolean> {
   // Clients continue for a while on the healed cluster, and must be served.
   const before = run.observed.acknowledged;
   await until(run, 'clients are served again', recoveryMsMax, () => run.observed.acknowledged >= before + 20);
+  if (run.workload) await finishWorkload(run, run.workload);
   for (const client of clients.all) if (!clients.watchers.some((watcher) => watcher === client)) client.stop();
   await until(run, 'every request ends', recoveryMsMax, () =>
     clients.all.every((client) => client.isIdle || clients.watchers.some((watcher) => watcher === client)),
@@ -83,6 +86,16 @@ export async function checkHealed(run: HealedRun): Promise<boolean> {
   if (!run.violations.first) await checkHashes(run);
   checkUsers(run);
   return true;
+}
+
+async function finishWorkload(run: HealedRun, workload: Workload): Promise<void> {
+  if (run.violations.first) return;
+  let isFinished = false;
+  void workload
+    .finish()
+    .catch((error) => run.violations.addError('the workload finishes', error))
+    .then(() => (isFinished = true));
+  await until(run, 'the workload finishes', 5 * recoveryMsMax, () => isFinished);
 }
 
 /** Checks that all damage to databases is found and repaired, and that no member is lost over it. */

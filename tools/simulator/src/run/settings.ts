@@ -14,8 +14,12 @@ export const recoveryDrills = [
   'member runs etcd',
 ] as const;
 
+export const workloadNames = ['default', 'sdk', 'proxy'] as const;
+
 /** Everything about a run except its faults. The seed decides all of it. */
 export interface Settings {
+  /** The programs that use the cluster; see `loadWorkload`. */
+  readonly workload: (typeof workloadNames)[number];
   readonly members: number;
   /**
    * The chance of each extreme setting and lasting fault. Some runs thus have nearly all of them, which independent
@@ -107,6 +111,7 @@ export function settingsOf(random: SeededRandom): Settings {
   const extremeOr = (extreme: number, choices: readonly [number, ...number[]]) =>
     random.below(100) < extremePercent ? extreme : pick(random, choices);
   return {
+    workload: 'default',
     extremePercent,
     members: pick(random, [1, 2, 3, 3, 3, 3, 3, 3, 4, 5, 5]),
     faultsMs: 10_000 + random.below(20_000),
@@ -186,12 +191,13 @@ function flagsOf(random: SeededRandom) {
 /** Parses settings given as `name=value,name=value`. Throws an Error that explains the problem. */
 export function parseSettings(text: string): Partial<Settings> {
   const known = settingsOf(new SeededRandom(0));
-  const given = text.split(',').map((part): [string, number | boolean] => {
+  const given = text.split(',').map((part): [string, number | boolean | string] => {
     const [name = '', value = ''] = part.split('=', 2);
     if (!Object.hasOwn(known, name))
       throw new Error(`there is no setting ${name}; there are ${Object.keys(known).join(', ')}`);
+    if (name === 'workload' && workloadNames.some((each) => each === value)) return [name, value];
     if (name === 'preVote' && (value === 'true' || value === 'false')) return [name, value === 'true'];
-    if (name === 'preVote' || !/^\d+(\.\d+)?$/.test(value))
+    if (name === 'preVote' || name === 'workload' || !/^\d+(\.\d+)?$/.test(value))
       throw new Error(`${name} does not take ${value || 'nothing'}`);
     return [name, Number(value)];
   });

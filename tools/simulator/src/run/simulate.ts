@@ -2,6 +2,7 @@ import { listenToMarks } from '@quorate/ports';
 import { SeededRandom, VirtualClock } from '@quorate/simulated-ports';
 import { BackupDays } from '../backup-days/backup-days.ts';
 import { World } from '../backup-days/world.ts';
+import { loadWorkload } from '../bridge/load-workload.ts';
 import { AgreedHistory } from '../checks/agreed-history.ts';
 import { checkBackups } from '../checks/backup-check.ts';
 import { checkHistories } from '../checks/check-histories.ts';
@@ -63,7 +64,12 @@ export interface RunResult {
 export async function simulate(options: RunOptions): Promise<RunResult> {
   const { seed, faults, kinds, trace: listener } = options;
   const random = new SeededRandom(seed);
-  const settings = { ...settingsOf(random.fork('settings')), ...options.settings };
+  const workloadKind = await loadWorkload(options.settings?.workload);
+  const settings = {
+    ...settingsOf(random.fork('settings')),
+    ...workloadKind?.settings(random.fork('workload')),
+    ...options.settings,
+  };
   // Without pre-vote, a member that lags can spoil any number of elections, and no drill could expect a leader.
   settings.preVote ||= settings.drills > 0;
   if (settings.backupDays > 0) return simulateBackupDays(random, settings, listener);
@@ -88,6 +94,7 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
   const injector = new FaultInjector(cluster, operator);
   const losses = settings.diskLosses > 0 ? new DiskLosses(cluster, operator) : undefined;
   const clients = makeClients(cluster, observed, settings);
+  const workload = workloadKind?.create(cluster, observed);
   trace.tell('run', () => `seed ${seed}: ${JSON.stringify(settings)}`);
   const onStray = (error: unknown) => violations.addError('no stray rejection', error);
   process.on('unhandledRejection', onStray);
@@ -109,6 +116,7 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
     const hasDrills = settings.drills > 0 && settings.members >= 3;
     injector.supervise();
     for (const client of clients.all) client.start();
+    workload?.start();
     if (hasDrills) await new FailoverDrills(cluster).run(settings.drills);
     await new RecoveryDrill(cluster, operator).run();
     injector.start(plan);
@@ -116,10 +124,11 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
     await passTime(clock, settings.faultsMs, violations);
     trace.tell('run', () => 'faults end');
     injector.heal();
+    workload?.heal();
     if (!cluster.mayStop) await losses?.finish();
     if (cluster.backups) cluster.backups.isUnreliable = false;
     cluster.repairs.isUnreliable = false;
-    const isHealed = await checkHealed({ clock, cluster, operator, clients, observed, history, violations });
+    const isHealed = await checkHealed({ clock, cluster, operator, clients, observed, history, violations, workload });
     if (isHealed && cluster.backups && !violations.first) {
       // The longest pause after a failure, and the time in which changes are stored.
       await passTime(clock, 80_000, violations);

@@ -1,4 +1,4 @@
-import { type Http2Timer, systemClock } from '@quorate/http2';
+import { type Http2Clock, type Http2Timer, systemClock } from '@quorate/http2';
 import {
   FilterType,
   isOpenEnd,
@@ -83,7 +83,7 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
     this.#events = events;
     this.#source = backend.open(this, call);
     this.#permit = (range, caller) => backend.permit?.(range, caller);
-    this.#progress = new ProgressTimer(options.watchProgressIntervalMs, () => this.#notifyProgress());
+    this.#progress = new ProgressTimer(options, () => this.#notifyProgress());
     call.onEnd(() => {
       this.#progress.stop();
       this.#source.close();
@@ -344,12 +344,14 @@ const intervalMsMin = 100;
 /** Calls back at an interval, plus up to a tenth of it at random, so that many streams do not all send at once. */
 class ProgressTimer {
   readonly #intervalMs: number;
+  readonly #clock: Http2Clock;
   readonly #callback: () => void;
   #timer: Http2Timer | undefined;
 
-  constructor(intervalMs: number, callback: () => void) {
-    const intervalMsBase = Math.max(intervalMsMin, intervalMs);
-    this.#intervalMs = intervalMsBase * (1 + Math.random() / 10);
+  constructor({ watchProgressIntervalMs, clock = systemClock, random }: EtcdServiceOptions, callback: () => void) {
+    const share = random ? random.below(1000) / 1000 : Math.random();
+    this.#intervalMs = Math.max(intervalMsMin, watchProgressIntervalMs) * (1 + share / 10);
+    this.#clock = clock;
     this.#callback = callback;
   }
 
@@ -359,7 +361,7 @@ class ProgressTimer {
    */
   start(): void {
     if (this.#intervalMs === Number.POSITIVE_INFINITY) return;
-    this.#timer ??= systemClock.setTimer(this.#intervalMs, () => {
+    this.#timer ??= this.#clock.setTimer(this.#intervalMs, () => {
       this.#timer = undefined;
       this.start();
       this.#callback();

@@ -1,0 +1,3 @@
+// What the simulator runs of the server.
+
+export { createEtcdBackend } from './compose/backend/etcd-backend.ts';
