@@ -1,4 +1,5 @@
 import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { defineConfig, type Plugin } from 'vitest/config';
 
 const conditions = ['@quorate/source', 'node', 'import', 'default'];
@@ -26,6 +27,7 @@ export default defineConfig({
   test: {
     environment: 'node',
     include: ['src/**/*.test.ts'],
+    setupFiles: [join(import.meta.dirname, 'vitest.seed.ts')],
     testTimeout: 120_000,
     hookTimeout: 120_000,
     passWithNoTests: true,
@@ -34,7 +36,5 @@ export default defineConfig({
     maxWorkers: 4,
     // A program that has to start first takes longer than the second that is the default.
     expect: { poll: { timeout: 30_000 } },
-    // Real processes share two cores in continuous integration, and one that is starved for a moment is no failure.
-    retry: process.env.CI ? 1 : 0,
   },
 });

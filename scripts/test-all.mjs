@@ -1,8 +1,11 @@
 // `npm run test:all`: what `npm test` leaves out. Comparisons with the real etcd, faults, long simulations, fuzzers,
 // documents and releases. Says first what it cannot test on this machine. QUORATE_CASES=many repeats the checks with
-// more seeds, rounds and releases.
+// more seeds, rounds and releases. `npm run test:all -- NAME.long [FLAGS OF VITEST]` runs only those files.
 import { spawnSync } from 'node:child_process';
-import { ensureBuilt, ensureInstalled, runVitest, tryRun } from './workspace.mjs';
+import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { runVitest } from './run-vitest.mjs';
+import { ensureBuilt, ensureInstalled, root, start } from './workspace.mjs';
 
 /** What needs a program besides Node.js. Any of the names will do. */
 const programs = [
@@ -21,9 +24,6 @@ const drivenByEtcd = ['quoratectl', 'differential', 'documents', 'e2e'];
 const hasManyCases = process.env.QUORATE_CASES === 'many';
 process.env.QUORATE_CASES ??= 'some';
 
-/** `npm test` has run the tests with random cases, except for the simulator's seeds that cover every kind of fault. */
-const propertyTests = hasManyCases ? 'property.test' : 'simulate.property.test';
-
 /** These take the most processor time, and run only with QUORATE_CASES=many, so that a slow machine finishes the rest. */
 const costliest = [
   'alerts',
@@ -34,47 +34,74 @@ const costliest = [
   'console-login',
   'console-many-keys',
   'console-million-keys',
-  'failpoints',
-  'held-version',
-  'interop-cluster',
   'memory',
   'mutants',
-  'proxies',
   'site',
 ];
 
-/** Checks that search for failures within a budget. The simulator gets the same seeds every time. */
-const searches = [
-  ['packages/http2/src/fuzz/main.ts', '--budget', hasManyCases ? '60s' : '15s'],
-  ['tools/simulator/src/main.ts', '--seed', '700000', '--seeds', hasManyCases ? '50' : '6', '--jobs', '2'],
-];
+/** Names the tests that needed a second attempt. Tests that run other tests add to this file, and so does `.ci/run`. */
+const retriedPath = join(root, 'build/retried.log');
 
-const runSource = (args) => tryRun('node', ['--conditions=@quorate/source', ...args]);
+const runSource = (...args) => start('node', ['--conditions=@quorate/source', ...args]);
 const leaveOut = (what, reason) => console.log(`LEFT OUT: ${what}: ${reason}`);
+const counted = (status) => ({ status, passed: 0, failed: status === 0 ? 0 : 1, retried: [], skipped: [] });
 
 ensureInstalled();
 ensureBuilt();
+mkdirSync(dirname(retriedPath), { recursive: true });
+writeFileSync(retriedPath, '');
 console.log('Looking for etcd 3.4 to 3.7. The first time, this downloads packages and compiles for minutes.');
-const missing = ['3.4', '3.5', '3.6', '3.7'].filter(
-  (release) => runSource(['tools/real-etcd/src/main.ts', release]) !== 0,
-);
+const missing = [];
+for (const release of ['3.4', '3.5', '3.6', '3.7']) {
+  if ((await runSource('tools/real-etcd/src/main.ts', release)) !== 0) missing.push(release);
+}
 const excluded = missing.includes('3.4') || missing.includes('3.5') ? drivenByEtcd : [];
-if (excluded.length > 0) leaveOut(`the long tests of ${excluded.join(', ')}`, `there is no etcd ${missing.join(', ')}`);
+if (missing.length > 0) {
+  const what = excluded.length > 0 ? `the long tests of ${excluded.join(', ')}` : 'comparisons with it';
+  leaveOut(what, `there is no etcd ${missing.join(', ')}`);
+}
 for (const { names, purpose } of programs) {
   const isThere = names.some((name) => spawnSync('sh', ['-c', `command -v ${name}`]).status === 0);
   if (!isThere) leaveOut(purpose, `there is no ${names[0]}`);
 }
 
 const projects = excluded.map((name) => `--project=!@quorate/${name}`);
-const atNight = hasManyCases ? [] : costliest;
-if (atNight.length > 0) leaveOut(`the long tests ${atNight.join(', ')}`, 'they run with QUORATE_CASES=many');
-const runs = [
-  ['long.test', propertyTests, ...['git-install', ...atNight].map((name) => `--exclude=**/${name}.long.test.ts`)],
-  // On its own, because it builds on all processors for minutes, and others watch the time.
-  ['git-install.long.test'],
-].map((files) => runVitest('vitest.long.config.ts', [...files, ...projects]));
-const others = [tryRun('node', ['scripts/check-packages.mjs']), ...searches.map(runSource)];
-const sum = (counts) => counts.reduce((total, count) => total + count, 0);
-const failed = sum(runs.map((run) => run.failed)) + others.filter((status) => status !== 0).length;
-console.log(`${sum(runs.map((run) => run.passed))} passed, ${failed} failed`);
-process.exit(runs.every(({ status }) => status === 0) && failed === 0 ? 0 : 1);
+
+/** Runs the files whose names contain `files`. Real processes share two cores in CI, so long tests get a retry there. */
+function runTests(name, files, ...flags) {
+  const retries = process.env.CI && /\blong\b/.test(files) ? 1 : 0;
+  return runVitest(name, [files, '--config=vitest.long.config.ts', `--retry=${retries}`, ...projects, ...flags]);
+}
+
+async function runEverything() {
+  const leftOut = hasManyCases ? [] : costliest;
+  if (leftOut.length > 0) leaveOut(`the long tests ${leftOut.join(', ')}`, 'they run in npm run qualify');
+  const excludes = ['git-install', ...leftOut].map((name) => `--exclude=**/${name}.long.test.ts`);
+  const long = await runTests('long', 'long.test', ...excludes);
+  const fuzzer = counted(await runSource('packages/http2/src/fuzz/main.ts', '--budget', '15s'));
+  // Installing from git builds on all processors, so only checks that do not watch the time run beside it.
+  const rest = await Promise.all([runTests('git-install', 'git-install.long.test'), runUntimedChecks()]);
+  return [long, fuzzer, ...rest.flat()];
+}
+
+async function runUntimedChecks() {
+  return [
+    // `npm test` has run all property tests, but not the simulator's seeds that cover every kind of fault.
+    await runTests('simulator', 'simulate.property.test'),
+    counted(await start('node', ['scripts/check-packages.mjs'])),
+    counted(await runSource('tools/simulator/src/main.ts', '--seed', '700000', '--seeds', '6', '--jobs', '2')),
+  ];
+}
+
+const selection = process.argv.slice(2);
+const runs =
+  selection.length > 0 ? [await runTests('selected', ...selection, '--passWithNoTests=false')] : await runEverything();
+for (const { retried, skipped } of runs) {
+  // Vitest also counts the tests that -t does not select as skipped.
+  for (const { file, count } of selection.includes('-t') ? [] : skipped) leaveOut(file, `${count} skipped`);
+  appendFileSync(retriedPath, retried.map((test) => `RETRIED: ${test}\n`).join(''));
+}
+process.stdout.write(readFileSync(retriedPath));
+const sum = (field) => runs.reduce((total, run) => total + run[field], 0);
+console.log(`${sum('passed')} passed, ${sum('failed')} failed`);
+process.exitCode = runs.every(({ status, failed }) => status === 0 && failed === 0) ? 0 : 1;

@@ -1,8 +1,9 @@
 // Installs and builds the workspace when needed. It runs on whatever Node is installed (20 or newer), before the pinned
 // Node 26 is available, so it is plain JavaScript that uses only Node's built-in modules.
-import { spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { once } from 'node:events';
+import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { commitOf, stampCommit } from './commit.mjs';
@@ -37,22 +38,16 @@ export function tryRun(program, args) {
   return result.status ?? 1;
 }
 
+/** Like `tryRun`, but other programs can run meanwhile. */
+export async function start(program, args) {
+  const [status] = await once(spawn(program, args, { cwd: root, stdio: 'inherit', env: scriptEnvironment() }), 'exit');
+  return status ?? 1;
+}
+
 /** Like `tryRun`, but exits with the program's status if it fails. */
 export function run(program, args) {
   const status = tryRun(program, args);
   if (status !== 0) process.exit(status);
-}
-
-/** Runs vitest with a configuration in the root folder, and counts the tests that passed and failed. */
-export function runVitest(config, args = []) {
-  const path = join(root, 'test-results.json');
-  rmSync(path, { force: true });
-  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${path}`];
-  const status = tryRun('vitest', ['run', '--config', config, ...reporters, ...args]);
-  if (!existsSync(path)) return { status: status || 1, passed: 0, failed: 1 };
-  const { numPassedTests: passed, numFailedTests, numFailedTestSuites } = JSON.parse(readFileSync(path, 'utf8'));
-  // A file that cannot be loaded has no tests that could fail.
-  return { status, passed, failed: numFailedTests || Math.min(numFailedTestSuites, 1) };
 }
 
 /** Runs pnpm without showing its output. If it fails, prints all of the output to standard error and exits. */
