@@ -9,7 +9,7 @@ export default mergeConfig(
   shared,
   defineConfig({
     test: {
-      include: ['{packages,apps,tools}/*/src/**/*.test.ts'],
+      include: ['{packages,apps,tools}/*/src/**/*.test.ts', 'scripts/qualify/*.test.ts'],
       exclude: ['**/*.long.test.ts'],
       isolate: false,
       maxWorkers: 2,

@@ -1,5 +1,6 @@
 # A merge to main either updates the pull request "Release", which collects the changesets, or, when that one was merged, publishes.
-# Nothing is pushed before every artifact has passed the acceptance test, and every job can be repeated.
+# Nothing is pushed before `npm run qualify` has passed, and every artifact the acceptance test.
+# Every job can be repeated.
 name: Release
 
 on:
@@ -40,6 +41,13 @@ jobs:
         run: node scripts/publish.mjs pending >> "$GITHUB_OUTPUT"
         env:
           GH_TOKEN: ${{ github.token }}
+
+  qualify:
+    needs: prepare
+    if: needs.prepare.outputs.anything == 'true'
+    permissions:
+      contents: read
+    uses: ./.github/workflows/nightly.yml
 
   build:
     needs: prepare
@@ -117,7 +125,7 @@ jobs:
           overwrite: true
 
   publish:
-    needs: accept
+    needs: [accept, qualify]
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     environment: release
