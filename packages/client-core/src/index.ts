@@ -35,4 +35,5 @@ export { type Credentials, renewalsMax, TokenSource } from './tokens/token-sourc
 
 export { backoffMs } from './waiting/backoff.ts';
 export { Changes, pause } from './waiting/changes.ts';
-export { delayMsMax, repeat, setTimer, type Timer } from './waiting/timer.ts';
+export { hostRuntime, type RandomSource, type Runtime } from './waiting/runtime.ts';
+export { delayMsMax, repeat, setTimer, type Timer, type TimerClock } from './waiting/timer.ts';

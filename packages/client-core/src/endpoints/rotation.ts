@@ -1,4 +1,6 @@
 import { Changes } from '../waiting/changes.ts';
+import { hostRuntime, type Runtime } from '../waiting/runtime.ts';
+import type { TimerClock } from '../waiting/timer.ts';
 import type { MemberHealth } from './member-health.ts';
 
 /** A member and the connection to it. */
@@ -14,9 +16,16 @@ export interface RotatedMember extends MemberHealth {
 /** Hands out connected members in turn, and those that failed recently only as a last resort. */
 export class Rotation<Member extends RotatedMember> {
   /** To be announced whenever a member has become ready. */
-  readonly changes: Changes = new Changes();
+  readonly changes: Changes;
+  readonly #clock: TimerClock;
   #members: readonly Member[] = [];
-  #turn = Math.floor(Math.random() * 1024);
+  #turn: number;
+
+  constructor({ clock, random }: Runtime = hostRuntime) {
+    this.changes = new Changes(clock);
+    this.#clock = clock;
+    this.#turn = random.below(1024);
+  }
 
   get members(): readonly Member[] {
     return this.#members;
@@ -37,7 +46,7 @@ export class Rotation<Member extends RotatedMember> {
 
   /** Whether no member is left that could serve what learners reject. */
   get areLearners(): boolean {
-    const nowMs = performance.now();
+    const nowMs = this.#clock.monotonicMs();
     return this.#members.every((member) => member.isLearner(nowMs));
   }
 
@@ -47,7 +56,7 @@ export class Rotation<Member extends RotatedMember> {
    */
   pick(isForLearners: boolean): Member | undefined {
     const count = this.#members.length;
-    const nowMs = performance.now();
+    const nowMs = this.#clock.monotonicMs();
     let fallback: Member | undefined;
     let learner: Member | undefined;
     for (let step = 0; step < count; step++) {

@@ -28,10 +28,11 @@ const revocationsMax = 100;
  */
 export class GuardedWrites<Options extends Cancellable> {
   readonly #calls: LeasingCalls<Options>;
-  readonly #releases = new Changes();
+  readonly #releases: Changes;
 
   constructor(calls: LeasingCalls<Options>) {
     this.#calls = calls;
+    this.#releases = new Changes(calls.clock);
   }
 
   async put(value: PutRequest, options: Options): Promise<PutResponse> {

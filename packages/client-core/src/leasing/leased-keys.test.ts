@@ -109,3 +109,62 @@ it('an owner that cannot release a key gives up its lease, and a writer waits no
   caller.abort(new Error('too late'));
   await expect(written).rejects.toThrow('too late');
 });
+
+it('a key with a lease is not owned, because it can expire without a write', async () => {
+  const store = new FakeStore();
+  const keys = lease(store, 1n);
+  await keys.writes.put({ ...put('k', '1'), lease: 9n }, nobody);
+  expect([await read(keys, 'k'), keys.size, store.pairs.size]).toEqual(['1', 0, 1]);
+  store.pairs.delete('k');
+  expect(await read(keys, 'k')).toBe('');
+});
+
+/** A clock that stands still until the test sets it. */
+const stoppedClock = () => ({
+  nowMs: 0,
+  monotonicMs() {
+    return this.nowMs;
+  },
+  wallMs: () => 0,
+  setTimer: () => ({ cancel: () => undefined }),
+});
+
+it('a response that arrives long after the key was released is not kept', async () => {
+  const store = new FakeStore();
+  const clock = stoppedClock();
+  const arrival = Promise.withResolvers<void>();
+  const repeatableTxn: LeasingCalls<Cancellable>['repeatableTxn'] = async (request) => {
+    const response = store.txn(request);
+    await arrival.promise;
+    return response;
+  };
+  const [slow, other] = [lease(store, 1n, { clock, repeatableTxn }), lease(store, 2n)];
+  const late = read(slow, 'k');
+  await other.writes.put(put('k', 'new'), nobody);
+  clock.nowMs = 1_800;
+  await read(other, 'unrelated');
+  await other.writes.put(put('unrelated', ''), nobody);
+  arrival.resolve();
+  await late;
+  expect(await read(slow, 'k')).toBe('new');
+});
+
+it('a repeated release that arrives late leaves a key alone that is owned again', async () => {
+  const store = new FakeStore();
+  const clock = stoppedClock();
+  const sent: TxnRequest[] = [];
+  const repeatableTxn: LeasingCalls<Cancellable>['repeatableTxn'] = async (request) => {
+    sent.push(request);
+    return store.txn(request);
+  };
+  const [owner, other] = [lease(store, 1n, { clock, repeatableTxn }), lease(store, 2n)];
+  await read(owner, 'k');
+  await other.writes.put(put('k', '1'), nobody);
+  const release = sent.at(-1) ?? TxnRequest.create();
+  clock.nowMs = 1_000;
+  await read(owner, 'k');
+  store.txn(release);
+  await other.writes.put(put('k', '2'), nobody);
+  clock.nowMs = 2_000;
+  expect(await read(owner, 'k')).toBe('2');
+});

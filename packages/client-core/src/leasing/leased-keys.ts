@@ -6,14 +6,38 @@ import {
   RangeRequest,
   RangeResponse,
 } from '@quorate/protocol';
+import { hostClock, type TimerClock } from '../waiting/timer.ts';
 import { GuardedWrites } from './guarded-writes.ts';
-import { attachedTo, type Cancellable, idOf, type LeasingCalls, missing, revocation } from './leasing-calls.ts';
+import {
+  attachedTo,
+  type Cancellable,
+  created,
+  idOf,
+  type LeasingCalls,
+  missing,
+  revocation,
+} from './leasing-calls.ts';
 
 /** Maximum number of owned keys. Each costs the members a key attached to a lease. */
 const heldMax = 10_000;
 
 /** Time after releasing a key before it may be owned again, in milliseconds, so that its writers get through. */
 const coolDownMs = 500;
+
+/** An owned key. */
+interface Held {
+  /** The encoded response to a read. */
+  readonly bytes: Uint8Array;
+  /** The revision from which on it is owned. */
+  readonly revision: number;
+}
+
+/** Requests to own a key that have no response yet. */
+interface Taking {
+  requests: number;
+  /** The last revision meanwhile at which an owner of the key was asked to release it, or lost it. */
+  endedRevision: number;
+}
 
 /**
  * Keys that are read from memory until somebody writes them. Each owned key is marked by another one, which is attached
@@ -22,14 +46,16 @@ const coolDownMs = 500;
 export class LeasedKeys<Options extends Cancellable> {
   readonly writes: GuardedWrites<Options>;
   readonly #calls: LeasingCalls<Options>;
-  /** The encoded answers to reads of the owned keys. */
-  readonly #held = new Map<string, Uint8Array>();
+  readonly #clock: TimerClock;
+  readonly #held = new Map<string, Held>();
   #heldBytes = 0;
-  /** For each key, the revision of the last request to release it, and the time until which it is not owned again. */
-  readonly #revoked = new Map<string, { readonly revision: number; readonly untilMs: number }>();
+  readonly #taking = new Map<string, Taking>();
+  /** For each key that was asked for lately, the time until which it is not owned again, earliest first. */
+  readonly #cooling = new Map<string, number>();
 
   constructor(calls: LeasingCalls<Options>) {
     this.#calls = calls;
+    this.#clock = calls.clock ?? hostClock;
     this.writes = new GuardedWrites(calls);
   }
 
@@ -47,26 +73,32 @@ export class LeasedKeys<Options extends Cancellable> {
     if (lease === undefined || !isPlainGet(request)) return undefined;
     const id = idOf(request.key);
     const held = this.#held.get(id);
-    if (held !== undefined) return held;
-    const isCooling = performance.now() < (this.#revoked.get(id)?.untilMs ?? 0);
+    if (held !== undefined) return held.bytes;
+    const isCooling = this.#clock.monotonicMs() < (this.#cooling.get(id) ?? 0);
     const isFull = this.#held.size >= heldMax || this.#heldBytes >= this.#calls.bytesMax;
     if (isCooling || isFull) return undefined;
     return await this.#take(id, request.key, lease, options);
   }
 
   /** To be called for every put of an owner's key. */
-  ownerPut({ key, value, lease, modRevision }: KeyValue): void {
+  ownerPut({ key, value, lease, createRevision, modRevision }: KeyValue): void {
     if (Buffer.compare(value, revocation) !== 0) return;
     const id = idOf(this.#calls.owners.leaveKey(key));
-    const nowMs = performance.now();
-    this.#revoked.delete(id);
-    this.#revoked.set(id, { revision: modRevision, untilMs: nowMs + coolDownMs });
-    for (const [old, { untilMs }] of this.#revoked) {
+    const nowMs = this.#clock.monotonicMs();
+    this.#cooling.delete(id);
+    this.#cooling.set(id, nowMs + coolDownMs);
+    for (const [old, untilMs] of this.#cooling) {
       if (untilMs > nowMs) break;
-      this.#revoked.delete(old);
+      this.#cooling.delete(old);
     }
-    this.#forget(id);
-    if (lease === this.#calls.lease()) void this.#release(Uint8Array.from(key), lease);
+    this.#end(id, modRevision);
+    if (lease === this.#calls.lease()) void this.#release(Uint8Array.from(key), createRevision);
+  }
+
+  /** To be called for every deletion of an owner's key, with its revision. */
+  ownerDeleted(key: Uint8Array, revision: number): void {
+    this.#end(idOf(this.#calls.owners.leaveKey(key)), revision);
+    this.writes.ownerDeleted(key);
   }
 
   /** To be called when the lease has ended, because others may write the keys from then on. */
@@ -79,33 +111,50 @@ export class LeasedKeys<Options extends Cancellable> {
     const owner = this.#calls.owners.enterKey(key);
     const put = { request: { case: 'requestPut', value: PutRequest.create({ key: owner, lease }) } } as const;
     const get = { request: { case: 'requestRange', value: RangeRequest.create({ key }) } } as const;
-    const compare = [missing({ key: owner, rangeEnd: emptyBytes })];
+    // A key with a lease disappears without a write, and so without a request to release it.
+    const compare = [missing({ key: owner, rangeEnd: emptyBytes }), attachedTo(key, 0n)];
     const request = { compare, success: [put, get], failure: [get] };
-    const { succeeded, responses, header } = await this.#calls.repeatableTxn(request, options);
-    const response = responses.at(-1)?.response;
-    if (response?.case !== 'responseRange') return undefined;
-    const bytes = RangeResponse.encode({ ...response.value, header });
-    if (!succeeded) return bytes;
-    // The request to release the key may have overtaken this answer.
-    if ((this.#revoked.get(id)?.revision ?? 0) > (header?.revision ?? 0)) void this.#release(owner, lease);
-    else if (this.#calls.lease() === lease) this.#hold(id, Uint8Array.from(bytes));
-    return bytes;
+    const taking = this.#taking.get(id) ?? { requests: 0, endedRevision: 0 };
+    this.#taking.set(id, taking);
+    taking.requests++;
+    try {
+      const { succeeded, responses, header } = await this.#calls.repeatableTxn(request, options);
+      const response = responses.at(-1)?.response;
+      if (response?.case !== 'responseRange') return undefined;
+      const bytes = RangeResponse.encode({ ...response.value, header });
+      if (!succeeded) return bytes;
+      const revision = header?.revision ?? 0;
+      // The request to release the key may have overtaken this response.
+      if (taking.endedRevision > revision) void this.#release(owner, revision);
+      else if (this.#calls.lease() === lease) this.#hold(id, { bytes: Uint8Array.from(bytes), revision });
+      return bytes;
+    } finally {
+      if (--taking.requests === 0) this.#taking.delete(id);
+    }
   }
 
-  #hold(id: string, bytes: Uint8Array): void {
+  #hold(id: string, held: Held): void {
     this.#forget(id);
-    this.#held.set(id, bytes);
-    this.#heldBytes += bytes.length;
+    this.#held.set(id, held);
+    this.#heldBytes += held.bytes.length;
+  }
+
+  /** Nothing that was read before this revision may be served any more. */
+  #end(id: string, revision: number): void {
+    const taking = this.#taking.get(id);
+    if (taking !== undefined) taking.endedRevision = Math.max(taking.endedRevision, revision);
+    if ((this.#held.get(id)?.revision ?? 0) < revision) this.#forget(id);
   }
 
   #forget(id: string): void {
-    this.#heldBytes -= this.#held.get(id)?.length ?? 0;
+    this.#heldBytes -= this.#held.get(id)?.bytes.length ?? 0;
     this.#held.delete(id);
   }
 
-  async #release(owner: Uint8Array, lease: bigint): Promise<void> {
+  /** The revision keeps a request that arrives late from releasing the key after it has been owned again. */
+  async #release(owner: Uint8Array, createRevision: number): Promise<void> {
     const remove = { case: 'requestDeleteRange', value: DeleteRangeRequest.create({ key: owner }) } as const;
-    const request = { compare: [attachedTo(owner, lease)], success: [{ request: remove }], failure: [] };
+    const request = { compare: [created(owner, createRevision)], success: [{ request: remove }], failure: [] };
     // If the key remained, writers would be blocked as long as the lease is renewed.
     await this.#calls.repeatableTxn(request).catch(() => this.#calls.giveUp());
   }

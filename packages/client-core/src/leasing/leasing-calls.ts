@@ -9,6 +9,7 @@ import {
 } from '@quorate/protocol';
 import type { KeyRange } from '../keys/key-range.ts';
 import type { KeySpace } from '../keys/key-space.ts';
+import type { TimerClock } from '../waiting/timer.ts';
 
 /** Written to an owner's key to ask the owner to release it, as all of etcd's leasing clients do. */
 export const revocation: Uint8Array = Buffer.from('REVOKE');
@@ -24,7 +25,12 @@ export interface LeasingCalls<Options extends Cancellable> {
   readonly owners: KeySpace;
   /** The most bytes of values to keep. */
   readonly bytesMax: number;
-  /** The lease of those keys; undefined while it is not certain to be alive. */
+  /** Defaults to the machine's. */
+  readonly clock?: TimerClock | undefined;
+  /**
+   * The lease of those keys; undefined while it is not certain to be alive. It must ask the clock, because timers are
+   * late in a process that was blocked.
+   */
   lease(): bigint | undefined;
   range(request: RangeRequest, options: Options): Promise<RangeResponse>;
   txn(request: TxnRequest, options: Options): Promise<TxnResponse>;
@@ -47,7 +53,7 @@ export function created(key: Uint8Array, revision: number): Compare {
   return Compare.create({ key, target: CompareTarget.Create, result: CompareResult.Equal, targetUnion });
 }
 
-/** A condition that is true if a key is attached to this lease. */
+/** A condition that is true if a key is attached to this lease. With 0, it is true of a missing key too. */
 export function attachedTo(key: Uint8Array, lease: bigint): Compare {
   const targetUnion = { case: 'lease', value: lease } as const;
   return Compare.create({ key, target: CompareTarget.Lease, result: CompareResult.Equal, targetUnion });

@@ -40,7 +40,7 @@ export class FakeStore {
 
   #holds({ key, rangeEnd, targetUnion }: Compare): boolean {
     const { kvs } = this.range({ key, rangeEnd });
-    if (targetUnion?.case === 'lease') return kvs.length > 0 && kvs.every(({ lease }) => lease === targetUnion.value);
+    if (targetUnion?.case === 'lease') return (kvs[0]?.lease ?? 0n) === targetUnion.value;
     if (targetUnion?.case !== 'createRevision') throw new Error('not a condition of leasing');
     if (kvs.length === 0) return targetUnion.value === 0;
     return kvs.every(({ createRevision }) => createRevision === targetUnion.value);

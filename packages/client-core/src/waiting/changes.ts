@@ -1,9 +1,14 @@
-import { setTimer } from './timer.ts';
+import { hostClock, type TimerClock } from './timer.ts';
 
 /** Lets callers wait until something has changed. */
 export class Changes {
   /** What each waiting caller waits for. */
   readonly #waiting = new Map<(hasChanged: boolean) => void, string>();
+  readonly #clock: TimerClock;
+
+  constructor(clock: TimerClock = hostClock) {
+    this.#clock = clock;
+  }
 
   /** Resolves with true at the next change, or with false after `timeoutMs` milliseconds or when the signal fires. */
   next(timeoutMs: number, signal?: AbortSignal, what = ''): Promise<boolean> {
@@ -16,7 +21,7 @@ export class Changes {
         resolve(hasChanged);
       };
       const abort = () => done(false);
-      const timer = setTimer(timeoutMs, abort);
+      const timer = this.#clock.setTimer(timeoutMs, abort);
       signal?.addEventListener('abort', abort);
       this.#waiting.set(done, what);
     });
@@ -34,6 +39,6 @@ export class Changes {
 }
 
 /** Resolves after `ms` milliseconds, or as soon as the signal fires. */
-export async function pause(ms: number, signal?: AbortSignal): Promise<void> {
-  await new Changes().next(ms, signal);
+export async function pause(ms: number, signal?: AbortSignal, clock: TimerClock = hostClock): Promise<void> {
+  await new Changes(clock).next(ms, signal);
 }

@@ -23,12 +23,25 @@ export function setTimer(delayMs: number, callback: () => void, keepsAlive = tru
   return { cancel: () => clearTimeout(handle) };
 }
 
+/** The time, and timers. */
+export interface TimerClock {
+  /** Milliseconds since an arbitrary start; never decreases. */
+  monotonicMs(): number;
+  /** Milliseconds since the Unix epoch. May jump. */
+  wallMs(): number;
+  /** As {@link setTimer}. */
+  setTimer(delayMs: number, callback: () => void, keepsAlive?: boolean): Timer;
+}
+
+/** The machine's clock. */
+export const hostClock: TimerClock = { monotonicMs: () => performance.now(), wallMs: () => Date.now(), setTimer };
+
 /** Calls `callback` every `intervalMs` milliseconds, without keeping the process alive. 0 and `Infinity` mean never. */
-export function repeat(intervalMs: number, callback: () => void): Timer {
+export function repeat(intervalMs: number, callback: () => void, clock: TimerClock = hostClock): Timer {
   if (intervalMs <= 0 || intervalMs === Number.POSITIVE_INFINITY) return { cancel: () => undefined };
   let timer: Timer;
   const wait = () => {
-    timer = setTimer(
+    timer = clock.setTimer(
       intervalMs,
       () => {
         wait();
