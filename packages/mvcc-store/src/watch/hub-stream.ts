@@ -109,6 +109,7 @@ export class HubStream implements WatchSource, WatcherStream {
   #progressOf(watcher: Watcher): number | undefined {
     if (watcher.state !== 'synced') return undefined;
     const revision = this.#owner.heardRevision(watcher);
-    return revision >= watcher.startRevision ? revision : undefined;
+    // Clients resume after the revision that they are told, which must not be before their start.
+    return revision + 1 >= watcher.startRevision ? revision : undefined;
   }
 }

@@ -189,6 +189,13 @@ it('a watcher can start at a future revision', async () => {
   expect(listener.source.progressRevision(0n)).toBe(5);
 });
 
+it('a watcher that starts at the next revision does not hold up the progress of its stream', () => {
+  listener.watch(0, 'a', '', { startRevision: store.revision + 1 });
+  expect(listener.source.progressRevision()).toBe(store.revision);
+  listener.watch(1, 'a', '', { startRevision: store.revision + 2 });
+  expect(listener.source.progressRevision()).toBeUndefined();
+});
+
 it('a start before the compacted revision cancels the watcher', async () => {
   for (let i = 0; i < 5; i++) store.put(put('a', `${i}`));
   await settle(opened.clock, store.compact(4).done);

@@ -21,7 +21,7 @@ export interface WatchSource {
   remove(watchId: bigint): void;
   /**
    * The revision up to which a watcher (without an id: every watcher of the stream) has received everything, provided
-   * it is synced and has reached its start revision; otherwise, and for a stream without watchers, `undefined`. A
+   * it is synced and starts at the next revision or earlier; otherwise, and without watchers, `undefined`. A
    * source that must first ask elsewhere also returns `undefined`, and later calls `progressed` on the sink.
    */
   progressRevision(watchId?: bigint): number | undefined;

@@ -279,7 +279,7 @@ export const etcdMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'packages/mvcc-store/src/watch/hub-stream.ts',
-        find: 'return revision >= watcher.startRevision ? revision : undefined;',
+        find: 'return revision + 1 >= watcher.startRevision ? revision : undefined;',
         replace: 'return revision;',
       },
     ],

@@ -7,7 +7,7 @@ import { LocalClient } from '../../testdata/local-client.ts';
 const lock = services['v3lockpb.Lock'];
 const election = services['v3electionpb.Election'];
 const { LeaseGrant, LeaseRevoke } = services['etcdserverpb.Lease'];
-const { Range } = services['etcdserverpb.KV'];
+const { Range, Put, Compact } = services['etcdserverpb.KV'];
 const bytes = (text: string) => Buffer.from(text);
 const name = bytes('room');
 
@@ -132,4 +132,38 @@ it('an observer sees every leader and everything it proclaims', async () => {
   observer.call.cancel(new RpcError(StatusCode.Canceled, 'context canceled'));
   await settle();
   expect(client.backend.watch.openStreams).toBe(0);
+});
+
+async function compactAll(client: LocalClient): Promise<void> {
+  await client.call(Put, { key: bytes('other') });
+  const { header } = await client.call(Put, { key: bytes('other') });
+  await client.call(Compact, { revision: header?.revision ?? 0 });
+}
+
+it('an observer follows a leader that is older than the last compaction, also through further ones', async () => {
+  const client = await withLeases(1n);
+  const { leader } = await client.call(election.Campaign, { name, lease: 1n, value: bytes('one') });
+  await compactAll(client);
+  const observer = client.stream(election.Observe, { name });
+  const value = async () => Buffer.from((await observer.next()).kv?.value ?? []).toString();
+  expect(await value()).toBe('one');
+  await settle();
+  client.backend.watch.compactWatchers();
+  await settle();
+  await client.call(election.Proclaim, { leader, value: bytes('uno') });
+  expect(await value()).toBe('uno');
+});
+
+it('a waiter and an observer go on when a compaction overtakes their watches', async () => {
+  const client = await withLeases(1n, 2n);
+  const { key } = await client.call(lock.Lock, { name, lease: 1n });
+  const waiting = client.call(lock.Lock, { name, lease: 2n });
+  const observer = client.stream(election.Observe, { name: bytes('vacant') });
+  await settle();
+  client.backend.watch.compactWatchers();
+  await settle();
+  await client.call(lock.Unlock, { key });
+  expect(Buffer.from((await waiting).key).toString()).toBe('room/2');
+  await client.call(election.Campaign, { name: bytes('vacant'), lease: 1n, value: bytes('one') });
+  expect(Buffer.from((await observer.next()).kv?.value ?? []).toString()).toBe('one');
 });

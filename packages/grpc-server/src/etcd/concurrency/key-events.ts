@@ -1,5 +1,4 @@
 import { Event, EventType, emptyBytes } from '@quorate/protocol';
-import { etcdError } from '../etcd-errors.ts';
 import type { WatchBackend } from '../watch/watch-backend.ts';
 
 /** Events that may wait for their reader, and their bytes. Beyond this, the store pauses. */
@@ -17,8 +16,8 @@ export interface KeyEventsOptions {
 
 /**
  * The events of a key or a range of keys from a revision on. Other readers share their keys and values. When `signal`
- * aborts, throws its reason. Throws etcd's error if the history has been compacted, and the store's error if the
- * history is damaged.
+ * aborts, throws its reason. Ends if the history that it needs has been compacted: the caller then reads the keys again.
+ * Throws the store's error if the history is damaged.
  */
 export async function* keyEvents(
   watch: WatchBackend,
@@ -29,6 +28,7 @@ export async function* keyEvents(
   let waitingBytes = 0;
   let wake: () => void = () => {};
   let failure: Error | undefined;
+  let isCompacted = false;
   const source = watch.open({
     events(_watchId, _revision, events) {
       for (const event of events) {
@@ -39,7 +39,7 @@ export async function* keyEvents(
       return waiting.length < waitingEventsMax && waitingBytes < waitingBytesMax;
     },
     compacted() {
-      failure = etcdError('compacted');
+      isCompacted = true;
       wake();
     },
     failed(_watchId, error) {
@@ -56,6 +56,7 @@ export async function* keyEvents(
       yield* waiting.splice(0);
       signal.throwIfAborted();
       if (failure !== undefined) throw failure;
+      if (isCompacted && waiting.length === 0) return;
       source.resume();
       if (waiting.length > 0) continue;
       await new Promise<void>((resolve) => {
@@ -68,7 +69,10 @@ export async function* keyEvents(
   }
 }
 
-/** Resolves when a key is deleted at or after a revision. Throws the signal's reason if it aborts first. */
+/**
+ * Resolves when a key is deleted at or after a revision, or a compaction may have hidden that. Throws the signal's
+ * reason if it aborts first.
+ */
 export async function untilDeleted(
   watch: WatchBackend,
   key: Uint8Array,

@@ -26,6 +26,11 @@ export class FakeWatch implements WatchBackend {
     return this.#streams.size;
   }
 
+  /** Ends all watchers as compacted, as after a member has received a snapshot. */
+  compactWatchers(): void {
+    for (const stream of this.#streams) stream.compactWatchers();
+  }
+
   /** Tests replace this to have watchers refused. */
   permit: NonNullable<WatchBackend['permit']> = () => {};
 
@@ -75,6 +80,11 @@ class FakeWatchStream implements WatchSource {
   close(): void {
     this.#closed = true;
     this.#onClose();
+  }
+
+  compactWatchers(): void {
+    for (const watchId of this.#watchers.keys()) this.#sink.compacted(watchId, this.#store.revision);
+    this.#watchers.clear();
   }
 
   schedule(): void {
