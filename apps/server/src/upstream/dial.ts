@@ -11,9 +11,7 @@ const dialMsMax = 5_000;
 /** Maximum number of concurrent calls on a connection; so high that only the endpoint's own limit matters. */
 const streamsMax = 1_000_000;
 
-/**
- * Unread bytes allowed per answer: enough for a connection between continents, but little memory for a paused watch.
- */
+/** Unread bytes allowed per answer: enough for a connection between continents, but little memory for a paused one. */
 const streamWindowBytes = 1024 * 1024;
 
 /** Connects to an endpoint; resolves when its HTTP/2 settings have arrived. */

@@ -1,4 +1,4 @@
-import type { EndpointAddress } from '@quorate/client-core';
+import type { EndpointAddress, TimerClock } from '@quorate/client-core';
 import { callHeaders, UpstreamCall } from '@quorate/grpc-server/internal';
 import type { Http2ClientConnection } from '@quorate/http2';
 import { services } from '@quorate/protocol';
@@ -13,22 +13,26 @@ const answerMsMax = 1_000;
 const statusBytesMax = 64 * 1024;
 
 /** Asks a member whether it is a learner. */
-export function isLearner(connection: Http2ClientConnection, address: EndpointAddress): Promise<boolean> {
+export function isLearner(
+  connection: Http2ClientConnection,
+  address: EndpointAddress,
+  clock: TimerClock,
+): Promise<boolean> {
   return new Promise((resolve) => {
     const headers = callHeaders(address, Status.path, { headers: [], timeoutMs: answerMsMax });
     const limits = { sendBytesMax: statusBytesMax, receiveBytesMax: statusBytesMax };
     const done = (answer: boolean) => {
-      clearTimeout(timeout);
+      timeout.cancel();
       resolve(answer);
     };
     const call = new UpstreamCall(connection, headers, limits, {
       message: (bytes) => done(Status.response.decode(bytes).isLearner),
       end: () => done(false),
     });
-    const timeout = setTimeout(() => {
+    const timeout = clock.setTimer(answerMsMax, () => {
       call.cancel();
       done(false);
-    }, answerMsMax);
+    });
     call.write(Status.request.encode(Status.request.create()), true);
   });
 }

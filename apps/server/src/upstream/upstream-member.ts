@@ -2,13 +2,15 @@ import type { TlsConnectOptions } from '@quorate/certificates';
 import {
   backoffMs,
   type EndpointAddress,
+  hostRuntime,
   MemberHealth,
   type RotatedMember,
-  setTimer,
+  type Runtime,
+  repeat,
   type Timer,
 } from '@quorate/client-core';
 import type { Http2ClientConnection } from '@quorate/http2';
-import { hostTimerMsMax, type Logger } from '@quorate/ports';
+import type { Logger } from '@quorate/ports';
 import { dial } from './dial.ts';
 import { isLearner } from './learner-role.ts';
 
@@ -29,12 +31,16 @@ export interface ConnectionSettings {
   readonly pingsIdle: boolean;
   /** Gets one message when an endpoint becomes unreachable, and one when it is reachable again. */
   readonly logger: Logger;
+  /** Default: the machine's clock, randomness and network. */
+  readonly runtime?: Runtime;
+  readonly dial?: typeof dial;
 }
 
 /** One member and the connection to it, which is re-established whenever it breaks. */
 export class UpstreamMember extends MemberHealth implements RotatedMember {
   readonly address: EndpointAddress;
   readonly #settings: ConnectionSettings;
+  readonly #runtime: Runtime;
   readonly #onReady: (isForOne: boolean) => void;
   #connection: Http2ClientConnection | undefined;
   #failedAttempts = 0;
@@ -48,6 +54,7 @@ export class UpstreamMember extends MemberHealth implements RotatedMember {
     super();
     this.address = address;
     this.#settings = settings;
+    this.#runtime = settings.runtime ?? hostRuntime;
     this.#onReady = onReady;
     void this.#open();
   }
@@ -77,7 +84,7 @@ export class UpstreamMember extends MemberHealth implements RotatedMember {
 
   async #open(): Promise<void> {
     try {
-      const connection = await dial(this.address, this.#settings.tls(), {
+      const connection = await (this.#settings.dial ?? dial)(this.address, this.#settings.tls(), {
         onClose: (closed) => this.#lost(closed),
         onStreamClosed: () => this.#onReady(true),
       });
@@ -98,12 +105,13 @@ export class UpstreamMember extends MemberHealth implements RotatedMember {
 
   /** Asks before the first call, because only the beginning of a stream could be sent to another member. */
   async #learnRole(connection: Http2ClientConnection): Promise<void> {
-    if (!(await isLearner(connection, this.address))) {
+    const { clock } = this.#runtime;
+    if (!(await isLearner(connection, this.address, clock))) {
       this.votes();
       return;
     }
-    this.rejectedAsLearner(performance.now());
-    setTimeout(() => connection.closed || void this.#learnRole(connection), learnerCheckMs).unref();
+    this.rejectedAsLearner(clock.monotonicMs());
+    clock.setTimer(learnerCheckMs, () => connection.closed || void this.#learnRole(connection), false);
   }
 
   #report(problem: string | undefined): void {
@@ -125,20 +133,20 @@ export class UpstreamMember extends MemberHealth implements RotatedMember {
 
   #connectLater(): void {
     if (this.#isClosed) return;
-    this.#reconnecting = setTimer(backoffMs(++this.#failedAttempts), () => void this.#open());
+    const { clock, random } = this.#runtime;
+    this.#reconnecting = clock.setTimer(backoffMs(++this.#failedAttempts, random), () => void this.#open());
   }
 
   #keepAlive(connection: Http2ClientConnection): void {
     const { keepaliveMs, keepaliveTimeoutMs, pingsIdle } = this.#settings;
     if (keepaliveMs <= 0 || keepaliveTimeoutMs <= 0) return;
-    const pings = setInterval(
-      () => {
-        if (connection.closed) clearInterval(pings);
-        if (connection.closed || (connection.stats.streamsOpen === 0 && !pingsIdle)) return;
-        const timeout = setTimeout(() => connection.destroy(), Math.min(keepaliveTimeoutMs, hostTimerMsMax));
-        connection.ping(() => clearTimeout(timeout));
-      },
-      Math.min(keepaliveMs, hostTimerMsMax),
-    );
+    const { clock } = this.#runtime;
+    const ping = () => {
+      if (connection.closed) pings.cancel();
+      if (connection.closed || (connection.stats.streamsOpen === 0 && !pingsIdle)) return;
+      const timeout = clock.setTimer(keepaliveTimeoutMs, () => connection.destroy());
+      connection.ping(() => timeout.cancel());
+    };
+    const pings = repeat(keepaliveMs, ping, clock);
   }
 }

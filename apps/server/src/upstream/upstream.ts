@@ -2,9 +2,12 @@ import {
   codeOfStatus,
   type EndpointAddress,
   type EtcdErrorCode,
+  hostRuntime,
   isServedByLearners,
   isTransient,
   Rotation,
+  type Runtime,
+  type TimerClock,
 } from '@quorate/client-core';
 import { type Call, type EncodedMessage, isRpcError, RpcError, StatusCode } from '@quorate/grpc-server';
 import {
@@ -15,7 +18,6 @@ import {
   UpstreamCall,
 } from '@quorate/grpc-server/internal';
 import type { HeaderField, Http2ClientConnection } from '@quorate/http2';
-import { hostTimerMsMax } from '@quorate/ports';
 import { type MethodDescriptor, services } from '@quorate/protocol';
 import { type ConnectionSettings, UpstreamMember } from './upstream-member.ts';
 
@@ -67,11 +69,15 @@ export function headersOf(call: Call, names: readonly string[]): readonly Header
 
 /** The members of a cluster. Calls are distributed among the connected ones in turn. */
 export class Upstream {
+  /** The clock and randomness, for its users too. */
+  readonly runtime: Runtime;
   readonly #settings: ConnectionSettings;
   readonly #limits: MessageLimits;
-  readonly #members = new Rotation<UpstreamMember>();
+  readonly #members: Rotation<UpstreamMember>;
 
   constructor(addresses: readonly EndpointAddress[], settings: ConnectionSettings, limits: MessageLimits) {
+    this.runtime = settings.runtime ?? hostRuntime;
+    this.#members = new Rotation(this.runtime);
     this.#settings = settings;
     this.#limits = limits;
     this.replace(addresses);
@@ -182,8 +188,8 @@ export class Upstream {
       end: (error) => {
         const meaning = error && meaningOf(error);
         if (meaning === undefined) member.succeeded();
-        else if (meaning === 'not-supported-for-learner') member.rejectedAsLearner(performance.now());
-        else if (isTransient(meaning)) member.failed(performance.now());
+        else if (meaning === 'not-supported-for-learner') member.rejectedAsLearner(this.runtime.clock.monotonicMs());
+        else if (isTransient(meaning)) member.failed(this.runtime.clock.monotonicMs());
         handler.end(error);
       },
     });
@@ -196,9 +202,9 @@ export class Upstream {
   }
 
   async #connected(signal: AbortSignal | undefined, needsVoter: boolean): Promise<Picked> {
-    const endMs = performance.now() + (this.#settings.connectMs ?? connectMsDefault);
+    const endMs = this.runtime.clock.monotonicMs() + (this.#settings.connectMs ?? connectMsDefault);
     for (;;) {
-      const leftMs = endMs - performance.now();
+      const leftMs = endMs - this.runtime.clock.monotonicMs();
       if (leftMs <= 0 || this.#members.members.length === 0) {
         const problems = this.problems.join('; ') || 'the connections were closed';
         throw new RpcError(StatusCode.Unavailable, `no member can be reached: ${problems}`);
@@ -222,6 +228,9 @@ export function meaningOf({ code, message }: RpcError): EtcdErrorCode {
 }
 
 /** Returns a signal that fires after any number of milliseconds, as flags may give it. */
-export function timeoutSignal(ms: number): AbortSignal {
-  return AbortSignal.timeout(Math.min(Math.max(Math.ceil(ms), 0), hostTimerMsMax));
+export function timeoutSignal(ms: number, clock: TimerClock = hostRuntime.clock): AbortSignal {
+  const controller = new AbortController();
+  const abort = () => controller.abort(new DOMException('The operation was aborted due to timeout', 'TimeoutError'));
+  clock.setTimer(ms, abort, false);
+  return controller.signal;
 }

@@ -1,4 +1,4 @@
-import { type KeyRange, overlap, writtenRanges } from '@quorate/client-core';
+import { type KeyRange, overlap, type Timer, type TimerClock, writtenRanges } from '@quorate/client-core';
 import type { Call } from '@quorate/grpc-server';
 import { RangeRequest, type RequestOp, services } from '@quorate/protocol';
 import { headerOf } from '../cluster-view.ts';
@@ -83,6 +83,8 @@ export class RangeCache {
       if (this.#seen.size > answersMax) this.#seen.delete(oldest(this.#seen));
       return;
     }
+    // A concurrent read may have kept its answer meanwhile.
+    this.#forget(id);
     // Both are views of the larger buffers that the connections received, so the cache keeps copies.
     const keys = { key: Uint8Array.from(key), rangeEnd: Uint8Array.from(rangeEnd) };
     const cached = new CachedAnswer(this.#hub, keys, Uint8Array.from(answer), () => {
@@ -101,6 +103,7 @@ export class RangeCache {
     this.#answers.delete(id);
     if (answer === undefined) return;
     this.#bytes -= bytesOf(id, answer);
+    answer.expiry.cancel();
     this.#hub.leave(answer);
   }
 }
@@ -128,8 +131,11 @@ class CachedAnswer implements Follower {
   readonly range: Follower['range'];
   readonly credentials = [];
   readonly isOpen = true;
+  /** Ends the watch of an answer that nobody asks for any more. */
+  readonly expiry: Timer;
   readonly #end: () => void;
-  readonly #sinceMs = performance.now();
+  readonly #clock: TimerClock;
+  readonly #sinceMs: number;
   next: number;
   watch: FollowedWatch | undefined;
   /** Whether a member has confirmed that nothing has changed since the answer. */
@@ -139,12 +145,15 @@ class CachedAnswer implements Follower {
     this.keys = keys;
     this.bytes = bytes;
     this.#end = end;
+    this.#clock = hub.upstream.runtime.clock;
+    this.#sinceMs = this.#clock.monotonicMs();
+    this.expiry = this.#clock.setTimer(ageMsMax, end, false);
     this.range = { ...hub.enter(keys), withoutPuts: false, withoutDeletes: false, prevKv: false };
     this.next = (headerOf(bytes)?.revision ?? 0) + 1;
   }
 
   get isCurrent(): boolean {
-    if (performance.now() - this.#sinceMs > ageMsMax) this.#end();
+    if (this.#clock.monotonicMs() - this.#sinceMs > ageMsMax) this.#end();
     else if (!this.#isConfirmed) this.watch?.askProgress();
     else return true;
     return false;

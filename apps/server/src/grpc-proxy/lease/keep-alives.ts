@@ -1,3 +1,4 @@
+import type { Timer, TimerClock } from '@quorate/client-core';
 import { isRpcError, type RpcError, StatusCode } from '@quorate/grpc-server';
 import type { UpstreamCall } from '@quorate/grpc-server/internal';
 import type { HeaderField } from '@quorate/http2';
@@ -18,7 +19,7 @@ const idleMsMax = 60_000;
 /** How many members are tried for a renewal, because the connection to the first may just have been lost. */
 const attemptsMax = 3;
 
-/** Renews the leases of all clients over a few streams. Simultaneous renewals of the same lease share an answer. */
+/** Renews the leases of all clients over a few streams. Renewals of a lease that wait together share an answer. */
 export class KeepAlives {
   readonly #upstream: Upstream;
   readonly #lanes = new Map<string, Lane>();
@@ -51,20 +52,24 @@ export class KeepAlives {
   }
 }
 
-interface Waiter {
-  readonly resolve: (answer: Uint8Array) => void;
-  readonly reject: (error: unknown) => void;
-}
+type Renewal = PromiseWithResolvers<Uint8Array>;
 
 /** A stream of renewals. */
 class Lane {
   readonly #stream: Promise<UpstreamCall>;
-  readonly #waiters = new Map<bigint, Waiter[]>();
+  readonly #clock: TimerClock;
+  readonly #sent = new Map<bigint, Renewal>();
+  /**
+   * To be sent once the earlier renewal of the lease is answered. They cannot share that answer, because a client
+   * counts the TTL from its own request, and the member may have renewed the lease long before.
+   */
+  readonly #waiting = new Map<bigint, Renewal>();
   readonly #onEnd: () => void;
-  #idle: NodeJS.Timeout | undefined;
+  #idle: Timer | undefined;
 
   constructor(upstream: Upstream, headers: readonly HeaderField[], onEnd: () => void) {
     this.#onEnd = onEnd;
+    this.#clock = upstream.runtime.clock;
     this.#stream = upstream.stream(
       path,
       { headers },
@@ -77,35 +82,39 @@ class Lane {
   }
 
   renew(id: bigint): Promise<Uint8Array> {
-    clearTimeout(this.#idle);
-    return new Promise((resolve, reject) => {
-      const waiters = this.#waiters.get(id);
-      if (waiters !== undefined) {
-        waiters.push({ resolve, reject });
-        return;
-      }
-      this.#waiters.set(id, [{ resolve, reject }]);
-      this.#stream.then((stream) => stream.write(LeaseKeepAliveRequest.encode({ id })), reject);
-    });
+    this.#idle?.cancel();
+    const renewal = this.#waiting.get(id) ?? Promise.withResolvers();
+    if (this.#sent.has(id)) this.#waiting.set(id, renewal);
+    else this.#send(id, renewal);
+    return renewal.promise;
+  }
+
+  #send(id: bigint, renewal: Renewal): void {
+    this.#sent.set(id, renewal);
+    this.#stream.then((stream) => stream.write(LeaseKeepAliveRequest.encode({ id }))).catch(renewal.reject);
   }
 
   #answered(bytes: Uint8Array): void {
     const { id } = LeaseKeepAliveResponse.decode(bytes);
-    const waiters = this.#waiters.get(id) ?? [];
-    this.#waiters.delete(id);
-    for (const { resolve } of waiters) resolve(bytes);
-    if (this.#waiters.size > 0) return;
-    this.#idle = setTimeout(() => {
+    this.#sent.get(id)?.resolve(bytes);
+    this.#sent.delete(id);
+    const next = this.#waiting.get(id);
+    this.#waiting.delete(id);
+    if (next !== undefined) this.#send(id, next);
+    if (this.#sent.size > 0) return;
+    const close = () => {
       this.#onEnd();
       void this.#stream.then((stream) => stream.cancel());
-    }, idleMsMax).unref();
+    };
+    this.#idle = this.#clock.setTimer(idleMsMax, close, false);
   }
 
   #ended(error: RpcError | undefined): void {
-    clearTimeout(this.#idle);
+    this.#idle?.cancel();
     this.#onEnd();
     const reason = error ?? new Error('the member ended the renewals');
-    for (const { reject } of [...this.#waiters.values()].flat()) reject(reason);
-    this.#waiters.clear();
+    for (const { reject } of [...this.#sent.values(), ...this.#waiting.values()]) reject(reason);
+    this.#sent.clear();
+    this.#waiting.clear();
   }
 }

@@ -1,3 +1,4 @@
+import { hostRuntime } from '@quorate/client-core';
 import { LeaseGrantResponse, LeaseKeepAliveResponse } from '@quorate/protocol';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { Upstream } from '../../upstream/upstream.ts';
@@ -17,7 +18,7 @@ it('a renewal that fails is repeated soon, and a lease that nobody renews is giv
   const renew = vi.fn(async () => LeaseKeepAliveResponse.encode(LeaseKeepAliveResponse.create({ id: 5n, ttl })));
   const lost = vi.fn();
   const lease = new OwnLease({
-    upstream: { ask } as unknown as Upstream,
+    upstream: { ask, runtime: hostRuntime } as unknown as Upstream,
     keepAlives: { renew } as unknown as KeepAlives,
     ttlSeconds: ttl,
     granted: async () => undefined,
@@ -31,5 +32,25 @@ it('a renewal that fails is repeated soon, and a lease that nobody renews is giv
   expect([lease.id, lost.mock.calls.length]).toEqual([5n, 0]);
   await vi.advanceTimersByTimeAsync(2_000);
   expect(lost).toHaveBeenCalledOnce();
+  await lease.stop();
+});
+
+it('a lease whose renewal hangs is replaced, and a late answer does not bring it back', async () => {
+  let id = 0n;
+  const ask = async () => LeaseGrantResponse.create({ id: ++id, ttl: 60 });
+  const late = Promise.withResolvers<Uint8Array>();
+  const lost = vi.fn();
+  const lease = new OwnLease({
+    upstream: { ask, runtime: hostRuntime } as unknown as Upstream,
+    keepAlives: { renew: () => late.promise } as unknown as KeepAlives,
+    ttlSeconds: 60,
+    granted: async () => undefined,
+    lost,
+  });
+  await vi.advanceTimersByTimeAsync(58_000);
+  late.resolve(LeaseKeepAliveResponse.encode(LeaseKeepAliveResponse.create({ id: 1n, ttl: 60 })));
+  await vi.advanceTimersByTimeAsync(1);
+  expect(lost).toHaveBeenCalledOnce();
+  expect(lease.id).toBeGreaterThan(1n);
   await lease.stop();
 });

@@ -1,6 +1,6 @@
-import { backoffMs, type LeaseTimes, leaseTimes, pause } from '@quorate/client-core';
+import { backoffMs, Changes, type LeaseTimes, leaseTimes, pause, type TimerClock } from '@quorate/client-core';
 import { LeaseKeepAliveResponse, services } from '@quorate/protocol';
-import { thisProcess, type Upstream } from '../../upstream/upstream.ts';
+import { thisProcess, timeoutSignal, type Upstream } from '../../upstream/upstream.ts';
 import type { KeepAlives } from './keep-alives.ts';
 
 const { LeaseGrant, LeaseRevoke } = services['etcdserverpb.Lease'];
@@ -24,6 +24,7 @@ export interface OwnLeaseOptions {
 /** Keeps a lease for the proxy itself, and gets a new one whenever it is lost. */
 export class OwnLease {
   readonly #options: OwnLeaseOptions;
+  readonly #clock: TimerClock;
   readonly #stopping = new AbortController();
   readonly #done: Promise<void>;
   /** Aborted when the lease is to be replaced. */
@@ -33,12 +34,13 @@ export class OwnLease {
 
   constructor(options: OwnLeaseOptions) {
     this.#options = options;
+    this.#clock = options.upstream.runtime.clock;
     this.#done = this.#run();
   }
 
   /** The lease's id while it is certain to be alive. */
   get id(): bigint | undefined {
-    return performance.now() < this.#times.lostMs ? this.#id : undefined;
+    return this.#clock.monotonicMs() < this.#times.lostMs ? this.#id : undefined;
   }
 
   /** Revokes the lease and gets a new one. */
@@ -68,40 +70,44 @@ export class OwnLease {
         if (!signal.aborted) lost(error);
       }
       this.#id = undefined;
-      await pause(retryMs, signal);
+      await pause(retryMs, signal, this.#clock);
     }
   }
 
   async #grant(): Promise<bigint> {
     const { upstream, ttlSeconds } = this.#options;
-    const askedMs = performance.now();
+    const askedMs = this.#clock.monotonicMs();
     const caller = { ...thisProcess, signal: this.#stopping.signal };
     const { id, ttl } = await upstream.ask(LeaseGrant, { ttl: ttlSeconds }, caller);
     this.#times = leaseTimes(askedMs, ttl);
     return id;
   }
 
-  /** Renews a lease until it has expired or is revoked. */
+  /**
+   * Renews a lease until it has expired or is revoked. Once it was in doubt, a late answer does not bring it back,
+   * because its users have ignored what concerned it meanwhile.
+   */
   async #keep(id: bigint): Promise<void> {
     const { keepAlives, upstream } = this.#options;
     const signal = AbortSignal.any([this.#stopping.signal, this.#current.signal]);
-    for (let failures = 0; performance.now() < this.#times.lostMs; ) {
-      await pause(failures === 0 ? this.#times.dueMs - performance.now() : backoffMs(failures), signal);
-      if (signal.aborted) {
-        const caller = { headers: [], timeoutMs: revokeMsMax, signal: AbortSignal.timeout(revokeMsMax) };
-        await upstream.ask(LeaseRevoke, { id }, caller).catch(() => undefined);
-        return;
-      }
-      const askedMs = performance.now();
-      try {
-        const { ttl } = LeaseKeepAliveResponse.decode(await keepAlives.renew(id, []));
-        if (ttl <= 0) return;
-        this.#times = leaseTimes(askedMs, ttl);
-        failures = 0;
-      } catch {
-        // Unreachable members may return before the lease expires.
-        failures++;
-      }
+    const isKept = () => !signal.aborted && this.id !== undefined;
+    for (let failures = 0; isKept(); ) {
+      const dueInMs = this.#times.dueMs - this.#clock.monotonicMs();
+      await pause(failures === 0 ? dueInMs : backoffMs(failures, upstream.runtime.random), signal, this.#clock);
+      if (!isKept()) break;
+      const askedMs = this.#clock.monotonicMs();
+      const answered = new Changes(this.#clock);
+      const waited = answered.next(this.#times.lostMs - askedMs, signal).then(() => undefined);
+      // Unreachable members may return before the lease expires.
+      const answer = await Promise.race([keepAlives.renew(id, []), waited]).catch(() => undefined);
+      answered.announce();
+      failures = answer === undefined ? failures + 1 : 0;
+      if (answer === undefined || !isKept()) continue;
+      const { ttl } = LeaseKeepAliveResponse.decode(answer);
+      if (ttl <= 0) return;
+      this.#times = leaseTimes(askedMs, ttl);
     }
+    const caller = { headers: [], timeoutMs: revokeMsMax, signal: timeoutSignal(revokeMsMax, this.#clock) };
+    await upstream.ask(LeaseRevoke, { id }, caller).catch(() => undefined);
   }
 }

@@ -58,6 +58,7 @@ export class Leasing implements Follower {
     });
     this.#keys = new LeasedKeys({
       bytesMax,
+      clock: upstream.runtime.clock,
       owners: this.#owners,
       lease: () => this.#lease.id,
       range: (request, caller) => this.#ask(Range, request, caller),
@@ -87,7 +88,7 @@ export class Leasing implements Follower {
     for (const bytes of events) {
       const { type, kv } = Event.decode(bytes);
       if (kv === undefined) continue;
-      if (type === EventType.Delete) this.#keys.writes.ownerDeleted(kv.key);
+      if (type === EventType.Delete) this.#keys.ownerDeleted(kv.key, kv.modRevision);
       else this.#keys.ownerPut(kv);
     }
   }

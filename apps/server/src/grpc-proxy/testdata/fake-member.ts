@@ -1,20 +1,30 @@
+import { hostRuntime } from '@quorate/client-core';
 import { RpcError, StatusCode } from '@quorate/grpc-server';
+import type { AnswerHandler, UpstreamCall } from '@quorate/grpc-server/internal';
 import { Event, KeyValue, ResponseHeader, WatchRequest, WatchResponse } from '@quorate/protocol';
 import type { Upstream } from '../../upstream/upstream.ts';
-import type { AnswerHandler, UpstreamCall } from '@quorate/grpc-server/internal';
 
 /** A watch on the fake member. */
 export interface FakeStream {
   readonly headers: readonly (readonly [string, string])[];
+  /** Shared by the watches of one call. */
   readonly handler: AnswerHandler;
-  /** The next revision to send; 0 until the watch is created. */
+  readonly watchId: bigint;
+  readonly key: string;
+  readonly startRevision: number;
+  /** The next revision to send. */
   next: number;
-  isPaused: boolean;
 }
 
-/** A member with a single key. Each value has its own revision, and watches get events when a test says so. */
+/**
+ * A member on which only the key `k` changes. Each value has its own revision, and watches get events when a test says
+ * so. It reports progress as etcd does.
+ */
 export class FakeMember {
   readonly streams = new Set<FakeStream>();
+  /** The calls that are open. */
+  readonly calls = new Set<AnswerHandler>();
+  /** How many watches were created. */
   opened = 0;
   revision = 1;
   /** Revisions that the cluster has beyond this member's. */
@@ -22,19 +32,23 @@ export class FakeMember {
   compactRevision = 0;
   /** Size of each value in bytes. */
   valueBytes = 1;
+  /** Whether it reports progress before it has sent the events, as early releases of etcd do. */
+  reportsEarly = false;
 
   /** The part that watches use. */
   readonly upstream = {
+    runtime: hostRuntime,
     addresses: [{}],
     ask: async () => ({ header: { revision: this.revision + this.lag } }),
     stream: async (_path: string, caller: { headers: FakeStream['headers'] }, handler: AnswerHandler) =>
       this.#open(caller.headers, handler),
   } as unknown as Upstream;
 
-  /** Sends up to `count` pending events to a stream in one answer. */
+  /** Sends up to `count` pending events to a watch in one answer. */
   send(stream: FakeStream, count = Number.POSITIVE_INFINITY): void {
-    if (stream.next === 0 || stream.isPaused || !this.streams.has(stream)) return;
+    if (!this.streams.has(stream)) return;
     if (stream.next < this.compactRevision) {
+      this.streams.delete(stream);
       this.answer(stream, { canceled: true, compactRevision: this.compactRevision });
       return;
     }
@@ -46,43 +60,51 @@ export class FakeMember {
     const events = revisions.map((modRevision) =>
       Event.create({ kv: KeyValue.create({ key: Buffer.from('k'), modRevision, value }) }),
     );
-    this.answer(stream, { events });
+    if (stream.key === 'k') this.answer(stream, { events });
   }
 
   sendAll(): void {
     for (const stream of [...this.streams]) this.send(stream);
   }
 
-  answer({ handler }: FakeStream, answer: Partial<WatchResponse>): void {
+  answer({ handler, watchId }: Pick<FakeStream, 'handler' | 'watchId'>, answer: Partial<WatchResponse>): void {
     const header = ResponseHeader.create({ revision: this.revision });
-    handler.message(WatchResponse.encode(WatchResponse.create({ header, ...answer })));
+    handler.message(WatchResponse.encode(WatchResponse.create({ header, watchId, ...answer })));
   }
 
-  /** Breaks a stream's connection. */
-  cut(stream: FakeStream): void {
-    if (this.streams.delete(stream)) stream.handler.end(new RpcError(StatusCode.Unavailable, 'cut'));
+  /** Breaks the connection of a watch's call. */
+  cut({ handler }: FakeStream): void {
+    if (this.#close(handler)) handler.end(new RpcError(StatusCode.Unavailable, 'cut'));
+  }
+
+  #watchesOf(handler: AnswerHandler): FakeStream[] {
+    return [...this.streams].filter((stream) => stream.handler === handler);
+  }
+
+  #close(handler: AnswerHandler): boolean {
+    for (const stream of this.#watchesOf(handler)) this.streams.delete(stream);
+    return this.calls.delete(handler);
   }
 
   #open(headers: FakeStream['headers'], handler: AnswerHandler): UpstreamCall {
-    const stream: FakeStream = { headers, handler, next: 0, isPaused: false };
-    this.streams.add(stream);
-    this.opened++;
-    return {
-      write: (bytes: Uint8Array) => {
-        const { requestUnion } = WatchRequest.decode(bytes);
-        if (requestUnion?.case === 'createRequest') {
-          stream.next = requestUnion.value.startRevision;
-          this.answer(stream, { created: true });
-        } else if (stream.next > this.revision) this.answer(stream, { watchId: -1n });
-        return true;
-      },
-      cancel: () => this.streams.delete(stream),
-      pause: () => {
-        stream.isPaused = true;
-      },
-      resume: () => {
-        stream.isPaused = false;
-      },
-    } as unknown as UpstreamCall;
+    this.calls.add(handler);
+    let nextId = 0n;
+    const isSynced = ({ next, startRevision }: FakeStream) => next > this.revision && startRevision <= this.revision;
+    const write = (bytes: Uint8Array) => {
+      const { requestUnion: request } = WatchRequest.decode(bytes);
+      const watches = this.#watchesOf(handler);
+      if (request?.case === 'createRequest') {
+        const { startRevision } = request.value;
+        const key = Buffer.from(request.value.key).toString();
+        const stream = { headers, handler, watchId: nextId++, key, startRevision, next: startRevision };
+        this.streams.add(stream);
+        this.opened++;
+        this.answer(stream, { created: true });
+      } else if (request?.case === 'cancelRequest') {
+        for (const stream of watches) if (stream.watchId === request.value.watchId) this.streams.delete(stream);
+      } else if (this.reportsEarly || watches.every(isSynced)) this.answer({ handler, watchId: -1n }, {});
+      return true;
+    };
+    return { write, cancel: () => this.#close(handler) } as unknown as UpstreamCall;
   }
 }

@@ -15,6 +15,7 @@ import { Compare, CompareResult, CompareTarget, RangeRequest, RequestOp, service
 import { callerOf, headersOf, meaningOf } from '../../upstream/upstream.ts';
 import type { FollowedWatch, Follower, WatchedRange } from './follower.ts';
 import type { SharedWatches } from './shared-watches.ts';
+import { StreamProgress } from './stream-progress.ts';
 
 /**
  * Refusals after which a client only has to log in again. Its token has expired, or the member that issued it has
@@ -80,9 +81,7 @@ class ClientWatches implements WatchSource {
   readonly #call: StreamCall;
   readonly #credentials: readonly HeaderField[];
   readonly #watchers = new Map<bigint, ClientWatcher>();
-  /** Watchers for which the client has requested progress. */
-  #asked: Set<ClientWatcher> | undefined;
-  #askedRevision = 0;
+  readonly progress: StreamProgress;
   /** Whether the client is reading. */
   isOpen = true;
 
@@ -91,6 +90,13 @@ class ClientWatches implements WatchSource {
     this.#sink = sink;
     this.#call = call;
     this.#credentials = credentialsOf(call);
+    const stream = {
+      watchers: () => this.#watchers.values(),
+      revision: () => hub.view.revision(),
+      respond: (revision: number) => sink.progressed?.(revision),
+      release: () => queueMicrotask(() => this.#feed()),
+    };
+    this.progress = new StreamProgress(stream, hub.upstream.runtime);
   }
 
   add(options: WatcherOptions): void {
@@ -98,8 +104,9 @@ class ClientWatches implements WatchSource {
     const range = this.#hub.enter(options);
     const watcher = new ClientWatcher(this, options.watchId, range, this.#credentials, startRevision);
     this.#watchers.set(options.watchId, watcher);
+    this.progress.added(watcher);
     queueMicrotask(() => {
-      if (this.#watchers.get(options.watchId) === watcher) this.#hub.join(watcher);
+      if (this.#watchers.get(options.watchId) === watcher) this.#hub.resume(watcher);
     });
   }
 
@@ -108,45 +115,45 @@ class ClientWatches implements WatchSource {
     if (watcher === undefined) return;
     this.#watchers.delete(watchId);
     this.#hub.leave(watcher);
+    this.progress.reported(watcher, true);
   }
 
   /** Only the members know this; their answer arrives through `progressed`. */
   progressRevision(watchId?: bigint): undefined {
-    if (watchId !== undefined) return;
-    this.#asked = new Set(this.#watchers.values());
-    this.#askedRevision = Number.POSITIVE_INFINITY;
-    for (const watch of new Set(Array.from(this.#asked, (watcher) => watcher.watch))) watch?.askProgress();
+    if (watchId === undefined) this.progress.request();
   }
 
   resume(): void {
     queueMicrotask(() => {
       this.isOpen = true;
-      for (const watcher of [...this.#watchers.values()]) {
-        if (!this.isOpen) return;
-        this.#hub.resume(watcher);
-      }
+      this.#feed();
     });
   }
 
+  #feed(): void {
+    for (const watcher of this.#watchers.values()) {
+      if (!this.isOpen) return;
+      this.#hub.resume(watcher);
+    }
+  }
+
   close(): void {
+    this.progress.close();
     for (const watchId of [...this.#watchers.keys()]) this.remove(watchId);
   }
 
   events(watchId: bigint, revision: number, events: readonly Uint8Array[]): void {
+    this.progress.sent(revision);
     if (!this.#sink.events(watchId, revision, events)) this.isOpen = false;
   }
 
   progressed(watcher: ClientWatcher, revision: number): void {
-    this.#sink.progressed?.(revision, watcher.watchId);
-    if (!this.#asked?.delete(watcher)) return;
-    this.#askedRevision = Math.min(this.#askedRevision, revision);
-    if (this.#asked.size > 0) return;
-    this.#asked = undefined;
-    this.#sink.progressed?.(this.#askedRevision);
+    if (this.isOpen) this.#sink.progressed?.(revision, watcher.watchId);
+    this.progress.reported(watcher);
   }
 
   compacted(watchId: bigint, compactRevision: number): void {
-    this.#watchers.delete(watchId);
+    this.remove(watchId);
     this.#sink.compacted(watchId, compactRevision);
   }
 
@@ -155,7 +162,7 @@ class ClientWatches implements WatchSource {
    * stream again, as if it had been connected to the member. It then logs in and continues where it was.
    */
   refused(watchId: bigint, reason: string): void {
-    this.#watchers.delete(watchId);
+    this.remove(watchId);
     if (staleTokens.has(codeOfReason(reason))) {
       this.#call.fail(new RpcError(StatusCode.Unavailable, reason));
     } else {
@@ -189,6 +196,10 @@ class ClientWatcher implements Follower {
 
   get isOpen(): boolean {
     return this.#client.isOpen;
+  }
+
+  get revisionMax(): number {
+    return this.#client.progress.revisionMax;
   }
 
   events(revision: number, events: readonly Uint8Array[]): void {

@@ -11,7 +11,7 @@ export interface WatchedRange {
 
 /** The source of a follower's events. */
 export interface FollowedWatch {
-  /** Asks the member for its progress, which is then reported to the followers. */
+  /** Asks the member for its progress, which is then reported to the followers. The request may be dropped. */
   askProgress(): void;
   /** Resumes a follower that is accepting events again. */
   feed(follower: Follower): void;
@@ -25,12 +25,19 @@ export interface Follower {
   readonly credentials: readonly HeaderField[];
   /** The next revision whose events it must receive. */
   next: number;
+  /**
+   * The latest progress that it was told, set by its watch. Events are not skipped because of it, since etcd before
+   * 3.4.25 and 3.5.8 reports progress too early.
+   */
+  progress?: number;
+  /** Events of later revisions have to wait. */
+  readonly revisionMax?: number;
   /** Set by the hub. */
   watch: FollowedWatch | undefined;
   /** Whether it currently accepts events. */
   readonly isOpen: boolean;
   events(revision: number, events: readonly Uint8Array[]): void;
-  /** It has received everything up to this revision. */
+  /** It has received everything up to this revision, and nothing later. */
   progressed(revision: number): void;
   /** Events that it needs have been compacted, so it is no longer served. */
   compacted(compactRevision: number): void;
@@ -38,4 +45,9 @@ export interface Follower {
   refused(reason: string): void;
   /** The connection to the member broke, so events are delayed. */
   interrupted(): void;
+}
+
+/** The revision up to which a follower has received everything. */
+export function reachedBy({ next, progress = 0 }: Follower): number {
+  return Math.max(next - 1, progress);
 }

@@ -1,17 +1,14 @@
-import { backoffMs, type EtcdErrorCode, type KeySpace, setTimer, type Timer } from '@quorate/client-core';
-import { isRpcError, type RpcError } from '@quorate/grpc-server';
-import type { UpstreamCall } from '@quorate/grpc-server/internal';
+import { backoffMs, type EtcdErrorCode, type KeySpace, type Timer } from '@quorate/client-core';
+import type { RpcError } from '@quorate/grpc-server';
 import type { HeaderField } from '@quorate/http2';
-import { Event, FilterType, services, WatchCreateRequest, WatchRequest, type WatchResponse } from '@quorate/protocol';
+import { Event, FilterType, services, WatchCreateRequest, type WatchResponse } from '@quorate/protocol';
 import { limits } from '@quorate/sharing';
 import { meaningOf, timeoutSignal, type Upstream } from '../../upstream/upstream.ts';
 import type { ClusterView } from '../cluster-view.ts';
-import type { FollowedWatch, Follower, WatchedRange } from './follower.ts';
+import { type FollowedWatch, type Follower, reachedBy, type WatchedRange } from './follower.ts';
+import type { MemberStreams, MemberWatch } from './member-streams.ts';
 import { type EventMemory, RecentEvents } from './recent-events.ts';
-import { readWatchAnswer, type WatchAnswer } from './watch-answer.ts';
-
-/** Number of watches that are paused because none of their followers is reading. */
-let held = 0;
+import type { WatchAnswer } from './watch-answer.ts';
 
 /** Errors that other members would report too. A learner only gets the call if there are no voters. */
 const refusals: ReadonlySet<EtcdErrorCode | undefined> = new Set<EtcdErrorCode>([
@@ -23,16 +20,17 @@ const refusals: ReadonlySet<EtcdErrorCode | undefined> = new Set<EtcdErrorCode>(
 /** Time for a read that shows the cluster's revision, in milliseconds. */
 const readMsMax = 10_000;
 
-const progressRequest = WatchRequest.encode({ requestUnion: { case: 'progressRequest', value: {} } });
-
 /** The parts of the hub that a watch uses. */
 export interface WatchContext {
   readonly upstream: Upstream;
+  readonly streams: MemberStreams;
   readonly view: ClusterView;
   readonly space: KeySpace | undefined;
   /** Bytes of recent events that each watch keeps for followers that are slightly behind. */
   readonly recentBytesMax: number;
   readonly eventMemory: EventMemory;
+  /** Number of watches that are paused because none of their followers is reading. */
+  heldWatches: number;
   /** Called for followers that need older events than their watch has. */
   join(follower: Follower): void;
   /** Called when events have been delivered. */
@@ -52,7 +50,7 @@ export class RangeWatch implements FollowedWatch {
   /** The next revision whose events have not arrived yet. */
   next: number;
   isLive = false;
-  #stream: UpstreamCall | undefined;
+  #watch: MemberWatch | undefined;
   #credentials: readonly HeaderField[] = [];
   #failures = 0;
   #reopening: Timer | undefined;
@@ -68,11 +66,12 @@ export class RangeWatch implements FollowedWatch {
   constructor(context: WatchContext, range: WatchedRange, startRevision: number) {
     this.#context = context;
     this.range = range;
-    this.next = startRevision;
     this.#seenRevision = context.view.revision();
-    this.recent = new RecentEvents(startRevision, context.recentBytesMax, context.eventMemory);
+    // A follower that starts in the future waits for its revision here, and others can share the watch meanwhile.
+    this.next = this.#seenRevision === 0 ? startRevision : Math.min(startRevision, this.#seenRevision + 1);
+    this.recent = new RecentEvents(this.next, context.recentBytesMax, context.eventMemory);
     // Deferred until the first follower has joined, because the watch is opened with its credentials.
-    queueMicrotask(() => void this.#open());
+    queueMicrotask(() => this.#open());
   }
 
   add(follower: Follower): void {
@@ -93,34 +92,29 @@ export class RangeWatch implements FollowedWatch {
   }
 
   askProgress(): void {
-    if (this.isLive) this.#stream?.write(progressRequest);
+    if (this.isLive) this.#watch?.askProgress();
   }
 
-  async #open(): Promise<void> {
+  #open(): void {
     const [first] = this.followers;
-    if (this.#isClosed || first === undefined) return;
+    if (this.#isClosed || this.#isHeld || this.#watch !== undefined || first === undefined) return;
     this.#credentials = first.credentials;
-    const { upstream } = this.#context;
-    try {
-      // A member that is cut off from the others would never send any events, so it is asked to report that it has no
-      // leader.
-      const caller = { headers: [...this.#credentials, ['hasleader', 'true'] as const] };
-      const stream = await upstream.stream(services['etcdserverpb.Watch'].Watch.path, caller, {
-        message: (bytes) => this.#receive(bytes),
-        end: (error) => this.#ended(error),
-      });
-      this.#stream = stream;
-      if (this.#isClosed) stream.cancel();
-      else stream.write(this.#createRequest());
-    } catch (error) {
-      this.#ended(isRpcError(error) ? error : undefined);
-    }
+    this.#watch = this.#context.streams.watch(this.#credentials, this.#createRequest(), {
+      answered: (answer) => this.#receive(answer),
+      ended: (error) => this.#ended(error),
+    });
   }
 
-  #createRequest(): Uint8Array {
+  #cancel(): void {
+    this.#watch?.cancel();
+    this.#watch = undefined;
+    this.isLive = false;
+  }
+
+  #createRequest(): WatchCreateRequest {
     const { key, rangeEnd, withoutPuts, withoutDeletes, prevKv } = this.range;
     const filters = [...(withoutPuts ? [FilterType.Noput] : []), ...(withoutDeletes ? [FilterType.Nodelete] : [])];
-    const value = WatchCreateRequest.create({
+    return WatchCreateRequest.create({
       key,
       rangeEnd,
       filters,
@@ -128,20 +122,17 @@ export class RangeWatch implements FollowedWatch {
       startRevision: this.#startRevision(),
       progressNotify: true,
     });
-    return WatchRequest.encode({ requestUnion: { case: 'createRequest', value } });
   }
 
   /**
-   * A member does not report progress for a watch that starts at a future revision. A watch for upcoming events
-   * therefore starts at the latest revision, whose events its followers already have.
+   * etcd does not report progress for a watch that starts at a future revision. A watch for upcoming events therefore
+   * starts at the latest revision, whose events arrive a second time.
    */
   #startRevision(): number {
-    return this.next === this.#context.view.revision() + 1 ? Math.max(1, this.next - 1) : this.next;
+    return Math.min(this.next, this.#context.view.revision() || this.next);
   }
 
-  #receive(bytes: Uint8Array): void {
-    this.#context.view.learn(bytes);
-    const answer = readWatchAnswer(bytes);
+  #receive(answer: WatchAnswer): void {
     const { head, events } = answer;
     const revision = head.header?.revision ?? 0;
     this.#seenRevision = Math.max(this.#seenRevision, revision);
@@ -166,37 +157,39 @@ export class RangeWatch implements FollowedWatch {
    */
   async #endIfRestored(): Promise<void> {
     const { upstream, view } = this.#context;
-    const [stream, seen] = [this.#stream, this.#seenRevision];
+    const [watch, seen] = [this.#watch, this.#seenRevision];
     const request = { key: this.range.key, countOnly: true };
-    const caller = { headers: this.#credentials, signal: timeoutSignal(readMsMax) };
+    const caller = { headers: this.#credentials, signal: timeoutSignal(readMsMax, upstream.runtime.clock) };
     const response = await upstream.ask(services['etcdserverpb.KV'].Range, request, caller).catch(() => undefined);
     const revision = response?.header?.revision;
     if (revision !== undefined && revision < seen) {
       view.rewind(revision);
       this.#dismiss([...this.followers], (follower) => follower.compacted(revision));
-    } else if (revision === undefined && this.isLive && stream === this.#stream) {
-      stream?.cancel();
-      this.isLive = false;
+    } else if (revision === undefined && this.isLive && watch === this.#watch) {
+      this.#cancel();
       this.#openLater();
     }
   }
 
   #distribute({ head, events, revisions }: WatchAnswer): void {
-    const revision = head.header?.revision ?? 0;
+    const first = revisions.findIndex((each) => each >= this.next);
+    if (first < 0) return;
     const { space } = this.#context;
+    const fresh = events.slice(first);
     this.recent.add({
-      revision,
-      revisions,
-      events: space === undefined ? events : events.map((event) => outer(space, event)),
+      revision: head.header?.revision ?? 0,
+      revisions: revisions.slice(first),
+      events: space === undefined ? fresh : fresh.map((event) => outer(space, event)),
     });
-    this.next = (revisions.at(-1) ?? revision) + 1;
+    this.next = (revisions.at(-1) as number) + 1;
     for (const follower of [...this.followers]) this.#deliver(follower);
     this.#trim();
     this.#context.advanced(this);
   }
 
   #deliver(follower: Follower): void {
-    if (!follower.isOpen) return;
+    // Delivering to another follower may have ended this one's call.
+    if (!follower.isOpen || follower.watch !== this) return;
     if (follower.next >= this.recent.coveredFrom) {
       this.recent.feed(follower);
       return;
@@ -205,10 +198,15 @@ export class RangeWatch implements FollowedWatch {
     this.#context.join(follower);
   }
 
-  #progressed(revision: number): void {
-    this.#progressRevision = revision;
+  #progressed(memberRevision: number): void {
+    this.#progressRevision = Math.max(this.#progressRevision, memberRevision);
     for (const follower of [...this.followers]) {
-      if (follower.isOpen && follower.next >= this.next) follower.progressed(revision);
+      const { next, revisionMax = memberRevision } = follower;
+      const revision = Math.min(memberRevision, revisionMax);
+      const lacksEvents = next < this.recent.coveredFrom || this.recent.has(next, revision);
+      if (follower.watch !== this || lacksEvents || revision < reachedBy(follower)) continue;
+      follower.progress = revision;
+      follower.progressed(revision);
     }
   }
 
@@ -221,7 +219,7 @@ export class RangeWatch implements FollowedWatch {
     if (isRead || !this.recent.isFull) {
       while (this.recent.isFull) this.recent.drop();
       this.#hold(false);
-    } else if (this.#isHeld || held < limits.proxyPausedWatches.max) {
+    } else if (this.#isHeld || this.#context.heldWatches < limits.proxyPausedWatches.max) {
       this.#hold(true);
     } else {
       // They join again when they resume reading.
@@ -229,30 +227,29 @@ export class RangeWatch implements FollowedWatch {
     }
   }
 
+  /** Pausing the stream would hold up other watches, so the member's watch is cancelled and later created again. */
   #hold(isHeld: boolean): void {
     if (this.#isHeld === isHeld) return;
     this.#isHeld = isHeld;
-    held += isHeld ? 1 : -1;
-    if (isHeld) this.#stream?.pause();
-    else this.#stream?.resume();
+    this.#context.heldWatches += isHeld ? 1 : -1;
+    if (isHeld) this.#cancel();
+    else this.#open();
   }
 
   #canceled({ compactRevision, cancelReason }: WatchResponse): void {
-    this.#stream?.cancel();
-    this.isLive = false;
+    this.#cancel();
     if (compactRevision === 0) {
       this.#refused(cancelReason);
-    } else if (this.#progressRevision + 1 >= Math.max(compactRevision, this.next)) {
-      // All events of this range that were compacted have already been delivered.
-      this.next = this.#progressRevision + 1;
-      this.#openLater();
-    } else {
-      const late = [...this.followers].filter(({ next }) => next < compactRevision);
-      this.#dismiss(late, (follower) => follower.compacted(compactRevision));
-      this.next = compactRevision;
-      this.recent.restart(compactRevision);
-      this.#openLater();
+      return;
     }
+    if (compactRevision > Math.max(this.next, this.#progressRevision + 1)) {
+      const late = [...this.followers].filter((follower) => reachedBy(follower) + 1 < compactRevision);
+      this.#dismiss(late, (follower) => follower.compacted(compactRevision));
+      for (const follower of this.followers) follower.next = Math.max(follower.next, compactRevision);
+      this.recent.restart(compactRevision);
+    }
+    this.next = Math.max(this.next, compactRevision);
+    this.#openLater();
   }
 
   /**
@@ -268,15 +265,14 @@ export class RangeWatch implements FollowedWatch {
 
   #dismiss(followers: readonly Follower[], tell: (follower: Follower) => void): void {
     for (const follower of followers) {
+      if (follower.watch !== this) continue;
       this.remove(follower);
       tell(follower);
     }
   }
 
   #ended(error: RpcError | undefined): void {
-    this.#stream = undefined;
-    this.isLive = false;
-    this.#hold(false);
+    this.#cancel();
     for (const follower of [...this.followers]) follower.interrupted();
     const meaning = error && meaningOf(error);
     if (refusals.has(meaning)) {
@@ -292,14 +288,15 @@ export class RangeWatch implements FollowedWatch {
   #openLater(): void {
     this.#reopening?.cancel();
     if (this.#isClosed) return;
-    this.#reopening = setTimer(backoffMs(++this.#failures), () => void this.#open());
+    const { clock, random } = this.#context.upstream.runtime;
+    this.#reopening = clock.setTimer(backoffMs(++this.#failures, random), () => this.#open());
   }
 
   #close(): void {
     if (this.#isClosed) return;
     this.#isClosed = true;
     this.#reopening?.cancel();
-    this.#stream?.cancel();
+    this.#cancel();
     this.#hold(false);
     this.recent.clear();
     this.#context.closed(this);

@@ -64,13 +64,25 @@ export class RecentEvents {
   feed(follower: Follower): void {
     let index = this.#batches.length;
     while (index > 0 && lastRevision(this.#batches[index - 1]) >= follower.next) index--;
+    const { revisionMax = Number.POSITIVE_INFINITY } = follower;
     for (; index < this.#batches.length && follower.isOpen; index++) {
       const { revision, events, revisions } = this.#batches[index] as EventBatch;
       const first = revisions.findIndex((each) => each >= follower.next);
-      follower.next = (revisions.at(-1) ?? revision) + 1;
+      const last = revisions.findLastIndex((each) => each <= revisionMax);
+      if (last < first) return;
+      follower.next = (revisions[last] as number) + 1;
       // Followers that get the whole batch share the same array, so that it is encoded only once.
-      follower.events(revision, first === 0 ? events : events.slice(first));
+      const isWhole = first === 0 && last === events.length - 1;
+      follower.events(Math.min(revision, revisionMax), isWhole ? events : events.slice(first, last + 1));
     }
+  }
+
+  /** Whether there are events in the revisions from `first` to `last`. */
+  has(first: number, last: number): boolean {
+    for (let index = this.#batches.length - 1; index >= 0 && lastRevision(this.#batches[index]) >= first; index--) {
+      if (this.#batches[index]?.revisions.some((each) => each >= first && each <= last)) return true;
+    }
+    return false;
   }
 
   #count(bytes: number): void {

@@ -124,11 +124,29 @@ describe('watches of a range', () => {
     const only = join(2);
     only.patience = 1;
     await write(20);
-    expect([...member.streams].map(({ isPaused }) => isPaused)).toEqual([true]);
+    expect(member.streams.size).toBe(0);
     only.patience = Number.POSITIVE_INFINITY;
     hub.resume(only);
     await write();
     expect(only.heard.length).toBe(21);
+  });
+
+  it('give a watcher from the past each event once after the watch was opened again', async () => {
+    const { member, join, write } = setUp();
+    join(2);
+    await write(3);
+    for (const stream of [...member.streams]) member.cut(stream);
+    await expect.poll(() => member.opened).toBe(2);
+    member.sendAll();
+    expect(join(2).heard).toEqual([2, 3, 4]);
+  });
+
+  it('lose no events on a member that reports progress too early', async () => {
+    const { member, join, write } = setUp();
+    Object.assign(member, { revision: 4, reportsEarly: true });
+    const past = join(2);
+    await write();
+    expect(past.heard).toEqual([2, 3, 4, 5]);
   });
 
   it('end only for those that a member rejects', async () => {

@@ -1,8 +1,9 @@
-import type { KeyRange, KeySpace } from '@quorate/client-core';
+import { type KeyRange, type KeySpace, repeat, type Timer } from '@quorate/client-core';
 import { limits } from '@quorate/sharing';
 import type { Upstream } from '../../upstream/upstream.ts';
 import type { ClusterView } from '../cluster-view.ts';
 import type { Follower, WatchedRange } from './follower.ts';
+import { MemberStreams } from './member-streams.ts';
 import { RangeWatch, type WatchContext } from './range-watch.ts';
 import type { EventMemory } from './recent-events.ts';
 
@@ -18,12 +19,14 @@ const recentBytesMaxDefault = 4 * 1024 * 1024;
  */
 export class SharedWatches implements WatchContext {
   readonly upstream: Upstream;
+  readonly streams: MemberStreams;
   readonly view: ClusterView;
   readonly space: KeySpace | undefined;
   readonly recentBytesMax: number;
   readonly eventMemory: EventMemory;
   readonly #watches = new Map<string, RangeWatch[]>();
-  readonly #progress: NodeJS.Timeout;
+  readonly #progress: Timer;
+  heldWatches = 0;
 
   constructor(
     upstream: Upstream,
@@ -37,10 +40,16 @@ export class SharedWatches implements WatchContext {
     this.upstream = upstream;
     this.view = view;
     this.space = space;
-    this.#progress = setInterval(() => {
+    this.streams = new MemberStreams(upstream, view);
+    const askProgress = () => {
       for (const watch of [...this.#watches.values()].flat()) watch.askProgress();
-    }, progressMs);
-    this.#progress.unref();
+    };
+    this.#progress = repeat(progressMs, askProgress, upstream.runtime.clock);
+  }
+
+  /** The number of watches that have followers. */
+  get size(): number {
+    return [...this.#watches.values()].flat().length;
   }
 
   /**
@@ -82,7 +91,7 @@ export class SharedWatches implements WatchContext {
 
   /** Merges two watches of the same range that have reached the same revision. */
   advanced(watch: RangeWatch): void {
-    this.sharedEvents += watch.followers.size - 1;
+    this.sharedEvents += Math.max(0, watch.followers.size - 1);
     const other = this.#watches
       .get(idOf(watch.range))
       ?.find(
@@ -94,7 +103,7 @@ export class SharedWatches implements WatchContext {
       );
     if (other === undefined) return;
     for (const follower of [...watch.followers]) {
-      if (follower.next < other.recent.coveredFrom) continue;
+      if (follower.watch !== watch || follower.next < other.recent.coveredFrom) continue;
       watch.remove(follower);
       other.add(follower);
     }
@@ -108,7 +117,7 @@ export class SharedWatches implements WatchContext {
   }
 
   close(): void {
-    clearInterval(this.#progress);
+    this.#progress.cancel();
   }
 }
 

@@ -1,0 +1,40 @@
+import type { Call } from '@quorate/grpc-server';
+import { RangeRequest, RangeResponse, ResponseHeader } from '@quorate/protocol';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { ClusterView } from '../cluster-view.ts';
+import { FakeMember } from '../testdata/fake-member.ts';
+import { SharedWatches } from '../watch/shared-watches.ts';
+import { RangeCache } from './range-cache.ts';
+
+beforeEach(() => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+});
+afterEach(() => {
+  vi.useRealTimers();
+});
+
+/** A cache that has answered ten reads of one key at the same time. */
+async function afterConcurrentReads() {
+  const member = new FakeMember();
+  const hub = new SharedWatches(member.upstream, new ClusterView(), undefined);
+  const cache = new RangeCache(hub, 1_000_000);
+  const request = RangeRequest.encode(RangeRequest.create({ key: Buffer.from('k'), serializable: true }));
+  const response = RangeResponse.encode(RangeResponse.create({ header: ResponseHeader.create({ revision: 1 }) }));
+  const call = { header: () => undefined } as unknown as Call;
+  await Promise.all(Array.from({ length: 10 }, () => cache.answer(request, call, async () => response)));
+  await vi.advanceTimersByTimeAsync(0);
+  return { member, hub, cache };
+}
+
+it('concurrent reads of one key leave one watch, which ends with the answer', async () => {
+  const { member, hub, cache } = await afterConcurrentReads();
+  expect([cache.size, member.streams.size, hub.sharedFollowers]).toEqual([1, 1, 0]);
+  cache.clear();
+  expect(member.streams.size).toBe(0);
+});
+
+it('an answer that nobody asks for again gives up its watch', async () => {
+  const { member, cache } = await afterConcurrentReads();
+  await vi.advanceTimersByTimeAsync(11_000);
+  expect([cache.size, member.streams.size]).toEqual([0, 0]);
+});

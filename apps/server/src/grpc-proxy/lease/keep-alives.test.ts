@@ -1,0 +1,24 @@
+import { hostRuntime } from '@quorate/client-core';
+import type { AnswerHandler } from '@quorate/grpc-server/internal';
+import { LeaseKeepAliveResponse } from '@quorate/protocol';
+import { expect, it, vi } from 'vitest';
+import type { Upstream } from '../../upstream/upstream.ts';
+import { KeepAlives } from './keep-alives.ts';
+
+it('a renewal is not answered by one that was sent before it, but those that wait share the next', async () => {
+  const write = vi.fn();
+  let member: AnswerHandler | undefined;
+  const stream = async (_path: string, _caller: unknown, handler: AnswerHandler) => {
+    member = handler;
+    return { write };
+  };
+  const keepAlives = new KeepAlives({ stream, runtime: hostRuntime } as unknown as Upstream);
+  const renew = async () => LeaseKeepAliveResponse.decode(await keepAlives.renew(5n, [])).ttl;
+  const renewals = [renew(), renew(), renew()];
+  for (const ttl of [10, 20]) {
+    await new Promise(setImmediate);
+    member?.message(LeaseKeepAliveResponse.encode(LeaseKeepAliveResponse.create({ id: 5n, ttl })));
+  }
+  expect([await Promise.all(renewals), write.mock.calls.length]).toEqual([[10, 20, 20], 2]);
+  member?.end(undefined);
+});

@@ -1,0 +1,30 @@
+import type { StreamCall, WatchSource } from '@quorate/grpc-server';
+import { Event } from '@quorate/protocol';
+import { clientWatches } from '../watch/client-watches.ts';
+import type { SharedWatches } from '../watch/shared-watches.ts';
+
+/** A client's watch stream. */
+export class WatchClient {
+  /** The revisions of events, and the responses to progress requests. */
+  readonly heard: (number | string)[] = [];
+  readonly source: WatchSource;
+  #nextId = 0n;
+
+  constructor(hub: SharedWatches) {
+    this.source = clientWatches(hub, { header: () => undefined } as unknown as StreamCall).open({
+      events: (_id, _revision, events) => this.heard.push(...events.map(revisionOf)) > 0,
+      progressed: (revision, id) => id === undefined && this.heard.push(`progress ${revision}`),
+      compacted: () => this.heard.push('compacted'),
+      failed: () => this.heard.push('failed'),
+    });
+  }
+
+  watch(key: string, startRevision: number): void {
+    const all = { rangeEnd: new Uint8Array(0), withoutPuts: false, withoutDeletes: false, prevKv: false };
+    this.source.add({ watchId: this.#nextId++, key: Buffer.from(key), startRevision, ...all });
+  }
+}
+
+function revisionOf(event: Uint8Array): number {
+  return Event.decode(event).kv?.modRevision ?? 0;
+}
