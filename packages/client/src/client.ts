@@ -1,3 +1,4 @@
+import { emptyBytes } from '@quorate/protocol';
 import type { Auth } from './auth/auth.ts';
 import { createAuth } from './auth/create-auth.ts';
 import type { Cluster } from './cluster/cluster.ts';
@@ -42,10 +43,12 @@ export class EtcdClient extends RemoteStore implements AsyncDisposable {
     }
     const connection = isConnection(options) ? options : createConnection(options);
     const { transport } = connection;
+    const { clock, random } = transport.runtime;
     super({
       kv: remoteKv(transport),
       watch: new WatchStreams(transport),
       leases: new LeaseClient(transport),
+      context: { clock, random, namespace: emptyBytes },
     });
     this.#connection = connection;
     this.auth = createAuth(transport);

@@ -2,7 +2,7 @@ import type { Cache, CacheOptions } from './cache/cache.ts';
 import { WatchedCache } from './cache/watched-cache.ts';
 import { createElection } from './election/create-election.ts';
 import type { Election } from './election/election.ts';
-import type { BytesLike } from './kv/bytes.ts';
+import { type BytesLike, toBytes } from './kv/bytes.ts';
 import type { KeySelector } from './kv/key-range.ts';
 import { createKv, type Kv } from './kv/kv.ts';
 import type { KvCalls } from './kv/kv-calls.ts';
@@ -21,6 +21,7 @@ import { createSession, type Session, type SessionOptions } from './session/sess
 import { runStm } from './stm/run-stm.ts';
 import type { StmOptions, StmResult, StmWork } from './stm/stm.ts';
 import type { Store } from './store.ts';
+import { type StoreContext, storeContexts } from './store-context.ts';
 import { ResumingWatcher } from './watch/resuming-watcher.ts';
 import type { WatchCalls } from './watch/watch-calls.ts';
 import type { WatchOptions } from './watch/watch-options.ts';
@@ -31,6 +32,7 @@ export interface StoreCalls {
   readonly kv: KvCalls;
   readonly watch: WatchCalls;
   readonly leases: Leases;
+  readonly context: StoreContext;
 }
 
 /** A store on a cluster. Namespaces and ordered views are stores whose calls wrap these. */
@@ -43,10 +45,11 @@ export class RemoteStore implements Store {
     this.#calls = calls;
     this.kv = createKv(calls.kv);
     this.leases = calls.leases;
+    storeContexts.set(this, calls.context);
   }
 
   watch(selector: KeySelector, options: WatchOptions = {}): Watcher {
-    return new ResumingWatcher(this.#calls.watch, this.#calls.kv, selector, options);
+    return new ResumingWatcher(this.#calls.context, this.#calls.watch, this.#calls.kv, selector, options);
   }
 
   session(options: SessionOptions = {}): Promise<Session> {
@@ -62,7 +65,7 @@ export class RemoteStore implements Store {
   }
 
   stm<T>(work: StmWork<T>, options: StmOptions = {}): Promise<StmResult<T>> {
-    return runStm(this.kv, work, options);
+    return runStm(this.#calls.context, this.kv, work, options);
   }
 
   cache(selector: KeySelector, options: CacheOptions = {}): Cache {
@@ -74,9 +77,9 @@ export class RemoteStore implements Store {
   }
 
   namespace(start: BytesLike): Store {
-    const { kv, watch, leases } = this.#calls;
+    const { kv, watch, leases, context } = this.#calls;
     return new RemoteStore({
-      ...this.#calls,
+      context: { ...context, namespace: Buffer.concat([context.namespace, toBytes(start, 'a prefix')]) },
       kv: namespacedKv(kv, start),
       watch: namespacedWatch(watch, start),
       leases: new NamespacedLeases(leases, start),
@@ -88,6 +91,6 @@ export class RemoteStore implements Store {
   }
 
   ordered(): Store {
-    return new RemoteStore({ ...this.#calls, kv: orderedKv(this.#calls.kv) });
+    return new RemoteStore({ ...this.#calls, kv: orderedKv(this.#calls.kv, this.#calls.context.clock) });
   }
 }

@@ -1,6 +1,7 @@
 import { PermissionType, type ResponseHeader, services } from '@quorate/protocol';
 import type { CallOptions } from '../connection/call-options.ts';
 import type { Transport } from '../connection/transport.ts';
+import { choose } from '../errors/local-errors.ts';
 import { toKeyRange } from '../kv/key-range.ts';
 import { headerOf } from '../kv/results.ts';
 import type { Auth, RolePermission } from './auth.ts';
@@ -62,8 +63,8 @@ function createRoles(transport: Transport, change: Change): Auth['roles'] {
     },
     list: async (options: CallOptions = {}) => (await transport.unary(rpcs.RoleList, {}, 'read', options)).roles,
     delete: (role, options) => change(transport.unary(rpcs.RoleDelete, { role }, 'write', options)),
-    grantPermission: (name, access, selector, options) => {
-      const perm = { permType: permissionTypes[access], ...toKeyRange(selector) };
+    grantPermission: async (name, access, selector, options) => {
+      const perm = { permType: choose('the access', permissionTypes, access), ...toKeyRange(selector) };
       return change(transport.unary(rpcs.RoleGrantPermission, { name, perm }, 'write', options));
     },
     revokePermission: (role, selector, options) =>

@@ -1,27 +1,27 @@
 import { EventEmitter } from 'node:events';
-import { backoffMs, type EtcdErrorCode, isTransient } from '@quorate/client-core';
+import { backoffMs, Changes, pause, type Runtime } from '@quorate/client-core';
 import type { KeyValue } from '@quorate/protocol';
-import { sleep } from '../connection/sleep.ts';
+import { unlessAborted } from '../connection/time-limit.ts';
+import { isOutage } from '../connection/until-answered.ts';
 import { isEtcdError } from '../errors/etcd-error.ts';
 import { abortedError, closedError } from '../errors/local-errors.ts';
 import { type BytesLike, toBytes } from '../kv/bytes.ts';
 import { type KeyRange, type KeySelector, toKeyRange } from '../kv/key-range.ts';
 import type { Store } from '../store.ts';
+import { contextOf } from '../store-context.ts';
 import { type ContinuingOptions, SeenHistory } from '../watch/seen-history.ts';
 import type { WatchEvent } from '../watch/watch-options.ts';
 import type { Watcher } from '../watch/watcher.ts';
 import type { Cache, CacheEvents, CacheOptions } from './cache.ts';
 import { SortedKeys } from './sorted-keys.ts';
 
-/** Pause before asking a lagging member for its progress again. */
+/** Pause before asking for progress again, if the member lags or the revision does not exist yet. */
 const progressPauseMs = 20;
-
-/** Errors after which the range is read again, besides the transient ones. */
-const reloadCodes: ReadonlySet<EtcdErrorCode> = new Set(['timeout', 'history-changed', 'future-revision'] as const);
 
 /** A cache that reads its range once and then follows it with a watch. */
 export class WatchedCache extends EventEmitter<CacheEvents> implements Cache {
   readonly #store: Store;
+  readonly #runtime: Runtime;
   readonly #selector: KeyRange;
   readonly #filter: (kv: KeyValue) => boolean;
   readonly #keys = new SortedKeys();
@@ -36,11 +36,15 @@ export class WatchedCache extends EventEmitter<CacheEvents> implements Cache {
   #isToldStale = false;
   /** Aborted when the watch that is catching up is interrupted. */
   #catchingUp: AbortController | undefined;
-  #waiting: { readonly revision: number; readonly resolve: () => void }[] = [];
+  /** Announces each new revision. */
+  readonly #moves: Changes;
+  #isAskingProgress = false;
 
   constructor(store: Store, selector: KeySelector, options: CacheOptions) {
     super();
     this.#store = store;
+    this.#runtime = contextOf(store);
+    this.#moves = new Changes(this.#runtime.clock);
     this.#selector = toKeyRange(selector);
     this.#filter = options.filter ?? (() => true);
     this.#signal =
@@ -75,14 +79,16 @@ export class WatchedCache extends EventEmitter<CacheEvents> implements Cache {
 
   async waitFor(revision: number, { signal }: { readonly signal?: AbortSignal | undefined } = {}): Promise<void> {
     const stop = signal === undefined ? this.#signal : AbortSignal.any([this.#signal, signal]);
-    await this.#ready.promise;
+    const aborted = (fired: AbortSignal) => abortedError('waiting for a revision', fired, false);
+    if (!this.#isReady) {
+      await unlessAborted(this.#ready.promise, signal).catch((error: unknown) => {
+        throw signal?.aborted ? aborted(signal) : error;
+      });
+    }
     while (this.#revision < revision) {
-      if (stop.aborted)
-        throw signal?.aborted ? abortedError('waiting for a revision', signal, false) : closedError('the cache', false);
-      // The watch does not report revisions that changed nothing in the range, so ask for its progress.
-      const asked = this.#watcher?.progress().catch(() => undefined);
-      await Promise.race([this.#reached(revision), asked, sleep(progressPauseMs, stop).catch(() => undefined)]);
-      if (this.#revision < revision) await sleep(progressPauseMs, stop).catch(() => undefined);
+      if (stop.aborted) throw signal?.aborted ? aborted(signal) : closedError('the cache', false);
+      void this.#askProgress();
+      await this.#moves.next(progressPauseMs, stop);
     }
   }
 
@@ -95,6 +101,18 @@ export class WatchedCache extends EventEmitter<CacheEvents> implements Cache {
     return this.close();
   }
 
+  /** The watch does not report revisions that changed nothing in the range. */
+  async #askProgress(): Promise<void> {
+    if (this.#isAskingProgress || this.#watcher === undefined) return;
+    this.#isAskingProgress = true;
+    await this.#watcher.progress().catch(() => undefined);
+    this.#isAskingProgress = false;
+  }
+
+  #backOff(failures: number, signal: AbortSignal): Promise<void> {
+    return pause(backoffMs(failures, this.#runtime.random), signal, this.#runtime.clock);
+  }
+
   async #run(): Promise<void> {
     let failures = 0;
     while (!this.#signal.aborted) {
@@ -105,13 +123,13 @@ export class WatchedCache extends EventEmitter<CacheEvents> implements Cache {
       } catch (error) {
         if (this.#signal.aborted) break;
         if (isEtcdError(error) && error.code === 'compacted') continue;
-        if (!isEtcdError(error) || !(isTransient(error.code) || reloadCodes.has(error.code))) {
+        if (!isEtcdError(error) || !(isOutage(error) || ['history-changed', 'future-revision'].includes(error.code))) {
           this.#fail(error instanceof Error ? error : new Error(String(error)));
           break;
         }
         failures++;
         this.#becomeStale(error);
-        await sleep(backoffMs(failures), this.#signal).catch(() => undefined);
+        await this.#backOff(failures, this.#signal);
       }
     }
     this.#ready.reject(closedError('the cache', false));
@@ -138,7 +156,7 @@ export class WatchedCache extends EventEmitter<CacheEvents> implements Cache {
     this.#keys.replace(found);
     // It is lower than before if the cluster was restored.
     this.#revision = revision;
-    this.#moveTo(revision);
+    this.#moves.announce();
     for (const change of changes) this.emit('event', change);
     if (this.#isReady) this.emit('resync', revision);
     if (!this.#isReady) this.#becomeCurrent();
@@ -178,7 +196,7 @@ export class WatchedCache extends EventEmitter<CacheEvents> implements Cache {
         await this.waitFor((await this.#store.kv.range(this.#selector, options)).revision, { signal });
         break;
       } catch {
-        await sleep(backoffMs(attempts), signal).catch(() => undefined);
+        await this.#backOff(attempts, signal);
       }
     }
     const isSame = onDiffering === undefined || (await this.#equalsStore(signal).catch(() => false));
@@ -249,16 +267,9 @@ export class WatchedCache extends EventEmitter<CacheEvents> implements Cache {
   }
 
   #moveTo(revision: number): void {
-    this.#revision = Math.max(this.#revision, revision);
-    const reached = this.#waiting.filter((waiter) => waiter.revision <= this.#revision);
-    this.#waiting = this.#waiting.filter((waiter) => waiter.revision > this.#revision);
-    for (const { resolve } of reached) resolve();
-  }
-
-  #reached(revision: number): Promise<void> {
-    const { promise, resolve } = Promise.withResolvers<void>();
-    this.#waiting.push({ revision, resolve });
-    return promise;
+    if (revision <= this.#revision) return;
+    this.#revision = revision;
+    this.#moves.announce();
   }
 }
 

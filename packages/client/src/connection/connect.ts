@@ -3,6 +3,7 @@ import { services } from '@quorate/protocol';
 import { notice } from './call-events.ts';
 import { checkOptions } from './check-options.ts';
 import type { ClientOptions } from './client-options.ts';
+import { type ClientMachine, hostMachine } from './endpoint.ts';
 import { EndpointSet } from './endpoint-set.ts';
 import { nameOfAddress, TlsSource } from './tls-source.ts';
 import { Transport } from './transport.ts';
@@ -36,14 +37,25 @@ export interface Connection {
 
 /** Sets up endpoints, TLS and the transport. The first call connects. */
 export function createConnection(options: ClientOptions): Connection {
+  return createConnectionOn(hostMachine, options);
+}
+
+/** The same with another clock, randomness and network. */
+export function createConnectionOn(machine: ClientMachine, options: ClientOptions): Connection {
   const names = checkOptions(options);
   const tls = new TlsSource(options.tls ?? {}, () => endpoints.renew());
-  const endpoints = new EndpointSet(names, options.tls !== undefined, {
-    credentials: (address) => tls.credentials(address),
-    options: ({ secure, ip }) =>
-      channelOptions(options, options.tls?.serverName ?? (secure && ip !== undefined ? nameOfAddress : undefined)),
-  });
+  const endpoints = new EndpointSet(
+    names,
+    options.tls !== undefined,
+    {
+      credentials: (address) => tls.credentials(address),
+      options: ({ secure, ip }) =>
+        channelOptions(options, options.tls?.serverName ?? (secure && ip !== undefined ? nameOfAddress : undefined)),
+    },
+    machine,
+  );
   const transport = new Transport({
+    runtime: machine,
     endpoints,
     credentials: options.credentials,
     callTimeoutMs: options.callTimeoutMs ?? callTimeoutMsDefault,
@@ -83,7 +95,8 @@ export async function syncEndpoints(transport: Transport, options = {}): Promise
 
 function keepInSync(transport: Transport, intervalMs: number): Timer {
   // On failure the endpoints stay as they are, and the next interval tries again.
-  return repeat(intervalMs, () => void syncEndpoints(transport, { timeoutMs: intervalMs }).catch(() => undefined));
+  const sync = () => void syncEndpoints(transport, { timeoutMs: intervalMs }).catch(() => undefined);
+  return repeat(intervalMs, sync, transport.runtime.clock);
 }
 
 function channelOptions(options: ClientOptions, serverName: string | undefined): Record<string, string | number> {

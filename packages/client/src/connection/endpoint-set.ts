@@ -1,16 +1,24 @@
 import { type EndpointAddress, Rotation } from '@quorate/client-core';
-import { type ChannelFactory, Endpoint } from './endpoint.ts';
+import { type ChannelFactory, type ClientMachine, Endpoint, hostMachine } from './endpoint.ts';
 import { parseEndpoint } from './endpoint-address.ts';
 
 /** A client's endpoints, and those that calls name explicitly. */
 export class EndpointSet {
   readonly #factory: ChannelFactory;
   readonly #tlsConfigured: boolean;
-  readonly #own = new Rotation<Endpoint>();
+  readonly #machine: ClientMachine;
+  readonly #own: Rotation<Endpoint>;
   /** Endpoints that calls named explicitly and that are not among the client's own. */
   readonly #others = new Map<string, Endpoint>();
 
-  constructor(names: readonly string[], tlsConfigured: boolean, factory: ChannelFactory) {
+  constructor(
+    names: readonly string[],
+    tlsConfigured: boolean,
+    factory: ChannelFactory,
+    machine: ClientMachine = hostMachine,
+  ) {
+    this.#machine = machine;
+    this.#own = new Rotation(machine);
     this.#factory = factory;
     this.#tlsConfigured = tlsConfigured;
     this.replace(names);
@@ -85,6 +93,6 @@ export class EndpointSet {
   }
 
   #create(address: EndpointAddress): Endpoint {
-    return new Endpoint(address, this.#factory, () => this.#own.changes.announce());
+    return new Endpoint(address, this.#factory, () => this.#own.changes.announce(), this.#machine);
   }
 }

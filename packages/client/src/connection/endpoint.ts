@@ -1,5 +1,19 @@
-import { Channel, type ChannelCredentials, type ChannelInterface, connectivityState, Metadata } from '@grpc/grpc-js';
-import { type EndpointAddress, MemberHealth, type RotatedMember, setTimer, type Timer } from '@quorate/client-core';
+import {
+  Channel,
+  type ChannelCredentials,
+  type ChannelInterface,
+  type ChannelOptions,
+  connectivityState,
+  Metadata,
+} from '@grpc/grpc-js';
+import {
+  type EndpointAddress,
+  hostRuntime,
+  MemberHealth,
+  type RotatedMember,
+  type Runtime,
+  type Timer,
+} from '@quorate/client-core';
 import { connectionFailure } from './connection-failure.ts';
 import { type HttpProxy, proxyFor } from './proxy.ts';
 
@@ -12,6 +26,17 @@ const reasonMsMax = 100;
  */
 const connectMsMax = 10_000;
 
+/** The clock, randomness and network of a client. */
+export interface ClientMachine extends Runtime {
+  openChannel(target: string, credentials: ChannelCredentials, options: ChannelOptions): ChannelInterface;
+}
+
+/** The real ones. */
+export const hostMachine: ClientMachine = {
+  ...hostRuntime,
+  openChannel: (target, credentials, options) => new Channel(target, credentials, options),
+};
+
 /** Creates channels. Credentials are requested again after certificates have changed. */
 export interface ChannelFactory {
   credentials(address: EndpointAddress): ChannelCredentials;
@@ -23,16 +48,23 @@ export class Endpoint extends MemberHealth implements RotatedMember {
   readonly address: EndpointAddress;
   readonly #factory: ChannelFactory;
   readonly #onReady: () => void;
+  readonly #machine: ClientMachine;
   #channel: ChannelInterface;
   #proxy: HttpProxy | undefined;
   /** Runs while there is an attempt to connect. */
   #connecting: Timer | undefined;
 
-  constructor(address: EndpointAddress, factory: ChannelFactory, onReady: () => void) {
+  constructor(
+    address: EndpointAddress,
+    factory: ChannelFactory,
+    onReady: () => void,
+    machine: ClientMachine = hostMachine,
+  ) {
     super();
     this.address = address;
     this.#factory = factory;
     this.#onReady = onReady;
+    this.#machine = machine;
     this.#channel = this.#open();
   }
 
@@ -58,7 +90,7 @@ export class Endpoint extends MemberHealth implements RotatedMember {
 
   #limitConnecting(state: connectivityState): void {
     if (state === connectivityState.CONNECTING || state === connectivityState.TRANSIENT_FAILURE) {
-      this.#connecting ??= setTimer(connectMsMax, () => this.#reconnect(), false);
+      this.#connecting ??= this.#machine.clock.setTimer(connectMsMax, () => this.#reconnect(), false);
     } else {
       this.#connecting?.cancel();
       this.#connecting = undefined;
@@ -76,7 +108,8 @@ export class Endpoint extends MemberHealth implements RotatedMember {
     return new Promise((resolve) => {
       const state = this.#channel.getConnectivityState(false);
       if (state === connectivityState.SHUTDOWN) return resolve('closed');
-      const call = this.#channel.createCall('/grpc.health.v1.Health/Check', Date.now() + reasonMsMax, null, null, null);
+      const deadlineMs = this.#machine.clock.wallMs() + reasonMsMax;
+      const call = this.#channel.createCall('/grpc.health.v1.Health/Check', deadlineMs, null, null, null);
       call.start(new Metadata(), {
         onReceiveMetadata() {},
         onReceiveMessage() {},
@@ -104,7 +137,7 @@ export class Endpoint extends MemberHealth implements RotatedMember {
     const { address } = this;
     const proxy = address.host === '' ? undefined : proxyFor(address.host, address.target.replace(/^.*:/, ''));
     this.#proxy = proxy;
-    const channel = new Channel(
+    const channel = this.#machine.openChannel(
       proxy === undefined ? address.target : `dns:${proxy.address}`,
       this.#factory.credentials(address),
       { ...(proxy && tunnelOptions(address, proxy)), ...this.#factory.options(address) },

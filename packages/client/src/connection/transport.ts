@@ -1,5 +1,16 @@
+import { setMaxListeners } from 'node:events';
 import { Metadata } from '@grpc/grpc-js';
-import { backoffMs, isServedByLearners, isTransient, renewalsMax, TokenSource, wantsToken } from '@quorate/client-core';
+import {
+  backoffMs,
+  hostRuntime,
+  isServedByLearners,
+  isTransient,
+  pause,
+  type Runtime,
+  renewalsMax,
+  TokenSource,
+  wantsToken,
+} from '@quorate/client-core';
 import type { MethodDescriptor } from '@quorate/protocol';
 import { type EtcdError, isEtcdError } from '../errors/etcd-error.ts';
 import { abortedError, closedError, timeoutError, unreachableError } from '../errors/local-errors.ts';
@@ -27,6 +38,8 @@ export interface StreamOptions {
 }
 
 export interface TransportOptions {
+  /** Defaults to the machine's clock and randomness. */
+  readonly runtime?: Runtime | undefined;
   readonly endpoints: EndpointSet;
   readonly credentials: Credentials | undefined;
   readonly callTimeoutMs: number;
@@ -49,7 +62,6 @@ interface CallState {
   readonly startMs: number;
   readonly timeoutMs: number;
   readonly connectTimeoutMs: number;
-  readonly deadlineMs: number;
   readonly headers: Readonly<Record<string, string>> | undefined;
   readonly isForLearners: boolean;
   attempts: number;
@@ -62,6 +74,7 @@ interface CallState {
 /** Sends calls to the cluster: picks endpoints, adds the auth token, and retries where that is safe. */
 export class Transport {
   readonly endpoints: EndpointSet;
+  readonly runtime: Runtime;
   readonly #options: TransportOptions;
   readonly #tokens: TokenSource;
   readonly #active = new Set<() => void>();
@@ -69,7 +82,10 @@ export class Transport {
 
   constructor(options: TransportOptions) {
     this.endpoints = options.endpoints;
+    this.runtime = options.runtime ?? hostRuntime;
     this.#options = options;
+    // Every watch, cache and pause of the client listens to it.
+    setMaxListeners(0, this.#closing.signal);
     this.#tokens = new TokenSource(options.credentials, (name, password) => options.authenticate(this, name, password));
   }
 
@@ -117,7 +133,7 @@ export class Transport {
     const call = new StreamCall(endpoint, {
       method,
       metadata: metadataOf(token, options.requireLeader, state.headers),
-      deadlineMs: state.deadlineMs,
+      deadlineMs: this.#deadlineMs(state),
       reader: {
         message: (response) => {
           endpoint.succeeded();
@@ -175,7 +191,7 @@ export class Transport {
       event.phase = 'end';
       event.endpoint = state.endpoint?.address.name;
       event.attempts = state.attempts;
-      event.durationMs = performance.now() - state.startMs;
+      event.durationMs = this.#nowMs - state.startMs;
       callChannel.publish(event);
     }
   }
@@ -189,10 +205,9 @@ export class Transport {
     const timeoutMs = options.timeoutMs ?? this.#options.callTimeoutMs;
     return {
       method,
-      startMs: performance.now(),
+      startMs: this.#nowMs,
       timeoutMs,
       connectTimeoutMs: options.connectTimeoutMs ?? this.#options.connectTimeoutMs ?? Number.POSITIVE_INFINITY,
-      deadlineMs: timeoutMs < timeoutMsMax ? Date.now() + timeoutMs : Number.POSITIVE_INFINITY,
       headers,
       isForLearners: isServedByLearners(method, isSerializable(request)),
       attempts: 0,
@@ -223,7 +238,7 @@ export class Transport {
           method,
           request,
           metadata: metadataOf(token, options.requireLeader ?? false, state.headers),
-          deadlineMs: state.deadlineMs,
+          deadlineMs: this.#deadlineMs(state),
           signal: options.signal,
           readOnly: kind === 'read',
           active: this.#active,
@@ -251,22 +266,24 @@ export class Transport {
       return;
     }
     if (error.code === 'not-supported-for-learner') {
-      state.endpoint?.rejectedAsLearner(performance.now());
+      state.endpoint?.rejectedAsLearner(this.#nowMs);
       if (!this.endpoints.areLearners(options.endpoint)) return;
     }
     if (!isTransient(error.code)) throw this.#final(error, state);
-    state.endpoint?.failed(performance.now());
+    state.endpoint?.failed(this.#nowMs);
     state.mayHaveExecuted ||= error.mayHaveExecuted;
     const isSafe = kind === 'read' || options.idempotent === true || !error.mayHaveExecuted;
-    const pauseMs = backoffMs(state.attempts);
+    const pauseMs = backoffMs(state.attempts, this.runtime.random);
     if (!isSafe || state.attempts >= this.#options.attemptsMax || this.#remainingMs(state) <= pauseMs) {
       throw this.#final(error, state);
     }
     state.lastError = error;
     notice({ type: 'retry', method: state.method, attempt: state.attempts, error });
     const { signal } = options;
-    await sleep(pauseMs, signal === undefined ? this.closed : AbortSignal.any([signal, this.closed])).catch(
-      () => undefined,
+    await pause(
+      pauseMs,
+      signal === undefined ? this.closed : AbortSignal.any([signal, this.closed]),
+      this.runtime.clock,
     );
   }
 
@@ -276,8 +293,18 @@ export class Transport {
     return error.possiblyExecuted();
   }
 
+  get #nowMs(): number {
+    return this.runtime.clock.monotonicMs();
+  }
+
+  /** grpc-js wants a time of day. It is computed for each attempt, because that clock may have been set meanwhile. */
+  #deadlineMs(state: CallState): number {
+    if (!(state.timeoutMs < timeoutMsMax)) return Number.POSITIVE_INFINITY;
+    return this.runtime.clock.wallMs() + Math.ceil(this.#remainingMs(state));
+  }
+
   #remainingMs(state: CallState): number {
-    return state.timeoutMs - (performance.now() - state.startMs);
+    return state.timeoutMs - (this.#nowMs - state.startMs);
   }
 
   /**
@@ -298,7 +325,11 @@ export class Transport {
     const { signal } = options;
     const renewal = this.#tokens.renew(refused);
     const ended = new AbortController();
-    const isOver = sleep(this.#remainingMs(state), signal ? AbortSignal.any([signal, ended.signal]) : ended.signal);
+    const isOver = sleep(
+      this.runtime.clock,
+      this.#remainingMs(state),
+      signal ? AbortSignal.any([signal, ended.signal]) : ended.signal,
+    );
     try {
       await Promise.race([
         renewal,
@@ -318,7 +349,7 @@ export class Transport {
 
   async #connect(state: CallState, options: CallOptions | StreamOptions): Promise<Endpoint> {
     const { signal, endpoint: name } = options;
-    const connectByMs = performance.now() + state.connectTimeoutMs;
+    const connectByMs = this.#nowMs + state.connectTimeoutMs;
     for (;;) {
       if (this.closed.aborted) throw closedError(`${state.method}: the client`, state.mayHaveExecuted);
       if (signal?.aborted) throw abortedError(state.method, signal, state.mayHaveExecuted);
@@ -326,7 +357,7 @@ export class Transport {
       if (remainingMs <= 0 && state.mayHaveExecuted) {
         throw timeoutError(state.method, state.timeoutMs, true, state.lastError);
       }
-      const connectMs = Math.min(remainingMs, connectByMs - performance.now());
+      const connectMs = Math.min(remainingMs, connectByMs - this.#nowMs);
       if (connectMs <= 0) {
         const waitedMs = Math.min(state.timeoutMs, state.connectTimeoutMs);
         const reasons = await this.endpoints.whyNotReady(name);
@@ -334,14 +365,14 @@ export class Transport {
       }
       await this.endpoints.waitForChange(name, connectMs, signal);
       const endpoint = this.#pick(state, options);
-      if (endpoint !== undefined && !this.closed.aborted) return endpoint;
+      if (endpoint !== undefined && !this.closed.aborted && !signal?.aborted) return endpoint;
     }
   }
 
   #streamEnded(endpoint: Endpoint, token: string | undefined, error: EtcdError | undefined): void {
     if (error === undefined) return;
-    if (error.code === 'not-supported-for-learner') endpoint.rejectedAsLearner(performance.now());
-    if (isTransient(error.code)) endpoint.failed(performance.now());
+    if (error.code === 'not-supported-for-learner') endpoint.rejectedAsLearner(this.#nowMs);
+    if (isTransient(error.code)) endpoint.failed(this.#nowMs);
     if (wantsToken(error.code)) this.#tokens.refuse(token);
   }
 }

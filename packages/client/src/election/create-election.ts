@@ -17,10 +17,7 @@ export function createElection(store: Store, electionName: BytesLike): Election 
     campaign: async (value, options = {}) => {
       const place = await holdPlace(store, name, toBytes(value, 'a value'), options);
       if (place === undefined) throw notElected(name);
-      const won = leadership(store, name, place);
-      // If the session was already a candidate, its key still holds the earlier value.
-      if (!place.place.isFresh) await won.proclaim(value);
-      return won;
+      return leadership(store, name, place);
     },
     leader: async (options = {}) => {
       const first = { sortBy: 'createRevision', order: 'ascending', limit: 1 } as const;

@@ -1,8 +1,9 @@
 import type { KeyValue } from '@quorate/protocol';
-import { isEtcdError } from '../errors/etcd-error.ts';
 import { keyId } from '../kv/bytes.ts';
-import { queueRange } from '../session/place-in-queue.ts';
+import type { RangeResult } from '../kv/kv-options.ts';
+import { queueRange, readPatiently } from '../session/place-in-queue.ts';
 import type { Store } from '../store.ts';
+import { isHistoryGone } from '../watch/seen-history.ts';
 import type { ElectedLeader } from './election.ts';
 
 /**
@@ -18,7 +19,11 @@ export async function* observeLeader(
   /** The last leader yielded: `undefined` means there was no leader, `null` that nothing was yielded yet. */
   let told: ElectedLeader | undefined | null = null;
   while (!signal?.aborted) {
-    const { kvs, revision } = await store.kv.range(range, { signal });
+    const read: Promise<RangeResult> =
+      told === null ? store.kv.range(range, { signal }) : readPatiently(store, range, { signal });
+    const current = await read.catch((error: unknown) => (signal?.aborted ? undefined : Promise.reject(error)));
+    if (current === undefined) return;
+    const { kvs, revision } = current;
     const candidates = new Map(kvs.map((kv) => [keyId(kv.key), kv]));
     const leader = leaderOf(candidates);
     if (hasChanged(told, leader)) yield leader;
@@ -36,7 +41,7 @@ export async function* observeLeader(
       return;
     } catch (error) {
       // The history in between was compacted or is gone, so start again from the current state.
-      if (!isEtcdError(error) || (error.code !== 'compacted' && error.code !== 'history-changed')) throw error;
+      if (!isHistoryGone(error)) throw error;
     }
   }
 }

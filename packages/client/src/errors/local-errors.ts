@@ -48,6 +48,28 @@ export function invalidArgument(message: string): EtcdError {
   return new EtcdError('invalid-argument', { message, grpcCode: 3, mayHaveExecuted: false });
 }
 
+/**
+ * Looks up an argument that has a fixed set of values. Callers without TypeScript may pass anything.
+ *
+ * @throws {EtcdError} `invalid-argument` for any other value
+ */
+export function choose<Name extends string, Value>(
+  what: string,
+  values: Readonly<Record<Name, Value>>,
+  name: Name,
+): Value {
+  if (typeof name === 'string' && Object.hasOwn(values, name)) return values[name];
+  const names = Object.keys(values).map((known) => `'${known}'`);
+  throw invalidArgument(`${what} must be one of ${names.join(', ')}, got ${describeValue(name)}`);
+}
+
+/** The same for one of the protocol's enumerations, whose values are numbers. */
+export function checkEnum(what: string, values: Readonly<Record<string, number>>, value: number): void {
+  if (Object.values(values).includes(value)) return;
+  const names = Object.keys(values).map((name) => `${what}.${name}`);
+  throw invalidArgument(`expected one of ${names.join(', ')}, got ${describeValue(value)}`);
+}
+
 const shownCharactersMax = 40;
 
 /** Describes a rejected value for an error message: its type, and the value itself if it is short. */

@@ -4,7 +4,8 @@ import { describeValue, invalidArgument } from '../errors/local-errors.ts';
 /** A key or a value. A string is encoded as UTF-8. */
 export type BytesLike = string | Uint8Array;
 
-const decoder = new TextDecoder();
+/** Despite its name, the option keeps a leading byte order mark, which is part of what was stored. */
+const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
 
 /**
  * Converts a key or value to bytes. An array is used as it is, without copying.

@@ -1,4 +1,5 @@
 import { Compare, CompareResult, CompareTarget } from '@quorate/protocol';
+import { choose, describeValue, invalidArgument } from '../errors/local-errors.ts';
 import { type LeaseLike, leaseIdOf } from '../lease/lease.ts';
 import { type BytesLike, toBytes } from './bytes.ts';
 import { type KeySelector, toKeyRange } from './key-range.ts';
@@ -20,7 +21,13 @@ function on(
   union: Compare['targetUnion'],
 ): Compare {
   const { key, rangeEnd } = toKeyRange(selector);
-  return Compare.create({ key, rangeEnd, result: results[operator], target, targetUnion: union });
+  const result = choose('the operator of a comparison', results, operator);
+  // Anything else would be sent as 0.
+  const value: unknown = union?.value;
+  if (target !== CompareTarget.Value && target !== CompareTarget.Lease && !Number.isSafeInteger(value)) {
+    throw invalidArgument(`a version or revision must be a whole number, got ${describeValue(value)}`);
+  }
+  return Compare.create({ key, rangeEnd, result, target, targetUnion: union });
 }
 
 /**

@@ -38,7 +38,8 @@ export function toJson(value: unknown): string {
 export function json<T = unknown>(bytes: Uint8Array, parse?: (data: unknown) => T): T {
   let data: unknown;
   try {
-    data = JSON.parse(text(bytes));
+    // Editors on Windows begin a file with a byte order mark.
+    data = JSON.parse(text(bytes).replace(/^\uFEFF/, ''));
   } catch (cause) {
     const message = `the value is not JSON: ${cause instanceof Error ? cause.message : String(cause)}`;
     throw new EtcdError('not-json', { message, grpcCode: 3, mayHaveExecuted: false, cause });

@@ -6,6 +6,7 @@ import {
   SortOrder,
   SortTarget,
 } from '@quorate/protocol';
+import { choose } from '../errors/local-errors.ts';
 import { leaseIdOf } from '../lease/lease.ts';
 import { type BytesLike, toBytes } from './bytes.ts';
 import { type KeySelector, toKeyRange } from './key-range.ts';
@@ -19,9 +20,11 @@ const sortTargets: Readonly<Record<SortBy, SortTarget>> = {
   value: SortTarget.Value,
 };
 
+const sortOrders = { ascending: SortOrder.Ascend, descending: SortOrder.Descend } as const;
+
 function sortOrder({ sortBy, order }: RangeReadOptions): SortOrder {
   if (order === undefined) return sortBy === undefined ? SortOrder.None : SortOrder.Ascend;
-  return order === 'ascending' ? SortOrder.Ascend : SortOrder.Descend;
+  return choose('order', sortOrders, order);
 }
 
 /** Builds the request for a read. */
@@ -33,7 +36,7 @@ export function rangeRequest(selector: KeySelector, options: RangeReadOptions): 
     limit: options.limit ?? 0,
     revision: options.revision ?? 0,
     sortOrder: sortOrder(options),
-    sortTarget: sortTargets[options.sortBy ?? 'key'],
+    sortTarget: choose('sortBy', sortTargets, options.sortBy ?? 'key'),
     serializable: options.serializable ?? false,
     keysOnly: options.keysOnly ?? false,
     countOnly: options.countOnly ?? false,

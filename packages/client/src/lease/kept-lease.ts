@@ -5,23 +5,31 @@ import { releaseAtEndOfScope } from '../connection/end-of-scope.ts';
 import { isEtcdError, type LeaseLostError } from '../errors/etcd-error.ts';
 import { closedError } from '../errors/local-errors.ts';
 import type { Lease, LeaseEvents, Leases, TimeToLive } from './lease.ts';
-import type { LeaseHolder } from './lease-keeper.ts';
+import type { LeaseHolder, LeaseKeeper } from './lease-keeper.ts';
 
 /** The handle of a lease. */
 export class KeptLease extends EventEmitter<LeaseEvents> implements Lease, LeaseHolder {
   readonly id: bigint;
   readonly #leases: Leases;
-  readonly #stopRenewing: (holder: LeaseHolder) => void;
+  readonly #keeper: LeaseKeeper;
   readonly #ending = new AbortController();
   #ttlSeconds: number;
 
-  /** @param stopRenewing stops keeping the lease alive */
-  constructor(leases: Leases, id: bigint, ttlSeconds: number, stopRenewing: (holder: LeaseHolder) => void) {
+  constructor(leases: Leases, id: bigint, ttlSeconds: number, keeper: LeaseKeeper) {
     super();
     this.#leases = leases;
     this.id = id;
     this.#ttlSeconds = ttlSeconds;
-    this.#stopRenewing = stopRenewing;
+    this.#keeper = keeper;
+  }
+
+  /**
+   * Whether a lease is certain to be alive. Its signal may not have fired yet in a process that was blocked, so this
+   * asks the clock, and fires the signal if it is due.
+   */
+  static isAlive(lease: Lease): boolean {
+    if (#keeper in lease) lease.#keeper.loseIfLate(lease.id);
+    return !lease.signal.aborted;
   }
 
   get ttlSeconds(): number {
@@ -63,7 +71,7 @@ export class KeptLease extends EventEmitter<LeaseEvents> implements Lease, Lease
   }
 
   release(): void {
-    this.#stopRenewing(this);
+    this.#keeper.release(this.id, this);
     this.closed();
   }
 

@@ -1,9 +1,9 @@
-import { randomBytes } from 'node:crypto';
-import { backoffMs, isTransient, leaseTimes } from '@quorate/client-core';
+import { backoffMs, isTransient, leaseTimes, type RandomSource, type TimerClock } from '@quorate/client-core';
 import { ResponseHeader, services } from '@quorate/protocol';
 import type { CallOptions } from '../connection/call-options.ts';
 import { readMessages } from '../connection/read-messages.ts';
 import { sleep } from '../connection/sleep.ts';
+import { withinTimeLimit } from '../connection/time-limit.ts';
 import type { Transport } from '../connection/transport.ts';
 import { EtcdError, isEtcdError } from '../errors/etcd-error.ts';
 import { describeValue, invalidArgument } from '../errors/local-errors.ts';
@@ -20,10 +20,12 @@ const keepAliveTimeoutMsDefault = 10_000;
 /** Manages leases on the cluster. */
 export class LeaseClient implements Leases {
   readonly #transport: Transport;
+  readonly #clock: TimerClock;
   readonly #keeper: LeaseKeeper;
 
   constructor(transport: Transport) {
     this.#transport = transport;
+    this.#clock = transport.runtime.clock;
     this.#keeper = new LeaseKeeper(transport);
   }
 
@@ -31,36 +33,42 @@ export class LeaseClient implements Leases {
     if (!Number.isSafeInteger(ttlSeconds)) {
       throw invalidArgument(`ttlSeconds must be a whole number, got ${describeValue(ttlSeconds)}`);
     }
+    return await withinTimeLimit(this.#clock, 'granting a lease', options, (limited) =>
+      this.#obtain(ttlSeconds, limited),
+    );
+  }
+
+  async #obtain(ttlSeconds: number, options: GrantOptions): Promise<Lease> {
     // Choosing the id here means that a retry finds the lease of the first attempt, instead of leaving an orphan
     // behind.
-    const id = options.id ?? randomLeaseId();
+    const id = options.id ?? randomLeaseId(this.#transport.runtime.random);
     const idempotent = options.idempotent ?? options.id === undefined;
-    const sentMs = performance.now();
+    const sentMs = this.#clock.monotonicMs();
     const granted = await this.#grant(id, ttlSeconds, { ...options, idempotent });
     const keepAlive = options.keepAlive ?? true;
     // After a long wait for a connection, only a renewal tells how much time the lease has left.
-    const isLate = keepAlive && performance.now() >= leaseTimes(sentMs, granted).lostMs;
+    const isLate = keepAlive && this.#clock.monotonicMs() >= leaseTimes(sentMs, granted).lostMs;
     const renewed = isLate ? await this.adopt(id, options).catch(() => undefined) : undefined;
     return renewed ?? this.#handle(id, granted, sentMs, keepAlive);
   }
 
   async adopt(id: bigint, options: CallOptions = {}): Promise<Lease> {
-    const sentMs = performance.now();
+    const sentMs = this.#clock.monotonicMs();
     return this.#handle(id, await this.keepAliveOnce(id, options), sentMs, true);
   }
 
   async keepAliveOnce(lease: LeaseLike, options: CallOptions = {}): Promise<number> {
     const id = leaseIdOf(lease);
     const timeoutMs = options.timeoutMs ?? keepAliveTimeoutMsDefault;
-    const startMs = performance.now();
+    const startMs = this.#clock.monotonicMs();
+    const remainingMs = () => timeoutMs - (this.#clock.monotonicMs() - startMs);
     for (let attempts = 1; ; attempts++) {
-      const remainingMs = timeoutMs - (performance.now() - startMs);
       try {
-        return await this.#keepAliveOnce(id, { requireLeader: true, ...options, timeoutMs: remainingMs });
+        return await this.#keepAliveOnce(id, { requireLeader: true, ...options, timeoutMs: remainingMs() });
       } catch (error) {
-        const pauseMs = backoffMs(attempts);
-        if (!isEtcdError(error) || !isTransient(error.code) || remainingMs <= pauseMs) throw error;
-        await sleep(pauseMs, options.signal);
+        const pauseMs = backoffMs(attempts, this.#transport.runtime.random);
+        if (!isEtcdError(error) || !isTransient(error.code) || remainingMs() <= pauseMs) throw error;
+        await sleep(this.#clock, pauseMs, options.signal);
       }
     }
   }
@@ -94,7 +102,7 @@ export class LeaseClient implements Leases {
     return leases.map(({ id }) => id);
   }
 
-  async #grant(id: bigint, ttl: number, options: CallOptions): Promise<number> {
+  async #grant(id: bigint, ttl: number, options: GrantOptions): Promise<number> {
     try {
       return (await this.#transport.unary(rpcs.LeaseGrant, { id, ttl }, 'write', options)).ttl;
     } catch (error) {
@@ -102,7 +110,7 @@ export class LeaseClient implements Leases {
       if (isEtcdError(error) && error.code === 'lease-exists' && error.mayHaveExecuted)
         return await this.keepAliveOnce(id, options);
       // Nobody else knows the id, so a lease that was granted after all would be orphaned. Revoke it.
-      if (isEtcdError(error) && error.mayHaveExecuted && !this.#transport.closed.aborted) {
+      if (isEtcdError(error) && error.mayHaveExecuted && options.id === undefined && !this.#transport.closed.aborted) {
         void this.revoke(id, { timeoutMs: keepAliveTimeoutMsDefault }).catch(() => undefined);
       }
       throw error;
@@ -120,13 +128,13 @@ export class LeaseClient implements Leases {
   }
 
   #handle(id: bigint, ttlSeconds: number, sentMs: number, keepAlive: boolean): Lease {
-    const lease = new KeptLease(this, id, ttlSeconds, (holder) => this.#keeper.release(id, holder));
+    const lease = new KeptLease(this, id, ttlSeconds, this.#keeper);
     if (keepAlive) this.#keeper.keep(id, ttlSeconds, sentMs, lease);
     return lease;
   }
 }
 
 /** A random lease id. etcd requires a positive number. */
-function randomLeaseId(): bigint {
-  return (randomBytes(8).readBigUInt64BE() >> 1n) | 1n;
+function randomLeaseId(random: RandomSource): bigint {
+  return (Buffer.from(random.bytes(8)).readBigUInt64BE() >> 1n) | 1n;
 }

@@ -1,4 +1,4 @@
-import { backoffMs, leaseTimes, setTimer, type Timer } from '@quorate/client-core';
+import { backoffMs, leaseTimes, type Timer, type TimerClock } from '@quorate/client-core';
 import { type LeaseKeepAliveRequest, type LeaseKeepAliveResponse, services } from '@quorate/protocol';
 import type { StreamCall } from '../connection/stream-call.ts';
 import type { Transport } from '../connection/transport.ts';
@@ -23,6 +23,8 @@ export interface LeaseHolder {
   closed(): void;
 }
 
+type KeepAliveStream = StreamCall<LeaseKeepAliveRequest, LeaseKeepAliveResponse>;
+
 interface KeptLease {
   readonly id: bigint;
   /** There are several if a lease was adopted more than once. */
@@ -37,15 +39,19 @@ interface KeptLease {
 /** Keeps a client's leases alive over a single stream. All times are milliseconds of the monotonic clock. */
 export class LeaseKeeper {
   readonly #transport: Transport;
+  readonly #clock: TimerClock;
   readonly #leases = new Map<bigint, KeptLease>();
-  #stream: StreamCall<LeaseKeepAliveRequest, LeaseKeepAliveResponse> | undefined;
+  #stream: KeepAliveStream | undefined;
   #opening: AbortController | undefined;
   #failures = 0;
   #notBeforeMs = 0;
   #timer: Timer | undefined;
+  /** When the timer fires. */
+  #tickMs = Number.POSITIVE_INFINITY;
 
   constructor(transport: Transport) {
     this.#transport = transport;
+    this.#clock = transport.runtime.clock;
     transport.closed.addEventListener('abort', () => {
       const holders = [...this.#leases.values()].flatMap((lease) => [...lease.holders]);
       this.#leases.clear();
@@ -56,16 +62,17 @@ export class LeaseKeeper {
 
   /** Keeps a lease alive that was granted or renewed by a request sent at `sentMs`. */
   keep(id: bigint, ttlSeconds: number, sentMs: number, holder: LeaseHolder): void {
-    const holders = (this.#leases.get(id)?.holders ?? new Set()).add(holder);
-    const lease: KeptLease = {
-      id,
-      holders,
-      ttlMs: ttlSeconds * 1_000,
-      ...leaseTimes(sentMs, ttlSeconds),
-      sentMs: undefined,
-    };
+    if (this.#transport.closed.aborted) {
+      holder.closed();
+      return;
+    }
+    const ttlMs = ttlSeconds * 1_000;
+    const times = leaseTimes(sentMs, ttlSeconds);
+    const lease = this.#leases.get(id) ?? { id, holders: new Set(), ttlMs, ...times, sentMs: undefined };
+    Object.assign(lease, { ttlMs }, times);
+    lease.holders.add(holder);
     this.#leases.set(id, lease);
-    this.#schedule();
+    this.#scheduleFor(lease);
   }
 
   /** Stops keeping the lease alive for this holder. It expires if there is no other. */
@@ -76,12 +83,19 @@ export class LeaseKeeper {
     if (this.#leases.size === 0) this.#rest();
   }
 
+  /** Reports the loss of a lease whose time is up, without waiting for the timer. */
+  loseIfLate(id: bigint): void {
+    const lease = this.#leases.get(id);
+    if (lease !== undefined && this.#clock.monotonicMs() >= lease.lostMs) this.#lose(lease, notRenewed(lease));
+  }
+
   #tick(): void {
-    const nowMs = performance.now();
+    this.#stopTimer();
+    const nowMs = this.#clock.monotonicMs();
     const due: KeptLease[] = [];
     let isStuck = false;
     for (const lease of this.#leases.values()) {
-      if (nowMs >= lease.lostMs) this.#lose(lease, `was not renewed within its time to live of ${lease.ttlMs} ms`);
+      if (nowMs >= lease.lostMs) this.#lose(lease, notRenewed(lease));
       else if (lease.sentMs === undefined && nowMs >= lease.dueMs) due.push(lease);
       else if (lease.sentMs !== undefined && nowMs >= answerDueMs(lease)) isStuck = true;
     }
@@ -112,6 +126,7 @@ export class LeaseKeeper {
   async #open(): Promise<void> {
     const opening = new AbortController();
     this.#opening = opening;
+    let opened: KeepAliveStream | undefined;
     try {
       const stream = await this.#transport.stream(
         method,
@@ -122,10 +137,13 @@ export class LeaseKeeper {
             this.#answered(response);
           },
           end: () => {
-            if (this.#stream === stream) this.#broke();
+            if (this.#opening === opening || (opened !== undefined && this.#stream === opened)) this.#broke();
           },
         },
       );
+      // The last lease was released meanwhile, which has cancelled the stream.
+      if (this.#opening !== opening) return;
+      opened = stream;
       this.#stream = stream;
       stream.read();
       this.#opening = undefined;
@@ -143,12 +161,14 @@ export class LeaseKeeper {
       this.#lose(lease, 'has expired or was revoked');
       return;
     }
-    const sentMs = lease.sentMs ?? performance.now();
+    const { sentMs } = lease;
+    // It responds to a request from before the lease was released and adopted again.
+    if (sentMs === undefined) return;
     lease.sentMs = undefined;
     lease.ttlMs = ttl * 1_000;
     Object.assign(lease, leaseTimes(sentMs, ttl));
     for (const holder of lease.holders) holder.alive(ttl);
-    this.#schedule();
+    this.#scheduleFor(lease);
   }
 
   /** Resends unanswered requests on the next stream. */
@@ -156,7 +176,7 @@ export class LeaseKeeper {
     this.#stream = undefined;
     this.#opening = undefined;
     this.#failures++;
-    this.#notBeforeMs = performance.now() + backoffMs(this.#failures);
+    this.#notBeforeMs = this.#clock.monotonicMs() + backoffMs(this.#failures, this.#transport.runtime.random);
     for (const lease of this.#leases.values()) {
       if (lease.sentMs !== undefined) lease.dueMs = Math.min(lease.dueMs, this.#notBeforeMs);
       lease.sentMs = undefined;
@@ -172,12 +192,29 @@ export class LeaseKeeper {
   }
 
   #schedule(): void {
-    this.#timer?.cancel();
-    this.#timer = undefined;
     let nextMs = Number.POSITIVE_INFINITY;
     for (const lease of this.#leases.values()) nextMs = Math.min(nextMs, lease.lostMs, this.#nextStepMs(lease));
-    if (nextMs === Number.POSITIVE_INFINITY) return;
-    this.#timer = setTimer(Math.max(tickMsMin, nextMs - performance.now()), () => this.#tick());
+    this.#tickBy(nextMs);
+  }
+
+  #scheduleFor(lease: KeptLease): void {
+    if (this.#leases.has(lease.id)) this.#tickBy(Math.min(lease.lostMs, this.#nextStepMs(lease)));
+  }
+
+  /** Only ever brings the timer forward, so that nothing can postpone a renewal. */
+  #tickBy(dueMs: number): void {
+    const nowMs = this.#clock.monotonicMs();
+    const tickMs = Math.max(dueMs, nowMs + tickMsMin);
+    if (tickMs >= this.#tickMs) return;
+    this.#timer?.cancel();
+    this.#tickMs = tickMs;
+    this.#timer = this.#clock.setTimer(tickMs - nowMs, () => this.#tick());
+  }
+
+  #stopTimer(): void {
+    this.#timer?.cancel();
+    this.#timer = undefined;
+    this.#tickMs = Number.POSITIVE_INFINITY;
   }
 
   #nextStepMs(lease: KeptLease): number {
@@ -189,14 +226,17 @@ export class LeaseKeeper {
 
   /** There is nothing left to keep alive, so close the stream. */
   #rest(): void {
-    this.#timer?.cancel();
-    this.#timer = undefined;
+    this.#stopTimer();
     this.#opening?.abort();
     this.#opening = undefined;
     const stream = this.#stream;
     this.#stream = undefined;
     stream?.cancel();
   }
+}
+
+function notRenewed({ ttlMs }: KeptLease): string {
+  return `was not renewed within its time to live of ${ttlMs} ms`;
 }
 
 function answerDueMs({ sentMs = 0, ttlMs }: KeptLease): number {

@@ -1,32 +1,43 @@
-import { LeasedKeys, onlyReads } from '@quorate/client-core';
+import { LeasedKeys, onlyReads, type TimerClock } from '@quorate/client-core';
 import { RangeResponse } from '@quorate/protocol';
 import type { CallOptions } from '../connection/call-options.ts';
+import { unlessAborted, withinTimeLimit } from '../connection/time-limit.ts';
 import { EtcdError } from '../errors/etcd-error.ts';
 import type { BytesLike } from '../kv/bytes.ts';
 import { prefix } from '../kv/key-range.ts';
 import { createKv } from '../kv/kv.ts';
 import type { KvCalls } from '../kv/kv-calls.ts';
+import { KeptLease } from '../lease/kept-lease.ts';
 import { keySpace } from '../namespace/key-space.ts';
 import { createSession, type Session, type SessionOptions } from '../session/session.ts';
 import type { Store } from '../store.ts';
+import { contextOf } from '../store-context.ts';
 import type { Leasing } from './leasing.ts';
 
 /** Maximum bytes of the values that a view keeps in memory. */
 const heldBytesMax = 128 * 1024 * 1024;
 
 /** Begins a leasing view on a store, which says under `start` what it holds. */
-export async function createLeasing(
+export function createLeasing(
   store: Store,
   calls: KvCalls,
   start: BytesLike,
   options: SessionOptions,
 ): Promise<Leasing> {
+  const { clock } = contextOf(store);
+  return withinTimeLimit(clock, 'starting to lease keys', options, (limited) => begin(store, calls, start, limited));
+}
+
+async function begin(store: Store, calls: KvCalls, start: BytesLike, options: SessionOptions): Promise<Leasing> {
+  const { clock } = contextOf(store);
+  const owners = keySpace(start);
   const session = await createSession(store.leases, options);
   const giveUp = () => void session.close().catch(() => undefined);
   const leased = new LeasedKeys<CallOptions>({
-    owners: keySpace(start),
+    owners,
+    clock,
     bytesMax: heldBytesMax,
-    lease: () => (session.signal.aborted ? undefined : session.lease.id),
+    lease: () => (KeptLease.isAlive(session.lease) ? session.lease.id : undefined),
     range: (request, options) => calls.range(request, options),
     txn: (request, options) => calls.txn(request, options),
     repeatableTxn: (request, options) => calls.txn(request, { ...options, idempotent: true }),
@@ -34,9 +45,12 @@ export async function createLeasing(
     failure,
   });
   session.signal.addEventListener('abort', () => leased.clear());
-  await listen(leased, store, start, session, giveUp);
+  await unlessAborted(listen(leased, store, start, session, giveUp), options.signal).catch((error: unknown) => {
+    giveUp();
+    throw error;
+  });
   return {
-    kv: createKv(leasingKv(calls, leased)),
+    kv: createKv(leasingKv(calls, leased, clock)),
     get size() {
       return leased.size;
     },
@@ -55,24 +69,29 @@ async function listen(
 ): Promise<void> {
   const watcher = store.watch(prefix(start), { signal });
   watcher.on('put', ({ kv }) => leased.ownerPut(kv));
-  watcher.on('delete', ({ key }) => leased.writes.ownerDeleted(key));
+  watcher.on('delete', ({ key, revision }) => leased.ownerDeleted(key, revision));
   // Without the watch, no requests arrive, so no keys may be held.
   watcher.on('error', giveUp);
   await watcher.created;
 }
 
 /** Calls that answer reads of single keys from memory while they are held. */
-function leasingKv(inner: KvCalls, leased: LeasedKeys<CallOptions>): KvCalls {
+function leasingKv(inner: KvCalls, leased: LeasedKeys<CallOptions>, clock: TimerClock): KvCalls {
   const { writes } = leased;
+  /** A write waits for the owners of its keys. */
+  const write = <Response>(options: CallOptions, send: (options: CallOptions) => Promise<Response>) =>
+    withinTimeLimit(clock, 'a write of leased keys', options, send);
   return {
     range: async (request, options) => {
       const answer = options.endpoint === undefined ? await leased.read(request, options) : undefined;
-      return answer === undefined ? inner.range(request, options) : RangeResponse.decode(answer);
+      // The caller gets views into a copy, which it may change.
+      return answer === undefined ? inner.range(request, options) : RangeResponse.decode(new Uint8Array(answer));
     },
     rangeStream: (request, options) => inner.rangeStream(request, options),
-    put: (request, options) => writes.put(request, options),
-    deleteRange: (request, options) => writes.deleteRange(request, options),
-    txn: (request, options) => (onlyReads(request) ? inner.txn(request, options) : writes.txn(request, options)),
+    put: (request, options) => write(options, (limited) => writes.put(request, limited)),
+    deleteRange: (request, options) => write(options, (limited) => writes.deleteRange(request, limited)),
+    txn: (request, options) =>
+      onlyReads(request) ? inner.txn(request, options) : write(options, (limited) => writes.txn(request, limited)),
     compact: (request, options) => inner.compact(request, options),
   };
 }

@@ -44,7 +44,7 @@ export interface Mutex {
   readonly name: Uint8Array;
   /** Waits in the queue for the lock. Rejects with `lease-lost`, `aborted` or `timeout`. */
   acquire(options?: LockOptions): Promise<HeldLock>;
-  /** Acquires the lock if it is free; otherwise resolves with `undefined`. */
+  /** Acquires the lock if it is free. Otherwise resolves with `undefined`, also if the same session holds it. */
   tryAcquire(options?: LockOptions): Promise<HeldLock | undefined>;
   /**
    * Runs `work` while holding the lock, and returns its result or throws its error. If the lock cannot be released

@@ -1,7 +1,8 @@
-import { AlarmAction, type AlarmMember, AlarmType, ServingStatus, services } from '@quorate/protocol';
+import { AlarmAction, type AlarmMember, AlarmType, DowngradeAction, ServingStatus, services } from '@quorate/protocol';
 import type { CallOptions } from '../connection/call-options.ts';
 import { readMessages } from '../connection/read-messages.ts';
 import type { Transport } from '../connection/transport.ts';
+import { checkEnum } from '../errors/local-errors.ts';
 import { headerOf } from '../kv/results.ts';
 import type { Maintenance, SnapshotChunk } from './maintenance.ts';
 
@@ -13,6 +14,7 @@ export function createMaintenance(transport: Transport): Maintenance {
     status: (options) => transport.unary(rpcs.Status, {}, 'read', options),
     alarms: (options) => activeAlarms(transport, options),
     disarm: async (alarm, options = {}) => {
+      if (alarm !== undefined) checkEnum('AlarmType', AlarmType, alarm.alarm);
       // The server only clears one alarm per request.
       const wanted = alarm === undefined ? await activeAlarms(transport, options) : [alarm];
       const ended: AlarmMember[] = [];
@@ -32,6 +34,7 @@ export function createMaintenance(transport: Transport): Maintenance {
     },
     snapshot: (options = {}) => snapshotChunks(transport, options),
     downgrade: async (action, version, options) => {
+      checkEnum('DowngradeAction', DowngradeAction, action);
       const response = await transport.unary(rpcs.Downgrade, { action, version }, 'write', options);
       return { version: response.version, header: headerOf(response) };
     },

@@ -19,6 +19,7 @@ export function namespacedWatch(inner: WatchCalls, prefix: BytesLike): WatchCall
         },
         canceled: (error) => listener.canceled(error),
         interrupted: (error) => listener.interrupted(error),
+        displaced: () => listener.displaced(),
       }),
   };
 }

@@ -3,11 +3,13 @@ import { backoffMs } from '@quorate/client-core';
 import type { CallOptions } from '../connection/call-options.ts';
 import { releaseAtEndOfScope } from '../connection/end-of-scope.ts';
 import { sleep } from '../connection/sleep.ts';
+import { withinTimeLimit } from '../connection/time-limit.ts';
 import { isEtcdError } from '../errors/etcd-error.ts';
 import { type BytesLike, text, toBytes } from '../kv/bytes.ts';
 import type { Lease } from '../lease/lease.ts';
 import { guardPlace } from '../session/place-in-queue.ts';
 import type { Store } from '../store.ts';
+import { contextOf } from '../store-context.ts';
 
 /** Long enough for the election of a leader, short enough that callers soon stop using a service that has died. */
 const ttlSecondsDefault = 10;
@@ -65,7 +67,7 @@ export async function register(
 ): Promise<Registration> {
   const { ttlSeconds = ttlSecondsDefault, ...callOptions } = options;
   const registration = new KeptRegistration(store, toBytes(key, 'a key'), toBytes(value, 'a value'), ttlSeconds);
-  await registration.start(callOptions);
+  await withinTimeLimit(contextOf(store).clock, 'registering', callOptions, (limited) => registration.start(limited));
   return registration;
 }
 
@@ -155,9 +157,10 @@ class KeptRegistration extends EventEmitter<RegistrationEvents> implements Regis
   /** Retries every error, because a full database or a missing permission can be fixed too. */
   async #restore(): Promise<Written | undefined> {
     const { signal } = this.#closing;
+    const { clock, random } = contextOf(this.#store);
     for (let attempts = 1; ; attempts++) {
       try {
-        await sleep(backoffMs(attempts), signal);
+        await sleep(clock, backoffMs(attempts, random), signal);
         return await this.#write({ signal });
       } catch (error) {
         if (this.#isEndedBy(error)) return undefined;

@@ -1,13 +1,25 @@
-import { setTimer } from '@quorate/client-core';
+import { pause } from '@quorate/client-core';
 import type { CallOptions } from '../connection/call-options.ts';
 import { releaseAtEndOfScope } from '../connection/end-of-scope.ts';
-import { isEtcdError, LeaseLostError } from '../errors/etcd-error.ts';
-import { abortedError, closedError, timeoutError } from '../errors/local-errors.ts';
+import { withinTimeLimit } from '../connection/time-limit.ts';
+import { LeaseLostError } from '../errors/etcd-error.ts';
+import { closedError } from '../errors/local-errors.ts';
 import { type BytesLike, text } from '../kv/bytes.ts';
+import { compare } from '../kv/compare.ts';
+import { keep } from '../kv/kv-options.ts';
+import { op } from '../kv/op.ts';
+import { KeptLease } from '../lease/kept-lease.ts';
 import type { Store } from '../store.ts';
-import { localTurn } from './local-queue.ts';
-import { guardPlace, leavePlace, type QueuePosition, takePlace, waitForTurn } from './place-in-queue.ts';
+import { contextOf } from '../store-context.ts';
+import { guardPlace, type QueuePosition, waitForTurn } from './place-in-queue.ts';
 import { createSession, type Session, type SessionOptions } from './session.ts';
+import { SessionKey } from './session-key.ts';
+
+/**
+ * How long a caller that does not get to the head waits for its place to be given up, in milliseconds. That is enough
+ * for a cluster that responds. With any other, it goes on in the background.
+ */
+const giveUpMsMax = 500;
 
 /** Options for getting to the head of a queue. */
 export interface HoldOptions extends SessionOptions {
@@ -19,9 +31,9 @@ export interface HeldPlace {
   readonly place: QueuePosition;
   /** Fires when the place is lost, with a `LeaseLostError`, or given up. */
   readonly signal: AbortSignal;
-  /** Gives up the place. Also ends the session if it was created for this place. */
+  /** Gives up the place. Also ends the session if it was created for this place. If this fails, it goes on trying. */
   leave(options?: CallOptions): Promise<void>;
-  /** Like `leave`, for the end of a block: never rejects, and goes on trying if the session lives on. */
+  /** Like `leave`, for the end of a block: never rejects. */
   leaveAtEndOfScope(): Promise<void>;
 }
 
@@ -31,91 +43,97 @@ export interface HeldPlace {
  * @param onlyIfFree resolves with `undefined` instead of waiting if someone else is ahead
  * @throws {EtcdError} `lease-lost`, `aborted`, `timeout`
  */
-export async function holdPlace(
+export function holdPlace(
   store: Store,
   name: Uint8Array,
   value: BytesLike,
   options: HoldOptions,
   onlyIfFree = false,
 ): Promise<HeldPlace | undefined> {
-  const what = `waiting for ${text(name)}`;
-  const { ttlSeconds, timeoutMs = Number.POSITIVE_INFINITY, signal } = options;
-  const timeout = new AbortController();
-  const timer = Number.isFinite(timeoutMs)
-    ? setTimer(timeoutMs, () => timeout.abort(timeoutError(what, timeoutMs, false)))
-    : undefined;
-  const outside = signal === undefined ? timeout.signal : AbortSignal.any([signal, timeout.signal]);
-  try {
-    const session = options.session ?? (await createSession(store.leases, { ttlSeconds, signal: outside }));
-    const stop = AbortSignal.any([outside, session.signal]);
-    try {
-      return await holdIn(store, name, value, session, options.session === undefined, onlyIfFree, stop);
-    } catch (error) {
-      throw stop.aborted ? reasonOf(stop, what) : error;
-    }
-  } catch (error) {
-    throw outside.aborted ? reasonOf(outside, what) : error;
-  } finally {
-    timer?.cancel();
-  }
+  const hold = async ({ ttlSeconds, signal }: HoldOptions) => {
+    const session =
+      options.session ??
+      (await createSession(store.leases, { ttlSeconds, signal }).catch((error: unknown) => {
+        throw signal?.aborted ? signal.reason : error;
+      }));
+    const candidate = { store, name, session, ownsSession: options.session === undefined };
+    const stop = signal === undefined ? session.signal : AbortSignal.any([signal, session.signal]);
+    return await holdIn(candidate, value, onlyIfFree, stop);
+  };
+  return withinTimeLimit(contextOf(store).clock, `waiting for ${text(name)}`, options, hold, 0);
+}
+
+interface Candidate {
+  readonly store: Store;
+  readonly name: Uint8Array;
+  readonly session: Session;
+  /** Whether the session was created for this place. */
+  readonly ownsSession: boolean;
 }
 
 async function holdIn(
-  store: Store,
-  name: Uint8Array,
+  candidate: Candidate,
   value: BytesLike,
-  session: Session,
-  ownsSession: boolean,
   onlyIfFree: boolean,
   signal: AbortSignal,
 ): Promise<HeldPlace | undefined> {
-  const endTurn = await localTurn(session, name, signal);
-  let place: QueuePosition | undefined;
-  const giveUp = async () => {
-    try {
-      if (ownsSession) await session.close();
-      else await takeBack(store, name, value, session, place);
-    } finally {
-      endTurn();
-    }
-  };
-  try {
-    place = await takePlace(store, name, value, session, { signal });
-    const isFirst = place.first === undefined || place.first.createRevision >= place.revision;
-    if (!isFirst && onlyIfFree) {
-      await giveUp();
-      return undefined;
-    }
-    if (!isFirst) await waitForTurn(store, name, place, session, { signal });
-  } catch (error) {
-    // If this fails, the lease expires and frees the place. The caller should see why the wait ended.
-    await giveUp().catch(() => undefined);
-    throw error;
+  const { store, name, session, ownsSession } = candidate;
+  if (signal.aborted) {
+    const { reason } = signal;
+    if (ownsSession) await giveUp(candidate, undefined);
+    throw reason;
   }
-  return held(store, name, place, session, ownsSession, endTurn);
+  const key = SessionKey.of(store, name, session);
+  if (!onlyIfFree) await key.turns.enter(signal);
+  else if (!key.turns.tryEnter()) return undefined;
+  try {
+    const place = await key.take(store, name, value, { signal });
+    const isFirst = place.first === undefined || place.first.createRevision >= place.revision;
+    if (isFirst || !onlyIfFree) {
+      // The key is from an earlier request, which may have had another value.
+      if (!place.isFresh) await rewrite(store, place, value, signal);
+      if (!isFirst) await waitForTurn(store, name, place, session, signal);
+      if (!KeptLease.isAlive(session.lease)) throw session.signal.reason;
+      return held(candidate, key, place);
+    }
+  } catch (error) {
+    // Giving up may end the session, which is not the reason.
+    const reason = signal.aborted ? signal.reason : error;
+    await giveUp(candidate, key);
+    throw reason;
+  }
+  await giveUp(candidate, key);
+  return undefined;
 }
 
-/** The place may have been taken even though no response arrived. Find it, then leave it. */
-async function takeBack(
-  store: Store,
-  name: Uint8Array,
-  value: BytesLike,
-  session: Session,
-  place: QueuePosition | undefined,
-): Promise<void> {
-  if (session.signal.aborted) return;
-  await leavePlace(store, place ?? (await takePlace(store, name, value, session, {})), session);
+async function rewrite(store: Store, place: QueuePosition, value: BytesLike, signal: AbortSignal): Promise<void> {
+  const { key, revision } = place;
+  const isOwn = compare.createRevision(key, '=', revision);
+  await store.kv
+    .txn()
+    .if(isOwn)
+    .do(op.put(key, value, { lease: keep }))
+    .commit({ signal, idempotent: true });
 }
 
-function held(
-  store: Store,
-  name: Uint8Array,
-  place: QueuePosition,
-  session: Session,
-  ownsSession: boolean,
-  endTurn: () => void,
-): HeldPlace {
+async function giveUp({ store, session, ownsSession }: Candidate, key: SessionKey | undefined): Promise<void> {
+  const done = new AbortController();
+  // If the session cannot be closed, its lease expires and frees the place.
+  const leaving = ownsSession ? session.close() : key?.lookForLateKey(session.signal);
+  void Promise.resolve(leaving)
+    .catch(() => undefined)
+    .then(() => key?.endTurn())
+    .then(() => done.abort());
+  await pause(giveUpMsMax, done.signal, contextOf(store).clock);
+}
+
+function held({ store, name, session, ownsSession }: Candidate, key: SessionKey, place: QueuePosition): HeldPlace {
   const ending = new AbortController();
+  let hasTurn = true;
+  const endTurn = () => {
+    if (hasTurn) void key.endTurn();
+    hasTurn = false;
+  };
   const end = (reason: unknown) => {
     session.signal.removeEventListener('abort', onSessionEnd);
     ending.abort(reason);
@@ -125,36 +143,23 @@ function held(
     endTurn();
   };
   session.signal.addEventListener('abort', onSessionEnd);
-  if (session.signal.aborted) onSessionEnd();
   void guardPlace(store, place, ending.signal).then((isGone) => {
     if (!isGone || ending.signal.aborted) return;
     end(new LeaseLostError(session.lease.id, `${text(name)}: somebody deleted the key ${text(place.key)}`));
     endTurn();
   });
-  const leave = async (options: CallOptions) => {
+  const leave = async (options: CallOptions = {}) => {
     end(closedError(text(name), false));
-    if (ownsSession) await session.close(options);
-    else await leavePlace(store, place, session, options);
+    try {
+      await (ownsSession ? session.close(options) : key.remove(place.revision, options));
+    } finally {
+      endTurn();
+    }
   };
   return {
     place,
     signal: ending.signal,
-    leave: async (options = {}) => {
-      try {
-        await leave(options);
-      } finally {
-        endTurn();
-      }
-    },
-    leaveAtEndOfScope: async () => {
-      const isReleased = await releaseAtEndOfScope(text(name), leave);
-      // Nobody else can free a place whose session lives on, and until then it is not this session's turn again.
-      if (isReleased || ownsSession) endTurn();
-      else void leave({ timeoutMs: Number.POSITIVE_INFINITY, signal: session.signal }).then(endTurn, endTurn);
-    },
+    leave,
+    leaveAtEndOfScope: async () => void (await releaseAtEndOfScope(text(name), leave)),
   };
-}
-
-function reasonOf(signal: AbortSignal, what: string): unknown {
-  return isEtcdError(signal.reason) ? signal.reason : abortedError(what, signal, false);
 }

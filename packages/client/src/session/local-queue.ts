@@ -1,36 +1,43 @@
-import type { Session } from './session.ts';
+/** Lets callers in one process take turns, in the order in which they ask. */
+export class LocalQueue {
+  #isTaken = false;
+  readonly #waiting = new Set<() => void>();
 
-/** For each session and name, the promise of the last caller in the local queue. */
-const tails = new WeakMap<Session, Map<string, Promise<void>>>();
+  get isTaken(): boolean {
+    return this.#isTaken;
+  }
 
-/**
- * Waits until all earlier callers with the same session and name are done, and returns the function that ends this
- * caller's turn. A session has only one key per name. Without this queue, two callers that want the same lock would
- * both find that the session holds it.
- */
-export async function localTurn(session: Session, name: Uint8Array, signal: AbortSignal): Promise<() => void> {
-  const queues = tails.get(session) ?? new Map<string, Promise<void>>();
-  tails.set(session, queues);
-  const id = Buffer.from(name).toString('latin1');
-  const before = queues.get(id) ?? Promise.resolve();
-  const turn = Promise.withResolvers<void>();
-  const tail = before.then(() => turn.promise);
-  queues.set(id, tail);
-  const done = () => {
-    turn.resolve();
-    if (queues.get(id) === tail) queues.delete(id);
-  };
-  const aborted = Promise.withResolvers<never>();
-  const onAbort = () => aborted.reject(signal.reason);
-  signal.addEventListener('abort', onAbort);
-  try {
+  /** Takes the turn if nobody has it. */
+  tryEnter(): boolean {
+    if (this.#isTaken) return false;
+    this.#isTaken = true;
+    return true;
+  }
+
+  /** Waits for the turn, or rejects with the signal's reason. */
+  async enter(signal: AbortSignal): Promise<void> {
     signal.throwIfAborted();
-    await Promise.race([before, aborted.promise]);
-    return done;
-  } catch (error) {
-    done();
-    throw error;
-  } finally {
-    signal.removeEventListener('abort', onAbort);
+    if (this.tryEnter()) return;
+    await new Promise<void>((resolve, reject) => {
+      const wake = () => {
+        signal.removeEventListener('abort', onAbort);
+        resolve();
+      };
+      const onAbort = () => {
+        this.#waiting.delete(wake);
+        reject(signal.reason);
+      };
+      signal.addEventListener('abort', onAbort, { once: true });
+      this.#waiting.add(wake);
+    });
+  }
+
+  /** Passes the turn on. */
+  leave(): void {
+    const [next] = this.#waiting;
+    this.#isTaken = next !== undefined;
+    if (next === undefined) return;
+    this.#waiting.delete(next);
+    next();
   }
 }

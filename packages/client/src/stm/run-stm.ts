@@ -1,9 +1,12 @@
+import type { RandomSource, Runtime } from '@quorate/client-core';
 import { sleep } from '../connection/sleep.ts';
+import { withinTimeLimit } from '../connection/time-limit.ts';
 import { EtcdError, isEtcdError } from '../errors/etcd-error.ts';
+import { choose } from '../errors/local-errors.ts';
 import type { Kv } from '../kv/kv.ts';
 import { op } from '../kv/op.ts';
 import type { StmOptions, StmResult, StmWork } from './stm.ts';
-import { type Prefetched, StmAttempt } from './stm-attempt.ts';
+import { type Prefetched, readsOneRevision, StmAttempt } from './stm-attempt.ts';
 
 const attemptsMaxDefault = 1_000;
 
@@ -16,17 +19,27 @@ const eagerAttempts = 3;
 const pauseMsMax = 32;
 
 /** Runs a software transaction: repeats `work` until it commits without a conflict. */
-export async function runStm<T>(kv: Kv, work: StmWork<T>, options: StmOptions): Promise<StmResult<T>> {
+export function runStm<T>(runtime: Runtime, kv: Kv, work: StmWork<T>, options: StmOptions): Promise<StmResult<T>> {
+  return withinTimeLimit(runtime.clock, 'the transaction', options, (limited) => repeat(runtime, kv, work, limited));
+}
+
+async function repeat<T>(
+  { clock, random }: Runtime,
+  kv: Kv,
+  work: StmWork<T>,
+  options: StmOptions,
+): Promise<StmResult<T>> {
   const { isolation = 'serializable-snapshot', attemptsMax = attemptsMaxDefault, ...callOptions } = options;
+  const isSnapshot = choose('isolation', readsOneRevision, isolation);
   let prefetched: Prefetched | undefined;
   for (let attempts = 1; attempts <= attemptsMax; attempts++) {
-    if (attempts > eagerAttempts) await sleep(pauseMs(attempts - eagerAttempts), callOptions.signal);
+    if (attempts > eagerAttempts) await sleep(clock, pauseMs(attempts - eagerAttempts, random), callOptions.signal);
     const attempt = new StmAttempt(kv, isolation, callOptions, prefetched);
     prefetched = undefined;
     try {
       const value = await work(attempt);
       const reads = attempt.reads();
-      if (reads.header !== undefined && !attempt.writes && isolation.startsWith('serializable')) {
+      if (reads.header !== undefined && !attempt.writes && isSnapshot) {
         return { value, revision: reads.header.revision, header: reads.header };
       }
       const result = await kv
@@ -46,6 +59,6 @@ export async function runStm<T>(kv: Kv, work: StmWork<T>, options: StmOptions): 
   throw new EtcdError('conflict', { message, grpcCode: 10, mayHaveExecuted: false });
 }
 
-function pauseMs(conflicts: number): number {
-  return Math.random() * Math.min(2 ** conflicts, pauseMsMax);
+function pauseMs(conflicts: number, random: RandomSource): number {
+  return random.below(Math.min(2 ** conflicts, pauseMsMax) * 1_000) / 1_000;
 }

@@ -8,6 +8,14 @@ import { op } from '../kv/op.ts';
 import type { Op } from '../kv/txn-step.ts';
 import type { Isolation, StmTransaction } from './stm.ts';
 
+/** Whether all reads of a transaction are at the revision of its first. */
+export const readsOneRevision: Readonly<Record<Isolation, boolean>> = {
+  'serializable-snapshot': true,
+  serializable: true,
+  'repeatable-reads': false,
+  'read-committed': false,
+};
+
 /** The keys that the previous attempt read, with their state when it failed. */
 export interface Prefetched {
   readonly header: ResponseHeader;
@@ -37,6 +45,8 @@ export class StmAttempt implements StmTransaction {
   readonly #writes = new Map<string, Write>();
   /** Header of the first read. At isolation levels that require it, all other reads use the same revision. */
   #header: ResponseHeader | undefined;
+  /** The read that will fix that revision. Never rejects. */
+  #firstRead: Promise<unknown> | undefined;
 
   constructor(kv: Kv, isolation: Isolation, callOptions: CallOptions, prefetched: Prefetched | undefined) {
     this.#kv = kv;
@@ -106,17 +116,29 @@ export class StmAttempt implements StmTransaction {
 
   async #read(key: Uint8Array): Promise<KeyValue | undefined> {
     const id = keyId(key);
-    const known = this.#isolation === 'read-committed' ? undefined : (this.#reads.get(id) ?? this.#prefetched.get(id));
-    const read = known ?? { key, kv: await this.#fetch(key) };
+    const known = () =>
+      this.#isolation === 'read-committed' ? undefined : (this.#reads.get(id) ?? this.#prefetched.get(id));
+    const fetched = known() ?? { key, kv: await this.#fetch(key) };
+    // Concurrent reads of a key all return what the first response had, because only that is checked at the commit.
+    const read = known() ?? fetched;
     this.#reads.set(id, read);
     return read.kv;
   }
 
   async #fetch(key: Uint8Array): Promise<KeyValue | undefined> {
-    const isSnapshot = this.#isolation.startsWith('serializable');
+    const isSnapshot = readsOneRevision[this.#isolation];
+    while (this.#firstRead !== undefined) await this.#firstRead;
     const revision = isSnapshot ? this.#header?.revision : undefined;
-    const result = await this.#kv.range(key, { ...this.#callOptions, revision });
-    this.#header ??= result.header;
-    return result.kvs[0];
+    const reading = this.#kv.range(key, { ...this.#callOptions, revision }).then(({ header, kvs }) => {
+      this.#header ??= header;
+      return kvs[0];
+    });
+    if (isSnapshot && revision === undefined) {
+      const settle = () => {
+        this.#firstRead = undefined;
+      };
+      this.#firstRead = reading.then(settle, settle);
+    }
+    return await reading;
   }
 }

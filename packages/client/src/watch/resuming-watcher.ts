@@ -1,16 +1,17 @@
 import { EventEmitter } from 'node:events';
-import { backoffMs, isTransient, setTimer, type Timer, wantsToken } from '@quorate/client-core';
+import { backoffMs, isTransient, type Runtime, type Timer, wantsToken } from '@quorate/client-core';
 import {
   type Event,
   EventType,
   FilterType,
   KeyValue,
+  RangeRequest,
   type ResponseHeader,
   WatchCreateRequest,
 } from '@quorate/protocol';
 import { notice } from '../connection/call-events.ts';
 import { type EtcdError, isEtcdError } from '../errors/etcd-error.ts';
-import { abortedError, closedError, describeValue, invalidArgument } from '../errors/local-errors.ts';
+import { abortedError, choose, closedError, describeValue, invalidArgument } from '../errors/local-errors.ts';
 import { type KeySelector, toKeyRange } from '../kv/key-range.ts';
 import type { KvCalls } from '../kv/kv-calls.ts';
 import { BatchQueue } from './batch-queue.ts';
@@ -26,6 +27,14 @@ const bufferedEventsMaxDefault = 4096;
  * wrong.
  */
 const refusedTokensMax = 2;
+
+const skipFilters = { puts: FilterType.Noput, deletes: FilterType.Nodelete } as const;
+
+/** A progress request is repeated like a call that has failed this many times: after 100 ms, then less and less often. */
+const progressFailuresMin = 3;
+
+/** The read that explains a dropped progress request must not hold up the next one for longer, in milliseconds. */
+const progressReadMsMax = 2_000;
 
 /** A listener for any of these consumes the events. */
 const eventNames = ['event', 'put', 'delete', 'batch'] as const;
@@ -58,8 +67,14 @@ export class ResumingWatcher extends EventEmitter<WatcherEvents> implements Watc
     interrupted(error: EtcdError): void {
       this.#watcher.#onInterrupted(error);
     }
+
+    displaced(): void {
+      this.#watcher.#held = undefined;
+      this.#watcher.#connect();
+    }
   };
 
+  readonly #runtime: Runtime;
   readonly #calls: WatchCalls;
   readonly #kv: KvCalls;
   readonly #seen: SeenHistory;
@@ -81,6 +96,8 @@ export class ResumingWatcher extends EventEmitter<WatcherEvents> implements Watc
   #handle: WatchHandle | undefined;
   #state: 'connecting' | 'watching' | 'paused' | 'closed' = 'connecting';
   #retryTimer: Timer | undefined;
+  /** Runs while a progress request has no response. */
+  #progressTimer: Timer | undefined;
   #failures = 0;
   #refusedTokens = 0;
   /** The revision to resume from; 0 until known. */
@@ -88,15 +105,18 @@ export class ResumingWatcher extends EventEmitter<WatcherEvents> implements Watc
   /** Revision of the last event delivered. Nothing up to it is reported again. */
   #deliveredRevision = 0;
   #revision = 0;
+  /** The highest revision of an event or a progress response. */
+  #reportedRevision = 0;
   #isIterated = false;
 
-  constructor(calls: WatchCalls, kv: KvCalls, selector: KeySelector, options: ContinuingOptions) {
+  constructor(runtime: Runtime, calls: WatchCalls, kv: KvCalls, selector: KeySelector, options: ContinuingOptions) {
     super();
     const { key, rangeEnd } = toKeyRange(selector);
     const { skip, startRevision = 0 } = options;
     if (!Number.isSafeInteger(startRevision)) {
       throw invalidArgument(`startRevision must be a whole number, got ${describeValue(startRevision)}`);
     }
+    this.#runtime = runtime;
     this.#calls = calls;
     this.#kv = kv;
     this.#seen = options.seen ?? new SeenHistory();
@@ -105,7 +125,7 @@ export class ResumingWatcher extends EventEmitter<WatcherEvents> implements Watc
       rangeEnd,
       prevKv: options.prevKv ?? false,
       progressNotify: options.progressNotify ?? false,
-      filters: skip === undefined ? [] : [skip === 'puts' ? FilterType.Noput : FilterType.Nodelete],
+      filters: skip === undefined ? [] : [choose('skip', skipFilters, skip)],
       fragment: options.fragment ?? false,
     });
     this.#nextRevision = startRevision;
@@ -156,7 +176,7 @@ export class ResumingWatcher extends EventEmitter<WatcherEvents> implements Watc
     const asked = Promise.withResolvers<number>();
     if (this.#state === 'closed') asked.reject(closedError('the watch', false));
     else this.#progress.push(asked);
-    if (this.#state === 'watching') this.#handle?.requestProgress();
+    this.#requestProgress();
     return asked.promise;
   }
 
@@ -167,6 +187,35 @@ export class ResumingWatcher extends EventEmitter<WatcherEvents> implements Watc
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
+  }
+
+  #requestProgress(): void {
+    if (this.#state !== 'watching' || this.#progress.length === 0) return;
+    this.#handle?.requestProgress();
+    if (this.#progressTimer === undefined) this.#repeatProgressRequest(progressFailuresMin);
+  }
+
+  /** etcd drops the request while any watch on the stream is catching up or starts in the future. */
+  #repeatProgressRequest(failures: number): void {
+    const { clock, random } = this.#runtime;
+    const timer = clock.setTimer(backoffMs(failures, random), async () => {
+      const asked = this.#progress.length;
+      const request = RangeRequest.create({ key: this.#request.key, countOnly: true });
+      const read = this.#state === 'watching' ? this.#kv.range(request, { timeoutMs: progressReadMsMax }) : undefined;
+      const header = (await read?.catch(() => undefined))?.header;
+      if (timer !== this.#progressTimer) return;
+      this.#repeatProgressRequest(failures + 1);
+      if (this.#state !== 'watching' || this.#held !== undefined) return;
+      // If the store has not reached the next revision, nothing is outstanding for those who asked before the read.
+      if (header !== undefined && header.revision < this.#nextRevision) this.#onProgress(header, asked);
+      else this.#handle?.requestProgress(header?.revision);
+    });
+    this.#progressTimer = timer;
+  }
+
+  #stopProgressRequests(): void {
+    this.#progressTimer?.cancel();
+    this.#progressTimer = undefined;
   }
 
   #connect(): void {
@@ -210,7 +259,7 @@ export class ResumingWatcher extends EventEmitter<WatcherEvents> implements Watc
     this.#created?.resolve(this.#createdRevision);
     this.#created = undefined;
     this.emit('created', this.#nextRevision);
-    if (this.#progress.length > 0) this.#handle?.requestProgress();
+    this.#requestProgress();
   }
 
   #onEvents(received: readonly Event[], header: ResponseHeader): void {
@@ -231,15 +280,19 @@ export class ResumingWatcher extends EventEmitter<WatcherEvents> implements Watc
     this.#deliver({ events, revision: last.revision, header });
   }
 
-  #onProgress(header: ResponseHeader): void {
+  #onProgress(header: ResponseHeader, answered = this.#progress.length): void {
     this.#advance(header.revision);
-    for (const { resolve } of this.#progress.splice(0)) resolve(header.revision);
-    this.#deliver({ events: [], revision: header.revision, header });
+    // A member that lags reports an older revision.
+    const revision = this.#reportedRevision;
+    for (const { resolve } of this.#progress.splice(0, answered)) resolve(revision);
+    if (this.#progress.length === 0) this.#stopProgressRequests();
+    this.#deliver({ events: [], revision, header });
   }
 
   #advance(revision: number): void {
     this.#nextRevision = Math.max(this.#nextRevision, revision + 1);
     this.#revision = Math.max(this.#revision, revision);
+    this.#reportedRevision = Math.max(this.#reportedRevision, revision);
   }
 
   #onCanceled(error: EtcdError): void {
@@ -259,7 +312,8 @@ export class ResumingWatcher extends EventEmitter<WatcherEvents> implements Watc
       if (isTooLarge) this.#request = { ...this.#request, fragment: true };
       this.#state = 'connecting';
       this.#failures++;
-      this.#retryTimer = setTimer(backoffMs(this.#failures), () => this.#connect());
+      const { clock, random } = this.#runtime;
+      this.#retryTimer = clock.setTimer(backoffMs(this.#failures, random), () => this.#connect());
       notice({ type: 'watch-interrupted', nextRevision: this.#nextRevision, error });
       this.emit('interrupted', error);
     }
@@ -311,6 +365,7 @@ export class ResumingWatcher extends EventEmitter<WatcherEvents> implements Watc
     const hadStarted = this.#state === 'watching';
     this.#state = 'closed';
     this.#retryTimer?.cancel();
+    this.#stopProgressRequests();
     this.#handle?.cancel();
     this.#handle = undefined;
     this.#calls.closed.removeEventListener('abort', this.#onClose);

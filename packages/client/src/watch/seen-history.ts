@@ -102,6 +102,11 @@ export class SeenHistory {
   }
 }
 
+/** Whether a watch has failed because it cannot continue. Its reader has to start again from the current state. */
+export function isHistoryGone(error: unknown): boolean {
+  return isEtcdError(error) && (error.code === 'compacted' || error.code === 'history-changed');
+}
+
 function historyChanged(sign: string): EtcdError {
   return new EtcdError('history-changed', {
     message: `the cluster was started empty, restored or replaced: ${sign}. Read the keys again, and watch from there`,

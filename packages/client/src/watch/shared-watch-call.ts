@@ -20,6 +20,7 @@ const everyWatch = -1n;
 /** A watch on the stream, and the handle that its creator holds. */
 class Subscription implements WatchHandle {
   readonly listener: WatchListener;
+  readonly startRevision: number;
   /** Assigned by the server. */
   id: bigint | undefined;
   isCanceled = false;
@@ -27,13 +28,15 @@ class Subscription implements WatchHandle {
   fragments: Event[] | undefined = undefined;
   readonly #stream: SharedWatchCall;
 
-  constructor(stream: SharedWatchCall, listener: WatchListener) {
+  constructor(stream: SharedWatchCall, listener: WatchListener, startRevision: number) {
     this.#stream = stream;
+    this.startRevision = startRevision;
     this.listener = listener;
     this.id = undefined;
   }
 
-  requestProgress(): void {
+  requestProgress(storeRevision?: number): void {
+    if (storeRevision !== undefined) this.#stream.displaceAfter(storeRevision, this);
     this.#stream.requestProgress();
   }
 
@@ -53,6 +56,9 @@ export class SharedWatchCall {
   readonly #opening = new AbortController();
   #call: StreamCall<WatchRequest, WatchResponse> | undefined;
   #isOver = false;
+  #isDisplacing = false;
+  /** The highest revision in a response. */
+  #revision = 0;
 
   /** @param onEnd called when the stream accepts no more watches */
   constructor(transport: Transport, requireLeader: boolean, onEnd: () => void) {
@@ -66,9 +72,14 @@ export class SharedWatchCall {
     return this.#creating.length + this.#watches.size;
   }
 
+  /** Whether watches are being moved away, so that they must not be added again. */
+  get isDisplacing(): boolean {
+    return this.#isDisplacing;
+  }
+
   /** Adds a watch. */
   add(request: WatchCreateRequest, listener: WatchListener): WatchHandle {
-    const subscription = new Subscription(this, listener);
+    const subscription = new Subscription(this, listener, request.startRevision);
     this.#creating.push(subscription);
     this.#send({ case: 'createRequest', value: request });
     return subscription;
@@ -77,6 +88,21 @@ export class SharedWatchCall {
   /** Asks the server for an empty response once all events of all watches have been sent. */
   requestProgress(): void {
     this.#send({ case: 'progressRequest', value: {} });
+  }
+
+  /**
+   * Moves the watches that start after a revision to another stream. etcd drops all progress requests of a stream as
+   * long as one of its watches starts in the future.
+   */
+  displaceAfter(storeRevision: number, asking: Subscription): void {
+    const revision = Math.max(storeRevision, this.#revision);
+    this.#isDisplacing = true;
+    for (const subscription of [...this.#watches.values()]) {
+      if (subscription === asking || subscription.isCanceled || subscription.startRevision <= revision) continue;
+      this.cancel(subscription);
+      subscription.listener.displaced();
+    }
+    this.#isDisplacing = false;
   }
 
   /** Cancels a watch. Its listener hears nothing more. */
@@ -105,6 +131,7 @@ export class SharedWatchCall {
       this.#end(isEtcdError(error) ? error : undefined);
       return;
     }
+    if (this.#isOver) return;
     for (const request of this.#unsent.splice(0)) this.#call.write(request);
     this.#call.read();
   }
@@ -118,6 +145,8 @@ export class SharedWatchCall {
   #receive(response: WatchResponse): void {
     this.#call?.read();
     const header = response.header ?? ResponseHeader.create();
+    // etcd's proxy makes up the header of a created watch, with the revision that was asked for.
+    if (!response.created) this.#revision = Math.max(this.#revision, header.revision);
     if (response.created) {
       this.#created(response, header);
     } else if (response.watchId === everyWatch) {

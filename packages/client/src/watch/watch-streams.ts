@@ -26,7 +26,7 @@ export class WatchStreams implements WatchCalls {
   open(request: WatchCreateRequest, requireLeader: boolean, listener: WatchListener): WatchHandle {
     const streams = requireLeader ? this.#withLeader : this.#withoutLeader;
     for (const stream of streams) {
-      if (stream.size < watchesPerStreamMax) return stream.add(request, listener);
+      if (stream.size < watchesPerStreamMax && !stream.isDisplacing) return stream.add(request, listener);
     }
     const stream: SharedWatchCall = new SharedWatchCall(this.#transport, requireLeader, () => streams.delete(stream));
     streams.add(stream);
