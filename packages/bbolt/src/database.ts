@@ -14,8 +14,9 @@ import type { ReadTransaction, WriteTransaction } from './api/transaction.ts';
 import { type CopyOptions, type DatabaseCopy, openCopy } from './copy.ts';
 import { DatabaseError } from './database-error.ts';
 import { type DefragmentHost, defragment } from './defragment/defragment.ts';
-import { freeInSteps, RetiredFiles } from './defragment/retired-files.ts';
+import { RetiredFiles } from './defragment/retired-files.ts';
 import { pageSizeDefault } from './format/layout.ts';
+import { freeInSteps } from './storage/free-in-steps.ts';
 import { openStore, requirePageSize, scanAhead } from './storage/open-store.ts';
 import { PageStore } from './storage/page-store.ts';
 import { Reader } from './transaction/reader.ts';
@@ -253,14 +254,14 @@ export class Database {
     this.#defragmentation = defragment(this.#defragmentHost(), options);
     try {
       const result = await this.#defragmentation;
-      this.#retired.replaced(old, options.clock);
+      this.#retired.replaced(old);
       return result;
     } finally {
       this.#defragmentation = undefined;
     }
   }
 
-  /** Resolves when the replaced files that nobody reads have been freed in steps. `close` frees them at once. */
+  /** Resolves when the replaced files that nobody reads have been closed. */
   freed(): Promise<void> {
     return this.#retired.freed();
   }
@@ -294,7 +295,7 @@ export class Database {
   }
 
   /**
-   * Closes a database whose file has been removed and has no readers. Its space is freed in steps, which do not hold up
+   * Closes a temporary database whose file is removed and has no readers. Its space is freed in steps, which do not hold up
    * other users of the disk, and at once when `isUrgent`.
    */
   async discard(clock: Clock, isUrgent?: () => boolean): Promise<void> {

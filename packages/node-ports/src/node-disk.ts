@@ -2,14 +2,12 @@ import fs from 'node:fs';
 import { dirname } from 'node:path';
 import type { Disk, DiskFile, OpenMode } from '@quorate/ports';
 import { toDiskError } from './disk-error.ts';
+import { namesInPages } from './names-in-pages.ts';
 import { NodeFile } from './node-file.ts';
 
 /** Only the owner may read and write a member's files, because keys and values may be secret. */
 const fileMode = 0o600;
 const directoryMode = 0o700;
-
-/** Names that are read from a directory at a time, which takes about a millisecond. */
-const pageNamesMax = 1000;
 
 const { O_CREAT, O_EXCL, O_RDONLY, O_RDWR } = fs.constants;
 const openFlags: Readonly<Record<OpenMode, number>> = {
@@ -36,17 +34,11 @@ export class NodeDisk implements Disk {
   }
 
   async *listInPages(path: string): AsyncGenerator<string[]> {
-    let names: string[] = [];
     try {
-      for await (const { name } of await fs.promises.opendir(path, { bufferSize: pageNamesMax })) {
-        if (names.push(name) < pageNamesMax) continue;
-        yield names.sort();
-        names = [];
-      }
+      yield* namesInPages(path);
     } catch (error) {
       throw toDiskError(error, 'list', path);
     }
-    yield names.sort();
   }
 
   async kind(path: string): Promise<'file' | 'directory' | undefined> {

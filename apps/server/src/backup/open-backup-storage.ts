@@ -16,8 +16,10 @@ export async function openBackupStorage(
   log: RootLogger,
 ): Promise<BackupStorage> {
   const target = await openTarget(to, { disk: new NodeDisk(), loadS3: () => import('@quorate/backup-s3') });
-  // Not awaited: a mount that does not respond must not keep the member from starting.
-  void reportNewFolder(to, dataDir, log.named('backup/report-new-folder.ts')).catch(() => undefined);
+  // Not awaited: a mount that does not respond must not keep the member from starting. The target asks first, so
+  // that such a mount holds only its one thread.
+  const report = () => reportNewFolder(to, dataDir, log.named('backup/report-new-folder.ts')).catch(() => undefined);
+  if (target.mayBeUnmounted) void target.has('').then(report, report);
   const key = await readKeyFile('--backup-key-file', keyFile);
   // A clone has the member's name and id.
   return { target, key, host: `${hostname()}:${resolve(dataDir)}`, requireSpace: spaceCheck(dataDir) };

@@ -1,5 +1,5 @@
-import { statfsSync } from 'node:fs';
 import { BackupError } from '@quorate/backup';
+import { freeBytesNowIn } from '@quorate/node-ports';
 
 /** What a restored copy must leave free for the member's own files, in bytes. */
 const spareBytesMin = 512 * 1024 * 1024;
@@ -10,8 +10,7 @@ const spareBytesMin = 512 * 1024 * 1024;
  */
 export function spaceCheck(folder: string): () => void {
   return () => {
-    const { bavail, bsize } = statfsSync(folder);
-    if (bavail * bsize >= spareBytesMin) return;
+    if (freeBytesNowIn(folder) >= spareBytesMin) return;
     throw new BackupError('target', `the disk of ${folder} has too little space to restore a backup there`);
   };
 }

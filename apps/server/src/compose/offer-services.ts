@@ -1,5 +1,5 @@
-import { statfs } from 'node:fs/promises';
 import type { Services } from '@quorate/member/internal';
+import { freeBytesIn } from '@quorate/node-ports';
 import type { HttpPeerTransport } from '@quorate/peer';
 import type { Clock } from '@quorate/ports';
 import type { Sharing } from '@quorate/sharing';
@@ -88,7 +88,7 @@ export async function offerServices(
   const forecast = new SpaceForecast(clock, {
     quota: () => quotaBytes - member.state.sizeInUseBytes,
     memory: () => memoryLeftBytes(sharing),
-    disk: () => statfs(config.dataDir).then(({ bavail, bsize }) => bavail * bsize),
+    disk: () => freeBytesIn(config.dataDir),
   });
   const metrics = [
     memberMetrics(member, { quotaBytes, featureGates: config.featureGates }),

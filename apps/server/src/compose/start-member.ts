@@ -1,7 +1,6 @@
-import { statfs } from 'node:fs/promises';
 import type { MemberEnd } from '@quorate/member';
 import { type Machine, runMember } from '@quorate/member/internal';
-import { NodeClock, NodeDisk, NodeRandom } from '@quorate/node-ports';
+import { freeBytesIn, NodeClock, NodeDisk, NodeRandom } from '@quorate/node-ports';
 import type { Disk, Failpoints } from '@quorate/ports';
 import { openBackupStorage } from '../backup/open-backup-storage.ts';
 import type { ServerConfig } from '../config/server-config.ts';
@@ -42,6 +41,7 @@ export async function serveMember(
 ): Promise<RunningServer> {
   const { disk = new NodeDisk(), failpoints } = host;
   const clock = new NodeClock();
+  let backupStorage: ReturnType<typeof openBackupStorage> | undefined;
   const machine: Machine = {
     clock,
     random: new NodeRandom(),
@@ -50,11 +50,12 @@ export async function serveMember(
     hooks: failpoints ? { failpoints } : {},
     memoryBytes: memberMemoryBytes(config.memoryLimitBytes, log.named('process/process-memory.ts')),
     mounts: new MountEvidence(config.trustMounts === true),
-    async freeBytes(directory) {
-      const { bavail, bsize } = await statfs(directory);
-      return bavail * bsize;
+    freeBytes: freeBytesIn,
+    openBackupStorage(settings) {
+      // A folder that hangs holds one thread for each target, and a member starts again after each repair.
+      backupStorage ??= openBackupStorage(settings, config.dataDir, log);
+      return backupStorage;
     },
-    openBackupStorage: (settings) => openBackupStorage(settings, config.dataDir, log),
     openNetwork: (sharing) => openNetwork(config, { clock, disk, sharing, log, failpoints }),
   };
   return runMember(await memberSettings(config, log), machine, (end, server) =>

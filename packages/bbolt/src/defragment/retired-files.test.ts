@@ -26,28 +26,30 @@ async function opened() {
     disk,
     path,
     database,
+    close,
     defragment: () => database.defragment({ clock: new NodeClock(), tempPath: `${path}.tmp` }),
     closed: () => vi.waitFor(() => expect(close).toHaveBeenCalled(), 10_000),
     sizes: () => truncate.mock.calls.map(([bytes]) => Number(bytes) / mebibyte),
   };
 }
 
-it('a replaced file is freed in steps, after its last reader', async () => {
-  const { database, defragment, closed, sizes } = await opened();
+it('a replaced file is closed after its last reader', async () => {
+  const { database, defragment, closed, close } = await opened();
   const reader = database.beginRead();
   await defragment();
   await defragment();
-  expect(sizes()).toEqual([]);
+  expect(close).not.toHaveBeenCalled();
   reader.close();
   await closed();
-  expect(sizes()).toEqual([68, 36, 4]);
 });
 
-it('a tool can wait for the last step before it closes the database', async () => {
-  const { database, defragment, sizes } = await opened();
+it('a copy that another process has begun stays whole', async () => {
+  const { path, database, defragment, close } = await opened();
+  await using copying = await fs.promises.open(path);
   await defragment();
   await database.freed();
-  expect(sizes()).toEqual([68, 36, 4]);
+  expect(close).toHaveBeenCalled();
+  expect((await copying.stat()).size).toBe(100 * mebibyte);
 });
 
 it.each([

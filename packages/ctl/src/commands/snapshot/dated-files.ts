@@ -1,5 +1,6 @@
-import { readdir, rm, stat, statfs } from 'node:fs/promises';
+import { readdir, rm, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
+import { freeBytesIn } from '@quorate/node-ports';
 
 /** In a file name, this is replaced with the time at which the file is created. */
 const placeholder = '{time}';
@@ -68,9 +69,4 @@ export class DatedFiles {
     if (!name.startsWith(this.#before) || !name.endsWith(this.#after)) return false;
     return /^\d{8}T\d{6}Z$/.test(name.slice(this.#before.length, name.length - this.#after.length));
   }
-}
-
-async function freeBytesIn(folder: string): Promise<number> {
-  const { bavail, bsize } = await statfs(folder);
-  return bavail * bsize;
 }
