@@ -14,18 +14,21 @@ import { contentOf, keyFile, type StoredBackup } from './testdata/stored-formats
 
 const read = (name: string) => readFileSync(new URL(`testdata/stored-formats/${name}`, import.meta.url));
 
-const recordings = [1, 2, 3].flatMap((format) => [
-  { format, name: 'plain', key: undefined },
-  { format, name: 'encrypted', key: EncryptionKey.parse(keyFile) },
+const recordings = ['1', '2', '3', '3-890d8e86'].flatMap((recording) => [
+  { recording, name: 'plain', key: undefined },
+  { recording, name: 'encrypted', key: EncryptionKey.parse(keyFile) },
 ]);
 
-describe.for(recordings)('a recorded backup of format $format, $name', ({ format, name, key }) => {
-  const { endMs, restores }: StoredBackup = JSON.parse(read(`${format}.json`).toString());
+describe.for(recordings)('a recorded backup of format $recording, $name', ({ recording, name, key }) => {
+  const format = Number.parseInt(recording, 10);
+  const { endMs, restores }: StoredBackup = JSON.parse(read(`${recording}.json`).toString());
 
   async function recorded() {
     const empty = await LoggedCluster.create();
     const { target, clock } = empty;
-    const objects: Record<string, string> = JSON.parse(brotliDecompressSync(read(`${format}-${name}.br`)).toString());
+    const objects: Record<string, string> = JSON.parse(
+      brotliDecompressSync(read(`${recording}-${name}.br`)).toString(),
+    );
     for (const [object, content] of Object.entries(objects)) target.objects.set(object, Buffer.from(content, 'base64'));
     clock.jumpWall(endMs - clock.wallMs());
     const restore = async (moment: Moment) => {

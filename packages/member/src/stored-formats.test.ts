@@ -7,6 +7,7 @@ import type { StoredCluster } from './testdata/stored-formats/stored-cluster.ts'
 import { TestCluster, type TestMember } from './testdata/test-cluster.ts';
 
 const folder = join(import.meta.dirname, 'testdata/stored-formats');
+/** Named after the format, and after the commit too if that is not the format's first. */
 const formats = readdirSync(folder)
   .filter((name) => name.endsWith('.json'))
   .map((name) => name.replace('.json', ''));
@@ -61,7 +62,7 @@ const text = (bytes: Uint8Array) => new TextDecoder().decode(bytes);
 
 it.each(formats)('what members stored in format %s opens whole, one member after the other', async (format) => {
   const { members, ...expected } = JSON.parse(readFileSync(join(folder, `${format}.json`), 'utf8')) as StoredCluster;
-  expect(documentation).toContain(`| ${format} | \`${expected.commit}\` |`);
+  expect(documentation).toContain(`${format.includes('-') ? '' : `| ${format} | `}\`${expected.commit}\``);
   const cluster = new TestCluster(0);
   for (const { id, name } of members) {
     const { disk } = cluster.addJoining(BigInt(id));

@@ -8,16 +8,21 @@ import { asModule, examplesIn } from './release/examples.ts';
 import { expectedFailures } from './release/expected-failures.ts';
 
 /** Newest first. */
-const releases = ['9b6601cf', 'e42e6d45', '861e032d'];
+const releases = ['890d8e86', '9b6601cf', 'e42e6d45', '861e032d'];
 
 /** The first version of the client that others wrote programs for, by its README. */
 const firstClient = '6a0c57c7e34a1bed96d0e68a22e5fd45e8ccab41';
 
-/** The tests of the first release that run on each change: those of the client and of the command line. */
+/** The tests that run on each change: those of the client and of the command line. */
 const onEachChange = [
   /^packages\/client\/src\/(?!e2e\/(faults|coming-from))/,
   /^apps\/ctl\/src\/e2e\/(compare-plain|backup-story|restart|long-running)/,
 ];
+
+/** Of the newest release, all short tests run too. Like all others, they run only if today's have changed. */
+function runsOnEachChange(release: string, file: string): boolean {
+  return onEachChange.some((each) => each.test(file)) || (release === releases[0] && !file.endsWith('.long.test.ts'));
+}
 
 const minutes = 60_000;
 const seen = new Set<string>();
@@ -31,7 +36,7 @@ function unexpected(failures: Failures): readonly string[] {
   });
 }
 
-describe.each(hasManyCases ? releases : releases.slice(-1))(
+describe.each(hasManyCases ? releases : releases.toSpliced(1, releases.length - 2))(
   'release %s',
   { timeout: 60 * minutes, retry: 0 },
   (release) => {
@@ -42,14 +47,15 @@ describe.each(hasManyCases ? releases : releases.slice(-1))(
       earlier ??= EarlierTests.checkOut(release);
       const advice = `commit ${release} is not in this clone: fetch the whole history to test it`;
       if (hasManyCases) expect(earlier, advice).toBeDefined();
-      else if (earlier === undefined) console.warn(advice);
+      else if (earlier === undefined) console.warn(`LEFT OUT: ${advice}`);
       return earlier;
     }
 
     it('has tests that pass with the build of today', async () => {
       const tests = checkOut();
       if (tests === undefined) return;
-      const files = tests.tests(seen).filter((file) => hasManyCases || onEachChange.some((each) => each.test(file)));
+      const files = tests.tests(seen).filter((file) => hasManyCases || runsOnEachChange(release, file));
+      console.log(`${release} has ${files.length} files of tests to run`);
       const path = `${dirname(realEtcdProgram('etcdctl', '3.5'))}:${process.env.PATH}`;
       expect(unexpected(await tests.failuresOfTests(files, { PATH: path, QUORATE_CLIENT_SERVERS: 'quorate' }))).toEqual(
         [],

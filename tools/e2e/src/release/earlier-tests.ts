@@ -12,6 +12,7 @@ export type Failures = ReadonlyMap<string, string>;
 
 /** Tests and documents of an earlier commit, with everything they need to run on today's build. */
 export class EarlierTests implements Disposable {
+  readonly #commit: string;
   readonly #folder: string;
   readonly #files: readonly string[];
   readonly #names: PublicNames;
@@ -29,6 +30,7 @@ export class EarlierTests implements Disposable {
     const git = (...words: string[]) => execFileSync('git', words, { cwd: inRepository('.'), encoding: 'utf8' });
     git('archive', '--output', join(folder, 'archive.tar'), commit);
     execFileSync('tar', ['-xf', 'archive.tar'], { cwd: folder });
+    this.#commit = commit;
     this.#folder = folder;
     this.#files = git('ls-tree', '-r', '-z', '--name-only', commit).split('\0');
     this.#names = new PublicNames(folder);
@@ -81,6 +83,11 @@ export class EarlierTests implements Disposable {
       for (const { fullName, failureMessages } of failed)
         failures.set(`${file}: ${fullName}`, failureMessages[0] ?? '');
       if (result?.status !== 'passed' && failed.length === 0) failures.set(file, result?.message ?? output);
+      for (const { fullName, status, failureMessages } of result?.assertionResults ?? []) {
+        if (status !== 'passed' || failureMessages.length === 0) continue;
+        // `npm run test:all` prints this file at its end.
+        fs.appendFileSync(inRepository('build/retried.log'), `RETRIED: ${file} of ${this.#commit}: ${fullName}\n`);
+      }
     }
     return failures;
   }
@@ -131,7 +138,7 @@ export class EarlierTests implements Disposable {
 
   /** Resolves with the output, whatever the exit status. */
   async #run(words: readonly string[], env: NodeJS.ProcessEnv): Promise<string> {
-    // Earlier tests get few random cases, also at night, and must not look for this machine's credentials.
+    // Earlier tests get few random cases, also with many cases, and must not look for this machine's credentials.
     const own = { QUORATE_CASES: undefined, AWS_EC2_METADATA_DISABLED: 'true' };
     const options = { cwd: this.#folder, env: { ...process.env, ...own, ...env }, maxBuffer: 2 ** 28 };
     const { stdout, stderr } = await promisify(execFile)(process.execPath, words, options).catch((error) => error);
@@ -169,6 +176,7 @@ function configOf(include: readonly string[]): object {
     test: {
       include,
       testNamePattern: `^${skippedTests.map(({ name }) => `(?!${name})`).join('')}`,
+      setupFiles: [inRepository('vitest.seed.ts')],
       globalSetup: namesTools ? ['apps/ctl/src/e2e/tool-names.ts'] : [],
       server: { deps: { external: [/\/dist\//] } },
       maxWorkers: 3,
