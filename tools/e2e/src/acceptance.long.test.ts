@@ -2,7 +2,7 @@
 // `git-install.long.test.ts` on an installation from git.
 
 import { execFile, execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -12,7 +12,7 @@ import { singleFile } from './acceptance/artifact.ts';
 import { describeAcceptance } from './acceptance/describe-acceptance.ts';
 import { Container, type Image, imageArtifact, imageAt, makeImage } from './deploy/container.ts';
 import { missingForDnsZone } from './network/dns-zone.ts';
-import { inRepository } from './programs/repository.ts';
+import { builtExecutables } from './programs/executables.ts';
 
 const run = promisify(execFile);
 const isRoot = process.getuid?.() === 0;
@@ -27,13 +27,10 @@ describe.runIf(process.platform === 'linux')('acceptance on Linux', () => {
   let folder: string;
   let programs: string;
 
-  beforeAll(async () => {
+  beforeAll(() => {
     folder = mkdtempSync(join(tmpdir(), 'quorate-artifacts-'));
-    programs = givenExecutable ?? join(folder, 'build');
+    programs = givenExecutable ?? builtExecutables();
     if (givenExecutable) return;
-    mkdirSync(programs);
-    writeFileSync(join(programs, 'other'), '');
-    await run(process.execPath, [inRepository('scripts/executables.mjs'), '--output', programs]);
     expect(readdirSync(programs), 'the build leaves other files alone').toContain('other');
   }, 600_000);
 

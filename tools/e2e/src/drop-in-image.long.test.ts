@@ -10,6 +10,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Container, type Image, makeImage } from './deploy/container.ts';
 import type { Manifest } from './deploy/manifests.ts';
 import { findKubeadm, hasMicromamba, writeStaticPod } from './kubernetes/kubeadm.ts';
+import { builtExecutables } from './programs/executables.ts';
 import { inRepository } from './programs/repository.ts';
 
 const run = promisify(execFile);
@@ -30,11 +31,10 @@ describe.runIf(process.platform === 'linux' && process.getuid?.() === 0)('the dr
   let folder: string;
   let image: Image;
 
-  beforeAll(async () => {
+  beforeAll(() => {
     folder = mkdtempSync(join(tmpdir(), 'quorate-drop-in-'));
-    await run(process.execPath, [inRepository('scripts/executables.mjs'), '--output', join(folder, 'build')]);
-    image = makeImage('etcd', join(folder, 'build/quorate'), join(folder, 'image'));
-  });
+    image = makeImage('etcd', join(builtExecutables(), 'quorate'), join(folder, 'image'));
+  }, 600_000);
 
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
