@@ -21,6 +21,7 @@ const programs = [
 /** Packages whose long tests are driven by etcd's own tools throughout. */
 const drivenByEtcd = ['quoratectl', 'differential', 'documents', 'e2e'];
 
+const selection = process.argv.slice(2);
 const hasManyCases = process.env.QUORATE_CASES === 'many';
 process.env.QUORATE_CASES ??= 'some';
 
@@ -49,7 +50,7 @@ const counted = (status) => ({ status, passed: 0, failed: status === 0 ? 0 : 1, 
 ensureInstalled();
 ensureBuilt();
 mkdirSync(dirname(retriedPath), { recursive: true });
-writeFileSync(retriedPath, '');
+if (selection[0] !== '--second-half') writeFileSync(retriedPath, '');
 console.log('Looking for etcd 3.4 to 3.7. The first time, this downloads packages and compiles for minutes.');
 const missing = [];
 for (const release of ['3.4', '3.5', '3.6', '3.7']) {
@@ -73,29 +74,36 @@ function runTests(name, files, ...flags) {
   return runVitest(name, [files, '--config=vitest.long.config.ts', `--retry=${retries}`, ...projects, ...flags]);
 }
 
-async function runEverything() {
+/** Real processes with timeouts, and a search with a budget. */
+async function runFirstHalf() {
   const leftOut = hasManyCases ? [] : costliest;
   if (leftOut.length > 0) leaveOut(`the long tests ${leftOut.join(', ')}`, 'they run in npm run qualify');
   const excludes = ['git-install', ...leftOut].map((name) => `--exclude=**/${name}.long.test.ts`);
-  const long = await runTests('long', 'long.test', ...excludes);
-  const fuzzer = counted(await runSource('packages/http2/src/fuzz/main.ts', '--budget', '15s'));
-  // Installing from git builds on all processors, so only checks that do not watch the time run beside it.
-  const rest = await Promise.all([runTests('git-install', 'git-install.long.test'), runUntimedChecks()]);
-  return [long, fuzzer, ...rest.flat()];
-}
-
-async function runUntimedChecks() {
   return [
-    // `npm test` has run all property tests, but not the simulator's seeds that cover every kind of fault.
-    await runTests('simulator', 'simulate.property.test'),
-    counted(await start('node', ['scripts/check-packages.mjs'])),
-    counted(await runSource('tools/simulator/src/main.ts', '--seed', '700000', '--seeds', '6', '--jobs', '2')),
+    await runTests('long', 'long.test', ...excludes),
+    counted(await runSource('packages/http2/src/fuzz/main.ts', '--budget', '15s')),
   ];
 }
 
-const selection = process.argv.slice(2);
-const runs =
-  selection.length > 0 ? [await runTests('selected', ...selection, '--passWithNoTests=false')] : await runEverything();
+/** Builds and simulations. They use all the processor time that they get, and may take as long as they need. */
+async function runSecondHalf() {
+  const inTurn = async () => [
+    // `npm test` has run all property tests, but not the simulator's seeds that cover every kind of fault.
+    await runTests('simulator', 'simulate.property.test', '--testTimeout=900000'),
+    counted(await start('node', ['scripts/check-packages.mjs'])),
+    counted(await runSource('tools/simulator/src/main.ts', '--seed', '700000', '--seeds', '6', '--jobs', '2')),
+  ];
+  return (await Promise.all([runTests('git-install', 'git-install.long.test'), inTurn()])).flat();
+}
+
+async function runSelection() {
+  if (selection.length === 0) return [...(await runFirstHalf()), ...(await runSecondHalf())];
+  if (selection[0] === '--first-half') return runFirstHalf();
+  if (selection[0] === '--second-half') return runSecondHalf();
+  return [await runTests('selected', ...selection, '--passWithNoTests=false')];
+}
+
+const runs = await runSelection();
 for (const { retried, skipped } of runs) {
   // Vitest also counts the tests that -t does not select as skipped.
   for (const { file, count } of selection.includes('-t') ? [] : skipped) leaveOut(file, `${count} skipped`);

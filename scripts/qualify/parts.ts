@@ -32,6 +32,7 @@ export const parts: readonly Part[] = [
   { name: 'mutants', command: longTests('mutants.long') },
   { name: 'earlier-tests', command: longTests(`earlier-programs.long -t '^(?!.*has documents)'`) },
   { name: 'earlier-documents', command: longTests(`earlier-programs.long -t 'has documents'`) },
+  { name: 'scenarios', command: 'npm run scenarios' },
   { name: 'http2-fuzzer', command: 'scripts/run packages/http2/src/fuzz/main.ts --budget 60s' },
   { name: 'fixed-seeds', command: 'npm run simulate -- --seed 700000 --seeds 50 --jobs 2' },
   { name: 'new-seeds', command: 'npm run simulate -- --budget 30m --jobs 2 --marks' },
