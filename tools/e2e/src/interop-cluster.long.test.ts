@@ -205,7 +205,7 @@ async function clusterVersion(members: readonly MemberProcess[], wanted: string)
       }),
     );
     const said = [...new Set(told)].join(' and ');
-    if (said === wanted || looks === 100) return said;
+    if (said === wanted || looks === 600) return said;
     await new Promise((resolve) => setTimeout(resolve, 100));
   }
 }

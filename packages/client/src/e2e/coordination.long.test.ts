@@ -46,7 +46,7 @@ describe.each(serversUnderTest())('coordination on %s', (kind) => {
       for (const waiter of ['a', 'b', 'c']) {
         waiters.push(queue(waiter));
         const places = async () => (await client.kv.range(prefix(`${name}/`))).count;
-        await expect.poll(places, { timeout: 10_000 }).toBe(waiters.length + 1);
+        await expect.poll(places).toBe(waiters.length + 1);
       }
       expect(order).toEqual([]);
       await first.release();

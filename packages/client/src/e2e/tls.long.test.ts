@@ -76,13 +76,11 @@ describe.each(serversUnderTest())('TLS with %s', (kind) => {
     copyFileSync(file('client.crt'), file('used.crt'));
     copyFileSync(file('client.key'), file('used.key'));
     await expect
-      .poll(
-        () =>
-          client.kv.getText('k', { timeoutMs: 1_000 }).then(
-            () => 'in',
-            () => 'out',
-          ),
-        { timeout: 10_000 },
+      .poll(() =>
+        client.kv.getText('k', { timeoutMs: 1_000 }).then(
+          () => 'in',
+          () => 'out',
+        ),
       )
       .toBe('in');
     expect(await client.kv.getText('k')).toBeUndefined();

@@ -175,7 +175,7 @@ describe.each(serversUnderTest(true))('watches on %s', (kind) => {
     expect(startRevision).toBe(await watcher.created);
     expect(await told).toBeGreaterThanOrEqual(startRevision - 1);
     const { revision } = await other.kv.put(`elsewhere-${range}`, 'x');
-    await expect.poll(() => watcher.revision, { timeout: 10_000 }).toBe(revision);
+    await expect.poll(() => watcher.revision).toBe(revision);
   });
 
   it('a watch from a compacted revision fails with the earliest available one', async () => {
