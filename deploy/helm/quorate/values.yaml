@@ -8,7 +8,7 @@ fullnameOverride: ""
 
 image:
   repository: ghcr.io/quorate/quorate
-  # Defaults to the chart's appVersion.
+  # Defaults to the chart's appVersion. For an image of your own, use what deploy/container/build-tag.sh prints.
   tag: ""
   pullPolicy: IfNotPresent
 imagePullSecrets: []
