@@ -137,6 +137,14 @@ groups:
           summary: The members have different keys
           description: '"quoratectl doctor" says which one a majority has outvoted. Delete no data before that is known.'
 
+      - alert: QuorateMembersDifferInState
+        expr: max by (job, part) (quorate_differing_state) > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: The members have different {{ $labels.part }}
+          description: '"quoratectl doctor" says what to do.'
+
       - alert: QuorateDatabaseRepaired
         expr: quorate_database_repairs > 0
         labels: { severity: warning }

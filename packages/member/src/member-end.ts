@@ -16,6 +16,7 @@ export interface MemberListener {
   failed(): void;
   expired(leaseIds: readonly bigint[]): void;
   checkpoint(checkpoints: readonly Checkpoint[]): Promise<unknown>;
+  usesCheckpoints(): boolean;
 }
 
 /** Connects callbacks that may fire before the member object exists, and reports the end of the member only once. */
@@ -51,6 +52,10 @@ export class MemberEnds implements StateDelegate {
 
   checkpoint(checkpoints: readonly Checkpoint[]): Promise<unknown> {
     return this.#listener?.checkpoint(checkpoints) ?? Promise.reject(new MemberError('not-leader'));
+  }
+
+  usesCheckpoints(): boolean {
+    return this.#listener?.usesCheckpoints() ?? false;
   }
 
   fail(error: unknown): void {

@@ -111,8 +111,8 @@ export interface MemberOptions {
   readonly learnersMax: number;
   readonly strictReconfigCheck: boolean;
   /**
-   * How often the remaining times of long leases are written to the log, in seconds; 300 by default, as in etcd. For
-   * tests.
+   * With the gate `LeaseCheckpoint`: how often the remaining times of long leases are written to the log, in seconds.
+   * Never if absent.
    */
   readonly leaseCheckpointSeconds?: number;
   /** `--warning-apply-duration`, in milliseconds; 100 by default. */

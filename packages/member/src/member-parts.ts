@@ -8,6 +8,7 @@ import { Permissions } from './admission/permissions.ts';
 import { Applier } from './apply/applier.ts';
 import { EntryApplier } from './apply/entry-applier.ts';
 import { SlowApplies } from './apply/slow-applies.ts';
+import { DemotedVoters } from './cluster/demoted-voters.ts';
 import { MembershipRequests } from './cluster/membership-requests.ts';
 import { PeerDirectory } from './cluster/peer-directory.ts';
 import { LeaderTransfer } from './leadership/leader-transfer.ts';
@@ -78,6 +79,7 @@ export interface MemberParts {
   readonly membershipRequests: MembershipRequests;
   readonly replacements: Replacements;
   readonly selfPromotion: SelfPromotion;
+  readonly demoted: DemotedVoters;
   readonly abstention: Abstention;
 }
 
@@ -253,7 +255,15 @@ export function memberParts(
     },
   });
 
-  const leaseProposals = new LeaseProposals({ writes, loop, auth, version, measures });
+  const leaseProposals = new LeaseProposals({
+    writes,
+    loop,
+    auth,
+    version,
+    support,
+    measures,
+    checkpoints: options.leaseCheckpointSeconds !== undefined,
+  });
   const leases = new LeaseRequests({
     ...common,
     lessor,
@@ -324,6 +334,14 @@ export function memberParts(
     membershipRequests,
     replacements,
     selfPromotion,
+    demoted: new DemotedVoters(booted.demotedIds, {
+      memberId,
+      clock,
+      node,
+      state,
+      isReachable,
+      propose: (change) => writes.proposeConfChange(change),
+    }),
     abstention: new Abstention(options, booted, {
       node,
       isReachable,

@@ -93,6 +93,7 @@ export class Member {
       failed: () => this.#halt(),
       expired: (leaseIds) => parts.leases.expired(leaseIds),
       checkpoint: (checkpoints) => parts.leaseProposals.checkpoint(checkpoints),
+      usesCheckpoints: () => parts.leaseProposals.usesCheckpoints,
     });
   }
 
@@ -132,6 +133,7 @@ export class Member {
         forwarded: this.#parts.forwarded,
         successors: this.#parts.successors,
         abstention: this.#parts.abstention,
+        demoted: this.#parts.demoted,
         membership,
         isStopped: () => this.#stopped,
         isMember: (id) => peers.has(id),
@@ -176,6 +178,7 @@ export class Member {
       nextInstall: () => this.#parts.exchange.nextInstall,
       propose: (request, raw) => this.propose('clusterMemberAttrSet', request, raw),
     });
+    void this.#parts.demoted.promoteAgain(isStopped);
     // If this fails, the doubt stays until the next start.
     if (isPublished) await abstention.caughtUp(isStopped).catch(() => {});
     return isPublished;

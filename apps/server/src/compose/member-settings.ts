@@ -6,6 +6,9 @@ import type { ServerConfig } from '../config/server-config.ts';
 import { foundingCluster } from '../identity/member-id.ts';
 import type { RootLogger } from '../logging/root-logger.ts';
 
+/** Time between two checkpoints of a lease, in seconds, as in etcd. */
+const leaseCheckpointSeconds = 300;
+
 /** The member's settings from the flags. Rejects if the keys for tokens cannot be read. */
 export async function memberSettings(config: ServerConfig, log: RootLogger): Promise<MemberSettings> {
   const { featureGates } = config;
@@ -41,6 +44,7 @@ export async function memberSettings(config: ServerConfig, log: RootLogger): Pro
     downgradeCheckMs: config.downgradeCheckTimeMs,
     holdsClusterVersion: config.holdClusterVersion === true,
     prioritisesLeaseRevoke: featureGates.PriorityRequest,
+    ...(featureGates.LeaseCheckpoint && { leaseCheckpointSeconds }),
     autoRepair: config.autoRepair,
     autoReplace: config.autoReplace,
     lostMemberIds: config.lostMemberIds,

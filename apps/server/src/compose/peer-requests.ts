@@ -27,6 +27,7 @@ export function peerRequests(member: Member, version: () => string, failpoints?:
     );
   return {
     members: () => encodeMembers(state.membership.list()),
+    digests: () => member.agreement.digests,
     version,
     promote: async (id, authorization) => {
       try {

@@ -1,5 +1,5 @@
 import type { Member } from '@quorate/member';
-import { counter, gauge, histogram } from './metric-family.ts';
+import { counter, gauge, gauges, histogram } from './metric-family.ts';
 import type { MetricGroup } from './metric-registry.ts';
 
 /** Metrics of the log, the database, and its keys, revisions and watchers. */
@@ -57,6 +57,11 @@ export function storageMetrics(member: Member): MetricGroup {
         'quorate_differing_members',
         'Members that were found to have other keys than this one.',
         () => member.agreement.differingIds.length,
+      ),
+      gauges(
+        'quorate_differing_state',
+        'Members that were found to have other members, users and roles, or leases than this one.',
+        () => Object.entries(member.agreement.differingIn).map(([part, ids]) => [{ part }, ids.size]),
       ),
       gauge('quorate_database_repairs', 'Repairs of the database in the last 24 hours.', () => member.recentRepairs),
       gauge('etcd_disk_defrag_inflight', 'Defragmentations in progress.', () => measures.defragmentationsUnderWay),

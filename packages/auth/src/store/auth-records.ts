@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import type { Backend } from '@quorate/mvcc-store';
 import { AuthRole, AuthUser } from '@quorate/protocol';
 
@@ -17,6 +18,8 @@ export class AuthRecords {
   #roleNames: readonly string[] | undefined;
   #isEnabled = false;
   #revision = 0;
+  /** Of the users and roles, until the revision changes. */
+  #digest: string | undefined;
 
   constructor(backend: Backend) {
     this.#backend = backend;
@@ -29,6 +32,7 @@ export class AuthRecords {
     this.#isEnabled = backend.get('auth', enabledKey)?.[0] === 1;
     const revision = backend.get('auth', revisionKey);
     this.#revision = revision?.length === 8 ? Number(Buffer.from(revision).readBigUInt64BE()) : 0;
+    this.#digest = undefined;
     this.#users.clear();
     this.#roles.clear();
     this.#userNames = undefined;
@@ -58,9 +62,28 @@ export class AuthRecords {
 
   set revision(revision: number) {
     this.#revision = revision;
+    this.#digest = undefined;
     const bytes = Buffer.alloc(8);
     bytes.writeBigUInt64BE(BigInt(revision));
     this.#backend.put('auth', revisionKey, bytes);
+  }
+
+  /** Leaves out passwords, because each member of etcd 3.4 has hashed them with a salt of its own. */
+  get digest(): string {
+    this.#digest ??= this.#hash();
+    return `${Number(this.#isEnabled)}-${this.#revision}-${this.#digest}`;
+  }
+
+  #hash(): string {
+    const hash = createHash('sha256');
+    for (const name of this.userNames()) hash.update(JSON.stringify([name, this.user(name)?.roles]));
+    for (const name of this.roleNames()) {
+      const permissions = this.role(name)?.keyPermission.map(({ permType, key, rangeEnd }) =>
+        [permType, Buffer.from(key).toString('hex'), Buffer.from(rangeEnd).toString('hex')].join(),
+      );
+      hash.update(JSON.stringify({ name, permissions: permissions?.sort() }));
+    }
+    return hash.digest('hex').slice(0, 16);
   }
 
   user(name: string): AuthUser | undefined {

@@ -73,6 +73,11 @@ export class AuthStore {
     return this.#records.revision;
   }
 
+  /** A checksum of users, roles and permissions. It is the same on members that have applied the same entries. */
+  get digest(): string {
+    return this.#records.digest;
+  }
+
   /**
    * Requires that a caller may read or write all keys of a range (`rangeEnd` as in a RangeRequest).
    *

@@ -11,6 +11,8 @@ export interface MemberView {
   readonly peerUrls: readonly string[];
   readonly isLearner: boolean;
   readonly status: MemberStatus | undefined;
+  /** The members as this one lists them. Missing if it cannot be asked, as a learner or without a leader. */
+  readonly listed?: readonly ListedMember[] | undefined;
   /** Why the member's status is missing. */
   readonly error: string | undefined;
   /** Its page of metrics, which `readMetrics` parses; `undefined` if it could not be read. */
@@ -23,6 +25,8 @@ export interface MemberView {
   /** The clients with the most leases and watches. */
   readonly holders?: readonly ActivityHolder[] | undefined;
 }
+
+export type ListedMember = Pick<MemberView, 'id' | 'name' | 'clientUrls' | 'peerUrls' | 'isLearner'>;
 
 /** The slowest watch of a stream that is behind. Its key is left out, because findings go into support bundles. */
 export interface LaggingWatch {
@@ -71,6 +75,8 @@ export interface MemberStatus {
   readonly build?: string | undefined;
   /** In hexadecimal; `0` if the member knows of no leader. */
   readonly leaderId: string;
+  /** Whether it takes itself for a learner. */
+  readonly isLearner?: boolean;
   readonly term: number;
   readonly index: number;
   readonly appliedIndex: number;

@@ -9,6 +9,7 @@ import { damageFindings } from './damage-findings.ts';
 import type { Finding } from './finding.ts';
 import { formatMs, plural } from './format.ts';
 import { gapFindings } from './gap-findings.ts';
+import { membershipFindings } from './membership-findings.ts';
 import { quorumFindings } from './quorum-findings.ts';
 import { spaceFindings } from './space-findings.ts';
 
@@ -34,12 +35,15 @@ export function findingsOf(view: ClusterView, logSyncMs: (memberId: string) => n
   const isDown =
     quorum.some(({ level }) => level === 'critical') ||
     view.members.some(({ id, status }) => id === view.servingId && status?.leaderId === '0');
-  const gaps = (view.gaps ?? []).filter(({ what }) => !(isDown && what === 'the alarms'));
+  const gaps = (view.gaps ?? []).filter(
+    ({ what }) => !(isDown && ['the alarms', 'the list of members'].includes(what)),
+  );
   const findings = [
     ...quorum,
     ...alarmFindings(view),
     ...damageFindings(view),
     ...agreementFindings(view),
+    ...membershipFindings(view),
     ...spaceFindings(view),
     ...memoryFindings(view),
     ...certificateFindings(view),

@@ -5,6 +5,7 @@ import {
   type Certificate,
   type ClusterView,
   type Gap,
+  type ListedMember,
   type MemberStatus,
   type MemberView,
   metricOf,
@@ -26,6 +27,11 @@ interface MemberJson {
   readonly isLearner?: boolean;
 }
 
+interface ListJson {
+  readonly header: HeaderJson;
+  readonly members?: readonly MemberJson[];
+}
+
 interface StatusJson {
   readonly header: HeaderJson;
   readonly version?: string;
@@ -37,6 +43,7 @@ interface StatusJson {
   readonly raftTerm?: string;
   readonly raftAppliedIndex?: string;
   readonly errors?: readonly string[];
+  readonly isLearner?: boolean;
 }
 
 /**
@@ -46,10 +53,12 @@ interface StatusJson {
  */
 export async function readCluster(source: ClusterSource, earlier?: ClusterView): Promise<ClusterView> {
   const gaps: Gap[] = [];
-  const list = await source.call<{ header: HeaderJson; members?: readonly MemberJson[] }>('cluster/member/list', {});
+  const list = await source.call<ListJson>('cluster/member/list', {});
   const [alarms, read] = await Promise.all([
     alarmsOf(source).catch(noteGap(gaps, 'the alarms')),
-    Promise.all((list.members ?? []).map((member) => viewOf(source, member, gaps))),
+    Promise.all((list.members ?? []).map((member) => viewOf(source, listedMember(member), gaps))).then((members) =>
+      withLists(source, members, gaps),
+    ),
   ]);
   // Clients lead only to notes, so a user who may not see them must not get another exit status.
   const members = await Promise.all(
@@ -89,10 +98,33 @@ function alarmsInStatus(members: readonly MemberView[]): Alarm[] {
   });
 }
 
-async function viewOf(source: ClusterSource, member: MemberJson, gaps: Gap[]): Promise<MemberView> {
-  const id = hexId(member.ID ?? '0');
+function listedMember(member: MemberJson): ListedMember {
   const { name = '', clientURLs: clientUrls = [], peerURLs: peerUrls = [], isLearner = false } = member;
-  const listed = { id, name, clientUrls, peerUrls, isLearner };
+  return { id: hexId(member.ID ?? '0'), name, clientUrls, peerUrls, isLearner };
+}
+
+/** Adds each member's own list. Lists that differ are read again, since a member may just have been changed. */
+async function withLists(source: ClusterSource, members: readonly MemberView[], gaps: Gap[]): Promise<MemberView[]> {
+  const listOf = async ({ id, status }: MemberView) => {
+    // A learner refuses the request, and a member without a leader may be behind.
+    if (members.length < 2 || !status || status.isLearner || status.leaderId === '0') return undefined;
+    const list = await source.call<ListJson>('cluster/member/list', { linearizable: true }, id);
+    return list.members?.map(listedMember);
+  };
+  let lists = await Promise.allSettled(members.map(listOf));
+  const texts = lists.flatMap((list) =>
+    list.status === 'fulfilled' && list.value ? [JSON.stringify(list.value)] : [],
+  );
+  if (new Set(texts).size > 1) lists = await Promise.allSettled(members.map(listOf));
+  return members.map((member, at) => {
+    const list = lists[at];
+    if (list?.status === 'rejected') noteGap(gaps, 'the list of members', member.id)(list.reason);
+    return list?.status === 'fulfilled' ? { ...member, listed: list.value } : member;
+  });
+}
+
+async function viewOf(source: ClusterSource, listed: ListedMember, gaps: Gap[]): Promise<MemberView> {
+  const { id } = listed;
   const status = await statusOf(source, id, gaps).catch((error: Error) => error);
   if (status instanceof Error) {
     const isRefusing = /permission denied|user name is empty/.test(status.message);
@@ -148,6 +180,7 @@ async function statusOf(source: ClusterSource, id: string, gaps: Gap[]): Promise
   return {
     version: answer.version ?? '',
     leaderId: hexId(answer.leader ?? '0'),
+    isLearner: answer.isLearner === true,
     term: number(answer.raftTerm),
     index: number(answer.raftIndex),
     appliedIndex: number(answer.raftAppliedIndex),

@@ -13,19 +13,28 @@ export class Checkpoints {
   readonly #intervalSeconds: number;
   readonly #report: ((checkpoints: readonly Checkpoint[]) => Promise<unknown>) | undefined;
   readonly #queue = new DueQueue<Lease>();
+  /** The leases that have a checkpoint. Every round looks whether they must be cancelled. */
+  readonly #standing = new Set<Lease>();
   #timer: Timer | undefined;
+  #timerDueMs = 0;
   #nextRoundMs = 0;
+  readonly areUsed: () => boolean;
 
-  constructor(clock: Clock, intervalSeconds: number, report: LessorOptions['onCheckpoint']) {
+  constructor(intervalSeconds: number, { clock, onCheckpoint: report, usesCheckpoints = () => true }: LessorOptions) {
     this.#clock = clock;
     this.#intervalSeconds = intervalSeconds;
+    this.areUsed = usesCheckpoints;
     this.#report = report && (async (checkpoints) => report(checkpoints));
   }
 
   /** Schedules the next checkpoint of a lease, if the lease lasts that long. */
   plan(lease: Lease): void {
-    if (this.#report === undefined || lease.remainingTtl <= this.#intervalSeconds) return;
-    this.#queue.set(lease, this.#clock.monotonicMs() + this.#intervalSeconds * 1000);
+    if (this.#report === undefined) return;
+    if (lease.checkpointedTtl > 0) this.#standing.add(lease);
+    else this.#standing.delete(lease);
+    if (lease.remainingTtl > this.#intervalSeconds) {
+      this.#queue.set(lease, this.#clock.monotonicMs() + this.#intervalSeconds * 1000);
+    }
     this.#arm();
   }
 
@@ -51,23 +60,36 @@ export class Checkpoints {
 
   forget(lease: Lease): void {
     this.#queue.delete(lease);
+    this.#standing.delete(lease);
   }
 
   stop(): void {
     this.#queue.clear();
+    this.#standing.clear();
     this.#timer?.cancel();
     this.#timer = undefined;
   }
 
   #arm(): void {
-    if (this.#timer !== undefined || this.#queue.size === 0) return;
-    const dueMs = Math.max(this.#queue.nextDueMs, this.#nextRoundMs);
-    this.#timer = this.#clock.setTimer(dueMs - this.#clock.monotonicMs(), () => this.#round());
+    if (this.#queue.size === 0 && this.#standing.size === 0) return;
+    const dueMs = Math.max(this.#standing.size > 0 ? 0 : this.#queue.nextDueMs, this.#nextRoundMs);
+    if (this.#timer !== undefined && this.#timerDueMs <= dueMs) return;
+    this.#timer?.cancel();
+    this.#timerDueMs = dueMs;
+    this.#timer = this.#clock.setTimer(Math.max(0, dueMs - this.#clock.monotonicMs()), () => this.#round());
   }
 
   #round(): void {
     this.#timer = undefined;
     const nowMs = this.#clock.monotonicMs();
+    this.#nextRoundMs = nowMs + roundIntervalMs;
+    const checkpoints = this.areUsed() ? this.#takeDue(nowMs) : this.#cancellations(nowMs);
+    this.#arm();
+    // A lost checkpoint only means that a new primary gives the lease more time. A cancellation is sent again.
+    if (checkpoints.length > 0) this.#report?.(checkpoints).catch(() => {});
+  }
+
+  #takeDue(nowMs: number): Checkpoint[] {
     const checkpoints: Checkpoint[] = [];
     while (checkpoints.length < checkpointsPerRequestMax) {
       const lease = this.#queue.takeDue(nowMs);
@@ -78,9 +100,14 @@ export class Checkpoints {
       lease.cancellation = undefined;
       checkpoints.push({ id: lease.id, remainingTtl });
     }
-    this.#nextRoundMs = nowMs + roundIntervalMs;
-    this.#arm();
-    // A lost checkpoint does no harm. It only means that a new primary gives the lease more time.
-    if (checkpoints.length > 0) this.#report?.(checkpoints).catch(() => {});
+    return checkpoints;
+  }
+
+  /** Also puts off the checkpoints that are due, in case they count again later. */
+  #cancellations(nowMs: number): Checkpoint[] {
+    for (let lease = this.#queue.takeDue(nowMs); lease !== undefined; lease = this.#queue.takeDue(nowMs)) {
+      this.#queue.set(lease, nowMs + this.#intervalSeconds * 1000);
+    }
+    return [...this.#standing].slice(0, checkpointsPerRequestMax).map(({ id }) => ({ id, remainingTtl: 0 }));
   }
 }

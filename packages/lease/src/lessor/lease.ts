@@ -2,6 +2,9 @@ import type { Backend } from '@quorate/mvcc-store';
 import { LeaseRecord } from '@quorate/protocol';
 import { KeyChecks } from './key-checks.ts';
 
+/** etcd stores a TTL raised to its own minimum, which is at most this: 1.5 times the longest election timeout. */
+const minTtlSecondsMax = 75;
+
 /** A lease as stored on this member. */
 export class Lease {
   readonly id: bigint;
@@ -38,6 +41,15 @@ export class Lease {
   /** Seconds that the lease would have left on a new primary. */
   get remainingTtl(): number {
     return this.checkpointedTtl > 0 ? this.checkpointedTtl : this.ttl;
+  }
+
+  /** Of what is the same on all members. */
+  get checksum(): number {
+    const words = [this.id >> 32n, this.id].map((word) => Number(BigInt.asIntN(32, word)));
+    return [...words, Math.max(this.loggedTtl, minTtlSecondsMax)].reduce((sum, word) => {
+      const mixed = Math.imul(sum ^ word, 0x9e3779b1);
+      return mixed ^ (mixed >>> 15);
+    }, 1);
   }
 
   onEnd(listener: (isRevoked: boolean) => void): void {

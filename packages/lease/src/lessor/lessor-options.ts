@@ -30,6 +30,11 @@ export interface LessorOptions {
    */
   // biome-ignore lint/suspicious/noConfusingVoidType: a function without a return statement is what this stands for
   readonly onCheckpoint?: (checkpoints: readonly Checkpoint[]) => Promise<unknown> | void;
+  /**
+   * Whether checkpoints count; always by default. While they do not, the primary sends none, cancels those that it
+   * finds, and gives every lease its full time when it takes over.
+   */
+  readonly usesCheckpoints?: () => boolean;
   /** Failpoint for fault tests: `beforeCheckpointInLeaseRenew`. */
   readonly failpoints?: Failpoints;
 }

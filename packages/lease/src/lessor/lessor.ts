@@ -36,6 +36,7 @@ export class Lessor implements LeaseKeeper {
   readonly #leaseByKey = new Map<string, Lease>();
   #backend: Backend;
   #isPrimary = false;
+  #digest = 0;
 
   /** Reads the leases from the backend. The store attaches their keys later. */
   constructor(options: LessorOptions) {
@@ -44,7 +45,7 @@ export class Lessor implements LeaseKeeper {
     this.#failpoints = options.failpoints;
     this.minTtlSeconds = minTtlSeconds;
     this.#expiry = new Expiry(clock, minTtlSeconds * 1000, options.onExpired);
-    this.#checkpoints = new Checkpoints(clock, checkpointIntervalSeconds, options.onCheckpoint);
+    this.#checkpoints = new Checkpoints(checkpointIntervalSeconds, options);
     this.#reads = (options.sharing ?? new Sharing({ clock })).reads;
     this.#backend = options.backend;
     this.#read();
@@ -58,6 +59,11 @@ export class Lessor implements LeaseKeeper {
     return this.#leases.size;
   }
 
+  /** A checksum of the ids and TTLs of all leases. It is the same on members that have applied the same entries. */
+  get digest(): number {
+    return this.#digest >>> 0;
+  }
+
   /**
    * Applies a grant. Returns the TTL, which is at least the minimum.
    *
@@ -69,6 +75,7 @@ export class Lessor implements LeaseKeeper {
     if (this.#leases.has(id)) throw new LeaseError('lease-exists');
     const lease = new Lease(id, ttlSeconds, 0, this.minTtlSeconds);
     this.#leases.set(id, lease);
+    this.#digest ^= lease.checksum;
     saveLease(this.#backend, lease);
     this.counters.granted++;
     this.counters.ttls.observe(lease.ttl);
@@ -87,6 +94,7 @@ export class Lessor implements LeaseKeeper {
     if (keys.length > 0) deleteKeys(keys);
     for (const key of lease.keys) this.#leaseByKey.delete(key);
     this.#leases.delete(id);
+    this.#digest ^= lease.checksum;
     this.#expiry.forget(lease);
     this.#checkpoints.forget(lease);
     deleteLease(this.#backend, id);
@@ -180,7 +188,11 @@ export class Lessor implements LeaseKeeper {
   promote(extendMs: number): void {
     this.#isPrimary = true;
     const nowMs = this.#clock.monotonicMs();
-    for (const lease of this.#leases.values()) lease.deadlineMs = nowMs + lease.remainingTtl * 1000 + extendMs;
+    // A primary that does not use checkpoints may have renewed a lease without cancelling its checkpoint.
+    const isExact = this.#checkpoints.areUsed();
+    for (const lease of this.#leases.values()) {
+      lease.deadlineMs = nowMs + (isExact ? lease.remainingTtl : lease.ttl) * 1000 + extendMs;
+    }
     if (this.#leases.size >= spreadMin) {
       const leases = [...this.#leases.values()].sort(compareDeadlines);
       const deadlinesMs = spreadDeadlines(leases.map(({ deadlineMs }) => deadlineMs));
@@ -256,7 +268,11 @@ export class Lessor implements LeaseKeeper {
   }
 
   #read(): void {
-    for (const lease of readLeases(this.#backend, this.minTtlSeconds)) this.#leases.set(lease.id, lease);
+    this.#digest = 0;
+    for (const lease of readLeases(this.#backend, this.minTtlSeconds)) {
+      this.#leases.set(lease.id, lease);
+      this.#digest ^= lease.checksum;
+    }
   }
 
   async #list<Item>(

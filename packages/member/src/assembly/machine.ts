@@ -4,6 +4,7 @@ import type { ClusterMember } from '@quorate/snapshot';
 import type { BackupSettings, BackupStorage, MemberBackups } from '../backup/member-backups.ts';
 import type { RangeQuestion } from '../corruption/agreement.ts';
 import type { MemberHash } from '../corruption/hash-comparison.ts';
+import type { StateView } from '../corruption/state-comparison.ts';
 import type { Defragmenter } from '../defragmentation/defragmenter.ts';
 import type { RaftLogWriter } from '../loop/raft-log-writer.ts';
 import type { Member } from '../member.ts';
@@ -33,7 +34,7 @@ export interface Machine extends Pick<MemberOptions, 'clock' | 'random' | 'disk'
 }
 
 /** A cluster as one of its members sees it. */
-export type ClusterView = Pick<MemberBootstrap, 'clusterId' | 'members' | 'fingerprint'>;
+export type ClusterView = Pick<MemberBootstrap, 'clusterId' | 'members' | 'fingerprint'> & StateView;
 
 /** A file that a member leaves beside its directory, and that outlives it. */
 export interface Witness {

@@ -125,6 +125,7 @@ function repairOptions({ settings, machine, network: { peers }, damage }: Start)
     freeBytes: () => machine.freeBytes(dataLayout(settings.dataDirectory).snapDirectory),
     isMounted: () => machine.mounts.isMounted(settings.dataDirectory),
     fetchDatabase: (...request) => peers.fetchDatabase(...request),
+    membersOf: async (urls) => (await viewOf(peers, urls, answerMsMax)).members,
     async hashOf(urls, request, revision, signal) {
       signal.throwIfAborted();
       // Its own database may be lost, so the quota stands for the size of the others'.

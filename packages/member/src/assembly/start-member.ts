@@ -8,6 +8,7 @@ import { defragmentAtStart } from '../defragmentation/defragment-at-start.ts';
 import { Defragmenter } from '../defragmentation/defragmenter.ts';
 import type { Member } from '../member.ts';
 import type { MemberEnd } from '../member-end.ts';
+import { viewOf } from '../recovery/bootstrap.ts';
 import { dataFilesWatch } from '../recovery/data-files-watch.ts';
 import { dataLayout } from '../recovery/data-layout.ts';
 import type { Damage } from '../recovery/database-damage.ts';
@@ -139,9 +140,10 @@ function corruptionChecks(
 ): CorruptionChecks {
   const { corruptCheckMs, compactHashCheckMs } = settings;
   const asker = { clusterId: member.clusterId, fingerprint };
+  const logger = machine.log.named('member/corruption.ts');
   return new CorruptionChecks(member, {
     clock: machine.clock,
-    logger: machine.log.named('member/corruption.ts'),
+    logger,
     hashOf: (urls, revision, timeoutMs = hashMsMin) => network.peers.hashOf(urls, asker, revision, timeoutMs),
     responds: (urls) =>
       network.peers.view(urls, hashMsMin).then(
@@ -151,6 +153,12 @@ function corruptionChecks(
     ranges: {
       canAnswer: (id) => isReachable(id) && announces(id, hashesRanges),
       hashOf: (urls, question, timeoutMs = rangeTimeoutMs) => network.peers.hashOf(urls, asker, question, timeoutMs),
+    },
+    states: {
+      logger,
+      isReachable,
+      viewOf: (urls) => viewOf(network.peers, urls, hashMsMin),
+      catchUp: (urls) => network.peers.catchUp(urls, hashMsMin),
     },
     repairsDivergence: settings.autoReplace === true && repairs(settings),
     ...(corruptCheckMs ? { periodicMs: corruptCheckMs } : {}),

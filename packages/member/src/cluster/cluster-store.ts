@@ -1,12 +1,13 @@
 import type { Backend } from '@quorate/mvcc-store';
 import { compareVersions, etcdVersion, formatMinorVersion, hexId, parseVersion } from '@quorate/protocol';
 import { type ClusterMember, decodeMember, encodeMember } from '@quorate/snapshot';
+import type { MemberList } from '@quorate/snapshot/internal';
 import { FatalMemberError } from '../member-error.ts';
 import type { Membership } from './membership.ts';
 
 export const clusterVersionKey = new TextEncoder().encode('clusterVersion');
 const downgradeKey = new TextEncoder().encode('downgrade');
-const storageVersionKey = new TextEncoder().encode('storageVersion');
+export const storageVersionKey = new TextEncoder().encode('storageVersion');
 const removedValue = new TextEncoder().encode('removed');
 
 /** The state of a downgrade to an older version. */
@@ -84,6 +85,14 @@ export class ClusterStore {
   removeMember(id: bigint): void {
     this.#backend.delete('members', bytesOf(hexId(id)));
     this.#backend.put('members_removed', bytesOf(hexId(id)), removedValue);
+  }
+
+  /** Stores another list in place of the one that `membership` still has. */
+  replaceMembers(membership: Membership, { members, removedIds }: MemberList): void {
+    for (const { id } of membership.list()) this.#backend.delete('members', bytesOf(hexId(id)));
+    for (const id of membership.removedIds()) this.#backend.delete('members_removed', bytesOf(hexId(id)));
+    for (const id of removedIds) this.removeMember(id);
+    for (const member of members) this.saveMember(member);
   }
 
   /** @throws FatalMemberError if the version is newer than this server's */

@@ -78,12 +78,13 @@ export class MembershipRequests {
 
   /** Changes a member's peer URLs; resolves with all members. */
   async update(id: bigint, peerUrls: readonly string[]): Promise<readonly ClusterMember[]> {
-    const { propose } = this.#options;
-    return propose({
-      type: ConfChangeType.ConfChangeUpdateNode,
-      nodeId: id,
-      context: new TextEncoder().encode(encodeMember(clusterMember({ id, peerUrls }))),
-    });
+    const { membership, propose } = this.#options;
+    // etcd 3.5 takes the member's role from the entry too. If the role known here was outdated, another entry follows.
+    for (let isLearner = membership.get(id)?.isLearner === true; ; isLearner = !isLearner) {
+      const context = new TextEncoder().encode(encodeMember(clusterMember({ id, peerUrls, isLearner })));
+      const members = await propose({ type: ConfChangeType.ConfChangeUpdateNode, nodeId: id, context });
+      if (!members.some((member) => member.id === id && member.isLearner !== isLearner)) return members;
+    }
   }
 
   /**
@@ -127,6 +128,8 @@ export class MembershipRequests {
 
   #promote(id: bigint): Promise<readonly ClusterMember[]> {
     const { membership, node, strictReconfigCheck, propose } = this.#options;
+    // Refused through the log, as by etcd. That corrects a member which takes this voter for a learner.
+    if (membership.get(id)?.isLearner === false) return propose(promotionOf(id));
     membership.validate({ kind: 'promote', id });
     const { progress } = node.status();
     const learner = progress.find((one) => one.id === id);

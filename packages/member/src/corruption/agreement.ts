@@ -16,12 +16,22 @@ export interface RangeQuestion extends RangeHash {
   readonly revision: number;
 }
 
+/** What members compare besides their keys. `users` includes roles and permissions. */
+export const stateParts = ['members', 'users', 'leases'] as const;
+export type StatePart = (typeof stateParts)[number];
+
 /** What a member knows about how its keys compare with those of the others, and what it tells them. */
 export class Agreement {
   /** Up to this revision, all members were found to have the same keys; 0 if that is not known for any. */
   revision = 0;
   /** The members that were found to have other keys than this one. */
   differingIds: readonly bigint[] = [];
+  /** The members that were found to differ from this one in something else. */
+  readonly differingIn: Readonly<Record<StatePart, Set<bigint>>> = {
+    members: new Set(),
+    users: new Set(),
+    leases: new Set(),
+  };
   /** A range in which another member has found this one to differ, until this one compares it too. */
   doubted: RangeHash | undefined;
   /** The latest compaction that another member has asked with. It fails on a member that has lost revisions. */
@@ -40,6 +50,12 @@ export class Agreement {
     const { copy } = this.#notes;
     const isOutvoted = this.#state.damage.found?.trustedIds !== undefined;
     return { isCopy: copy !== undefined, sourceId: parseHexId(copy?.from ?? ''), isOutvoted };
+  }
+
+  /** Checksums of the users and leases, for the other members: `users=…&leases=…`. */
+  get digests(): string {
+    const { auth, lessor } = this.#state;
+    return `users=${auth.digest}&leases=${lessor.count}-${lessor.digest}`;
   }
 
   /** Hashes a range for another member. Rejects if this one lags behind, or is compacted further. */

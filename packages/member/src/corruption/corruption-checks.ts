@@ -14,6 +14,7 @@ import {
   hashMsMin,
 } from './comparison.ts';
 import { RangeCheck, type RangeCheckOptions, roundMs } from './range-check.ts';
+import { StateComparison, type StateComparisonOptions, stateRoundMs } from './state-comparison.ts';
 
 /** Comparisons of all keys for the initial check, an alarm and a backup. Each makes all members read their database. */
 const initialAttemptsMax = 10;
@@ -47,6 +48,8 @@ const copyPauseMsMax = 3_600_000;
 export interface CorruptionChecksOptions extends ComparisonOptions {
   /** How to reach the members with which this one is compared all the time; there are none if absent. */
   readonly ranges?: RangeCheckOptions;
+  /** The same for the comparison of members, users and leases. */
+  readonly states?: StateComparisonOptions;
   /**
    * `--corrupt-check-time`: time between two comparisons of all members by the leader, in milliseconds; never if
    * absent.
@@ -140,8 +143,10 @@ export class CorruptionChecks {
   }
 
   start(): void {
-    const { ranges, periodicMs, compactionMs, repairsDivergence } = this.#options;
+    const { ranges, states, periodicMs, compactionMs, repairsDivergence } = this.#options;
     if (ranges) this.#compareRanges(ranges);
+    const stateComparison = states && new StateComparison(this.#member, states);
+    if (stateComparison) this.#repeat(stateRoundMs, () => stateComparison.round());
     if (this.#isInitialCheckOpen) this.#finishInitialCheck();
     if (periodicMs !== undefined) this.#comparePeriodically(periodicMs);
     if (compactionMs !== undefined) this.#compareCompactionsAsLeader(compactionMs);

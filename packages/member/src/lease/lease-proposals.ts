@@ -4,6 +4,7 @@ import { LeaseCheckpointRequest, LeaseRevokeRequest } from '@quorate/protocol';
 import type { RaftLoop } from '../loop/raft-loop.ts';
 import type { MemberMeasures } from '../member-measures.ts';
 import type { ClusterVersion } from '../version/cluster-version.ts';
+import type { EntrySupport } from '../version/entry-support.ts';
 import type { WritePath } from '../write-path/write-path.ts';
 
 export interface LeaseProposalsOptions {
@@ -11,7 +12,10 @@ export interface LeaseProposalsOptions {
   readonly loop: Pick<RaftLoop, 'term'>;
   readonly auth: Pick<AuthStore, 'revision'>;
   readonly version: Pick<ClusterVersion, 'keepsRemainingTtl'>;
+  readonly support: Pick<EntrySupport, 'includesEtcd'>;
   readonly measures: MemberMeasures;
+  /** The gate `LeaseCheckpoint`. */
+  readonly checkpoints: boolean;
 }
 
 /**
@@ -34,11 +38,19 @@ export class LeaseProposals {
     return writes.proposeAsLeader(loop.term, 'leaseRevoke', request, LeaseRevokeRequest.encode(request), caller);
   }
 
+  /**
+   * Whether the remaining times of leases are replicated. etcd without the gate applies a checkpoint, never cancels
+   * it, and renews the lease only to that time. So they must not be left where such an etcd may lead: in the files
+   * unless the flags have the gate, and in a cluster with etcd members, whose flags are not known.
+   */
+  get usesCheckpoints(): boolean {
+    const { checkpoints, version, support } = this.#options;
+    return checkpoints && version.keepsRemainingTtl && !support.includesEtcd;
+  }
+
   /** Makes all members know the remaining times of leases. */
-  async checkpoint(checkpoints: readonly Checkpoint[]): Promise<unknown> {
-    const { writes, loop, version } = this.#options;
-    // Checkpoints that reset earlier ones are always sent.
-    if (!version.keepsRemainingTtl && checkpoints.some(({ remainingTtl }) => remainingTtl > 0)) return;
+  checkpoint(checkpoints: readonly Checkpoint[]): Promise<unknown> {
+    const { writes, loop } = this.#options;
     const request = LeaseCheckpointRequest.create({ checkpoints: [...checkpoints] });
     return writes.proposeAsLeader(loop.term, 'leaseCheckpoint', request, LeaseCheckpointRequest.encode(request));
   }

@@ -4,20 +4,20 @@ import { MemoryStorage } from '@quorate/raft';
 import { findReceivedDatabase, purgeReceivedDatabases } from '@quorate/snapshot';
 import { hasWal } from '@quorate/wal';
 import { lockLog } from '@quorate/wal/internal';
-import { addPublishedFromFiles } from '../apply/published-attributes.ts';
 import { FatalMemberError, IncompleteLogError, mismatchAdvice } from '../member-error.ts';
 import type { MemberOptions } from '../member-options.ts';
 import { installedBytesPerMsMin } from '../snapshots/lagging-members.ts';
 import { MemberState, type StateDelegate } from '../state/member-state.ts';
 import type { MemberFiles } from './boot-log.ts';
 import { type BootedLog, createLog, isDataMounted, openLog } from './boot-log.ts';
+import { bootMembers } from './boot-members.ts';
 import { type DataLayout, dataLayout } from './data-layout.ts';
 import { damageIn, problemIn } from './database-damage.ts';
 import { decide, type Findings } from './decide.ts';
 import { fetchDatabase, knownPeers, readPosition, sizeOf } from './fetch-database.ts';
 import { forceNewCluster } from './force-new-cluster.ts';
 import { installDatabase } from './install-database.ts';
-import { completeOldRestore, contradiction, knownConfiguration, requireLogOfRestore } from './matching-files.ts';
+import { completeOldRestore, contradiction, requireLogOfRestore } from './matching-files.ts';
 import { RecoveryState } from './recovery-state.ts';
 
 /** etcd's message for a log that refers to a missing database. Runbooks and alerts search for this text. */
@@ -31,6 +31,8 @@ export interface BootedMember extends MemberFiles {
   readonly state: MemberState;
   /** The in-memory log that raft starts with. */
   readonly storage: MemoryStorage;
+  /** The voters that an earlier release has taken for learners. */
+  readonly demotedIds: readonly bigint[];
 }
 
 /** What was found, and one line for the operator about what is wrong. */
@@ -207,11 +209,10 @@ async function openState(options: MemberOptions, files: MemberFiles, delegate: S
     completeOldRestore(layout, log, state);
     const problem = contradiction(layout, log, state);
     if (problem) return await state.close().then(() => ({ database: 'foreign', problem }));
-    state.consistentIndex.confState = knownConfiguration(log, state);
+    const demotedIds = await bootMembers(options, files, state);
     const isForced = options.forceNewCluster && files.isRestart;
     const storage = raftStorage({ ...log, ...(isForced && (await forceNewCluster(log, state, options))) }, state);
-    await addPublishedFromFiles(state, options.disk, layout.snapDirectory, log);
-    return { booted: { ...files, state, storage } };
+    return { booted: { ...files, state, storage, demotedIds } };
   } catch (error) {
     await state?.close().catch(() => {});
     if (!damageIn(error)) throw error;

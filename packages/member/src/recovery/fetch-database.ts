@@ -10,8 +10,8 @@ import {
   loadNewestSnapFile,
   saveReceivedDatabase,
 } from '@quorate/snapshot';
-import { decodePeerUrls, trailerBytes } from '@quorate/snapshot/internal';
-import { clusterVersionKey } from '../cluster/cluster-store.ts';
+import { decodeMembershipStore, trailerBytes } from '@quorate/snapshot/internal';
+import { clusterVersionKey, storageVersionKey } from '../cluster/cluster-store.ts';
 import { membershipChangeOf } from '../cluster/membership.ts';
 import type { MemberOptions } from '../member-options.ts';
 import { ConsistentIndex } from '../state/consistent-index.ts';
@@ -19,6 +19,7 @@ import type { MemberFiles } from './boot-log.ts';
 import { startingFingerprint } from './boot-log.ts';
 import { chooseDonors, type Donor } from './choose-donors.ts';
 import { problemIn } from './database-damage.ts';
+import { correctFetchedMembers } from './fetched-members.ts';
 
 /**
  * Until it is checked, the database is stored like a leader's snapshot at this index. No log gets that far, so it is
@@ -75,7 +76,8 @@ export async function fetchDatabase(peers: readonly Donor[], options: FetchOptio
 export async function knownPeers({ disk, repair, layout, log, recovery }: MemberOptions & MemberFiles) {
   const trustedIds = repair?.damage?.trustedIds ?? (await recovery.readDamage())?.trustedIds;
   const { snapshot } = await loadNewestSnapFile(disk, layout.snapDirectory);
-  const peers = decodePeerUrls(snapshot?.data ?? new Uint8Array(0));
+  const listed = snapshot && decodeMembershipStore(snapshot.data);
+  const peers = new Map(listed?.members.map(({ id, peerUrls }) => [id, peerUrls]));
   for (const { type, data } of log.entries) {
     // Removals are left out, because they may have been refused.
     const change = type === EntryType.EntryConfChange ? membershipChangeOf(ConfChange.decode(data)) : undefined;
@@ -119,7 +121,9 @@ async function fetchFrom(donor: Donor, sent: AsyncIterable<Uint8Array>, options:
   try {
     const chunks = withoutHash(sent, options);
     const path = await saveReceivedDatabase(disk, layout.snapDirectory, uncheckedIndex, chunks);
-    const { index } = await readUsable(disk, path, log.memberId, indexMin, true);
+    const { index, ...stored } = await readUsable(disk, path, log.memberId, indexMin, true);
+    const listed = stored.isVersioned ? undefined : await options.repair?.membersOf?.(donor.peerUrls);
+    if (listed) await correctFetchedMembers(disk, path, stored, listed);
     await recovery.note({ donor: donor.id === undefined ? undefined : hexId(donor.id) });
     await disk.rename(path, layout.fetchedPath);
     await disk.syncDirectory(layout.snapDirectory);
@@ -132,17 +136,19 @@ async function fetchFrom(donor: Donor, sent: AsyncIterable<Uint8Array>, options:
 /** Reads another member's database, with `checksAll` every page. Rejects if this member cannot continue from it. */
 export async function readUsable(disk: Disk, path: string, memberId: bigint, indexMin: number, checksAll = false) {
   const members: ClusterMember[] = [];
+  let isVersioned = false;
   const { index, term, confState } = await readPosition(disk, path, checksAll, (transaction) => {
     transaction.bucket('members')?.forEach((_key, value) => {
       if (value) members.push(decodeMember(new TextDecoder().decode(value)));
     });
+    isVersioned = transaction.bucket('meta')?.get(storageVersionKey) !== undefined;
     // etcd 3.7 drops the entry with which a leader of 3.5 sets it, and a member without one serves no clients.
     if (!transaction.bucket('cluster')?.get(clusterVersionKey)) throw new Error('its database has no cluster version');
   });
   if (term === 0 || !confState) throw new Error('its database is empty, or was written by etcd before 3.5');
   if (index < indexMin) throw new Error(`its database is at entry ${index}, but the log here begins after ${indexMin}`);
   if (!members.some(({ id }) => id === memberId)) throw new Error('its database does not list this member');
-  return { index, term, confState, members };
+  return { index, term, confState, members, isVersioned };
 }
 
 /** Reads the last entry and the last commit of a database, and changes nothing. */

@@ -5,7 +5,7 @@ import { FatalMemberError, mismatchAdvice } from '../member-error.ts';
 import type { MemberOptions } from '../member-options.ts';
 import type { MemberFiles } from './boot-log.ts';
 import { readUsable, removeSetAside } from './fetch-database.ts';
-import { configurationOf } from './matching-files.ts';
+import { fetchedMembership } from './fetched-members.ts';
 
 /**
  * Puts the fetched database in the place of the member's own. Resolves with false, and removes it, if it is of no use.
@@ -28,7 +28,7 @@ export async function installDatabase(files: MemberOptions & MemberFiles, hasDou
     if (error instanceof DiskError) throw error;
   });
   if (!fetched) return disk.remove(layout.fetchedPath).then(() => false);
-  const { index, term, confState, members } = fetched;
+  const { index, term } = fetched;
   const loggedTerm = index === snapshot.index ? snapshot.term : log.entries[index - snapshot.index - 1]?.term;
   if (loggedTerm !== term && index <= hardState.commit) {
     await disk.remove(layout.fetchedPath);
@@ -46,7 +46,8 @@ export async function installDatabase(files: MemberOptions & MemberFiles, hasDou
   // etcd finds the beginning of a purged log only through a `.snap` file.
   const isRecorded = loggedTerm === term && (snapshot.index === 0 || names.some((name) => name.endsWith('.snap')));
   if (!isRecorded) {
-    const metadata = { index, term, confState: configurationOf(confState, members) };
+    const { confState, members } = fetchedMembership(fetched);
+    const metadata = { index, term, confState };
     const data = encodeMembershipStore({ members });
     await saveSnapFile(disk, snapDirectory, RaftSnapshot.create({ data, metadata }));
     await wal.saveSnapshot(metadata);

@@ -1,6 +1,6 @@
 import type { Disk } from '@quorate/ports';
 import { ConfChange, ConfState, EntryType, foundingTerm } from '@quorate/protocol';
-import { type ClusterMember, clusterIdFromMemberIds } from '@quorate/snapshot';
+import { clusterIdFromMemberIds } from '@quorate/snapshot';
 import { consumeRestoreMarker, revisionOfFingerprint } from '@quorate/snapshot/internal';
 import { FatalMemberError } from '../member-error.ts';
 import type { MemberState } from '../state/member-state.ts';
@@ -93,36 +93,4 @@ function otherMembers(log: BootedLog, { consistentIndex, membership }: MemberSta
   if (ids.length === 0 || membership.list().length === 0) return undefined;
   const isKnown = (id: bigint) => membership.get(id) !== undefined || membership.isRemoved(id);
   return [log.memberId, ...ids].some(isKnown) ? undefined : 'they have no member in common';
-}
-
-/**
- * Returns the configuration at the last entry that the database includes, or undefined if neither the log nor the
- * database has one.
- *
- * Normally the database holds it. But after etcd 3.5 has restored a database from a snapshot, the database still holds
- * the configuration of the old cluster, because etcd 3.5 never reads it there. So the log's configuration is used until
- * an entry after its snapshot has been applied. From then on the members in the database are used, because they change
- * together with the configuration.
- */
-export function knownConfiguration(
-  log: BootedLog,
-  { consistentIndex, membership }: MemberState,
-): ConfState | undefined {
-  const { confState, index } = consistentIndex;
-  if (index <= log.snapshot.index || confState === undefined) return log.snapshot.confState ?? confState;
-  return configurationOf(confState, membership.list());
-}
-
-/** The configuration of a database that has applied entries, from the stored one and from its members. */
-export function configurationOf(confState: ConfState, members: readonly ClusterMember[]): ConfState {
-  const isJoint = confState.votersOutgoing.length > 0 || confState.learnersNext.length > 0;
-  if (isJoint || members.length === 0) return confState;
-  const voters = members.filter(({ isLearner }) => !isLearner).map(({ id }) => id);
-  const learners = members.filter(({ isLearner }) => isLearner).map(({ id }) => id);
-  const isSame = hasSameIds(confState.voters, voters) && hasSameIds(confState.learners, learners);
-  return isSame ? confState : { ...confState, voters, learners };
-}
-
-function hasSameIds(some: readonly bigint[], others: readonly bigint[]): boolean {
-  return some.length === others.length && some.every((id) => others.includes(id));
 }

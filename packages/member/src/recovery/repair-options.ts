@@ -1,3 +1,4 @@
+import type { ClusterMember } from '@quorate/snapshot';
 import type { MemberHash } from '../corruption/hash-comparison.ts';
 import type { Damage } from './database-damage.ts';
 
@@ -28,6 +29,8 @@ export interface RepairOptions {
     revision: number,
     signal: AbortSignal,
   ): Promise<MemberHash>;
+  /** The members as that member lists them. Without it, those in its database are trusted. */
+  membersOf?(urls: readonly string[]): Promise<readonly ClusterMember[]>;
   /** The free space on the disk of the database. Without it, the space is not checked. */
   freeBytes?(): Promise<number>;
   /** Whether a database that a majority has outvoted stays in place, as it does without `--auto-replace`. */

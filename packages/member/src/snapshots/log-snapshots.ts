@@ -115,12 +115,13 @@ export class LogSnapshots {
 
   async #make(): Promise<void> {
     const { storage, wal, logger, node, state, exchange } = this.#options;
-    const { confState } = node.status();
+    // A leader's snapshot is already recorded, and the members are not yet those of its index.
+    if (state.isReplacing) return;
     // The database must be durable up to the entry that the snapshot names.
-    const { index, term } = await state.flush();
+    const { index, term, confState = node.status().confState, known } = await state.flush();
     if (index <= this.#snapshotIndex) return;
     mark('a snapshot begins');
-    await exchange.writeSnapFile({ index, term, confState });
+    await exchange.writeSnapFile({ index, term, confState }, known);
     await this.#options.failpoints?.hit('raftBeforeWALSaveSnaphot');
     await wal.saveSnapshot({ index, term, confState });
     mark('a snapshot is recorded');

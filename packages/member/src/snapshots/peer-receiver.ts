@@ -1,5 +1,6 @@
 import { MessageType, type PeerHandler, type RaftMessage } from '@quorate/protocol';
 import type { RawNode } from '@quorate/raft';
+import type { DemotedVoters } from '../cluster/demoted-voters.ts';
 import type { Membership } from '../cluster/membership.ts';
 import type { Successors } from '../leadership/successors.ts';
 import type { RaftLoop } from '../loop/raft-loop.ts';
@@ -22,6 +23,7 @@ export interface PeerReceiverOptions {
   readonly catchUp: LogCatchUp;
   readonly forwarded: ForwardedProposals;
   readonly successors: Successors;
+  readonly demoted: DemotedVoters;
   readonly abstention: Abstention;
   readonly membership: Membership;
   readonly isStopped: () => boolean;
@@ -52,6 +54,7 @@ export class PeerReceiver implements PeerHandler {
       this.#options.successors.heard(message);
     }
     this.#options.catchUp.received(message);
+    this.#options.demoted.received(message);
     loop.receive(message);
   }
 

@@ -1,7 +1,6 @@
 import { type Clock, type Disk, type Failpoints, type Logger, mark } from '@quorate/ports';
 import { type ConfState, emptyBytes, hexId, type RaftMessage, RaftSnapshot } from '@quorate/protocol';
 import {
-  decodePublishedAttributes,
   encodeMembershipStore,
   findReceivedDatabase,
   purgeReceivedDatabases,
@@ -9,8 +8,11 @@ import {
   saveReceivedDatabase,
   saveSnapFile,
 } from '@quorate/snapshot';
+import { decodeMembershipStore, type KnownMembers } from '@quorate/snapshot/internal';
 import type { Wal } from '@quorate/wal';
 import { addPublished } from '../apply/published-attributes.ts';
+import { correctMembers, isJoint, storedMembers } from '../cluster/correct-members.ts';
+import { loggedMembers } from '../cluster/logged-members.ts';
 import { FatalMemberError } from '../member-error.ts';
 import type { MemberMeasures } from '../member-measures.ts';
 import type { DataLayout } from '../recovery/data-layout.ts';
@@ -57,10 +59,13 @@ export class SnapshotExchange {
   }
 
   /** Writes the `.snap` file of a snapshot: the membership in the format that etcd up to 3.6 reads. */
-  async writeSnapFile(snapshot: { index: number; term: number; confState: ConfState }): Promise<void> {
+  async writeSnapFile(
+    snapshot: { index: number; term: number; confState: ConfState },
+    known: KnownMembers,
+  ): Promise<void> {
     const { index, term, confState } = snapshot;
     const metadata = { index, term, confState };
-    await this.#saveSnapFile(RaftSnapshot.create({ data: this.#membershipStore(), metadata }));
+    await this.#saveSnapFile(RaftSnapshot.create({ data: membershipStore(known), metadata }));
   }
 
   /** Removes the oldest `.snap` files beyond `keep` (0 keeps all), and received databases that are outdated. */
@@ -79,12 +84,12 @@ export class SnapshotExchange {
     // Raft continues after the snapshot it chose until it learns that the member has more.
     lagging.sending(message.to, message.snapshot?.metadata.index ?? 0);
     try {
-      const data = this.#membershipStore();
       const kinds = transport.entryKindsOf?.(message.to);
       const skipsCheck = kinds !== 'etcd' && kinds?.has(checksSnapshots) === true && !this.#unconfirmed.has(message.to);
       this.#unconfirmed.add(message.to);
       // A member discards a database that ends early, and so does etcd.
-      const { database: copy, index, term, confState } = await state.copy({ checksWhileRead: true, skipsCheck });
+      const { database: copy, index, term, confState, known } = await state.copy({ checksWhileRead: true, skipsCheck });
+      const data = membershipStore(known);
       const metadata = { index, term, confState: confState ?? message.snapshot?.metadata.confState };
       if (!metadata.confState)
         throw new FatalMemberError('there is no cluster configuration to send with the database');
@@ -191,7 +196,11 @@ export class SnapshotExchange {
     state.consistentIndex.index = Math.max(state.consistentIndex.index, index);
     state.consistentIndex.term = Math.max(state.consistentIndex.term, term);
     state.consistentIndex.confState = confState;
-    addPublished(state, decodePublishedAttributes(snapshot.data));
+    const listed = decodeMembershipStore(snapshot.data);
+    // Raft has taken the leader's configuration, so the roles in the database do not count.
+    const stored = { ...storedMembers(state), isVersioned: false };
+    if (!isJoint(confState)) correctMembers(state, loggedMembers({ confState, listed, entries: [] }, stored), logger);
+    addPublished(state, listed, []);
     // The same database may have been received again in the meantime.
     await purgeReceivedDatabases(disk, layout.snapDirectory, index + 1);
     for (const taken of this.#taken.keys()) if (taken <= index) this.#taken.delete(taken);
@@ -214,14 +223,8 @@ export class SnapshotExchange {
       `a snapshot at index ${index} came without its database in ${layout.snapDirectory}; restart the member`,
     );
   }
+}
 
-  #membershipStore(): Uint8Array {
-    const { membership, clusterStore } = this.#options.state;
-    if (membership.list().length === 0) return emptyBytes;
-    return encodeMembershipStore({
-      members: membership.list(),
-      removedIds: membership.removedIds(),
-      ...(clusterStore.clusterVersion ? { clusterVersion: clusterStore.clusterVersion } : {}),
-    });
-  }
+function membershipStore(known: KnownMembers): Uint8Array {
+  return known.members.length === 0 ? emptyBytes : encodeMembershipStore(known);
 }

@@ -5,6 +5,7 @@ import { Backend, RestoredKeys, Store, WatchHub } from '@quorate/mvcc-store';
 import type { Disk } from '@quorate/ports';
 import type { ConfState } from '@quorate/protocol';
 import { limits, Sharing } from '@quorate/sharing';
+import type { KnownMembers } from '@quorate/snapshot/internal';
 import { ClusterStore } from '../cluster/cluster-store.ts';
 import { Membership } from '../cluster/membership.ts';
 import type { MemberOptions } from '../member-options.ts';
@@ -18,6 +19,8 @@ export interface StateDelegate {
   expired(leaseIds: readonly bigint[]): void;
   /** The remaining times of leases must be replicated; resolves when they are applied. */
   checkpoint(checkpoints: readonly Checkpoint[]): Promise<unknown>;
+  /** Whether checkpoints count: see `LeaseProposals.usesCheckpoints`. */
+  usesCheckpoints?(): boolean;
   /** Writing the database failed; the member must stop. */
   fail(error: unknown): void;
 }
@@ -27,12 +30,17 @@ function minTtlSeconds(options: MemberOptions): number {
   return Math.ceil((1.5 * options.electionMs) / 1000);
 }
 
-/** A copy of the state at one moment. */
-export interface StateCopy {
-  readonly database: DatabaseCopy;
+/** An applied entry, and the cluster at exactly that entry. A start trusts what a snapshot says about it. */
+export interface StatePosition {
   readonly index: number;
   readonly term: number;
   readonly confState: ConfState | undefined;
+  readonly known: KnownMembers;
+}
+
+/** A copy of the state at one moment. */
+export interface StateCopy extends StatePosition {
+  readonly database: DatabaseCopy;
 }
 
 /** A database file whose pages have all been checked, and what was read from them. */
@@ -138,6 +146,7 @@ export class MemberState {
       ...(options.leaseCheckpointSeconds ? { checkpointIntervalSeconds: options.leaseCheckpointSeconds } : {}),
       onExpired: (ids) => delegate.expired(ids),
       onCheckpoint: (checkpoints) => delegate.checkpoint(checkpoints),
+      usesCheckpoints: () => delegate.usesCheckpoints?.() ?? true,
       ...(options.failpoints ? { failpoints: options.failpoints } : {}),
     });
     const { compactionBatchMax, compactionPauseMs, deletionBatchMax, failpoints } = options;
@@ -201,12 +210,14 @@ export class MemberState {
     return this.#backend.room();
   }
 
-  /** Writes and syncs everything up to the last applied entry, and returns that entry's index and term. */
-  async flush(): Promise<{ readonly index: number; readonly term: number }> {
-    const { index, term } = this.consistentIndex;
+  /** Writes and syncs everything up to the last applied entry, and resolves with that entry's position. */
+  async flush(): Promise<StatePosition> {
+    const { index, term, confState } = this.consistentIndex;
+    const { clusterVersion } = this.clusterStore;
+    const members = { members: this.membership.list(), removedIds: this.membership.removedIds() };
     this.consistentIndex.save(this.#backend);
     await this.#backend.forceCommit();
-    return { index, term };
+    return { index, term, confState, known: { ...members, ...(clusterVersion && { clusterVersion }) } };
   }
 
   /**
@@ -217,7 +228,6 @@ export class MemberState {
     this.damage.requireNone();
     // A leader's snapshot may replace the database in the meantime.
     for (let wait = this.#backend.readyToCommit(); wait; wait = this.#backend.readyToCommit()) await wait;
-    const { index, term, confState } = this.consistentIndex;
     const flushed = this.flush();
     // This may fail before anything awaits it; the copy then fails too.
     flushed.catch(() => {});
@@ -226,8 +236,7 @@ export class MemberState {
     const onClose = () => measures.databaseCopies.observe((clock.monotonicMs() - startedMs) / 1000);
     // In the same turn, so that no entry is applied between the commit and the copy.
     const database = await this.#backend.database.copy(onClose, options);
-    await flushed;
-    return { database, index, term, confState };
+    return { ...(await flushed), database };
   }
 
   /**

@@ -85,6 +85,12 @@ export class EntrySupport {
     });
   }
 
+  /** Whether a member is known to run etcd. */
+  get includesEtcd(): boolean {
+    const { state, transport } = this.#options;
+    return state.membership.list().some(({ id }) => transport.entryKindsOf?.(id) === 'etcd');
+  }
+
   /** The limit on learners to propose with. etcd 3.5 has no flag for it, and refuses a second one. */
   get learnersMax(): number {
     const { state, learnersMax } = this.#options;

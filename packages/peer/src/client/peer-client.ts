@@ -26,6 +26,8 @@ export interface RemoteCluster {
   readonly members: string;
   /** Of the data that the member's log begins with, if it knows that. */
   readonly fingerprint?: string;
+  /** Checksums of its users and leases. etcd and earlier releases send none. */
+  readonly digests?: string;
 }
 
 export interface HashAnswer extends HashProvenance {
@@ -57,7 +59,13 @@ export class PeerClient {
       throw new PeerError('bad-answer', 'the member did not report its cluster id');
     }
     const fingerprint = announcedFingerprint(answer.headers);
-    return { clusterId, members: textOf(answer), ...(fingerprint ? { fingerprint } : {}) };
+    const digests = answer.headers['x-quorate-digests']?.toString();
+    return {
+      clusterId,
+      members: textOf(answer),
+      ...(fingerprint ? { fingerprint } : {}),
+      ...(digests ? { digests } : {}),
+    };
   }
 
   /** Gets the member's own server version, `3.7.1`. */

@@ -54,6 +54,7 @@ export class MemberRoutes {
   }
 
   members(response: ServerResponse): void {
+    if (this.#requests.digests) response.setHeader('X-Quorate-Digests', this.#requests.digests());
     response.setHeader('Content-Type', 'application/json');
     response.writeHead(200).end(`${this.#requests.members()}\n`);
   }

@@ -32,6 +32,8 @@ export type HashRangeRequest = Readonly<Record<'from' | 'to' | 'floor' | 'hash' 
 export interface PeerRequests {
   /** Returns the members as a JSON list. */
   members(): string;
+  /** Returns checksums of the users and leases, which are sent with the members. Not in etcd. */
+  digests?(): string;
   /** Returns the versions as a JSON document. */
   version(): string;
   /** Returns a JSON document that says how to reach this member's JSON gateway. Not in etcd. */

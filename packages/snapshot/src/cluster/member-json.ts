@@ -86,9 +86,10 @@ export function decodeAttributesJson(text: string): PublishedAttributes {
   return { name: document?.name ?? '', clientUrls: document?.clientURLs ?? [] };
 }
 
-/** Decodes the peer URLs in the output of `encodeRaftAttributesJson`. Throws `ClusterJsonError`. */
-export function decodePeerUrlsJson(text: string): readonly string[] {
-  return (parse(text) as MemberDocument | null)?.peerURLs ?? [];
+/** Decodes the output of `encodeRaftAttributesJson`. Throws `ClusterJsonError`. */
+export function decodeRaftAttributesJson(text: string): Pick<ClusterMember, 'peerUrls' | 'isLearner'> {
+  const document = parse(text) as MemberDocument | null;
+  return { peerUrls: document?.peerURLs ?? [], isLearner: document?.isLearner ?? false };
 }
 
 function raftAttributeFields({ peerUrls, isLearner }: ClusterMember): string[] {

@@ -2,7 +2,7 @@ import { hexId } from '@quorate/protocol';
 import { type ClusterMember, clusterMember } from '../cluster/cluster-member.ts';
 import {
   decodeAttributesJson,
-  decodePeerUrlsJson,
+  decodeRaftAttributesJson,
   encodeAttributesJson,
   encodeRaftAttributesJson,
   goJsonString,
@@ -63,28 +63,36 @@ interface StoredNode {
   readonly Children?: Readonly<Record<string, StoredNode>> | null;
 }
 
+/** The members of a cluster, past and present. */
+export interface MemberList {
+  readonly members: readonly ClusterMember[];
+  readonly removedIds: readonly bigint[];
+}
+
 /**
- * Decodes what members have published about themselves from the content of a `.snap` file, by member id. Throws
+ * Decodes the members in the content of a `.snap` file. Undefined if it lists none, as that of etcd 3.7. Throws
  * `ClusterJsonError` or a SyntaxError.
  */
-export function decodePublishedAttributes(content: Uint8Array): Map<bigint, PublishedAttributes> {
-  return decodeOfMembers(content, 'attributes', decodeAttributesJson);
-}
-
-/** The same for the members' peer URLs. */
-export function decodePeerUrls(content: Uint8Array): Map<bigint, readonly string[]> {
-  return decodeOfMembers(content, 'raftAttributes', decodePeerUrlsJson);
-}
-
-function decodeOfMembers<T>(content: Uint8Array, leaf: string, decode: (text: string) => T): Map<bigint, T> {
-  const decoded = new Map<bigint, T>();
-  if (content.length === 0) return decoded;
+export function decodeMembershipStore(content: Uint8Array): MemberList | undefined {
+  if (content.length === 0) return undefined;
   const { Root } = JSON.parse(new TextDecoder().decode(content)) as { readonly Root?: StoredNode };
-  for (const [id, { Children }] of Object.entries(Root?.Children?.['0']?.Children?.members?.Children ?? {})) {
-    const text = Children?.[leaf]?.Value;
-    if (text) decoded.set(BigInt(`0x${id}`), decode(text));
-  }
-  return decoded;
+  const folder = (name: string) => Object.entries(Root?.Children?.['0']?.Children?.[name]?.Children ?? {});
+  const members = folder('members').map(([id, { Children }]) =>
+    clusterMember({
+      id: BigInt(`0x${id}`),
+      ...decodeRaftAttributesJson(Children?.raftAttributes?.Value || '{}'),
+      ...decodeAttributesJson(Children?.attributes?.Value || '{}'),
+    }),
+  );
+  if (members.length === 0) return undefined;
+  return { members, removedIds: folder('removed_members').map(([id]) => BigInt(`0x${id}`)) };
+}
+
+/** Decodes what members have published about themselves from the same content, by member id. */
+export function decodePublishedAttributes(content: Uint8Array): Map<bigint, PublishedAttributes> {
+  const members = decodeMembershipStore(content)?.members ?? [];
+  const published = members.filter(({ name, clientUrls }) => name !== '' || clientUrls.length > 0);
+  return new Map(published.map(({ id, name, clientUrls }) => [id, { name, clientUrls }]));
 }
 
 interface StoreNode {

@@ -12,6 +12,9 @@ export function checkNoFalseAlarm({ members, violations, hasDecoy }: SimulatedCl
         ? machine.wasWrong || machine.isDamaged
         : machine.mayLackData || machine.hadFailingReads;
     if (found && !isTrue) violations.add('good data raises no alarm', `${machine.name}: ${found.problem}`);
+    for (const [part, ids] of Object.entries(machine.member?.agreement.differingIn ?? {})) {
+      if (ids.size > 0) violations.add('good data raises no alarm', `${machine.name}: others have other ${part}`);
+    }
   }
 }
 

@@ -56,8 +56,13 @@ export class SimulatedPeers implements Peers {
   view(urls: readonly string[], timeoutMs: number): Promise<ClusterView | 'founding'> {
     return this.#call(urls, timeoutMs, false, async (callee) => {
       if (callee.isFounding && !callee.endpoint) return 'founding';
-      const { clusterId, state } = servingIn(callee);
-      return { clusterId, members: state.membership.list(), fingerprint: callee.fingerprint };
+      const { clusterId, state, agreement } = servingIn(callee);
+      return {
+        clusterId,
+        members: state.membership.list(),
+        fingerprint: callee.fingerprint,
+        digests: agreement.digests,
+      };
     });
   }
 

@@ -50,7 +50,7 @@ function gatewaySource(options: CallOptions): ClusterSource {
   return {
     // Other pages use the list of members too.
     call: <Answer>(path: string, request: object, member?: string) =>
-      path === 'cluster/member/list'
+      path === 'cluster/member/list' && member === undefined
         ? (listMembers(options) as Promise<Answer>)
         : call<Answer>(path, request, { ...options, member }),
     keyText,

@@ -55,7 +55,8 @@ export class MemberSource implements ClusterSource {
     const endpoint = memberId === undefined ? undefined : await this.#endpointOf(memberId);
     try {
       const response = await this.#cluster.read(method, fromJson(method.request, request), { endpoint });
-      if (method.path === MemberList.path) this.#members = (response as MemberListResponse).members;
+      if (method.path === MemberList.path && memberId === undefined)
+        this.#members = (response as MemberListResponse).members;
       return toJson(method.response, response) as Answer;
     } catch (error) {
       throw withCause(error, endpoint);

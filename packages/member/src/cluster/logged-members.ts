@@ -1,0 +1,113 @@
+import { ConfChange, ConfChangeType, type ConfState, type Entry, EntryType } from '@quorate/protocol';
+import { type ClusterMember, clusterMember, decodeMember } from '@quorate/snapshot';
+import type { MemberList } from '@quorate/snapshot/internal';
+import { type MembershipChange, membershipChangeOf } from './membership.ts';
+
+/** What the log says about the members, up to the entry at which the database stands. */
+export interface LoggedPast {
+  /** Raft's configuration at the log's snapshot; empty if the log reaches back to its first entry. */
+  readonly confState: ConfState;
+  /** The members in that snapshot's `.snap` file. Undefined if there is no such list, as from etcd 3.7. */
+  readonly listed: MemberList | undefined;
+  readonly entries: readonly Entry[];
+}
+
+/** What the database says about the members. */
+export interface StoredMembers extends MemberList {
+  readonly confState: ConfState | undefined;
+  /** Whether it is at version 3.6 or later, whose servers take raft's configuration from the `members` bucket. */
+  readonly isVersioned: boolean;
+}
+
+/**
+ * Derives the members from the log, as etcd up to 3.5 does at every start. It never reads the `members` bucket, so
+ * several of its bugs have left that wrong:
+ *
+ *     before 3.5.20                  promotions and new peer URLs are missing
+ *     a restore by etcdctl 3.4       the members of the old cluster stay
+ *     --force-new-cluster            removed members can stay
+ *     `member update` in all 3.5     a learner is listed as a voter
+ *
+ * The database still shows which entries were refused, where that has depended on a flag or on the release. A member
+ * of which no file has the peer URLs is returned without any.
+ */
+export function loggedMembers(past: LoggedPast, stored: StoredMembers): MemberList {
+  const replay = new Replay(past, stored);
+  for (const { type, data } of past.entries) {
+    if (type === EntryType.EntryConfChange) replay.apply(ConfChange.decode(data));
+  }
+  const members = [...replay.members.values()].map((member) => {
+    const known = find(stored, member.id);
+    // No voter ever becomes a learner, so one source that has seen the promotion is enough.
+    const isVoter = stored.confState?.voters.includes(member.id) || (stored.isVersioned && known?.isLearner === false);
+    return clusterMember({ ...(known ?? member), peerUrls: member.peerUrls, isLearner: member.isLearner && !isVoter });
+  });
+  const removedIds = [...new Set([...stored.removedIds, ...replay.removedIds])];
+  return { members, removedIds: removedIds.filter((id) => !replay.members.has(id)) };
+}
+
+/** Whether etcd 3.5 lists the member as a voter after this entry, even if it is a learner in raft. */
+export function listsAsVoter({ type, context }: ConfChange): boolean {
+  return type === ConfChangeType.ConfChangeUpdateNode && !decodeMember(new TextDecoder().decode(context)).isLearner;
+}
+
+function find(list: MemberList | undefined, id: bigint): ClusterMember | undefined {
+  return list?.members.find((member) => member.id === id);
+}
+
+class Replay {
+  readonly members = new Map<bigint, ClusterMember>();
+  readonly removedIds: Set<bigint>;
+  /** Learners that etcd 3.5 takes for voters. It refuses their promotion, and later releases accept it. */
+  readonly #misfiledIds = new Set<bigint>();
+  readonly #stored: StoredMembers;
+  /** Without the peer URLs at the snapshot, nothing says which updates were refused. The database's URLs stay. */
+  readonly #knowsUrls: boolean;
+
+  constructor({ confState, listed }: LoggedPast, stored: StoredMembers) {
+    this.#stored = stored;
+    this.#knowsUrls = listed !== undefined;
+    const ids = [...confState.voters, ...confState.learners];
+    this.removedIds = new Set(listed?.removedIds.filter((id) => !ids.includes(id)));
+    for (const id of ids) {
+      const isLearner = confState.learners.includes(id);
+      const member = find(listed, id) ?? find(stored, id) ?? { id, peerUrls: [] };
+      this.members.set(id, clusterMember({ ...member, isLearner }));
+      if (isLearner && find(listed, id)?.isLearner === false) this.#misfiledIds.add(id);
+    }
+  }
+
+  apply(confChange: ConfChange): void {
+    if (!Object.values(ConfChangeType).includes(confChange.type)) return;
+    const change = membershipChangeOf(confChange);
+    const id = confChange.nodeId;
+    const member = this.members.get(id);
+    if (change.kind === 'add') this.#add(change);
+    else if (member === undefined) return;
+    else if (change.kind === 'promote') {
+      if (!this.#misfiledIds.has(id)) this.members.set(id, { ...member, isLearner: false });
+    } else if (change.kind === 'remove') {
+      if (!member.isLearner && this.#others(id).every(({ isLearner }) => isLearner)) return;
+      this.members.delete(id);
+      this.removedIds.add(id);
+    } else if (!this.#others(id).some(({ peerUrls }) => peerUrls.some((url) => change.peerUrls.includes(url)))) {
+      if (this.#knowsUrls) this.members.set(id, { ...member, peerUrls: change.peerUrls });
+      if (listsAsVoter(confChange)) this.#misfiledIds.add(id);
+      else this.#misfiledIds.delete(id);
+    }
+  }
+
+  /** An addition was accepted if the database has heard of the member. */
+  #add({ member }: MembershipChange & { kind: 'add' }): void {
+    const { id } = member;
+    const { confState, removedIds } = this.#stored;
+    const known = find(this.#stored, id);
+    const isInRaft = confState?.voters.includes(id) || confState?.learners.includes(id);
+    if (this.members.has(id) || this.removedIds.has(id) || !(known || isInRaft || removedIds.includes(id))) return;
+    this.members.set(id, this.#knowsUrls || !known ? member : { ...member, peerUrls: known.peerUrls });
+  }
+
+  #others(id: bigint): ClusterMember[] {
+    return [...this.members.values()].filter((member) => member.id !== id);
+  }
+}
