@@ -8,8 +8,8 @@ import { inRepository } from './repository.ts';
 const parent = inRepository('build/tested-executables');
 
 /**
- * The folder with the single file and its links, which all tests of one build share and must not change. The file `other`
- * was there before them.
+ * The folder with the single file and its links, which all tests of one build share and must not change. The file
+ * `other` was there before them.
  */
 export function builtExecutables(): string {
   const parts = readdirSync(inRepository('scripts/executable')).map((name) => `scripts/executable/${name}`);
