@@ -130,20 +130,12 @@ groups:
           description: The member has not repaired itself, and may not survive a restart. Its log says why.
 
       - alert: QuorateMembersDiffer
-        expr: max by (job) (quorate_differing_members) > 0
+        expr: max by (job) (quorate_differing_members or quorate_differing_state) > 0
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: The members have different keys
+          summary: The members have different keys, members, users or leases
           description: '"quoratectl doctor" says which one a majority has outvoted. Delete no data before that is known.'
-
-      - alert: QuorateMembersDifferInState
-        expr: max by (job, part) (quorate_differing_state) > 0
-        for: 1m
-        labels: { severity: critical }
-        annotations:
-          summary: The members have different {{ $labels.part }}
-          description: '"quoratectl doctor" says what to do.'
 
       - alert: QuorateDatabaseRepaired
         expr: quorate_database_repairs > 0
