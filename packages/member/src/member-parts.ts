@@ -346,6 +346,8 @@ export function memberParts(
       node,
       isReachable,
       urlsOf: (id) => transport.urlsOf?.(id),
+      send: (messages) => transport.send(messages),
+      step: (message) => loop.receive(message),
       holdElectionTimer: () => loop.skipTicks(),
       onFailure,
     }),

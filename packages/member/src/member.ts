@@ -20,6 +20,7 @@ import { type MemberOptions, requestTimeoutMsOf } from './member-options.ts';
 import { type MemberParts, memberParts } from './member-parts.ts';
 import { type MemberStatus, memberStatus } from './member-status.ts';
 import { RaftWork } from './raft-work.ts';
+import type { WithheldVote } from './recovery/abstention.ts';
 import { type BootedMember, bootMember } from './recovery/boot-member.ts';
 import { isOnlyVoter } from './recovery/create-node.ts';
 import { DamageResponse } from './recovery/damage-response.ts';
@@ -256,6 +257,11 @@ export class Member {
   /** Whether another member runs etcd, or has not connected yet and so may. */
   get hasEtcdPeer(): boolean {
     return this.#parts.support.mayIncludeEtcd;
+  }
+
+  /** Defined while the member waits for other voters before it votes. */
+  get withheldVote(): WithheldVote | undefined {
+    return this.#parts.abstention.withheld;
   }
 
   /** Whether the member has failed, possibly in the middle of an entry. */

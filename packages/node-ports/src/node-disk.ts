@@ -60,6 +60,11 @@ export class NodeDisk implements Disk {
     return isReal && birthtimeNs > 0n ? birthtimeNs : undefined;
   }
 
+  async wasRetouched(path: string): Promise<boolean> {
+    const { mtimeNs, ctimeNs } = await attempt('look at', path, fs.promises.stat(path, { bigint: true }));
+    return mtimeNs !== ctimeNs;
+  }
+
   async makeDirectory(path: string): Promise<void> {
     await attempt('create directory', path, makeDirectories(path));
   }

@@ -84,6 +84,8 @@ export interface Disk {
    * own. Only equality has a meaning.
    */
   birthOf?(path: string): Promise<bigint | undefined>;
+  /** Whether the last change of a file was not a write. Programs that restore a file set its times afterwards. */
+  wasRetouched?(path: string): Promise<boolean>;
   /** Creates a directory and any missing parents, with mode 0700. Does nothing if it exists. */
   makeDirectory(path: string): Promise<void>;
   /** Renames a file or directory; replaces an existing file at `to`. */

@@ -5,7 +5,7 @@ import { keepBroken, type WalRepair } from './repair.ts';
 import { LogContents, type SnapshotPosition } from './replay/log-contents.ts';
 import { type LogEnd, replaySegments } from './replay/segment-replay.ts';
 import { findLogFiles, listSegments, segmentsFrom } from './segment/segment-list.ts';
-import { isSyncedEndInDoubt, type SyncedEnd } from './segment/synced-end.ts';
+import type { SyncedEnd } from './segment/synced-end.ts';
 import { corrupt, WalError } from './wal-error.ts';
 
 /** A log that is locked and ready for appending. */
@@ -58,7 +58,8 @@ export async function openLog(
     const tail = await disk.open(end.segment.path, 'read-write');
     opened.push(tail);
     // Whoever marks its writes also records how far they are synced.
-    const isInDoubt = await isSyncedEndInDoubt(disk, directory, contents.hasMarks && !noSync);
+    const isRecordLost = files.provenance === 'missing' && contents.hasMarks && !noSync;
+    const isInDoubt = files.provenance === 'copied' || isRecordLost || end.isPartialCopy;
     if (isInDoubt) await onDoubt?.('copied', metadata);
     else if (end.torn) await onDoubt?.('torn', metadata);
     const repaired = end.torn ? await keepBroken(disk, end) : undefined;

@@ -54,8 +54,8 @@ export interface OpenWalOptions extends WalOptions {
   /** The snapshot after which to start reading; index 0 and term 0 for the whole log. */
   readonly from: SnapshotPosition;
   /**
-   * Told if the log may lack synced writes: it ends in a torn one, or its files are copies or lack `synced.tmp`.
-   * Awaited before anything is changed, since a later `open` cannot tell.
+   * Told `copied` if the log may lack synced writes, because its files are copies or lack `synced.tmp`, and otherwise
+   * `torn` if it ends as after a crash. Awaited before anything is changed, since a later `open` cannot tell.
    */
   readonly onDoubt?: (doubt: 'torn' | 'copied', metadata: Uint8Array) => Promise<void>;
   /** Accepts a log whose only fault is that it ends before what was synced, and is told so. */

@@ -1,31 +1,48 @@
+import { type Clock, pause } from '@quorate/ports';
 import { hexId } from '@quorate/protocol';
 import type { Member } from '../member.ts';
 import { FatalMemberError } from '../member-error.ts';
-import type { Peers } from './machine.ts';
+import type { ClusterView, Peers } from './machine.ts';
 
-/** Time for a caller to list its members, in milliseconds. */
+/** Time for a caller to list its members, and to show that it has a quorum, in milliseconds. */
 const viewTimeoutMs = 2000;
 
+/** Time for the members of a first cluster to call, in milliseconds. They try ten times a second. */
+const callsMs = 500;
+
 export interface SecondClusterOptions {
+  readonly clock: Clock;
   readonly member: Member;
-  readonly peers: Pick<Peers, 'view'>;
+  /** Of the data that its log begins with, if that is known. */
+  readonly fingerprint: string | undefined;
+  readonly isRestart: boolean;
+  readonly peers: Pick<Peers, 'view' | 'catchUp'>;
   readonly dataDirectory: string;
   readonly onFound: (error: FatalMemberError) => void;
 }
 
 /**
- * Stops a member that has founded its cluster a second time. That happens when a member whose `--initial-cluster` names
- * only itself loses its disk: the same flags give the same ids. It shows when a member of the first cluster calls.
+ * Stops a member that is the only voter here, while a cluster with the same ids has more. Raft cannot tell it that,
+ * because it ignores strangers while it leads. It shows when a member of that first cluster calls.
  *
- * Only a member that began without data and has never had another member can be stopped. So a removed member, and the
- * old members after a restore or `--force-new-cluster`, stop nobody.
+ *     it has lost its disk        its `--initial-cluster` names only itself, and the same flags give the same ids
+ *     its files are an old copy   from before the others were added
+ *
+ * A restore looks like an old copy, so that takes a first cluster that has a quorum and began with the same data. A
+ * removed member, and the old members after `--force-new-cluster`, stop nobody.
  */
 export class SecondCluster {
   readonly #options: SecondClusterOptions;
-  #isBusy = false;
+  /** What the files were at the start. The member forgets that once it has elected itself. */
+  readonly #files: 'own' | 'copied' | 'restored';
+  #isServing = false;
+  /** Resolves with whether the caller has shown a first cluster. */
+  #examination: Promise<boolean> | undefined;
 
   constructor(options: SecondClusterOptions) {
     this.#options = options;
+    const { doubt, isNew } = options.member.databaseNotes.notes;
+    this.#files = doubt ? 'copied' : isNew && options.isRestart ? 'restored' : 'own';
   }
 
   /** Rejects if the member was stopped before, unless the operator now chooses its data with `--force-new-cluster`. */
@@ -33,19 +50,25 @@ export class SecondCluster {
     const { databaseNotes } = this.#options.member;
     const { firstCluster } = databaseNotes.notes;
     if (firstCluster !== undefined && !isForced) throw this.#error(firstCluster);
-    if (isForced && (firstCluster || this.#mayBeSecond()))
-      await databaseNotes.note({ firstCluster: undefined, isForced });
+    if (isForced) await databaseNotes.note({ firstCluster: undefined, isForced });
+  }
+
+  /** Call it before the member serves. Gives a first cluster time to call, and resolves with false if one has. */
+  async confirm(): Promise<boolean> {
+    if (this.#files !== 'own' && this.#isAlone()) await pause(this.#options.clock, callsMs);
+    this.#isServing = !(await this.#examination);
+    return this.#isServing;
   }
 
   /** Call it when a sender that is no member here says that it belongs to this cluster. */
   calledBy(id: bigint, urls: readonly string[]): void {
-    if (this.#isBusy || !this.#mayBeSecond()) return;
-    this.#isBusy = true;
-    // A real member calls again.
-    void this.#examine(id, urls)
+    if (this.#examination || !this.#mayBeSecondTo(id)) return;
+    this.#examination = this.#examine(id, urls)
       .catch(() => false)
       .then((isFound) => {
-        this.#isBusy = isFound;
+        // A real member calls again.
+        if (!isFound) this.#examination = undefined;
+        return isFound;
       });
   }
 
@@ -54,28 +77,50 @@ export class SecondCluster {
     const view = await peers.view(urls, viewTimeoutMs);
     if (view === 'founding' || view.clusterId !== member.clusterId) return false;
     if (![callerId, member.id].every((id) => view.members.some((listed) => listed.id === id))) return false;
+    if (!this.#hasFoundedAgain()) {
+      if (!this.#hasSameOrigin(view)) return false;
+      await peers.catchUp(urls, viewTimeoutMs);
+    }
     // After a restart, the entry that has added the caller may not be applied yet.
     await member.linearizableBarrier();
-    if (!this.#mayBeSecond()) return false;
+    if (!this.#mayBeSecondTo(callerId)) return false;
     const others = view.members.filter(({ id }) => id !== member.id);
     const firstCluster = others.map(({ id, peerUrls }) => `${hexId(id)} (${peerUrls.join(',')})`).join(' and ');
-    await member.databaseNotes.note({ firstCluster }).finally(() => onFound(this.#error(firstCluster)));
+    // Files that nobody has written to may start again once the others are stopped.
+    const isUnused = this.#files !== 'own' && !this.#isServing;
+    await member.databaseNotes.note(isUnused ? {} : { firstCluster }).finally(() => onFound(this.#error(firstCluster)));
     return true;
   }
 
-  #mayBeSecond(): boolean {
-    const { id, state, beganEmpty, databaseNotes } = this.#options.member;
-    const ids = [...state.membership.list().map((member) => member.id), ...state.membership.removedIds()];
-    return beganEmpty && !databaseNotes.notes.isForced && ids.every((other) => other === id);
+  #isAlone(): boolean {
+    const { id, state, databaseNotes } = this.#options.member;
+    return !databaseNotes.notes.isForced && state.membership.voters().every((voter) => voter.id === id);
+  }
+
+  #mayBeSecondTo(callerId: bigint): boolean {
+    const { membership } = this.#options.member.state;
+    return this.#isAlone() && !membership.get(callerId) && !membership.isRemoved(callerId);
+  }
+
+  #hasFoundedAgain(): boolean {
+    const { state, beganEmpty } = this.#options.member;
+    return beganEmpty && state.membership.list().length + state.membership.removedIds().length <= 1;
+  }
+
+  /** Without fingerprints, a restored member that is in use must not end because the old ones are switched on. */
+  #hasSameOrigin({ fingerprint: theirs }: ClusterView): boolean {
+    const own = this.#options.fingerprint;
+    if (own !== undefined && theirs !== undefined) return own === theirs;
+    return this.#files === 'copied' || (this.#files === 'restored' && !this.#isServing && own === theirs);
   }
 
   #error(firstCluster: string): FatalMemberError {
     const { member, dataDirectory } = this.#options;
     return new FatalMemberError(
-      `this member has founded a second cluster with the id ${hexId(member.clusterId)}: it started without data, but ` +
-        `is a member of a cluster with ${firstCluster}. What was written here since is not in that cluster. Move ` +
-        `${dataDirectory} away, remove the member ${hexId(member.id)} there, add it again, and start it with the flags ` +
-        'that `member add` prints. To keep this cluster instead, start it once with --force-new-cluster',
+      `this member has founded a second cluster with the id ${hexId(member.clusterId)}: it started without data or on ` +
+        `an old copy, but is a member of a cluster with ${firstCluster}. What was written here since is not in that ` +
+        `cluster. Move ${dataDirectory} away, remove the member ${hexId(member.id)} there, add it again, and start it ` +
+        'with the flags that `member add` prints. To keep this cluster instead, start it once with --force-new-cluster',
     );
   }
 }

@@ -63,7 +63,7 @@ async function startOpened(start: Start, opened: OpenedMember, ended: Promise<Me
   const { dataDirectory: dataDir, databasePath } = layout;
   const fail = (error: Error) => onEnd({ kind: 'failed', error });
 
-  const second = new SecondCluster({ member, peers: network.peers, dataDirectory: dataDir, onFound: fail });
+  const second = new SecondCluster({ ...opened, clock, peers: network.peers, dataDirectory: dataDir, onFound: fail });
   await second.admit(settings.forceNewCluster === true);
   network.onStranger?.((id, urls) => second.calledBy(id, urls));
   const defragmenting = { clock, databasePath, logger: log.named('defragmentation/defragment-at-start.ts') };
@@ -131,7 +131,10 @@ async function startOpened(start: Start, opened: OpenedMember, ended: Promise<Me
     for (const task of tasks) task?.stop();
   };
   let stopping: Promise<void> | undefined;
-  return { ready: announce(member, origin, network), stop: () => (stopping ??= stopMember(member, network, endTasks)) };
+  return {
+    ready: announce(member, second, origin, network),
+    stop: () => (stopping ??= stopMember(member, network, endTasks)),
+  };
 }
 
 function corruptionChecks(
@@ -167,9 +170,9 @@ function corruptionChecks(
 }
 
 /** Serves clients once the member has published itself, which requires a quorum, and the cluster has a version. */
-async function announce(member: Member, origin: SameOrigin, network: Network): Promise<void> {
+async function announce(member: Member, second: SecondCluster, origin: SameOrigin, network: Network): Promise<void> {
   // A member that was removed or stopped while waiting never serves clients.
-  if (!(await member.publish())) return new Promise(() => {});
+  if (!(await second.confirm()) || !(await member.publish())) return new Promise(() => {});
   await member.version.decided();
   if (!origin.confirm()) return new Promise(() => {});
   network.serveClients(member);

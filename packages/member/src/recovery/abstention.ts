@@ -1,17 +1,26 @@
 import { type LogFields, mark, recoveryAdvice } from '@quorate/ports';
-import { foundingTerm, hexId, MessageType, type RaftMessage } from '@quorate/protocol';
+import { foundingTerm, hexId, MessageType, RaftMessage } from '@quorate/protocol';
 import type { RawNode } from '@quorate/raft';
+import type { ClusterMember } from '@quorate/snapshot';
 import { FatalMemberError, IncompleteLogError, MemberError } from '../member-error.ts';
 import type { MemberOptions } from '../member-options.ts';
 import type { BootedMember } from './boot-member.ts';
+import { evidenceIn } from './outdated-log.ts';
 import type { RecoveryState } from './recovery-state.ts';
 import { hasRun } from './successor.ts';
+import { type LogEnd, type Verdict, verdictOn } from './voting-rule.ts';
 
 /** For how many election timeouts a member without a doubt holds out: a disk's older snapshot looks like a restart. */
 const patienceElections = 3;
 
 /** A leader without a quorum steps down within two election timeouts. */
 const probationElections = 2.5;
+
+/**
+ * More terms than a cluster goes through in years. After this leap, every new entry is more recent than those of a voter
+ * that was given up. So that voter cannot be elected if it returns, and sees that the log has forked.
+ */
+const overrulingTerms = 1_000_000;
 
 const fromLeader: readonly MessageType[] = [MessageType.MsgHeartbeat, MessageType.MsgApp, MessageType.MsgSnap];
 
@@ -21,30 +30,44 @@ const doubts = {
   unchecked: 'it has lost files since it last caught up',
 };
 
+/** Why a member does not vote. */
+export interface WithheldVote {
+  readonly doubt: keyof typeof doubts;
+  readonly awaited: readonly bigint[];
+}
+
 interface Parts {
   readonly node: RawNode;
   readonly isReachable: (id: bigint) => boolean;
   readonly urlsOf: (id: bigint) => readonly string[] | undefined;
+  readonly send: (messages: readonly RaftMessage[]) => void;
+  /** Passes a message to raft. */
+  readonly step: (message: RaftMessage) => void;
   readonly holdElectionTimer: () => void;
   readonly onFailure: (error: unknown) => void;
 }
 
 /**
  * Keeps a restarted member, whose log may lack entries that it acknowledged, from electing a leader without them.
- * Until it has caught up, it helps to elect only the most recent log of all voters. Each names the end of its log when
- * it asks for votes, also etcd. Without a doubt about its log, it does not wait for voters that are unreachable.
+ * It collects what `verdictOn` needs. Each voter names the end of its log when it asks for votes, also etcd. So that
+ * this does not take several elections, one that abstains tells it at once, and keeps the messages that it holds back.
  */
 export class Abstention {
   readonly #options: MemberOptions;
   readonly #booted: BootedMember;
   readonly #parts: Parts;
-  readonly #logEnds = new Map<bigint, Pick<RaftMessage, 'logTerm' | 'index'>>();
+  readonly #logEnds = new Map<bigint, LogEnd>();
+  /** The last message of each peer in an election that raft has not seen. */
+  readonly #held = new Map<bigint, { readonly message: RaftMessage; readonly atMs: number }>();
+  readonly #givenUp: Set<bigint>;
+  #awaited: readonly bigint[] = [];
+  #hasOverruled = false;
   #untilMs: number | undefined;
   readonly #toldMs = new Map<string, number>();
   #isOutdated = false;
   #isNew: boolean;
-  /** The voters that each peer in an election lists; undefined while it is being asked. */
-  readonly #votersOf = new Map<bigint, readonly bigint[] | undefined>();
+  /** The members that each peer in an election lists; undefined while it is being asked. */
+  readonly #views = new Map<bigint, readonly ClusterMember[] | undefined>();
   #wasSeenToRun = false;
   /** By term, from when on a member in doubt follows its leader. */
   readonly #followsFromMs = new Map<number, number>();
@@ -54,6 +77,7 @@ export class Abstention {
     this.#booted = booted;
     this.#parts = parts;
     this.#isNew = booted.recovery.notes.isNew === true;
+    this.#givenUp = new Set(options.lostMemberIds);
     const unknown = options.lostMemberIds?.filter((id) => id === parts.node.id || !booted.state.membership.get(id));
     if (unknown?.length) {
       options.logger.warn('--lost-members has ids that are not those of other members', { ids: unknown.map(hexId) });
@@ -61,35 +85,81 @@ export class Abstention {
     if (!booted.isRestart) this.#untilMs = Number.NEGATIVE_INFINITY;
   }
 
-  /** Whether raft may see this message. */
+  /** Defined while a doubt keeps this member from voting, and there is no leader. */
+  get withheld(): WithheldVote | undefined {
+    const { doubt } = this.#booted.recovery.notes;
+    const isWaiting = this.#awaited.length > 0 && this.#parts.node.basicStatus().leaderId === 0n;
+    return doubt && isWaiting ? { doubt, awaited: this.#awaited } : undefined;
+  }
+
+  /** Whether raft may see this message now. */
   admits(message: RaftMessage): boolean {
-    const { type, from, term, commit, reject } = message;
-    const { node } = this.#parts;
-    // A heartbeat commits only what its receiver has acknowledged, in the same term.
-    const commits = type === MessageType.MsgHeartbeat && term >= node.term && commit > node.committedIndex;
-    if (commits && (term > node.term || commit > node.basicStatus().lastIndex)) {
-      mark('a leader shows that the log is outdated');
-      const files = `the files in ${this.#booted.layout.memberDirectory} may be an old copy, or the log lost its end`;
-      this.#endOutdated(
-        `this member has acknowledged the leader's entry ${commit}, but its log lacks it: ${files}`,
-        commit,
-      );
-    }
-    if (this.#isOutdated) return false;
+    const { type, from, term, reject } = message;
+    if (!this.#agreesWithLog(message) || this.#isOutdated) return false;
     if (this.#booted.recovery.notes.doubt) {
       if (fromLeader.includes(type)) return this.#mayFollow(term);
       if (type === MessageType.MsgVote) this.#followsFromMs.set(term, Number.NEGATIVE_INFINITY);
     }
-    if (type === MessageType.MsgVote || type === MessageType.MsgPreVote) {
-      this.#logEnds.set(from, message);
-      return this.#hasAsked(from, message.logTerm) && this.#mayElect(from, message);
-    }
-    if (reject || (type !== MessageType.MsgVoteResp && type !== MessageType.MsgPreVoteResp)) return true;
-    const index = this.#booted.storage.lastIndex();
-    const own = { index, logTerm: this.#booted.storage.term(index) ?? 0 };
+    const isGrant = !reject && (type === MessageType.MsgVoteResp || type === MessageType.MsgPreVoteResp);
+    if (!isGrant && !isRequest(message) && !isAnnouncement(message)) return true;
     // Whoever grants a vote has no more than the candidate.
-    if (!this.#logEnds.has(from)) this.#logEnds.set(from, own);
-    return this.#hasAsked(from, own.logTerm) && this.#mayElect(from, own);
+    if (!isGrant || !this.#logEnds.has(from)) this.#logEnds.set(from, isGrant ? this.#ownEnd() : message);
+    if (!isAnnouncement(message)) this.#held.delete(from);
+    this.#release();
+    if (isAnnouncement(message)) return false;
+    if (this.#mayElect(message)) return true;
+    this.#held.set(from, { message, atMs: this.#options.clock.monotonicMs() });
+    if (isRequest(message)) this.#announce();
+    return false;
+  }
+
+  #agreesWithLog(message: RaftMessage): boolean {
+    const { node } = this.#parts;
+    const { storage, layout } = this.#booted;
+    // Only a member on a fork of the log acknowledges more than its leader has.
+    if (message.type === MessageType.MsgAppResp && !message.reject && message.index > node.committedIndex) {
+      return message.term < overrulingTerms || message.index <= node.basicStatus().lastIndex;
+    }
+    const evidence = evidenceIn(message, node, storage);
+    if (evidence?.kind === 'lacks') {
+      mark('a leader shows that the log is outdated');
+      const files = `the files in ${layout.memberDirectory} may be an old copy, or the log lost its end`;
+      const { index } = evidence;
+      this.#endOutdated(
+        `this member has acknowledged the leader's entry ${index}, but its log lacks it: ${files}`,
+        index,
+      );
+    } else if (evidence?.kind === 'forked') {
+      mark('a leader shows that the log has forked');
+      this.#endOutdated(
+        `the cluster has continued without writes that this member has committed, at entry ${evidence.index} or ` +
+          `before, as it does after --lost-members. They are only in ${layout.memberDirectory}: keep a copy if you need them`,
+      );
+    }
+    return evidence === undefined;
+  }
+
+  #ownEnd(): LogEnd {
+    const { storage } = this.#booted;
+    return { index: storage.lastIndex(), logTerm: storage.term(storage.lastIndex()) ?? 0 };
+  }
+
+  #announce(): void {
+    const { node, send } = this.#parts;
+    const announcement = { type: MessageType.MsgVoteResp, reject: true, term: foundingTerm, ...this.#ownEnd() };
+    const others = node.status().confState.voters.filter((id) => id !== node.id);
+    send(others.map((to) => RaftMessage.create({ ...announcement, from: node.id, to })));
+  }
+
+  /** Passes on what was held back and may now be seen. For raft, the network has delayed it. */
+  #release(): void {
+    const { clock, electionMs } = this.#options;
+    for (const [from, { message, atMs }] of this.#held) {
+      const isStale = clock.monotonicMs() - atMs > electionMs;
+      if (!isStale && !this.#mayElect(message)) continue;
+      this.#held.delete(from);
+      if (!isStale) this.#parts.step(message);
+    }
   }
 
   /**
@@ -141,9 +211,9 @@ export class Abstention {
     const { membersOf } = this.#options;
     const { recovery } = this.#booted;
     if (!(this.#isNew || recovery.notes.doubt) || logTerm <= foundingTerm || !membersOf) return true;
-    if (!this.#votersOf.has(peerId)) void this.#askAround(peerId, membersOf);
+    if (!this.#views.has(peerId)) void this.#askAround(peerId, membersOf);
     if (this.#isNew && this.#wasSeenToRun && !recovery.notes.doubt) this.#noteLostLog();
-    return !this.#isOutdated && this.#votersOf.get(peerId) !== undefined;
+    return !this.#isOutdated && this.#views.get(peerId) !== undefined;
   }
 
   async #askAround(peerId: bigint, membersOf: NonNullable<MemberOptions['membersOf']>): Promise<void> {
@@ -152,17 +222,18 @@ export class Abstention {
     const ids = new Set([peerId, ...known.map(({ id }) => id).filter((id) => id !== node.id)]);
     const listed = (id: bigint) => this.#booted.state.membership.get(id) ?? known.find((each) => each.id === id);
     const errors = new Map<bigint, unknown>();
-    this.#votersOf.set(peerId, undefined);
+    this.#views.set(peerId, undefined);
     const views = await Promise.all(
       [...ids].map((id) =>
         membersOf(urlsOf(id) ?? listed(id)?.peerUrls ?? []).catch((error) => void errors.set(id, error)),
       ),
     );
     this.#wasSeenToRun ||= views.flat().some((member) => member?.id === node.id && hasRun(member));
-    const voters = views[0]?.filter(({ isLearner }) => !isLearner).map(({ id }) => id);
-    if (voters) this.#votersOf.set(peerId, voters);
-    else {
-      this.#votersOf.delete(peerId);
+    if (views[0]) {
+      this.#views.set(peerId, views[0]);
+      this.#release();
+    } else {
+      this.#views.delete(peerId);
       this.#tell('this member does not vote until a peer has told it who the members are', {
         'remote-peer-id': hexId(peerId),
         error: String(errors.get(peerId)),
@@ -182,35 +253,85 @@ export class Abstention {
     }
   }
 
-  #mayElect(peerId: bigint, { logTerm, index }: Pick<RaftMessage, 'logTerm' | 'index'>): boolean {
-    const { clock, electionMs, lostMemberIds = [] } = this.#options;
+  /** `message` asks for a vote, or grants one. */
+  #mayElect(message: RaftMessage): boolean {
+    const candidate = isRequest(message) ? message : this.#ownEnd();
+    if (this.#isOutdated || !this.#hasAsked(message.from, candidate.logTerm)) return false;
+    const verdict = this.#verdictOn(candidate, message.from);
+    if (verdict.kind === 'overrule') this.#overrule(message);
+    if (verdict.kind !== 'wait') return true;
+    mark('a member that may have lost entries abstains');
+    this.#waitFor(verdict.awaited);
+    return false;
+  }
+
+  #verdictOn(candidate: LogEnd, peerId: bigint): Verdict {
+    const { clock, electionMs } = this.#options;
     const { node, isReachable } = this.#parts;
     const { recovery, state } = this.#booted;
     const { doubt, acknowledged } = recovery.notes;
     const nowMs = clock.monotonicMs();
     this.#untilMs ??= nowMs + patienceElections * electionMs;
-    if (!doubt && nowMs >= this.#untilMs) return true;
-    const voters = [...new Set([...node.status().confState.voters, ...(this.#votersOf.get(peerId) ?? [])])];
+    const listed = (this.#views.get(peerId) ?? []).flatMap(({ id, isLearner }) => (isLearner ? [] : [id]));
+    const ids = new Set([...node.status().confState.voters, ...listed]);
     // It has lost entries, and does not know whom to wait for.
-    if (acknowledged && voters.length === 0) return false;
-    const isGone = (id: bigint) => lostMemberIds.includes(id) || state.membership.isRemoved(id);
-    const others = voters.filter((id) => id !== node.id && !isGone(id) && (doubt || isReachable(id)));
-    const awaited = others.filter((id) => {
-      const end = this.#logEnds.get(id);
-      return !end || (logTerm - end.logTerm || index - end.index) < 0;
-    });
-    if (awaited.length === 0) return true;
-    mark('a member that may have lost entries abstains');
-    if (doubt) {
-      this.#tell('this member may have lost the end of its log, and waits for all voters before it votes', {
-        reason: doubts[doubt],
-        'waits-for': awaited.map(hexId),
-        'what-to-do':
-          `start them; if they are removed or lost for good, restart this member with --lost-members=${awaited.map(hexId)}, ` +
-          'which gives up the writes that only they had',
+    if (acknowledged && ids.size === 0) return { kind: 'wait', awaited: [] };
+    const known = [...state.membership.list(), ...[...this.#views.values()].flatMap((view) => view ?? [])];
+    const voters = [...ids]
+      .filter((id) => id !== node.id && !state.membership.isRemoved(id))
+      .map((id) => {
+        const records = known.filter((member) => member.id === id);
+        // Somebody has led this member to acknowledge what it lacks.
+        const mayHaveRun = acknowledged !== undefined || records.length === 0 || records.some(hasRun);
+        const end = this.#logEnds.get(id);
+        return { id, end, isReachable: isReachable(id), hasRun: mayHaveRun, isGivenUp: this.#givenUp.has(id) };
       });
+    return verdictOn({ candidate, voters, isInDoubt: doubt !== undefined, isPatient: nowMs < this.#untilMs });
+  }
+
+  /** Raft adopts the term of a refused pre-vote, and passes it on to the candidate. */
+  #overrule({ from, to, term }: RaftMessage): void {
+    if (this.#hasOverruled) return;
+    this.#hasOverruled = true;
+    mark('a voter is given up');
+    const later = Math.max(term, this.#parts.node.term) + overrulingTerms;
+    this.#parts.step(RaftMessage.create({ type: MessageType.MsgPreVoteResp, reject: true, from, to, term: later }));
+  }
+
+  #waitFor(awaited: readonly bigint[]): void {
+    const { recovery, layout } = this.#booted;
+    const { doubt } = recovery.notes;
+    // Those that respond are only ahead of this candidate, and will be elected themselves.
+    this.#awaited = awaited.filter((id) => !this.#logEnds.has(id) || !this.#parts.isReachable(id));
+    if (!doubt || this.#awaited.length === 0) return;
+    const ids = this.#awaited.map(hexId);
+    this.#tell('this member may have lost the end of its log, and waits for all voters before it votes', {
+      reason: doubts[doubt],
+      'waits-for': ids,
+      'what-to-do':
+        `start them. If this member has not run since its files were copied, as after a move, create the file ` +
+        `${layout.upToDatePath} instead. If they are lost for good, restart this member with --lost-members=${ids}, ` +
+        'which gives up the writes that only they had',
+    });
+    void this.#obeyOperator();
+  }
+
+  /** The file counts once, so that it does not get into a backup. */
+  async #obeyOperator(): Promise<void> {
+    const { disk, logger } = this.#options;
+    const path = this.#booted.layout.upToDatePath;
+    const awaited = this.#awaited;
+    try {
+      if (!(await disk.kind(path))) return;
+      await disk.remove(path);
+    } catch (error) {
+      return this.#tell('cannot remove a file', { path, error: String(error) });
     }
-    return false;
+    logger.warn('the operator says that this member is up to date, so it stops waiting', {
+      'waited-for': awaited.map(hexId),
+    });
+    for (const id of awaited) this.#givenUp.add(id);
+    this.#awaited = [];
   }
 
   #tell(message: string, fields: LogFields): void {
@@ -236,4 +357,13 @@ export class Abstention {
       );
     }
   }
+}
+
+function isRequest({ type }: RaftMessage): boolean {
+  return type === MessageType.MsgVote || type === MessageType.MsgPreVote;
+}
+
+/** Names the end of the sender's log. Nobody is a candidate in the founders' term, so any raft ignores it. */
+function isAnnouncement({ type, reject, term, index }: RaftMessage): boolean {
+  return type === MessageType.MsgVoteResp && reject && term === foundingTerm && index > 0;
 }

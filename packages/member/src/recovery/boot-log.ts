@@ -4,12 +4,12 @@ import { type ConfState, type Entry, foundingTerm, type HardState } from '@quora
 import { bytesAllowed, limits } from '@quorate/sharing';
 import { foundingLog } from '@quorate/snapshot';
 import { decodeLogIdentity, emptyFingerprint, encodeLogIdentity, isFingerprint } from '@quorate/snapshot/internal';
-import { type OpenWalOptions, validSnapshotRecords, Wal, type WalOptions, type WalRepair } from '@quorate/wal';
+import { type OpenWalOptions, readWal, validSnapshotRecords, Wal, type WalOptions, type WalRepair } from '@quorate/wal';
 import { FatalMemberError, IncompleteLogError } from '../member-error.ts';
 import type { MemberOptions } from '../member-options.ts';
 import type { DataLayout } from './data-layout.ts';
 import { dataLayout } from './data-layout.ts';
-import { RecoveryState } from './recovery-state.ts';
+import { notesOfNewFiles, RecoveryState } from './recovery-state.ts';
 
 /** A member's files, with the log open. */
 export interface MemberFiles {
@@ -56,7 +56,10 @@ export async function openLog(options: MemberOptions, directory: string): Promis
   // may be recorded after it, and the log does not have the entries between the two.
   const records = await validSnapshotRecords(options.disk, directory, onShort && (() => {}));
   const { index = 0, term = 0, confState } = records.sort((one, other) => one.index - other.index).at(-1) ?? {};
+  const from = { index, term };
   const onDoubt: OpenWalOptions['onDoubt'] = async (doubt, metadata) => {
+    // A write that a crash has torn was never synced, so never acknowledged.
+    if (doubt === 'torn') return;
     const { nodeId: memberId, ...identity } = decodeLogIdentity(metadata);
     const layout = dataLayout(options.dataDirectory, directory);
     // The disk would hide the note once it is mounted.
@@ -68,9 +71,13 @@ export async function openLog(options: MemberOptions, directory: string): Promis
     }
     const recovery = new RecoveryState(options, layout);
     await recovery.load({ memberId, ...identity });
-    await recovery.note({ doubt: recovery.notes.doubt ?? doubt });
+    // A restore that was copied over a directory of the same member must not inherit what was noted there.
+    const isRestored =
+      index > 0 &&
+      term === foundingTerm &&
+      (await readWal({ disk: options.disk, directory, from, onShort })).entries.length === 0;
+    await recovery.note({ ...(isRestored && notesOfNewFiles), doubt, isForced: undefined });
   };
-  const from = { index, term };
   const { metadata, ...opened } = await Wal.open({ ...walOptions(options, directory), from, onDoubt, onShort });
   const { nodeId: memberId, clusterId, fingerprint } = decodeLogIdentity(metadata);
   if (memberId === 0n || clusterId === 0n) {

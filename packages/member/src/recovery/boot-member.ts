@@ -18,7 +18,8 @@ import { fetchDatabase, knownPeers, readPosition, sizeOf } from './fetch-databas
 import { forceNewCluster } from './force-new-cluster.ts';
 import { installDatabase } from './install-database.ts';
 import { completeOldRestore, contradiction, requireLogOfRestore } from './matching-files.ts';
-import { RecoveryState } from './recovery-state.ts';
+import { notesOfNewFiles, RecoveryState } from './recovery-state.ts';
+import { adoptDatabase, logFromDatabase } from './uneven-copy.ts';
 
 /** etcd's message for a log that refers to a missing database. Runbooks and alerts search for this text. */
 const noSnapshotDatabase = "failed to find database snapshot file (snap: snapshot file doesn't exist)";
@@ -51,7 +52,7 @@ export async function bootMember(
 ): Promise<BootedMember> {
   const { repair, logger } = options;
   mark('a member starts');
-  const files = await openFiles(options);
+  let files = await openFiles(options);
   const { log, recovery } = files;
   try {
     let found = await inspect(options, files);
@@ -71,8 +72,17 @@ export async function bootMember(
         hasFetched = true;
         if (refusal) found = { ...found, peers: 'refused', problem: `${found.problem}; ${refusal}` };
         else found = { ...found, marker: 'fetched' };
+      } else if (action === 'replay') {
+        const longer = await logFromDatabase({ ...options, ...files });
+        files = { ...files, log: longer ?? log };
+        found = { ...found, database: longer ? 'intact' : 'old' };
+      } else if (action === 'adopt') {
+        if (await adoptDatabase({ ...options, ...files })) break;
+        found = { ...found, log: 'short' };
       } else if (action === 'start' || action === 'start-with-doubt') {
-        if (found.database === 'none') await recovery.note({ doubt: 'unchecked', wrong: undefined });
+        if (action === 'start-with-doubt' && !recovery.notes.doubt) await recovery.note({ doubt: 'unchecked' });
+        // The keys that were wrong are gone.
+        if (found.database === 'none') await recovery.forgetDamage();
         const opened = await openState(options, files, delegate);
         if (opened.booted) return opened.booted;
         found = { ...found, ...opened };
@@ -104,7 +114,7 @@ async function openFiles(options: MemberOptions): Promise<MemberFiles> {
   try {
     const recovery = await new RecoveryState(options, layout).load(log);
     if (!isRestart) {
-      await recovery.note({ copy: undefined, wrong: undefined, doubt: undefined, acknowledged: undefined });
+      await recovery.note(notesOfNewFiles);
       // It must not meet the log of another cluster.
       if (await disk.kind(layout.fetchedPath)) await disk.remove(layout.fetchedPath);
     }
@@ -130,6 +140,8 @@ async function removeLeftovers(disk: Disk, layout: DataLayout, hasLog: boolean):
     const file = await disk.open(layout.databasePath, 'read');
     await file.lock().finally(() => file.close());
   }
+  // It was said of other files, or came back with a copy.
+  if (await disk.kind(layout.upToDatePath)) await disk.remove(layout.upToDatePath);
   const names = (await disk.list(layout.snapDirectory)).filter((name) => /^(db\.)?tmp/.test(name));
   const lock = hasLog && names.length > 0 ? await lockLog(disk, layout.walDirectory) : undefined;
   try {
@@ -189,11 +201,12 @@ async function inspect(options: MemberOptions, { layout, log, recovery }: Member
     const { index, term } = await readPosition(disk, path);
     const at = `${path} is at entry ${index}, but`;
     const short = `${at} ${ends}: they do not belong together, or the log lost its end`;
-    if (index > lastIndex) return { ...found, log: 'short', problem: short };
+    const isCopy = doubt === 'copied';
+    if (index > lastIndex) return { ...found, ...(isCopy ? { database: 'ahead' } : { log: 'short' }), problem: short };
     if (index >= log.snapshot.index) return found;
     const problem = `${noSnapshotDatabase}: ${at} the log begins after ${log.snapshot.index}: the entries in between are lost`;
     // A restored database must not be replaced with that of the old cluster.
-    return { ...found, database: term === foundingTerm ? 'foreign' : 'old', problem };
+    return { ...found, database: term === foundingTerm ? 'foreign' : isCopy ? 'behind' : 'old', problem };
   } catch (error) {
     if (!damageIn(error)) throw error;
     return isNew ? found : { ...found, database: 'unreadable', problem: problemIn(error), cause: error };

@@ -7,6 +7,8 @@ export interface DataLayout {
   readonly databasePath: string;
   /** A complete and checked database of another member, which the next start puts in place. */
   readonly fetchedPath: string;
+  /** An operator creates it to end the wait of a member whose log is in doubt. */
+  readonly upToDatePath: string;
   /** The directories that the operator has named. Each may be on a disk of its own. */
   readonly roots: readonly string[];
 }
@@ -22,6 +24,7 @@ export function dataLayout(dataDirectory: string, walDirectory?: string): DataLa
     snapDirectory,
     databasePath: `${snapDirectory}/db`,
     fetchedPath: `${snapDirectory}/db.fetched`,
+    upToDatePath: `${memberDirectory}/up-to-date`,
     roots: walDirectory ? [dataDirectory, walDirectory] : [dataDirectory],
   };
 }

@@ -29,6 +29,7 @@ it('a member votes freely only with an intact log and database', () => {
 
 it('a member keeps its id only with its log, and no other database hides a loss', () => {
   expectOnlyIf(['start', 'start-with-doubt', 'fetch', 'install', 'install-with-doubt'], hasLog);
+  expectOnlyIf(['replay', 'adopt'], (found) => hasLog(found) && ['behind', 'ahead'].includes(found.database));
   expectOnlyIf(['install'], ({ database }) => database === 'intact' || database === 'damaged');
   expectOnlyIf(['fetch'], ({ database, repair }) => repair === 'on' && !['intact', 'foreign'].includes(database));
   expectOnlyIf(['fetch'], ({ database, mount }) => database !== 'missing' || mount === 'present');
@@ -53,8 +54,8 @@ it('a member gives up its id and its files only with the flag, a quorum of the o
   expectOnlyIf(['set-aside'], ({ peers }) => peers === 'successor');
 });
 
-it('the manual has the rules; `vitest run -u` writes them there', async () => {
-  const path = fileURLToPath(new URL('../../../../docs/repair.md', import.meta.url));
+it('decide.md has the rules; `vitest run -u` writes them there', async () => {
+  const path = fileURLToPath(new URL('decide.md', import.meta.url));
   const rows = rules.map(({ when, action, reason }) => {
     const found = names.flatMap((name) => (when[name] ? [`${name} *${when[name].join(', ')}*`] : []));
     const text = found

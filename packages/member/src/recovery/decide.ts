@@ -1,7 +1,7 @@
-/** All that a start can find. `docs/repair.md` explains the values. */
+/** All that a start can find. `decide.md` explains the values. */
 export const findings = {
   log: ['intact', 'unchecked', 'outdated', 'short', 'damaged', 'none'],
-  database: ['intact', 'damaged', 'unreadable', 'old', 'missing', 'foreign', 'none'],
+  database: ['intact', 'damaged', 'unreadable', 'old', 'behind', 'ahead', 'missing', 'foreign', 'none'],
   marker: ['none', 'fetched', 'replacing', 'witness'],
   mount: ['present', 'unproven'],
   repair: ['on', 'off'],
@@ -13,6 +13,7 @@ export type Findings = { readonly [Name in keyof typeof findings]: (typeof findi
 
 export type Action =
   | ('start' | 'start-with-doubt' | 'first-start' | 'stop')
+  | ('replay' | 'adopt')
   | ('fetch' | 'install' | 'install-with-doubt')
   | ('ask' | 'wait' | 'replace' | 'set-aside' | 'join');
 
@@ -49,11 +50,13 @@ export const rules: readonly Decision[] = [
   rule({ log: ['short', 'damaged', 'none'] }, 'stop', 'it must not vote with what is left of its log'),
   rule({ database: ['foreign'] }, 'stop', 'only an operator knows whether the log or the database is right'),
   rule(
-    { marker: ['fetched'], database: [...withoutPosition, 'none'] },
+    { marker: ['fetched'], database: [...withoutPosition, 'behind', 'ahead', 'none'] },
     'install-with-doubt',
     'its log may lack its end',
   ),
   rule({ marker: ['fetched'] }, 'install', 'its log has all that it acknowledged'),
+  rule({ database: ['behind'] }, 'replay', 'its log has the entries that were written while the files were copied'),
+  rule({ database: ['ahead'] }, 'adopt', 'its database has the entries that were written while the files were copied'),
   rule({ database: ['missing'], mount: ['unproven'] }, 'stop', 'its database may be on a disk that is not mounted'),
   rule({ ...unusable, repair: ['off'] }, 'stop', 'it fetches a database only with --auto-repair'),
   rule({ ...unusable, peers: ['refused'] }, 'stop', 'it tries to repair its database at each start'),

@@ -23,7 +23,7 @@ import { fetchedMembership } from './fetched-members.ts';
 export async function installDatabase(files: MemberOptions & MemberFiles, hasDoubt: boolean, isContinued: boolean) {
   const { disk, logger, layout, log, recovery } = files;
   const { databasePath, snapDirectory } = layout;
-  const { snapshot, hardState, wal } = log;
+  const { snapshot, hardState } = log;
   const fetched = await readUsable(disk, layout.fetchedPath, log.memberId, snapshot.index).catch((error) => {
     if (error instanceof DiskError) throw error;
   });
@@ -45,16 +45,7 @@ export async function installDatabase(files: MemberOptions & MemberFiles, hasDou
   if (loggedTerm !== term) mark('a fetched database is ahead of the log');
   // etcd finds the beginning of a purged log only through a `.snap` file.
   const isRecorded = loggedTerm === term && (snapshot.index === 0 || names.some((name) => name.endsWith('.snap')));
-  if (!isRecorded) {
-    const { confState, members } = fetchedMembership(fetched);
-    const metadata = { index, term, confState };
-    const data = encodeMembershipStore({ members });
-    await saveSnapFile(disk, snapDirectory, RaftSnapshot.create({ data, metadata }));
-    await wal.saveSnapshot(metadata);
-    // The record counts once the commit index has reached it. A vote belongs to its term.
-    const ballot = term > hardState.term ? { term, vote: 0n } : hardState;
-    await wal.append({ ...ballot, commit: Math.max(index, hardState.commit) }, []);
-  }
+  if (!isRecorded) await recordAsSnapshot(files, fetched);
   let aside = 'db.damaged';
   for (let number = 2; names.includes(aside); number++) aside = `db.damaged-${number}`;
   if (names.includes('db')) await disk.rename(databasePath, `${snapDirectory}/${aside}`);
@@ -65,4 +56,20 @@ export async function installDatabase(files: MemberOptions & MemberFiles, hasDou
   const advice = `check the disk${names.includes('db') ? `, then delete ${snapDirectory}/${aside}` : ''}`;
   logger.warn('replaced the damaged database with that of another member', { index, 'what-to-do': advice });
   return true;
+}
+
+/** Makes a database the beginning of the log, like a leader's snapshot. */
+export async function recordAsSnapshot(
+  { disk, layout, log: { wal, hardState } }: Pick<MemberOptions, 'disk'> & MemberFiles,
+  database: Awaited<ReturnType<typeof readUsable>>,
+): Promise<void> {
+  const { index, term } = database;
+  const { confState, members } = fetchedMembership(database);
+  const metadata = { index, term, confState };
+  const data = encodeMembershipStore({ members });
+  await saveSnapFile(disk, layout.snapDirectory, RaftSnapshot.create({ data, metadata }));
+  await wal.saveSnapshot(metadata);
+  // The record counts once the commit index has reached it. A vote belongs to its term.
+  const ballot = term > hardState.term ? { term, vote: 0n } : hardState;
+  await wal.append({ ...ballot, commit: Math.max(index, hardState.commit) }, []);
 }

@@ -27,7 +27,7 @@ interface Notes {
   readonly wrong?: { readonly problem: string; readonly trusted: readonly string[] } | undefined;
   /** The member that `db.fetched` came from. */
   readonly donor?: string | undefined;
-  /** Why the log may lack entries that the member has acknowledged. */
+  /** Why the log may lack entries that the member has acknowledged. Only earlier releases note `torn`. */
   readonly doubt?: 'torn' | 'copied' | 'unchecked' | undefined;
   /** The log has never caught up with a leader, so the member has not published itself with it. */
   readonly isNew?: true | undefined;
@@ -40,6 +40,15 @@ interface Notes {
   /** The operator has chosen this cluster with `--force-new-cluster`, so no first one counts. */
   readonly isForced?: boolean | undefined;
 }
+
+/** Voids what was noted about an earlier log and database in the same place. */
+export const notesOfNewFiles: Notes = {
+  copy: undefined,
+  wrong: undefined,
+  doubt: undefined,
+  acknowledged: undefined,
+  firstCluster: undefined,
+};
 
 type Place = Pick<MemberOptions, 'disk' | 'clock' | 'logger' | 'forceNewCluster'>;
 

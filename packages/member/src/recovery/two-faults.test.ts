@@ -75,13 +75,6 @@ it.each([1, 2, 3])('an older image of a disk does not outvote a complete copy th
 
 type Written = Awaited<ReturnType<typeof writtenByTwo>>;
 
-async function tearLastWrite({ victim, image }: Written): Promise<void> {
-  const segment = victim.disk.paths().findLast((path) => path.endsWith('.wal')) as string;
-  const bytes = Buffer.from(victim.disk.contents(segment) ?? []);
-  victim.disk.revertTo(image);
-  victim.disk.place(segment, bytes.subarray(0, bytes.indexOf('by two')));
-}
-
 const syncedEndPath = '/data/member/wal/synced.tmp';
 
 const loseEnd =
@@ -92,9 +85,8 @@ const loseEnd =
   };
 
 it.each([
-  ['torn', 'returns', tearLastWrite],
-  ['torn', 'is given up', tearLastWrite],
   ['copied', 'returns', ({ victim, old }: Written) => rollBack(victim, old, '/data')],
+  ['copied', 'is given up', ({ victim, old }: Written) => rollBack(victim, old, '/data')],
   ['copied', 'returns, also if the record of its end is lost', loseEnd((disk) => disk.remove(syncedEndPath))],
   ['copied', 'returns, also if the record of its end is damaged', loseEnd((disk) => disk.flipBit(syncedEndPath, 9, 1))],
 ])('a member whose log is %s waits for a voter until that %s', async (doubt, fate, damage) => {
@@ -102,9 +94,8 @@ it.each([
   const { cluster, complete, victim, lagging } = written;
   await damage(written);
   // The first start is killed as soon as it has removed the evidence.
-  const [kind, name] = doubt === 'torn' ? ['truncate', '.wal'] : ['write', 'synced.tmp'];
   victim.disk.faults = (each) =>
-    each.kind === kind && each.path.endsWith(name) ? { kind: 'power-cut-after' } : undefined;
+    each.kind === 'write' && each.path.endsWith('synced.tmp') ? { kind: 'power-cut-after' } : undefined;
   await expect(victim.start()).rejects.toThrow();
   victim.disk.kill();
   await lagging.start();

@@ -89,7 +89,7 @@ export class LogContents {
   /** Where the log ends, given where its records do. Entries that lack their hard state are part of a torn write. */
   endOf(records: LogEnd): LogEnd {
     if (this.#unconfirmed === undefined) return records;
-    return { segment: records.segment, offset: this.#unconfirmed.offset, crc: this.#unconfirmed.crc, torn: true };
+    return { ...records, offset: this.#unconfirmed.offset, crc: this.#unconfirmed.crc, torn: true };
   }
 
   #continuesReceived({ index, term }: Entry): boolean {

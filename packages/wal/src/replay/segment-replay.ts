@@ -2,7 +2,7 @@ import { crc32c } from '@quorate/crc32c';
 import type { Disk } from '@quorate/ports';
 import { hex16 } from '@quorate/protocol';
 import { type ReadOutcome, RecordReader, windowBytes } from '../record/record-reader.ts';
-import { frameBytes, RecordType } from '../record/record-type.ts';
+import { frameBytes, RecordType, WriteMark } from '../record/record-type.ts';
 import type { LogFiles, SegmentPath } from '../segment/segment-list.ts';
 import type { SyncedEnd } from '../segment/synced-end.ts';
 import { corrupt, WalError } from '../wal-error.ts';
@@ -23,6 +23,8 @@ export interface LogEnd {
   readonly crc: number;
   /** Whether remains of a torn write follow. If false, nothing follows. */
   readonly torn: boolean;
+  /** Whether `synced.tmp` is ahead of the log because another program has put one of them here. */
+  readonly isPartialCopy?: boolean;
 }
 
 /**
@@ -32,28 +34,51 @@ export interface LogEnd {
  */
 export async function replaySegments(
   disk: Disk,
-  { segments, synced, onShort }: LogFiles & { readonly onShort?: ((problem: string) => void) | undefined },
+  { segments, synced, provenance, onShort }: LogFiles & { readonly onShort?: ((problem: string) => void) | undefined },
   visit: RecordVisitor,
   memory?: Uint8Array<ArrayBuffer>,
 ): Promise<LogEnd> {
   let crc: number | undefined;
   let end: LogEnd | undefined;
+  const restore = new RestoreShape();
+  const visitAll: RecordVisitor = (reader) => {
+    restore.add(reader);
+    visit(reader);
+  };
   for (const [at, segment] of segments.entries()) {
-    end = await replaySegment(disk, segment, { crc, isLast: at === segments.length - 1, memory }, visit);
+    const position = { crc, isLast: at === segments.length - 1, isCopy: provenance === 'copied', memory };
+    end = await replaySegment(disk, segment, position, visitAll);
     crc = end.crc;
   }
   if (end === undefined) throw new Error('a log has at least one segment');
   const lack = synced && lackOf(end, synced);
   if (lack === undefined) return end;
+  // A backup of a running member reads the segments first. A restore by etcdutl leaves an old `synced.tmp` in place.
+  const isPartialCopy = provenance !== 'own' || (end.segment.sequence === 0 && restore.fits);
+  if (isPartialCopy && onShort === undefined) return { ...end, isPartialCopy };
   if (onShort === undefined) throw corrupt(end.segment.path, end.offset, `it ends here, but ${lack}. ${copyAdvice}`);
   onShort(`the log ends in ${end.segment.path} at byte ${end.offset}, but ${lack}`);
   return end;
 }
 
-/** A program that copies a directory may read the segments before the record of how far they are synced. */
+/** Recognises the log that etcdutl writes: entries, a hard state and a snapshot, all without our marks. */
+class RestoreShape {
+  fits = false;
+  #hasEntries = false;
+  #hasMarks = false;
+
+  add({ type, mark }: RecordReader): void {
+    this.#hasEntries ||= type === RecordType.Entry;
+    this.#hasMarks ||= mark !== WriteMark.None;
+    this.fits = type === RecordType.Snapshot && this.#hasEntries && !this.#hasMarks;
+  }
+}
+
+/** Some programs overwrite files in place, and leave no sign of that. */
 const copyAdvice =
-  'The directory may be a copy of a running member: if its cluster has no other member, start it once with ' +
-  '--force-new-cluster to continue without the missing writes';
+  'The directory may be a copy of a running member. If you have restored it, delete synced.tmp beside the segment, on ' +
+  'each member that says this; the only member of a cluster can also start once with --force-new-cluster. Otherwise ' +
+  'the disk has lost writes';
 
 function lackOf({ segment, offset }: LogEnd, synced: SyncedEnd): string | undefined {
   if (segment.sequence < synced.sequence) return `segment ${hex16(synced.sequence)} was written and is missing`;
@@ -65,13 +90,14 @@ interface Position {
   /** The checksum with which the segment must start; undefined if the segments before it were not read. */
   readonly crc: number | undefined;
   readonly isLast: boolean;
+  readonly isCopy: boolean;
   readonly memory: Uint8Array<ArrayBuffer> | undefined;
 }
 
 async function replaySegment(
   disk: Disk,
   segment: SegmentPath,
-  { crc: crcBefore, isLast, memory }: Position,
+  { crc: crcBefore, isLast, isCopy, memory }: Position,
   visit: RecordVisitor,
 ): Promise<LogEnd> {
   const file = await disk.open(segment.path, 'read');
@@ -96,6 +122,8 @@ async function replaySegment(
         const ahead = new RecordReader(file, fileBytes, memory ?? new Uint8Array(Math.min(windowBytes, fileBytes)));
         const isTorn = reader.isTorn(outcome) && !(outcome === 'record' && chain.isOneBitOff(reader));
         if (outcome === 'end' && isTorn && (await ahead.isZeroFrom(offset))) return chain.end(segment, offset, false);
+        // A slow copy of a running member has zeros where it has passed the end, and then what was written meanwhile.
+        if (outcome === 'end' && isTorn && isCopy) return chain.end(segment, offset, true);
         const gap = { offset, lastEntryOffset, firstIndex: segment.firstIndex };
         const problem = await problemAt(gap, outcome, isTorn, ahead, chain);
         if (rereadOffset === offset) {

@@ -1,7 +1,7 @@
 import { type Disk, DiskError, recoveryAdvice } from '@quorate/ports';
 import { hex16, parseHexPair } from '@quorate/protocol';
 import { WalError } from '../wal-error.ts';
-import { readSyncedEnd, type SyncedEnd } from './synced-end.ts';
+import { type Provenance, provenanceOf, readSyncedEnd, type SyncedEnd } from './synced-end.ts';
 
 /** The parts of a segment's file name. */
 export interface SegmentName {
@@ -40,17 +40,19 @@ export async function listSegments(disk: Disk, directory: string): Promise<Segme
 export interface LogFiles {
   readonly segments: readonly SegmentPath[];
   readonly synced: SyncedEnd | undefined;
+  readonly provenance: Provenance;
 }
 
 /** The files needed to read everything after `index`, or all files. Rejects like `segmentsFrom`. */
 export async function findLogFiles(disk: Disk, directory: string, index?: number): Promise<LogFiles> {
   // In this order, because a member may be writing both.
   const synced = await readSyncedEnd(disk, directory);
+  const provenance = await provenanceOf(disk, directory, synced);
   const segments = await listSegments(disk, directory);
-  if (index !== undefined) return { segments: segmentsFrom(directory, segments, index), synced };
+  if (index !== undefined) return { segments: segmentsFrom(directory, segments, index), synced, provenance };
   if (segments.length === 0) throw new WalError('not-found', directory, `there is no log in ${directory}`);
   checkUnbroken(directory, segments);
-  return { segments, synced };
+  return { segments, synced, provenance };
 }
 
 /**

@@ -34,14 +34,21 @@ export function decodeSyncedEnd(bytes: Buffer): SyncedEnd | undefined {
   return { sequence, offset, birth: bytes.readBigInt64LE(16) };
 }
 
-/**
- * Whether the file fails to vouch for the log: it is a copy, which may be an older one, or it is missing or damaged
- * although it `isExpected`.
- */
-export async function isSyncedEndInDoubt(disk: Disk, directory: string, isExpected: boolean): Promise<boolean> {
-  const end = await readSyncedEnd(disk, directory);
-  if (!end?.birth) return end === undefined && isExpected;
-  return ((await disk.birthOf?.(`${directory}/${syncedEndName}`)) ?? end.birth) !== end.birth;
+/** What `synced.tmp` is worth. */
+export type Provenance =
+  /** the member has written it here */
+  | 'own'
+  /** it is the same file, but a program may have overwritten it with a copy */
+  | 'retouched'
+  | 'copied'
+  /** or damaged */
+  | 'missing';
+
+export async function provenanceOf(disk: Disk, directory: string, end: SyncedEnd | undefined): Promise<Provenance> {
+  const path = `${directory}/${syncedEndName}`;
+  if (end === undefined) return 'missing';
+  if (end.birth && ((await disk.birthOf?.(path)) ?? end.birth) !== end.birth) return 'copied';
+  return (await disk.wasRetouched?.(path)) ? 'retouched' : 'own';
 }
 
 /**

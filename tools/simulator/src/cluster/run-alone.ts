@@ -45,7 +45,7 @@ function callsFrom(former: ClusterView, clock: Clock): Pick<Network, 'peers' | '
       onStranger?.(listener);
     });
   };
-  return { peers: { ...noNetwork.peers, view: async () => former }, onStranger };
+  return { peers: { ...noNetwork.peers, view: async () => former, catchUp: async () => {} }, onStranger };
 }
 
 /**

@@ -1,7 +1,7 @@
 import { fewClients, lostCommit, type Mutant, recoveryDrill } from './mutant.ts';
 
 const install = 'packages/member/src/recovery/install-database.ts';
-const record = 'if (!isRecorded) {';
+const record = 'if (!isRecorded) await recordAsSnapshot(files, fetched);';
 const kinds = ['damaged-pages'] as const;
 const settings = { ...fewClients, repairs: 1 };
 const replay = 'packages/wal/src/replay/segment-replay.ts';
@@ -20,8 +20,8 @@ export const repairMutants: readonly Mutant[] = [
       {
         file: install,
         find: record,
-        replace: `if (isRecorded) await wal.append({ ...hardState, commit: index }, log.entries.filter((e) => e.index === index));
-          else {`,
+        replace: `if (isRecorded) await log.wal.append({ ...hardState, commit: index }, log.entries.filter((e) => e.index === index));
+          else await recordAsSnapshot(files, fetched);`,
       },
     ],
     scenario: {
@@ -35,7 +35,7 @@ export const repairMutants: readonly Mutant[] = [
     name: 'repair-ahead-of-log',
     bug: 'a fetched database that is ahead of the log is not recorded there',
     known: 'our own review',
-    edits: [{ file: install, find: record, replace: 'if (false) {' }],
+    edits: [{ file: install, find: record, replace: '' }],
     scenario: { seed: 1, kinds, settings, promises: stuck },
   },
   {
@@ -43,8 +43,8 @@ export const repairMutants: readonly Mutant[] = [
     bug: 'a crash between putting a fetched database in place and recording it leaves a member that cannot start',
     known: 'our own review',
     edits: [
-      { file: install, find: record, replace: 'const record = async () => { if (isRecorded) return;' },
-      { file: install, find: 'const advice =', replace: 'await record(); const advice =' },
+      { file: install, find: record, replace: '' },
+      { file: install, find: 'const advice =', replace: `${record} const advice =` },
     ],
     scenario: { seed: 3, kinds, settings, promises: stuck },
   },
@@ -110,7 +110,9 @@ export const repairMutants: readonly Mutant[] = [
     name: 'older-database-stops',
     bug: 'a member with an older database exits at every start',
     known: earlier,
-    edits: [{ file: boot, find: "term === foundingTerm ? 'foreign' : 'old'", replace: "'foreign'" }],
+    edits: [
+      { file: boot, find: "term === foundingTerm ? 'foreign' : isCopy ? 'behind' : 'old'", replace: "'foreign'" },
+    ],
     scenario: recoveryDrill('older database', stuck, { snapshotEntries: 5 }),
   },
   {

@@ -1,0 +1,48 @@
+import type { RaftMessage } from '@quorate/protocol';
+
+/** The last entry of a log. */
+export type LogEnd = Pick<RaftMessage, 'logTerm' | 'index'>;
+
+/** What a restarted member knows of another voter. */
+export interface OtherVoter {
+  readonly id: bigint;
+  /** As it has told since this member started. */
+  readonly end: LogEnd | undefined;
+  readonly isReachable: boolean;
+  /** False if neither this member nor a peer has seen it run. */
+  readonly hasRun: boolean;
+  /** The operator has decided to do without what only this voter has. */
+  readonly isGivenUp: boolean;
+}
+
+/** An election, as seen by a member that has not caught up since its start. */
+export interface Election {
+  readonly candidate: LogEnd;
+  readonly voters: readonly OtherVoter[];
+  /** Whether there is evidence that its log may lack entries that it has acknowledged. */
+  readonly isInDoubt: boolean;
+  /** Whether it has only just begun to hold out. A disk's older image looks like a restart. */
+  readonly isPatient: boolean;
+}
+
+export type Verdict =
+  | { readonly kind: 'vote' }
+  /** These may have a more recent log than the candidate. */
+  | { readonly kind: 'wait'; readonly awaited: readonly bigint[] }
+  /** It votes, although a voter that was given up may have committed entries that the candidate lacks. */
+  | { readonly kind: 'overrule' };
+
+/**
+ * Whether a member may help to elect a candidate. If it has lost entries that it acknowledged, another voter has them,
+ * and so does the most recent log of all voters. A voter that has never run has none.
+ */
+export function verdictOn({ candidate, voters, isInDoubt, isPatient }: Election): Verdict {
+  const mayBeAhead = ({ end }: OtherVoter) =>
+    !end || (candidate.logTerm - end.logTerm || candidate.index - end.index) < 0;
+  const matters = ({ end, hasRun, isReachable }: OtherVoter) =>
+    (isInDoubt && (hasRun || end !== undefined)) || (isPatient && isReachable);
+  const ahead = voters.filter((voter) => matters(voter) && mayBeAhead(voter));
+  const awaited = ahead.filter(({ isGivenUp }) => !isGivenUp).map(({ id }) => id);
+  if (awaited.length > 0) return { kind: 'wait', awaited };
+  return { kind: isInDoubt && ahead.length > 0 ? 'overrule' : 'vote' };
+}
