@@ -5,6 +5,7 @@ import { restoreSnapshot } from '@quorate/snapshot';
 import { runAlone } from '../cluster/run-alone.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { SimulatedMember } from '../cluster/simulated-member.ts';
+import { rollBack } from '../faults/damage-file.ts';
 import { outcome } from './backup-check.ts';
 import { Violation } from './violation.ts';
 
@@ -13,7 +14,8 @@ const electionMsMax = 60_000;
 
 /**
  * Tries on copies of the disks what operators do after a disaster: forcing a new cluster of a member or a former one,
- * starting a restored database with the old log, and starting a founder without its disk. Throws a Violation.
+ * starting a restored database with the old log, and starting a member without its disk or on a copy from when it was
+ * alone. Throws a Violation.
  */
 export async function checkRecoveries(cluster: SimulatedCluster): Promise<void> {
   const [running] = cluster.running;
@@ -26,6 +28,7 @@ export async function checkRecoveries(cluster: SimulatedCluster): Promise<void> 
   };
   await checkOldLogRefused(onCopyOf(running));
   await checkSecondCluster(running, settings);
+  await checkOldCopyStops(onCopyOf(running));
   // Former members were learners or voters, and may or may not know that they were removed.
   const former = cluster.members.findLast((machine) => machine.isGone && cluster.wasTold(machine) && hasLog(machine));
   const machine = former ?? running;
@@ -67,6 +70,30 @@ async function checkSecondCluster({ id, url, name, member }: SimulatedMember, us
   await clock.advance(5 * settings.electionMs);
   await outcome(running.stop(), clock);
   if (!result.includes('has founded a second cluster')) throw new Violation('a second cluster stops', result);
+}
+
+/** A member was restored alone, and others were added after its directory had been copied. */
+async function checkOldCopyStops({ settings: usual, disk, clock }: Copy): Promise<void> {
+  const settings = { ...usual, dataDirectory: '/restored' };
+  await restoreSnapshot({
+    disk,
+    snapshotPath: '/data/member/snap/db',
+    skipHashCheck: true,
+    dataDirectory: '/restored',
+  });
+  const { member, stop } = await outcome(runAlone(settings, { disk, clock }), clock);
+  await outcome(stop(), clock);
+  rollBack(disk, disk.copy(), '/restored');
+  const members = [member.id, member.id + 1n].map((id) => clusterMember({ id, peerUrls: [`http://${id}:2380`] }));
+  const former = { clusterId: member.clusterId, fingerprint: member.origin, members };
+  let result = 'it goes on';
+  const opening = runAlone(settings, { disk, clock, former }, (end) => {
+    result = end.kind === 'failed' ? String(end.error) : end.kind;
+  });
+  const running = await outcome(opening, clock);
+  await clock.advance(5 * settings.electionMs);
+  await outcome(running.stop(), clock);
+  if (!result.includes('has founded a second cluster')) throw new Violation('an old copy does not serve alone', result);
 }
 
 async function checkForced({ name, isGone }: SimulatedMember, { settings, disk, clock }: Copy): Promise<void> {

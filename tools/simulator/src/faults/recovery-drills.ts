@@ -6,7 +6,7 @@ import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { SimulatedMember } from '../cluster/simulated-member.ts';
 import { passTime } from '../run/pass-time.ts';
 import { recoveryDrills } from '../run/settings.ts';
-import { contentsOf, rollBack } from './damage-file.ts';
+import { contentsOf, rollBack, usedBytes } from './damage-file.ts';
 import type { Operator } from './operator.ts';
 import { spoilRecord } from './wrong-record.ts';
 
@@ -56,6 +56,9 @@ export class RecoveryDrill {
       'older database': () => this.#loseDatabase(victim, older, databasePath),
       'deleted database directory': () => this.#loseDatabase(victim, undefined, directories.database),
       'member runs etcd': () => this.#runEtcd(victim, [second, third]),
+      'torn write in a bare quorum': () => this.#carryOnWithout(second, () => tearLastWrite(victim)),
+      'move in a bare quorum': () => this.#carryOnWithout(second, () => this.#moveAndVouch(victim)),
+      'backup of a running member': () => this.#restoreFiles(victim, older),
     };
     await stage[drill]();
     if (!this.#cluster.mayStop) await this.#settle();
@@ -76,6 +79,32 @@ export class RecoveryDrill {
     lagging.heldDown--;
     await this.#pass(15 * this.#cluster.settings.electionMs);
     complete.heldDown--;
+  }
+
+  /** Nothing acknowledged is lost, so the other two must take writes. */
+  async #carryOnWithout(absent: SimulatedMember, accident: () => unknown): Promise<void> {
+    takeDown(absent);
+    await this.#write();
+    await accident();
+    await this.#put('drill', 'after the accident');
+    absent.heldDown--;
+  }
+
+  async #moveAndVouch(victim: SimulatedMember): Promise<void> {
+    move(victim);
+    await this.#until('a moved member says that it waits', 100, () => victim.member?.withheldVote !== undefined);
+    victim.disk.place('/data/member/up-to-date', new Uint8Array(0));
+  }
+
+  /** All directories are copies, and the segments of one were read long before its other files. */
+  async #restoreFiles(victim: SimulatedMember, older: SimulatedDisk): Promise<void> {
+    await this.#write();
+    for (const machine of this.#cluster.members) move(machine);
+    victim.hasOlderLog = true;
+    const syncedPath = `${directories.log}/synced.tmp`;
+    const synced = contentsOf(victim.disk, syncedPath);
+    rollBack(victim.disk, older, directories.log);
+    victim.disk.place(syncedPath, synced);
   }
 
   /** The last entry that a follower has acknowledged contains what a torn write leaves, and one wrong bit. */
@@ -209,6 +238,20 @@ export class RecoveryDrill {
 function takeDown(machine: SimulatedMember): void {
   machine.crash('all', 'it is killed in a drill');
   machine.heldDown++;
+}
+
+function move(machine: SimulatedMember): void {
+  machine.crash('all', 'its directory is moved');
+  rollBack(machine.disk, machine.disk.copy(), '/data');
+}
+
+/** A power cut has kept a later sector of a write, and lost the first. */
+function tearLastWrite(machine: SimulatedMember): void {
+  const { disk } = machine;
+  machine.crash('none', 'the power fails during a write');
+  const path = disk.paths().findLast((each) => each.endsWith('.wal')) ?? '';
+  const at = (Math.floor(usedBytes(disk, path) / sectorBytes) + 2) * sectorBytes;
+  if (at < contentsOf(disk, path).length) disk.overwrite(path, at, Uint8Array.of(0xff));
 }
 
 function revert(machine: SimulatedMember, image: SimulatedDisk): void {

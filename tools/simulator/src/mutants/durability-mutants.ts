@@ -73,7 +73,7 @@ export const durabilityMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'packages/wal/src/open-log.ts',
-        find: 'files.provenance === 'copied' || isRecordLost || end.isPartialCopy',
+        find: "files.provenance === 'copied' || isRecordLost || end.isPartialCopy",
         replace: 'false',
       },
     ],

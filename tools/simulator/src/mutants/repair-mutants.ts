@@ -100,6 +100,20 @@ export const repairMutants: readonly Mutant[] = [
     },
   },
   {
+    name: 'torn-write-waits',
+    bug: 'while one member is down, a power cut at another leaves the cluster without a leader',
+    known: earlier,
+    edits: [{ file: 'packages/member/src/recovery/boot-log.ts', find: "if (doubt === 'torn') return;", replace: '' }],
+    scenario: recoveryDrill('torn write in a bare quorum', ['clients are served again']),
+  },
+  {
+    name: 'running-backup-passes-for-damage',
+    bug: "a backup of a running member's files does not start",
+    known: earlier,
+    edits: [{ file: replay, find: "provenance !== 'own'", replace: 'false' }],
+    scenario: recoveryDrill('backup of a running member', [...stuck, 'whole again']),
+  },
+  {
     name: 'unknown-position-votes',
     bug: 'a member whose database cannot show that its log is complete votes with that log',
     known: earlier,

@@ -42,6 +42,20 @@ export const replacementMutants: readonly Mutant[] = [
     },
   },
   {
+    name: 'old-copy-serves-alone',
+    bug: 'a copy from when a member was alone acknowledges writes that its cluster never gets',
+    known: earlier,
+    edits: [
+      { file: 'packages/member/src/assembly/second-cluster.ts', find: '!this.#hasSameOrigin(view)', replace: 'true' },
+    ],
+    scenario: {
+      seed: 1,
+      kinds: undefined,
+      settings: { ...fewClients, faultsMs: 0 },
+      promises: ['an old copy does not serve alone'],
+    },
+  },
+  {
     name: 'older-directory-stops',
     bug: 'a member with an older copy of its directory exits at every start, even with `--auto-replace`',
     known: earlier,

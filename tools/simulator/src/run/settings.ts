@@ -12,6 +12,9 @@ export const recoveryDrills = [
   'older database',
   'deleted database directory',
   'member runs etcd',
+  'torn write in a bare quorum',
+  'move in a bare quorum',
+  'backup of a running member',
 ] as const;
 
 export const workloadNames = ['default', 'sdk', 'proxy'] as const;
