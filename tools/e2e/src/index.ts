@@ -1,4 +1,4 @@
 export { callUnary, openChannel, type UnaryMethod } from './client/unary-call.ts';
 export { type MemberOptions, MemberProcess } from './process/member-process.ts';
-export type { ServerKind } from './programs/server-program.ts';
+export { type ServerKind, serverProgram } from './programs/server-program.ts';
 export { PackedProject } from './release/packed-project.ts';

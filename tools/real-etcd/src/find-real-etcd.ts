@@ -37,7 +37,7 @@ function findFolder(release: EtcdRelease): FoundProgram {
   if (existsSync(folder)) return { path: folder };
   const inPath = (process.env.PATH ?? '')
     .split(delimiter)
-    .find((place) => existsSync(join(place, 'etcdctl')) && versionIn(place)?.startsWith(sources.version));
+    .find((place) => existsSync(join(place, 'etcdctl')) && hasVersion(place, sources));
   if (inPath !== undefined) return { path: inPath };
   return fetchOnce(folder, (staging) => fetchPrograms(staging, sources));
 }
@@ -46,15 +46,16 @@ function fetchPrograms(staging: string, sources: ReleaseSources): void {
   const reasons: string[] = [];
   for (const fetchFrom of [unpackDebianPackages, buildFromModules]) {
     const reason = fetchFrom(staging, sources);
-    if (reason === undefined && versionIn(staging)?.startsWith(sources.version)) return;
+    if (reason === undefined && hasVersion(staging, sources)) return;
     reasons.push(reason ?? `the fetched programs are not etcd ${sources.version}`);
   }
   throw new Error(reasons.join('; '));
 }
 
-/** The version of the server in a folder, if there is one. */
-function versionIn(folder: string): string | undefined {
+/** Whether a folder has a server of the wanted version. */
+function hasVersion(folder: string, { version }: ReleaseSources): boolean {
   const program = join(folder, 'etcd');
-  if (!existsSync(program)) return undefined;
-  return /^etcd Version: (\S+)/.exec(runProgram(program, ['--version']).stdout)?.[1];
+  if (!existsSync(program)) return false;
+  const found = /^etcd Version: (\S+)/.exec(runProgram(program, ['--version']).stdout)?.[1];
+  return `${found}.`.startsWith(`${version}.`);
 }

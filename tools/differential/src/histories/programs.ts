@@ -1,0 +1,43 @@
+import { execFile } from 'node:child_process';
+import { promisify } from 'node:util';
+import type { ServerKind } from '@quorate/e2e';
+import { type EtcdRelease, realEtcdProgram } from '@quorate/real-etcd';
+
+/** A server, and the tool with which its operator restores a snapshot. */
+export interface Program {
+  readonly kind: ServerKind;
+  readonly name: string;
+  /** The cluster version of etcd that it stands for. */
+  readonly minor: string;
+  /** Whether its `member update` forgets that a member is a learner. */
+  readonly mislistsLearners?: boolean;
+  readonly server: string;
+  readonly tool: string;
+}
+
+const known = new Map<EtcdRelease, Program>();
+
+/** Returns the same object for the same release. Throws if the release is missing. */
+export function etcdProgram(release: EtcdRelease): Program {
+  const toolRelease = release === '3.5.1' ? '3.5.16' : release === '3.6' ? '3.7' : release;
+  const program = known.get(release) ?? {
+    kind: 'etcd',
+    name: `etcd ${release}`,
+    minor: release.slice(0, 3),
+    mislistsLearners: release < '3.6',
+    server: realEtcdProgram('etcd', release),
+    tool: realEtcdProgram(release === '3.4' ? 'etcdctl' : 'etcdutl', toolRelease),
+  };
+  known.set(release, program);
+  return program;
+}
+
+/** `quoratectl` must be in the same folder as the server. */
+export function quorateProgram(server: string): Program {
+  return { kind: 'quorate', name: 'Quorate', minor: '3.7', server, tool: `${server}ctl` };
+}
+
+/** Rejects with the tool's error output if it fails. */
+export async function runTool({ tool }: Program, args: readonly string[]): Promise<void> {
+  await promisify(execFile)(tool, args, { env: { PATH: process.env.PATH } });
+}
