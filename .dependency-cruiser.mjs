@@ -44,7 +44,7 @@ export const layers = {
     'backup',
   ],
   'client-core': ['protocol'],
-  client: ['protocol', 'certificates', 'client-core'],
+  client: ['protocol', 'certificates', 'discovery', 'client-core'],
   ctl: [
     'client',
     'client-core',

@@ -88,6 +88,9 @@ importers:
       '@quorate/ctl':
         specifier: workspace:^
         version: link:../../packages/ctl
+      '@quorate/discovery':
+        specifier: workspace:*
+        version: link:../../packages/discovery
       '@quorate/grpc-server':
         specifier: workspace:^
         version: link:../../packages/grpc-server
@@ -144,7 +147,7 @@ importers:
         specifier: workspace:^
         version: link:../console
       '@quorate/discovery':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/discovery
       '@quorate/failpoints':
         specifier: workspace:^
@@ -194,9 +197,6 @@ importers:
       '@quorate/wal':
         specifier: workspace:^
         version: link:../../packages/wal
-      jose:
-        specifier: 6.3.1
-        version: 6.3.1
       pprof-format:
         specifier: 2.3.2
         version: 2.3.2
@@ -213,6 +213,9 @@ importers:
       '@quorate/tracing':
         specifier: workspace:*
         version: link:../../packages/tracing
+      jose:
+        specifier: 6.3.1
+        version: 6.3.1
 
   examples:
     dependencies:
@@ -370,6 +373,9 @@ importers:
       '@quorate/client-core':
         specifier: workspace:^
         version: link:../client-core
+      '@quorate/discovery':
+        specifier: workspace:*
+        version: link:../discovery
       '@quorate/protocol':
         specifier: workspace:*
         version: link:../protocol
@@ -417,7 +423,7 @@ importers:
         specifier: workspace:^
         version: link:../client-core
       '@quorate/discovery':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../discovery
       '@quorate/go-duration':
         specifier: workspace:^

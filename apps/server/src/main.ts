@@ -17,6 +17,7 @@ if (process.execArgv.includes('--concurrent-marking-max-worker-num=1')) {
 // Loaded on demand, because an older Node would fail on the syntax of these files before the message above is printed.
 const { ignoreSignalsLikeGo } = await import('@quorate/node-ports');
 ignoreSignalsLikeGo();
+(await import('@quorate/discovery/internal')).replaceNodeLookups();
 const { tuneCollector } = await import('./process/tune-collector.ts');
 const [subCommand, ...words] = process.argv.slice(2);
 if (subCommand === 'gateway') {

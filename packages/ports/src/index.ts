@@ -7,6 +7,7 @@ export { exponentialBounds, Histogram, OutcomeHistograms } from './histogram.ts'
 export type { LogFields, Logger } from './logger.ts';
 export { silentLogger } from './logger.ts';
 export { listenToMarks, mark } from './mark.ts';
+export { parseUrl, type UrlParts } from './parse-url.ts';
 export type { Random } from './random.ts';
 export { RepeatedWarning } from './repeated-warning.ts';
 export { splitList, splitNamedList } from './split-list.ts';

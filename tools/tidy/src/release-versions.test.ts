@@ -52,7 +52,7 @@ it('a correction releases only its own package', () => {
 });
 
 it('an addition also releases the packages whose range it leaves', () => {
-  expect(releasedWith('discovery', 'minor').sort()).toEqual(['ctl', 'discovery', 'quoratectl', 'server']);
+  expect(releasedWith('discovery', 'minor').sort()).toEqual(['client', 'ctl', 'discovery', 'quoratectl', 'server']);
 });
 
 it('the command line has the version of the server, which is the version of the product', () => {

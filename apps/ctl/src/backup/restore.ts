@@ -1,6 +1,6 @@
 import { type RestoredBackup, restoreBackup, timeText } from '@quorate/backup';
 import { shortIdOf } from '@quorate/backup/internal';
-import { type CommandContext, fileFailure, newMemberOptions, ProgressBar } from '@quorate/ctl/extend';
+import { type CommandContext, fileFailure, ProgressBar, resolvedMemberOptions } from '@quorate/ctl/extend';
 import { NodeClock } from '@quorate/node-ports';
 import { AlarmType, hex16, type ResponseHeader } from '@quorate/protocol';
 import { backupPlace, chosenMoment, explained, onceStored, warnOfDamage, warnOfDoubts } from './backup-place.ts';
@@ -19,12 +19,13 @@ export function restoreFromBackup(context: CommandContext): Promise<void> {
     const moment = chosenMoment(context);
     const place = await backupPlace(context);
     const bumpRevision = flags.number('bump-revision');
+    const member = await resolvedMemberOptions(flags);
     using bar = new ProgressBar(io.stderr, 'restoring');
     const restore = () =>
       restoreBackup({
         ...place,
         ...moment,
-        ...newMemberOptions(flags),
+        ...member,
         bumpRevision,
         clock: new NodeClock(),
         markCompacted: bumpRevision > 0,

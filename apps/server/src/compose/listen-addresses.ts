@@ -1,13 +1,12 @@
-import { lookup } from 'node:dns/promises';
 import { once } from 'node:events';
 import { lstat, rm } from 'node:fs/promises';
 import { connect, createServer, isIPv6 } from 'node:net';
+import { addressesOf } from '@quorate/discovery/internal';
 import { type ListenAddress, listenTcp } from '@quorate/grpc-server';
 import type { EtcdUrl } from '../config/etcd-url.ts';
 
 /**
  * Returns the addresses of a listen URL, ready to be bound. Removes a unix socket left behind by a killed process.
- * `localhost` may stand for both an IPv4 and an IPv6 address; the server listens on both, because clients use either.
  * With `reusePort`, other processes may listen on the same port. `0.0.0.0` includes IPv6, unless one of the `others`
  * names an IPv6 address with the same port.
  */
@@ -24,9 +23,28 @@ export async function listenAddresses(
     const ipv4Only = url.host === '0.0.0.0' && others.some(({ host, port }) => isIPv6(host) && port === url.port);
     return [{ host: url.host, port: url.port, reusePort, ipv4Only }];
   }
-  const found = await lookup('localhost', { all: true });
-  const hosts = [...new Set(['127.0.0.1', ...found.map(({ address }) => address)])];
-  return hosts.map((host) => ({ host, port: url.port, reusePort }));
+  return (await listenHostsOf(url.host)).map((host) => ({ host, port: url.port, reusePort }));
+}
+
+/**
+ * The addresses of a name that this machine has; IPv6 may be switched off. Clients may use any of them. `localhost`
+ * stands for loopback alone, whatever else the hosts file calls so. Rejects if the name has no address.
+ */
+export async function listenHostsOf(name: string): Promise<readonly string[]> {
+  const found = await addressesOf(name);
+  const isLoopback = (address: string) => address === '::1' || address.startsWith('127.');
+  const hosts = name === 'localhost' ? [...new Set(['127.0.0.1', ...found.filter(isLoopback)])] : found;
+  const isOwn = await Promise.all(hosts.map(isOwnAddress));
+  // If none is, the attempt to listen says why.
+  return isOwn.includes(true) ? hosts.filter((_, index) => isOwn[index]) : hosts;
+}
+
+function isOwnAddress(host: string): Promise<boolean> {
+  return new Promise((resolve) => {
+    const server = createServer((socket) => socket.destroy());
+    server.once('error', () => resolve(false));
+    server.listen(0, host, () => server.close(() => resolve(true)));
+  });
 }
 
 /**

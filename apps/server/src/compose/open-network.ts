@@ -1,3 +1,4 @@
+import { lookUpHost } from '@quorate/discovery/internal';
 import { announcedEntryKinds, type Member } from '@quorate/member';
 import type { Network } from '@quorate/member/internal';
 import { HttpPeerTransport, PeerHttp } from '@quorate/peer';
@@ -7,7 +8,7 @@ import type { Sharing } from '@quorate/sharing';
 import { hasWal } from '@quorate/wal';
 import { urlTexts } from '../config/etcd-url.ts';
 import type { ServerConfig } from '../config/server-config.ts';
-import { findFounders, resolveHost } from '../discovery/find-founders.ts';
+import { findFounders, patientResolver } from '../discovery/find-founders.ts';
 import { verifyBootstrap } from '../identity/verify-bootstrap.ts';
 import type { RootLogger } from '../logging/root-logger.ts';
 import { MemoryWatch } from '../process/memory-watch.ts';
@@ -70,6 +71,7 @@ export async function openNetwork(config: ServerConfig, surroundings: Surroundin
   const { peerDialer } = tls;
   const http = new PeerHttp({
     clock,
+    lookup: lookUpHost,
     localAddress: peerLocalAddress(config, log.named('compose/peer-local-address.ts')),
     ...(peerDialer ? { tls: () => peerDialer.options() } : {}),
   });
@@ -91,10 +93,10 @@ export async function openNetwork(config: ServerConfig, surroundings: Surroundin
       return tracing?.transport(transport) ?? transport;
     },
     remote: remoteMembers(http, () => transport.peerCount),
-    peers: remotePeers(http, self, tls.clientDialer),
+    peers: remotePeers(http, self, tls.clientDialer, patientResolver(logger)),
     async discover() {
       const found = await findFounders(config, logger);
-      await verifyBootstrap(found, resolveHost);
+      await verifyBootstrap(found, patientResolver(logger));
       return initialClusterOf(found);
     },
     fingerprintOf: (id) => transport.fingerprintOf(id),

@@ -77,9 +77,9 @@ export function otherMembers(member: Member, tls: ClientTls | undefined, findGat
 }
 
 function originOfGateway({ url: advertised, tls }: HttpOrigin, { certificate, ports }: Gateway): HttpOrigin {
-  const url = new URL(advertised);
-  url.port = String(ports?.[url.protocol.slice(0, -1)] ?? url.port);
+  const port = ports?.[advertised.slice(0, advertised.indexOf(':'))];
+  const url = port === undefined ? advertised : advertised.replace(/(:\d+)?\/?$/, `:${port}`);
   // It is the very certificate, so its names do not matter.
   const pinned = certificate && { authorities: () => authoritiesIn(certificate), checkServerIdentity: () => undefined };
-  return { url: url.origin, tls: tls && { ...tls, ...pinned } };
+  return { url, tls: tls && { ...tls, ...pinned } };
 }

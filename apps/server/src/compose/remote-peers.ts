@@ -1,6 +1,8 @@
+import { respellUrls } from '@quorate/discovery/internal';
 import { decodeMembers, encodeMember } from '@quorate/member';
 import type { Peers } from '@quorate/member/internal';
 import { PeerClient, PeerError, type PeerHttp, type PeerIdentity } from '@quorate/peer';
+import type { ResolveHost } from '../identity/verify-bootstrap.ts';
 import { etcdSnapshot } from '../repair/etcd-snapshot.ts';
 import { refusalStatus } from '../replacement/replace-request.ts';
 import type { ClientTls } from '../tls/client-tls.ts';
@@ -12,7 +14,12 @@ export const foundingText = 'the member waits for the other founders';
 export type OwnIdentity = Pick<PeerIdentity, 'serverVersion' | 'minClusterVersion' | 'peerUrls'>;
 
 /** Sends the requests of a start, a repair or a comparison to other members. `tls` is for their client ports. */
-export function remotePeers(http: PeerHttp, self: OwnIdentity, tls: ClientTls | undefined): Peers {
+export function remotePeers(
+  http: PeerHttp,
+  self: OwnIdentity,
+  tls: ClientTls | undefined,
+  resolveHost?: ResolveHost,
+): Peers {
   const client = new PeerClient(http);
   return {
     async view(urls, timeoutMs) {
@@ -24,6 +31,7 @@ export function remotePeers(http: PeerHttp, self: OwnIdentity, tls: ClientTls | 
         throw error;
       }
     },
+    respell: (urls, known) => respellUrls(urls, known, resolveHost),
     catchUp: (urls, timeoutMs) => client.catchUp(urls, timeoutMs),
     milestones: (urls, timeoutMs) => client.milestones(urls, timeoutMs),
     replace: (urls, lost, timeoutMs) =>

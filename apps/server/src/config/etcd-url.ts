@@ -35,7 +35,7 @@ function splitAuthority(text: string, authority: string): { host: string; port: 
   if (port !== undefined && !/^\d*$/.test(port)) {
     throw new EtcdUrlError(`parse "${text}": invalid port ":${port}" after host`);
   }
-  return { host: parts[1] ?? '', port };
+  return { host: parts[1]?.replace('%25', '%') ?? '', port };
 }
 
 /** Parses one URL. Throws `EtcdUrlError`. */

@@ -1,5 +1,5 @@
-import { lookup } from 'node:dns/promises';
 import { setTimeout } from 'node:timers/promises';
+import { addressesOf, awaitAddresses } from '@quorate/discovery/internal';
 import type { Logger } from '@quorate/ports';
 import { memberIdFromPeerUrls } from '@quorate/snapshot';
 import { ConfigError } from '../config/config-error.ts';
@@ -9,9 +9,10 @@ import { formatInitialCluster } from '../config/initial-cluster.ts';
 import type { ServerConfig } from '../config/server-config.ts';
 import type { ResolveHost } from '../identity/verify-bootstrap.ts';
 
-/** Resolves a host to its addresses, sorted. */
-export const resolveHost: ResolveHost = async (host) =>
-  (await lookup(host, { all: true })).map(({ address }) => address).sort();
+/** Resolves the names that a first start depends on, and waits for those that do not exist yet. */
+export function patientResolver(logger: Logger): ResolveHost {
+  return (host) => awaitAddresses(host, (error) => logger.warn('waiting for a name to resolve', { host, error }));
+}
 
 /**
  * If the flags leave it to DNS or a discovery service, finds out who founds the cluster, and returns the configuration
@@ -22,7 +23,8 @@ export async function findFounders(config: ServerConfig, logger: Logger): Promis
   if (discovery === undefined) return config;
   if (discovery.by === 'service') return withDiscoveryService(config, discovery.service, logger);
   const { foundersFromDns } = await import('./founders-from-dns.ts');
-  return { ...config, initialCluster: await foundersFromDns({ ...config, ...discovery }, { resolveHost }, logger) };
+  const dns = { resolveHost: addressesOf, resolveOwnHost: patientResolver(logger) };
+  return { ...config, initialCluster: await foundersFromDns({ ...config, ...discovery }, dns, logger) };
 }
 
 async function withDiscoveryService(

@@ -1,4 +1,5 @@
 import type { SrvRecord } from 'node:dns';
+import { setMaxListeners } from 'node:events';
 import { DiscoveryError, lookUpService, type SrvLookup } from '@quorate/discovery';
 import { hostTimerMsMax, type Logger } from '@quorate/ports';
 import { ConfigError } from '../config/config-error.ts';
@@ -16,6 +17,8 @@ export interface DnsSearch {
 
 /** Functions for DNS lookups; the system's by default, replaced in tests. */
 export interface DnsAccess {
+  /** For the member's own names; `resolveHost` by default. */
+  readonly resolveOwnHost?: ResolveHost;
   readonly lookup?: SrvLookup | undefined;
   readonly resolveHost: ResolveHost;
   /** Time limit for resolving the hosts of all records, in milliseconds; 30 000 by default. */
@@ -41,9 +44,12 @@ interface Founder {
  */
 export async function foundersFromDns(search: DnsSearch, dns: DnsAccess, logger: Logger): Promise<InitialCluster> {
   const { name, domain, serviceName, initialAdvertisePeerUrls: ownUrls } = search;
+  const ownAddresses = await addressesOf(ownUrls, dns.resolveOwnHost ?? dns.resolveHost);
   const records = await lookUpService('etcd-server', { domain, serviceName, lookup: dns.lookup });
   const signal = AbortSignal.timeout(Math.min(dns.hostsMsMax ?? hostsMsMaxDefault, hostTimerMsMax));
-  const naming = new Naming(name, await addressesOf(ownUrls, dns.resolveHost), dns.resolveHost, signal);
+  // Each record listens to it.
+  setMaxListeners(0, signal);
+  const naming = new Naming(name, ownAddresses, dns.resolveHost, signal);
   const founders: Founder[] = [];
   for (const [scheme, service, found] of [
     ['https', 'etcd-server-ssl', records.secure],
@@ -115,10 +121,7 @@ class Naming {
   }
 
   async founders(scheme: 'http' | 'https', records: readonly SrvRecord[]): Promise<Founder[]> {
-    // One after another, because lookups that hang would otherwise occupy the system's resolver long after the time
-    // limit.
-    const isOwn: boolean[] = [];
-    for (const record of records) isOwn.push(await this.#isOwn(record));
+    const isOwn = await Promise.all(records.map((record) => this.#isOwn(record)));
     const seen = new Map<string, number>();
     return records.map(({ name: host, port }, index) => {
       const url = `${scheme}://${host}:${port}`;

@@ -3,7 +3,7 @@ import { type EtcdUrl, urlTexts } from '../config/etcd-url.ts';
 import { formatInitialCluster } from '../config/initial-cluster.ts';
 import type { ServerConfig } from '../config/server-config.ts';
 
-/** Resolves a host name to its addresses, sorted; rejects if it has none. */
+/** Resolves a host name to its addresses; rejects if it has none. */
 export type ResolveHost = (host: string) => Promise<readonly string[]>;
 
 type BootstrapConfig = Pick<ServerConfig, 'name' | 'initialCluster' | 'initialAdvertisePeerUrls'>;
@@ -72,21 +72,24 @@ async function difference(
   if (advertised.every((url, index) => url.text === expected[index]?.text)) return undefined;
   try {
     const [left, right] = await Promise.all([resolveAll(advertised, resolveHost), resolveAll(expected, resolveHost)]);
-    const index = left.findIndex((address, position) => address !== right[position]);
-    return index < 0 ? undefined : `resolved urls: "${left[index]}" != "${right[index]}"`;
+    const unmatched = (some: string[][], others: string[][]) =>
+      some.find((forms) => !others.flat().some((form) => forms.includes(form)))?.[0];
+    const [one, other] = [unmatched(left, right), unmatched(right, left)];
+    if (one === undefined && other === undefined) return undefined;
+    return `resolved urls: "${one ?? left[0]?.[0]}" != "${other ?? right[0]?.[0]}"`;
   } catch (error) {
     return `failed to resolve: ${error instanceof Error ? error.message : String(error)}`;
   }
 }
 
-async function resolveAll(urls: readonly EtcdUrl[], resolveHost: ResolveHost): Promise<string[]> {
-  const resolved = await Promise.all(
-    urls.map(async (url) => {
-      if (url.scheme === 'unix' || url.scheme === 'unixs') return url.text;
+/** Each URL with each address of its host. */
+function resolveAll(urls: readonly EtcdUrl[], resolveHost: ResolveHost): Promise<string[][]> {
+  return Promise.all(
+    urls.map(async ({ scheme, host, port, text }) => {
+      if (scheme === 'unix' || scheme === 'unixs') return [text];
       // etcd does not resolve `localhost`, because it may have two addresses.
-      const address = url.host === 'localhost' ? url.host : ((await resolveHost(url.host))[0] ?? url.host);
-      return `${url.scheme}://${address.includes(':') ? `[${address}]` : address}:${url.port}`;
+      const addresses = host === 'localhost' || host === '' ? [host] : await resolveHost(host);
+      return addresses.map((address) => `${scheme}://${address.includes(':') ? `[${address}]` : address}:${port}`);
     }),
   );
-  return resolved.sort();
 }

@@ -1,6 +1,8 @@
-import { lookup } from 'node:dns/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { addressesOf, isUnanswered } from '@quorate/discovery/internal';
 import { RepeatedWarning } from '@quorate/ports';
 import { ConnectionBudget, clientConnectionsMax } from '../compose/connection-limits.ts';
+import { listenHostsOf } from '../compose/listen-addresses.ts';
 import { ConfigError } from '../config/config-error.ts';
 import { portMax } from '../config/etcd-url.ts';
 import { flag } from '../config/flag-kind.ts';
@@ -34,9 +36,9 @@ export const gatewayCommand: SubCommand<typeof flags> = {
     const logger = log.named('tcp-gateway/tcp-gateway.ts');
     const discovered = await discoverEndpoints(values, values['trusted-ca-file'], logger);
     const addresses = discovered ?? values.endpoints.map(toBackendAddress);
-    const listenHosts = await resolve(listenAddress.host, 'failed to resolve listen host');
-    for (const address of addresses)
-      await refuseItself(address, listenHosts, listenAddress.port, values['listen-addr']);
+    const listenHosts = await resolveListenHost(listenAddress.host);
+    const checks = addresses.map((each) => refuseItself(each, listenHosts, listenAddress.port, values['listen-addr']));
+    await Promise.race([Promise.all(checks), sleep(namesMsMax, undefined, { ref: false })]);
     const gateway = new TcpGateway({
       backends: new Backends(addresses, Math.random),
       retryDelayMs: values['retry-delay'],
@@ -48,6 +50,9 @@ export const gatewayCommand: SubCommand<typeof flags> = {
     return { ready: Promise.resolve(), stop: () => gateway.close() };
   },
 };
+
+/** How long the start waits for the names of the endpoints, in milliseconds. It only checks them. */
+const namesMsMax = 2_000;
 
 /** Splits `host:port`. An empty host means every address of the machine. */
 function splitAddress(text: string): { host: string; port: number } | undefined {
@@ -63,13 +68,10 @@ function toBackendAddress(endpoint: string): BackendAddress {
   return { ...address, priority: 0, weight: 0 };
 }
 
-async function resolve(host: string, complaint: string): Promise<string[]> {
-  if (host === '') return ['::'];
-  try {
-    return (await lookup(host, { all: true })).map(({ address }) => address);
-  } catch {
-    throw new ConfigError('invalid', `${complaint}: ${host}`);
-  }
+function resolveListenHost(host: string): Promise<readonly string[]> {
+  return listenHostsOf(host || '::').catch(() => {
+    throw new ConfigError('invalid', `failed to resolve listen host: ${host}`);
+  });
 }
 
 /** A gateway that connects to itself would forward connections in a loop until there are no file descriptors left. */
@@ -79,7 +81,11 @@ async function refuseItself(
   listenPort: number,
   listenText: string,
 ): Promise<void> {
-  const own = (await resolve(host, 'failed to resolve endpoint host')).find((address) => listenHosts.includes(address));
+  const found = await addressesOf(host || '::').catch((error): readonly string[] => {
+    if (isUnanswered(error)) return [];
+    throw new ConfigError('invalid', `failed to resolve endpoint host: ${host}`);
+  });
+  const own = found.find((address) => listenHosts.includes(address));
   if (port !== listenPort || own === undefined) return;
   throw new ConfigError(
     'invalid',

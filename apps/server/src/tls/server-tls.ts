@@ -1,4 +1,3 @@
-import { lookup, reverse } from 'node:dns/promises';
 import {
   type ConnectionOptions,
   createServer,
@@ -14,6 +13,7 @@ import {
   refuseClient,
   verifyChain,
 } from '@quorate/certificates';
+import { addressesOf, namesOf } from '@quorate/discovery/internal';
 import type { Logger } from '@quorate/ports';
 import type { ClientCertificates } from './client-certificates.ts';
 import type { TlsSources, UsedCertificate } from './tls-material.ts';
@@ -41,10 +41,7 @@ export interface ServerTlsSettings {
   readonly clients?: ClientCertificates | undefined;
 }
 
-const systemResolver: Resolver = {
-  addressesOf: async (host) => (await lookup(host, { all: true })).map(({ address }) => address),
-  namesOf: reverse,
-};
+const systemResolver: Resolver = { addressesOf, namesOf };
 
 /** TLS for one listener. */
 export class ServerTls {

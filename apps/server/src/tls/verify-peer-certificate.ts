@@ -1,5 +1,6 @@
 import type { X509Certificate } from 'node:crypto';
 import { listsHost } from '@quorate/certificates';
+import { isUnanswered } from '@quorate/discovery/internal';
 import { commonNameOf } from '@quorate/grpc-server';
 import { normalizeSerial, type RevokedSerials } from './revocation-list.ts';
 
@@ -68,12 +69,15 @@ async function sanProblem(
 ): Promise<string | undefined> {
   const { addresses, hosts } = alternativeNames(leaf);
   if (addresses.length === 0 && hosts.length === 0) return undefined;
-  const address = remoteAddress.replace(/^::ffff:(?=\d+\.)/, '');
+  const address = remoteAddress.replace(/^::ffff:(?=\d+\.)|%.*/g, '');
   // A unix socket has no address that a certificate could contain.
   if (address === '' || leaf.checkIP(address) !== undefined) return undefined;
   if (hosts.length === 0) return `x509: certificate is valid for ${addresses.join(', ')}, not ${address}`;
-  if (await isOneOf(hosts, address, resolver)) return undefined;
-  return `tls: "${address}" does not match any of DNSNames [${hosts.map((host) => `"${host}"`).join(' ')}]`;
+  const failures = await failedMatches(hosts, address, resolver);
+  if (failures === undefined) return undefined;
+  const causes = failures.filter(isUnanswered).map(({ message }) => `; ${message}`);
+  const listed = hosts.map((host) => `"${host}"`).join(' ');
+  return `tls: "${address}" does not match any of DNSNames [${listed}]${causes.join('')}`;
 }
 
 function alternativeNames(leaf: X509Certificate): { addresses: string[]; hosts: string[] } {
@@ -84,18 +88,21 @@ function alternativeNames(leaf: X509Certificate): { addresses: string[]; hosts: 
 }
 
 /**
- * Whether an address belongs to one of the hosts, either by its own names or by the addresses of the hosts. A wildcard
- * stands for any number of labels, as in etcd.
+ * Resolves with undefined as soon as the address is known to belong to one of the hosts, either by its own names or by
+ * the addresses of the hosts. Otherwise resolves with the errors. As in etcd, `*` stands for any number of labels.
  */
-async function isOneOf(hosts: readonly string[], address: string, resolver: Resolver): Promise<boolean> {
-  const suffixes = hosts.flatMap((host) => (host.startsWith('*.') ? [host.slice(1)] : []));
-  const names = await resolver.namesOf(address).catch((): readonly string[] => []);
-  for (const name of names.map((each) => each.replace(/\.$/, ''))) {
-    if (hosts.includes(name) || suffixes.some((suffix) => name.endsWith(suffix))) return true;
-  }
-  for (const host of hosts.filter((candidate) => !candidate.startsWith('*.'))) {
-    const resolved = await resolver.addressesOf(host).catch((): readonly string[] => []);
-    if (resolved.includes(address)) return true;
-  }
-  return false;
+function failedMatches(hosts: readonly string[], address: string, resolver: Resolver): Promise<unknown[] | undefined> {
+  const plain = (name: string) => name.toLowerCase().replace(/\.$/, '');
+  const isListed = (name: string) =>
+    hosts.map(plain).some((host) => (host.startsWith('*.') ? name.endsWith(host.slice(1)) : name === host));
+  const matches = [
+    resolver.namesOf(address).then((names) => names.map(plain).some(isListed)),
+    ...hosts
+      .filter((host) => !host.startsWith('*.'))
+      .map((host) => resolver.addressesOf(host).then((addresses) => addresses.includes(address))),
+  ];
+  return Promise.any(matches.map(async (match) => (await match) || Promise.reject())).then(
+    () => undefined,
+    ({ errors }: AggregateError) => errors,
+  );
 }

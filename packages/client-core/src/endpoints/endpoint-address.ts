@@ -44,7 +44,12 @@ export function readEndpoint(given: string, tlsConfigured: boolean): EndpointAdd
   }
   if (!kind.unix && place.includes('@')) return 'it must not contain a user or a password';
   if (!kind.unix && Number(/\d+$/.exec(place)?.[0]) > portMax) return `its port must not be above ${portMax}`;
-  const host = kind.unix ? '' : place.replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1');
+  const host = kind.unix
+    ? ''
+    : place
+        .replace(/:\d+$/, '')
+        .replace(/^\[(.*)\]$/, '$1')
+        .replace('%25', '%');
   return {
     name,
     target: kind.unix ? `unix:${place}` : place,

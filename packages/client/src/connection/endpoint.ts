@@ -15,6 +15,7 @@ import {
   type Timer,
 } from '@quorate/client-core';
 import { connectionFailure } from './connection-failure.ts';
+import { withNameResolver } from './name-resolver.ts';
 import { type HttpProxy, proxyFor } from './proxy.ts';
 
 /** How long a call that has already failed may wait to find out the reason. */
@@ -34,7 +35,7 @@ export interface ClientMachine extends Runtime {
 /** The real ones. */
 export const hostMachine: ClientMachine = {
   ...hostRuntime,
-  openChannel: (target, credentials, options) => new Channel(target, credentials, options),
+  openChannel: (target, credentials, options) => new Channel(withNameResolver(target), credentials, options),
 };
 
 /** Creates channels. Credentials are requested again after certificates have changed. */

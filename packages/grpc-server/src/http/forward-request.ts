@@ -1,6 +1,7 @@
 import { type ClientRequest, type IncomingMessage, request as requestPlain } from 'node:http';
 import { request as requestEncrypted } from 'node:https';
 import { TlsAgent, type TlsConnectOptions } from '@quorate/certificates';
+import { parseUrl } from '@quorate/ports';
 import { Gate, limits } from '@quorate/sharing';
 import { bytesOfStream } from './bytes-of-stream.ts';
 import type { HttpRequest, HttpResponse } from './http-message.ts';
@@ -38,11 +39,12 @@ export async function forwardRequest(
   extraHeaders: Readonly<Record<string, string>> = {},
   gate: Gate = forwardedByProcess,
 ): Promise<HttpResponse> {
-  const url = new URL(origin.url);
+  const url = parseUrl(origin.url);
+  if (url === undefined) throw new ForwardError(`${origin.url} is not a valid URL`);
   const query = request.query.size > 0 ? `?${request.query}` : '';
   const options = {
     method: request.method,
-    host: url.hostname.replace(/^\[|\]$/g, ''),
+    host: url.host,
     port: url.port,
     path: `${url.pathname.replace(/\/$/, '')}${encodeURI(request.path)}${query}`,
     headers: { accept: '*/*', ...forwardedHeaders(request), ...extraHeaders },

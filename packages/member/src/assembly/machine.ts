@@ -55,6 +55,8 @@ export interface Mounts {
 export interface Peers extends Pick<RepairOptions, 'fetchDatabase'> {
   /** `founding` if it has no data, and waits to found the cluster. */
   view(urls: readonly string[], timeoutMs: number): Promise<ClusterView | 'founding'>;
+  /** Replaces each URL with the one among `known` that leads to the same socket, if there is one. */
+  respell?(urls: readonly string[], known: readonly string[]): Promise<readonly string[]>;
   /** Resolves when it has applied all that a quorum has committed. */
   catchUp(urls: readonly string[], timeoutMs: number): Promise<void>;
   /** Resolves with undefined once the successor is a member. */

@@ -85,12 +85,29 @@ function requireNeverStarted(member: ClusterMember, walDirectory: string): void 
   );
 }
 
+/** This member's URLs as the cluster spells them. One side may have a name where the other has its address. */
+export async function ownUrlsIn(
+  views: readonly ClusterView[],
+  own: readonly string[],
+  others: Witness['otherUrls'],
+  peers: Peers,
+): Promise<readonly string[]> {
+  const known = views.flatMap(({ members }) => members.flatMap(({ peerUrls }) => peerUrls));
+  if (peers.respell === undefined || own.some((url) => known.includes(url))) return own;
+  return peers.respell(
+    own,
+    known.filter((url) => !others.flat().includes(url)),
+  );
+}
+
 async function joining(joiner: Joiner, initial: InitialCluster, walDirectory: string): Promise<MemberBootstrap> {
-  const { ownUrls: own, otherUrls } = urlsOf(joiner.settings.name, initial);
+  const { peers } = joiner.network;
+  const { ownUrls, otherUrls } = urlsOf(joiner.settings.name, initial);
   const view = await existingCluster(otherUrls, joiner);
+  const own = await ownUrlsIn([view], ownUrls, otherUrls, peers);
   const self = view.members.find((member) => member.peerUrls.some((url) => own.includes(url)));
   // A successor starts with the flags of the member that it replaces, and the cluster may have changed since.
-  if (!self || !isMarkedForPromotion(self.id)) requireSameMembers(initial, view.members);
+  if (!self || !isMarkedForPromotion(self.id)) await requireSameMembers(initial, view.members, peers);
   if (!self) {
     throw new Error(
       `the running cluster has no member with the peer URLs ${own.join(',')}; add this one first with "member add"`,
@@ -119,15 +136,27 @@ async function existingCluster(urlLists: Witness['otherUrls'], { network, logger
  * The members in the flags must be exactly those of the running cluster; otherwise the new member would talk to
  * strangers.
  */
-function requireSameMembers({ members: named }: InitialCluster, members: readonly ClusterMember[]): void {
+async function requireSameMembers(
+  { members: named }: InitialCluster,
+  members: readonly ClusterMember[],
+  peers: Peers,
+): Promise<void> {
   if (members.length !== named.size) {
     throw new Error(
       `error validating peerURLs: member count is unequal (--initial-cluster names ${named.size}, the running ` +
         `cluster has ${members.length}); run "member add" first, and set --initial-cluster to what it prints`,
     );
   }
+  const given = [...named.values()].flat();
+  const spelled =
+    (await peers.respell?.(
+      given,
+      members.flatMap(({ peerUrls }) => peerUrls),
+    )) ?? given;
   for (const [name, urls] of named) {
-    const known = members.some((member) => urls.every((url) => member.peerUrls.includes(url)));
+    const known = members.some(({ peerUrls }) =>
+      urls.every((url) => peerUrls.includes(spelled[given.indexOf(url)] ?? url)),
+    );
     if (!known)
       throw new Error(`error validating peerURLs: no member of the running cluster has the URLs of "${name}"`);
   }

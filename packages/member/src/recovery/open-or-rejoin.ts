@@ -5,7 +5,7 @@ import { hasWal, WalError } from '@quorate/wal';
 import type { ClusterView, Witness } from '../assembly/machine.ts';
 import { FatalMemberError, IncompleteLogError } from '../member-error.ts';
 import type { MemberBootstrap } from '../member-options.ts';
-import { bootstrapOf, type Joiner, urlsOf, viewOf } from './bootstrap.ts';
+import { bootstrapOf, type Joiner, ownUrlsIn, urlsOf, viewOf } from './bootstrap.ts';
 import { type DataLayout, dataLayout } from './data-layout.ts';
 import { problemIn } from './database-damage.ts';
 import { decide, type Findings } from './decide.ts';
@@ -144,16 +144,22 @@ class Rejoin {
   }
 
   /** `isBlank`: nothing on its disk says that the member has run before. */
-  async #ask(own: readonly string[], others: Witness['otherUrls'], isBlank: boolean, founds: boolean): Promise<Report> {
+  async #ask(
+    given: readonly string[],
+    others: Witness['otherUrls'],
+    isBlank: boolean,
+    founds: boolean,
+  ): Promise<Report> {
     const { network } = this.#joiner;
     const { peers } = network;
-    const selfIn = (view?: ClusterView) =>
-      view?.members.find(({ peerUrls }) => peerUrls.some((url) => own.includes(url)));
     const mayFound = isBlank && founds;
     if (others.length === 0) return { peers: mayFound ? 'founding' : 'unknown' };
     network.onFounding(mayFound && !this.#isKnownToHaveRun);
     const answers = await Promise.all(others.map((urls) => peers.view(urls, viewTimeoutMs).catch(() => undefined)));
     const views = answers.filter((answer) => typeof answer === 'object');
+    const own = await ownUrlsIn(views, given, others, peers);
+    const selfIn = (view?: ClusterView) =>
+      view?.members.find(({ peerUrls }) => peerUrls.some((url) => own.includes(url)));
     const selves = views.map(selfIn);
     this.#isKnownToHaveRun = selves.some((self) => self && hasRun(self));
     if (this.#isKnownToHaveRun) network.onFounding(false);

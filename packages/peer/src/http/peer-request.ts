@@ -1,8 +1,9 @@
 import http, { type IncomingMessage } from 'node:http';
 import https from 'node:https';
+import { isIP, type LookupFunction } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { TlsAgent, type TlsConnectOptions, tlsErrorText } from '@quorate/certificates';
-import type { Clock } from '@quorate/ports';
+import { type Clock, parseUrl } from '@quorate/ports';
 import { PeerError } from '../peer-error.ts';
 import { type BodyStream, writeBody } from './request-body.ts';
 
@@ -20,6 +21,8 @@ export interface PeerHttpOptions {
   readonly connectTimeoutMs?: number;
   /** The local IP address that connections come from; chosen by the system by default. */
   readonly localAddress?: string | undefined;
+  /** Finds the addresses of a name; `dns.lookup` by default. */
+  readonly lookup?: LookupFunction;
 }
 
 export interface PeerRequest {
@@ -115,10 +118,11 @@ export class PeerHttp {
   #open({ baseUrl, path, method, headers, body, signal }: PeerRequest): http.ClientRequest {
     const sizeBytes = body instanceof Uint8Array ? body.length : body?.sizeBytes;
     const { isEncrypted, ...target } = targetOf(baseUrl);
-    const { localAddress } = this.#options;
+    const { localAddress, lookup } = this.#options;
     const options: https.RequestOptions = {
       ...target,
-      ...(localAddress === undefined ? {} : { localAddress }),
+      ...(localAddress === undefined ? {} : { localAddress, family: isIP(localAddress) }),
+      lookup,
       path,
       method,
       headers: { ...headers, ...(sizeBytes === undefined ? {} : { 'Content-Length': sizeBytes }) },
@@ -131,16 +135,22 @@ export class PeerHttp {
 
   #limitTime(request: http.ClientRequest, { baseUrl, answerTimeoutMs }: PeerRequest): void {
     const { clock, connectTimeoutMs = connectTimeoutMsDefault } = this.#options;
+    const { host, socketPath } = targetOf(baseUrl);
+    let cause = socketPath === undefined && isIP(host) === 0 ? `: DNS has not responded for ${host}` : '';
     const limit = (ms: number, what: string) =>
-      clock.setTimer(ms, () => request.destroy(new PeerError('timeout', `${what} ${baseUrl} within ${ms} ms`)));
+      clock.setTimer(ms, () => request.destroy(new PeerError('timeout', `${what} ${baseUrl} within ${ms} ms${cause}`)));
+    const resolved = () => {
+      cause = '';
+    };
     let timer = limit(connectTimeoutMs, 'no connection to');
     const connected = () => {
+      resolved();
       timer.cancel();
       if (answerTimeoutMs !== undefined) timer = limit(answerTimeoutMs, 'no answer from');
     };
     request.once('socket', (socket) => {
       if (!socket.connecting) connected();
-      else socket.once('encrypted' in socket ? 'secureConnect' : 'connect', connected);
+      else socket.once('lookup', resolved).once('encrypted' in socket ? 'secureConnect' : 'connect', connected);
     });
     request.once('response', () => timer.cancel());
     request.once('close', () => timer.cancel());
@@ -151,6 +161,8 @@ export class PeerHttp {
 const nodeAdvice = /; if the root CA is installed locally.*$/;
 
 function reasonOf(error: Error): string {
+  // A name with several addresses fails with an error for each, and no message of its own.
+  if (error instanceof AggregateError) return error.errors.map(reasonOf).join(', ');
   // With TLS 1.2, a member refuses a certificate without an alert.
   if (error.message.includes('disconnected before secure TLS connection')) {
     return 'it closed the connection during the TLS handshake. It probably refuses our certificate, and its own log says why';
@@ -168,6 +180,7 @@ function targetOf(baseUrl: string): { isEncrypted: boolean; host: string; port?:
     const [, secure, socketPath, host] = unix as unknown as [string, string, string, string];
     return { isEncrypted: secure !== '', host: host || 'localhost', socketPath };
   }
-  const { protocol, hostname, port } = new URL(baseUrl);
-  return { isEncrypted: protocol === 'https:', host: hostname.replace(/^\[|\]$/g, ''), port };
+  const url = parseUrl(baseUrl);
+  if (url === undefined) throw new PeerError('unreachable', `${baseUrl} is not a valid URL`);
+  return { isEncrypted: url.protocol === 'https:', host: url.host, port: url.port };
 }

@@ -1,4 +1,4 @@
-import { splitList, splitNamedList } from '@quorate/ports';
+import { parseUrl, splitList, splitNamedList } from '@quorate/ports';
 import { SnapshotError } from '../snapshot-error.ts';
 import { type ClusterMember, clusterMember, memberIdFromPeerUrls } from './cluster-member.ts';
 
@@ -47,7 +47,7 @@ export function findLocalMember(
 }
 
 function checkedUrl(text: string): string {
-  const url = URL.canParse(text) ? new URL(text) : undefined;
+  const url = parseUrl(text);
   if (url === undefined || !schemes.has(url.protocol)) {
     throw invalid(`URL scheme must be http, https, unix, or unixs: ${text}`);
   }

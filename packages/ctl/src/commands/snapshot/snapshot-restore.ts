@@ -7,7 +7,7 @@ import { badArguments, CtlError, exitCode } from '../../ctl-error.ts';
 import { tell } from '../../printing/tell.ts';
 import { ProgressBar } from '../../progress/progress-bar.ts';
 import { snapshotFailure } from './file-failure.ts';
-import { newMemberOptions } from './new-member-options.ts';
+import { resolvedMemberOptions } from './new-member-options.ts';
 
 /** `snapshot restore <filename>` */
 export async function snapshotRestore(context: CommandContext): Promise<void> {
@@ -28,7 +28,7 @@ export async function snapshotRestore(context: CommandContext): Promise<void> {
   using bar = new ProgressBar(io.stderr, 'restoring');
   try {
     const restored = await restoreSnapshot({
-      ...newMemberOptions(flags),
+      ...(await resolvedMemberOptions(flags)),
       snapshotPath,
       skipHashCheck: flags.bool('skip-hash-check'),
       bumpRevision: flags.number('bump-revision'),

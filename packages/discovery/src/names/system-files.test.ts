@@ -1,0 +1,27 @@
+import { expect, it } from 'vitest';
+import { parseDnsSettings, parseHosts, parseSources } from './system-files.ts';
+
+it('reads hosts files as people write them', () => {
+  const text =
+    '\uFEFF10.0.0.1\tDB1.test. db1 # old\r\n# 10.0.0.2 no\nrubbish x\n FD00:0::0001 six\r\n::ffff:10.0.0.3 m';
+  expect(parseHosts(text)).toEqual([
+    { address: '10.0.0.1', names: ['db1.test', 'db1'] },
+    { address: 'fd00::1', names: ['six'] },
+    { address: '10.0.0.3', names: ['m'] },
+  ]);
+});
+
+it('takes the last time limit, within the bounds of the C library', () => {
+  expect(parseDnsSettings('')).toMatchObject({ timeoutMs: 5_000, attempts: 2 });
+  const text = 'options timeout:1 attempts:0\noptions rotate timeout:99 # timeout:2\n';
+  expect(parseDnsSettings(text)).toMatchObject({ timeoutMs: 30_000, attempts: 1 });
+});
+
+it('reads the sources of host names without their actions', () => {
+  expect(parseSources('passwd: sss\nhosts:  files mdns4 [NOTFOUND=return] dns # nis\n')).toEqual([
+    'files',
+    'mdns4',
+    'dns',
+  ]);
+  expect(parseSources('')).toEqual(['files', 'dns']);
+});

@@ -1,0 +1,83 @@
+import { readFileSync, statSync } from 'node:fs';
+import { isIP, SocketAddress } from 'node:net';
+import { parseSearchDomains, type SearchDomains } from '../search-domains.ts';
+
+/** A line of the hosts file. Names are in lower case, without a dot at the end. */
+export interface HostsEntry {
+  readonly address: string;
+  readonly names: readonly string[];
+}
+
+/** What resolv.conf says, apart from the servers. */
+export interface DnsSettings extends SearchDomains {
+  readonly timeoutMs: number;
+  readonly attempts: number;
+}
+
+/** One spelling for each IP address. An IPv4 address that is mapped to IPv6 becomes itself again. */
+export function canonicalAddress(text: string): string {
+  if (isIP(text) !== 6) return text;
+  const [address = '', ...zone] = text.split('%');
+  const short = new SocketAddress({ address, family: 'ipv6' }).address;
+  return [short.replace(/^::ffff:(?=\d+\.)/, ''), ...zone].join('%');
+}
+
+/** A name as the hosts file is searched for it. */
+export function plainName(name: string): string {
+  return name.toLowerCase().replace(/\.$/, '');
+}
+
+/** Reads hosts(5). Lines that do not begin with an address are ignored. */
+export function parseHosts(text: string): readonly HostsEntry[] {
+  return text.split('\n').flatMap((line) => {
+    const [address = '', ...names] = line.replace(/#.*/s, '').trim().split(/\s+/);
+    return isIP(address) === 0 ? [] : [{ address: canonicalAddress(address), names: names.map(plainName) }];
+  });
+}
+
+/** Reads resolv.conf(5), with its defaults and limits. */
+export function parseDnsSettings(text: string): DnsSettings {
+  const option = (name: string, byDefault: number, max: number) => {
+    const found = [...text.matchAll(new RegExp(`^options[^#;\\n]*\\s${name}:(\\d+)`, 'gm'))].at(-1);
+    return Math.max(1, Math.min(Number(found?.[1] ?? byDefault), max));
+  };
+  return {
+    ...parseSearchDomains(text),
+    timeoutMs: 1000 * option('timeout', 5, 30),
+    attempts: option('attempts', 2, 5),
+  };
+}
+
+/** Reads the sources of host names from nsswitch.conf(5), in order. */
+export function parseSources(text: string): readonly string[] {
+  const line = /^\s*hosts\s*:([^#\n]*)/m.exec(text)?.[1] ?? '';
+  return line.replaceAll(/\[.*?\]/g, ' ').match(/\S+/g) ?? ['files', 'dns'];
+}
+
+/**
+ * Follows a file. It is read synchronously, so that a lookup never waits for a thread. While it cannot be read, for
+ * example because the process has too many open files, its last contents count.
+ */
+function follow<T>(path: string, parse: (text: string) => T): () => T {
+  let stamp = '';
+  let contents: T | undefined;
+  return () => {
+    try {
+      const stats = statSync(path, { throwIfNoEntry: false });
+      const now = `${stats?.ino}:${stats?.size}:${stats?.ctimeMs}`;
+      if (now !== stamp) contents = parse(stats ? readFileSync(path, 'utf8') : '');
+      stamp = now;
+    } catch {
+      // The next lookup tries again.
+    }
+    return contents ?? parse('');
+  };
+}
+
+export const systemHosts: () => readonly HostsEntry[] = follow('/etc/hosts', parseHosts);
+export const systemDnsSettings: () => DnsSettings = follow('/etc/resolv.conf', (text) => {
+  // The C library lets these variables override the file.
+  const { LOCALDOMAIN: domains, RES_OPTIONS: options = '' } = process.env;
+  return parseDnsSettings(`${text}\n${domains ? `search ${domains}` : ''}\noptions ${options}`);
+});
+export const systemSources: () => readonly string[] = follow('/etc/nsswitch.conf', parseSources);
