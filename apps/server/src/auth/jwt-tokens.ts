@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { AuthError, type Caller, type SignedTokens } from '@quorate/auth';
 import { parseGoDuration } from '@quorate/go-duration';
 import { type Logger, RepeatedWarning } from '@quorate/ports';
-import { jwtVerify, SignJWT } from 'jose';
-import { isSigningMethod, type JwtKeys, jwtKeys } from './jwt-keys.ts';
+import { signToken, verifyToken } from './json-web-token.ts';
+import { isSigningMethod, type JwtKeys, jwtKeys, keyProblem } from './jwt-keys.ts';
 
 const knownOptions: ReadonlySet<string> = new Set(['sign-method', 'pub-key', 'priv-key', 'ttl']);
 
@@ -40,7 +40,18 @@ export function jwtTokens(options: ReadonlyMap<string, string>, logger: Logger):
   }
   const unknown = [...options.keys()].filter((name) => !knownOptions.has(name));
   if (unknown.length > 0) logger.warn('unknown JWT options', { keys: unknown });
-  return new JwtTokens(method, jwtKeys(method, files.privateKey, files.publicKey), ttlMs, logger);
+  const [privatePath = '', publicPath = ''] = [options.get('priv-key'), options.get('pub-key')];
+  const keys = jwtKeys(
+    method,
+    { path: privatePath, contents: files.privateKey },
+    { path: publicPath, contents: files.publicKey },
+  );
+  if (privatePath !== '' && !keys.signing) logger.warn(`${privatePath} is empty, so nobody can log in at this member`);
+  const error = keyProblem(method, keys.verifying);
+  if (error === undefined) return new JwtTokens(method, keys, ttlMs, logger);
+  // etcd starts with such a key too. It may serve without authentication, or only clients with certificates.
+  logger.error('nobody can log in with this JWT key', { file: privatePath || publicPath, error });
+  return { sign: () => Promise.reject(new Error(`auth: ${error}`)), verify: () => undefined };
 }
 
 function read(path = ''): Buffer<ArrayBuffer> {
@@ -70,9 +81,8 @@ class JwtTokens implements SignedTokens {
   async sign({ name, revision }: Caller): Promise<string> {
     const { signing } = this.#keys;
     if (!signing) throw new AuthError('verify-only-key');
-    return new SignJWT({ username: name, revision, exp: Math.floor((Date.now() + this.#ttlMs) / 1000) })
-      .setProtectedHeader({ alg: this.#method, typ: 'JWT' })
-      .sign(signing);
+    const exp = Math.floor((Date.now() + this.#ttlMs) / 1000);
+    return signToken(this.#method, signing, { username: name, revision, exp });
   }
 
   verify(token: string): Caller | undefined | Promise<Caller | undefined> {
@@ -85,13 +95,12 @@ class JwtTokens implements SignedTokens {
 
   async #verifyAnew(token: string): Promise<Caller | undefined> {
     try {
-      const { payload } = await jwtVerify(token, this.#keys.verifying, { algorithms: [this.#method] });
-      const { username, revision, exp } = payload;
+      const { username, revision, exp } = await verifyToken(this.#method, this.#keys.verifying, token);
       if (typeof username !== 'string' || typeof revision !== 'number' || !(revision >= 0)) {
         throw new Error('the claims username and revision are missing or malformed');
       }
       const caller = { name: username, revision: Math.trunc(revision) };
-      this.#remember(token, { caller, expiresMs: exp === undefined ? Number.POSITIVE_INFINITY : exp * 1000 });
+      this.#remember(token, { caller, expiresMs: typeof exp === 'number' ? exp * 1000 : Number.POSITIVE_INFINITY });
       return caller;
     } catch (error) {
       this.#refused.add({ error: (error as Error).message });

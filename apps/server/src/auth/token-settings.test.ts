@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { SignedTokens } from '@quorate/auth';
 import { type LogFields, silentLogger } from '@quorate/ports';
-import { SignJWT, UnsecuredJWT } from 'jose';
+import { jwtVerify, SignJWT, UnsecuredJWT } from 'jose';
 import { afterAll, expect, it } from 'vitest';
 import { tokenSettings } from './token-settings.ts';
 
@@ -48,6 +48,12 @@ it.each(Object.entries(pairs))(
     // The second time, the token is remembered.
     expect(verifier.verify(token)).toEqual(caller);
     await expect(verifier.sign(caller)).rejects.toThrow('auth: token signing attempted with verify-only key');
+    // Another implementation agrees, in both directions.
+    expect((await jwtVerify(token, publicKey)).payload.username).toBe(caller.name);
+    const theirs = new SignJWT({ username: caller.name, revision: caller.revision }).setProtectedHeader({
+      alg: method,
+    });
+    expect(await verifier.verify(await theirs.sign(privateKey))).toEqual(caller);
     const stranger = await tokensOf(`jwt,sign-method=${method},priv-key=${pem(make().privateKey)}`);
     expect(await stranger.verify(token)).toBeUndefined();
   },
@@ -74,6 +80,9 @@ it('refuses tokens that are unsigned, signed by another method, expired, or with
     // The public key is used as a shared secret.
     await sign(claims, 'HS256', publicPem),
     await sign({ ...claims, exp: 1 }),
+    await sign({ ...claims, exp: 'never' }),
+    await sign({ ...claims, nbf: Date.now() }),
+    (await sign(claims)).slice(0, -8),
     await sign({ username: 'root' }),
     await sign({ ...claims, username: 5 }),
     await sign({ ...claims, revision: -1 }),
@@ -82,6 +91,22 @@ it('refuses tokens that are unsigned, signed by another method, expired, or with
   ]) {
     expect(await tokens.verify(forged), forged).toBeUndefined();
   }
+});
+
+it.each([
+  ['RS256', 512, 'at least 1024 bits'],
+  ['PS512', 1024, 'at least 1034 bits'],
+  ['ES256', 'P-384', 'the curve prime256v1'],
+])('says at the start that %s cannot use a key of %s', async (method, size, reason) => {
+  const { privateKey } =
+    typeof size === 'number'
+      ? generateKeyPairSync('rsa', { modulusLength: size })
+      : generateKeyPairSync('ec', { namedCurve: size });
+  const errors: unknown[] = [];
+  const log = { ...silentLogger, error: (_: string, fields?: LogFields) => errors.push(fields?.error) };
+  const tokens = await tokensOf(`jwt,sign-method=${method},priv-key=${pem(privateKey)}`, log);
+  expect(errors).toEqual([expect.stringContaining(reason)]);
+  await expect(tokens.sign(caller)).rejects.toThrow(reason);
 });
 
 it('logs invalid tokens only now and then, because anyone can send any number of them', async () => {

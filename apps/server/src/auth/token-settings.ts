@@ -47,7 +47,7 @@ async function tokensOf(authToken: string, ttlSeconds: number, logger: Logger): 
       logger.warn('simple token is not cryptographically signed');
       return { simpleTtlMs: 1000 * (ttlSeconds || ttlSecondsDefault) };
     case 'jwt': {
-      // The library is slow to load, and most servers never need it.
+      // Most servers never need it.
       const { jwtTokens } = await import('./jwt-tokens.ts');
       return jwtTokens(options, logger);
     }

@@ -108,7 +108,7 @@ export async function offerServices(
   ];
   const scrape: () => string = scrapeMetrics(metrics);
   const endpoints = endpointsBackend(member, health, scrape, backups);
-  const history = new MetricsHistory(metrics, clock);
+  const history = new MetricsHistory(metrics, clock, log.named('metrics/metrics-history.ts'));
   const others = otherMembers(member, tls.clientDialer, gatewayFinder(config, transport.http, clock));
   await clients.listen(backend, endpoints, member.requestTimeoutMs, others, history.handle);
   if (config.console !== 'off') history.start();

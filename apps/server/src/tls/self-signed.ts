@@ -1,20 +1,35 @@
-import { X509Certificate } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { createPrivateKey, X509Certificate } from 'node:crypto';
+import {
+  closeSync,
+  existsSync,
+  fsyncSync,
+  mkdirSync,
+  openSync,
+  readFileSync,
+  renameSync,
+  writeFileSync,
+} from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
 import { createCertificate } from '@quorate/certificates';
+
+/** A certificate that becomes valid within so many milliseconds is kept: clocks are often corrected by a little. */
+const aheadMsMax = 60_000;
+
+/** A clock that shows an earlier year has not been set yet. It is no reason to replace what clients trust. */
+const yearMin = 2026;
 
 /** The files of a certificate and its key. */
 export interface KeyPairFiles {
   readonly certFile: string;
   readonly keyFile: string;
-  /** Replaces them once they have expired. Undefined for files that the operator maintains. */
+  /** Replaces them if they are not valid. Undefined for files that the operator maintains. */
   readonly renew?: (() => void) | undefined;
 }
 
 /**
  * Returns the certificate that a member creates for itself (`--auto-tls`, `--peer-auto-tls`), stored as `cert.pem` and
- * `key.pem` in `folder`. An existing one is reused, so that clients that trust it can still connect, until it has
- * expired. Throws the system's error.
+ * `key.pem` in `folder`. An existing one is reused, so that clients that trust it can still connect, as long as it
+ * is valid. Throws the system's error.
  */
 export function selfSignedFiles(
   folder: string,
@@ -24,28 +39,55 @@ export function selfSignedFiles(
 ): KeyPairFiles & { readonly isNew: boolean } {
   const renew = () => void selfSignedFiles(folder, hosts, validityYears);
   const files = { certFile: join(folder, 'cert.pem'), keyFile: join(folder, 'key.pem'), renew };
-  if (existsSync(files.certFile) && existsSync(files.keyFile) && !hasExpired(files.certFile, now)) {
-    return { ...files, isNew: false };
-  }
+  if (isUsable(files, now)) return { ...files, isNew: false };
   const notAfter = new Date(now);
   notAfter.setUTCFullYear(notAfter.getUTCFullYear() + validityYears);
   const pair = createCertificate({
     organization: 'etcd',
-    hosts: [...new Set(hosts.filter((host) => host !== ''))],
+    hosts: [...new Set(hosts.filter((host) => host !== '').map((host) => host.replace(/%.*/, '')))],
     notBefore: now,
     notAfter,
   });
-  mkdirSync(folder, { recursive: true, mode: 0o700 });
-  writeFileSync(files.keyFile, pair.key, { mode: 0o600 });
-  writeFileSync(files.certFile, pair.certificate, { mode: 0o644 });
+  const created = mkdirSync(resolve(folder), { recursive: true, mode: 0o700 });
+  replaceFile(files.keyFile, pair.key, 0o600);
+  replaceFile(files.certFile, pair.certificate, 0o644);
+  syncFolders(resolve(folder), created === undefined ? resolve(folder) : dirname(created));
   return { ...files, isNew: true };
 }
 
-/** Leaves it to the caller's checks to complain about a file that is no certificate. */
-function hasExpired(certFile: string, now: Date): boolean {
+/** Whether a certificate of our own has expired, or was made while the clock was ahead. */
+export function needsRenewal(validFrom: Date, validTo: Date, now: Date): boolean {
+  return now > validTo || (validFrom.getTime() - now.getTime() > aheadMsMax && now.getUTCFullYear() >= yearMin);
+}
+
+/** A crash may have left files empty, or replaced only one of them. Throws if they cannot be read. */
+function isUsable({ certFile, keyFile }: KeyPairFiles, now: Date): boolean {
+  if (!existsSync(certFile) || !existsSync(keyFile)) return false;
+  const [pem, key] = [readFileSync(certFile), readFileSync(keyFile)];
   try {
-    return now > new Date(new X509Certificate(readFileSync(certFile)).validTo);
+    const certificate = new X509Certificate(pem);
+    const isValid = !needsRenewal(new Date(certificate.validFrom), new Date(certificate.validTo), now);
+    return isValid && certificate.checkPrivateKey(createPrivateKey(key));
   } catch {
     return false;
   }
+}
+
+function replaceFile(path: string, text: string, mode: number): void {
+  writeFileSync(`${path}.tmp`, text, { mode, flush: true });
+  renameSync(`${path}.tmp`, path);
+}
+
+/** Syncs a folder and its parents up to `last`. Not every system can, and lost files are only made again. */
+function syncFolders(folder: string, last: string): void {
+  let descriptor: number | undefined;
+  try {
+    descriptor = openSync(folder, 'r');
+    fsyncSync(descriptor);
+  } catch {
+    return;
+  } finally {
+    if (descriptor !== undefined) closeSync(descriptor);
+  }
+  if (folder !== last && dirname(folder) !== folder) syncFolders(dirname(folder), last);
 }

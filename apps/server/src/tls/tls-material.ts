@@ -5,6 +5,7 @@ import { type Authorities, authoritiesIn } from '@quorate/certificates';
 import { type Expiry, expiriesIn } from '@quorate/certificates/internal';
 import type { TlsVersion } from '../config/server-config.ts';
 import { opensslCiphers } from './cipher-suites.ts';
+import { pemFileProblem } from './pem-file-problem.ts';
 import { parseRevocationList, type RevokedSerials } from './revocation-list.ts';
 import type { KeyPairFiles } from './self-signed.ts';
 import { TlsSetupError } from './tls-error.ts';
@@ -32,6 +33,8 @@ export interface TlsMaterial {
   /** Who may vouch for the other side: the given CA, or else the authorities that this machine trusts. */
   readonly authorities: () => Authorities;
   readonly revoked: RevokedSerials;
+  /** From when the certificate is valid; undefined without one. */
+  readonly validFrom: Date | undefined;
   /** When the certificate expires; undefined without one. */
   readonly validTo: Date | undefined;
   /** Those that the operator must renew, as `server` and `ca`. */
@@ -71,12 +74,13 @@ export function loadTlsMaterial(sources: TlsSources): TlsMaterial {
     ciphers: opensslCiphers(sources.cipherSuites),
     honorCipherOrder: sources.cipherSuites.length > 0,
   };
-  checkContext(context, sources);
+  checkContext(context, sources, { cert, key });
   const revoked = crl === undefined ? new Set<string>() : parseRevocationList(crl, sources.crlFile);
   return {
     context,
     authorities: () => given ?? authoritiesIn(undefined),
     revoked,
+    validFrom: cert && new Date(new X509Certificate(cert).validFrom),
     validTo: cert && new Date(new X509Certificate(cert).validTo),
     certificates: [
       ...usedIn(sources.renew === undefined ? cert : undefined, 'server', sources.certFile),
@@ -112,15 +116,19 @@ function readOrExplain(path: string): Buffer {
 }
 
 /** Detects a key that does not match its certificate when the files are read, and not only at the first handshake. */
-function checkContext(context: SecureContextOptions, sources: TlsSources): void {
+function checkContext(
+  context: SecureContextOptions,
+  sources: TlsSources,
+  { cert, key }: Record<'cert' | 'key', Buffer | undefined>,
+): void {
   try {
     createSecureContext(context);
     // OpenSSL compares only keys of the same type.
-    const { cert, key } = context;
     const isPair = !cert || !key || new X509Certificate(String(cert)).checkPrivateKey(createPrivateKey(String(key)));
     if (!isPair) throw new Error('tls: private key does not match public key');
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
+    const mistake = cert && key && (pemFileProblem(sources.certFile, cert) ?? pemFileProblem(sources.keyFile, key));
+    const reason = mistake ?? (error instanceof Error ? error.message : String(error));
     const files = [sources.certFile, sources.keyFile, sources.trustedCaFile].filter((path) => path !== '').join(', ');
     throw new TlsSetupError('files', `cannot use ${files}: ${reason}`, { cause: error });
   }

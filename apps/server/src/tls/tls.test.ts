@@ -443,6 +443,12 @@ describe('certificates that a member makes for itself', () => {
     expect(readFileSync(certFile, 'utf8')).not.toBe(expired);
   });
 
+  it('are replaced if the clock was ahead, but not if it is corrected a little or not set yet', () => {
+    const isNewAt = (time: string) => selfSignedFiles(join(folder, 'clock'), ['127.0.0.1'], 1, new Date(time)).isNew;
+    const times = ['2040-01-01T00:00:10Z', '2040-01-01T00:00:00Z', '1970-01-01', '2030-01-01'];
+    expect(times.map(isNewAt)).toEqual([true, false, false, true]);
+  });
+
   it('are renewed while the member runs', () => {
     vi.useFakeTimers({ toFake: ['Date'] });
     const tls = clientListenerTls(configOf({ auto: true }), silentLogger);

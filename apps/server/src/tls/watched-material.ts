@@ -1,5 +1,6 @@
 import { statSync } from 'node:fs';
 import { hostTimerMsMax, type Logger } from '@quorate/ports';
+import { needsRenewal } from './self-signed.ts';
 import { loadTlsMaterial, type TlsMaterial, type TlsSources } from './tls-material.ts';
 
 /**
@@ -21,7 +22,7 @@ export class WatchedMaterial {
   #current: TlsMaterial;
   #stamp: string;
   #complained = '';
-  #hasExpired = false;
+  #isInvalid = false;
 
   /** Reads the files immediately. Throws a `TlsSetupError`. */
   constructor(sources: TlsSources, log: Logger, pollMs = pollMsDefault) {
@@ -68,20 +69,23 @@ export class WatchedMaterial {
     }
   }
 
-  /** Renews an expired certificate if it is the member's own. Otherwise warns, once for each certificate. */
+  /** Renews the certificate if it is the member's own and is not valid. Otherwise warns, once for each certificate. */
   #checkExpiry(): void {
-    const { validTo } = this.#current;
-    const hadExpired = this.#hasExpired;
-    this.#hasExpired = validTo !== undefined && new Date() > validTo;
-    if (!this.#hasExpired || hadExpired) return;
+    const { validFrom, validTo } = this.#current;
+    if (validFrom === undefined || validTo === undefined) return;
     const { certFile, renew } = this.#sources;
+    const wasInvalid = this.#isInvalid;
+    this.#isInvalid = renew ? needsRenewal(validFrom, validTo, new Date()) : new Date() > validTo;
+    if (!this.#isInvalid) return;
     try {
       if (renew === undefined) throw new Error(`replace ${certFile}`);
       renew();
       this.#reload();
     } catch (error) {
-      const fields = { 'cert-file': certFile, 'valid-until': validTo?.toISOString(), error };
-      this.#log.warn('the certificate has expired, and others may refuse it', fields);
+      if (wasInvalid) return;
+      const state = new Date() > validTo ? 'has expired' : 'is not valid yet';
+      const fields = { 'cert-file': certFile, 'valid-until': validTo.toISOString(), error };
+      this.#log.warn(`the certificate ${state}, and others may refuse it`, fields);
     }
   }
 
@@ -99,8 +103,12 @@ export class WatchedMaterial {
     return [certFile, keyFile, trustedCaFile, crlFile]
       .filter((path) => path !== '')
       .map((path) => {
-        const stats = statSync(path, { throwIfNoEntry: false });
-        return stats === undefined ? `${path}:missing` : `${path}:${stats.ino}:${stats.size}:${stats.mtimeMs}`;
+        try {
+          const { ino, size, mtimeMs } = statSync(path);
+          return `${path}:${ino}:${size}:${mtimeMs}`;
+        } catch (error) {
+          return `${path}:${(error as NodeJS.ErrnoException).code}`;
+        }
       })
       .join('|');
   }
