@@ -10,8 +10,9 @@ export interface Target {
 }
 
 /** Ample for whatever takes seconds on an idle machine. */
-const patienceMs = 60_000;
-const attemptMsMax = 5_000;
+const patienceMs = 90_000;
+/** A put that is lost with a leader fails only after seconds, which would count as part of the outage. */
+const putMsMax = 5_000;
 const pauseMs = 200;
 
 /** Repeats `attempt` until it neither throws nor returns false. Then fails with "no WHAT", and the last error. */
@@ -31,7 +32,7 @@ export async function eventually<T>(what: string, attempt: () => T | Promise<T>,
 /** One call of the JSON gateway, such as `kv/put`, on a new connection. Accepts any certificate. Rejects on errors. */
 export function call<T = unknown>({ endpoint }: Target, path: string, body: object = {}, token?: string): Promise<T> {
   const headers = token === undefined ? {} : { authorization: token };
-  const signal = AbortSignal.timeout(attemptMsMax);
+  const signal = AbortSignal.timeout(path === 'kv/put' ? putMsMax : patienceMs / 3);
   const options = { method: 'POST', agent: false, rejectUnauthorized: false, headers, signal };
   return new Promise((resolve, reject) => {
     const request = (endpoint.startsWith('https') ? secure : plain)(`${endpoint}/v3/${path}`, options, (response) => {

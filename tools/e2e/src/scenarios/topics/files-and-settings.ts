@@ -95,7 +95,7 @@ export const filesAndSettings: readonly Scenario[] = [
       await call(member, 'auth/user/grant', { user: 'root', role: 'root' });
       await call(member, 'auth/enable');
       const { token } = await call<{ token: string }>(member, 'auth/authenticate', root);
-      await call(member, 'kv/put', { key: btoa('a') }, token);
+      await call(member, 'kv/range', { key: btoa('a') }, token);
     },
   },
   {

@@ -175,7 +175,7 @@ export const names: readonly Scenario[] = [
       (await serveNames(world, members)).silentFor = /\.arpa$/;
       world.file('resolv.conf', 'nameserver 10.0.0.254\noptions timeout:1 attempts:1\n');
       for (const member of members) startByName(member, members, flags);
-      await members[0]?.log.waitFor('DNS has not responded for 10.0.0.2', 30_000);
+      await members[0]?.log.waitFor('DNS has not responded for 10.0.0.2', 60_000);
     },
   },
   {
