@@ -4,7 +4,9 @@ import type { Settings } from '../run/settings.ts';
 import type { Workload, WorkloadKind } from './workload.ts';
 
 /** Each is loaded only by the runs that use it. */
-const workloads: Partial<Record<Settings['workload'], () => Promise<{ readonly workload: WorkloadKind }>>> = {};
+const workloads: Partial<Record<Settings['workload'], () => Promise<{ readonly workload: WorkloadKind }>>> = {
+  proxy: () => import('../proxy/proxy-workload.ts'),
+};
 
 /** What all workloads leave out: users, the loss of a cluster, and checks that cost time and concern members only. */
 const common = {

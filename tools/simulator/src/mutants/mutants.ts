@@ -4,6 +4,7 @@ import { etcdMutants } from './etcd-mutants.ts';
 import { failoverMutants } from './failover-mutants.ts';
 import type { Mutant } from './mutant.ts';
 import { otherMutants } from './other-mutants.ts';
+import { proxyMutants } from './proxy-mutants.ts';
 import { repairMutants } from './repair-mutants.ts';
 import { replacementMutants } from './replacement-mutants.ts';
 import { sharingMutants } from './sharing-mutants.ts';
@@ -20,4 +21,5 @@ export const mutants: readonly Mutant[] = [
   ...backupMutants,
   ...repairMutants,
   ...replacementMutants,
+  ...proxyMutants,
 ];

@@ -28,6 +28,11 @@ export class KeepAlives {
     this.#upstream = upstream;
   }
 
+  /** The number of open streams. */
+  get size(): number {
+    return this.#lanes.size;
+  }
+
   /** Resolves with the member's answer as received. Rejects with the member's error. */
   async renew(id: bigint, headers: readonly HeaderField[]): Promise<Uint8Array> {
     const name = headers.length > 0 ? JSON.stringify(headers) : String(BigInt.asUintN(64, id) % BigInt(lanesMax));

@@ -1,0 +1,130 @@
+import type { KeyValueOperation, Step, Version } from '@quorate/linearizability';
+import {
+  DeleteRangeRequest,
+  type KeyValue,
+  PutRequest,
+  RangeRequest,
+  type RequestOp,
+  services,
+} from '@quorate/protocol';
+import { checkAnswer } from '../checks/check-answer.ts';
+import { Violation } from '../checks/violation.ts';
+import { isReadOnly, type KeyAnswer } from '../clients/key-requests.ts';
+import { ProxyClient } from './proxy-client.ts';
+
+const { Range, Put, DeleteRange, Txn, Compact } = services['etcdserverpb.KV'];
+
+/** Writes and reads a few keys that all clients of the proxies share, sometimes many at once, and compacts. */
+export class ProxyKeyClient extends ProxyClient {
+  #written = 0;
+  /** The latest revision that this start of its proxy has told it. */
+  #told = { starts: 0, revision: 0 };
+
+  protected async work(): Promise<void> {
+    while (!this.isStopping) {
+      await this.think();
+      const draw = this.random.below(100);
+      const [key, other] = (this.random.oneIn(2) ? ['x/a', 'x/b'] : ['x/b', 'x/a']).map((name) => this.keyOf(name));
+      if (key === undefined || other === undefined) continue;
+      const get: Step = { kind: 'get', key };
+      if (draw < 20) await this.#run([this.#put(key)]);
+      else if (draw < 25) await this.#run([{ kind: 'delete', key }]);
+      else if (draw < 30) await this.#run([this.#put(key), this.#put(other)]);
+      else if (draw < 35) await this.#run([get, { kind: 'get', key: other }], this.random.oneIn(2));
+      else if (draw < 60) await this.#run([get]);
+      else if (draw < 80) await this.#run([{ kind: 'get', key: this.pick([key, ...this.run.leaseKeys]) }]);
+      else if (draw < 99) {
+        const read = () => this.#run([get], true);
+        await Promise.all(Array.from({ length: this.pick([1, 1, 4]) }, read));
+      } else await this.#compact();
+    }
+  }
+
+  /** Every value is unique, so that it identifies the write it came from. */
+  #put(key: string): Step {
+    const value = `${this.name}#${++this.#written}`.padEnd(this.random.below(this.run.valueBytesMax), '.');
+    return { kind: 'put', key, value };
+  }
+
+  async #compact(): Promise<void> {
+    const { history } = this.cluster;
+    const revision = Math.max(1, this.observed.newestRevision - this.random.below(10));
+    history.compactRevision = Math.max(history.compactRevision, revision);
+    await this.call(Compact, { revision });
+  }
+
+  async #run(success: readonly Step[], serializable = false): Promise<void> {
+    const { observed, name: who } = this;
+    const operation: KeyValueOperation = { guards: [], success, failure: [] };
+    const [invoked, floor, told] = [observed.nextMoment(), observed.newestRevision, this.#told];
+    const { starts } = this.proxy;
+    this.tell(
+      () => `asks: ${success.map(({ kind, key }) => `${kind} ${key}`)}${serializable ? ' (serializable)' : ''}`,
+    );
+    const given = await this.#carryOut(success, serializable);
+    const observation = { client: who, group: 'x', operation, invoked };
+    if (!given) {
+      if (!isReadOnly(operation))
+        observed.operations.push({ ...observation, returned: undefined, response: undefined });
+      return;
+    }
+    this.tell(() => `is answered at revision ${given.revision}: ${given.response.before.map((each) => each?.version)}`);
+    const answer = serializable ? given : this.#asOfRequest(success, given, floor);
+    checkAnswer(this.cluster.history, { operation, answer, serializable, floor, who });
+    const isOrdered = this.run.flags.ordersReads && told.starts === this.proxy.starts;
+    if (isOrdered && given.revision < told.revision) {
+      throw new Violation('ordered reads never go back', `${who} gets ${given.revision} after ${told.revision}`);
+    }
+    if (given.revision > this.#told.revision) this.#told = { starts, revision: given.revision };
+    if (serializable) return;
+    observed.told(answer.revision);
+    // The other keys are deleted with their leases, which the model does not know.
+    if (!success[0]?.key.startsWith(this.keyOf('x/'))) return;
+    const response = { ...answer.response, revision: answer.revision };
+    observed.operations.push({ ...observation, returned: observed.nextMoment(), response });
+  }
+
+  /** A leased key keeps the header of its first read. It must still be current when it is asked for. */
+  #asOfRequest([step, ...more]: readonly Step[], answer: KeyAnswer, floor: number): KeyAnswer {
+    const mayBeLeased = this.run.flags.leasingPrefix !== '' && step?.kind === 'get' && more.length === 0;
+    if (!mayBeLeased || answer.revision >= floor) return answer;
+    const { history } = this.cluster;
+    if (history.keyAt(step.key, answer.revision) === history.keyAt(step.key, floor))
+      return { ...answer, revision: floor };
+    const detail = `${this.name} gets ${step.key} as of ${answer.revision}, but it had changed by ${floor}`;
+    throw new Violation('a leased key is never stale', detail);
+  }
+
+  async #carryOut(steps: readonly Step[], serializable: boolean): Promise<KeyAnswer | undefined> {
+    const success = steps.map((step) => this.#requestOf(step, serializable));
+    const only = steps.length === 1 ? success[0]?.request : undefined;
+    const response = await (only?.case === 'requestRange'
+      ? this.call(Range, only.value)
+      : only?.case === 'requestPut'
+        ? this.call(Put, only.value)
+        : only?.case === 'requestDeleteRange'
+          ? this.call(DeleteRange, only.value)
+          : this.call(Txn, { success }));
+    if (!response) return undefined;
+    const results = 'responses' in response ? response.responses.map((each) => each.response?.value) : [response];
+    return { revision: response.header?.revision ?? 0, response: { succeeded: true, before: results.map(beforeOf) } };
+  }
+
+  #requestOf(step: Step, serializable: boolean): RequestOp {
+    const key = this.toProxy(step.key);
+    if (step.kind === 'get')
+      return { request: { case: 'requestRange', value: RangeRequest.create({ key, serializable }) } };
+    if (step.kind === 'delete') {
+      return { request: { case: 'requestDeleteRange', value: DeleteRangeRequest.create({ key, prevKv: true }) } };
+    }
+    const value = PutRequest.create({ key, value: Buffer.from(step.value), prevKv: true });
+    return { request: { case: 'requestPut', value } };
+  }
+}
+
+function beforeOf(
+  result: { kvs?: KeyValue[]; prevKv?: KeyValue | undefined; prevKvs?: KeyValue[]; header?: unknown } | undefined,
+): Version | undefined {
+  const kv = result?.prevKv ?? (result?.kvs ?? result?.prevKvs)?.[0];
+  return kv && { value: Buffer.from(kv.value).toString(), version: kv.version };
+}

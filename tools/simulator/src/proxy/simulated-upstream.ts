@@ -1,0 +1,44 @@
+import { readEndpoint } from '@quorate/client-core';
+import type { Http2ClientConnection } from '@quorate/http2';
+import { silentLogger } from '@quorate/ports';
+import { Upstream } from '@quorate/server/internal';
+import type { ClientNetwork, ClientProcess } from '../bridge/client-network.ts';
+
+const messageBytesMax = 2 ** 21;
+
+/** The proxy's gRPC client on the simulated network. The proxy's own clients use it too. */
+export class SimulatedUpstream {
+  readonly upstream: Upstream;
+  readonly #connections: Http2ClientConnection[] = [];
+
+  constructor(network: ClientNetwork, process: ClientProcess, streamWindowBytes: number) {
+    const limits = { concurrentStreamsMax: 1_000_000, streamWindowBytes };
+    this.upstream = new Upstream(
+      [],
+      {
+        tls: () => undefined,
+        // The proxy's defaults.
+        keepaliveMs: 6_000,
+        keepaliveTimeoutMs: 4_000,
+        pingsIdle: false,
+        logger: silentLogger,
+        runtime: process,
+        dial: async ({ host }, _tls, handler) => {
+          const connection = await network.dial(process, host, handler, { limits });
+          this.#connections.push(connection);
+          return connection;
+        },
+      },
+      { sendBytesMax: messageBytesMax, receiveBytesMax: messageBytesMax },
+    );
+  }
+
+  get openStreams(): number {
+    return this.#connections.reduce((sum, { closed, stats }) => sum + (closed ? 0 : stats.streamsOpen), 0);
+  }
+
+  connectTo(hosts: readonly string[]): void {
+    const addresses = hosts.map((host) => readEndpoint(`${host}:2379`, false));
+    this.upstream.replace(addresses.filter((address) => typeof address !== 'string'));
+  }
+}
