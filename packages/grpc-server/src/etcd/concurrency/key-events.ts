@@ -16,8 +16,8 @@ export interface KeyEventsOptions {
 
 /**
  * The events of a key or a range of keys from a revision on. Other readers share their keys and values. When `signal`
- * aborts, throws its reason. Ends if the history that it needs has been compacted: the caller then reads the keys again.
- * Throws the store's error if the history is damaged.
+ * aborts, throws its reason. Ends if the history that it needs has been compacted: the caller then reads the keys
+ * again. Throws the store's error if the history is damaged.
  */
 export async function* keyEvents(
   watch: WatchBackend,
