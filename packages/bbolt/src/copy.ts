@@ -1,10 +1,11 @@
+import { knob } from '@quorate/ports';
 import { damagedFile } from './database-error.ts';
 import { encodeMeta } from './format/meta.ts';
 import type { Reader } from './transaction/reader.ts';
 import { PageReader } from './walk/page-reader.ts';
 import { walkTree } from './walk/walk-tree.ts';
 
-const chunkBytes = 1024 * 1024;
+const copyChunkBytes = knob('copyChunkBytes', 1024 * 1024, 8192);
 
 /** Chunks read ahead. Each read takes a turn of the event loop, which lasts milliseconds on a busy member. */
 const chunksAhead = 4;
@@ -52,7 +53,7 @@ export async function openCopy(reader: Reader, options: CopyOptions = {}): Promi
     sizeBytes: reader.sizeBytes,
     transactionId: reader.transactionId,
     chunks: () => readChunks(reader, checksWhileRead && !skipsCheck, spare),
-    recycle: (chunk) => void (chunk.length === chunkBytes && spare.push(chunk)),
+    recycle: (chunk) => void (chunk.length === copyChunkBytes.max && spare.push(chunk)),
     close: () => reader.close(),
   };
 }
@@ -94,15 +95,15 @@ async function* readChunks(reader: Reader, checks: boolean, spare: Uint8Array[])
   const reads: Promise<Uint8Array>[] = [];
   try {
     yield metaPages(reader);
-    for (let at = 2 * pageSize, count = 1; at < reader.sizeBytes; at += chunkBytes, count++) {
+    for (let at = 2 * pageSize, count = 1; at < reader.sizeBytes; at += copyChunkBytes.max, count++) {
       const chunk = await (reads.shift() ?? readChunk(reader, at, spare));
       // The check reads in the tree's order, and may take minutes longer. If the chunks ran ahead, all of that wait
       // would come before the last one, and the receiver would give up on a silent sender.
       while (checkedBytes < at) await new Promise<void>((resolve) => (wake = resolve));
-      if (at + chunkBytes >= reader.sizeBytes || hasFailed) await check;
+      if (at + copyChunkBytes.max >= reader.sizeBytes || hasFailed) await check;
       // Later chunks are read from the file while the caller sends this one, more of them as it goes on.
       while (file !== undefined && reads.length < Math.min(count, chunksAhead)) {
-        const nextAt = at + (reads.length + 1) * chunkBytes;
+        const nextAt = at + (reads.length + 1) * copyChunkBytes.max;
         if (nextAt >= reader.sizeBytes) break;
         const read = readChunk(reader, nextAt, spare);
         // A failure is reported when the caller asks for the chunk.
@@ -122,7 +123,7 @@ async function* readChunks(reader: Reader, checks: boolean, spare: Uint8Array[])
 
 async function readChunk(reader: Reader, at: number, spare: Uint8Array[]): Promise<Uint8Array> {
   const { file, pageSize } = reader.store;
-  const length = Math.min(chunkBytes, reader.sizeBytes - at);
+  const length = Math.min(copyChunkBytes.max, reader.sizeBytes - at);
   const chunk = spare.pop()?.subarray(0, length) ?? new Uint8Array(Buffer.allocUnsafeSlow(length).buffer);
   if (file !== undefined) return chunk.fill(0, await file.read(chunk, at));
   copyFromMemory(reader, chunk.fill(0), at / pageSize);

@@ -4,6 +4,7 @@ export type { Disk, DiskErrorCode, DiskFile, OpenMode } from './disk.ts';
 export { DiskError, makeDurableDirectory, parentOf, recoveryAdvice } from './disk.ts';
 export { type FailpointName, type Failpoints, failpointNames } from './failpoints.ts';
 export { exponentialBounds, Histogram, OutcomeHistograms } from './histogram.ts';
+export { type Knob, knob, turnKnobs } from './knob.ts';
 export type { LogFields, Logger } from './logger.ts';
 export { silentLogger } from './logger.ts';
 export { listenToMarks, mark } from './mark.ts';

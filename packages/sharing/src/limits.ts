@@ -1,3 +1,5 @@
+import { knob } from '@quorate/ports';
+
 /** A bound on what clients and upkeep may take. */
 export interface Limit {
   readonly max: number;
@@ -105,6 +107,20 @@ export const limits = {
   ),
   rememberedFailures: places(20_000, 'users and addresses whose wrong passwords are remembered, for 15 minutes'),
 } as const satisfies Record<string, Limit | MemoryLimit>;
+
+// With a negative time, every turn applies a single entry, even if the clock stands still.
+const small = {
+  applyTurn: -1,
+  valueCache: 65_536,
+  history: 500,
+  append: 100,
+  appends: 1,
+  appendBytes: 500,
+  proposals: 2_000,
+  unapplied: 4_000,
+  unwritten: 4_000,
+};
+for (const [name, value] of Object.entries(small)) knob(name, limits[name as keyof typeof small], value);
 
 /** The bytes that a limit allows in a process that may use `processBytes`. */
 export function bytesAllowed({ max, percent }: MemoryLimit, processBytes: number): number {

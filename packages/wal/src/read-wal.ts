@@ -1,6 +1,6 @@
 import type { Disk } from '@quorate/ports';
 import { Entry, HardState, WalSnapshot } from '@quorate/protocol';
-import { windowBytes } from './record/record-reader.ts';
+import { walWindowBytes } from './record/record-reader.ts';
 import { RecordType } from './record/record-type.ts';
 import { LogContents, type SnapshotPosition } from './replay/log-contents.ts';
 import { type RecordVisitor, replaySegments } from './replay/segment-replay.ts';
@@ -67,7 +67,7 @@ export async function validSnapshotRecords(
       newestIndex = Math.min(newestIndex, next - 1);
     }
   };
-  await replaySegments(disk, { ...files, onShort }, visit, new Uint8Array(windowBytes));
+  await replaySegments(disk, { ...files, onShort }, visit, new Uint8Array(walWindowBytes.max));
   return snapshots.filter(({ index }) => index <= commit);
 }
 

@@ -1,4 +1,4 @@
-import { type Disk, DiskError, type Failpoints } from '@quorate/ports';
+import { type Disk, DiskError, type Failpoints, knob } from '@quorate/ports';
 import { type Pace, Turns } from '@quorate/sharing';
 import type { DefragmentOptions, DefragmentResult } from '../api/options.ts';
 import { DatabaseError } from '../database-error.ts';
@@ -12,12 +12,12 @@ import { Target } from './target.ts';
  * A commit of up to this many pages is copied in the same turn, followed by the switch. A larger one would block the
  * event loop for too long, so it is copied in slices, and the switch waits for another commit.
  */
-const pagesAtOnceMax = 256;
+const defragmentPages = knob('defragmentPages', 256, 1);
 /**
  * How many times it tries to catch up. If writes are too fast for that, the rest is copied in a single turn at the end
  * of a commit, however long that blocks the event loop. This guarantees that the defragmentation ends.
  */
-const roundsMax = 20;
+const defragmentRounds = knob('defragmentRounds', 20, 1);
 
 /** The part of the database that a defragmentation uses. */
 export interface DefragmentHost {
@@ -94,7 +94,7 @@ function copyFailed({ path, store }: DefragmentHost, cause: unknown): DatabaseEr
 async function follow(host: DefragmentHost, catchUp: CatchUp, pace: Pace): Promise<void> {
   for (let round = 0; ; round++) {
     host.requireUsable();
-    const isLast = round >= roundsMax;
+    const isLast = round >= defragmentRounds.max;
     if (catchUp.transactionId !== host.store.latest.transactionId && !isLast) {
       await catchUp.follow(host.beginReader(), pace);
       // After the switch, a full disk would fail the database instead of the copy.
@@ -104,7 +104,7 @@ async function follow(host: DefragmentHost, catchUp: CatchUp, pace: Pace): Promi
     } else if (!host.isWriting) {
       catchUpAndSwitch(host, catchUp);
       return;
-    } else if (await switchAtNextCommit(host, catchUp, isLast ? Number.POSITIVE_INFINITY : pagesAtOnceMax)) {
+    } else if (await switchAtNextCommit(host, catchUp, isLast ? Number.POSITIVE_INFINITY : defragmentPages.max)) {
       return;
     }
   }

@@ -1,4 +1,4 @@
-import { assert, type Disk } from '@quorate/ports';
+import { assert, type Disk, knob } from '@quorate/ports';
 import type { Meta } from '../format/meta.ts';
 import { createFile } from '../storage/create-file.ts';
 import { PageStore } from '../storage/page-store.ts';
@@ -11,10 +11,10 @@ import type { BucketPath, DifferenceTarget } from './difference.ts';
  * Size in bytes at which a write transaction of the target is committed. Each commit takes several turns of the event
  * loop, which last milliseconds on a busy member, and blocks one of them for about half a millisecond.
  */
-const commitBytes = 2 * 1024 * 1024;
+const defragmentCommitBytes = knob('defragmentCommitBytes', 2 * 1024 * 1024, 4096);
 const commitsInFlightMax = 2;
 /** The file is synced after this many commits. One sync of all of it would hold up the log, which shares the disk. */
-const commitsPerSync = 16;
+const defragmentCommitsPerSync = knob('defragmentCommitsPerSync', 16, 1);
 /** The target's cache while it is being filled. Only the right edge of its tree is read again. */
 const fillingCacheBytes = 16 * 1024 * 1024;
 /** As in etcd. Leaves a little room in each page for keys inserted later. */
@@ -74,13 +74,13 @@ export class Target implements DifferenceTarget {
 
   /** Whether to call `commit` now. Check it after every page. */
   get isCommitDue(): boolean {
-    return this.#writer !== undefined && this.#writer.changedBytes >= commitBytes;
+    return this.#writer !== undefined && this.#writer.changedBytes >= defragmentCommitBytes.max;
   }
 
   /** Commits the changes so far. Resolves when there is room for another commit. */
   async commit(): Promise<void> {
     void this.commitNow();
-    if (++this.#commits % commitsPerSync === 0) {
+    if (++this.#commits % defragmentCommitsPerSync.max === 0) {
       await this.#syncing;
       this.#syncing = this.sync().catch(() => undefined);
     }

@@ -1,4 +1,4 @@
-import type { DiskFile, Failpoints } from '@quorate/ports';
+import { type DiskFile, type Failpoints, knob } from '@quorate/ports';
 import type { WriteAhead } from '../api/options.ts';
 import { DatabaseError } from '../database-error.ts';
 import { encodeMeta, type Meta } from '../format/meta.ts';
@@ -61,7 +61,7 @@ export interface FileCommitsOptions {
 }
 
 /** Maximum number of pages per write. It is limited by the number of buffers that one system call accepts. */
-const pagesPerWriteMax = 1024;
+const pagesPerWrite = knob('pagesPerWrite', 1024, 1);
 /** Number of concurrent writes. Node's pool has four threads, and the log must not wait for one. */
 const concurrentWrites = 2;
 /** From this size on, a file grows in steps of this size, so that few commits have to make a new file size durable. */
@@ -231,7 +231,7 @@ function contiguousRuns(pages: readonly Page[]): Page[][] {
   let run: Page[] = [];
   let nextId = -1;
   for (const page of pages.toSorted((left, right) => left.id - right.id)) {
-    if (page.id !== nextId || run.length === pagesPerWriteMax) {
+    if (page.id !== nextId || run.length === pagesPerWrite.max) {
       run = [];
       runs.push(run);
     }

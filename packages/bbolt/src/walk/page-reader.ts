@@ -1,4 +1,4 @@
-import type { DiskFile } from '@quorate/ports';
+import { type DiskFile, knob } from '@quorate/ports';
 import { DatabaseError } from '../database-error.ts';
 import { branchFlag } from '../format/layout.ts';
 import { endsWithin, Page, type PageReference, pageLength } from '../pages/page.ts';
@@ -19,7 +19,7 @@ export const gapPagesMax = 16;
 /** Bytes of ordinary reads in one fetch, and again of pages that need a read of their own. */
 const fetchBytesMax = 4 * 1024 * 1024;
 /** Pages worth asking for in one fetch. It limits how long processing them blocks the event loop. */
-const fetchPagesMax = 256;
+const fetchedPages = knob('fetchedPages', 256, 2);
 
 /** One read of the file: nearby pages in ascending order, and the bytes from the first to the end of the last. */
 interface Read {
@@ -73,7 +73,7 @@ export class ReadMemory {
  */
 export class PageReader {
   /** How many pages the next fetch will probably return, judged by the size of the last ones. */
-  batchPages: number = fetchPagesMax;
+  batchPages: number = fetchedPages.max;
   readonly #cache: PageCache;
   readonly #file: DiskFile | undefined;
   readonly #highWater: number;
@@ -136,7 +136,7 @@ export class PageReader {
     const pages = wanted.slice(0, count).map(({ id }) => found.get(id) as Page | DatabaseError);
     this.#memory.endFetch(reads.length > 0 && pages.some((page) => page instanceof Page && page.isLeaf));
     const pagesNext = pages.length < all.length ? pages.length : this.batchPages + Math.ceil(this.batchPages / 4);
-    this.batchPages = Math.min(fetchPagesMax, Math.max(1, pagesNext));
+    this.batchPages = Math.min(fetchedPages.max, Math.max(1, pagesNext));
     return pages;
   }
 

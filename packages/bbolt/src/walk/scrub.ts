@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { DiskError } from '@quorate/ports';
+import { DiskError, knob } from '@quorate/ports';
 import type { ScrubOptions } from '../api/options.ts';
 import { DatabaseError, damagedFile } from '../database-error.ts';
 import { decodeBucketHeader } from '../format/bucket-header.ts';
@@ -10,7 +10,7 @@ import { circle, depthMax } from '../tree/tree.ts';
 import { PageReader, ReadMemory } from './page-reader.ts';
 
 /** Leaves that one step reads at most. Each step also reads the few pages above them. */
-const stepLeaves = 64;
+const scrubbedLeaves = knob('scrubbedLeaves', 64, 1);
 
 const first = new Uint8Array(0);
 
@@ -39,7 +39,7 @@ export async function* scrub(beginReader: () => Reader, options: ScrubOptions): 
     for (let from: Uint8Array | undefined = first; from !== undefined; ) {
       yield await inStep(async (step) => {
         const root = name === undefined ? step.root : await step.rootOf(name);
-        const found: Leaves | undefined = root && (await step.leavesFrom(root, from as Uint8Array, stepLeaves));
+        const found: Leaves | undefined = root && (await step.leavesFrom(root, from as Uint8Array, scrubbedLeaves.max));
         if (onLeaf) found?.leaves.forEach(onLeaf);
         from = found?.next;
         return step.bytes;

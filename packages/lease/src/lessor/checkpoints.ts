@@ -1,11 +1,11 @@
-import type { Clock, Timer } from '@quorate/ports';
+import { type Clock, knob, type Timer } from '@quorate/ports';
 import { DueQueue } from './due-queue.ts';
 import type { Lease } from './lease.ts';
 import type { Checkpoint, LessorOptions } from './lessor-options.ts';
 
 /** Shortest time between two rounds, and the maximum number of checkpoints per request. The numbers are etcd's. */
 const roundIntervalMs = 500;
-const checkpointsPerRequestMax = 1_000;
+const checkpointsPerRequest = knob('checkpointsPerRequest', 1_000, 1);
 
 /** Regularly reports the remaining time of long leases, so that they do not start over with a new leader. */
 export class Checkpoints {
@@ -91,7 +91,7 @@ export class Checkpoints {
 
   #takeDue(nowMs: number): Checkpoint[] {
     const checkpoints: Checkpoint[] = [];
-    while (checkpoints.length < checkpointsPerRequestMax) {
+    while (checkpoints.length < checkpointsPerRequest.max) {
       const lease = this.#queue.takeDue(nowMs);
       if (lease === undefined) break;
       const remainingTtl = Math.ceil((lease.deadlineMs - nowMs) / 1000);
@@ -108,6 +108,6 @@ export class Checkpoints {
     for (let lease = this.#queue.takeDue(nowMs); lease !== undefined; lease = this.#queue.takeDue(nowMs)) {
       this.#queue.set(lease, nowMs + this.#intervalSeconds * 1000);
     }
-    return [...this.#standing].slice(0, checkpointsPerRequestMax).map(({ id }) => ({ id, remainingTtl: 0 }));
+    return [...this.#standing].slice(0, checkpointsPerRequest.max).map(({ id }) => ({ id, remainingTtl: 0 }));
   }
 }

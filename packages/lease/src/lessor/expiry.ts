@@ -1,10 +1,10 @@
-import type { Clock, Timer } from '@quorate/ports';
+import { type Clock, knob, type Timer } from '@quorate/ports';
 import { DueQueue } from './due-queue.ts';
 import type { Lease } from './lease.ts';
 
 /** Shortest time between two rounds, and the maximum number of leases that expire per round. The numbers are etcd's. */
 const roundIntervalMs = 500;
-const leasesPerRoundMax = 500;
+const expiriesPerRound = knob('expiriesPerRound', 500, 1);
 /** A lease whose revocation was not applied is reported again after this time: etcd's request timeout. */
 const retryMs = 7_000;
 /** If a timer fires this late, the whole process was paused. */
@@ -62,7 +62,7 @@ export class Expiry {
     const nowMs = this.#clock.monotonicMs();
     if (nowMs - dueMs > stallMs) this.#grantGrace(nowMs);
     const expired: bigint[] = [];
-    while (expired.length < leasesPerRoundMax) {
+    while (expired.length < expiriesPerRound.max) {
       const lease = this.#queue.takeDue(nowMs);
       if (lease === undefined) break;
       lease.isExpired = true;
@@ -90,7 +90,7 @@ export class Expiry {
 }
 
 /** Number of leases that a primary plans to revoke per second: three quarters of its capacity. */
-const plannedPerSecond = 750;
+const expiriesPerSecond = knob('expiriesPerSecond', 750, 1);
 
 /**
  * Spreads out deadlines if too many leases would expire in the same second, because a change of leader extended all of
@@ -108,8 +108,8 @@ export function spreadDeadlines(deadlinesMs: readonly number[]): number[] {
       return deadlineMs;
     }
     inWindow++;
-    if (inWindow <= plannedPerSecond) return deadlineMs;
-    const delayMs = (1000 * inWindow) / plannedPerSecond - (deadlineMs - windowMs);
+    if (inWindow <= expiriesPerSecond.max) return deadlineMs;
+    const delayMs = (1000 * inWindow) / expiriesPerSecond.max - (deadlineMs - windowMs);
     nextWindowMs = windowMs + delayMs;
     return deadlineMs + Math.max(0, delayMs);
   });

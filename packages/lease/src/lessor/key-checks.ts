@@ -1,5 +1,7 @@
+import { knob } from '@quorate/ports';
+
 /** How many checks of a lease continue where they ended. When there are more, all begin again. */
-const checksMax = 16;
+const leaseKeyChecks = knob('leaseKeyChecks', 16, 1);
 
 /**
  * Checks of a lease's keys, such as whether a user may write them all. A check that is repeated only sees the keys that
@@ -23,7 +25,7 @@ export class KeyChecks {
     this.#unchecked ??= new Map();
     let unchecked = this.#unchecked.get(check);
     if (unchecked === undefined) {
-      if (this.#unchecked.size === checksMax) this.#unchecked.clear();
+      if (this.#unchecked.size === leaseKeyChecks.max) this.#unchecked.clear();
       unchecked = [...this.#keys];
       this.#unchecked.set(check, unchecked);
     }

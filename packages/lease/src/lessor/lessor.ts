@@ -1,12 +1,12 @@
 import type { Backend, LeaseKeeper } from '@quorate/mvcc-store';
-import { type Clock, exponentialBounds, type Failpoints, Histogram } from '@quorate/ports';
+import { type Clock, exponentialBounds, type Failpoints, Histogram, knob } from '@quorate/ports';
 import { type Account, type Reads, Sharing, type Slices } from '@quorate/sharing';
 import { LeaseError } from '../lease-error.ts';
 import { Checkpoints } from './checkpoints.ts';
 import { Expiry, spreadDeadlines } from './expiry.ts';
 import { deleteLease, Lease, readLeases, saveLease } from './lease.ts';
 import type { Checkpoint, LeaseInfo, LessorOptions } from './lessor-options.ts';
-import { itemsPerSliceMax, sortSlices } from './sort-slices.ts';
+import { leaseSliceItems, sortSlices } from './sort-slices.ts';
 
 /** The longest time to live, in seconds. The number is etcd's. */
 const ttlSecondsMax = 9_000_000_000;
@@ -14,7 +14,7 @@ const checkpointIntervalSecondsDefault = 300;
 /** Bucket bounds for the histogram of times to live, in seconds, as in etcd. */
 const ttlBounds = exponentialBounds(1, 2, 24);
 /** From this number of leases on, a new primary spreads out their deadlines. */
-const spreadMin = 1_000;
+const unspreadLeases = knob('unspreadLeases', 1_000, 2);
 /** What an item of an unfinished list takes in memory, roughly. */
 const itemBytes = 100;
 
@@ -193,7 +193,7 @@ export class Lessor implements LeaseKeeper {
     for (const lease of this.#leases.values()) {
       lease.deadlineMs = nowMs + (isExact ? lease.remainingTtl : lease.ttl) * 1000 + extendMs;
     }
-    if (this.#leases.size >= spreadMin) {
+    if (this.#leases.size >= unspreadLeases.max) {
       const leases = [...this.#leases.values()].sort(compareDeadlines);
       const deadlinesMs = spreadDeadlines(leases.map(({ deadlineMs }) => deadlineMs));
       for (const [index, lease] of leases.entries()) lease.deadlineMs = deadlinesMs[index] as number;
@@ -297,7 +297,7 @@ export class Lessor implements LeaseKeeper {
     const keys: Uint8Array[] = [];
     for (const key of yield* this.sortKeys(id)) {
       keys.push(Buffer.from(key, 'latin1'));
-      if (keys.length % itemsPerSliceMax === 0) yield;
+      if (keys.length % leaseSliceItems.max === 0) yield;
     }
     return keys;
   }

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { itemsPerSliceMax, sortSlices } from './sort-slices.ts';
+import { leaseSliceItems, sortSlices } from './sort-slices.ts';
 
 const ascending = (a: number, b: number) => a - b;
 
@@ -18,7 +18,7 @@ it('few items are sorted without a pause', () => {
 });
 
 it('many items are sorted in slices', () => {
-  const random = fc.sample(fc.integer(), { numRuns: 3.5 * itemsPerSliceMax, seed: 1 });
+  const random = fc.sample(fc.integer(), { numRuns: 3.5 * leaseSliceItems.max, seed: 1 });
   const { items, pauses } = sorted(random);
   expect(items).toEqual(random.toSorted(ascending));
   expect(pauses).toBeGreaterThanOrEqual(6);

@@ -1,14 +1,16 @@
+import { knob } from '@quorate/ports';
+
 /** Items handled in one slice. They take about a millisecond. */
-export const itemsPerSliceMax = 2_000;
+export const leaseSliceItems = knob('leaseSliceItems', 2_000, 2);
 
 export type Comparison<Item> = (a: Item, b: Item) => number;
 
 /** Sorts in slices and returns a new array. Few items are sorted without a pause. */
 export function* sortSlices<Item>(items: readonly Item[], compare: Comparison<Item>): Generator<void, Item[]> {
   let runs: Item[][] = [];
-  for (let start = 0; start < items.length; start += itemsPerSliceMax) {
+  for (let start = 0; start < items.length; start += leaseSliceItems.max) {
     if (start > 0) yield;
-    runs.push(items.slice(start, start + itemsPerSliceMax).sort(compare));
+    runs.push(items.slice(start, start + leaseSliceItems.max).sort(compare));
   }
   while (runs.length > 1) {
     const merged: Item[][] = [];
@@ -34,7 +36,7 @@ function* merge<Item>(a: readonly Item[], b: readonly Item[], compare: Compariso
       merged.push(itemA);
       nextA++;
     }
-    if (merged.length % itemsPerSliceMax === 0) yield;
+    if (merged.length % leaseSliceItems.max === 0) yield;
   }
   return merged.concat(a.slice(nextA), b.slice(nextB));
 }

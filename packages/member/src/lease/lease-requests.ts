@@ -1,5 +1,5 @@
 import type { Lessor } from '@quorate/lease';
-import { type Clock, type FailpointName, type Failpoints, pause } from '@quorate/ports';
+import { type Clock, type FailpointName, type Failpoints, knob, pause } from '@quorate/ports';
 import type { Leadership } from '../leadership/leadership.ts';
 import { MemberError, type MemberErrorCode } from '../member-error.ts';
 import type { RemoteMembers } from '../transport/peer-transport.ts';
@@ -8,7 +8,7 @@ import type { RemoteMembers } from '../transport/peer-transport.ts';
 const retryMs = 50;
 
 /** Expired leases that may be in the process of being revoked at the same time, as in etcd. */
-const pendingRevokesMax = 16;
+const pendingRevokes = knob('pendingRevokes', 16, 1);
 
 /** How long a renewal waits for a grant that this leader has not applied yet, in milliseconds; as in etcd. */
 const applyWaitMsMax = 1000;
@@ -152,7 +152,7 @@ export class LeaseRequests {
   }
 
   #revokeNext(): void {
-    while (this.#revoking < pendingRevokesMax) {
+    while (this.#revoking < pendingRevokes.max) {
       const id = this.#expired.shift();
       if (id === undefined) return;
       this.#revoking++;

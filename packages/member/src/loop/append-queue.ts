@@ -1,11 +1,11 @@
-import type { Clock } from '@quorate/ports';
+import { type Clock, knob } from '@quorate/ports';
 import { type HardState, MessageType, type RaftMessage } from '@quorate/protocol';
 import { none, payloadSizeOfAll } from '@quorate/raft';
 import type { RaftLogWriter } from './raft-log-writer.ts';
 
 /** Deferred appends are written when they reach this size or number, well before they fill the leader's window. */
 const deferredBytesMax = 256 * 1024;
-const deferredAppendsMax = 64;
+const deferredAppends = knob('deferredAppends', 64, 1);
 
 export interface AppendQueueOptions {
   readonly log: RaftLogWriter;
@@ -79,7 +79,7 @@ export class AppendQueue {
     }
     this.#deferredBytes += payloadSizeOfAll(append.entries);
     this.#deferred = this.#deferred ? merge(this.#deferred, append) : append;
-    if (!mayWait || ++this.#deferredAppends >= deferredAppendsMax || this.#deferredBytes >= deferredBytesMax) {
+    if (!mayWait || ++this.#deferredAppends >= deferredAppends.max || this.#deferredBytes >= deferredBytesMax) {
       void this.flush();
     }
   }

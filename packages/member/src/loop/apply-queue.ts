@@ -1,9 +1,9 @@
-import type { Failpoints } from '@quorate/ports';
+import { type Failpoints, knob } from '@quorate/ports';
 import { type Entry, EntryType } from '@quorate/protocol';
 import type { Turns } from '@quorate/sharing';
 
 /** Batches are gathered up to this many entries, whose records one wait for the disk can bring into memory. */
-const gatheredMax = 256;
+const gatheredEntries = knob('gatheredEntries', 256, 1);
 
 export interface ApplyQueueOptions {
   /**
@@ -51,7 +51,7 @@ export class ApplyQueue {
   add(entries: readonly Entry[]): Promise<void> {
     // Raft must learn of a change of members as soon as it is applied, or it drops the client's next one.
     const mayShare = entries.every(({ type }) => type === EntryType.EntryNormal);
-    if (mayShare && this.#gathered && this.#gathered.length + entries.length <= gatheredMax) {
+    if (mayShare && this.#gathered && this.#gathered.length + entries.length <= gatheredEntries.max) {
       this.#gathered.push(...entries);
     } else if (this.#waiting++ === 0) {
       this.#last = this.#run(entries);

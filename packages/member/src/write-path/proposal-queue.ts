@@ -1,3 +1,4 @@
+import { knob } from '@quorate/ports';
 import type { ConfChange, HardState } from '@quorate/protocol';
 import { type BasicStatus, none, RaftError, type RawNode } from '@quorate/raft';
 import type { ProposalFence } from './proposal-fence.ts';
@@ -7,7 +8,7 @@ import type { Write } from './write.ts';
  * Bytes of proposals in one batch. A follower forwards a batch to the leader as one message, and peers buffer whole
  * messages.
  */
-const batchBytesMax = 1024 * 1024;
+const proposalBatchBytes = knob('proposalBatchBytes', 1024 * 1024, 100);
 
 /** Fails a write: its client has given up, or it was only for the leader of a term, and this member is not that. */
 type Refuse = (write: Write, code: 'not-proposed' | 'not-leader') => void;
@@ -95,7 +96,7 @@ function proposeSome(
   let to = from;
   for (; to < queue.length; to++) {
     const { kind, data } = queue[to] as Write;
-    if (kind === 'confChange' || (bytes > 0 && bytes + data.length > batchBytesMax)) break;
+    if (kind === 'confChange' || (bytes > 0 && bytes + data.length > proposalBatchBytes.max)) break;
     batch.push(data);
     bytes += data.length;
   }

@@ -1,5 +1,5 @@
 import type { Database, FetchOptions, ReadTransaction, WriteBucket } from '@quorate/bbolt';
-import type { Clock, Failpoints, Timer } from '@quorate/ports';
+import { type Clock, type Failpoints, knob, type Timer } from '@quorate/ports';
 
 /** The top-level buckets of etcd's database. */
 export const bucketNames = [
@@ -25,7 +25,7 @@ const batchOperationsMaxDefault = 10_000;
  * A commit is also due after this many bytes. A commit copies them all, and more would block the event loop for longer
  * than a few milliseconds.
  */
-const batchBytesMax = 4 * 1024 * 1024;
+const commitBytes = knob('commitBytes', 4 * 1024 * 1024, 2048);
 /**
  * While the disk accepts no commit, the open transaction should not grow beyond this many bytes, or this many times the
  * usual number of changes. It is held in memory, as are the commits already waiting for the disk.
@@ -269,7 +269,7 @@ export class Backend {
     if (this.#operations === 1) {
       this.#timer = this.#clock.setTimer(this.#batchIntervalMs, () => this.#commitWhenPossible());
     }
-    const isFull = this.#operations >= this.#batchOperationsMax || this.#bytes >= batchBytesMax;
+    const isFull = this.#operations >= this.#batchOperationsMax || this.#bytes >= commitBytes.max;
     if (isFull && !this.#commitIsDue) {
       this.#commitIsDue = true;
       this.#clock.nextTurn(() => this.#commitWhenPossible());

@@ -1,5 +1,6 @@
 import type { Leaf } from '@quorate/bbolt';
 import { crc32c } from '@quorate/crc32c';
+import { knob } from '@quorate/ports';
 import { mainOf, revisionKey, subOf } from '@quorate/protocol';
 import { KvHasher } from '../hash/kv-hasher.ts';
 import type { StoreState } from '../state/store-state.ts';
@@ -9,7 +10,7 @@ import type { KeptRevisions } from '../tree-index/kept-revisions.ts';
  * A step stops after this many bytes, whatever the number of records, so that large values do not block the event loop.
  * They take about a millisecond. Each step also waits for a turn or two, so smaller ones make a busy member slow.
  */
-const stepBytesMax = 2 * 1024 * 1024;
+const sweepStepBytes = knob('sweepStepBytes', 2 * 1024 * 1024, 200);
 
 /**
  * Removing a record keeps its whole leaf in memory until a commit is durable. So a commit is due after this many bytes
@@ -94,7 +95,7 @@ export class RecordSweep {
       this.#committedBytes = this.#thinnedBytes;
     }
     const end = this.#records + recordsMax;
-    for (let bytes = 0; !this.#isAtEnd && this.#records < end && bytes < stepBytesMax; ) {
+    for (let bytes = 0; !this.#isAtEnd && this.#records < end && bytes < sweepStepBytes.max; ) {
       const leaf = this.#leaves.at(-1);
       if (leaf === undefined) {
         const { done, value } = await this.#batches.next();

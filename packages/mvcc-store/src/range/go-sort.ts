@@ -1,3 +1,5 @@
+import { knob } from '@quorate/ports';
+
 /**
  * Sorts in place, and leaves equal items in the same order as Go's `sort.Sort`, which etcd's clients see when many keys
  * have the same version. It is pattern-defeating quicksort (Peters, arXiv:2106.05123) with the thresholds and choices
@@ -27,7 +29,7 @@ export function sortInSlices<T>(
 }
 
 /** Comparisons per slice. Long values that begin alike take about a microsecond each. */
-const sliceComparisonsMax = 500;
+const sortSliceComparisons = knob('sortSliceComparisons', 500, 4);
 
 /** Slices up to this length are sorted by insertion. */
 const insertionMax = 12;
@@ -96,7 +98,7 @@ class QuickSort<T> {
 
   /** Whether the slice is over; begins the next one. */
   #endsSlice(): boolean {
-    if (this.#comparisons < sliceComparisonsMax) return false;
+    if (this.#comparisons < sortSliceComparisons.max) return false;
     this.#comparisons = 0;
     return true;
   }

@@ -7,7 +7,7 @@ import type { StoreState } from '../state/store-state.ts';
 import { rangeEndOf } from '../tree-index/key-text.ts';
 import { requireSendable } from './answer-size.ts';
 import { hasFilters, passes } from './range-order.ts';
-import { looksPerRead, readVersion, sliceBytesMax, sliceKeysMax } from './range-scan.ts';
+import { looksPerRead, rangeSliceBytes, rangeSliceKeys, readVersion } from './range-scan.ts';
 
 /** The work done in one slice. */
 export interface SliceUse {
@@ -16,7 +16,7 @@ export interface SliceUse {
 }
 
 export function isSliceFull({ keys, bytes }: SliceUse): boolean {
-  return keys >= sliceKeysMax || bytes >= sliceBytesMax;
+  return keys >= rangeSliceKeys.max || bytes >= rangeSliceBytes.max;
 }
 
 /**
@@ -61,7 +61,7 @@ export class RangeCursor {
       if (next !== undefined) yield* pause(use);
     }
     for (let next: Uint8Array | undefined = key; next !== undefined; ) {
-      const counted = index.count(next, this.#end, this.revision, looksPerRead * sliceKeysMax);
+      const counted = index.count(next, this.#end, this.revision, looksPerRead * rangeSliceKeys.max);
       this.count += counted.keys;
       use.keys += counted.looked / looksPerRead;
       next = counted.next;
@@ -146,11 +146,11 @@ export class RangeCursor {
   #fetch(state: StoreState, start: Uint8Array, account: Account, isMeasuring: boolean): Promise<void> | undefined {
     const { limit, keysOnly } = this.#request;
     const left = isMeasuring ? (limit > 0 ? limit + 1 - this.versions : Infinity) : this.versions - this.#versionsRead;
-    const keysMax = Math.min(left, isMeasuring ? looksPerRead * sliceKeysMax : sliceKeysMax);
+    const keysMax = Math.min(left, isMeasuring ? looksPerRead * rangeSliceKeys.max : rangeSliceKeys.max);
     const withLatest = !isMeasuring && !keysOnly;
     return state.fetchVersions(start, this.#end, this.revision, {
       keysMax,
-      bytesMax: sliceBytesMax,
+      bytesMax: rangeSliceBytes.max,
       withLatest,
       account,
       isTransient: true,

@@ -1,3 +1,4 @@
+import { knob } from '@quorate/ports';
 import { KeyValue, type RangeRequest, SortOrder, SortTarget } from '@quorate/protocol';
 import { allAtOnce } from '@quorate/sharing';
 import { PackedVersions } from '../result/packed-versions.ts';
@@ -11,14 +12,14 @@ import { hasFilters, isReordered, needsAll } from './range-order.ts';
 import { SortableVersions } from './sortable-versions.ts';
 
 /** Keys and bytes read per slice. Either limit takes about 0.1 ms, and a write waits for two slices. */
-export const sliceKeysMax = 125;
-export const sliceBytesMax = 512 * 1024;
+export const rangeSliceKeys = knob('rangeSliceKeys', 125, 2);
+export const rangeSliceBytes = knob('rangeSliceBytes', 512 * 1024, 200);
 
 /** Looking up this many keys in the index takes as long as reading one. */
 export const looksPerRead = 10;
 
 /** Sorted versions that are put into the answer per slice. */
-const sortedPerSlice = 1_000;
+const sortedPerSlice = knob('sortedPerSlice', 1_000, 1);
 
 /** Called with each version of a sorted response in order, and with their number. */
 export type TakeSorted = (kv: Uint8Array, versions: number) => void;
@@ -112,7 +113,7 @@ export class RangeScan {
     if (start === undefined || !this.#state.backend.isSlow) return undefined;
     return this.#state.fetchVersions(start, this.#end, this.revision, {
       keysMax: Math.min(keysMax, this.#fetchMax - this.#versions),
-      bytesMax: sliceBytesMax,
+      bytesMax: rangeSliceBytes.max,
       withLatest: this.#readsValues,
       account,
     });
@@ -213,7 +214,7 @@ export class RangeScan {
         const kv = sortable.at(positions[index] as number);
         if (take) take(kv, shown);
         else this.#kvs.push(this.request.keysOnly && this.#readsValues ? withoutValue(kv) : kv);
-        if ((index + 1) % (take ? sliceKeysMax : sortedPerSlice) !== 0) continue;
+        if ((index + 1) % (take ? rangeSliceKeys.max : sortedPerSlice.max) !== 0) continue;
         if (packs) this.#packAll();
         yield;
       }

@@ -1,17 +1,15 @@
+import { knob } from '@quorate/ports';
 import type { RangeRequest } from '@quorate/protocol';
 import type { Account, HeldBytes, Reads, Slices } from '@quorate/sharing';
 import type { RangeResult } from '../result/results.ts';
 import type { StoreState } from '../state/store-state.ts';
 import { hasFilters, isReordered, isStreamable } from './range-order.ts';
-import { RangeScan, requireKnownOrder, sliceBytesMax, sliceKeysMax } from './range-scan.ts';
+import { RangeScan, rangeSliceBytes, rangeSliceKeys, requireKnownOrder } from './range-scan.ts';
 import { scanUpTo } from './scan-in-slices.ts';
 import { type StreamContext, StreamedResponse } from './streamed-response.ts';
 
-/** Ranges that read more bytes than this are streamed, if their caller can send a stream. */
-export const heldBytesMax: number = sliceBytesMax;
-
 /** Up to this many keys are sorted without a pause. */
-const sortedAtOnceMax = 100;
+const sortedAtOnce = knob('sortedAtOnce', 100, 1);
 
 /** Reads a whole range synchronously. */
 export function rangeNow(state: StoreState, request: RangeRequest, currentRevision: number): RangeResult {
@@ -41,23 +39,23 @@ export function rangeInSlices<Result>(
   const scan = new RangeScan(state, request, state.revision);
   let isRead = false;
   const readOnce = () => {
-    isRead = scan.step(sliceKeysMax, sliceBytesMax);
+    isRead = scan.step(rangeSliceKeys.max, rangeSliceBytes.max);
     return !isRead;
   };
   if (!isSlow) reads.tryStep(readOnce, account);
-  if (isRead && (scan.keysRead <= sortedAtOnceMax || !isReordered(request))) return scan.result();
+  if (isRead && (scan.keysRead <= sortedAtOnce.max || !isReordered(request))) return scan.result();
   const result = reads.run((held) => finish(scan, held, state), account, requireWanted);
   return result instanceof Promise ? result.finally(state.pins.pin(scan.revision)) : result;
 }
 
-/** Reads a range in slices, or only measures it if it is large. */
+/** Reads a range in slices, or only measures it if it has more bytes than one slice. */
 export function* scanOrStream(
   state: StoreState,
   scan: RangeScan,
   held: HeldBytes,
   context: StreamContext,
 ): Slices<RangeResult | StreamedResponse> {
-  const bytesMax = isStreamable(scan.request) ? heldBytesMax : Number.POSITIVE_INFINITY;
+  const bytesMax = isStreamable(scan.request) ? rangeSliceBytes.max : Number.POSITIVE_INFINITY;
   const result = yield* scanUpTo(bytesMax, scan, held, { packs: true, isCopied: false });
   return result ?? (yield* StreamedResponse.measure(state, [scan], context, held, scan.currentRevision));
 }

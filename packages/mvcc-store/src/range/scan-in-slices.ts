@@ -1,7 +1,7 @@
 import type { HeldBytes, Slices } from '@quorate/sharing';
 import type { RangeResult } from '../result/results.ts';
 import { hold, requireSendable } from './answer-size.ts';
-import { type RangeScan, sliceBytesMax, sliceKeysMax, type TakeSorted } from './range-scan.ts';
+import { type RangeScan, rangeSliceBytes, rangeSliceKeys, type TakeSorted } from './range-scan.ts';
 
 /** What sorting takes for each key besides its bytes: its row, its rank and its position, and room for them to grow. */
 const sortBytesPerKey = 64;
@@ -48,9 +48,9 @@ export function* scanUpTo(
       yield;
     }
     for (let wait = held.room(); wait; wait = held.room()) yield wait;
-    const fetched = scan.fetch(sliceKeysMax, held.account);
+    const fetched = scan.fetch(rangeSliceKeys.max, held.account);
     if (fetched) yield fetched;
-    isRead = scan.step(sliceKeysMax, sliceBytesMax);
+    isRead = scan.step(rangeSliceKeys.max, rangeSliceBytes.max);
     if (scan.isAnswer) requireSendable(scan.bytesRead);
   }
   const result = yield* scan.resultInSlices(packs, take);

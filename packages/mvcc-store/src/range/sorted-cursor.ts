@@ -5,7 +5,7 @@ import { delimitedSize } from '../result/delimited.ts';
 import type { RangeResult } from '../result/results.ts';
 import type { StoreState } from '../state/store-state.ts';
 import { isSliceFull, type SliceUse } from './range-cursor.ts';
-import { RangeScan, sliceBytesMax, sliceKeysMax } from './range-scan.ts';
+import { RangeScan, rangeSliceBytes, rangeSliceKeys } from './range-scan.ts';
 import { scanInSlices } from './scan-in-slices.ts';
 
 /**
@@ -67,7 +67,7 @@ export class SortedCursor {
   /** If the disk is slow, brings what `read` needs next into memory. Returns undefined if `read` may follow. */
   fetch({ backend }: StoreState, account: Account): Promise<void> | undefined {
     if (!backend.isSlow || this.isRead) return undefined;
-    const inSlice = Math.min(sliceKeysMax, Math.ceil((sliceBytesMax * this.versions) / this.bytes));
+    const inSlice = Math.min(rangeSliceKeys.max, Math.ceil((rangeSliceBytes.max * this.versions) / this.bytes));
     const length = Math.min(inSlice, this.versions - this.#versionsRead);
     const keys = Array.from({ length }, (_, offset) => this.#keyAt(this.#versionsRead + offset));
     return backend.fetch('key', { keys, account, isTransient: true });

@@ -9,7 +9,7 @@ import { StoreError } from '../store-error.ts';
 import { requireSendable } from './answer-size.ts';
 import { isSliceFull, RangeCursor, type SliceUse } from './range-cursor.ts';
 import { isInKeyOrder } from './range-order.ts';
-import { type RangeScan, sliceBytesMax } from './range-scan.ts';
+import { type RangeScan, rangeSliceBytes } from './range-scan.ts';
 import { SortedCursor } from './sorted-cursor.ts';
 
 type Cursor = RangeCursor | SortedCursor;
@@ -107,7 +107,7 @@ export class StreamedResponse implements StreamedResult {
     this.#revision = Math.min(...cursors.map(({ revision }) => revision));
     const largestBytes = Math.max(...cursors.map(({ largestBytes }) => largestBytes));
     // The version that fills a slice may be the largest.
-    this.#chunks = context.sharing.streams.open(context.account, sliceBytesMax + largestBytes);
+    this.#chunks = context.sharing.streams.open(context.account, rangeSliceBytes.max + largestBytes);
     this.#state = state;
     this.#unpin = state.pins.pin(this.#revision, this.#onAwaited);
     this.#holding = context.sharing.answers.holdingOf(context.account);

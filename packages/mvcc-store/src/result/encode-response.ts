@@ -1,3 +1,4 @@
+import { knob } from '@quorate/ports';
 import { ResponseHeader, varintSize, writeVarint } from '@quorate/protocol';
 import { allAtOnce, type Slices } from '@quorate/sharing';
 import { allocateAnswer } from './allocate-answer.ts';
@@ -22,7 +23,7 @@ const responsesTag = 0x1a;
 const operationTags = { range: 0x0a, put: 0x12, deleteRange: 0x1a, txn: 0x22 } as const;
 
 /** Bytes copied per slice, and the size of an answer's parts. */
-const sliceBytesMax = 256 * 1024;
+const encodedSliceBytes = knob('encodedSliceBytes', 256 * 1024, 100);
 
 /** An encoded RangeResponse, in one array. For results of many megabytes see {@link rangeResponseParts}. */
 export function encodeRangeResponse(header: AnswerHeader, result: RangeResult): Uint8Array {
@@ -41,7 +42,7 @@ export function rangeResponseParts(header: AnswerHeader, result: RangeResult): U
 export function* rangeResponseInSlices(header: AnswerHeader, result: RangeResult): Slices<Uint8Array[]> {
   const { kvs, revision, packed = new PackedVersions() } = result;
   for (let at = 0; at < kvs.length; ) {
-    at = packed.push(kvs, at, sliceBytesMax);
+    at = packed.push(kvs, at, encodedSliceBytes.max);
     yield;
   }
   const start = encodeRangeResponse(header, { kvs: [], more: false, count: 0, revision });
@@ -98,7 +99,7 @@ export function encodeTxnResponse(header: AnswerHeader, result: TxnResult): Uint
 export function deleteRangeAnswer(header: AnswerHeader, result: DeleteRangeResult): Uint8Array | Uint8Array[] {
   const full = headerOf(header, result.revision);
   const size = deleteRangeSize(full, result);
-  return size > sliceBytesMax ? deleteRangeParts(full, result) : wholeDeleteRange(full, result, size);
+  return size > encodedSliceBytes.max ? deleteRangeParts(full, result) : wholeDeleteRange(full, result, size);
 }
 
 /** The same as {@link encodeTxnResponse}, but in consecutive parts if it is large. */
@@ -106,7 +107,7 @@ export function txnAnswer(header: AnswerHeader, result: TxnResult): Uint8Array |
   const full = headerOf(header, result.revision);
   const sizes: number[] = [];
   const size = txnSize(full, result, sizes);
-  return size > sliceBytesMax ? txnParts(full, result) : wholeTxn(full, result, size, sizes);
+  return size > encodedSliceBytes.max ? txnParts(full, result) : wholeTxn(full, result, size, sizes);
 }
 
 /** The bytes of an encoded response with nothing but the revision in its header. */
@@ -152,7 +153,7 @@ function operationParts(response: OperationResult): Uint8Array[] {
 
 function deleteRangeParts(header: ResponseHeader, result: DeleteRangeResult): Uint8Array[] {
   const packed = new PackedVersions(deletedPrevKvsTag);
-  for (let at = 0; at < result.prevKvs.length; ) at = packed.push(result.prevKvs, at, sliceBytesMax);
+  for (let at = 0; at < result.prevKvs.length; ) at = packed.push(result.prevKvs, at, encodedSliceBytes.max);
   return [encodeDeleteRangeResponse(header, { ...result, prevKvs: [] }), ...packed.parts];
 }
 

@@ -1,3 +1,4 @@
+import { knob } from '@quorate/ports';
 import { varintSize, writeVarint } from '@quorate/protocol';
 import { allocateAnswer } from './allocate-answer.ts';
 import { delimitedSize, writeDelimited } from './delimited.ts';
@@ -5,7 +6,7 @@ import { delimitedSize, writeDelimited } from './delimited.ts';
 export const rangeKvsTag = 0x12;
 
 /** From this size on, a stored KeyValue becomes a separate part instead of being copied. */
-const ownPartBytesMin = 16 * 1024;
+const copiedVersionBytes = knob('copiedVersionBytes', 16 * 1024, 32);
 
 /**
  * Versions as the entries of a RangeResponse, in a few large arrays. A hundred thousand small ones would occupy the
@@ -43,7 +44,7 @@ export class PackedVersions {
     let at = 0;
     for (let index = from; index < to; index++) {
       const kv = kvs[index] as Uint8Array;
-      if (kv.length < ownPartBytesMin) {
+      if (kv.length < copiedVersionBytes.max) {
         at = writeDelimited(out, at, this.#tag, kv);
         continue;
       }
@@ -60,5 +61,5 @@ export class PackedVersions {
 
 /** What a KeyValue takes in an answer, except for a large one itself. */
 function copiedBytes({ length }: Uint8Array): number {
-  return length < ownPartBytesMin ? delimitedSize(length) : 1 + varintSize(length);
+  return length < copiedVersionBytes.max ? delimitedSize(length) : 1 + varintSize(length);
 }

@@ -1,9 +1,9 @@
-import { assert } from '@quorate/ports';
+import { assert, knob } from '@quorate/ports';
 import type { KeyEntries } from './key-entries.ts';
 import type { Chunk, RecordMemory } from './record-memory.ts';
 
 /** Entries in a list: few enough to shift on insertion, enough to keep a tree of such lists flat. */
-export const listLengthMax = 64;
+export const indexNodeKeys = knob('indexNodeKeys', 64, 8);
 
 /**
  * The entries of a tree's node, in key order. Beside each, it keeps the key's head: the four bytes after the prefix
@@ -26,10 +26,10 @@ export class KeyList {
   constructor(keys: KeyEntries, memory: RecordMemory, sorted: ArrayLike<number>) {
     this.#keys = keys;
     this.#memory = memory;
-    this.#record = memory.allocate(listLengthMax * 8);
+    this.#record = memory.allocate(indexNodeKeys.max * 8);
     this.#words = (memory.chunks[this.#record >>> 12] as Chunk).words;
     this.#heads = (this.#record & 0xfff) * 4;
-    this.#entries = this.#heads + listLengthMax;
+    this.#entries = this.#heads + indexNodeKeys.max;
     this.append(sorted);
   }
 
@@ -84,7 +84,7 @@ export class KeyList {
   }
 
   insert(index: number, entry: number): void {
-    assert(this.#length < listLengthMax, 'a full node is split');
+    assert(this.#length < indexNodeKeys.max, 'a full node is split');
     const words = this.#words;
     const heads = this.#heads;
     const entries = this.#entries;
@@ -100,7 +100,7 @@ export class KeyList {
   /** Adds entries whose keys are above all others. */
   append(sorted: ArrayLike<number>): void {
     const from = this.#length;
-    assert(from + sorted.length <= listLengthMax, 'the entries fit into one node');
+    assert(from + sorted.length <= indexNodeKeys.max, 'the entries fit into one node');
     this.#words.set(sorted, this.#entries + from);
     this.#length += sorted.length;
     this.#setHeads(from);

@@ -1,10 +1,10 @@
 import { assert } from '@quorate/ports';
 import type { KeyEntries } from './key-entries.ts';
-import { KeyList, listLengthMax } from './key-list.ts';
+import { indexNodeKeys, KeyList } from './key-list.ts';
 import { RecordMemory } from './record-memory.ts';
 
 /** Entries in a leaf and children in a branch when a tree is built, with room for keys that are added later. */
-const fanOutBuilt = 48;
+const builtShare = 3 / 4;
 
 /** A leaf is its list of entries. Reaching a separate one would be another miss in the processor's cache. */
 class Leaf extends KeyList {
@@ -108,7 +108,7 @@ export class OrderedTree {
     this.#keys.setLeaf(entry, leaf.number);
     this.#size++;
     noteWrite(leaf, this.#keys.isDeleted(entry) ? 0 : 1, this.#keys.main(entry));
-    if (leaf.length === listLengthMax) this.#splitLeaf(leaf);
+    if (leaf.length === indexNodeKeys.max) this.#splitLeaf(leaf);
   }
 
   /**
@@ -127,7 +127,7 @@ export class OrderedTree {
     leaf.remove(index);
     this.#pathLeaf = undefined;
     this.#size--;
-    if (leaf.length < listLengthMax / 4) this.#joinLeaf(leaf);
+    if (leaf.length < indexNodeKeys.max / 4) this.#joinLeaf(leaf);
   }
 
   /**
@@ -225,6 +225,7 @@ export class OrderedTree {
     let nodes: (Leaf | Branch)[] = [];
     let lowest: number[] = [];
     let previous: Leaf | undefined;
+    const fanOutBuilt = builtShare * indexNodeKeys.max;
     for (let from = 0; from < sorted.length; from += fanOutBuilt) {
       const leaf = this.#newLeaf(sorted.subarray(from, from + fanOutBuilt));
       this.#adopt(leaf);
@@ -333,7 +334,7 @@ export class OrderedTree {
     const index = parent.children.indexOf(left) + 1;
     parent.children.splice(index, 0, right);
     parent.bounds.insert(index - 1, lowest);
-    if (parent.bounds.length === listLengthMax) this.#splitBranch(parent);
+    if (parent.bounds.length === indexNodeKeys.max) this.#splitBranch(parent);
   }
 
   #splitBranch(branch: Branch): void {
@@ -355,7 +356,7 @@ export class OrderedTree {
     const index = parent.children.indexOf(leaf);
     const left = index > 0 ? (parent.children[index - 1] as Leaf) : undefined;
     if (leaf.length > 0) {
-      if (left === undefined || left.length + leaf.length >= listLengthMax) return;
+      if (left === undefined || left.length + leaf.length >= indexNodeKeys.max) return;
       for (const entry of leaf.all) this.#keys.setLeaf(entry, left.number);
       left.append(leaf.all);
       left.live += leaf.live;

@@ -1,10 +1,11 @@
+import { knob } from '@quorate/ports';
 import type { KeyEntries } from './key-entries.ts';
 
 /** Up to this size, a group is sorted by insertion, which takes less time than a call of the engine's sort. */
 const insertionMax = 12;
 
 /** Entries sorted per slice, which takes a few milliseconds. */
-const sliceEntriesMax = 20_000;
+const indexSortEntries = knob('indexSortEntries', 20_000, 4);
 
 /** A part of the entries, whose keys are the same up to a word. */
 interface Group {
@@ -33,7 +34,7 @@ export function* sortByKey(keys: KeyEntries, entries: Int32Array): Generator<voi
     pairs.sort(to - from);
     pairs.reorder(entries, from, to);
     sorted += to - from;
-    if (sorted >= sliceEntriesMax) {
+    if (sorted >= indexSortEntries.max) {
       yield;
       sorted = 0;
     }

@@ -1,4 +1,4 @@
-import { assert } from '@quorate/ports';
+import { assert, knob } from '@quorate/ports';
 import { keyAfter } from '@quorate/protocol/internal';
 import type { KeptRevisions } from './kept-revisions.ts';
 import { KeyEntries } from './key-entries.ts';
@@ -6,7 +6,7 @@ import { KeyHints } from './key-hints.ts';
 import { OrderedTree } from './ordered-tree.ts';
 
 /** Entries visited per slice when walking the whole index. Until the code is hot, they take a millisecond or two. */
-const sliceEntriesMax = 1_000;
+const indexSliceEntries = knob('indexSliceEntries', 1_000, 2);
 
 /** A number of keys. */
 export interface KeyCount {
@@ -168,9 +168,9 @@ export class TreeIndex {
     let start: Uint8Array | undefined = new Uint8Array(0);
     while (start !== undefined) {
       const slice: number[] = [];
-      this.#tree.visit(start, undefined, (entry) => slice.push(entry) < sliceEntriesMax);
+      this.#tree.visit(start, undefined, (entry) => slice.push(entry) < indexSliceEntries.max);
       // Read the last key before the caller removes entries.
-      start = slice.length < sliceEntriesMax ? undefined : keyAfter(this.entries.key(slice.at(-1) as number));
+      start = slice.length < indexSliceEntries.max ? undefined : keyAfter(this.entries.key(slice.at(-1) as number));
       yield slice;
     }
   }

@@ -2,9 +2,8 @@ import { assert } from '@quorate/ports';
 import type { RangeRequest, RequestOp, TxnRequest } from '@quorate/protocol';
 import type { HeldBytes, Slices } from '@quorate/sharing';
 import { requireSendable } from '../range/answer-size.ts';
-import { heldBytesMax } from '../range/range.ts';
 import { isStreamable } from '../range/range-order.ts';
-import { RangeScan, requireKnownOrder, sliceBytesMax, sliceKeysMax } from '../range/range-scan.ts';
+import { RangeScan, rangeSliceBytes, rangeSliceKeys, requireKnownOrder } from '../range/range-scan.ts';
 import { scanUpTo } from '../range/scan-in-slices.ts';
 import { type StreamContext, StreamedResponse } from '../range/streamed-response.ts';
 import type { OperationResult, TxnResult } from '../result/results.ts';
@@ -90,12 +89,12 @@ export function* readTxn(
     let bytes = 0;
     const slice = { keys: 0, bytes: 0 };
     for (const scan of scans) {
-      if (slice.keys >= sliceKeysMax || slice.bytes >= sliceBytesMax) {
+      if (slice.keys >= rangeSliceKeys.max || slice.bytes >= rangeSliceBytes.max) {
         yield;
         slice.keys = 0;
         slice.bytes = 0;
       }
-      const bytesMax = mayStream ? heldBytesMax - bytes : Number.POSITIVE_INFINITY;
+      const bytesMax = mayStream ? rangeSliceBytes.max - bytes : Number.POSITIVE_INFINITY;
       const value = yield* scanUpTo(bytesMax, scan, held, { packs, isCopied: !packs });
       if (value === undefined) {
         return yield* StreamedResponse.measure(state, scans, stream as StreamContext, held, revision, succeeded);

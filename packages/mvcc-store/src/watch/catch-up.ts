@@ -1,3 +1,4 @@
+import { knob } from '@quorate/ports';
 import { isTombstoneKey, mainOf, RangeRequest, type RequestOp } from '@quorate/protocol';
 import { limits } from '@quorate/sharing';
 import { keyTextOf } from '../history/record-reader.ts';
@@ -10,14 +11,14 @@ import type { Watcher, WatcherSet } from './watcher.ts';
 import { WatcherIndex } from './watcher-index.ts';
 
 /** Revisions with events that a watcher receives in one response. The number is etcd's. */
-const revisionsPerResponse = 1_000;
+const watchResponseRevisions = knob('watchResponseRevisions', 1_000, 1);
 
 /** Revisions in a section, so that watchers without events do not wait for too long. */
-const sectionRevisionsMax = 100_000;
+const watchSectionRevisions = knob('watchSectionRevisions', 100_000, 1);
 
 /** A step ends after this many records or bytes of events. Either takes a few milliseconds. */
-const stepRecordsMax = 4_000;
-const stepBytesMax = 4 * 1024 * 1024;
+const watchStepRecords = knob('watchStepRecords', 4_000, 1);
+const watchStepBytes = knob('watchStepBytes', 4 * 1024 * 1024, 100);
 
 /** On a slow disk, the previous versions of this many records are fetched together. */
 const recordsAhead = 100;
@@ -57,7 +58,7 @@ export class HistorySection {
       first = Math.min(first, watcher.nextRevision);
     }
     this.lastRevision = first - 1;
-    this.#end = Math.min(store.revision, first + sectionRevisionsMax - 1);
+    this.#end = Math.min(store.revision, first + watchSectionRevisions.max - 1);
   }
 
   /** Resolves when what `read` needs next is in memory, if the disk is slow. Never rejects. */
@@ -101,7 +102,7 @@ export class HistorySection {
   #readStep(): boolean {
     // Watchers get what was read before the compaction, and learn of it afterwards.
     if (this.lastRevision + 1 < this.#store.compactRevision) return false;
-    const bytesMax = Math.min(this.#bytes + stepBytesMax, this.#bytesMax);
+    const bytesMax = Math.min(this.#bytes + watchStepBytes.max, this.#bytesMax);
     let reading = this.lastRevision + 1;
     let records = 0;
     let isFull = false;
@@ -113,7 +114,7 @@ export class HistorySection {
       if (revision > this.#end) return false;
       records++;
       if (revision !== reading) {
-        if (isFull || records > stepRecordsMax || this.#bytes > bytesMax || backend.slowReads > slowReads) {
+        if (isFull || records > watchStepRecords.max || this.#bytes > bytesMax || backend.slowReads > slowReads) {
           last = revision - 1;
           return false;
         }
@@ -135,7 +136,7 @@ export class HistorySection {
     this.#index.visit(key, (set) => {
       event ??= new WatchEvent(key, revision, isDelete, isDelete ? encodeDeleted(keyBytes(key), revision) : kv);
       this.#bytes += set.append(event, this.#keyAt);
-      if (set.revisions.length >= revisionsPerResponse) isFull = true;
+      if (set.revisions.length >= watchResponseRevisions.max) isFull = true;
     });
     return isFull;
   }

@@ -1,3 +1,4 @@
+import { knob } from '@quorate/ports';
 import {
   delimitedSize,
   type PackedEvents,
@@ -17,7 +18,7 @@ const prevKvTag = tagOf(3, wireType.delimited);
 const deleteType = 1;
 
 /** Memory is allocated for this many bytes at most, unless one event takes more. */
-const partBytesMax = 256 * 1024;
+const eventPartBytes = knob('eventPartBytes', 256 * 1024, 64);
 
 /** Where a revision begins. */
 interface Mark {
@@ -120,7 +121,7 @@ export class EventPack {
       if (last.length - this.#used >= bytes) return last;
       this.#parts[this.#parts.length - 1] = last.subarray(0, this.#used);
     }
-    const length = Math.max(bytes, Math.min(2 * this.#byteLength, partBytesMax));
+    const length = Math.max(bytes, Math.min(2 * this.#byteLength, eventPartBytes.max));
     const part = new Uint8Array(Buffer.allocUnsafeSlow(length).buffer);
     this.#parts.push(part);
     this.#used = 0;

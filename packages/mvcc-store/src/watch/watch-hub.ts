@@ -1,4 +1,4 @@
-import type { Clock } from '@quorate/ports';
+import { type Clock, knob } from '@quorate/ports';
 import type { WatcherOptions, WatchSink, WatchSource } from '@quorate/protocol';
 import type { Store } from '../store/store.ts';
 import type { Change } from '../write/writing.ts';
@@ -9,12 +9,12 @@ import { deliver, Watcher, type WatcherSet } from './watcher.ts';
 import { WatcherIndex } from './watcher-index.ts';
 
 /** Events gathered in a turn are delivered early once there are this many, or this many bytes of them. */
-const gatheredEventsMax = 1_000;
+const gatheredEvents = knob('gatheredEvents', 1_000, 1);
 const gatheredBytesMax = 1024 * 1024;
 /** Watchers that history is read for at the same time, which costs little more than reading it for one. */
-const watchersPerSectionMax = 10_000;
+const watchersPerSection = knob('watchersPerSection', 10_000, 1);
 /** Watchers that receive history in a turn. The number is etcd's. */
-const watchersPerTurnMax = 512;
+const watchersPerTurn = knob('watchersPerTurn', 512, 1);
 /** Delivery stops for this turn at this many bytes, which sinks copy in a few milliseconds. */
 const passBytesMax = 16 * 1024 * 1024;
 
@@ -201,7 +201,7 @@ export class WatchHub {
   }
 
   #note(revision: number, changes: readonly Change[]): void {
-    if (this.#gatheredEvents >= gatheredEventsMax || this.#gatheredBytes >= gatheredBytesMax) this.flush();
+    if (this.#gatheredEvents >= gatheredEvents.max || this.#gatheredBytes >= gatheredBytesMax) this.flush();
     this.#seenRevision = revision;
     if (this.#syncedCount === 0) return;
     for (const change of changes) this.#gather(revision, change);
@@ -291,7 +291,7 @@ export class WatchHub {
   #deliverHistory(section: HistorySection): boolean {
     const { revision } = this.#store;
     let bytes = 0;
-    for (let served = 0; served < watchersPerTurnMax && bytes < passBytesMax; served++) {
+    for (let served = 0; served < watchersPerTurn.max && bytes < passBytesMax; served++) {
       const next = section.next();
       if (next === undefined) return false;
       const { watcher, set } = next;
@@ -337,7 +337,7 @@ export class WatchHub {
   /** Takes the watchers for one pass, those that have waited longest first. Cancels any that need compacted history. */
   #takeForPass(): Watcher[] {
     const { compactRevision } = this.#store;
-    const watchersMax = this.#passesOfOne > 0 ? 1 : watchersPerSectionMax;
+    const watchersMax = this.#passesOfOne > 0 ? 1 : watchersPerSection.max;
     if (this.#passesOfOne > 0) this.#passesOfOne--;
     const watchers: Watcher[] = [];
     for (const watcher of this.#behind) {

@@ -1,4 +1,5 @@
 import { crc32c } from '@quorate/crc32c';
+import { knob } from '@quorate/ports';
 import { KeyValue, revisionKey, tombstoneKey } from '@quorate/protocol';
 import { recordCostBytes } from '../hash/range-hashes.ts';
 import { encodeDeleted, encodeTombstone, encodeVersion, passingMemory } from '../state/key-value.ts';
@@ -8,7 +9,7 @@ import type { KeyEntries } from '../tree-index/key-entries.ts';
 import { keyText, rangeEndOf } from '../tree-index/key-text.ts';
 
 /** Previous versions are kept for this many changes of a request. They are cheap for a few and take memory for many. */
-const keptBeforeMax = 1_000;
+const keptPreviousVersions = knob('keptPreviousVersions', 1_000, 1);
 
 /** One change of a revision, for watchers. Valid until the listener returns. */
 export interface Change {
@@ -175,7 +176,7 @@ export class Writing {
 
   /** The key's version before this revision, if it is in memory. */
   #before(entry: number): Uint8Array | undefined {
-    if (this.changes.length >= keptBeforeMax || this.#state.index.entries.main(entry) >= this.revision)
+    if (this.changes.length >= keptPreviousVersions.max || this.#state.index.entries.main(entry) >= this.revision)
       return undefined;
     return this.#state.cachedLatest(entry);
   }

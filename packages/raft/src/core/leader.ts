@@ -1,4 +1,4 @@
-import { assert } from '@quorate/ports';
+import { assert, knob } from '@quorate/ports';
 import { type Entry, EntryType, emptyBytes, MessageType, type RaftMessage } from '@quorate/protocol';
 import { confChangeOf, leaveJointEntry, transitionOf } from '../confchange/conf-change.ts';
 import type { RaftLog } from '../log/raft-log.ts';
@@ -15,7 +15,7 @@ import type { RoleHost } from './role.ts';
 import { Thrift } from './thrift.ts';
 
 /** With more data than this under way, messages are few beside it, and all followers should write at the same time. */
-const thriftyBytesMax = 64 * 1024;
+const thriftyBytes = knob('thriftyBytes', 64 * 1024, 200);
 
 /**
  * Appends proposals to the log, replicates them, and decides what is committed. A new object is created for each term
@@ -171,7 +171,7 @@ export class Leader {
     this.#admitConfChanges(entries);
     if (!this.#append(entries)) throw new RaftError('PROPOSAL_DROPPED');
     // The broadcast sends what was withheld.
-    if (this.#uncommittedBytes > thriftyBytesMax || this.#pendingConfIndex > this.#log.applied) this.#thrift.end();
+    if (this.#uncommittedBytes > thriftyBytes.max || this.#pendingConfIndex > this.#log.applied) this.#thrift.end();
     this.#replicator.broadcast();
   }
 

@@ -1,4 +1,4 @@
-import { assert } from '@quorate/ports';
+import { assert, knob } from '@quorate/ports';
 import { type ConfState, type Entry, emptyBytes, type HardState, type RaftSnapshot } from '@quorate/protocol';
 import { encodedSize, fittingCount } from '../message/entry-size.ts';
 import { none } from '../message/message.ts';
@@ -7,7 +7,7 @@ import { PackedEntries } from './packed-entries.ts';
 import type { Storage } from './storage.ts';
 
 /** Committed entries are packed once they have this many bytes of data. Few of them are read again. */
-const packBytesMin = 64 * 1024;
+const unpackedLogBytes = knob('unpackedLogBytes', 64 * 1024, 256);
 
 function emptyConfState(): ConfState {
   return { voters: [], learners: [], votersOutgoing: [], learnersNext: [], autoLeave: false };
@@ -111,7 +111,7 @@ export class MemoryStorage implements Storage {
     this.#hardState = hardState;
     const packedIndex = this.#packedIndex;
     let offset = this.#endOf(packedIndex);
-    if (this.#endOf(hardState.commit) - offset < packBytesMin) return;
+    if (this.#endOf(hardState.commit) - offset < unpackedLogBytes.max) return;
     for (const entry of this.#entries.splice(0, hardState.commit - packedIndex)) {
       this.#packed.push(entry, offset);
       offset += entry.data.length;

@@ -1,6 +1,7 @@
+import { knob } from '@quorate/ports';
 import type { Entry } from '@quorate/protocol';
 
-const blockBytes = 64 * 1024;
+const logBlockBytes = knob('logBlockBytes', 64 * 1024, 128);
 
 /** Consecutive entries with the same term and type share one. */
 type Header = Pick<Entry, 'term' | 'type'>;
@@ -36,11 +37,11 @@ export class PackedEntries {
     this.#headers.push(last?.term === term && last.type === type ? last : { term, type });
     for (let done = 0; done < data.length; ) {
       const position = offset + done - this.#start;
-      const number = Math.floor(position / blockBytes);
-      this.#blocks[number] ??= this.#spare.pop() ?? new Uint8Array(blockBytes);
-      const length = Math.min(data.length - done, blockBytes - (position % blockBytes));
+      const number = Math.floor(position / logBlockBytes.max);
+      this.#blocks[number] ??= this.#spare.pop() ?? new Uint8Array(logBlockBytes.max);
+      const length = Math.min(data.length - done, logBlockBytes.max - (position % logBlockBytes.max));
       const part = length === data.length ? data : data.subarray(done, done + length);
-      this.#blocks[number].set(part, position % blockBytes);
+      this.#blocks[number].set(part, position % logBlockBytes.max);
       done += length;
     }
   }
@@ -51,8 +52,8 @@ export class PackedEntries {
     const data = new Uint8Array(end - start);
     for (let done = 0; done < data.length; ) {
       const position = start + done - this.#start;
-      const from = position % blockBytes;
-      const block = this.#blocks[Math.floor(position / blockBytes)] as Uint8Array;
+      const from = position % logBlockBytes.max;
+      const block = this.#blocks[Math.floor(position / logBlockBytes.max)] as Uint8Array;
       const part = block.subarray(from, from + data.length - done);
       data.set(part, done);
       done += part.length;
@@ -63,8 +64,8 @@ export class PackedEntries {
   /** Drops the first `count` entries, whose data ends at `end`. */
   dropFirst(count: number, end: number): void {
     this.#headers = this.#headers.slice(count);
-    const blocks = this.length === 0 ? this.#blocks.length : Math.floor((end - this.#start) / blockBytes);
-    this.#start += blocks * blockBytes;
+    const blocks = this.length === 0 ? this.#blocks.length : Math.floor((end - this.#start) / logBlockBytes.max);
+    this.#start += blocks * logBlockBytes.max;
     const filled = this.#blocks.length - this.#blocksAfterDrop;
     this.#spare = this.#spare.concat(this.#blocks.splice(0, blocks)).slice(0, filled);
     this.#blocksAfterDrop = this.#blocks.length;

@@ -1,10 +1,10 @@
-import { assert } from '@quorate/ports';
+import { assert, knob } from '@quorate/ports';
 
 /**
  * The arrays are compacted once they have at least this many acknowledged appends at the front, and these make up half
  * of the array.
  */
-const freedSlotsMin = 64;
+const freedInflightSlots = knob('freedInflightSlots', 64, 1);
 
 /**
  * The unacknowledged appends to one follower, by their last index, oldest first. It is a sliding window with a limit on
@@ -60,7 +60,7 @@ export class Inflights {
     while (front < end && (this.#lastIndexes[front] as number) <= index) this.#bytes -= this.#sizes[front++] as number;
     this.#front = front;
     if (front === end) this.clear();
-    else if (front >= freedSlotsMin && front * 2 >= end) this.#moveDown();
+    else if (front >= freedInflightSlots.max && front * 2 >= end) this.#moveDown();
   }
 
   /** Forgets all appends. */

@@ -1,4 +1,5 @@
 import { crc32c } from '@quorate/crc32c';
+import { knob } from '@quorate/ports';
 import { Entry } from '@quorate/protocol';
 import { alignmentBytes, frameBytes, RecordType, WriteMark } from './record-type.ts';
 
@@ -8,7 +9,7 @@ const varint32Bytes = 5;
 const overheadBytesMax = frameBytes + 2 + (1 + varint32Bytes) + (1 + varint32Bytes) + alignmentBytes;
 /** Larger buffers are not reused for the next batch, so that a single burst does not keep memory allocated forever. */
 const keptBytesMax = 4 * 1024 * 1024;
-const initialBytes = 64 * 1024;
+const walBufferBytes = knob('walBufferBytes', 64 * 1024, 512);
 
 /**
  * Encodes records into one growing buffer, ready for a single write. Every method takes the checksum so far and returns
@@ -17,7 +18,7 @@ const initialBytes = 64 * 1024;
  *     | length 7 B | 0x80+pad | 08 type | 10 crc | 1a length | data | pad |
  */
 export class RecordBuffer {
-  #bytes = new Uint8Array(initialBytes);
+  #bytes = new Uint8Array(walBufferBytes.max);
   #length = 0;
 
   /** Bytes encoded so far. */
@@ -32,7 +33,7 @@ export class RecordBuffer {
 
   clear(): void {
     this.#length = 0;
-    if (this.#bytes.length > keptBytesMax) this.#bytes = new Uint8Array(initialBytes);
+    if (this.#bytes.length > keptBytesMax) this.#bytes = new Uint8Array(walBufferBytes.max);
   }
 
   /** Adds the first record of a segment. It contains the checksum so far and does not change it. */

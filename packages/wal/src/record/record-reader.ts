@@ -1,4 +1,4 @@
-import type { DiskFile } from '@quorate/ports';
+import { type DiskFile, knob } from '@quorate/ports';
 import { varintBytes } from './record-buffer.ts';
 import { alignmentBytes, frameBytes, sectorBytes } from './record-type.ts';
 
@@ -16,7 +16,7 @@ export type ReadOutcome =
   | 'malformed';
 
 /** Bytes per read. Small, because entries keep views of the window from which they were read. */
-export const windowBytes = 1024 * 1024;
+export const walWindowBytes = knob('walWindowBytes', 1024 * 1024, 1024);
 
 /** A record's type, checksum and data length, with their tags. */
 const headerBytesMax = 14;
@@ -59,7 +59,10 @@ export class RecordReader {
   async fill(): Promise<void> {
     const start = this.#windowOffset + this.#next;
     const left = this.#fileBytes - start;
-    const end = Math.max(sectorStartOf(start + windowBytes), sectorStartOf(start + this.#wanted + sectorBytes - 1));
+    const end = Math.max(
+      sectorStartOf(start + walWindowBytes.max),
+      sectorStartOf(start + this.#wanted + sectorBytes - 1),
+    );
     const bytes = Math.min(left, end - start);
     const window = bytes <= this.#memory.length ? this.#memory.subarray(0, bytes) : new Uint8Array(bytes);
     const count = await this.#file.read(window, start);

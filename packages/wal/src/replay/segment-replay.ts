@@ -1,7 +1,7 @@
 import { crc32c } from '@quorate/crc32c';
 import type { Disk } from '@quorate/ports';
 import { hex16 } from '@quorate/protocol';
-import { type ReadOutcome, RecordReader, windowBytes } from '../record/record-reader.ts';
+import { type ReadOutcome, RecordReader, walWindowBytes } from '../record/record-reader.ts';
 import { frameBytes, RecordType, WriteMark } from '../record/record-type.ts';
 import type { LogFiles, SegmentPath } from '../segment/segment-list.ts';
 import type { SyncedEnd } from '../segment/synced-end.ts';
@@ -119,7 +119,11 @@ async function replaySegment(
         if (outcome === 'end' && chain.records >= headerRecords) return chain.end(segment, offset, false);
         throw corrupt(segment.path, offset, problems[outcome]);
       } else {
-        const ahead = new RecordReader(file, fileBytes, memory ?? new Uint8Array(Math.min(windowBytes, fileBytes)));
+        const ahead = new RecordReader(
+          file,
+          fileBytes,
+          memory ?? new Uint8Array(Math.min(walWindowBytes.max, fileBytes)),
+        );
         const isTorn = reader.isTorn(outcome) && !(outcome === 'record' && chain.isOneBitOff(reader));
         if (outcome === 'end' && isTorn && (await ahead.isZeroFrom(offset))) return chain.end(segment, offset, false);
         // A slow copy of a running member has zeros where it has passed the end, and then what was written meanwhile.
