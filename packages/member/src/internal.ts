@@ -4,6 +4,7 @@ export type { InitialCluster, MemberSettings } from './assembly/member-settings.
 export { type RunningMember, runMember } from './assembly/run-member.ts';
 export type { BackupStorage, MemberBackups } from './backup/member-backups.ts';
 export { Defragmenter } from './defragmentation/defragmenter.ts';
+export type { AppliedEntry } from './entry/applied-results.ts';
 export { quotaBytesDefault } from './member-options.ts';
 export { bootMember } from './recovery/boot-member.ts';
 export { refusalOf } from './recovery/replacements.ts';

@@ -2,6 +2,7 @@ import type { Passwords, SignedTokens } from '@quorate/auth';
 import type { Clock, Disk, Failpoints, Logger, Random } from '@quorate/ports';
 import type { Sharing } from '@quorate/sharing';
 import type { ClusterMember } from '@quorate/snapshot';
+import type { AppliedEntry } from './entry/applied-results.ts';
 import type { RaftLogWriter } from './loop/raft-log-writer.ts';
 import type { MemberMeasures } from './member-measures.ts';
 import type { RepairOptions } from './recovery/repair-options.ts';
@@ -52,7 +53,7 @@ export interface MemberOptions {
   /** Called when the leader changed. */
   readonly onLeaderChanged?: (leaderId: bigint, isLeader: boolean) => void;
   /** Called when a request was applied or refused. For tests. */
-  readonly onApplied?: (kind: string) => void;
+  readonly onApplied?: (kind: string, applied: AppliedEntry) => void;
   /** For fault tests; see packages/failpoints/failpoints.md. */
   readonly failpoints?: Failpoints;
   /** Wraps the log that raft appends to, so that traces can observe each append. */

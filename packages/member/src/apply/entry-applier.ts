@@ -5,7 +5,7 @@ import { none, type RawNode } from '@quorate/raft';
 import { limits } from '@quorate/sharing';
 import type { ClusterMember } from '@quorate/snapshot';
 import { type MembershipChange, membershipChangeOf } from '../cluster/membership.ts';
-import type { AppliedResults } from '../entry/applied-results.ts';
+import type { AppliedEntry, AppliedResults } from '../entry/applied-results.ts';
 import { type LoggedRequest, type RequestKind, requestIdOf, unwrapRequest } from '../entry/request-envelope.ts';
 import { FatalMemberError, MemberError } from '../member-error.ts';
 import type { MemberMeasures } from '../member-measures.ts';
@@ -40,7 +40,7 @@ export interface EntryApplierOptions {
   readonly logger: Logger;
   readonly measures: MemberMeasures;
   readonly slowApplies: SlowApplies;
-  readonly onApplied: ((kind: string) => void) | undefined;
+  readonly onApplied: ((kind: string, applied: AppliedEntry) => void) | undefined;
   /** Called for the first entry of a term, which is empty: all entries of earlier terms have been applied. */
   readonly onTermBegun: (term: number) => void;
   readonly onMemberChanged: (change: MembershipChange, member: ClusterMember) => void;
@@ -171,6 +171,7 @@ export class EntryApplier {
         error,
       });
     }
+    const call = own?.listener?.call;
     if (own) {
       if (own.number > this.#writeNumber) this.#writeNumber = own.number;
       // Not charged: the scheduler has no say in when an entry is applied.
@@ -178,7 +179,7 @@ export class EntryApplier {
       if (error) writes.failed(own, error);
       else writes.applied(own, result);
     }
-    onApplied?.(logged.kind);
+    onApplied?.(logged.kind, { entry, error, call });
     return true;
   }
 

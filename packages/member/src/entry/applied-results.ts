@@ -1,6 +1,6 @@
 import type { AuthRequestKind, AuthResults } from '@quorate/auth';
 import type { DeleteRangeResult, PutResult, TxnResult } from '@quorate/mvcc-store';
-import type { AlarmMember } from '@quorate/protocol';
+import type { AlarmMember, Entry } from '@quorate/protocol';
 import type { RequestKind } from './request-envelope.ts';
 
 /** Part of the result of every applied request. */
@@ -25,4 +25,12 @@ export interface AppliedResults extends Record<Exclude<RequestKind, AuthRequestK
   leaseGrant: Applied & { readonly id: bigint; readonly ttl: number };
   /** The alarms that were listed, raised or cleared. */
   alarm: Applied & { readonly alarms: readonly AlarmMember[] };
+}
+
+/** An entry whose request was applied or refused. */
+export interface AppliedEntry {
+  readonly entry: Entry;
+  readonly error: Error | undefined;
+  /** The call of this member's client that made the request. */
+  readonly call: object | undefined;
 }

@@ -10,7 +10,7 @@ export function serverOf(life: Life): Life['server'] {
   const { member, defragmenter, clock, ports } = life;
   if (!life.isServing || !member || !defragmenter || !ports) return undefined;
   if (life.server) return life.server;
-  const backend = createEtcdBackend(member, { ...ports, clock, defragmenter, clientCertAuth: false });
+  const backend = createEtcdBackend(member, { ...ports, clock, defragmenter, clientCertAuth: true });
   const services = etcdServices(backend, { ...ports, clock, watchProgressIntervalMs });
   const onError = (error: unknown) => ports.violations.addError('the server finishes every call', error);
   life.server = { backend, grpc: new GrpcServer({ ...services, clock, onError }) };

@@ -22,9 +22,6 @@ export interface AgreedRevision {
   readonly term: number;
   /** The true time at which the first member applied it. It was committed by then. */
   readonly firstAppliedMs: number;
-}
-
-interface Recorded extends AgreedRevision {
   readonly encoded: readonly Uint8Array[];
 }
 
@@ -38,7 +35,7 @@ export class AgreedHistory {
   /** Anything before this revision is certainly gone, because a client was told that it is compacted. */
   compactedFloor = 0;
   readonly #violations: Violations;
-  readonly #revisions: (Recorded | undefined)[] = [];
+  readonly #revisions: (AgreedRevision | undefined)[] = [];
   readonly #byKey = new Map<string, KeyChange[]>();
   /** For each kind of request, the revisions after which one was applied. Answers may only name these. */
   readonly #effects = new Map<string, Set<number>>();
@@ -139,7 +136,14 @@ export class AgreedHistory {
     }
     const decoded = changes.map(decode);
     const encoded = changes.map(({ kv }) => kv.slice());
-    this.#revisions[revision] = { revision, changes: decoded, encoded, ...entry, firstAppliedMs: nowMs };
+    this.#revisions[revision] = {
+      revision,
+      changes: decoded,
+      encoded,
+      index: entry.index,
+      term: entry.term,
+      firstAppliedMs: nowMs,
+    };
     for (const change of decoded) {
       const ofKey = this.#byKey.get(change.key);
       if (ofKey) ofKey.push(change);

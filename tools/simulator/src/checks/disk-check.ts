@@ -1,9 +1,12 @@
+import type { Member } from '@quorate/member';
 import type { DiskOperation, SeededRandom, SimulatedDisk, Survival } from '@quorate/simulated-ports';
 import type { MachineHost, SimulatedMember } from '../cluster/simulated-member.ts';
 import { contentsOf } from '../faults/damage-file.ts';
 import { triggers } from '../faults/fault-plan.ts';
+import type { StateModel } from '../model/state-model.ts';
 import type { Settings } from '../run/settings.ts';
 import type { AgreedHistory } from './agreed-history.ts';
+import type { ApplyCheck } from './apply-check.ts';
 import {
   type Committed,
   checkDatabase,
@@ -15,10 +18,11 @@ import {
 import type { DiskPromises } from './disk-promises.ts';
 import type { RaftSafety } from './raft-safety.ts';
 import { type RecoveredDisk, recoverDisk } from './recovered-disk.ts';
+import { checkStoredLeases } from './state-check.ts';
 import { Violation } from './violation.ts';
 
-/** The longest time between two recoveries of all disks, in milliseconds. */
-const roundMsMax = 6_000;
+/** The longest time between two recoveries of all disks, in milliseconds, for each of the `recoveryOdds`. */
+const roundMsMax = 1_500;
 
 /** How many operations after a mark count as a situation of their own. */
 const stepsMax = 6;
@@ -37,6 +41,8 @@ interface CheckedCluster extends Pick<MachineHost, 'clock' | 'random' | 'violati
   readonly promises: DiskPromises;
   readonly safety: RaftSafety;
   readonly history: AgreedHistory;
+  readonly applies: ApplyCheck;
+  readonly model: StateModel;
 }
 
 /** What a machine has done last. */
@@ -74,7 +80,9 @@ export class DiskCheck {
 
   reached(machine: SimulatedMember, mark: string): void {
     const { earlier = '', mark: last = '', tornStepsLeft = 0 } = this.#recent.get(machine) ?? {};
-    const isRare = !triggers.some((common) => common === mark) && this.#isDrawn(mark, 1);
+    const isRare =
+      !triggers.some((common) => common === mark) &&
+      this.#isDrawn(mark, Math.ceil(this.#cluster.settings.recoveryOdds / 8));
     const recent = { earlier: last === mark ? earlier : last, mark, steps: 0 };
     this.#recent.set(machine, { ...recent, tornStepsLeft: isRare ? tornStepsMax : tornStepsLeft });
   }
@@ -127,7 +135,7 @@ export class DiskCheck {
   }
 
   #scheduleRound(): void {
-    this.#cluster.clock.setTimer(this.#random.below(roundMsMax), () => {
+    this.#cluster.clock.setTimer(this.#random.below(roundMsMax * this.#cluster.settings.recoveryOdds), () => {
       if (this.#hasChanged) this.#round();
       this.#hasChanged = false;
       this.#scheduleRound();
@@ -151,7 +159,7 @@ export class DiskCheck {
 
   /** Copies a disk now, and returns its check. Damage excuses only a refusal to start. */
   #copy(machine: SimulatedMember, when: string, survival: Survival): Recovery | undefined {
-    const { clock, promises, safety, history } = this.#cluster;
+    const { clock, promises, safety, history, applies, model, violations } = this.#cluster;
     const { options, id, mayLackData } = machine;
     if (!options || machine.isGone || machine.hasLostDisk || machine.hasOlderLog) return undefined;
     const disk = machine.disk.copy();
@@ -162,9 +170,16 @@ export class DiskCheck {
       this.recoveries++;
       // Its marks must cause no fault.
       this.#cluster.acting = undefined;
-      const recovered = await recoverDisk(crashed, { ...options, random }).catch((error) => {
-        if (!mayLackData) throw new Violation('a member starts again', `${who} does not: ${String(error)}`);
-      });
+      const inspect = (state: Member['state']) =>
+        violations.guard(() => {
+          applies.compare(who, state);
+          checkStoredLeases(who, state, model.at(state.consistentIndex.index));
+        });
+      const recovered = await recoverDisk(crashed, { ...options, random }, mayLackData ? undefined : inspect).catch(
+        (error) => {
+          if (!mayLackData) throw new Violation('a member starts again', `${who} does not: ${String(error)}`);
+        },
+      );
       if (!recovered || (mayLackData && (recovered.isNew || recovered.memberId !== id))) return;
       checkPromises(who, recovered, promised);
       checkLog(who, recovered, safety);

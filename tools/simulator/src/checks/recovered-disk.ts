@@ -1,4 +1,4 @@
-import type { MemberOptions } from '@quorate/member';
+import type { Member, MemberOptions } from '@quorate/member';
 import { bootMember } from '@quorate/member/internal';
 import { silentLogger } from '@quorate/ports';
 import type { Entry, HardState } from '@quorate/protocol';
@@ -27,7 +27,11 @@ export interface RecoveredDisk {
 }
 
 /** Opens a member's files as its start does, without a repair, and kills it. Rejects if the member would not start. */
-export async function recoverDisk(disk: SimulatedDisk, usual: MemberOptions): Promise<RecoveredDisk> {
+export async function recoverDisk(
+  disk: SimulatedDisk,
+  usual: MemberOptions,
+  inspect?: (state: Member['state']) => void,
+): Promise<RecoveredDisk> {
   const clock = new VirtualClock();
   const { sharing: _sharing, repair: _repair, ...options } = usual;
   const failure = Promise.withResolvers<never>();
@@ -47,6 +51,7 @@ export async function recoverDisk(disk: SimulatedDisk, usual: MemberOptions): Pr
     revision: state.store.revision,
     keys: contentOf(state.backend.database).keys,
   };
+  inspect?.(state);
   disk.kill();
   return recovered;
 }

@@ -3,6 +3,7 @@ import { type RestoreBackupOptions, type RestoredBackup, restoreBackup } from '@
 import { Database } from '@quorate/bbolt';
 import { isTombstoneKey, KeyValue, mainOf } from '@quorate/protocol';
 import { SimulatedDisk } from '@quorate/simulated-ports';
+import { textOf } from '../model/key-model.ts';
 import type { AgreedHistory } from './agreed-history.ts';
 
 /** The buckets with users, roles and leases. */
@@ -75,8 +76,8 @@ export function contentOf(database: Database) {
     hash.update(record).update(value);
     startRevision = mainOf(record);
     const kv = KeyValue.decode(value);
-    if (isTombstoneKey(record)) live.delete(`${Buffer.from(kv.key)}`);
-    else if (value.length > 0) live.set(`${Buffer.from(kv.key)}`, kv);
+    if (isTombstoneKey(record)) live.delete(textOf(kv.key));
+    else if (value.length > 0) live.set(textOf(kv.key), kv);
   });
   const state: string[] = [];
   for (const bucket of stateBuckets) {

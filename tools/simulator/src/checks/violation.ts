@@ -23,6 +23,15 @@ export class Violations {
     this.#first ??= new Violation(promise, detail);
   }
 
+  /** Runs a check within a member, which must not see its exception. */
+  guard(check: () => void): void {
+    try {
+      if (!this.#first) check();
+    } catch (error) {
+      this.addError('no exception', error);
+    }
+  }
+
   /** Adds a check that needs turns of its own. It runs while the cluster stands still, so that it changes nothing. */
   checkLater(check: () => Promise<unknown>): void {
     this.#later.push(check);

@@ -1,103 +1,100 @@
-import { type AuthRequestKind, root } from '@quorate/auth';
-import type { LoggedRequests, Member } from '@quorate/member';
-import {
-  AuthEnableRequest,
-  AuthRoleAddRequest,
-  AuthRoleGrantPermissionRequest,
-  AuthRoleRevokePermissionRequest,
-  AuthUserAddRequest,
-  AuthUserGrantRoleRequest,
-  AuthUserRevokeRoleRequest,
-  PermissionType,
-} from '@quorate/protocol';
-import type { AccessRights } from '../checks/access-rights.ts';
+import { PermissionType } from '@quorate/protocol';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
-import { keyOf } from './access-client.ts';
-import { asRoot } from './as-root.ts';
 import { Client } from './client.ts';
-import { utf8 } from './key-requests.ts';
 import type { Observed } from './observed.ts';
+import { keysOf, RandomRequests } from './random-requests.ts';
 
-/** How long an unanswered attempt may still take effect, in milliseconds of true time. */
-const echoMs = 15_000;
+export const passwords = ['one', 'two', 'three'];
+export const roleNames = ['red', 'green', 'blue'];
 
-/** Errors that mean an earlier attempt has already made the change. */
-const made: ReadonlySet<string> = new Set(['user-exists', 'role-exists', 'role-not-granted', 'permission-not-granted']);
+/** They touch, overlap, contain each other, and leave gaps of a single key. */
+const ranges = [
+  keysOf('z/', '\0'),
+  keysOf('z/', 'z0'),
+  keysOf('z/a', 'z/b'),
+  keysOf('z/b', 'z/c'),
+  keysOf('z/b\0', 'z/d'),
+  keysOf('z/b/', 'z/b0'),
+  keysOf('z/c', '\0'),
+  keysOf('z/a'),
+  keysOf('z/b'),
+  keysOf('z/d'),
+];
 
-/** Grants and revokes users' permissions throughout the run. */
+const { Read, Write, Readwrite } = PermissionType;
+
+/** Changes users, roles and permissions throughout the run, and switches authentication on and off. */
 export class AccessAdministrator extends Client {
-  readonly #rights: AccessRights;
   readonly #users: readonly string[];
+  readonly #requests: RandomRequests;
 
-  constructor(
-    cluster: SimulatedCluster,
-    observed: Observed,
-    name: string,
-    rights: AccessRights,
-    users: readonly string[],
-  ) {
+  constructor(cluster: SimulatedCluster, observed: Observed, name: string, users: readonly string[]) {
     super(cluster, observed, name);
-    this.#rights = rights;
     this.#users = users;
+    this.#requests = new RandomRequests(name, this.random, cluster);
   }
 
   protected async work(): Promise<void> {
-    for (const name of [root, ...this.#users]) {
-      const hashedPassword = Buffer.from(`hash of ${name}`).toString('base64');
-      await this.#change('authUserAdd', AuthUserAddRequest, { name, hashedPassword });
-      if (name !== root) await this.#change('authRoleAdd', AuthRoleAddRequest, { name });
-      await this.#change('authUserGrantRole', AuthUserGrantRoleRequest, { user: name, role: name });
-    }
-    await this.#change('authEnable', AuthEnableRequest, {});
     while (!this.isStopping) {
-      for (const user of this.#users) {
-        if (this.isStopping) return;
-        await this.#toggle(user);
-        await this.sleep(this.random.below(4_000));
-      }
+      const setUp = this.random.oneIn(8) ? undefined : this.#setUp();
+      await (setUp ?? this.#change()).catch(() => {});
+      await this.sleep(1 + this.random.below(setUp ? 30 : this.observed.isRush ? 400 : 3_000));
+      if (this.random.oneIn(10)) this.changeEndpoint();
     }
   }
 
-  /** Revokes access by removing either the permission, or the role that contains it. */
-  async #toggle(user: string): Promise<void> {
-    const key = utf8(keyOf(user));
-    const isGranted = this.#rights.of(user).isGranted === true;
-    this.#rights.changing(user);
-    const perm = { permType: PermissionType.Readwrite, key, rangeEnd: utf8('') };
-    let revision: number | undefined;
-    if (!isGranted) {
-      await this.#change('authRoleGrantPermission', AuthRoleGrantPermissionRequest, { name: user, perm });
-      revision = await this.#change('authUserGrantRole', AuthUserGrantRoleRequest, { user, role: user });
-    } else if (this.random.below(2) === 0) {
-      revision = await this.#change('authRoleRevokePermission', AuthRoleRevokePermissionRequest, { role: user, key });
-    } else {
-      revision = await this.#change('authUserRevokeRole', AuthUserRevokeRoleRequest, { name: user, role: user });
-    }
-    if (revision === undefined) return;
-    this.tell(() => `${isGranted ? 'takes the right of' : 'gives a right to'} ${user} at revision ${revision}`);
-    this.#rights.changed(user, !isGranted, revision);
+  /** Adds something that is missing for users to get work done. */
+  #setUp(): Promise<unknown> | undefined {
+    const { isEnabled, users, roles } = this.cluster.model.latest.auth;
+    const user = ['root', ...this.#users].find((name) => !users.has(name));
+    if (user) return this.#addUser(user);
+    if (!users.get('root')?.roles.includes('root')) return this.call('UserGrantRole', { user: 'root', role: 'root' });
+    const role = roleNames.find((name) => !roles.has(name));
+    if (role) return this.call('RoleAdd', { name: role });
+    if (this.random.oneIn(2)) return undefined;
+    const bare = roleNames.find((name) => (roles.get(name)?.length ?? 0) < 2);
+    if (bare) return this.#grant(bare);
+    const idle = this.#users.find((name) => users.get(name)?.roles.length === 0);
+    if (idle) return this.call('UserGrantRole', { user: idle, role: this.#requests.pick(roleNames) });
+    return isEnabled ? undefined : this.call('AuthEnable', {});
   }
 
-  /** Retries until the change is made. Returns its revision, or undefined if the run ended first. */
-  async #change<K extends AuthRequestKind>(
-    kind: K,
-    codec: { create(fields: object): LoggedRequests[K]; encode(request: LoggedRequests[K]): Uint8Array },
-    fields: object,
-  ): Promise<number | undefined> {
-    const request = codec.create(fields);
-    const ask = (member: Member) => member.propose(kind, request, codec.encode(request), asRoot(member));
-    let revision = 0;
-    while (!this.isStopping) {
-      try {
-        ({ revision } = await this.ask(ask));
-        return revision;
-      } catch (error) {
-        // It is unknown when the earlier attempt took effect, so no write can be shown to have come after it.
-        if (made.has((error as { code?: string }).code ?? '')) return Number.POSITIVE_INFINITY;
-        this.tell(() => `${kind} fails: ${String(error)}`);
-        await this.sleep(echoMs);
-      }
-    }
-    return undefined;
+  #addUser(name: string): Promise<unknown> {
+    const options = { noPassword: this.random.oneIn(20) };
+    return this.call(
+      'UserAdd',
+      options.noPassword ? { name, options } : { name, password: this.#requests.pick(passwords) },
+    );
+  }
+
+  #grant(name: string): Promise<unknown> {
+    const perm = { ...this.#requests.pick(ranges), permType: this.#requests.pick([Read, Write, Readwrite, Readwrite]) };
+    return this.call('RoleGrantPermission', { name, perm });
+  }
+
+  #change(): Promise<unknown> {
+    const { random } = this;
+    const pick = <T>(choices: readonly T[]) => this.#requests.pick(choices);
+    const [name, role] = [random.oneIn(10) ? 'root' : pick(this.#users), random.oneIn(10) ? 'root' : pick(roleNames)];
+    const { users, roles } = this.cluster.model.latest.auth;
+    const { key, rangeEnd } = pick([...(roles.get(role) ?? []), pick(ranges)]);
+    const often = [
+      () => this.#grant(role),
+      () => this.call('RoleRevokePermission', { role, key, rangeEnd }),
+      () => this.call('UserGrantRole', { user: name, role }),
+      () => this.call('UserRevokeRole', { name, role: pick([...(users.get(name)?.roles ?? []), role]) }),
+    ];
+    const sometimes = [
+      () => this.call('RoleDelete', { role }),
+      () => this.call('UserDelete', { name }),
+      () => this.call('UserChangePassword', { name, password: pick(passwords) }),
+    ];
+    const seldom = [
+      () => this.call('RoleAdd', { name: role }),
+      () => this.#addUser(name),
+      () => this.call(pick(['AuthDisable', 'AuthEnable'] as const), {}),
+      () => this.call(pick(['UserList', 'RoleList', 'AuthStatus'] as const), {}),
+    ];
+    return pick(pick([often, often, often, sometimes, sometimes, seldom]))();
   }
 }

@@ -1,7 +1,4 @@
-import { PutRequest } from '@quorate/protocol';
-import { Violation } from '../checks/violation.ts';
 import type { SimulatedMember } from '../cluster/simulated-member.ts';
-import { asRoot } from './as-root.ts';
 import { Client } from './client.ts';
 
 const putsMax = 40;
@@ -46,30 +43,14 @@ export class BurstClient extends Client {
   }
 
   async #burst(machine: SimulatedMember, count: number): Promise<void> {
-    const { history, settings } = this.cluster;
+    const { settings } = this.cluster;
     const values = Array.from({ length: count }, () => {
       const bytes = this.#bytes < bytesMax ? this.random.below(settings.valueBytesMax) : 0;
       this.#bytes += bytes;
       return `${this.name}#${++this.#written}`.padEnd(bytes, '.');
     });
-    const keyOf = (at: number) => `burst/${at}`;
     this.changeEndpoint(machine);
-    const results = await this.ask((member) =>
-      Promise.allSettled(
-        values.map((value, at) => {
-          const put = PutRequest.create({ key: Buffer.from(keyOf(at)), value: Buffer.from(value) });
-          return member.propose('put', put, PutRequest.encode(put), asRoot(member));
-        }),
-      ),
-    ).catch(() => []);
-    for (const [at, result] of results.entries()) {
-      if (result.status === 'rejected') continue;
-      const { revision } = result.value;
-      const change = history.keyAt(keyOf(at), revision);
-      if (change?.modRevision !== revision || change.value !== values[at]) {
-        throw new Violation('no write is lost', `${this.name} was told that it wrote ${keyOf(at)} at ${revision}`);
-      }
-      this.observed.told(revision);
-    }
+    const putOf = (value: string, at: number) => ({ key: Buffer.from(`burst/${at}`), value: Buffer.from(value) });
+    await Promise.allSettled(values.map((value, at) => this.call('Put', putOf(value, at))));
   }
 }

@@ -1,15 +1,20 @@
 import type { Member } from '@quorate/member';
+import type { MessageCodec } from '@quorate/protocol';
 import type { SeededRandom } from '@quorate/simulated-ports';
+import type { Credentials } from '../cluster/simulated-call.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import { ConnectionLost, type SimulatedMember } from '../cluster/simulated-member.ts';
+import { api, type Exchange, type MethodName, type RequestOf, type ResponseOf } from '../model/api.ts';
+import { show } from '../model/compare-response.ts';
+import { textOf } from '../model/key-model.ts';
+import { exchange } from './exchange.ts';
 import type { Observed } from './observed.ts';
 
 /** How long a client waits for an answer, in milliseconds of true time. */
 const answerMsMax = 9_000;
 
-/** After so many events of a run, clients slow down. Many short runs find more than a few long ones. */
-const briskEvents = 15_000;
-const slowThinkMsMax = 1_500;
+/** Outside the rush, clients pause for up to so many milliseconds. */
+const calmThinkMsMax = 1_000;
 
 /** Errors from applying a request, or from refusing it before it was proposed. In both cases it had no effect. */
 const refusals: ReadonlySet<string> = new Set(['StoreError', 'LeaseError', 'AuthError']);
@@ -83,9 +88,40 @@ export abstract class Client {
 
   /** Pauses between two requests. */
   protected think(): Promise<void> {
-    const { settings, events } = this.cluster;
-    const pace = Math.max(1, (events / briskEvents) ** 2);
-    return this.sleep(1 + this.random.below(Math.floor(Math.min(pace * settings.thinkMsMax, slowThinkMsMax))));
+    const { thinkMsMax } = this.cluster.settings;
+    return this.sleep(1 + this.random.below(this.observed.isRush ? thinkMsMax : Math.max(thinkMsMax, calmThinkMsMax)));
+  }
+
+  protected get credentials(): Credentials {
+    return { commonName: 'root' };
+  }
+
+  /** Calls a method of the API at its current member. How the call ends is checked against the model. */
+  protected async call<Name extends MethodName>(
+    name: Name,
+    fields: Partial<RequestOf<Name>>,
+    withinMs?: number,
+  ): Promise<ResponseOf<Name>> {
+    const codec = api[name].request as MessageCodec<object>;
+    const asked = { name, request: codec.decode(codec.encode(codec.create(fields))) } as Exchange;
+    const { cluster, random, credentials, endpoint: machine } = this;
+    this.tell(() => `asks ${machine.name}: ${name} ${show(asked.request)}`);
+    try {
+      const response = await this.ask((member) => {
+        const { life } = machine;
+        if (life?.member !== member) throw new ConnectionLost('not running');
+        return exchange(cluster, { life, member }, asked, { credentials, random, pauseOdds: 4 });
+      }, withinMs);
+      this.tell(() => `is answered: ${name} ${show(response)}`);
+      this.observed.answered();
+      return response as ResponseOf<Name>;
+    } catch (error) {
+      this.tell(() => `fails: ${name} ${String(error)}`);
+      if (asked.name === 'Put' && isRefusal(error) && asked.request.value.length > 0) {
+        this.observed.refused(textOf(asked.request.key), textOf(asked.request.value));
+      }
+      throw error;
+    }
   }
 
   /** The member it currently talks to. */

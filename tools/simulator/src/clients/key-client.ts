@@ -23,15 +23,11 @@ export class KeyClient extends Client {
   async #run(group: string, operation: KeyValueOperation, serializable: boolean): Promise<void> {
     const invoked = this.observed.nextMoment();
     const floor = this.observed.newestRevision;
-    this.tell(
-      () => `asks ${this.endpoint.name}: ${describeOperation(operation)}${serializable ? ' (serializable)' : ''}`,
-    );
     try {
-      const answer = await this.ask((member) => carryOut(member, operation, serializable));
-      this.tell(() => `is answered at revision ${answer.revision}: ${JSON.stringify(answer.response)}`);
+      const answer = await carryOut((name, fields) => this.call(name, fields), operation, serializable);
       checkAnswer(this.cluster.history, { operation, answer, serializable, floor, who: this.name });
       if (serializable) return;
-      this.observed.told(answer.revision);
+      this.observed.heard(answer.revision);
       const returned = this.observed.nextMoment();
       this.observed.operations.push({
         client: this.name,
@@ -43,7 +39,6 @@ export class KeyClient extends Client {
       });
       this.#learn(operation, answer);
     } catch (error) {
-      this.tell(() => `fails: ${String(error)}`);
       if ((error as Error).name === 'Violation') throw error;
       if (isReadOnly(operation) || isRefusal(error)) return;
       this.observed.operations.push({
@@ -98,14 +93,4 @@ export class KeyClient extends Client {
 
 function alone(step: Step): KeyValueOperation {
   return { guards: [], success: [step], failure: [] };
-}
-
-function describeOperation({ guards, success, failure }: KeyValueOperation): string {
-  const steps = (list: readonly Step[]) =>
-    list.map((step) => `${step.kind} ${step.key}${step.kind === 'put' ? `=${step.value}` : ''}`).join(', ');
-  if (guards.length === 0) return steps(success);
-  const condition = guards
-    .map((guard) => ('version' in guard ? `${guard.key}@${guard.version}` : `${guard.key}=${guard.value}`))
-    .join(', ');
-  return `if ${condition} then ${steps(success)} else ${steps(failure)}`;
 }

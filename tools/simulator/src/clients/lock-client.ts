@@ -1,20 +1,10 @@
-import type { Member } from '@quorate/member';
-import {
-  type Compare,
-  CompareResult,
-  CompareTarget,
-  DeleteRangeRequest,
-  PutRequest,
-  TxnRequest,
-} from '@quorate/protocol';
+import { Compare, CompareResult, CompareTarget, DeleteRangeRequest, PutRequest } from '@quorate/protocol';
 import { checkNotDenied, leaseLivesMs } from '../checks/lease-check.ts';
 import type { Holding } from '../checks/lock-check.ts';
-import { asRoot } from './as-root.ts';
 import { Client } from './client.ts';
 import { utf8 } from './key-requests.ts';
-import { grantLease, renewLease, revokeLease } from './lease-requests.ts';
 
-const lockKey = 'lock';
+const key = utf8('lock');
 /** Long enough to survive an election. The minimum TTL of a lease depends on the election timeout. */
 const ttlSeconds = 4;
 
@@ -29,7 +19,7 @@ export class LockClient extends Client {
       const id = (BigInt(this.random.word()) << 16n) | BigInt(++this.#leases);
       const askedMs = this.#nowMs;
       try {
-        await this.ask((member) => grantLease(member, id, ttlSeconds));
+        await this.call('LeaseGrant', { id, ttl: ttlSeconds });
       } catch {
         continue;
       }
@@ -41,7 +31,7 @@ export class LockClient extends Client {
     let validUntilMs = this.#validUntil(grantedMs);
     while (!this.isStopping && this.#nowMs < validUntilMs - 500) {
       try {
-        if (await this.ask((member) => tryLock(member, this.name, id))) {
+        if (await this.#tryLock(id)) {
           await this.#hold(id, validUntilMs);
           return;
         }
@@ -75,18 +65,27 @@ export class LockClient extends Client {
     if (this.random.below(3) === 0) return;
     holding.untilMs = Math.min(holding.untilMs, this.#nowMs);
     this.tell(() => 'gives the lock back');
-    try {
-      const release: (member: Member, lease: bigint) => Promise<unknown> =
-        this.random.below(2) === 0 ? unlock : revokeLease;
-      await this.ask((member) => release(member, id));
-    } catch {
-      // The lock is released when its lease expires.
-    }
+    const release = { request: { case: 'requestDeleteRange', value: DeleteRangeRequest.create({ key }) } } as const;
+    const released = this.random.oneIn(2)
+      ? this.call('Txn', { compare: [isOwn(id)], success: [release] })
+      : this.call('LeaseRevoke', { id });
+    // Otherwise the lock is released when its lease expires.
+    await released.catch(() => {});
+  }
+
+  /** Takes the lock if it is free. Also returns true if this lease already holds it. */
+  async #tryLock(lease: bigint): Promise<boolean> {
+    const isFree = Compare.create({ key, target: CompareTarget.Create });
+    const put = {
+      request: { case: 'requestPut', value: PutRequest.create({ key, value: utf8(this.name), lease }) },
+    } as const;
+    if ((await this.call('Txn', { compare: [isFree], success: [put] })).succeeded) return true;
+    return (await this.call('Range', { key })).kvs[0]?.lease === lease;
   }
 
   /** Renews the lease. Returns false if it no longer exists, which must not happen before `validUntilMs`. */
   async #renew(id: bigint, validUntilMs: number): Promise<boolean> {
-    const isRenewed = (await this.ask((member) => renewLease(member, id))) !== undefined;
+    const isRenewed = (await this.call('LeaseKeepAlive', { id })).ttl > 0;
     if (!isRenewed) checkNotDenied(id, validUntilMs, this.#nowMs);
     return isRenewed;
   }
@@ -100,42 +99,11 @@ export class LockClient extends Client {
   }
 }
 
-/** Takes the lock if it is free. Also returns true if this lease already holds it. */
-async function tryLock(member: Member, who: string, lease: bigint): Promise<boolean> {
-  const key = utf8(lockKey);
-  const noRange = new Uint8Array(0);
-  const free = TxnRequest.create({
-    compare: [
-      {
-        result: CompareResult.Equal,
-        target: CompareTarget.Create,
-        key,
-        targetUnion: { case: 'createRevision', value: 0 },
-        rangeEnd: noRange,
-      },
-    ],
-    success: [{ request: { case: 'requestPut', value: PutRequest.create({ key, value: utf8(who), lease }) } }],
-  });
-  if ((await member.propose('txn', free, TxnRequest.encode(free), asRoot(member))).succeeded) return true;
-  const own = TxnRequest.create({ compare: [isOwn(lease)] });
-  await member.linearizableBarrier();
-  return member.state.store.txn(own).succeeded;
-}
-
-/** Releases the lock, unless someone else holds it by the time this request arrives. */
-async function unlock(member: Member, lease: bigint): Promise<void> {
-  const request = TxnRequest.create({
-    compare: [isOwn(lease)],
-    success: [{ request: { case: 'requestDeleteRange', value: DeleteRangeRequest.create({ key: utf8(lockKey) }) } }],
-  });
-  await member.propose('txn', request, TxnRequest.encode(request), asRoot(member));
-}
-
 function isOwn(lease: bigint): Compare {
   return {
     result: CompareResult.Equal,
     target: CompareTarget.Lease,
-    key: utf8(lockKey),
+    key,
     targetUnion: { case: 'lease', value: lease },
     rangeEnd: new Uint8Array(0),
   };

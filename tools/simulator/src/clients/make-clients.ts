@@ -1,24 +1,20 @@
-import { AccessRights } from '../checks/access-rights.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { Settings } from '../run/settings.ts';
 import { AccessAdministrator } from './access-administrator.ts';
-import { AccessClient } from './access-client.ts';
+import { ApiClient } from './api-client.ts';
 import { BurstClient } from './burst-client.ts';
 import type { Client } from './client.ts';
 import { KeyClient } from './key-client.ts';
 import { LeaseClient } from './lease-client.ts';
 import { LockClient } from './lock-client.ts';
 import type { Observed } from './observed.ts';
-import { PastClient } from './past-client.ts';
-import { ReadClient } from './read-client.ts';
-import { TxnClient } from './txn-client.ts';
+import { UserClient } from './user-client.ts';
 import { WatchClient } from './watch-client.ts';
 
 /** A run's clients, by kind. */
 export interface Clients {
   readonly all: readonly Client[];
   readonly watchers: readonly WatchClient[];
-  readonly leases: readonly LeaseClient[];
   readonly lockers: readonly LockClient[];
 }
 
@@ -30,17 +26,16 @@ export function makeClients(cluster: SimulatedCluster, observed: Observed, setti
   const watchers = make(settings.watchers, 'watcher', (name) => new WatchClient(cluster, observed, name));
   const leases = make(settings.leaseHolders, 'lessee', (name) => new LeaseClient(cluster, observed, name));
   const lockers = make(settings.lockers, 'locker', (name) => new LockClient(cluster, observed, name));
-  const past = make(settings.pastReaders, 'past', (name) => new PastClient(cluster, observed, name));
-  const txns = make(settings.txnClients, 'txn', (name) => new TxnClient(cluster, observed, name));
-  const readers = make(settings.readers, 'reader', (name) => new ReadClient(cluster, observed, name));
+  const past = make(settings.pastReaders, 'past', (name) => new ApiClient(cluster, observed, name, 'reader'));
+  const txns = make(settings.txnClients, 'txn', (name) => new ApiClient(cluster, observed, name, 'writer'));
+  const readers = make(settings.readers, 'reader', (name) => new ApiClient(cluster, observed, name, 'linearizable'));
   const bursts = make(settings.burstClients, 'burst', (name) => new BurstClient(cluster, observed, name));
-  const rights = new AccessRights();
-  const users = make(settings.users, 'user', (name) => new AccessClient(cluster, observed, name, rights));
+  const users = make(settings.users, 'user', (name) => new UserClient(cluster, observed, name));
   const names = users.map(({ name }) => name);
   const administrators = make(
     Math.min(1, users.length),
     'admin',
-    (name) => new AccessAdministrator(cluster, observed, name, rights, names),
+    (name) => new AccessAdministrator(cluster, observed, name, names),
   );
   return {
     all: [
@@ -56,7 +51,6 @@ export function makeClients(cluster: SimulatedCluster, observed: Observed, setti
       ...bursts,
     ],
     watchers,
-    leases,
     lockers,
   };
 }

@@ -12,6 +12,8 @@ export interface KeyObservation extends Observation<KeyValueOperation, KeyValueR
  */
 export class Observed {
   readonly operations: KeyObservation[] = [];
+  /** Whether clients work as fast as their settings say. They do while faults occur, and save time otherwise. */
+  isRush = false;
   #time = 0;
   #newestRevision = 1;
   #acknowledged = 0;
@@ -32,9 +34,19 @@ export class Observed {
     return this.#acknowledged;
   }
 
-  /** A client was told of a revision. */
-  told(revision: number): void {
+  /** A client got a response. */
+  answered(): void {
     this.#acknowledged++;
+  }
+
+  /** A client got a response that names a revision. */
+  told(revision: number): void {
+    this.answered();
+    this.heard(revision);
+  }
+
+  /** A client knows of a revision. */
+  heard(revision: number): void {
     this.#newestRevision = Math.max(this.#newestRevision, revision);
   }
 

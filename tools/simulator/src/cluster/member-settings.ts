@@ -18,7 +18,7 @@ export function memberSettings(
     clientUrls: [`http://${machine.name}:2379`],
     peerUrls: [machine.url],
     initialCluster,
-    auth: { tokens: { simpleTtlMs: 300_000 }, passwords: simulatedPasswords, passwordChecksMax: 1 },
+    auth: { tokens: { simpleTtlMs: settings.tokenTtlMs }, passwords: simulatedPasswords, passwordChecksMax: 1 },
     dataDirectory: '/data',
     heartbeatMs: settings.heartbeatMs,
     electionMs: settings.electionMs,

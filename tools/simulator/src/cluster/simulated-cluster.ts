@@ -5,25 +5,31 @@ import {
   type Member,
   type MemberBootstrap,
 } from '@quorate/member';
-import type { InitialCluster, Machine, MemberSettings } from '@quorate/member/internal';
+import type { AppliedEntry, InitialCluster, Machine, MemberSettings } from '@quorate/member/internal';
 import type { LogFields, Logger } from '@quorate/ports';
 import { MessageType } from '@quorate/protocol';
 import { describeMessage } from '@quorate/raft';
 import type { SeededRandom, VirtualClock } from '@quorate/simulated-ports';
 import type { AgreedHistory } from '../checks/agreed-history.ts';
+import { ApplyCheck } from '../checks/apply-check.ts';
 import { DiskCheck } from '../checks/disk-check.ts';
 import { DiskPromises } from '../checks/disk-promises.ts';
 import { watchedLogger } from '../checks/flood-check.ts';
+import { LeaseTimes } from '../checks/lease-times.ts';
 import { OnceCheck } from '../checks/once-check.ts';
+import { RaftRules } from '../checks/raft-rules.ts';
 import type { RaftSafety } from '../checks/raft-safety.ts';
 import { SnapshotCheck } from '../checks/snapshot-check.ts';
+import { TokenTimes } from '../checks/token-times.ts';
 import type { Violations } from '../checks/violation.ts';
+import { StateModel } from '../model/state-model.ts';
 import type { Settings } from '../run/settings.ts';
 import type { Trace } from '../trace/trace.ts';
 import { Backups } from './backups.ts';
 import type { Life } from './member-life.ts';
 import { memberSettings } from './member-settings.ts';
 import { Repairs } from './repairs.ts';
+import { SimulatedCall } from './simulated-call.ts';
 import { simulatedMachine } from './simulated-machine.ts';
 import { type MachineHost, type MemberProcess, SimulatedMember } from './simulated-member.ts';
 import { SimulatedNetwork } from './simulated-network.ts';
@@ -66,6 +72,13 @@ export class SimulatedCluster implements MachineHost {
   readonly safety: RaftSafety;
   readonly promises: DiskPromises;
   readonly disks: DiskCheck;
+  readonly model = new StateModel();
+  readonly rules: RaftRules;
+  readonly applies: ApplyCheck;
+  readonly leaseTimes: LeaseTimes;
+  readonly tokenTimes: TokenTimes;
+  /** The first response to HashKV for each revision and compaction. */
+  readonly hashes: Map<string, number> = new Map();
   /** Whether so many members may have bad data that the cluster may need an operator. */
   mayStop = false;
   /** Whether the key of `spoilRecord` was written. */
@@ -91,6 +104,10 @@ export class SimulatedCluster implements MachineHost {
     this.history = parts.history;
     this.safety = parts.safety;
     this.promises = new DiskPromises(parts.safety);
+    this.rules = new RaftRules(this);
+    this.applies = new ApplyCheck(this.model, parts.history, parts.random.fork('applies'));
+    this.leaseTimes = new LeaseTimes(parts.clock, this.model, parts.settings);
+    this.tokenTimes = new TokenTimes(parts.settings);
     this.disks = new DiskCheck(this);
     this.#once = new OnceCheck(parts.violations);
     this.backups = parts.settings.backups > 0 ? new Backups(parts.clock, parts.random.fork('backups')) : undefined;
@@ -98,6 +115,7 @@ export class SimulatedCluster implements MachineHost {
     this.#snapshots = new SnapshotCheck(parts.clock, parts.violations, parts.settings.catchUpEntries);
     this.network = new SimulatedNetwork(parts.clock, parts.random.fork('network'), (message, fate) => {
       this.safety.see(message);
+      this.rules.sent(message);
       this.promises.see(message);
       this.#snapshots.see(message);
       if (message.type === MessageType.MsgSnap && fate === 'sent') {
@@ -106,6 +124,7 @@ export class SimulatedCluster implements MachineHost {
       }
       this.trace.tell('network', () => `${fate} ${describeMessage(message)}`);
     });
+    this.network.onArrival = (message) => this.rules.arrived(message);
     const founders = Array.from({ length: parts.settings.members }, () => this.newMember());
     const members = founders.map(({ id, url }) => clusterMember({ id, peerUrls: [url] }));
     for (const machine of founders)
@@ -180,6 +199,8 @@ export class SimulatedCluster implements MachineHost {
     store.onRestore(() => {
       next = store.revision + 1;
       machine.snapshotsInstalled++;
+      this.applies.restored(member);
+      this.tokenTimes.restored(life);
       this.#snapshots.installed(machine.id, consistentIndex.index);
       this.trace.tell(name, () => `replaces its database with a leader's, at revision ${store.revision}`);
     });
@@ -189,6 +210,7 @@ export class SimulatedCluster implements MachineHost {
       next = revision + 1;
       this.history.applied(name, revision, changes, consistentIndex, this.clock.monotonicMs());
     });
+    this.violations.guard(() => this.applies.compare(`${name}, which starts,`, member.state));
     this.backups?.opened(member, () => this.history.lastRevision);
     this.trace.tell(name, () => `runs at revision ${store.revision}, ${watchHub.counts.streams} streams`);
   }
@@ -234,13 +256,14 @@ export class SimulatedCluster implements MachineHost {
       onOpening: (options) => {
         if (!process.life.clock.isDead) machine.options = options;
       },
-      onApplied: (kind) => {
+      onApplied: (kind, applied) => {
         const { life } = process;
         if (machine.isOld && announcedEntryKinds.includes(kind)) {
           this.violations.add('members get only entries that they can apply', `${machine.name} gets ${kind}`);
         }
         const member = life.member ?? life.stopping;
         if (member) this.history.requestApplied(kind, member.state.store.revision);
+        if (member && !life.clock.isDead) this.violations.guard(() => this.#applied(machine, life, member, applied));
         if (member && !life.clock.isDead) this.#once.applied(member, kind);
         if (member && !life.clock.isDead) this.backups?.applied(member);
       },
@@ -251,7 +274,18 @@ export class SimulatedCluster implements MachineHost {
           () => `follows m${leaderId}${isLeader ? ', itself' : ''} in term ${life.member?.term}`,
         );
         if (isLeader && life.member) this.safety.leads(machine.id, life.member.term);
+        const member = life.member ?? life.stopping;
+        if (isLeader && member && !life.clock.isDead) this.rules.elected(member);
       },
     };
+  }
+
+  #applied({ name }: SimulatedMember, life: Life, member: Member, applied: AppliedEntry): void {
+    const isNew = applied.entry.index > this.model.latest.index;
+    this.rules.applied(member, applied.entry);
+    const step = this.applies.applied(name, member, applied);
+    if (applied.call instanceof SimulatedCall) applied.call.step = step;
+    if (step.asked?.kind === 'authenticate') this.tokenTimes.learned(life, step.index, this.clock.monotonicMs());
+    if (isNew) this.leaseTimes.applied(step);
   }
 }

@@ -292,7 +292,8 @@ export class SimulatedMember {
     if (end.kind === 'removed') {
       this.isGone = true;
       if (!this.isLeaving) this.#cluster.violations.add('a member goes on', `${this.name} ends, but nobody removed it`);
-    } else if (!life.hadDiskFault && !this.isDamaged) this.#cluster.violations.addError('a member goes on', end.error);
+    } else if (this.hasOlderLog && String(end.error).includes('remove this member')) this.isGone = true;
+    else if (!life.hadDiskFault && !this.isDamaged) this.#cluster.violations.addError('a member goes on', end.error);
   }
 
   #endProcess(life: Life): void {

@@ -37,6 +37,10 @@ export class SimulatedNetwork {
   streamDelayMs: (message: RaftMessage) => number | undefined = () => 0;
   /** Returns a message that arrives in the same turn as this one. */
   pipelined: ((message: RaftMessage) => RaftMessage | undefined) | undefined;
+  /** After how many milliseconds a message arrives once more; undefined for never. */
+  echoMs: ((message: RaftMessage) => number | undefined) | undefined;
+  /** Sees every message just before its receiver. */
+  onArrival: (message: RaftMessage) => void = () => {};
   /** Replaces the weather for forwarded proposals. */
   proposalWeather: Weather | undefined;
   /** Called once, when a member has started to receive a snapshot. */
@@ -127,7 +131,8 @@ export class SimulatedNetwork {
     if (times.length === 0) return;
     const bytes = RaftMessage.encode(message);
     const leastMs = this.distanceMs + (streamMs ?? 0);
-    for (const delayMs of times) {
+    const echoMs = isProposal ? undefined : this.echoMs?.(message);
+    for (const delayMs of echoMs === undefined ? times : [...times, echoMs]) {
       this.#clock.setTimer(leastMs + delayMs, () => {
         this.#arrive(from, to, bytes);
         if (message.type === MessageType.MsgApp) this.#pipeline(from, message);
@@ -208,8 +213,10 @@ export class SimulatedNetwork {
     receiver?.clock.run(() => {
       this.#delivered++;
       receiver.onSender?.(from.id);
+      const message = RaftMessage.decode(bytes);
+      this.onArrival(message);
       if (receiver.handler.isRemoved(from.id)) this.#tellRemoved(from, to);
-      else receiver.handler.receive(RaftMessage.decode(bytes));
+      else receiver.handler.receive(message);
     });
   }
 

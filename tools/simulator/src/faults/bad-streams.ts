@@ -36,3 +36,14 @@ export function pipelineAppends({ network, safety }: SimulatedCluster, random: S
     network.pipelined = undefined;
   };
 }
+
+/** Repeats messages much later, above all those of elections, which are few. Returns a function that ends this. */
+export function echoMessages({ network, settings }: SimulatedCluster, random: SeededRandom): () => void {
+  network.echoMs = ({ type, reject }) => {
+    const isCommon = !reject && [MsgApp, MsgAppResp, MsgHeartbeat, MsgHeartbeatResp].some((common) => common === type);
+    return random.oneIn(isCommon ? 20 : 2) ? random.below(settings.electionMs * (random.oneIn(2) ? 1 : 8)) : undefined;
+  };
+  return () => {
+    network.echoMs = undefined;
+  };
+}

@@ -8,10 +8,11 @@ import { between, fairWeather, type Weather } from '../cluster/link-weather.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { SimulatedMember } from '../cluster/simulated-member.ts';
 import { BadDisks } from './bad-disks.ts';
-import { pipelineAppends, spoilStreams } from './bad-streams.ts';
+import { echoMessages, pipelineAppends, spoilStreams } from './bad-streams.ts';
 import { keepBareQuorum } from './bare-quorum.ts';
 import { describeFault, type FaultKind, type PlannedFault } from './fault-plan.ts';
 import { mayLoseData } from './may-lose-data.ts';
+import { disarmAlarms, overlapChanges, raiseAlarms } from './odd-requests.ts';
 import { OldMembers } from './old-member.ts';
 import type { Operator } from './operator.ts';
 import { Stalls } from './stalls.ts';
@@ -46,6 +47,7 @@ export class FaultInjector {
   /** Faults that wait for a mark. */
   readonly #armed: PlannedFault[] = [];
   #stalls: Stalls | undefined;
+  #openAlarms = 0;
   #isHealed = false;
 
   constructor(cluster: SimulatedCluster, operator: Operator) {
@@ -87,6 +89,10 @@ export class FaultInjector {
     this.#leaders.look();
     this.#hungLogs.look();
     checkNoFalseAlarm(this.#cluster);
+    const { leader, rules, leaseTimes, violations } = this.#cluster;
+    rules.look(superviseMs);
+    violations.guard(() => leaseTimes.look(leader?.member?.term === rules.latestTerm ? leader.member : undefined));
+    if (this.#openAlarms === 0) disarmAlarms(this.#cluster);
     for (const member of this.#cluster.members) if (this.#cluster.wasTold(member)) member.start();
     this.#replaceLost();
     this.#operator.endFutileWaits();
@@ -170,11 +176,22 @@ export class FaultInjector {
         return () => machine.resume();
       case 'isolate':
         return this.#cut([machine], () => true);
-      case 'split':
+      case 'split': {
+        const machines = this.#cluster.members.filter(({ isGone }) => !isGone);
+        const size = random.oneIn(2) ? machines.length >> 1 : random.below(machines.length);
         return this.#cut(
-          this.#cluster.members.filter(() => random.below(2) === 0),
+          Array.from({ length: size }, () => machines.splice(random.below(machines.length), 1)).flat(),
           () => true,
         );
+      }
+      case 'echoes':
+        return echoMessages(this.#cluster, random);
+      case 'overlapping-changes':
+        return overlapChanges(this.#cluster, random);
+      case 'alarms':
+        raiseAlarms(this.#cluster, random);
+        this.#openAlarms++;
+        return () => void this.#openAlarms--;
       case 'one-way': {
         const isInward = random.below(2) === 0;
         return this.#cut([machine], (direction) => (direction === 'in') === isInward);

@@ -23,9 +23,12 @@ export const faultKinds = [
   'far-apart',
   /** Leaders send further entries without waiting for a response. Raft allows that, and ours rarely does it. */
   'eager-leaders',
+  /** Some messages arrive once more, up to several election timeouts late. */
+  'echoes',
   /** Nothing of the process runs for a while, then everything that has become due at once. */
   'pause',
   'isolate',
+  /** Often into halves. */
   'split',
   /** Some directions of the network carry nothing. */
   'one-way',
@@ -42,6 +45,10 @@ export const faultKinds = [
   /** One member has a wrong record in an intact page. */
   'wrong-record',
   'replace-member',
+  /** Several members are asked for changes of the members at the same time. */
+  'overlapping-changes',
+  /** An operator raises alarms for a while. */
+  'alarms',
   'move-leader',
   'compact',
   'defragment',
@@ -111,6 +118,7 @@ const lasting: ReadonlySet<FaultKind> = new Set([
   'bad-streams',
   'far-apart',
   'eager-leaders',
+  'echoes',
 ]);
 
 /** How long the cluster gets to start before the first fault, in most runs. */
@@ -129,6 +137,7 @@ const weights: Partial<Record<FaultKind, number>> = {
   'add-learner': 6,
   'fill-space': 4,
   'failing-read': 4,
+  alarms: 4,
   backlog: 2,
   'old-member': 6,
   'damaged-pages': 15,
@@ -140,7 +149,7 @@ const weights: Partial<Record<FaultKind, number>> = {
  */
 export function planFaults(
   random: SeededRandom,
-  { faultsMs: durationMs, repairs, wreck, extremePercent }: Settings,
+  { faultsMs: durationMs, repairs, wreck, extremePercent, busy }: Settings,
   only: readonly FaultKind[] | undefined = undefined,
 ): PlannedFault[] {
   if (durationMs === 0) return [];
@@ -154,6 +163,8 @@ export function planFaults(
     if (lasting.has(kind)) return random.below(100) < extremePercent;
     // Only a leader that is cut off gets a tail that is replaced.
     if (kind === 'isolate') return !random.oneIn(3);
+    // These take long, or leave a cluster that serves few clients.
+    if (busy > 0 && /^(backlog|damaged-files|older-log|wrong-record|fill-space)$/.test(kind)) return false;
     if (kind === 'damaged-pages') return repairs > 0;
     return (kind === 'damaged-files' && wreck > 0) || random.oneIn(odds);
   };
@@ -164,11 +175,12 @@ export function planFaults(
   const marks = triggers.filter(() => random.oneIn(3));
   const fromMs = random.oneIn(8) ? 0 : firstMs;
   // Many faults meet each other, and few let the cluster make progress. Something specific is caused often.
-  const count = drawn.length === 0 ? 0 : only ? 20 + random.below(25) : 3 + random.below(random.oneIn(2) ? 6 : 27);
+  const count =
+    drawn.length === 0 ? 0 : only ? 20 + random.below(25) : 3 + random.below(random.oneIn(2) || busy > 0 ? 6 : 20);
   const faults: Omit<PlannedFault, 'number'>[] = Array.from({ length: count }, () => {
     const kind = drawn[random.below(drawn.length)] as FaultKind;
     // Pauses are most interesting when they outlast leases and elections.
-    const isLong = random.oneIn(kind === 'pause' || kind === 'hung-disk' ? 2 : 5);
+    const isLong = !(busy > 0 && random.oneIn(2)) && random.oneIn(kind === 'pause' || kind === 'hung-disk' ? 2 : 5);
     const lastsMs = isLong ? 3_000 + random.below(12_000) : 50 + random.below(3_000);
     const atMs = fromMs + random.below(Math.max(1, durationMs - fromMs));
     const after = marks.length > 0 && random.oneIn(2) ? marks[random.below(marks.length)] : undefined;

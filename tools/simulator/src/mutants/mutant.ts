@@ -26,6 +26,8 @@ export interface Scenario {
  * into the same time.
  */
 export const fewClients = {
+  busy: 0,
+  recoveryOdds: 4,
   members: 3,
   extremePercent: 0,
   faultsMs: 12_000,
@@ -39,6 +41,8 @@ export const fewClients = {
   txnClients: 0,
   burstClients: 0,
   users: 0,
+  knobPercent: 0,
+  outage: 0,
   diskLosses: 0,
   drills: 0,
   recoveryDrill: 0,

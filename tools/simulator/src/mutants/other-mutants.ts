@@ -63,7 +63,7 @@ export const otherMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'packages/lease/src/lessor/lessor.ts',
-        find: 'lease.deadlineMs = nowMs + lease.remainingTtl * 1000 + extendMs;',
+        find: 'lease.deadlineMs = nowMs + (isExact ? lease.remainingTtl : lease.ttl) * 1000 + extendMs;',
         replace: 'lease.deadlineMs = nowMs;',
       },
     ],

@@ -1,17 +1,19 @@
 import { Database } from '@quorate/bbolt';
-import type { Member } from '@quorate/member';
 import { encodeMembers } from '@quorate/member';
 import { isCompacting } from '@quorate/mvcc-store';
+import { LeaseRevokeRequest } from '@quorate/protocol';
 import { SimulatedDisk, type VirtualClock } from '@quorate/simulated-ports';
 import type { Workload } from '../bridge/workload.ts';
 import type { AgreedHistory } from '../checks/agreed-history.ts';
 import { isDifferenceUnknown } from '../checks/alarm-check.ts';
 import { Violation, type Violations } from '../checks/violation.ts';
+import { asRoot } from '../clients/as-root.ts';
 import type { Clients } from '../clients/make-clients.ts';
 import type { Observed } from '../clients/observed.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import { hasRoomEverywhere, isAlarmRaised } from '../faults/fill-space.ts';
 import type { Operator } from '../faults/operator.ts';
+import { checkOutage, dispensableOf } from './check-outage.ts';
 import { passTime } from './pass-time.ts';
 
 /** How long the cluster may take to recover once all faults have ended, in simulated milliseconds. */
@@ -24,7 +26,7 @@ const leasesEndMsMax = 30_000;
 /** How long a cluster with too many damaged members is watched while it repairs what it can, in milliseconds. */
 const wreckMs = 25_000;
 /** How long compactions and database commits may take to finish, in milliseconds. */
-const settleMs = 3_000;
+const settleMs = 1_500;
 
 /** Time for the rest of one pass of the scrub and all of the next, in milliseconds: with `repairs`, and by default. */
 const scrubMsMax = { fast: 5_000, usual: 30_000 };
@@ -54,16 +56,20 @@ export async function checkHealed(run: HealedRun): Promise<boolean> {
     if (!isKnown()) run.violations.add('members find out that they differ', describeMembers(run));
     return false;
   }
+  const minority = cluster.settings.outage > 0 && !run.operator.isBusy ? dispensableOf(cluster) : [];
+  if (minority.length > 0)
+    await checkOutage(cluster, minority, (promise, holds) => until(run, promise, recoveryMsMax, holds));
   await until(run, 'live again', recoveryMsMax, () => cluster.leader !== undefined && allRun(run));
   await checkRepaired(run);
   // Clients continue for a while on the healed cluster, and must be served.
   const before = run.observed.acknowledged;
-  await until(run, 'clients are served again', recoveryMsMax, () => run.observed.acknowledged >= before + 20);
+  await until(run, 'clients are served again', recoveryMsMax, () => run.observed.acknowledged >= before + 10);
   if (run.workload) await finishWorkload(run, run.workload);
   for (const client of clients.all) if (!clients.watchers.some((watcher) => watcher === client)) client.stop();
   await until(run, 'every request ends', recoveryMsMax, () =>
     clients.all.every((client) => client.isIdle || clients.watchers.some((watcher) => watcher === client)),
   );
+  revokeLongLeases(run);
   const leasesLastMsMax = 1_250 * cluster.settings.leaseTtlSecondsMax;
   await until(run, 'every lease ends', leasesLastMsMax + leasesEndMsMax, () =>
     cluster.running.every(({ member }) => member?.state.lessor.count === 0),
@@ -84,7 +90,9 @@ export async function checkHealed(run: HealedRun): Promise<boolean> {
     cluster.running.every(({ member }) => !member?.databaseNotes.copy),
   );
   if (!run.violations.first) await checkHashes(run);
-  checkUsers(run);
+  for (const { name, member } of run.violations.first ? [] : cluster.running) {
+    if (member) cluster.applies.compare(name, member.state);
+  }
   return true;
 }
 
@@ -96,6 +104,18 @@ async function finishWorkload(run: HealedRun, workload: Workload): Promise<void>
     .catch((error) => run.violations.addError('the workload finishes', error))
     .then(() => (isFinished = true));
   await until(run, 'the workload finishes', 5 * recoveryMsMax, () => isFinished);
+}
+
+/** Waiting for leases takes much of a run's time, and `LeaseTimes` has checked the deadlines of these. */
+function revokeLongLeases({ cluster: { leader, model, leaseTimes } }: HealedRun): void {
+  for (const id of model.latest.leases.keys()) {
+    if ((leader?.member?.state.lessor.lookup(id)?.remainingTtl ?? 0) < 2) continue;
+    const request = LeaseRevokeRequest.create({ id });
+    leaseTimes.revoking(id);
+    leader
+      ?.call((member) => member.propose('leaseRevoke', request, LeaseRevokeRequest.encode(request), asRoot(member)))
+      .catch(() => {});
+  }
 }
 
 /** Checks that all damage to databases is found and repaired, and that no member is lost over it. */
@@ -232,7 +252,7 @@ async function checkHashes({ clock, cluster, history, violations }: HealedRun): 
     },
     (error) => violations.addError('HashKV', error),
   );
-  await passTime(clock, 1000, violations);
+  for (let ms = 0; ms < 1000 && !results; ms += 100) await passTime(clock, 100, violations);
   if (violations.first) return;
   if (!results) throw new Violation('HashKV', 'not answered within a second');
   const texts = results.map(
@@ -242,21 +262,4 @@ async function checkHashes({ clock, cluster, history, violations }: HealedRun): 
     results.map(({ result }) => `${result?.hash} ${result?.hashRevision} ${result?.compactRevision}`),
   );
   if (distinct.size !== 1) throw new Violation('equal hashes', `${texts.join(', ')}; newest ${history.lastRevision}`);
-}
-
-/** Checks that users, roles and the auth revision are the same everywhere. HashKV does not cover them. */
-function checkUsers({ cluster, violations }: HealedRun): void {
-  if (violations.first) return;
-  const known = cluster.running.flatMap(({ member }) => (member ? [usersOf(member)] : []));
-  if (new Set(known).size > 1) throw new Violation('equal users and roles', known.join('\nand '));
-}
-
-function usersOf({ state: { backend } }: Member): string {
-  const records: string[] = [];
-  for (const bucket of ['auth', 'authUsers', 'authRoles'] as const) {
-    backend.bucket(bucket).forEach((key, value = new Uint8Array(0)) => {
-      records.push(`${Buffer.from(key)}: ${Buffer.from(value).toString('hex')}`);
-    });
-  }
-  return records.join(', ');
 }

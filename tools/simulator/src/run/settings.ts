@@ -23,6 +23,11 @@ export const workloadNames = ['default', 'sdk', 'proxy'] as const;
 export interface Settings {
   /** The programs that use the cluster; see `loadWorkload`. */
   readonly workload: (typeof workloadNames)[number];
+  /**
+   * 1 for a short run with many calls, in which disks cost little. Other runs spend their time on disks, snapshots and
+   * recovery. It only changes how the other settings are drawn.
+   */
+  readonly busy: number;
   readonly members: number;
   /**
    * The chance of each extreme setting and lasting fault. Some runs thus have nearly all of them, which independent
@@ -55,6 +60,18 @@ export interface Settings {
   readonly pastReaders: number;
   readonly txnClients: number;
   readonly burstClients: number;
+  /** How fast each of `readers`, `pastReaders`, `txnClients` and `users` makes calls while faults occur. */
+  readonly callsPerSecond: number;
+  /** How many keys these share. */
+  readonly keysMax: number;
+  /** They compact once in so many times that they could. */
+  readonly compactionOdds: number;
+  /** The chance of each `knob` of the product to be far below its value in production. */
+  readonly knobPercent: number;
+  /** How long a token lasts after its last use. */
+  readonly tokenTtlMs: number;
+  /** 1 if a minority stays down for a while after all other faults have ended. */
+  readonly outage: number;
   /** The largest value in a burst, in bytes. */
   readonly valueBytesMax: number;
   /** A copy of a disk is recovered in one of so many new situations; see `DiskCheck`. */
@@ -109,15 +126,16 @@ function pick<T>(random: SeededRandom, choices: readonly [T, ...T[]]): T {
   return choices[random.below(choices.length)] ?? choices[0];
 }
 
-export function settingsOf(random: SeededRandom): Settings {
+export function settingsOf(random: SeededRandom, busy: number = random.fork('busy').below(5) < 3 ? 1 : 0): Settings {
   const extremePercent = pick(random, [10, 10, 40, 90, 90]);
   const extremeOr = (extreme: number, choices: readonly [number, ...number[]]) =>
     random.below(100) < extremePercent ? extreme : pick(random, choices);
   return {
     workload: 'default',
+    busy,
     extremePercent,
     members: pick(random, [1, 2, 3, 3, 3, 3, 3, 3, 4, 5, 5]),
-    faultsMs: 10_000 + random.below(20_000),
+    faultsMs: 8_000 + random.below(14_000),
     heartbeatMs: 100,
     electionMs: pick(random, [500, 1000, 1000]),
     preVote: random.below(4) !== 0,
@@ -132,21 +150,27 @@ export function settingsOf(random: SeededRandom): Settings {
     batchOperationsMax: pick(random, [1, 20, 10_000, 10_000, 10_000]),
     compactionBatchMax: extremeOr(1, [5, 50, 1000]),
     quotaBytes: 3 * 2 ** 20,
-    keyClients: 1 + random.below(4),
+    keyClients: 1 + random.below(2),
     watchers: random.below(3),
     leaseHolders: random.below(3),
-    lockers: pick(random, [0, 0, 2, 3]),
-    readers: pick(random, [0, 0, 1, 2]),
+    lockers: pick(random, [0, 0, 0, 2]),
+    readers: random.below(2),
     pastReaders: random.below(2),
-    txnClients: random.below(2),
+    txnClients: 1,
+    callsPerSecond: pick(random, [5, 10, 20]),
+    keysMax: pick(random, [8, 24, 60, 200]),
+    compactionOdds: pick(random, [1, 2, 5, 1_000]),
+    knobPercent: pick(random, [0, 30, 60, 90]),
+    tokenTtlMs: pick(random, [1_000, 3_000, 300_000]),
+    outage: random.below(2),
     burstClients: extremeOr(2, [0, 1, 1]),
     valueBytesMax: extremeOr(1500, [1, 300]),
-    recoveryOdds: 4,
-    thinkMsMax: pick(random, [50, 200, 500, 500]),
+    recoveryOdds: 8,
+    thinkMsMax: pick(random, [100, 300, 500, 500]),
     driftMax: pick(random, [0, 0.02, 0.1]),
-    leaseTtlSecondsMax: pick(random, [8, 20, 40]),
-    leaseCheckpointSeconds: pick(random, [1, 3, 300]),
-    users: pick(random, [0, 0, 1, 3]),
+    leaseTtlSecondsMax: pick(random, [4, 8, 20]),
+    leaseCheckpointSeconds: pick(random, [1, 1, 3, 300]),
+    users: pick(random, [0, 0, 1]),
     diskLosses: pick(random, [0, 0, 0, 0, 0, 0, 1, 2, 3]),
     priorities: pick(random.fork('priorities'), [0, 0, 1]),
     drills: random.oneIn(12) ? 1 : 0,
@@ -156,7 +180,31 @@ export function settingsOf(random: SeededRandom): Settings {
     backupDays: 0,
     recoveryDrill: drillOf(random.fork('recovery drill')),
     ...flagsOf(random.fork('flags')),
-    ...(random.below(100) < extremePercent / 2 ? quiet : {}),
+    ...(busy > 0 ? busyOf(random.fork('busy')) : random.below(100) < extremePercent / 2 ? quiet : {}),
+  };
+}
+
+function busyOf(random: SeededRandom): Partial<Settings> {
+  return {
+    members: pick(random, [1, 2, 3, 3, 3, 3, 3, 4]),
+    faultsMs: 8_000 + random.below(6_000),
+    electionMs: 500,
+    snapshotEntries: pick(random, [30, 100, 300]),
+    catchUpEntries: pick(random, [0, 5, 20]),
+    walSegmentBytes: pick(random, [16, 64, 512]) * 1024,
+    batchIntervalMs: pick(random, [100, 500]),
+    batchOperationsMax: pick(random, [100, 10_000]),
+    compactionBatchMax: pick(random, [5, 50, 1000]),
+    recoveryOdds: 80,
+    callsPerSecond: pick(random, [50, 100]),
+    keyClients: 1,
+    thinkMsMax: 300,
+    watchers: 1 + random.below(3),
+    leaseHolders: pick(random, [1, 2, 4]),
+    pastReaders: 1,
+    burstClients: random.below(2),
+    users: pick(random, [0, 1, 2, 2]),
+    ...{ diskLosses: 0, drills: 0, recoveryDrill: 0, backups: 0, repairs: 0, wreck: 0, corruptCheckMs: 0 },
   };
 }
 
@@ -167,6 +215,7 @@ const quiet = {
   lockers: 0,
   readers: 0,
   txnClients: 0,
+  callsPerSecond: 5,
   users: 0,
   burstClients: 2,
   thinkMsMax: 500,

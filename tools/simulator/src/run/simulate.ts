@@ -1,4 +1,4 @@
-import { listenToMarks } from '@quorate/ports';
+import { listenToMarks, turnKnobs } from '@quorate/ports';
 import { SeededRandom, VirtualClock } from '@quorate/simulated-ports';
 import { BackupDays } from '../backup-days/backup-days.ts';
 import { World } from '../backup-days/world.ts';
@@ -6,7 +6,6 @@ import { loadWorkload } from '../bridge/load-workload.ts';
 import { AgreedHistory } from '../checks/agreed-history.ts';
 import { checkBackups } from '../checks/backup-check.ts';
 import { checkHistories } from '../checks/check-histories.ts';
-import { checkNotExpiredEarly } from '../checks/lease-check.ts';
 import { checkExclusive } from '../checks/lock-check.ts';
 import { RaftSafety } from '../checks/raft-safety.ts';
 import { checkRecoveries } from '../checks/recovery-check.ts';
@@ -66,7 +65,7 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
   const random = new SeededRandom(seed);
   const workloadKind = await loadWorkload(options.settings?.workload);
   const settings = {
-    ...settingsOf(random.fork('settings')),
+    ...settingsOf(random.fork('settings'), options.settings?.busy),
     ...workloadKind?.settings(random.fork('workload')),
     ...options.settings,
   };
@@ -110,8 +109,11 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
   };
   let undecidedHistories = 0;
   try {
-    await checkSharing(random.fork('sharing'));
+    if (settings.busy === 0) await checkSharing(random.fork('sharing'));
     listenToMarks(onMark);
+    turnKnobs((name, small) =>
+      drawKnob(random.fork(`knob ${name}`), settings, small, (max) => trace.tell('run', () => `${name} is ${max}`)),
+    );
     // No request may fail in a drill, so the faults wait for its end. Fewer than three members have no failover.
     const hasDrills = settings.drills > 0 && settings.members >= 3;
     injector.supervise();
@@ -120,10 +122,12 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
     if (hasDrills) await new FailoverDrills(cluster).run(settings.drills);
     await new RecoveryDrill(cluster, operator).run();
     injector.start(plan);
+    observed.isRush = true;
     losses?.start();
     await passTime(clock, settings.faultsMs, violations);
     trace.tell('run', () => 'faults end');
     injector.heal();
+    observed.isRush = false;
     workload?.heal();
     if (!cluster.mayStop) await losses?.finish();
     if (cluster.backups) cluster.backups.isUnreliable = false;
@@ -136,13 +140,10 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
     }
     if (!violations.first) {
       cluster.acting = undefined;
-      for (const { leases } of clients.leases) {
-        for (const lease of leases) checkNotExpiredEarly(history, lease, 1 + settings.driftMax);
-      }
       checkRefusedWrites(history, observed);
       const [restored] = cluster.running;
-      if (isHealed && restored) await checkRestored(restored);
-      if (isHealed) await checkRecoveries(cluster);
+      if (isHealed && restored && settings.busy === 0) await checkRestored(restored);
+      if (isHealed && settings.busy === 0) await checkRecoveries(cluster);
       checkExclusive(clients.lockers.flatMap(({ holdings }) => holdings));
       undecidedHistories = checkHistories(history, observed.operations);
     }
@@ -150,6 +151,7 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
     violations.addError('no exception', error);
   } finally {
     listenToMarks(undefined);
+    turnKnobs();
     process.off('unhandledRejection', onStray);
   }
   const { first } = violations;
@@ -169,6 +171,13 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
     marks,
     recoveries: cluster.disks.recoveries,
   };
+}
+
+function drawKnob(random: SeededRandom, { knobPercent }: Settings, small: number, tell: (max: number) => void) {
+  if (random.below(100) >= knobPercent) return undefined;
+  const max = small * ([1, 1, 2, 3, 8][random.below(5)] ?? 1);
+  tell(max);
+  return max;
 }
 
 async function simulateBackupDays(

@@ -1,0 +1,205 @@
+import {
+  type AnyMethod,
+  type Call,
+  type EncodedMessage,
+  etcdServices,
+  GRPC_OVERHEAD_BYTES,
+  type StreamCall,
+  type StreamedMessage,
+  type StreamReceiver,
+} from '@quorate/grpc-server';
+import type { MethodDescriptor } from '@quorate/protocol';
+import { Account } from '@quorate/sharing';
+import type { SeededRandom } from '@quorate/simulated-ports';
+import { serverOf } from '../bridge/member-server.ts';
+import type { ModelStep } from '../model/state-model.ts';
+import type { Life } from './member-life.ts';
+
+/** How a client identifies itself: with a token, with a certificate, or not at all. */
+export interface Credentials {
+  readonly token?: string | undefined;
+  readonly commonName?: string | undefined;
+}
+
+/** The client's end of a call. */
+export interface CallListener {
+  message(bytes: Uint8Array): void;
+  /** The error is undefined if the call has succeeded. */
+  ended(error: unknown): void;
+}
+
+export interface CallOptions {
+  readonly credentials: Credentials;
+  readonly random: SeededRandom;
+  /** The client pauses after one in so many messages or chunks; 0 for never. */
+  readonly pauseOdds: number;
+}
+
+const pauseMsMax = 300;
+
+/** Responses above these sizes are split: those of watches into fragments, and streamed ranges into pieces. */
+const fragmentBytes = 300;
+const pieceBytes = 1_000;
+
+const servicesByLife = new WeakMap<Life, ReturnType<typeof createServices>>();
+
+function createServices(life: Life) {
+  const backend = serverOf(life)?.backend;
+  if (!backend || !life.ports) return undefined;
+  const { sharing, random } = life.ports;
+  const options = { sharing, random, clock: life.clock, watchProgressIntervalMs: 700 };
+  const { methods, gates } = etcdServices(backend, { ...options, maxRequestBytes: pieceBytes });
+  const watching = etcdServices(backend, { ...options, maxRequestBytes: fragmentBytes - GRPC_OVERHEAD_BYTES });
+  const all = [...methods, ...watching.methods.filter(({ path }) => path.endsWith('/Watch'))];
+  return { gates, methods: new Map<string, AnyMethod>(all.map((method) => [method.path, method])) };
+}
+
+/**
+ * A call to the server's own handler of a gRPC method, with encoded messages but without HTTP/2. Its client reads
+ * slowly now and then. Use it only from within the member's process.
+ */
+export class SimulatedCall implements StreamCall {
+  readonly method: Call['method'];
+  readonly peer: Call['peer'];
+  readonly queuedBytes = 0;
+  ended = false;
+  cancelled = false;
+  /** What the model has made of the entry with its request. */
+  step: ModelStep | undefined;
+  readonly #life: Life;
+  readonly #options: CallOptions;
+  readonly #listener: CallListener;
+  readonly #endListeners: (() => void)[] = [];
+  #receiver: StreamReceiver<unknown> | undefined;
+  /** Resolves when the handler has taken all messages so far. */
+  #received: Promise<unknown> = Promise.resolve();
+  #paused: Promise<void> | undefined;
+  #wasPaused = false;
+
+  constructor(
+    life: Life,
+    descriptor: Omit<MethodDescriptor, 'request' | 'response'>,
+    options: CallOptions,
+    listener: CallListener,
+  ) {
+    const { path, service, name, serverStreaming } = descriptor;
+    this.method = { path, service, method: name, kind: serverStreaming ? 'bidi_stream' : 'unary' };
+    const { commonName } = options.credentials;
+    this.peer = { address: `${options.random.seed}`, commonName, viaGateway: false, account: new Account() };
+    this.#life = life;
+    this.#options = options;
+    this.#listener = listener;
+  }
+
+  /** Sends a request. Only a stream takes more than one. */
+  send(raw: Uint8Array): void {
+    const services = servicesByLife.get(this.#life) ?? createServices(this.#life);
+    servicesByLife.set(this.#life, services);
+    const method = services?.methods.get(this.method.path);
+    const deliver = async () => {
+      if (!services || !method) throw new Error(`the member does not serve ${this.method.path}`);
+      if (this.ended) return;
+      if (!this.#receiver) for (const gate of services.gates) await gate(this);
+      const request = method.request.decode(raw);
+      if (method.kind === 'unary') {
+        const response = await method.handle(request, raw, this);
+        if (response) this.respond(response);
+      } else {
+        this.#receiver ??= method.open(this);
+        await this.#receiver.message(request, raw);
+      }
+    };
+    this.#received = this.#received.then(deliver).catch((error) => this.fail(error));
+  }
+
+  cancel(): void {
+    this.cancelled = true;
+    this.end();
+  }
+
+  /** Whether the client has paused at any time since the last call of this method. */
+  takeWasPaused(): boolean {
+    const wasPaused = this.#wasPaused;
+    this.#wasPaused = this.#paused !== undefined;
+    return wasPaused;
+  }
+
+  respond(message: EncodedMessage): void {
+    if (!this.ended) this.#listener.message(Buffer.concat([message].flat()));
+    this.end();
+  }
+
+  stream(message: StreamedMessage): void {
+    const collect = async () => {
+      const chunks: Uint8Array[] = [];
+      // The last chunk is held, as by a socket, while the next one is read.
+      let held: readonly Uint8Array[] = [];
+      for (;;) {
+        const parts = await message.read(held.reduce((sum, { length }) => sum + length, 0));
+        chunks.push(Buffer.concat(held));
+        if (!parts) break;
+        held = parts;
+        if (!this.#mayGoOn()) await this.drained();
+        if (this.ended) return message.close();
+      }
+      const whole = Buffer.concat(chunks);
+      if (whole.length !== message.length) throw new Error(`${whole.length} bytes are sent, not ${message.length}`);
+      this.respond(whole);
+    };
+    collect().catch((error) => this.fail(error));
+  }
+
+  write(message: EncodedMessage): boolean {
+    if (!this.ended) this.#listener.message(Buffer.concat([message].flat()));
+    return this.#mayGoOn();
+  }
+
+  #mayGoOn(): boolean {
+    const { random, pauseOdds } = this.#options;
+    if (this.#paused || pauseOdds === 0 || !random.oneIn(pauseOdds)) return !this.#paused;
+    this.#wasPaused = true;
+    this.#paused = new Promise((resolve) => {
+      this.#life.clock.setTimer(random.below(random.oneIn(3) ? pauseMsMax : 10), () => {
+        this.#paused = undefined;
+        resolve();
+      });
+    });
+    return false;
+  }
+
+  async drained(): Promise<void> {
+    await this.#paused;
+  }
+
+  end(): void {
+    this.fail(undefined);
+  }
+
+  fail(error: unknown): void {
+    if (this.ended) return;
+    this.ended = true;
+    for (const listener of this.#endListeners) listener();
+    this.#listener.ended(error);
+  }
+
+  onEnd(listener: () => void): void {
+    if (this.ended) listener();
+    else this.#endListeners.push(listener);
+  }
+
+  header(name: string): string | undefined {
+    return name === 'token' ? this.#options.credentials.token : undefined;
+  }
+
+  remainingMs(): undefined {}
+  sendHeaders(): void {}
+  setTrailers(): void {}
+
+  get metadata(): never {
+    throw new Error('a simulated call has no metadata');
+  }
+
+  get signal(): never {
+    throw new Error('a simulated call has no signal');
+  }
+}

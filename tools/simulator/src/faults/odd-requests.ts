@@ -1,0 +1,42 @@
+import { AlarmAction, AlarmRequest, AlarmType } from '@quorate/protocol';
+import type { SeededRandom } from '@quorate/simulated-ports';
+import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
+
+/** The ids for which `raiseAlarms` raises them. They never belong to a member. */
+const alarmIds = [0xa1n, 0xa2n];
+
+/**
+ * Asks several members at once for changes of the members, again and again. They change nothing, but raft must take
+ * them one at a time all the same. Returns a function that ends this.
+ */
+export function overlapChanges(cluster: SimulatedCluster, random: SeededRandom): () => void {
+  const ask = () => {
+    for (const machine of cluster.running) {
+      if (random.oneIn(3) || machine.isLeaving) continue;
+      const { id, url } = machine;
+      machine.call((member) => member.membershipRequests.update(id, [url])).catch(() => {});
+    }
+    timer = cluster.clock.setTimer(random.below(random.oneIn(2) ? 10 : 400), ask);
+  };
+  let timer = cluster.clock.setTimer(0, ask);
+  return () => timer.cancel();
+}
+
+/** Raises alarms, as an operator may. */
+export function raiseAlarms(cluster: SimulatedCluster, random: SeededRandom): void {
+  for (const memberId of alarmIds) {
+    const alarm = random.oneIn(2) ? AlarmType.Nospace : AlarmType.Corrupt;
+    if (!random.oneIn(3)) send(cluster, { action: AlarmAction.Activate, memberId, alarm });
+  }
+}
+
+/** Tries to disarm the alarms of `raiseAlarms`. */
+export function disarmAlarms(cluster: SimulatedCluster): void {
+  for (const { memberId, alarm } of cluster.model.latest.alarms) {
+    if (alarmIds.includes(memberId)) send(cluster, { action: AlarmAction.Deactivate, memberId, alarm });
+  }
+}
+
+function send({ leader }: SimulatedCluster, request: AlarmRequest): void {
+  leader?.call((member) => member.propose('alarm', request, AlarmRequest.encode(request))).catch(() => {});
+}
