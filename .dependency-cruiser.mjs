@@ -87,9 +87,32 @@ const layerRules = Object.entries(layers).flatMap(([name, below]) => [
   },
 ]);
 
+/** The folders of packages/backup, lowest first. Each may use only those before it. */
+const backupFolders = [
+  'target',
+  'catalog',
+  'piece',
+  'source',
+  'format-1',
+  'ancestry',
+  'restore',
+  'recover',
+  'verify',
+  'writer',
+];
+
+const backupRules = backupFolders.slice(0, -1).map((name, index) => ({
+  name: `backup-layer-${name}`,
+  comment: `packages/backup/src/${name} may only use the folders below it`,
+  severity: 'error',
+  from: { path: `^packages/backup/src/${name}/`, pathNot: '\\.test\\.ts$' },
+  to: { path: `^packages/backup/src/(${backupFolders.slice(index + 1).join('|')})/` },
+}));
+
 export default {
   forbidden: [
     ...layerRules,
+    ...backupRules,
     {
       name: 'no-circular',
       comment: 'files that import each other, even by types alone, are one file or miss a third',

@@ -40,3 +40,8 @@ export class DamagedObjectError extends BackupError {
     this.objectName = objectName;
   }
 }
+
+/** For `catch`: an object may be merged, expired, damaged or under another key, and then tells nothing. */
+export function ignoreUnreadable(error: { readonly code?: string }): undefined {
+  if (!['missing', 'damaged', 'key'].includes(error.code ?? '')) throw error;
+}

@@ -39,8 +39,8 @@ export type { GuardedPut, KeyRange, RunningCluster } from './recover/running-clu
 
 // Checking that a restore gives back what the cluster has.
 
+export { lastCheck, storeCheck } from './catalog/notes.ts';
 export { BackupVerifier, type VerifierStatus } from './verify/backup-verifier.ts';
-export { lastCheck, storeCheck } from './verify/checks.ts';
 export type { BackupVerifierOptions } from './verify/restore-and-compare.ts';
 
 // For other sources and targets.

@@ -1,13 +1,14 @@
 // For the server and the command line. Nothing here is covered by the promise of compatibility.
 
+export { verifyOneBranch } from './ancestry/other-branches.ts';
 export { isSuspect, newestKnown, sizeOf } from './catalog/catalog.ts';
 export { removeTimeline } from './catalog/expired.ts';
 export { chosenNoteName, isFormat1, shortIdOf, writerOfBase } from './catalog/names.ts';
+export { reportDamage, requestBase, requestDefault } from './catalog/notes.ts';
 export { branchOf } from './catalog/plan.ts';
 export { isBefore, pointId } from './catalog/position.ts';
 export { currentTimelines, lastPointOf, spansOf, unreachable, type Window, windowsOf } from './catalog/spans.ts';
 export { readKeyFile } from './piece/read-key-file.ts';
-export { storedWithinMs } from './restore/moment.ts';
+export { currentClusters, storedWithinMs } from './restore/moment.ts';
 export { openPoint } from './restore/open-moment.ts';
-export { hostOf, rivalTimelines, verifyOneBranch } from './restore/rivals.ts';
-export { reportDamage, requestBase, requestDefault } from './verify/checks.ts';
+export { hostOf, rivalTimelines } from './restore/rivals.ts';

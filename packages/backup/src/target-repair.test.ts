@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { readCatalogs } from './catalog/catalog.ts';
+import { requestBase } from './catalog/notes.ts';
 import { reachableSpans } from './catalog/spans.ts';
 import { LoggedCluster } from './testdata/logged-cluster.ts';
-import { requestBase } from './verify/checks.ts';
 
 const second = 1000;
 const minute = 60 * second;

@@ -1,12 +1,12 @@
 import { SimulatedDisk } from '@quorate/simulated-ports';
 import { describe, expect, it } from 'vitest';
+import { verifyOneBranch } from './ancestry/other-branches.ts';
 import { readCatalogs } from './catalog/catalog.ts';
 import { shortIdOf, writerOfBase } from './catalog/names.ts';
+import { requestBase, requestDefault } from './catalog/notes.ts';
 import { pointId } from './catalog/position.ts';
-import { verifyOneBranch } from './restore/rivals.ts';
 import { LoggedCluster } from './testdata/logged-cluster.ts';
 import { compressionNow } from './testdata/small-cluster.ts';
-import { requestBase, requestDefault } from './verify/checks.ts';
 
 const minute = 60_000;
 

@@ -7,14 +7,20 @@ import { type CommandContext, CtlError, connectionSettings, exitCode } from '@qu
 /** Time for a member to answer, in milliseconds. */
 const answerMsMax = 5_000;
 
+/** What a member says about its backups. It names its cluster only if that was restored. */
+export interface MemberBackups {
+  readonly to: string;
+  readonly restoredClusterId?: string;
+}
+
 /** Asks the cluster's members where their backups are. */
-export async function askMember(context: CommandContext): Promise<string> {
+export async function askMember(context: CommandContext): Promise<MemberBackups> {
   const settings = await connectionSettings(context);
   const problems: string[] = [];
   for (const endpoint of [settings.endpoints].flat()) {
     try {
-      const { backup } = JSON.parse(await variablesOf(endpoint, settings)) as { backup?: { to?: string } };
-      if (backup?.to !== undefined) return backup.to;
+      const { backup } = JSON.parse(await variablesOf(endpoint, settings)) as { backup?: MemberBackups };
+      if (backup?.to !== undefined) return backup;
       problems.push(`${endpoint} runs without --backup-to`);
     } catch (error) {
       problems.push(`${endpoint}: ${error instanceof Error ? error.message : error}`);

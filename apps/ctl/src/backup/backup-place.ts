@@ -17,23 +17,30 @@ import type { EtcdClient } from '@quorate/client';
 import { badArguments, type CommandContext, CtlError, exitCode, ProgressBar } from '@quorate/ctl/extend';
 import { NodeClock, NodeDisk } from '@quorate/node-ports';
 import { hex16 } from '@quorate/protocol';
-import { askMember } from './ask-member.ts';
+import { askMember, type MemberBackups } from './ask-member.ts';
 import { parseMoment } from './parse-moment.ts';
+
+export const unconfirmedBase =
+  'an unconfirmed base backup: too few members were running to compare its keys with those of a majority';
 
 /** Where a command reads backups, and with which key. */
 export interface BackupPlace {
   readonly target: BackupTarget;
   readonly key: EncryptionKey | undefined;
   readonly allowsUnencrypted: boolean;
+  /** The restored cluster whose member has named the target. */
+  readonly preferredClusterId?: string | undefined;
 }
 
 /** The given target, the one that `--from` names, or the one that a member tells, with the key in `--key-file`. */
 export async function backupPlace(context: CommandContext, given = ''): Promise<BackupPlace> {
   const { flags } = context;
-  const url = given || flags.string('from') || (await askMember(context));
-  const target = await openTarget(url, { disk: new NodeDisk(), loadS3: () => import('@quorate/backup-s3') });
+  const url = given || flags.string('from');
+  const { to, restoredClusterId }: MemberBackups = url === '' ? await askMember(context) : { to: url };
+  const target = await openTarget(to, { disk: new NodeDisk(), loadS3: () => import('@quorate/backup-s3') });
   return {
     target,
+    preferredClusterId: restoredClusterId,
     key: await readKeyFile('--key-file', flags.string('key-file')),
     allowsUnencrypted: flags.bool('allow-unencrypted'),
   };
@@ -117,8 +124,9 @@ export function warnOfDamage({ stderr }: CommandContext['io'], { message }: Erro
 /** Says so if values may be wrong, or if a time may lack more than the last second's changes. */
 export function warnOfDoubts(
   { stderr }: CommandContext['io'],
-  { untimed, isSuspect }: Pick<OpenMoment, 'untimed' | 'isSuspect'>,
+  { untimed, isSuspect, isUnconfirmed }: Pick<OpenMoment, 'untimed' | 'isSuspect' | 'isUnconfirmed'>,
 ): void {
+  if (isUnconfirmed) stderr.write(`warning: this point needs ${unconfirmedBase}\n`);
   if (isSuspect) {
     stderr.write(
       'warning: a member that stored this point was later found to differ from the others, so some values may be wrong\n',

@@ -1,7 +1,8 @@
 import { setTimeout } from 'node:timers/promises';
-import { type BackupTarget, type ListedCatalog, readCatalogs, timeText } from '@quorate/backup';
+import { type BackupTarget, type ListedCatalog, readCatalogs, timeText, zstd } from '@quorate/backup';
 import {
   chosenNoteName,
+  currentClusters,
   currentTimelines,
   isFormat1,
   newestKnown,
@@ -11,7 +12,7 @@ import {
   shortIdOf,
 } from '@quorate/backup/internal';
 import { type CommandContext, CtlError, exitCode } from '@quorate/ctl/extend';
-import { backupPlace, chosenCluster, explained } from './backup-place.ts';
+import { backupPlace, chosenCluster, explained, unconfirmedBase } from './backup-place.ts';
 
 /** The writer reads its notes every 15 s. It counts as absent if it stores no part for this long, in milliseconds. */
 const silentMsMax = 60_000;
@@ -21,11 +22,13 @@ const listEveryMs = 2000;
 export function takeBaseBackup(context: CommandContext): Promise<void> {
   const { io } = context;
   return explained(async () => {
-    const { target } = await backupPlace(context);
+    const place = await backupPlace(context);
+    const { target } = place;
     const catalogs = await readCatalogs(target, chosenCluster(context).clusterId);
     const timeline = context.flags.string('make-default');
     if (timeline !== '') return makeDefault(context, target, catalogs, timeline);
-    const before = chosenTimeline(catalogs, target.url);
+    const reading = { target, format: { ...place, compression: zstd } };
+    const before = chosenTimeline(await currentClusters(catalogs, reading, place.preferredClusterId), target.url);
     const { history } = before;
     const request = await requestBase(target, history, Date.now());
     io.stderr.write('Waiting for the writer, which polls for requests every 15 seconds\n');
@@ -37,6 +40,7 @@ export function takeBaseBackup(context: CommandContext): Promise<void> {
       // One that was under way before the request leaves the request there.
       const isServed = !now?.notes.includes(request) || performance.now() - partMs > silentMsMax;
       if (isNew && isServed) {
+        if (base.isUnconfirmed) io.stderr.write(`warning: this is ${unconfirmedBase}\n`);
         const point = pointId({ ...base.position, timeline: shortIdOf(history) });
         io.stdout.write(
           `Stored a base backup of revision ${base.revision}: recovery point ${point} of ${timeText(base.atMs)}\n`,

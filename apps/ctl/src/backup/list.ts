@@ -13,7 +13,7 @@ import {
 } from '@quorate/backup/internal';
 import { quoted } from '@quorate/browsing/internal/checks';
 import { type CommandContext, print } from '@quorate/ctl/extend';
-import { type BackupPlace, backupPlace, chosenCluster, explained } from './backup-place.ts';
+import { type BackupPlace, backupPlace, chosenCluster, explained, unconfirmedBase } from './backup-place.ts';
 import { cautionOn, describe, hasEnded, megabytes } from './remove.ts';
 
 const whereToLook = 'If there have been some, check that the target is right and its disk mounted.';
@@ -103,6 +103,7 @@ function warningsOf(catalog: ListedCatalog): readonly string[] {
     catalog.damaged.length > 0 ? [`timeline ${timeline} has ${catalog.damaged.length} damaged objects`] : [];
   if (isSuspect(catalog))
     warnings.push(`timeline ${timeline} is suspect: a member whose data differed has written to it`);
+  if (last?.copies.at(-1)?.isUnconfirmed) warnings.push(`timeline ${timeline} ends with ${unconfirmedBase}`);
   if (last !== undefined && !isBefore(last.to, end)) return warnings;
   return [...warnings, `timeline ${timeline} has changes up to revision ${end.revision} that no base backup leads to`];
 }

@@ -1,7 +1,6 @@
 import type { Clock } from '@quorate/ports';
 import { type BackupTarget, pagesOf, type StoredObject } from '../target/backup-target.ts';
-import type { Copy, UnusableObject } from './listed-bases.ts';
-import { ListedBases } from './listed-bases.ts';
+import { type Copy, ListedBases, type UnusableObject } from './listed-bases.ts';
 import {
   type BaseFacts,
   type ChangesRange,
@@ -14,6 +13,7 @@ import {
   type SegmentFacts,
   suspectNoteName,
   tagDigits,
+  unconfirmedNoteName,
   writerOfBase,
 } from './names.ts';
 import { comparePositions, isBefore, laterOf, type Position } from './position.ts';
@@ -55,7 +55,7 @@ export interface Catalog {
   readonly unfinished: readonly UnusableObject[];
   /** Segments and whole base backups that have the wrong size, lack a part, or are known to be unreadable. */
   readonly damaged: readonly UnusableObject[];
-  /** The names of notes about damage and suspect members, and of requests for a base backup. */
+  /** The names of notes about damage, suspect members and unconfirmed base backups, and of requests. */
   readonly notes: readonly string[];
   /** In an outline, the segments that `changes` leaves out. */
   readonly folded?: readonly FoldedSegments[];
@@ -225,9 +225,12 @@ class CatalogBuilder {
       if (this.#isIntact(name)) changes.push(segment);
       else damaged.push({ name, sizeBytes, atMs: toMs, runMs, end });
     }
+    const { copies } = this.#bases;
+    const isNoted = (base: Copy) => this.#notes.has(unconfirmedNoteName(this.#history, base.runMs, writerOfBase(base)));
+    for (const base of copies.filter(isNoted)) Object.assign(base, { isUnconfirmed: true });
     return {
       history: this.#history,
-      copies: this.#bases.copies,
+      copies,
       changes: changes.sort((a, b) => comparePositions(a.start, b.start) || a.runMs - b.runMs),
       checks: this.#checks.sort((a, b) => a.atMs - b.atMs),
       unfinished,

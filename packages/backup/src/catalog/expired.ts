@@ -7,8 +7,8 @@ import {
   type History,
   headName,
   isFormat1,
-  notesPrefix,
   parseName,
+  unconfirmedNoteName,
   writerOfBase,
 } from './names.ts';
 import { isBefore } from './position.ts';
@@ -41,11 +41,7 @@ export interface Expired {
   /** The names of the other objects. */
   readonly names: readonly string[];
   /** In outlines: the segments before a base backup go too, except the timeline's last one. */
-  readonly folded: readonly {
-    readonly history: History;
-    readonly base: Copy;
-    readonly keptName: string | undefined;
-  }[];
+  readonly folded: readonly { history: History; base: Copy; keptName: string | undefined }[];
   /** Whether some are younger than `keepMs`, and go because of the size limit. */
   readonly isShortened: boolean;
 }
@@ -65,7 +61,8 @@ export function expired(catalogs: readonly Catalog[], retention: Retention): Exp
   };
   const own = catalogs.find(({ history }) => history.id === retention.timelineId);
   const isRival = (catalog: Catalog) => catalog.copies.length > 0 && retention.rivals?.includes(catalog);
-  const isReplaced = (catalog: Catalog) => catalog !== own && Boolean(own?.copies.length) && !isRival(catalog);
+  const isConfirmed = (base: Copy) => !base.isUnconfirmed;
+  const isReplaced = (catalog: Catalog) => catalog !== own && own?.copies.some(isConfirmed) && !isRival(catalog);
   const ownObjects = [own?.copies ?? [], own?.changes ?? []].flat();
   const ownSinceMs = ownObjects.reduce((least, { runMs }) => Math.min(least, runMs), retention.runMs);
   const ended: Catalog[] = [];
@@ -80,7 +77,9 @@ export function expired(catalogs: readonly Catalog[], retention: Retention): Exp
       return ageMs >= keepMs && (atMs <= retention.wallMs - keepMs || atMs > retention.wallMs + futureMsMax);
     };
     const keepMs = Math.max(retention.keepMs, catalog === own ? 0 : (catalog.copies.at(-1)?.keepMs ?? 0));
-    const base = undisputedBases(catalog).findLast((copy) => isOlder(keepMs, copy));
+    // Only the size limit removes a confirmed base backup in favour of an unconfirmed one.
+    const old = undisputedBases(catalog).filter((copy) => isOlder(keepMs, copy));
+    const base = old.findLast(isConfirmed) ?? old.at(-1);
     const hasEnded = catalog !== own && isOlder(silentMsMin, newest);
     if (hasEnded) ended.unshift(catalog);
     if (hasEnded && isReplaced(catalog) && isOlder(keepMs, newest)) remove(everythingIn(catalog));
@@ -185,9 +184,12 @@ function merged({ changes }: Catalog, { ownSegments }: Retention): readonly Chan
   });
 }
 
-/** Notes about damaged objects that are gone. */
-function staleNotes({ history, notes, damaged }: Catalog): readonly StoredObject[] {
+/** Notes about damaged objects and unconfirmed base backups that are gone. */
+function staleNotes({ history, notes, damaged, copies }: Catalog): readonly StoredObject[] {
   const needed = new Set(damaged.map(({ name }) => damageNoteName(history, name)));
-  const isStale = (name: string) => !needed.has(name) && name.startsWith(`${notesPrefix(history)}damaged-`);
+  // Such a note is stored before its base backup, which may arrive after a later one.
+  const oldest = unconfirmedNoteName(history, Math.max(0, (copies[0]?.runMs ?? 0) - futureMsMax));
+  const isStale = (name: string) =>
+    name.includes('/unconfirmed-') ? name < oldest : name.includes('/damaged-') && !needed.has(name);
   return notes.filter(isStale).map((name) => ({ name, sizeBytes: 0 }));
 }

@@ -1,7 +1,6 @@
 import type { StoredObject } from '../target/backup-target.ts';
 import type { BaseFacts, ParsedName } from './names.ts';
-import type { Position } from './position.ts';
-import { comparePositions } from './position.ts';
+import { comparePositions, type Position } from './position.ts';
 
 /** A base backup: a copy of the whole database, of which all parts are there. */
 export interface Copy extends BaseFacts {
@@ -13,6 +12,8 @@ export interface Copy extends BaseFacts {
   readonly atMs: number;
   readonly sizeBytes: number;
   readonly rawBytes: number;
+  /** Whether no majority of the members has confirmed its keys. */
+  readonly isUnconfirmed?: boolean;
 }
 
 /** An object that no restore can use. */

@@ -16,10 +16,11 @@ import type { Position } from './position.ts';
  *   notes/default-RANDOM               asks the writer for a new timeline without rivals
  *   notes/chosen-RANDOM                says that the timeline which ends with RANDOM was begun for that request
  *   notes/suspect-TAG                  says that the member whose WRITER begins with TAG had other data than the rest
- * CLUSTER.heads/NUMBER-BEGUN_MS-RANDOM names the newest segment of a timeline; only members read it
+ *   notes/unconfirmed-RUN_MSWRITER     says that no majority has confirmed the keys of that base backup
+ * CLUSTER.heads/NUMBER-BEGUN_MS-RANDOM names the newest segment of a timeline
  * ```
  *
- * Format 2 is the same without heads and the last three kinds of notes. Format 1 is only read:
+ * Format 2 is the same without heads and the last four kinds of notes. Format 1 is only read:
  *
  * ```text
  * CLUSTER/BEGUN_MS-WRITER/
@@ -37,7 +38,7 @@ const namePattern = /^([\da-f]{16})\/((?:(\d{6})-)?(\d{13})-[\da-f]{8})\/([a-z]+
 const segmentPattern = /^(\d+(?:-\d+){11})-(exact|gap|polled)-([\da-f]{8})$/;
 const basePattern = /^((\d+(?:-\d+){5})-[\da-f]{8})\/(\d{6})-(\d+)-(\d+)(\.last)?$/;
 const checkPattern = /^(\d{19})-(\d{13})$/;
-const notePattern = /^(damaged|base|default|chosen|suspect)-[\da-f]+$/;
+const notePattern = /^(damaged|base|default|chosen|suspect|unconfirmed)-[\da-f]+$/;
 const changesPattern = /^(\d{19}-\d{19}-\d{13}-\d{13})-([\da-f]{8})$/;
 const copyPattern = /^((\d{19}-\d{13})-[\da-f]{8})\/(\d{6})(\.last)?$/;
 
@@ -138,28 +139,14 @@ export function nextTimelinePrefix(history: History): string {
 
 export function segmentName(history: History, facts: SegmentFacts, sizeBytes: number): string {
   const { start, end, runMs, fromMs, mostMs, toMs, era, authRevision, rawBytes, kind, writer } = facts;
-  const numbers = [
-    start.step,
-    end.revision,
-    end.step,
-    runMs,
-    fromMs,
-    mostMs,
-    toMs,
-    era,
-    authRevision,
-    rawBytes,
-    sizeBytes,
-  ];
+  const times = [runMs, fromMs, mostMs, toMs, era];
+  const numbers = [start.step, end.revision, end.step, ...times, authRevision, rawBytes, sizeBytes];
   const fields = [digits(start.revision, revisionDigits), ...numbers.map(Math.trunc), kind, writer];
   return `${folderOf(history)}/segments/${fields.join('-')}`;
 }
 
-export function baseFolder(
-  history: History,
-  { position, runMs, atMs, keepMs, authRevision }: BaseFacts,
-  random: string,
-): string {
+export function baseFolder(history: History, facts: BaseFacts, random: string): string {
+  const { position, runMs, atMs, keepMs, authRevision } = facts;
   const numbers = [position.step, runMs, atMs, Math.min(keepMs, Number.MAX_SAFE_INTEGER), authRevision].map(Math.trunc);
   return `${folderOf(history)}/bases/${[digits(position.revision, revisionDigits), ...numbers, random].join('-')}`;
 }
@@ -202,6 +189,11 @@ export function suspectNoteName(history: History, tag = ''): string {
   return `${notesPrefix(history)}suspect-${tag}`;
 }
 
+/** Such names sort by their time. */
+export function unconfirmedNoteName(history: History, runMs: number, writer = ''): string {
+  return `${notesPrefix(history)}unconfirmed-${digits(runMs, timeDigits)}${writer}`;
+}
+
 /** What the ids of a member's writers begin with. */
 export function memberTagOf(memberId: string): string {
   return createHash('sha256').update(memberId).digest('hex').slice(0, tagDigits);
@@ -227,9 +219,7 @@ export function parseName(name: string): ParsedName | undefined {
   if (folder === 'notes') return notePattern.test(rest) ? { is: 'note', history } : undefined;
   if (folder === 'verified') {
     const [, revision, atMs] = checkPattern.exec(rest) ?? [];
-    return revision === undefined
-      ? undefined
-      : { is: 'check', history, revision: Number(revision), atMs: Number(atMs) };
+    return atMs === undefined ? undefined : { is: 'check', history, revision: Number(revision), atMs: Number(atMs) };
   }
   if (number === undefined) return parseFormat1(history, folder, rest);
   if (folder === 'segments') return parseSegment(history, rest);
@@ -241,10 +231,8 @@ function parseSegment(history: History, text: string): ParsedName | undefined {
   if (numbers === undefined) return undefined;
   const [after = 0, afterStep = 0, to = 0, toStep = 0, runMs = 0, fromMs = 0, ...others] = numbersIn(numbers);
   const [mostMs = 0, toMs = 0, era = 0, authRevision = 0, rawBytes = 0, sizeBytes] = others;
-  const [start, end] = [
-    { revision: after, step: afterStep },
-    { revision: to, step: toStep },
-  ];
+  const start = { revision: after, step: afterStep };
+  const end = { revision: to, step: toStep };
   const kind = kindText as SegmentFacts['kind'];
   const facts = { after, to, start, end, runMs, fromMs, mostMs, toMs, era, authRevision, rawBytes, kind, writer };
   return { is: 'segment', history, facts, sizeBytes };

@@ -1,14 +1,22 @@
-import type { Changes } from './catalog.ts';
+// Pure functions of a listing. The gauge, verification and restores all go by them.
+
+import type { Catalog, Changes } from './catalog.ts';
 import type { Copy } from './listed-bases.ts';
-import { writerOfBase } from './names.ts';
+import { isFormat1, writerOfBase } from './names.ts';
 import { comparePositions, isBefore, type Position } from './position.ts';
-import type { Window } from './spans.ts';
+import { type Window, windowsOf } from './spans.ts';
 
 /** What has to be read to restore a recovery point. */
 export interface RestorePlan {
   readonly copy: Copy;
   /** In order; each continues where the one before ended, or overlaps with it. */
   readonly changes: readonly Changes[];
+}
+
+/** The segments that a recovery point is restored from, and each writer's last one beside them. */
+export interface Branches {
+  readonly branch: readonly Changes[];
+  readonly strays: readonly Changes[];
 }
 
 /**
@@ -40,8 +48,8 @@ export function branchOf({ from, changes }: Window, writer?: string): readonly C
 }
 
 /**
- * Plans to restore the positions from `first` to `last` of a window, from the newest base backup before them. Undefined
- * if the branch of `writer` does not reach them.
+ * Plans to restore the positions from `first` to `last` of a window, from the newest base backup before them, or the
+ * newest confirmed one if that is as good. Undefined if the branch of `writer` does not reach them.
  */
 export function planPositions(
   window: Window,
@@ -52,7 +60,11 @@ export function planPositions(
   const branch = branchOf(window, writer);
   if (writer !== undefined && isBefore(branch.at(-1)?.end ?? { revision: 0, step: 0 }, last)) return undefined;
   const bases = window.copies.filter(({ position }) => !isBefore(first, position));
-  const copy = bases.findLast((base) => isOnBranch(branch, base)) ?? bases.at(-1) ?? window.copies[0];
+  const newest = bases.findLast((base) => isOnBranch(branch, base)) ?? bases.at(-1) ?? window.copies[0];
+  const confirmed = newest.isUnconfirmed && bases.findLast((base) => !base.isUnconfirmed && isOnBranch(branch, base));
+  const isAsGood = (base: Copy) =>
+    base.authRevision === newest.authRevision && branchesOf(window, base, last).strays.length === 0;
+  const copy = confirmed && isAsGood(confirmed) ? confirmed : newest;
   const changes: Changes[] = [];
   let reached = copy.position;
   for (const segment of branch) {
@@ -61,6 +73,28 @@ export function planPositions(
     reached = segment.end;
   }
   return { copy, changes };
+}
+
+/** The branches of a timeline's newest point. They are only worked out if it has several writers. */
+export function newestBranchesOf(catalog: Catalog): Branches {
+  const window = isFormat1(catalog.history) ? undefined : windowsOf(catalog).at(-1);
+  const isShared = window?.changes.some(({ writer }) => writer !== window.changes[0]?.writer);
+  const plan = window && isShared && planPositions(window, window.to, window.to);
+  return window && plan ? branchesOf(window, plan.copy, window.to) : { branch: [], strays: [] };
+}
+
+export function branchesOf(window: Window, { position, runMs }: Copy, last: Position): Branches {
+  const branch = branchOf(window);
+  const byWriter = Map.groupBy(branch, ({ writer }) => writer);
+  const onBranch = new Set(branch);
+  const others = window.changes.filter(
+    (each) =>
+      !onBranch.has(each) &&
+      !isBefore(last, each.start) &&
+      (isBefore(position, each.end) || each.runMs >= runMs) &&
+      !hasWritten(byWriter.get(each.writer) ?? [], each.writer, each.end),
+  );
+  return { branch, strays: [...new Map(others.map((each) => [each.writer, each])).values()] };
 }
 
 /** Whether a base backup is certainly not a clone's. The users of a polled cluster are only in its newest one. */

@@ -7,6 +7,8 @@ import { isBefore, laterOf, type Position, pointId } from './position.ts';
 
 /** Clocks of members may differ by this many milliseconds. A larger difference is a step of the clock. */
 export const clockSkewMsMax = 3000;
+/** Changes of this many milliseconds before a time may always be left out. */
+export const exactMs = 1000;
 
 /** A span of revisions and time to which a cluster can be restored. */
 export interface Span {
@@ -130,4 +132,12 @@ export function unreachable(what: string, catalogs: readonly Catalog[]): BackupE
 /** A time as messages and tables show it. */
 export function timeText(ms: number): string {
   return new Date(ms).toISOString().replace(/\.\d+Z$/, 'Z');
+}
+
+export interface PointAtTime {
+  readonly position: Position;
+  /** False if no writer read the clock around that time. */
+  readonly isObserved: boolean;
+  /** The revisions that follow, if they may be from before the time. */
+  readonly untimed: Span | undefined;
 }

@@ -1,12 +1,8 @@
 import type { Catalog, Changes } from '../catalog/catalog.ts';
 import type { Copy } from '../catalog/listed-bases.ts';
 import type { RestorePlan } from '../catalog/plan.ts';
-import { reachableSpans, type Span } from '../catalog/spans.ts';
-import type { PointAtTime } from '../restore/point-at-time.ts';
+import { exactMs, type PointAtTime, reachableSpans, type Span } from '../catalog/spans.ts';
 import type { StoredMarks } from './stored-marks.ts';
-
-/** Changes of this many milliseconds before a time may always be left out. */
-const exactMs = 1000;
 
 /**
  * The recovery point at a time. Format 1 has no positions for users, roles and leases, only the times of its segments.

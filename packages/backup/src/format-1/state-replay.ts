@@ -12,35 +12,21 @@ export class Format1StateReplay {
   #deletions = new Map<string, { readonly bucket: string; readonly key: Uint8Array }>();
 
   apply(transaction: WriteTransaction, { kind, key, value }: BackupEntry): void {
-    switch (kind) {
-      case entryKind.bucket:
-        this.#bucket = new TextDecoder().decode(key);
-        if (value[0] === 1) this.#deleteAll(transaction);
-        break;
-      case entryKind.put:
-        this.#deletions.delete(this.#idOf(key));
-        transaction.createBucketIfMissing(this.#bucket).put(key, value);
-        break;
-      case entryKind.delete:
-        this.#deletions.set(this.#idOf(key), { bucket: this.#bucket, key });
-        break;
-    }
+    if (kind === entryKind.bucket) this.#bucket = keyText(key);
+    const bucket = this.#bucket;
+    const drop = (key: Uint8Array): void => {
+      this.#deletions.set(`${bucket}/${keyText(key)}`, { bucket, key: Uint8Array.from(key) });
+    };
+    if (kind === entryKind.bucket && value[0] === 1) transaction.bucket(bucket)?.forEach(drop);
+    if (kind === entryKind.delete) drop(key);
+    if (kind !== entryKind.put) return;
+    this.#deletions.delete(`${bucket}/${keyText(key)}`);
+    transaction.createBucketIfMissing(bucket).put(key, value);
   }
 
   /** All records that were stored with the latest changes have been applied. */
   complete(transaction: WriteTransaction): void {
     for (const { bucket, key } of this.#deletions.values()) transaction.bucket(bucket)?.delete(key);
     this.#deletions.clear();
-  }
-
-  #deleteAll(transaction: WriteTransaction): void {
-    const bucket = this.#bucket;
-    transaction.bucket(bucket)?.forEach((key) => {
-      this.#deletions.set(this.#idOf(key), { bucket, key: Uint8Array.from(key) });
-    });
-  }
-
-  #idOf(key: Uint8Array): string {
-    return `${this.#bucket}/${keyText(key)}`;
   }
 }

@@ -1,6 +1,6 @@
 import { entryKind, readEntries, readNumber } from '../piece/entry.ts';
-import { decodePiece, type PieceFormat } from '../piece/piece.ts';
-import type { BackupTarget } from '../target/backup-target.ts';
+import { decodePiece } from '../piece/piece.ts';
+import type { Reading } from '../piece/segment.ts';
 
 export interface StoredMark {
   readonly ms: number;
@@ -12,29 +12,23 @@ export interface StoredMark {
 
 /** Reads the marks in pieces, each piece once. */
 export class StoredMarks {
-  readonly #target: BackupTarget;
-  readonly #format: Omit<PieceFormat, 'random'>;
+  readonly #reading: Reading;
   readonly #read = new Map<string, readonly StoredMark[]>();
 
-  constructor(target: BackupTarget, format: Omit<PieceFormat, 'random'>) {
-    this.#target = target;
-    this.#format = format;
+  constructor(reading: Reading) {
+    this.#reading = reading;
   }
 
   async of(name: string): Promise<readonly StoredMark[]> {
     const known = this.#read.get(name);
     if (known !== undefined) return known;
     const marks: StoredMark[] = [];
-    for await (const block of decodePiece(await this.#target.get(name), this.#format, name)) {
+    for await (const block of decodePiece(await this.#reading.target.get(name), this.#reading.format, name)) {
       for (const { kind, key, value } of readEntries(block)) {
         if (kind !== entryKind.mark) continue;
         const untimedSinceMs = value.length > 16 ? readNumber(value, 16) : undefined;
-        marks.push({
-          ms: readNumber(key, 0),
-          revision: readNumber(value, 0),
-          compactRevision: readNumber(value, 8),
-          untimedSinceMs,
-        });
+        const [ms, revision, compactRevision] = [readNumber(key, 0), readNumber(value, 0), readNumber(value, 8)];
+        marks.push({ ms, revision, compactRevision, untimedSinceMs });
       }
     }
     this.#read.set(name, marks);

@@ -68,11 +68,7 @@ export async function encodePiece(blocks: readonly Uint8Array[], format: PieceFo
 }
 
 /** Yields the blocks of a piece. `name` appears in errors. */
-export async function* decodePiece(
-  piece: Uint8Array,
-  format: Omit<PieceFormat, 'random'>,
-  name: string,
-): AsyncGenerator<Uint8Array> {
+export async function* decodePiece(piece: Uint8Array, format: ReadFormat, name: string): AsyncGenerator<Uint8Array> {
   const bytes = Buffer.from(piece.buffer, piece.byteOffset, piece.length);
   const damaged = (what: string) => new DamagedObjectError(name, what);
   if (bytes.length < headerBytes || !bytes.subarray(0, magic.length).equals(magic)) {
@@ -107,7 +103,7 @@ export async function* decodePiece(
   }
 }
 
-function pieceKey(salt: Uint8Array, format: Omit<PieceFormat, 'random'>, name: string): PieceKey | undefined {
+function pieceKey(salt: Uint8Array, format: ReadFormat, name: string): PieceKey | undefined {
   const { key, allowsUnencrypted = false } = format;
   if (salt.length === 0 && key !== undefined && !allowsUnencrypted) throw new UnencryptedError(name);
   if (salt.length === 0) return undefined;

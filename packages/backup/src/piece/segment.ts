@@ -2,9 +2,8 @@ import { DamagedObjectError } from '../backup-error.ts';
 import type { Changes } from '../catalog/catalog.ts';
 import { type History, isFormat1 } from '../catalog/names.ts';
 import { comparePositions, type Position } from '../catalog/position.ts';
-
 import type { BackupTarget } from '../target/backup-target.ts';
-import { decodePiece, type PieceFormat } from './piece.ts';
+import { decodePiece, type ReadFormat } from './piece.ts';
 
 /** Small segments are merged into one that covers this time, in milliseconds, or this many bytes of changes. */
 export const mergeMsMax: number = 10 * 60_000;
@@ -34,6 +33,8 @@ export interface Summary {
   readonly rivals?: readonly string[] | undefined;
   /** The timeline with which an operator made this cluster the default, if it descends from one. */
   readonly chosen?: string | undefined;
+  /** The ids of the clusters that this one was restored from, each with the time at which its successor began. */
+  readonly restoredFrom?: Readonly<Record<string, number>> | undefined;
   /** Where its writer ran. */
   readonly host?: string | undefined;
   /** Those that its writer knew. */
@@ -48,6 +49,10 @@ export interface TimeMark extends Position {
   readonly toMs: number;
   /** Rises whenever the clock was set. Within an era, times only rise, and none is skipped. */
   readonly era: number;
+}
+
+export function lastMsOf({ fromMs, toMs }: Pick<TimeMark, 'fromMs' | 'toMs'>): number {
+  return Math.max(fromMs, toMs);
 }
 
 /** At this position, history was compacted up to a revision. */
@@ -87,6 +92,11 @@ export function contradict(a: LogStamp | undefined, b: LogStamp | undefined): bo
   return a !== undefined && b !== undefined && a.index === b.index && a.crc !== b.crc;
 }
 
+export interface Reading {
+  readonly target: BackupTarget;
+  readonly format: ReadFormat;
+}
+
 export interface OpenSegment {
   /** Undefined in format 1. */
   readonly summary: Summary | undefined;
@@ -95,14 +105,12 @@ export interface OpenSegment {
 
 /** Reads the segments of a timeline. */
 export class SegmentReader {
-  readonly #target: BackupTarget;
-  readonly #format: Omit<PieceFormat, 'random'>;
+  readonly #reading: Reading;
   readonly #history: History;
   readonly #held = new Map<string, Uint8Array>();
 
-  constructor(target: BackupTarget, format: Omit<PieceFormat, 'random'>, history: History) {
-    this.#target = target;
-    this.#format = format;
+  constructor(reading: Reading, history: History) {
+    this.#reading = reading;
     this.#history = history;
   }
 
@@ -114,12 +122,13 @@ export class SegmentReader {
     for (const { name, rawBytes, runMs } of segments.toReversed()) {
       bytes += rawBytes;
       if (bytes >= mergeBytesMax || untilMs - runMs >= mergeMsMax) return;
-      this.#held.set(name, await this.#target.get(name));
+      this.#held.set(name, await this.#reading.target.get(name));
     }
   }
 
   async open({ name, start, end }: Changes): Promise<OpenSegment> {
-    const blocks = decodePiece(this.#held.get(name) ?? (await this.#target.get(name)), this.#format, name);
+    const { target, format } = this.#reading;
+    const blocks = decodePiece(this.#held.get(name) ?? (await target.get(name)), format, name);
     if (isFormat1(this.#history)) return { summary: undefined, blocks };
     const summary = parseSummary((await blocks.next()).value);
     const isItself =
@@ -129,10 +138,6 @@ export class SegmentReader {
     if (!isItself) throw new DamagedObjectError(name, 'does not contain what its name says');
     return { summary, blocks };
   }
-}
-
-export function encodeSummary(summary: Summary): Uint8Array {
-  return Buffer.from(JSON.stringify(summary));
 }
 
 function parseSummary(block: Uint8Array): Summary | undefined {

@@ -3,9 +3,8 @@ import type { DiskFile } from '@quorate/ports';
 import { trailerBytes } from '@quorate/snapshot';
 import { DamagedObjectError } from '../backup-error.ts';
 import type { Copy } from '../catalog/listed-bases.ts';
-import type { ReadFormat } from '../piece/piece.ts';
 import { decodePiece } from '../piece/piece.ts';
-import type { BackupTarget } from '../target/backup-target.ts';
+import type { Reading } from '../piece/segment.ts';
 
 /** Called from time to time with the bytes read so far, and the total. */
 export type RestoreProgress = (doneBytes: number, totalBytes: number) => void;
@@ -13,8 +12,7 @@ export type RestoreProgress = (doneBytes: number, totalBytes: number) => void;
 /** Writes the database of a base backup to an empty file, and checks the SHA-256 at its end. */
 export async function fillDatabase(
   { parts }: Copy,
-  target: BackupTarget,
-  format: ReadFormat,
+  { target, format }: Reading,
   file: DiskFile,
   onProgress: (doneBytes: number) => void,
 ): Promise<void> {

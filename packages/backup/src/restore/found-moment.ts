@@ -6,8 +6,18 @@ import type { Span } from '../catalog/spans.ts';
 /** Revisions that were made at unknown times within a span, because nobody watched. */
 export type UntimedChanges = Span;
 
+/** What whoever restores a state should be warned of. */
+export interface Doubts {
+  /** Changes that are left out, although some may be from before the time that was asked for. */
+  readonly untimed?: UntimedChanges | undefined;
+  /** Whether some of it was stored by a member whose data has turned out to differ from the others'. */
+  readonly isSuspect?: boolean;
+  /** Whether no majority of the members has confirmed the keys of its base backup. */
+  readonly isUnconfirmed?: boolean;
+}
+
 /** A state that can be restored. */
-export interface FoundMoment {
+export interface FoundMoment extends Omit<Doubts, 'isUnconfirmed'> {
   readonly revision: number;
   readonly clusterId: string;
   readonly plan: RestorePlan;
@@ -16,10 +26,6 @@ export interface FoundMoment {
   /** Its position. The two differ for a revision, during which users, roles and leases may have changed. */
   readonly first: Position;
   readonly last: Position;
-  /** Changes that are left out, although some may be from before the time that was asked for. */
-  readonly untimed?: UntimedChanges | undefined;
   /** The writer that the recovery point has named in place of the timeline, to choose between clones. */
   readonly writer?: string | undefined;
-  /** Whether some of it was stored by a member whose data has turned out to differ from the others'. */
-  readonly isSuspect?: boolean;
 }

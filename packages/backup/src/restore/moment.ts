@@ -1,16 +1,11 @@
-import { BackupError } from '../backup-error.ts';
-import { type Catalog, isSuspect, newestKnown, readCatalogs } from '../catalog/catalog.ts';
-import { isFormat1, shortIdOf, writerOfBase } from '../catalog/names.ts';
+import { readEnd } from '../ancestry/own-timeline.ts';
+import { isSucceeded } from '../ancestry/rivals.ts';
+import { BackupError, ignoreUnreadable } from '../backup-error.ts';
+import { type Catalog, type Changes, isSuspect, newestKnown, readCatalogs } from '../catalog/catalog.ts';
+import { headName, isFormat1, shortIdOf, writerOfBase } from '../catalog/names.ts';
 import { branchOf, planPositions } from '../catalog/plan.ts';
-import {
-  comparePositions,
-  endOfRevision,
-  isBefore,
-  laterOf,
-  type Position,
-  parsePointId,
-  pointId,
-} from '../catalog/position.ts';
+import type { Position } from '../catalog/position.ts';
+import { comparePositions, endOfRevision, isBefore, laterOf, parsePointId, pointId } from '../catalog/position.ts';
 import {
   areOfDifferentClusters,
   currentTimelines,
@@ -22,16 +17,19 @@ import {
 } from '../catalog/spans.ts';
 import { format1PointAt, planFormat1 } from '../format-1/find-point.ts';
 import { StoredMarks } from '../format-1/stored-marks.ts';
+import { readHead } from '../piece/head.ts';
 import type { ReadFormat } from '../piece/piece.ts';
-import { SegmentReader } from '../piece/segment.ts';
+import { type Reading, SegmentReader } from '../piece/segment.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
-import type { Reading } from '../writer/own-timeline.ts';
 import type { FoundMoment } from './found-moment.ts';
 import { pointsAt } from './point-at-time.ts';
 import { hostText, newestChoiceIn, otherChoicesIn, requireOneBranch, rivalTimelines } from './rivals.ts';
 
 /** How long a writer takes to store the newest changes, or that there were none, in milliseconds. */
 export const storedWithinMs = 45_000;
+
+/** How often a target is listed while the listing lacks what a head names. */
+const listingsMax = 3;
 
 /** Which state to restore. Without a recovery point, a time or a revision, the newest. */
 export interface Moment {
@@ -43,6 +41,8 @@ export interface Moment {
   readonly revision?: number;
   /** The cluster's id in hexadecimal. Needed if the target has this time or revision of several clusters. */
   readonly clusterId?: string;
+  /** The cluster whose newest state is meant if the target has that of several. */
+  readonly preferredClusterId?: string | undefined;
   /** The first 8 digits of a recovery point. Needed if several timelines have this time or revision. */
   readonly timeline?: string;
 }
@@ -52,16 +52,61 @@ export interface Moment {
  * and names the choices; or with `damaged` if the newest known write cannot be restored.
  */
 export async function findMoment(target: BackupTarget, format: ReadFormat, moment: Moment): Promise<FoundMoment> {
-  return findMomentIn(await readCatalogs(target), target, format, moment);
+  const reading = { target, format };
+  return findMomentIn(await listUpToHeads(() => readCatalogs(target), reading), reading, moment);
 }
 
-/** The same in a listing of the target. */
-export async function findMomentIn(
-  listed: readonly Catalog[],
-  target: BackupTarget,
-  format: ReadFormat,
-  moment: Moment,
-): Promise<FoundMoment> {
+/**
+ * A listing is not a snapshot: during a merge, it may lack both the small segments and the large one. So it is repeated
+ * until it reaches the head of each cluster's newest timeline. A segment that it still lacks counts as damaged.
+ */
+export async function listUpToHeads(
+  list: () => Promise<readonly Catalog[]>,
+  reading: Reading,
+): Promise<readonly Catalog[]> {
+  let catalogs = await list();
+  const heads = new Map<string, Changes | undefined>();
+  for (const { history } of byCluster(catalogs).flatMap((own) => own.slice(0, 1))) {
+    heads.set(history.id, (await readHead(reading, headName(history)).catch(() => undefined))?.segment);
+  }
+  const isShort = (catalog: Catalog, head = heads.get(catalog.history.id)) =>
+    head && (isBefore(windowsOf(catalog).at(-1)?.to ?? head.end, head.end) || newestKnown(catalog).runMs < head.runMs);
+  for (let count = 1; count < listingsMax && catalogs.some((each) => isShort(each)); count++) catalogs = await list();
+  return catalogs.map((catalog) => {
+    const head = heads.get(catalog.history.id);
+    const isMissing = head !== undefined && isBefore(newestKnown(catalog).end, head.end);
+    return isMissing ? { ...catalog, damaged: [...catalog.damaged, { ...head, atMs: head.toMs }] } : catalog;
+  });
+}
+
+/** Leaves out the clusters that a restored one has succeeded, or all but the preferred one if that can be restored. */
+export async function currentClusters(
+  catalogs: readonly Catalog[],
+  reading: Reading,
+  preferredId?: string,
+): Promise<readonly Catalog[]> {
+  let clusters = byCluster(catalogs);
+  const restorable = clusters.filter(hasBase);
+  const preferred = restorable.find(([newest]) => newest?.history.clusterId === preferredId);
+  if (preferred !== undefined || restorable.length < 2) return preferred ?? catalogs;
+  for (const own of restorable) {
+    const { summary = {} } = (own[0] && (await readEnd(own[0], reading).catch(ignoreUnreadable))) ?? {};
+    clusters = clusters.filter((other) => other === own || !isSucceeded(other, summary));
+  }
+  return clusters.flat();
+}
+
+function byCluster(catalogs: readonly Catalog[]): readonly (readonly Catalog[])[] {
+  return [...Map.groupBy(catalogs, ({ history }) => history.clusterId).values()];
+}
+
+function hasBase(catalogs: readonly Catalog[]): boolean {
+  return catalogs.some(({ copies }) => copies.length > 0);
+}
+
+/** Finds a recovery point in a listing of the target. */
+export async function findMomentIn(listed: readonly Catalog[], reading: Reading, moment: Moment): Promise<FoundMoment> {
+  const { target } = reading;
   const point = moment.point === undefined ? undefined : parsePointId(moment.point);
   const { clusterId, revision, atMs } = moment;
   const timeline = point?.timeline ?? moment.timeline;
@@ -79,18 +124,18 @@ export async function findMomentIn(
       : revision !== undefined
         ? catalogs.flatMap((catalog) => atRevision(catalog, revision))
         : atMs !== undefined
-          ? await atTime(catalogs, target, format, atMs)
-          : await newest(catalogs, target, format);
+          ? await atTime(catalogs, reading, atMs)
+          : await newest(await currentClusters(catalogs, reading, moment.preferredClusterId), reading);
   const [first, second] = found;
   if (first === undefined) throw unreachable(nameOf(moment), ofCluster);
   // A writer that has left a timeline has the position at which it did so in both.
   if (second === undefined || writer !== undefined) {
     const namedBy = point ? 'point' : (revision ?? atMs) === undefined ? 'nothing' : 'time or revision';
-    await requireOneBranch(first, namedBy, { target, format });
+    await requireOneBranch(first, namedBy, reading);
     return first;
   }
   const clusterIds = [...new Set(found.map((each) => each.clusterId))];
-  const described = await Promise.all(found.map((each) => describe(each, { target, format })));
+  const described = await Promise.all(found.map((each) => describe(each, reading)));
   const choices = `choose one with --point: ${described.join('; ')}`;
   const where = clusterIds.length > 1 ? `of several clusters (${clusterIds.join(', ')})` : 'more than once';
   throw new BackupError('ambiguous', `${target.url} has ${nameOf(moment)} ${where}; ${choices}`);
@@ -125,10 +170,9 @@ function between(
   if (plan === undefined) return [];
   const [from, to] = [first, last].map(({ revision, step }) => ({ revision, step })) as [Position, Position];
   const writers = new Set([writerOfBase(plan.copy), ...plan.changes.map((segment) => segment.writer)]);
-  const doubts = { writer, isSuspect: [...writers].some((each) => isSuspect(catalog, each)) };
-  return [
-    { revision: last.revision, clusterId: catalog.history.clusterId, catalog, plan, first: from, last: to, ...doubts },
-  ];
+  const isDoubted = [...writers].some((each) => isSuspect(catalog, each));
+  const found = { revision: last.revision, clusterId: catalog.history.clusterId, catalog, plan, first: from, last: to };
+  return [{ ...found, writer, isSuspect: isDoubted }];
 }
 
 function atRevision(catalog: Catalog, revision: number): readonly FoundMoment[] {
@@ -142,18 +186,13 @@ function atRevision(catalog: Catalog, revision: number): readonly FoundMoment[] 
     );
 }
 
-async function atTime(
-  catalogs: readonly Catalog[],
-  target: BackupTarget,
-  format: ReadFormat,
-  atMs: number,
-): Promise<readonly FoundMoment[]> {
+async function atTime(catalogs: readonly Catalog[], reading: Reading, atMs: number): Promise<readonly FoundMoment[]> {
   const [observed, others]: [FoundMoment[], FoundMoment[]] = [[], []];
   for (const catalog of catalogs) {
     const windows = windowsOf(catalog);
     const points = isFormat1(catalog.history)
-      ? await format1PointAt(catalog, new StoredMarks(target, format), atMs)
-      : await pointsAt(windows, new SegmentReader(target, format, catalog.history), atMs);
+      ? await format1PointAt(catalog, new StoredMarks(reading), atMs)
+      : await pointsAt(windows, new SegmentReader(reading, catalog.history), atMs);
     for (const { position, isObserved, untimed } of points) {
       const list = isObserved ? observed : others;
       const isKnown = list.some((each) => each.catalog === catalog && comparePositions(each.last, position) === 0);
@@ -179,24 +218,19 @@ async function atTime(
 }
 
 /** Whoever asks for the newest state must not get an older one because something is missing. */
-async function newest(
-  catalogs: readonly Catalog[],
-  target: BackupTarget,
-  format: ReadFormat,
-): Promise<readonly FoundMoment[]> {
-  const byCluster = Map.groupBy(catalogs, ({ history }) => history.clusterId);
+async function newest(catalogs: readonly Catalog[], reading: Reading): Promise<readonly FoundMoment[]> {
   const lastWindows = new Map(catalogs.map((catalog) => [catalog, windowsOf(catalog).at(-1)]));
-  const restorable = [...byCluster.values()].filter((own) => own.some(({ copies }) => copies.length > 0));
+  const restorable = byCluster(catalogs).filter(hasBase);
   // Several clusters that can be restored are refused anyway, with their ids.
   const [only = []] = restorable.length === 1 ? restorable : [];
-  const rivals = await rivalTimelines(only, { target, format });
-  if (rivals.length > 0) throw await ambiguousNewest([...only.slice(0, 1), ...rivals], { target, format });
+  const rivals = await rivalTimelines(only, reading);
+  if (rivals.length > 0) throw await ambiguousNewest([...only.slice(0, 1), ...rivals], reading);
   requireNoSuccessor(only, catalogs);
   const isWhole = (catalog: Catalog) =>
     !isBefore(lastWindows.get(catalog)?.to ?? endOfRevision(-1), newestKnown(catalog).end);
   const shared = restorable.map(currentTimelines).find((current) => current.length > 1 && !current.every(isWhole));
-  if (shared !== undefined) throw await ambiguousNewest(shared, { target, format });
-  return [...byCluster.values()].flatMap((own) =>
+  if (shared !== undefined) throw await ambiguousNewest(shared, reading);
+  return byCluster(catalogs).flatMap((own) =>
     currentTimelines(own).flatMap((catalog) => {
       const window = lastWindows.get(catalog);
       const { end } = newestKnown(catalog);

@@ -2,7 +2,7 @@ import { Database } from '@quorate/bbolt';
 import { Backend, Store } from '@quorate/mvcc-store';
 import type { Clock } from '@quorate/ports';
 import { Sharing } from '@quorate/sharing';
-import type { UntimedChanges } from './found-moment.ts';
+import type { Doubts } from './found-moment.ts';
 import { type ReadingOptions, type RestoreBackupOptions, restorePoint } from './restore-backup.ts';
 
 /** Pages and values that a reader keeps in memory, in bytes each. The operating system caches the file as well. */
@@ -11,7 +11,7 @@ const cacheBytes = 2 * 1024 * 1024;
 const indexBytesPerKey = 160;
 
 /** A restored state, to read from. */
-export interface OpenMoment {
+export interface OpenMoment extends Doubts {
   readonly store: Store;
   /** The revision that was asked for. */
   readonly revision: number;
@@ -19,10 +19,6 @@ export interface OpenMoment {
   readonly historyId: string;
   /** The cluster whose backup it is, in hexadecimal. */
   readonly clusterId?: string;
-  /** Changes that are left out, although some may be from before the time that was asked for. */
-  readonly untimed?: UntimedChanges | undefined;
-  /** Whether some of it was stored by a member whose data has turned out to differ from the others'. */
-  readonly isSuspect?: boolean;
   /** If the folder has been removed, this frees its space in steps, until `isUrgent`. */
   close(isUrgent?: () => boolean): Promise<void>;
 }
@@ -42,7 +38,16 @@ export async function openPoint(options: Parameters<typeof openMoment>[0] & Read
   // A reader sees the revisions as they were.
   const point = options.point === undefined ? {} : { point: options.point.replace(/\+\d+\s*$/, '') };
   const restored = await restorePoint({ ...options, ...point, isTemporary: true });
-  const { snapDirectory, revision, history, untimed, keyCount, keyBytes } = restored;
+  const {
+    snapDirectory,
+    revision,
+    history,
+    untimed,
+    isSuspect = false,
+    isUnconfirmed = false,
+    keyCount,
+    keyBytes,
+  } = restored;
   const { disk, clock, sharing = new Sharing({ clock }) } = options;
   options.onMemory?.(2 * cacheBytes + keyCount * indexBytesPerKey + keyBytes);
   const database = await Database.open({ disk, path: `${snapDirectory}/db`, noSync: true, cacheBytes });
@@ -55,7 +60,8 @@ export async function openPoint(options: Parameters<typeof openMoment>[0] & Read
     historyId: history.id,
     clusterId: history.clusterId,
     untimed,
-    isSuspect: restored.isSuspect ?? false,
+    isSuspect,
+    isUnconfirmed,
     async close(isUrgent) {
       await store.close();
       await backend.close();

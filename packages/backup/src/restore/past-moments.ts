@@ -1,6 +1,7 @@
 import type { Store } from '@quorate/mvcc-store';
 import { type Clock, type Disk, pause, type Timer } from '@quorate/ports';
 import { Account, type Sharing } from '@quorate/sharing';
+import { findOwnTimeline } from '../ancestry/own-timeline.ts';
 import { BackupError } from '../backup-error.ts';
 import { readCatalogs } from '../catalog/catalog.ts';
 import { shortIdOf } from '../catalog/names.ts';
@@ -10,9 +11,8 @@ import { type Compression, zstd } from '../piece/compression.ts';
 import type { EncryptionKey } from '../piece/encryption-key.ts';
 import type { BackupSource } from '../source/backup-source.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
-import { findOwnTimeline } from '../writer/own-timeline.ts';
 import type { FoundMoment } from './found-moment.ts';
-import { findMomentIn, type Moment } from './moment.ts';
+import { findMomentIn, listUpToHeads, type Moment } from './moment.ts';
 import { type OpenMoment, openPoint } from './open-moment.ts';
 
 /** How long a reader waits for a restore before it is told how far it is, in milliseconds. */
@@ -88,15 +88,15 @@ export class PastMoments {
 
   async #find(moment: Moment): Promise<FoundMoment> {
     const { target, clusterId, key, source, compression = zstd } = this.#options;
-    const format = { key, compression };
-    const catalogs = await readCatalogs(target, clusterId, this.#options.clock);
-    const own = source && catalogs.length > 1 && (await findOwnTimeline(catalogs, { source, target, format }));
+    const reading = { target, format: { key, compression } };
+    const catalogs = await listUpToHeads(() => readCatalogs(target, clusterId, this.#options.clock), reading);
+    const own = source && catalogs.length > 1 && (await findOwnTimeline(catalogs, { ...reading, source }));
     // Timelines from before a restore are the cluster's too.
     const related = catalogs.filter(
       (each) => !own || each === own.catalog || !areOfDifferentClusters(each, own.catalog),
     );
     const isNewest = moment.atMs === undefined && moment.revision === undefined && moment.point === undefined;
-    return findMomentIn(own && isNewest ? [own.catalog] : related, target, format, moment);
+    return findMomentIn(own && isNewest ? [own.catalog] : related, reading, moment);
   }
 
   /** Closes the restored database. */
@@ -158,7 +158,6 @@ export class PastMoments {
         ...moment,
         dropsHistory: true,
         dataDirectory: folder,
-
         onMemory: (bytes) => {
           if (memory === undefined || sharing === undefined) return;
           if (bytes - memory.bytes > sharing.clients.freeBytes) throw new BackupError('target', tooManyKeys);

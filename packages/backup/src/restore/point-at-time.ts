@@ -1,20 +1,9 @@
-import { isBefore, type Position } from '../catalog/position.ts';
-import { clockSkewMsMax, type Span, type Window } from '../catalog/spans.ts';
-import type { SegmentReader, TimeMark } from '../piece/segment.ts';
-import { lastMsOf } from '../writer/marks.ts';
+import { isBefore } from '../catalog/position.ts';
+import { clockSkewMsMax, exactMs, type PointAtTime, type Window } from '../catalog/spans.ts';
+import { lastMsOf, type SegmentReader, type TimeMark } from '../piece/segment.ts';
 
-/** Changes of this many milliseconds before a time may always be left out. */
-const exactMs = 1000;
 /** Changes count as timed if they were seen within this many milliseconds. */
 const timedMsMax = 3000;
-
-export interface PointAtTime {
-  readonly position: Position;
-  /** False if no writer read the clock around that time. */
-  readonly isObserved: boolean;
-  /** The revisions that follow, if they may be from before the time. */
-  readonly untimed: Span | undefined;
-}
 
 /** The positions of a timeline at a time. There are several if the clock was set back and showed that time again. */
 export async function pointsAt(

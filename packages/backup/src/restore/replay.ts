@@ -48,11 +48,9 @@ export async function replay(database: Database, options: ReplayOptions): Promis
   using writes = new BatchedWrites(database, pace);
   const { baseCompaction, baseRevision } = revisionsOfBase(database);
   // A base backup of a polled cluster, or of format 1, is a little newer than its name says.
-  if (baseCompaction > last.revision)
-    throw new DamagedObjectError(copy.parts[0] ?? '', 'was compacted while it was taken');
-  if (baseRevision < copy.revision) {
-    throw new DamagedObjectError(copy.parts[0] ?? '', `was taken from a member that had only revision ${baseRevision}`);
-  }
+  const damaged = (what: string) => new DamagedObjectError(copy.parts[0] ?? '', what);
+  if (baseCompaction > last.revision) throw damaged('was compacted while it was taken');
+  if (baseRevision < copy.revision) throw damaged(`was taken from a member that had only revision ${baseRevision}`);
   const compactRevision = Math.max(baseCompaction, options.compactRevision);
   const records = new RecordReplay(copy.revision, compactRevision);
   for await (const batch of baseRecords(database)) {

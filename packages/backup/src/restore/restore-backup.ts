@@ -1,8 +1,8 @@
 import type { Database } from '@quorate/bbolt';
-import type { Clock } from '@quorate/ports';
+import { type Clock, type DiskFile, parentOf } from '@quorate/ports';
 import { AlarmMember, type AlarmType } from '@quorate/protocol';
 import { type Sharing, Turns } from '@quorate/sharing';
-import { type NewMemberOptions, type RestoredMember, restoreMember } from '@quorate/snapshot';
+import { type NewMemberOptions, type RestoredMember, restoreMember, writeDurably } from '@quorate/snapshot';
 import { BackupError, DamagedObjectError } from '../backup-error.ts';
 import { type Catalog, newestKnown, readCatalogsWith } from '../catalog/catalog.ts';
 import { type History, isFormat1, shortIdOf } from '../catalog/names.ts';
@@ -13,13 +13,11 @@ import { StoredMarks } from '../format-1/stored-marks.ts';
 import { type Compression, zstd } from '../piece/compression.ts';
 import type { EncryptionKey } from '../piece/encryption-key.ts';
 import { entryKind, readEntries, readNumber } from '../piece/entry.ts';
-import type { ReadFormat } from '../piece/piece.ts';
-import { SegmentReader, type Summary } from '../piece/segment.ts';
+import { type Reading, SegmentReader, type Summary } from '../piece/segment.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
-import type { Reading } from '../writer/own-timeline.ts';
 import { fillDatabase, type RestoreProgress } from './fill-database.ts';
-import type { FoundMoment, UntimedChanges } from './found-moment.ts';
-import { findMomentIn, type Moment } from './moment.ts';
+import type { Doubts, FoundMoment } from './found-moment.ts';
+import { findMomentIn, listUpToHeads, type Moment } from './moment.ts';
 import { type Replayed, replay } from './replay.ts';
 import { rivalTimelines } from './rivals.ts';
 
@@ -29,6 +27,9 @@ const damagedMax = 16;
 /** A restored file is rewritten if this share of it is unused. A member's quota counts the file, not its content. */
 const unusedShareMax = 0.1;
 const unusedBytesMin = 256 * 1024;
+
+/** In the folder `member`, it has `restoredFrom` for the cluster's first timeline. A time of null means its start. */
+export const restoredFromFile = 'restored-from';
 
 export interface RestoreBackupOptions extends NewMemberOptions, Moment {
   readonly target: BackupTarget;
@@ -41,7 +42,7 @@ export interface RestoreBackupOptions extends NewMemberOptions, Moment {
    * the database has all revisions from the last base backup on, and needs room for all of them.
    */
   readonly spanMs?: number;
-  /** With it, a large temporary file is freed with pauses, which leave the disk to others. */
+  /** With it, other work goes on while a long listing is read. */
   readonly clock?: Pick<Clock, 'nextTurn' | 'setTimer'>;
   /** An error that it throws ends the restore. */
   readonly onProgress?: RestoreProgress;
@@ -61,7 +62,7 @@ export interface ReadingOptions {
   readonly onMemory?: (bytes: number) => void;
 }
 
-export interface RestoredBackup extends RestoredMember {
+export interface RestoredBackup extends RestoredMember, Doubts {
   /** The revision that was restored, before any increase. */
   readonly revision: number;
   /** The id of the recovery point. */
@@ -88,8 +89,6 @@ export interface RestoredBackup extends RestoredMember {
   readonly hasRivals?: boolean;
   /** Whether `revision` would not lead the other members to these keys. False if there are no other members. */
   readonly isRevisionAmbiguous?: boolean;
-  /** Whether some of it was stored by a member whose data has turned out to differ from the others'. */
-  readonly isSuspect?: boolean;
   /** The alarms that were raised at that point, and are restored with it. */
   readonly alarms?: readonly AlarmType[];
   /** False if users, roles and leases are those of an earlier point, because no writer saw them at this one. */
@@ -100,8 +99,6 @@ export interface RestoredBackup extends RestoredMember {
   /** The cluster whose backup it was, in hexadecimal. */
   readonly originalClusterId: string;
   readonly history: History;
-  /** Changes that are left out, although some may be from before the time that was asked for. */
-  readonly untimed?: UntimedChanges | undefined;
 }
 
 /**
@@ -114,7 +111,7 @@ export function restoreBackup(options: RestoreBackupOptions): Promise<RestoredBa
 
 export async function restorePoint(options: RestoreBackupOptions & ReadingOptions): Promise<RestoredBackup> {
   const { target, compression = zstd, key, allowsUnencrypted } = options;
-  const format = { compression, key, allowsUnencrypted };
+  const reading = { target, format: { compression, key, allowsUnencrypted } };
   const damaged = new Map<string, BackupError>();
   const needed = options.point === undefined ? undefined : parsePointId(options.point);
   let moment: Moment = options;
@@ -122,16 +119,13 @@ export async function restorePoint(options: RestoreBackupOptions & ReadingOption
     try {
       // Only a raised revision depends on other clusters.
       const clusterId = options.isTemporary ? options.clusterId : undefined;
-      const catalogs = await readCatalogsWith(
-        { damaged: new Set(damaged.keys()), isOutline: options.isOutline, needed },
-        target,
-        clusterId,
-        options.clock,
-      );
-      const found = await findMomentIn(catalogs, target, format, moment);
+      const listing = { damaged: new Set(damaged.keys()), isOutline: options.isOutline, needed };
+      const list = () => readCatalogsWith(listing, target, clusterId, options.clock);
+      const catalogs = await (options.isTemporary && needed ? list() : listUpToHeads(list, reading));
+      const found = await findMomentIn(catalogs, reading, moment);
       // Another attempt must not end in another timeline.
       moment = { ...moment, timeline: shortIdOf(found.catalog.history) };
-      return await restoreFound(found, catalogs, format, options);
+      return await restoreFound(found, catalogs, reading, options);
     } catch (error) {
       if (error instanceof DamagedObjectError && damaged.size < damagedMax) {
         damaged.set(error.objectName, error);
@@ -152,14 +146,14 @@ export async function restorePoint(options: RestoreBackupOptions & ReadingOption
 async function restoreFound(
   wanted: FoundMoment,
   catalogs: readonly Catalog[],
-  format: ReadFormat,
+  reading: Reading,
   options: RestoreBackupOptions & ReadingOptions,
 ): Promise<RestoredBackup> {
   const { target, spanMs, sharing, onProgress = () => {} } = options;
-  const found = spanMs === undefined ? wanted : await withFollowing(wanted, catalogs, format, options, spanMs);
+  const found = spanMs === undefined ? wanted : await withFollowing(wanted, catalogs, reading, options);
   const { catalog, plan, last } = found;
   const { history } = catalog;
-  const reader = new SegmentReader(target, format, history);
+  const reader = new SegmentReader(reading, history);
   // A large base backup takes longer to read than small segments last.
   if (!isFormat1(history)) await reader.holdUnmerged(plan.changes);
   const highestRevision = catalogs.reduce((most, each) => Math.max(most, newestKnown(each).end.revision), 0);
@@ -168,7 +162,7 @@ async function restoreFound(
   const { summary } = lastSegment === undefined || isFormat1(history) ? {} : await reader.open(lastSegment);
   const compaction = summary?.compactions.findLast((each) => !isBefore(last, each));
   const compactedThen = isFormat1(history)
-    ? await format1Compaction(plan, new StoredMarks(target, format), last.revision)
+    ? await format1Compaction(plan, new StoredMarks(reading), last.revision)
     : (compaction?.compactRevision ?? 0);
   // A raised revision is marked as compacted, so no history outlives the first start.
   const compactRevision = raise > 0 || options.dropsHistory ? last.revision : spanMs === undefined ? compactedThen : 0;
@@ -176,45 +170,37 @@ async function restoreFound(
   const outcome = Promise.withResolvers<Replayed>();
   const alarms: AlarmType[] = [];
   const complete = async (database: Database): Promise<void> => {
-    const replayed = await replay(database, {
-      found,
-      compactRevision,
-      reader,
-      pace: sharing?.turns.pace(),
-      onProgress(doneBytes, memoryBytes) {
-        options.onMemory?.(memoryBytes);
-        onProgress(plan.copy.sizeBytes + doneBytes, totalBytes);
-      },
-    });
+    const onReplayed = (doneBytes: number, memoryBytes: number): void => {
+      options.onMemory?.(memoryBytes);
+      onProgress(plan.copy.sizeBytes + doneBytes, totalBytes);
+    };
+    const pace = sharing?.turns.pace();
+    const replayed = await replay(database, { found, compactRevision, reader, pace, onProgress: onReplayed });
     outcome.resolve(replayed);
     alarms.push(...alarmsIn(database));
-    // For a reader, the size of the file does not matter.
-    if (!options.isTemporary) await shrink(database, replayed.removedBytes, options.clock);
+    if (options.isTemporary) return;
+    await shrink(database, replayed.removedBytes);
+    const folder = parentOf(parentOf(database.path ?? ''));
+    const restoredFrom = JSON.stringify({ ...summary?.restoredFrom, [history.clusterId]: null });
+    await writeDurably(options.disk, folder, `${folder}/${restoredFromFile}`, Buffer.from(restoredFrom));
   };
   const bump = raise === (options.bumpRevision ?? 0) ? {} : { bumpRevision: raise, markCompacted: raise > 0 };
-  const restored = await restoreMember(
-    { ...options, ...bump },
-    {
-      name: target.url,
-      fill: (file) => fillDatabase(plan.copy, target, format, file, (doneBytes) => onProgress(doneBytes, totalBytes)),
-      complete,
-    },
-  );
-  const { states, hasExactState, keyCount, keyBytes } = await outcome.promise;
+  const fill = (file: DiskFile) => fillDatabase(plan.copy, reading, file, (bytes) => onProgress(bytes, totalBytes));
+  const restored = await restoreMember({ ...options, ...bump }, { name: target.url, fill, complete });
+  const { states, removedBytes: _, ...content } = await outcome.promise;
   const position = laterOf(states.at(-1) ?? found.first, compaction ?? found.first);
   const timeline = found.writer ?? shortIdOf(history);
   return {
     ...restored,
+    ...content,
     alarms,
     isSuspect: found.isSuspect ?? false,
+    isUnconfirmed: plan.copy.isUnconfirmed ?? false,
     hasLaterState: !options.isTemporary && (await hasLaterState(found, reader)),
-    hasRivals: !options.isTemporary && (await hasRivals(found, catalogs, { target, format })),
-    isRevisionAmbiguous: restored.members.length > 1 && (await isRevisionAmbiguous(wanted, catalogs, format, options)),
+    hasRivals: !options.isTemporary && (await hasRivals(found, catalogs, reading)),
+    isRevisionAmbiguous: restored.members.length > 1 && (await isRevisionAmbiguous(wanted, catalogs, reading, options)),
     raise,
     highestRevision,
-    hasExactState,
-    keyCount,
-    keyBytes,
     history,
     revision: wanted.revision,
     point: pointId({ revision: position.revision, step: position.step, timeline }),
@@ -260,11 +246,11 @@ async function hasRivals(found: FoundMoment, catalogs: readonly Catalog[], readi
 async function isRevisionAmbiguous(
   { catalog, revision, writer }: FoundMoment,
   catalogs: readonly Catalog[],
-  format: ReadFormat,
-  { target, clusterId }: RestoreBackupOptions,
+  reading: Reading,
+  { clusterId }: RestoreBackupOptions,
 ): Promise<boolean> {
   const moment = clusterId === undefined ? { revision } : { revision, clusterId };
-  const found = await findMomentIn(catalogs, target, format, moment).catch(() => undefined);
+  const found = await findMomentIn(catalogs, reading, moment).catch(() => undefined);
   return writer !== undefined || found?.catalog !== catalog;
 }
 
@@ -298,12 +284,11 @@ function alarmsIn(database: Database): ReadonlySet<AlarmType> {
 }
 
 /** Rewrites the file if much of it is free pages, or pages that the compaction has thinned out. */
-async function shrink(database: Database, removedBytes: number, timers: RestoreBackupOptions['clock']): Promise<void> {
+async function shrink(database: Database, removedBytes: number): Promise<void> {
   const unusedBytes = Math.max(removedBytes, database.sizeBytes() - database.sizeInUseBytes());
   if (unusedBytes < Math.max(unusedBytesMin, unusedShareMax * database.sizeBytes())) return;
-  // Nothing else waits for this database, so only the freeing of the old file needs pauses.
-  const setTimer = (ms: number, run: () => void) => (timers ? timers.setTimer(ms, run) : queueMicrotask(run));
-  const clock = { monotonicMs: () => 0, nextTurn: queueMicrotask, setTimer } as Clock;
+  // Nothing else waits for this database.
+  const clock = { monotonicMs: () => 0, nextTurn: queueMicrotask, setTimer: (_, run) => queueMicrotask(run) } as Clock;
   await database.defragment({ clock, turns: new Turns(clock), tempPath: `${database.path}.tmp` });
 }
 
@@ -311,9 +296,8 @@ async function shrink(database: Database, removedBytes: number, timers: RestoreB
 function withFollowing(
   found: FoundMoment,
   catalogs: readonly Catalog[],
-  format: ReadFormat,
-  { target, atMs }: RestoreBackupOptions,
-  spanMs: number,
+  reading: Reading,
+  { atMs, spanMs = 0 }: RestoreBackupOptions,
 ): Promise<FoundMoment> {
   const { catalog, plan, revision } = found;
   const untilMs = (atMs ?? plan.changes.at(-1)?.toMs ?? plan.copy.atMs) + spanMs;
@@ -322,5 +306,5 @@ function withFollowing(
   const timeline = found.writer ?? shortIdOf(catalog.history);
   if (end === undefined || end.revision <= revision) return Promise.resolve(found);
   const fromSameBase = catalogs.map((each) => (each === catalog ? { ...catalog, copies: [plan.copy] } : each));
-  return findMomentIn(fromSameBase, target, format, { point: pointId({ ...end, timeline }) });
+  return findMomentIn(fromSameBase, reading, { point: pointId({ ...end, timeline }) });
 }

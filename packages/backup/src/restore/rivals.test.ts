@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { readCatalogs } from '../catalog/catalog.ts';
 import { suspectNoteName } from '../catalog/names.ts';
+import { requestDefault } from '../catalog/notes.ts';
 import { reachableSpans } from '../catalog/spans.ts';
 import { LoggedCluster } from '../testdata/logged-cluster.ts';
-import { requestDefault } from '../verify/checks.ts';
 
 const minute = 60_000;
 

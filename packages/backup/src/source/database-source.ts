@@ -173,13 +173,10 @@ export class DatabaseSource implements BackupSource {
   }
 
   milestones(): Milestones {
-    for (
-      ;
-      this.#nextMilestone <= (this.#log?.appliedIndex ?? 0);
-      this.#nextMilestone = milestoneAfter(this.#nextMilestone)
-    ) {
+    while (this.#nextMilestone <= (this.#log?.appliedIndex ?? 0)) {
       const request = this.#log?.requestAt(this.#nextMilestone);
       if (request !== undefined && request.length > 0) this.#milestones[this.#nextMilestone] = zlib.crc32(request);
+      this.#nextMilestone = milestoneAfter(this.#nextMilestone);
     }
     return this.#milestones;
   }

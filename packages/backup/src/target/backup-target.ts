@@ -16,7 +16,7 @@ export interface BackupTarget {
   get(name: string): Promise<Uint8Array>;
   /** Whether there is an object of that name. */
   has(name: string): Promise<boolean>;
-  /** All objects whose names begin with `prefix`, in no particular order. */
+  /** All objects whose names begin with `prefix`, in any order. Those that come or go meanwhile may be left out. */
   list(prefix: string): Promise<readonly StoredObject[]>;
   /**
    * The same in pages, so that a long list needs little memory. The folders within a folder of a few entries come in

@@ -7,6 +7,10 @@ import type { BackupTarget, StoredObject } from './backup-target.ts';
 /** The endings of files that are still being written, by this release and the first. */
 const unfinished = /\.(tmp|part)$/;
 
+/** A folder is read again this often if files vanish meanwhile, unless it has more names than can be remembered. */
+const readingsMax = 3;
+const seenNamesMax = 20_000;
+
 /**
  * A folder, perhaps on another machine's disk. Works on one file at a time: operations on a mount that does not respond
  * never return, and each occupies one of the few threads that also write the member's log.
@@ -51,8 +55,8 @@ export class FolderTarget implements BackupTarget {
     return pages.flat();
   }
 
-  async *listInPages(prefix: string, after = ''): AsyncGenerator<readonly StoredObject[]> {
-    yield* this.#pagesBelow(prefix.slice(0, prefix.lastIndexOf('/') + 1), prefix, after);
+  listInPages(prefix: string, after = ''): AsyncGenerator<readonly StoredObject[]> {
+    return this.#pagesBelow(prefix.slice(0, prefix.lastIndexOf('/') + 1), prefix, after);
   }
 
   async remove(names: readonly string[]): Promise<void> {
@@ -75,20 +79,24 @@ export class FolderTarget implements BackupTarget {
     const [first = ''] = after.startsWith(folder) ? after.slice(folder.length).split('/') : [];
     const start = prefix.slice(folder.length);
     const isWanted = (name: string) => name >= first && name.startsWith(start) && !unfinished.test(name);
-    const pages = this.#namesIn(this.#pathOf(folder));
-    const next = async () => (await this.#gate.run(() => pages.next())).value;
-    try {
+    const seen = new Set<string>();
+    // A segment that vanishes has been merged into one that the reading may have missed.
+    for (let count = 0, isWhole = false; !isWhole && count < readingsMax && seen.size < seenNamesMax; count++) {
+      const pages = this.#namesIn(this.#pathOf(folder));
+      await using _ = { [Symbol.asyncDispose]: async () => void (await pages.return()) };
+      const next = async () => (await this.#gate.run(() => pages.next())).value;
+      isWhole = true;
       for (let names = await next(); names !== undefined; names = await next()) {
         const found: StoredObject[] = [];
-        for (const name of names.filter(isWanted)) {
+        for (const name of names.filter((each) => isWanted(each) && !seen.has(each))) {
+          if (count > 0 || seen.size < seenNamesMax) seen.add(name);
           const size = await this.#gate.run(() => this.#sizeOf(this.#pathOf(`${folder}${name}`)));
-          if (size === 'directory') yield* this.#pagesBelow(`${folder}${name}/`, prefix, after);
-          else if (size !== undefined) found.push({ name: `${folder}${name}`, sizeBytes: size });
+          if (size === undefined) isWhole = false;
+          else if (size === 'directory') yield* this.#pagesBelow(`${folder}${name}/`, prefix, after);
+          else found.push({ name: `${folder}${name}`, sizeBytes: size });
         }
         yield found;
       }
-    } finally {
-      await pages.return();
     }
   }
 

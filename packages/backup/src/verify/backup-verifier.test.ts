@@ -1,9 +1,9 @@
 import { silentLogger } from '@quorate/ports';
 import { expect, it } from 'vitest';
 import { readCatalogs } from '../catalog/catalog.ts';
+import { lastCheck } from '../catalog/notes.ts';
 import { clusterId, compressionNow, SmallCluster } from '../testdata/small-cluster.ts';
 import { BackupVerifier } from './backup-verifier.ts';
-import { lastCheck } from './checks.ts';
 import { QuietTimes } from './quiet-times.ts';
 import type { BackupVerifierOptions } from './restore-and-compare.ts';
 

@@ -1,8 +1,8 @@
 import type { Timer } from '@quorate/ports';
+import { findOwnTimeline } from '../ancestry/own-timeline.ts';
 import { BackupError } from '../backup-error.ts';
 import { type Catalog, readOutlines } from '../catalog/catalog.ts';
 import { zstd } from '../piece/compression.ts';
-import { findOwnTimeline } from '../writer/own-timeline.ts';
 import { QuietTimes } from './quiet-times.ts';
 import { type BackupVerifierOptions, restoreAndCompare } from './restore-and-compare.ts';
 
@@ -121,12 +121,8 @@ export class BackupVerifier {
       const { revision, atMs } = await restoreAndCompare(this.#options, own.history, () => this.#timer === undefined);
       this.#verifiedAtMs = clock.monotonicMs();
       this.#status = { ...this.#status, verifiedMs: atMs, verifiedRevision: revision, problem: undefined };
-      const tookMs = Math.round(clock.monotonicMs() - startedMs);
-      logger.info('restored the backup and found it equal to the cluster', {
-        'backup-to': target.url,
-        revision,
-        'took-ms': tookMs,
-      });
+      const fields = { 'backup-to': target.url, revision, 'took-ms': Math.round(clock.monotonicMs() - startedMs) };
+      logger.info('restored the backup and found it equal to the cluster', fields);
     } catch (error) {
       if (this.#timer === undefined) return;
       this.#notBeforeMs =

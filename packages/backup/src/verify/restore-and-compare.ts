@@ -2,21 +2,20 @@ import { createHash } from 'node:crypto';
 import { Database } from '@quorate/bbolt';
 import type { Store } from '@quorate/mvcc-store';
 import { keyText } from '@quorate/mvcc-store/internal';
-import { type Clock, type Disk, type Logger, pause } from '@quorate/ports';
+import { type Logger, pause } from '@quorate/ports';
+import { verifyOneBranch } from '../ancestry/other-branches.ts';
 import { BackupError } from '../backup-error.ts';
 import { type Catalog, readOutlines } from '../catalog/catalog.ts';
 import { type History, shortIdOf } from '../catalog/names.ts';
+import { reportDamage, requestBase, storeCheck } from '../catalog/notes.ts';
 import { isBefore, type Position, pointId } from '../catalog/position.ts';
 import { windowsOf } from '../catalog/spans.ts';
-import { type Compression, zstd } from '../piece/compression.ts';
-import type { EncryptionKey } from '../piece/encryption-key.ts';
+import { zstd } from '../piece/compression.ts';
 import { EntryBlocks, entryKind, readEntries } from '../piece/entry.ts';
+import type { PastMomentsOptions } from '../restore/past-moments.ts';
 import { restorePoint } from '../restore/restore-backup.ts';
-import { verifyOneBranch } from '../restore/rivals.ts';
 import type { BackupSource } from '../source/backup-source.ts';
 import { addWholeState } from '../source/state-journal.ts';
-import type { BackupTarget } from '../target/backup-target.ts';
-import { reportDamage, requestBase, storeCheck } from './checks.ts';
 import { compareRecords } from './compare-records.ts';
 
 /** How long the backups may lag behind this member, or the member behind the backups, in milliseconds. */
@@ -32,21 +31,11 @@ const bucketTitles: Readonly<Record<string, string>> = {
   lease: 'leases',
 };
 
-export interface BackupVerifierOptions {
-  readonly target: BackupTarget;
-  readonly clusterId: string;
-  readonly key?: EncryptionKey | undefined;
-  readonly compression?: Compression;
+export interface BackupVerifierOptions extends Omit<PastMomentsOptions, 'sharing'> {
   readonly store: Store;
   /** The store as it is backed up. With it, users, roles and leases are compared too, and backups that lag fail. */
   readonly source?: BackupSource;
-  readonly disk: Disk;
-  readonly clock: Clock;
   readonly logger: Logger;
-  /** Holds the restored database during a check. Its content is replaced. */
-  readonly folder: string;
-  /** Throws if the disk has too little space to go on. */
-  readonly requireSpace: () => void;
   /** Whether this member is the one that checks. */
   readonly isResponsible: () => boolean;
   /** Time between two checks, in milliseconds. */

@@ -2,22 +2,14 @@ import { parentOf } from '@quorate/ports';
 import { Gate } from '@quorate/sharing';
 import { type Catalog, isSuspect, newestKnown, readOutlines, segmentCountOf, sizeOf } from '../catalog/catalog.ts';
 import type { Copy } from '../catalog/listed-bases.ts';
-import {
-  baseRequestPrefix,
-  defaultRequestPrefix,
-  type History,
-  isFormat1,
-  notesPrefix,
-  writerOfBase,
-} from '../catalog/names.ts';
+import type { History } from '../catalog/names.ts';
+import { baseRequestPrefix, defaultRequestPrefix, isFormat1, notesPrefix, writerOfBase } from '../catalog/names.ts';
 import { hasWritten } from '../catalog/plan.ts';
 import { isBefore, type Position } from '../catalog/position.ts';
 import { currentTimelines, type Window, windowsOf } from '../catalog/spans.ts';
-import { otherBranchesOf } from '../restore/rivals.ts';
+import { readHeads, timelinesMax } from '../piece/head.ts';
 import { type Left, newestRunMs, overlapsWithItself } from './begin-shipping.ts';
-import { readHeads, timelinesMax } from './heads.ts';
 import { hasNextTimeline, listLatest } from './latest-objects.ts';
-import { hasForeignBase, relationTo } from './own-timeline.ts';
 import type { Shipping } from './shipping.ts';
 import type { WriterContext } from './writer-context.ts';
 
@@ -48,7 +40,9 @@ export interface Coverage {
   /** The newest intact base backup, and the bytes of changes after it. */
   readonly base: Copy | undefined;
   readonly changesBytes: number;
-  /** Who has written both. */
+  /** When the newest confirmed one was begun. */
+  readonly confirmedMs: number | undefined;
+  /** Who has written that base backup and the changes. */
   readonly writers: readonly string[];
   /** Whether another writer has taken it, and not stored the changes around it. It may be a clone's. */
   readonly isBaseUnproven: boolean;
@@ -84,8 +78,6 @@ export class Audit {
   /** One listing at a time, so that an older one never replaces a newer one. */
   readonly #gate = new Gate({ sizeMax: 1 });
   readonly #firstAuthRevision: number;
-  /** Segments beside the branch that agree with it. The verifier reads them again. */
-  readonly #agreeing = new Set<string>();
   /** For each timeline, the running time up to which its segments are no news. */
   readonly #knownRunMs = new Map<string, number>();
   /** The revisions at which the end begins now and next, and since when. */
@@ -101,19 +93,13 @@ export class Audit {
   #notesAtMs = 0;
   #listAtMs = 0;
 
-  constructor(
-    context: WriterContext,
-    shipping: Shipping,
-    coverage: Coverage,
-    left: Left | undefined,
-    onListed: OnListed,
-  ) {
+  constructor(context: WriterContext, shipping: Shipping, coverage: Coverage, left: Left | undefined, then: OnListed) {
     this.#left = left;
     this.#context = context;
     this.shipping = shipping;
     this.coverage = coverage;
     this.#firstAuthRevision = shipping.tail.authRevision;
-    this.#onListed = onListed;
+    this.#onListed = then;
     const { revision } = shipping.since;
     this.#latest = { revision, next: revision, sinceMs: context.clock.monotonicMs() };
   }
@@ -132,10 +118,10 @@ export class Audit {
 
   /** Lists the target if that is due, if the verifier or an operator has left a note, or a rival has appeared. */
   async run(): Promise<void> {
-    const { target, clock } = this.#context;
+    const { source, target, clock } = this.#context;
     if (clock.monotonicMs() < this.#listAtMs) {
       const notes = await target.list(notesPrefix(this.shipping.history));
-      for await (const { history, segment } of readHeads(this.#context, this.shipping.history)) {
+      for await (const { history, segment } of readHeads(this.#context, source.clusterId, this.shipping.history)) {
         this.#notice(history, segment.runMs);
       }
       if (clock.monotonicMs() >= this.#latestAtMs) await this.#readLatest();
@@ -151,12 +137,7 @@ export class Audit {
       const { history, position, shippedBytes, writer } = this.shipping;
       const catalogs = await readOutlines(target, source.clusterId, clock);
       const own = catalogs.find((each) => each.history.id === history.id);
-      const { changes = [], copies = [] } = own ?? {};
-      this.shipping.forgetAllBut(changes);
-      const isForeign =
-        (await this.shipping.hasForeignSegment(changes)) || (await hasForeignBase(this.#context, copies));
-      this.shipping.isForked ||= isForeign;
-      const branches = isForeign ? 'forked' : own && (await this.#otherBranches(own));
+      const branches = await this.shipping.compareWith(own);
       const overlaps = await overlapsWithItself(this.#context, catalogs, this.shipping, this.#left);
       if (!this.coverage.isListed || branches) this.shipping.advanceRunMs(newestRunMs(catalogs));
       for (const each of catalogs) this.#learn(each.history, newestKnown(each).runMs);
@@ -168,14 +149,14 @@ export class Audit {
         )
         .slice(0, timelinesMax)
         .map(({ history, changes }) => ({ history, revision: changes.at(-1)?.after ?? 0 }));
-      const wasWhole = isWhole(this.coverage);
+      const wasWhole = this.coverage.isComplete && !this.coverage.hasNewDamage;
       const coverage = coverageOf(catalogs, { history, position, shippedBytes, writer });
       this.coverage = branches ? { ...coverage, isInDoubt: true } : coverage;
       this.#notesAtMs = clock.monotonicMs() + notesEveryMs;
       this.#listAtMs = clock.monotonicMs() + listPauseMsOf(catalogs);
       [this.#newestHistory, this.#segmentCount] = [catalogs[0]?.history, segmentCountOf(catalogs)];
       // An emptied target is reported when the next segment is shipped.
-      const hasBroken = wasWhole && !isWhole(this.coverage) && catalogs.length > 0;
+      const hasBroken = wasWhole && (!coverage.isComplete || coverage.hasNewDamage) && catalogs.length > 0;
       const isChosen = own?.notes.some((name) => name.startsWith(defaultRequestPrefix(history)));
       const isLeft = isChosen ? 'chosen' : own && isSuspect(own) ? 'suspect' : overlaps ? 'overlap' : undefined;
       // In a timeline that two clusters share, a request does not say which of them is meant.
@@ -217,18 +198,6 @@ export class Audit {
   #learn({ id }: History, runMs: number): void {
     this.#knownRunMs.set(id, Math.max(runMs, this.#knownRunMs.get(id) ?? 0));
   }
-
-  /** What would make a restore ask: a clone's segments, or others that the next base backup makes irrelevant. */
-  async #otherBranches(own: Catalog): Promise<'forked' | 'stray' | undefined> {
-    const { isResponsible } = this.#context;
-    const others = await otherBranchesOf(own, this.#context, this.#agreeing);
-    for (const { end } of others) {
-      const relation = end && (await relationTo(this.#context, end));
-      this.shipping.isForked ||= (relation === 'foreign' || relation === 'unknown') && isResponsible();
-      if (this.shipping.isForked) return 'forked';
-    }
-    return others.length > 0 ? 'stray' : undefined;
-  }
 }
 
 export function listPauseMsOf(catalogs: readonly Catalog[]): number {
@@ -244,10 +213,6 @@ export function endedBytesOf(catalogs: readonly Catalog[], wallMs: number): numb
 function isUnproven(window: Window, base: Copy, { position, writer }: Pick<Shipping, 'position' | 'writer'>): boolean {
   const its = writerOfBase(base);
   return its !== writer && isBefore(base.position, position) && !hasWritten(window.changes, its, base.position);
-}
-
-function isWhole({ isComplete, hasNewDamage }: Coverage): boolean {
-  return isComplete && !hasNewDamage;
 }
 
 /** `shipped` must be from before the listing. */
@@ -266,6 +231,7 @@ export function coverageOf(
     restorable: last && { to: last.to, runMs: last.runMs, atMs: last.atMs },
     damagedRunMs: damaged.map(({ runMs }) => runMs).sort((a, b) => a - b)[0],
     base,
+    confirmedMs: last?.copies.findLast(({ isUnconfirmed }) => !isUnconfirmed)?.atMs,
     changesBytes: since.reduce((sum, { rawBytes }) => sum + rawBytes, 0),
     writers: base === undefined ? [] : [...new Set([writerOfBase(base), ...since.map(({ writer }) => writer)])],
     isBaseUnproven: last !== undefined && base !== undefined && isUnproven(last, base, shipped),

@@ -2,27 +2,27 @@ import type { Clock, Logger, Random, Timer } from '@quorate/ports';
 import { BackupError } from '../backup-error.ts';
 import { type Catalog, readOutlines } from '../catalog/catalog.ts';
 import { type Expired, expired, isEmpty, removeExpired } from '../catalog/expired.ts';
-import { memberTagOf, tagDigits } from '../catalog/names.ts';
+import { type History, memberTagOf, tagDigits } from '../catalog/names.ts';
+import { newestBranchesOf } from '../catalog/plan.ts';
 import { type Compression, zstd } from '../piece/compression.ts';
 import type { EncryptionKey } from '../piece/encryption-key.ts';
-import { type Milestones, milestoneAfter } from '../piece/segment.ts';
-import { hasStraySegments } from '../restore/rivals.ts';
+import { lastMsOf, type Milestones, milestoneAfter } from '../piece/segment.ts';
 import type { BackupSource } from '../source/backup-source.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
 import { Audit, type Coverage, coverageOf, endedBytesOf, endedMsMin, listPauseMsOf } from './audit.ts';
 import type { BackupStatus } from './backup-status.ts';
 import { BaseBackups } from './base-backups.ts';
-import { beginShipping, type Left, rememberMilestones, shippingFromHead, shippingFromNow } from './begin-shipping.ts';
+import { beginShipping, rememberMilestones, shippingFromHead, shippingFromNow } from './begin-shipping.ts';
 import { Job } from './job.ts';
-import { KnownPlace } from './known-place.ts';
-import { lastMsOf, Marks } from './marks.ts';
+import { KnownTarget } from './known-target.ts';
+import { Marks } from './marks.ts';
 import { RivalWatch } from './rival-watch.ts';
 import { SavedPoint } from './saved-point.ts';
 import type { Shipping } from './shipping.ts';
 import { OutvotedError, Suspects } from './suspects.ts';
 import type { WriterContext } from './writer-context.ts';
-import type { KnownPlaceOptions } from './writer-memory.ts';
-import { WriterMemory } from './writer-memory.ts';
+import { type KnownPlaceOptions, WriterMemory } from './writer-memory.ts';
+import { nextState, type RestartReason, type WriterEvent, type WriterState } from './writer-state.ts';
 
 /** How often the writer looks what is to be done, in milliseconds. It is also how exactly a time can be restored. */
 const tickMs = 1000;
@@ -62,9 +62,7 @@ export interface BackupWriterOptions {
   readonly isResponsible: () => boolean;
   /** How far back the cluster can be restored, in milliseconds. Default: 30 days. */
   readonly keepMs?: number;
-  /**
-   * While the cluster's backups take more bytes than this, the oldest go before `keepMs` is over. Default: no limit.
-   */
+  /** While the cluster's backups take more bytes than this, the oldest go before `keepMs` is over. Default: none. */
   readonly sizeBytesMax?: number | undefined;
   /** Longest time between two base backups, in milliseconds. Default: one day. */
   readonly copyEveryMs?: number;
@@ -86,17 +84,16 @@ export interface BackupWriterOptions {
 export class BackupWriter {
   readonly #options: BackupWriterOptions;
   readonly #context: WriterContext;
-  readonly #place: KnownPlace | undefined;
+  readonly #known: KnownTarget | undefined;
   readonly #bases: BaseBackups;
   readonly #saved: SavedPoint;
   readonly #suspects: Suspects;
   readonly #rivals: RivalWatch;
   readonly #limits: { readonly keepMs: number; readonly sizeBytesMax: number };
-  readonly #jobs: Readonly<Record<'ship' | 'base' | 'audit' | 'expiry' | 'suspects', Job>>;
+  readonly #jobs: Readonly<Record<'ship' | 'base' | 'confirm' | 'audit' | 'expiry' | 'suspects', Job>>;
   #timer: Timer | undefined;
   #isFlushing = false;
-  /** Undefined while another member writes, or the target has not been listed yet. */
-  #audit: Audit | undefined;
+  #state: WriterState = { is: 'following', left: undefined };
   /** What the last listing found to remove. */
   #expired: Expired | undefined;
   /** By the monotonic clock: up to when everything was known to be restorable, and when this member last led. */
@@ -104,7 +101,6 @@ export class BackupWriter {
   #responsibleMs = Number.NEGATIVE_INFINITY;
   /** When the last attempt at a base backup began, by the writers' running time. */
   #baseBegunRunMs = 0;
-  #left: Left | undefined;
   #nextMilestone = 1;
   #endedBytes = 0;
   /** What the last listing of the whole target showed, and when the next one is due at the earliest and latest. */
@@ -118,22 +114,13 @@ export class BackupWriter {
     const digits = Buffer.from(random.bytes(4)).toString('hex');
     const tag = source.memberId === undefined ? digits.slice(0, tagDigits) : memberTagOf(source.memberId);
     this.#options = options;
-    this.#context = {
-      source,
-      target,
-      clock,
-      logger,
-      tag,
-      host: options.host,
-      writer: `${tag}${digits.slice(tagDigits)}`,
-      begunBases: new Set(),
-      isResponsible: options.isResponsible,
-      memory: new WriterMemory(memory, `${source.clusterId} ${target.url}`, logger, options.host),
-      marks: new Marks(clock),
-      format: { compression, random, key },
-    };
-    this.#context.memory.forgetMilestonesAfter(source.step ?? 0);
-    this.#place = memory && new KnownPlace(memory, this.#context);
+    const { host, isResponsible } = options;
+    const writer = `${tag}${digits.slice(tagDigits)}`;
+    const remembered = new WriterMemory(memory, `${source.clusterId} ${target.url}`, logger, host);
+    const own = { tag, host, writer, begunBases: new Set<string>(), memory: remembered, marks: new Marks(clock) };
+    this.#context = { source, target, clock, logger, isResponsible, format: { compression, random, key }, ...own };
+    this.#context.memory.startAt({ revision: source.revision, step: source.step ?? 0 });
+    this.#known = memory && new KnownTarget(memory, this.#context);
     this.#saved = new SavedPoint(this.#context);
     this.#suspects = new Suspects(this.#context);
     this.#rivals = new RivalWatch(this.#context);
@@ -144,6 +131,7 @@ export class BackupWriter {
     this.#jobs = {
       ship: job('shipping changes', 2000, minuteMs),
       base: job('base backup', 4000, 5 * minuteMs),
+      confirm: job('confirming the base backup', 4000, 5 * minuteMs),
       audit: job('listing', 2000, minuteMs),
       expiry: job('expiry', 10_000, 15 * minuteMs),
       suspects: job('marking suspect backups', 2000, minuteMs),
@@ -160,7 +148,7 @@ export class BackupWriter {
       isWriting: shipping !== undefined,
       savedMs: mark === undefined ? coverage?.restorable?.atMs : lastMsOf(mark),
       savedRevision: (coverage?.isComplete ? shipping?.position : coverage?.restorable?.to)?.revision,
-      copiedMs: coverage?.base?.atMs,
+      copiedMs: coverage?.confirmedMs,
       missingMs: missingMs ?? 0,
       unsavedSinceMs: missingMs === undefined ? undefined : this.#options.clock.wallMs() - missingMs,
       failures: jobs.reduce((sum, { failures }) => sum + failures, 0),
@@ -215,6 +203,22 @@ export class BackupWriter {
     for (const job of Object.values(this.#jobs)) job.stop();
   }
 
+  get #audit(): Audit | undefined {
+    return this.#state.is === 'shipping' ? this.#state.audit : undefined;
+  }
+
+  #step(event: WriterEvent): void {
+    this.#state = nextState(this.#state, event);
+  }
+
+  /** Does nothing if `audit` has ended already. */
+  #restart(audit: Audit | undefined, reason: RestartReason, newest?: History): void {
+    if (audit === undefined || audit !== this.#audit) return;
+    this.#step({ is: 'restart', reason, newest });
+    // The next start finds out whether these two need another timeline, and reports that.
+    if (reason !== 'diverged' && reason !== 'suspect') this.#reportRestart(reason, audit.shipping.position.revision);
+  }
+
   #missingMs(): number | undefined {
     const { clock, marks } = this.#context;
     const [audit, nowMs] = [this.#audit, clock.monotonicMs()];
@@ -243,14 +247,17 @@ export class BackupWriter {
       void jobs.suspects.run(() => this.#suspects.store());
     // Sources keep the last record that is stored. It shows the next writer that its data continues the timeline.
     if (!this.#options.isResponsible()) {
-      [this.#audit, this.#expired, this.#coveredMs, this.#survey] = [undefined, undefined, undefined, undefined];
+      if (this.#state.is !== 'following') this.#step({ is: 'deposed' });
+      [this.#expired, this.#coveredMs, this.#survey] = [undefined, undefined, undefined];
+      this.#bases.forgetOwn();
       source.release?.(marks.forgetOlderThan(nowMs - takeoverMsMax) - 1);
       this.#rivals.count = 0;
-      this.#place?.learn();
+      this.#known?.learn();
       this.#saved.follow();
-      for (const job of [jobs.ship, jobs.base, jobs.audit, jobs.expiry]) job.forgetProblem();
+      for (const job of [jobs.ship, jobs.base, jobs.confirm, jobs.audit, jobs.expiry]) job.forgetProblem();
       return;
     }
+    if (this.#state.is === 'following') this.#step({ is: 'elected' });
     this.#responsibleMs = nowMs;
     const missingMs = this.#missingMs();
     if (audit?.isCovered || this.#coveredMs === undefined) this.#coveredMs = nowMs - (missingMs ?? 0);
@@ -261,6 +268,8 @@ export class BackupWriter {
     source.release?.(audit.shipping.position.revision - 1);
     if (jobs.audit.isReady && audit.isDue) void jobs.audit.run(() => audit.run());
     if (jobs.base.isReady) void this.#takeBaseIfDue();
+    if (!audit.coverage.base?.isUnconfirmed) jobs.confirm.forgetProblem();
+    else if (jobs.confirm.isReady && !jobs.base.running) void jobs.confirm.run(() => this.#confirm(audit));
     if (jobs.expiry.isReady && this.#expired !== undefined) void jobs.expiry.run(() => this.#expire());
     if (audit.coverage.isListed) this.#surveyIfDue();
   }
@@ -268,7 +277,7 @@ export class BackupWriter {
   /** The writer begins again, and finds out then whether its timeline is affected. */
   #pollSuspects(): void {
     if (!this.#suspects.poll() || !this.#options.isResponsible()) return;
-    this.#audit = undefined;
+    this.#restart(this.#audit, 'suspect');
     this.#bases.wanted = 'the data of a member differs';
   }
 
@@ -300,10 +309,11 @@ export class BackupWriter {
 
   async #flush(): Promise<boolean> {
     const { ship, base } = this.#jobs;
+    if (this.#state.is === 'following') this.#step({ is: 'elected' });
     await ship.running;
     await ship.run(() => this.#ship());
     // It has found that it must begin again.
-    if (this.#audit === undefined && ship.problem === undefined) await ship.run(() => this.#ship());
+    if (this.#state.is === 'starting' && ship.problem === undefined) await ship.run(() => this.#ship());
     if (ship.problem !== undefined) return false;
     const audit = this.#audit;
     if (audit?.coverage.isListed === false && !audit.isCovered) await this.#jobs.audit.run(() => audit.run());
@@ -315,29 +325,25 @@ export class BackupWriter {
   async #ship(): Promise<void> {
     const hadFailed = this.#jobs.ship.problem !== undefined;
     while (this.#isFlushing || this.#options.isResponsible()) {
-      const audit = this.#audit ?? (await this.#begin());
-      const { shipping } = audit;
-      const result = await shipping.ship();
+      if (this.#state.is === 'starting') await this.#begin();
+      const audit = this.#audit;
+      if (audit === undefined) return;
+      // The next leader may go by the head, and must not be green before it has seen the rivals.
+      const result = await audit.shipping.ship(() => audit.isCovered && this.#rivals.count === 0);
       if (result === 'current' || audit !== this.#audit) break;
       if (result === 'behind') continue;
-      if (result === 'forked') this.#left = { history: shipping.history, isForked: true };
-      // The next start finds out whether another timeline is needed, and reports that.
-      if (result !== 'diverged') this.#reportRestart(result, shipping.position.revision);
-      if (result === 'lost') {
-        const next = await shippingFromNow(this.#context, shipping);
-        this.#use(next, { ...audit.coverage, isComplete: false, shippedBytes: 0 });
-        continue;
-      }
-      this.#audit = undefined;
-      return;
+      const next = result === 'lost' ? await shippingFromNow(this.#context, audit.shipping) : undefined;
+      if (audit !== this.#audit) break;
+      this.#restart(audit, result);
+      if (next === undefined) return;
+      this.#use(next, { ...audit.coverage, isComplete: false, shippedBytes: 0 });
     }
     if (hadFailed) this.#jobs.base.wake();
     if (this.#jobs.base.isReady && !this.#isFlushing) void this.#takeBaseIfDue();
   }
 
-  async #begin(): Promise<Audit> {
-    const { source, target, clock } = this.#context;
-    this.#audit = undefined;
+  async #begin(): Promise<void> {
+    const [{ source, target, clock }, { left }] = [this.#context, this.#state];
     await this.#suspects.store();
     await this.#suspects.requireCleared();
     await rememberMilestones(this.#context);
@@ -346,46 +352,39 @@ export class BackupWriter {
     const slow = Promise.withResolvers<undefined>();
     const timer = clock.setTimer(listingMsMax, () => slow.resolve(undefined));
     const quick = await Promise.race([listing, slow.promise]).finally(() => timer.cancel());
-    const resumed = quick ? undefined : await shippingFromHead(this.#context, this.#left).catch(() => undefined);
+    const resumed = quick ? undefined : await shippingFromHead(this.#context, left).catch(() => undefined);
     if (resumed !== undefined) {
       abandoned.abort();
       const { shipping, isCovered: isComplete } = resumed;
       return this.#use(shipping, { ...coverageOf([], shipping), isListed: false, isComplete });
     }
     const catalogs = await listing;
-    if (await this.#place?.check(catalogs)) this.#reportRestart('emptied');
+    if (await this.#known?.check(catalogs)) this.#reportRestart('emptied');
     const mayWait = this.#jobs.ship.consecutiveFailures < beginAttemptsMax;
-    const { shipping, reason } = await beginShipping(this.#context, catalogs, this.#left, mayWait);
+    const { shipping, reason } = await beginShipping(this.#context, catalogs, left, mayWait);
     if (reason !== undefined) this.#reportRestart(reason);
     this.#rivals.onListed(catalogs, shipping);
     const own = catalogs.find(({ history }) => history.id === shipping.history.id);
     // Only the audit reads the segments beside the branch.
-    const unread = own && hasStraySegments(own) ? { isListed: false, isInDoubt: true } : {};
+    const unread = own && newestBranchesOf(own).strays.length > 0 ? { isListed: false, isInDoubt: true } : {};
     return this.#use(shipping, { ...coverageOf(catalogs, shipping), ...unread });
   }
 
-  #use(shipping: Shipping, coverage: Coverage): Audit {
+  #use(shipping: Shipping, coverage: Coverage): void {
+    // It was deposed while it started.
+    if (this.#state.is === 'following') return;
     const { memory, clock } = this.#context;
-    const audit: Audit = new Audit(this.#context, shipping, coverage, this.#left, (catalogs, finding) => {
+    const audit: Audit = new Audit(this.#context, shipping, coverage, this.#state.left, (catalogs, finding) => {
       if (audit !== this.#audit) return;
-      if (finding === 'forked') this.#left = { history: shipping.history, isForked: true };
-      if (finding === 'overlap' || finding === 'chosen') {
-        const why = finding === 'chosen' ? { asked: shipping.history } : { overlaps: (this.#left?.overlaps ?? 0) + 1 };
-        this.#left = { history: (catalogs[0] ?? shipping).history, isForked: false, ...why };
-      }
-      // The next start reports a suspect member.
-      if (finding !== undefined && finding !== 'suspect') this.#reportRestart(finding);
-      if (finding !== undefined && finding !== 'damaged') this.#audit = undefined;
+      if (finding === 'damaged') this.#reportRestart(finding);
+      else if (finding !== undefined) this.#restart(audit, finding, catalogs[0]?.history);
       const others = catalogs.filter(({ history }) => history.id !== shipping.history.id);
       this.#endedBytes = endedBytesOf(others, clock.wallMs());
       if (audit === this.#audit) this.#rivals.onListed(catalogs, shipping);
       if (audit.isCovered) memory.update({ timelineId: shipping.history.id });
       this.#findExpired(catalogs, shipping);
     });
-    // The next leader may go by the head, and must not be green before it has seen the rivals.
-    shipping.isCovered = () => audit.isCovered && this.#rivals.count === 0;
-    this.#audit = audit;
-    return audit;
+    this.#step({ is: 'begun', audit });
   }
 
   #reportRestart(reason: keyof typeof restartReasons, savedRevision?: number): void {
@@ -396,7 +395,7 @@ export class BackupWriter {
   }
 
   async #takeBaseIfDue(): Promise<void> {
-    const audit = this.#audit;
+    const [audit, { target }] = [this.#audit, this.#context];
     const reason = audit?.shipping.hasStored && this.#bases.reasonFor(audit.shipping, audit.coverage);
     // An attempt may fail after its base backup has arrived.
     if (audit?.isCovered && (audit.coverage.base?.runMs ?? 0) >= this.#baseBegunRunMs) this.#jobs.base.forgetProblem();
@@ -404,22 +403,27 @@ export class BackupWriter {
     await this.#jobs.base.run(async () => {
       this.#baseBegunRunMs = audit.shipping.runMs;
       // A folder that has lost its disk since the last segment must get nothing.
-      if (this.#context.target.mayBeUnmounted) await this.#place?.check(await audit.list());
-      const name = await this.#bases.take(audit.shipping, audit.coverage, reason).catch((error) => {
-        if (!(error instanceof OutvotedError)) throw error;
-        this.#suspects.addSelf();
-        this.#audit = undefined;
-        throw error;
-      });
+      if (target.mayBeUnmounted) await this.#known?.check(await audit.list());
+      const name = await this.#unlessOutvoted(this.#bases.take(audit.shipping, audit.coverage, reason));
       // Shipping may have begun again meanwhile.
       const catalogs = await (this.#audit ?? audit).list();
-      if (!catalogs.some(({ copies }) => copies.findLast(({ parts }) => parts.includes(name)))) {
-        throw new BackupError(
-          'target',
-          `${this.#context.target.url} accepted a base backup, but does not list all of it`,
-        );
-      }
-      await this.#place?.remember();
+      const isListed = catalogs.some(({ copies }) => copies.findLast(({ parts }) => parts.includes(name)));
+      if (!isListed)
+        throw new BackupError('target', `${target.url} accepted a base backup, but does not list all of it`);
+      await this.#known?.remember();
+    });
+  }
+
+  async #confirm(audit: Audit): Promise<void> {
+    if (await this.#unlessOutvoted(this.#bases.confirm(audit.shipping, audit.coverage))) await audit.list();
+  }
+
+  #unlessOutvoted<Result>(work: Promise<Result>): Promise<Result> {
+    return work.catch((error) => {
+      if (!(error instanceof OutvotedError)) throw error;
+      this.#suspects.addSelf();
+      this.#restart(this.#audit, 'suspect');
+      throw error;
     });
   }
 

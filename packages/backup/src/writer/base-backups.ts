@@ -1,6 +1,6 @@
 import { BackupError } from '../backup-error.ts';
 import type { Copy } from '../catalog/listed-bases.ts';
-import { baseFolder, memberTagOf, partName } from '../catalog/names.ts';
+import { baseFolder, memberTagOf, partName, unconfirmedNoteName, writerOfBase } from '../catalog/names.ts';
 import { encodePiece } from '../piece/piece.ts';
 import type { Coverage } from './audit.ts';
 import type { Shipping } from './shipping.ts';
@@ -34,6 +34,8 @@ export class BaseBackups {
   /** Requests that were served. A target may refuse to remove them. */
   #served: readonly string[] = [];
   #restUntilMs = 0;
+  /** The note that the last one gets if it is unconfirmed. Only the database that it was copied from can vouch for it. */
+  #ownNote: string | undefined;
   /** A reason for the next one that the target does not show. */
   wanted: string | undefined;
 
@@ -75,8 +77,8 @@ export class BaseBackups {
   }
 
   /**
-   * Stores a base backup in parts, and returns the name of the last one, with which it counts. That one waits until
-   * a majority has confirmed the keys. Rejects with OutvotedError if it has others.
+   * Stores a base backup in parts, and returns the name of the last one, with which it counts. That one waits for the
+   * other members. Rejects with OutvotedError if a majority has other keys. If none is found, it leaves a note first.
    */
   async take(shipping: Shipping, { requests }: Coverage, reason: string): Promise<string> {
     const { source, target, format, marks, clock, logger, writer } = this.#context;
@@ -84,16 +86,12 @@ export class BaseBackups {
     const { end, authRevision } = shipping.tail;
     const { revision, step = revision === end.revision ? end.step : 0, chunks } = await source.copy();
     const { wanted } = this;
-    const confirming = source.confirm?.(revision);
-    confirming?.catch(() => {});
+    const confirming = source.confirm?.(revision).catch(() => 'unknown');
     marks.note(source);
-    const facts = {
-      position: { revision, step },
-      runMs: shipping.runMs,
-      atMs: clock.wallMs(),
-      keepMs: this.#options.keepMs,
-      authRevision,
-    };
+    const times = { runMs: shipping.runMs, atMs: clock.wallMs(), keepMs: this.#options.keepMs };
+    const facts = { position: { revision, step }, ...times, authRevision };
+    const note = unconfirmedNoteName(shipping.history, facts.runMs, writer);
+    this.#ownNote = this.#context.isResponsible() ? note : undefined;
     const folder = baseFolder(shipping.history, facts, writer);
     const names: string[] = [];
     let sizeBytes = 0;
@@ -105,6 +103,7 @@ export class BaseBackups {
         const rawBytes = blocks.reduce((sum, { length }) => sum + length, 0);
         const name = partName(folder, { number: names.length, rawBytes, sizeBytes: part.length, isLast });
         if (isLast && (await confirming) === false) throw new OutvotedError(revision);
+        if (isLast && (await confirming) === 'unknown') await target.put(note, new Uint8Array(0));
         if (shipping.isForked) throw new BackupError('different', 'another cluster has written to the timeline');
         names.push(name);
         await target.put(name, part);
@@ -115,7 +114,7 @@ export class BaseBackups {
       // In a full target, they would keep the changes out. The last part goes first, in case that it has arrived.
       if (names.length > 0) await target.remove(names.reverse()).catch(() => {});
       // The members must not hash for the next attempt as well.
-      throw (await confirming?.catch(() => true)) === false ? new OutvotedError(revision) : error;
+      throw (await confirming) === false ? new OutvotedError(revision) : error;
     }
     const tookMs = Math.round(clock.monotonicMs() - startedMs);
     this.#restUntilMs = clock.monotonicMs() + tookMs;
@@ -126,33 +125,40 @@ export class BaseBackups {
     logger.info('backed up the whole database', fields);
     return names.at(-1) ?? '';
   }
-}
 
-async function* inParts(
-  chunks: AsyncIterable<Uint8Array>,
-): AsyncGenerator<{ readonly blocks: readonly Uint8Array[]; readonly isLast: boolean }> {
-  let blocks: Uint8Array[] = [];
-  for await (const block of inBlocks(chunks)) {
-    if (blocks.length * blockBytes >= partBytes) {
-      yield { blocks, isLast: false };
-      blocks = [];
-    }
-    blocks.push(block);
+  /**
+   * Asks the members again about the newest base backup, and resolves with whether its note was removed. Once they have
+   * compacted its revision, the newest one stands in. That of another writer is replaced when a majority is there.
+   */
+  async confirm({ history }: Shipping, { base }: Coverage): Promise<boolean> {
+    const { source, target } = this.#context;
+    if (base === undefined || this.wanted !== undefined) return false;
+    const note = unconfirmedNoteName(history, base.runMs, writerOfBase(base));
+    const revision = base.revision > source.compactRevision ? base.revision : source.revision;
+    if ((await source.confirm?.(revision)) === false) throw new OutvotedError(revision);
+    if (note === this.#ownNote) await target.remove([note]);
+    else this.wanted = 'the last one is unconfirmed';
+    return this.wanted === undefined;
   }
-  yield { blocks, isLast: true };
+
+  /** The member follows, so a leader's snapshot may replace its database. */
+  forgetOwn(): void {
+    this.#ownNote = undefined;
+  }
 }
 
-/** Joins small chunks to blocks. */
-async function* inBlocks(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-  let waiting: Uint8Array[] = [];
-  let length = 0;
+/** Joins small chunks to blocks, and those to parts. */
+async function* inParts(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<{ blocks: Uint8Array[]; isLast: boolean }> {
+  let [blocks, waiting, length]: [Uint8Array[], Uint8Array[], number] = [[], [], 0];
   for await (const chunk of chunks) {
     waiting.push(chunk);
     length += chunk.length;
     if (length < blockBytes) continue;
-    yield waiting.length === 1 ? chunk : Buffer.concat(waiting);
-    waiting = [];
-    length = 0;
+    blocks.push(waiting.length === 1 ? chunk : Buffer.concat(waiting));
+    [waiting, length] = [[], 0];
+    if (blocks.length * blockBytes < partBytes) continue;
+    yield { blocks, isLast: false };
+    blocks = [];
   }
-  yield Buffer.concat(waiting);
+  yield { blocks: [...blocks, Buffer.concat(waiting)], isLast: true };
 }

@@ -1,32 +1,30 @@
 import { assert } from '@quorate/ports';
-import { type Catalog, isSuspect, newestKnown } from '../catalog/catalog.ts';
-import { chosenNoteName, type History, isFormat1, newTimeline, notesPrefix, numberOf } from '../catalog/names.ts';
-import { descends, type Evidence, earlierRivalsOf } from '../catalog/rivals.ts';
-import { currentTimelines } from '../catalog/spans.ts';
-import type { Milestones, Summary } from '../piece/segment.ts';
-import { reportDamage } from '../verify/checks.ts';
-import { readHeads, timelinesMax } from './heads.ts';
 import {
   compareMilestones,
   continues,
   descentOf,
   findOwnTimeline,
-  ignoreUnreadable,
   readEnd,
   readSegmentEnd,
   relationTo,
   type SegmentEnd,
   type TimelineEnd,
-} from './own-timeline.ts';
+} from '../ancestry/own-timeline.ts';
+import { descends, type Evidence, type Lineage, lineageAfter } from '../ancestry/rivals.ts';
+import { ignoreUnreadable } from '../backup-error.ts';
+import { type Catalog, isSuspect, newestKnown } from '../catalog/catalog.ts';
+import { chosenNoteName, type History, isFormat1, newTimeline, notesPrefix, numberOf } from '../catalog/names.ts';
+import { reportDamage } from '../catalog/notes.ts';
+import { endOfRevision, isBefore } from '../catalog/position.ts';
+import { currentTimelines } from '../catalog/spans.ts';
+import { readHeads, timelinesMax } from '../piece/head.ts';
+import type { Milestones } from '../piece/segment.ts';
 import { tailOf } from './read-batch.ts';
 import { Shipping } from './shipping.ts';
 import type { WriterContext } from './writer-context.ts';
 
 /** A former leader's objects may arrive late again. What goes on after this many new timelines is a clone. */
 const overlapsMax = 2;
-
-/** What all segments of a timeline repeat about those before it. */
-type Lineage = Pick<Summary, 'rivals' | 'chosen'>;
 
 export interface Begun {
   readonly shipping: Shipping;
@@ -38,7 +36,7 @@ export interface Begun {
 }
 
 /** A timeline that the writer has left. It continues only later ones. */
-export interface Left {
+export interface Left extends Pick<Lineage, 'restoredFrom'> {
   readonly history: History;
   /** Whether it did so because another cluster has written to it. */
   readonly isForked: boolean;
@@ -57,11 +55,8 @@ export async function beginShipping(
 ): Promise<Begun> {
   const { source, target, format, clock } = context;
   const runMs = newestRunMs(catalogs);
-  const end = await findOwnTimeline(
-    catalogs.filter(({ history }) => isLater(history, left)),
-    context,
-    continues,
-  );
+  const later = catalogs.filter(({ history }) => isLater(history, left));
+  const end = await findOwnTimeline(later, context, continues);
   const hasSuspects = end !== undefined && isSuspect(end.catalog);
   if (end?.summary !== undefined && !hasSuspects) {
     await reportDamage(target, end.history, end.damaged).catch(() => {});
@@ -74,8 +69,11 @@ export async function beginShipping(
   // The operator has not seen a timeline that was begun since.
   const asked = left?.history.id === newest?.history.id ? left?.asked : undefined;
   if (asked) await target.put(chosenNoteName(asked, history), new Uint8Array(0));
-  const lineage = asked ? { rivals: [], chosen: history.id } : await lineageOf(context, catalogs, end, left, mayWait);
-  const shipping = await shippingFromNow(context, { history, runMs, tail: lineage });
+  const lineage: Lineage = asked
+    ? { rivals: [], chosen: history.id }
+    : await lineageOf(context, catalogs, end, left, mayWait);
+  const restoredFrom = lineage.restoredFrom ?? left?.restoredFrom;
+  const shipping = await shippingFromNow(context, { history, runMs, tail: { ...lineage, restoredFrom } });
   // Nothing proves whose an empty base backup is. The writes between it and the next one cannot be restored.
   const leavesGap = newest !== undefined && newest.copies.length > 0 && shipping.position.revision > 1;
   const isUnrelated = end === undefined && newest !== undefined && (leavesGap || newestKnown(newest).end.revision > 1);
@@ -91,7 +89,7 @@ export async function shippingFromHead(
   left: Left | undefined,
 ): Promise<{ readonly shipping: Shipping; readonly isCovered: boolean } | undefined> {
   let runMs = 0;
-  for await (const { history, segment, isCovered } of readHeads(context)) {
+  for await (const { history, segment, isCovered } of readHeads(context, context.source.clusterId)) {
     runMs = Math.max(runMs, segment.runMs);
     const end = await readSegmentEnd(history, segment, context).catch(ignoreUnreadable);
     if (end === undefined || !isLater(history, left)) return undefined;
@@ -108,14 +106,15 @@ export async function shippingFromHead(
 /** Ships what follows the source's newest position. None of it can be restored until there is a base backup. */
 export async function shippingFromNow(
   context: WriterContext,
-  { history, runMs, tail: { rivals, chosen } }: Pick<Shipping, 'history' | 'runMs'> & { readonly tail: Lineage },
+  { history, runMs, tail: before }: Pick<Shipping, 'history' | 'runMs'> & { readonly tail: Lineage },
 ): Promise<Shipping> {
   const { source } = context;
   const view = await source.open();
   const { revision, step = 0, compactRevision = source.compactRevision } = view;
   view.close();
   const tail = { end: { revision, step }, compactRevision, hasState: true, authRevision: source.authRevision ?? 0 };
-  const first = { ...tail, rivals, chosen, mark: undefined, lastRecord: undefined };
+  const { rivals, chosen, restoredFrom } = before;
+  const first = { ...tail, rivals, chosen, restoredFrom, mark: undefined, lastRecord: undefined };
   return new Shipping(context, { history, runMs, tail: first, last: undefined });
 }
 
@@ -150,19 +149,6 @@ export async function rememberMilestones({ source, memory }: WriterContext, inhe
   if (all.length > 0) memory.update({ milestones: Object.fromEntries(reached) });
 }
 
-/** With `mayWait`, it throws while a silent member may know. */
-async function hasSameMilestones(
-  context: WriterContext,
-  { summary }: SegmentEnd,
-  mayWait: boolean,
-): Promise<boolean | undefined> {
-  await rememberMilestones(context);
-  const { source, memory } = context;
-  const { isAlike, isAnyoneSilent } = await compareMilestones(source, memory.value.milestones, summary?.milestones);
-  if (isAlike !== undefined || !mayWait || !isAnyoneSilent) return isAlike;
-  throw new Error('a member that may know whether the last timeline is of this cluster does not respond');
-}
-
 /**
  * Whether a restore would take other timelines of this very cluster for those of a clone. That happens when a former
  * leader's objects arrive after the next one has listed the target. Only a new timeline settles it.
@@ -190,10 +176,7 @@ export async function overlapsWithItself(
   return true;
 }
 
-/**
- * What a timeline that the source begins must say about the others. Its rivals are the current ones that the source
- * does not descend from, and the rivals of all current ones. `own` is one that it continues, but must not write to.
- */
+/** What a timeline that the source begins says about the others. `own` is one that it continues, but must not write to. */
 async function lineageOf(
   context: WriterContext,
   catalogs: readonly Catalog[],
@@ -201,24 +184,20 @@ async function lineageOf(
   left: Left | undefined,
   mayWait: boolean,
 ): Promise<Lineage> {
-  const ids = catalogs.map(({ history }) => history.id);
   const restorable = catalogs.filter((each) => each.copies.length > 0 || each === own?.catalog);
-  const rivals = ids.filter((id) => left?.isForked && id === left.history.id);
-  if (rivals.length === 0 && (await isNewlyRestored(context, restorable))) return { rivals };
-  let chosen: string | undefined;
+  const forkedId = catalogs.find(({ history }) => left?.isForked && history.id === left.history.id)?.history.id;
+  if (forkedId === undefined && (await isNewlyRestored(context, restorable))) {
+    return { rivals: [], restoredFrom: await context.memory.restoredFrom(context.clock.wallMs()) };
+  }
+  const current = [];
   for (const catalog of currentTimelines(restorable)) {
     const end = await readAnyEnd(context, catalog);
-    const earlier = earlierRivalsOf(catalog, descentOf(end), catalogs).map(({ history }) => history.id);
-    rivals.push(...(end?.summary?.rivals ?? earlier));
-    if (descends(await evidenceOn(context, catalog, end, own?.summary, mayWait))) {
-      chosen ??= end?.summary?.chosen;
-      // The next leader may have only the early ones.
-      if (end && (await hasSameMilestones(context, end, false))) {
-        await rememberMilestones(context, end.summary?.milestones);
-      }
-    } else if (newestKnown(catalog).end.revision > 1 || end?.summary?.chosen) rivals.push(catalog.history.id);
+    const evidence = await evidenceOn(context, catalog, end, own?.summary, mayWait);
+    // The next leader may have only the early ones.
+    if (descends(evidence) && evidence.isAlike) await rememberMilestones(context, end?.summary?.milestones);
+    current.push({ catalog, descent: descentOf(end), evidence });
   }
-  return { rivals: ids.filter((id) => rivals.includes(id)), chosen };
+  return lineageAfter(current, catalogs, forkedId);
 }
 
 /** Whoever has restored a cluster has chosen it, but only over the timelines before its first. */
@@ -256,10 +235,19 @@ async function evidenceOn(
   const isUnstamped = !isUnreadable && stamp === undefined && end?.segment.kind !== 'polled';
   const canRemember = isUnreadable || (stamp !== undefined && memory.isDurable);
   const isUnproven = relation === 'unknown' || (relation === 'own' && !(stamp && source.hasApplied?.(stamp)));
+  await rememberMilestones(context);
+  const { isAlike, isAnyoneSilent } = await compareMilestones(context, end?.summary?.milestones);
+  if (isAlike === undefined && isAnyoneSilent && mayWait && isUnproven && !isRemembered) {
+    throw new Error('a member that may know whether the last timeline is of this cluster does not respond');
+  }
+  // A copy of a data directory has the memory and the milestones of its original, but its log only up to the move.
+  const { movedAt = endOfRevision(-1), unsavedSinceMs } = memory.value;
+  const hasWaitedWithAll = isRemembered && unsavedSinceMs !== undefined && !isBefore(movedAt, newestKnown(catalog).end);
+  // A polling writer has no data.
+  const mayBeCopy = memory.hasMoved && source.step !== undefined && !hasWaitedWithAll;
   return {
-    // A copy of a data directory has the memory and the milestones of its original. A polling writer has no data.
-    relation: relation === 'unknown' && memory.hasMoved && source.step !== undefined ? 'foreign' : relation,
-    isAlike: end && (await hasSameMilestones(context, end, mayWait && isUnproven && !isRemembered)),
+    relation: relation === 'unknown' && mayBeCopy ? 'foreign' : relation,
+    isAlike,
     isRemembered: isRemembered || canRemember ? isRemembered : undefined,
     isContested: rivals.length > 0 || chosen !== own?.chosen,
     isOverruled: own !== undefined && chosen !== undefined && chosen !== own.chosen,

@@ -16,9 +16,7 @@ export interface JobOptions {
   readonly targetUrl: string;
 }
 
-/**
- * Work on a target that runs once at a time, and backs off while it fails. One job's failure does not delay another.
- */
+/** Work on a target that runs once at a time, and backs off while it fails. One job's failure delays no other. */
 export class Job {
   failures = 0;
   consecutiveFailures = 0;

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { mainOf } from '@quorate/protocol';
+import type { Lineage } from '../ancestry/rivals.ts';
 import type { SegmentFacts } from '../catalog/names.ts';
 import { isBefore, type Position } from '../catalog/position.ts';
 import { addPosition, type BackupEntry, EntryBlocks, entryKind, lastRecordIn } from '../piece/entry.ts';
@@ -8,7 +9,7 @@ import type { BackupSource, SourceView } from '../source/backup-source.ts';
 import type { Marks } from './marks.ts';
 
 /** The end of what is stored, as far as the next segment depends on it. */
-export interface Tail extends Pick<Summary, 'end' | 'stamp' | 'stateHash' | 'rivals' | 'chosen'> {
+export interface Tail extends Lineage, Pick<Summary, 'end' | 'stamp' | 'stateHash'> {
   readonly mark: TimeMark | undefined;
   readonly compactRevision: number;
   /** Whether users, roles and leases at `end` are stored. */
@@ -61,6 +62,7 @@ export async function readBatch(source: BackupSource, marks: Marks, tail: Tail):
       follows: tail.stamp,
       rivals: tail.rivals,
       chosen: tail.chosen,
+      restoredFrom: tail.restoredFrom,
       stateHash: state.hash,
     };
     const kind = view.step === undefined ? 'polled' : hasGap ? 'gap' : 'exact';
@@ -79,11 +81,20 @@ async function continuesTail(view: SourceView, { end, lastRecord }: Tail): Promi
 }
 
 export function tailOf(summary: Batch['summary'], lastRecord: BackupEntry | undefined, authRevision: number): Tail {
-  const { end, stamp, stateHash, rivals, chosen, marks, compactions, gaps } = summary;
-  const compactRevision = compactions.at(-1)?.compactRevision ?? 0;
-  const hasState = gaps.at(-1)?.isClosed ?? true;
-  const mark = marks.at(-1);
-  return { end, stamp, stateHash, rivals, chosen, mark, compactRevision, hasState, lastRecord, authRevision };
+  const { end, stamp, stateHash, rivals, chosen, restoredFrom, marks, compactions, gaps } = summary;
+  const state = { compactRevision: compactions.at(-1)?.compactRevision ?? 0, hasState: gaps.at(-1)?.isClosed ?? true };
+  return {
+    end,
+    stamp,
+    stateHash,
+    rivals,
+    chosen,
+    restoredFrom,
+    ...state,
+    mark: marks.at(-1),
+    lastRecord,
+    authRevision,
+  };
 }
 
 interface AddedState {

@@ -1,6 +1,6 @@
+import { rivalsOf } from '../ancestry/rivals.ts';
 import type { Catalog } from '../catalog/catalog.ts';
 import { shortIdOf } from '../catalog/names.ts';
-import { rivalsOf } from '../catalog/rivals.ts';
 import type { Shipping } from './shipping.ts';
 import type { WriterContext } from './writer-context.ts';
 
@@ -37,13 +37,8 @@ export class RivalWatch {
     const rivals = this.rivalsIn(catalogs, shipping);
     const count = rivals.length;
     // That an earlier one was written beside this one shows only until the first objects of this one expire.
-    const earlierIds = rivals.flatMap((each) =>
-      catalogs.indexOf(each) > catalogs.indexOf(own) ? each.history.id : [],
-    );
-    const { tail } = shipping;
-    if (earlierIds.some((id) => !tail.rivals?.includes(id))) {
-      shipping.tail = { ...tail, rivals: [...new Set([...(tail.rivals ?? []), ...earlierIds])] };
-    }
+    const earlier = rivals.filter((each) => catalogs.indexOf(each) > catalogs.indexOf(own));
+    shipping.addRivals(earlier.map((each) => each.history.id));
     // Each leader counts from the same time, unless the clock that named the timeline was ahead.
     if (this.count === 0) this.#sinceMs = clock.monotonicMs() - Math.max(1, clock.wallMs() - newest.history.begunMs);
     if (count > this.count) {

@@ -1,9 +1,9 @@
+import { findOwnTimeline } from '../ancestry/own-timeline.ts';
 import { newestKnown, readOutlines, segmentCountOf } from '../catalog/catalog.ts';
 import { headName, isFormat1 } from '../catalog/names.ts';
 import { endOfRevision, isBefore, type Position } from '../catalog/position.ts';
 import { windowsOf } from '../catalog/spans.ts';
-import { type Head, readHead, readHeads } from './heads.ts';
-import { findOwnTimeline } from './own-timeline.ts';
+import { type Head, readHead, readHeads } from '../piece/head.ts';
 import type { WriterContext } from './writer-context.ts';
 
 /** How often a follower reads the head of the timeline while it has newer changes, in milliseconds. */
@@ -99,7 +99,7 @@ export class SavedPoint {
     };
     const isKnown = this.#headName !== undefined && isOwn(await readHead(context, this.#headName));
     if (isKnown && this.#ageMs < rememberedMsMin) return false;
-    for await (const head of readHeads(context)) if (isOwn(head)) break;
+    for await (const head of readHeads(context, context.source.clusterId)) if (isOwn(head)) break;
     if (this.#ageMs < patienceMs || context.clock.monotonicMs() < this.#listAtMs) return false;
     await this.#list();
     return true;

@@ -1,12 +1,15 @@
-import type { Changes } from '../catalog/catalog.ts';
-import { type History, headName, type SegmentFacts, segmentName } from '../catalog/names.ts';
+import { assert, parentOf } from '@quorate/ports';
+import { otherBranchesOf } from '../ancestry/other-branches.ts';
+import { readSegmentEnd, relationTo } from '../ancestry/own-timeline.ts';
+import { ignoreUnreadable } from '../backup-error.ts';
+import type { Catalog, Changes } from '../catalog/catalog.ts';
+import type { Copy } from '../catalog/listed-bases.ts';
+import { type History, headName, type SegmentFacts, segmentName, writerOfBase } from '../catalog/names.ts';
 import { comparePositions, isBefore, type Position } from '../catalog/position.ts';
 import { EntryBlocks } from '../piece/entry.ts';
+import { readHead, type StoredHead } from '../piece/head.ts';
 import { encodePiece } from '../piece/piece.ts';
-import { encodeSummary, mergeBytesMax, mergeMsMax } from '../piece/segment.ts';
-import { readHead, storeHead } from './heads.ts';
-import { lastMsOf } from './marks.ts';
-import { ignoreUnreadable, readSegmentEnd, relationTo } from './own-timeline.ts';
+import { lastMsOf, mergeBytesMax, mergeMsMax, type Summary } from '../piece/segment.ts';
 import { type Batch, readBatch, type Tail } from './read-batch.ts';
 import type { WriterContext } from './writer-context.ts';
 
@@ -51,18 +54,16 @@ export class Shipping {
   readonly history: History;
   /** Segments that end after this position are compared with the source, if other writers have stored them. */
   readonly since: Position;
-  /** The end of what is stored. */
-  tail: Tail;
   /** Bytes of changes that it has stored, before compression. */
   shippedBytes = 0;
-  /** Whether another cluster has written to the timeline, so that nothing more may be stored in it. */
-  isForked = false;
-  /** Whether what is stored can be restored, as far as the writer knows. */
-  isCovered = (): boolean => false;
   /** The running time of each segment that it has tried to store, by name, until listings leave it out. */
   readonly stored: Map<string, number> = new Map();
   readonly #context: WriterContext;
+  #tail: Tail;
+  #isForked = false;
   #runOffsetMs: number;
+  /** Segments beside the branch that agree with it. The verifier reads them again. */
+  readonly #agreeing = new Set<string>();
   /** For each other writer, its last segment that was compared. */
   readonly #compared = new Map<string, string>();
   /** The segment that the head named when it was last stored, and the storing that is under way. */
@@ -84,7 +85,7 @@ export class Shipping {
   constructor(context: WriterContext, { history, tail, runMs, last }: ShippingStart) {
     this.#context = context;
     this.history = history;
-    this.tail = tail;
+    this.#tail = tail;
     this.#lastName = last?.name;
     this.#announcedName = last?.name;
     this.since = last?.start ?? tail.end;
@@ -107,8 +108,22 @@ export class Shipping {
     return this.#context.writer;
   }
 
+  /** The end of what is stored. */
+  get tail(): Tail {
+    return this.#tail;
+  }
+
+  /** Whether another cluster has written to the timeline, so that nothing more may be stored in it. */
+  get isForked(): boolean {
+    return this.#isForked;
+  }
+
+  addRivals(ids: readonly string[]): void {
+    if (ids.length > 0) this.#tail = { ...this.#tail, rivals: [...new Set([...(this.#tail.rivals ?? []), ...ids])] };
+  }
+
   get position(): Position {
-    return this.tail.end;
+    return this.#tail.end;
   }
 
   /** Whether the target has the segment that ends at `position`. */
@@ -118,32 +133,33 @@ export class Shipping {
 
   /** Until it has stored a segment, the age of the last one that another writer stored. Changes may be that old. */
   get inheritedAgeMs(): number {
-    const { mark } = this.tail;
+    const { mark } = this.#tail;
     return mark === undefined || Number.isFinite(this.#storedMs) ? 0 : this.#context.clock.wallMs() - lastMsOf(mark);
   }
 
   get isDue(): boolean {
     const { source, marks, clock } = this.#context;
     const nowMs = clock.monotonicMs();
-    if (this.#pending !== undefined || this.isForked || source.isPieceFull?.(this.position.revision)) return true;
+    if (this.#pending !== undefined || this.#isForked || source.isPieceFull?.(this.position.revision)) return true;
     const waitingSinceMs = source.step === undefined ? this.#readMs : marks.firstSeenAfter(this.position);
     return (waitingSinceMs ?? nowMs) <= nowMs - shipAfterMs || this.#storedMs <= nowMs - idleMsMax;
   }
 
-  /** Stores the changes since the last call, at most one segment of them. */
-  async ship(): Promise<ShipResult> {
+  /** Stores the changes since the last call, at most one segment of them. `isCovered` is for the head. */
+  async ship(isCovered: () => boolean): Promise<ShipResult> {
     const { source, marks, target, clock } = this.#context;
-    if (this.isForked) return 'forked';
+    if (this.#isForked) return 'forked';
     const isRetry = this.#pending !== undefined;
     if (this.#pending === undefined) {
       this.#readMs = clock.monotonicMs();
-      const batch = await readBatch(source, marks, this.tail);
+      const batch = await readBatch(source, marks, this.#tail);
       if (typeof batch === 'string') return batch;
       const isIdle = comparePositions(batch.summary.end, this.position) === 0;
       if (isIdle && this.#storedMs > this.#readMs - idleMsMax) return 'current';
       this.#pending = { batch, encoded: await this.#encode(batch) };
     }
     const { batch, encoded } = this.#pending;
+    assert(comparePositions(batch.summary.start, this.position) === 0, 'a segment begins where the last one ended');
     if (this.#lastName !== undefined) {
       const [isThere, isForked] = await Promise.all([target.has(this.#lastName), this.#hasForeignHead()]);
       if (isForked) return 'forked';
@@ -154,21 +170,32 @@ export class Shipping {
     this.#lastName = encoded.name;
     this.#storedMs = clock.monotonicMs();
     // A listing may have added a rival meanwhile.
-    this.tail = { ...batch.tail, rivals: this.tail.rivals };
+    this.#tail = { ...batch.tail, rivals: this.#tail.rivals };
     this.shippedBytes += encoded.facts.rawBytes;
     marks.forget(this.position);
-    this.#announce();
+    this.#announce(isCovered);
     this.#small.push({ batch, name: encoded.name, facts: encoded.facts });
-    this.#merging = this.#mergeIfDue();
+    this.#merging = this.#mergeIfDue(isCovered);
     await this.#merging;
     return batch.isComplete && !isRetry ? 'current' : 'behind';
   }
 
-  /** Forgets what it has stored, unless that is among all segments of the timeline, or newer. */
-  forgetAllBut(segments: readonly Changes[]): void {
-    const listed = new Set(segments.map(({ name }) => name));
-    const listedRunMs = segments.at(-1)?.runMs ?? 0;
+  /** What would make a restore ask: a clone's objects, or segments that the next base backup makes irrelevant. */
+  async compareWith(own: Catalog | undefined): Promise<'forked' | 'stray' | undefined> {
+    const { changes = [], copies = [] } = own ?? {};
+    const [listed, listedRunMs] = [new Set(changes.map(({ name }) => name)), changes.at(-1)?.runMs ?? 0];
     for (const [name, runMs] of this.stored) if (runMs < listedRunMs && !listed.has(name)) this.stored.delete(name);
+    if ((await this.hasForeignSegment(changes)) || (await this.#hasForeignBase(copies))) {
+      this.#isForked = true;
+      return 'forked';
+    }
+    const others = own === undefined ? [] : await otherBranchesOf(own, this.#context, this.#agreeing);
+    for (const { end } of others) {
+      const relation = end && (await relationTo(this.#context, end));
+      this.#isForked ||= (relation === 'foreign' || relation === 'unknown') && this.#context.isResponsible();
+      if (this.#isForked) return 'forked';
+    }
+    return others.length > 0 ? 'stray' : undefined;
   }
 
   /** Whether a segment proves that another cluster has written to the timeline since this shipping began. */
@@ -197,6 +224,18 @@ export class Shipping {
     }
   }
 
+  /** Whether one of these base backups is provably a clone's, even if no segment of that clone is. */
+  async #hasForeignBase(bases: readonly Copy[]): Promise<boolean> {
+    const { source, writer, begunBases, isResponsible } = this.#context;
+    const isUnknown = (base: Copy) => writerOfBase(base) === writer && !begunBases.has(parentOf(base.parts[0] ?? ''));
+    if (bases.some(isUnknown)) return true;
+    const isAhead = ({ position }: Copy) => isBefore({ revision: source.revision, step: source.step ?? 0 }, position);
+    // Only the steps of a log can be compared.
+    if (source.stamp?.() === undefined || !bases.some(isAhead)) return false;
+    await source.catchUp?.();
+    return bases.some(isAhead) && isResponsible();
+  }
+
   /** A clone of a running machine has even the same writer's id, so only the content tells. */
   async #hasForeignHead(): Promise<boolean> {
     const head = await readHead(this.#context, headName(this.history));
@@ -220,25 +259,27 @@ export class Shipping {
     // The source has caught up before a segment is called related.
     const isAhead = relation === 'related' && this.#isAhead(segment);
     if (isAhead || relation === 'foreign') {
-      this.isForked ||= isResponsible();
-      return this.isForked;
+      this.#isForked ||= isResponsible();
+      return this.#isForked;
     }
     this.#compared.set(segment.writer, segment.name);
     return false;
   }
 
   /** Stores the head beside the other work. Without it, the next leader and the audit need a listing. */
-  #announce(): void {
-    const [name, { stamp }] = [this.#lastName, this.tail];
+  #announce(isCovered: () => boolean): void {
+    const [name, { stamp }] = [this.#lastName, this.#tail];
     if (name === undefined || this.#announcing !== undefined) return;
-    this.#announcing = storeHead(this.#context, this.history, { name, stamp, isCovered: this.isCovered() })
+    const head: StoredHead = { name, stamp, isCovered: isCovered() };
+    this.#announcing = encodePiece([Buffer.from(JSON.stringify(head))], this.#context.format)
+      .then((piece) => this.#context.target.put(headName(this.history), piece))
       .then(() => {
         this.#announcedName = name;
       })
       .catch((error) => this.#context.logger.debug('the head of the timeline could not be stored', { error }))
       .finally(() => {
         this.#announcing = undefined;
-        if (name !== this.#lastName) this.#announce();
+        if (name !== this.#lastName) this.#announce(isCovered);
       });
   }
 
@@ -246,30 +287,19 @@ export class Shipping {
     const { format, writer, host, clock, memory } = this.#context;
     const { start, end, marks } = summary;
     const times = marks.length > 0 ? marks.flatMap((mark) => [mark.fromMs, lastMsOf(mark)]) : [clock.wallMs()];
-    const facts = {
-      start,
-      end,
-      after: start.revision,
-      to: end.revision,
-      kind,
-      writer,
-      authRevision: tail.authRevision,
-      fromMs: times.reduce((a, b) => Math.min(a, b)),
-      mostMs: times.reduce((a, b) => Math.max(a, b)),
-      toMs: times.at(-1) ?? 0,
-      era: tail.mark?.era ?? 0,
-      runMs: this.runMs,
-      rawBytes: blocks.reduce((sum, { length }) => sum + length, 0),
-    };
-    const first = encodeSummary({ ...summary, timelineId: this.history.id, host, milestones: memory.value.milestones });
-    const content = await encodePiece([first, ...blocks], format);
+    const range = { start, end, after: start.revision, to: end.revision, era: tail.mark?.era ?? 0, runMs: this.runMs };
+    const [fromMs, mostMs] = [times.reduce((a, b) => Math.min(a, b)), times.reduce((a, b) => Math.max(a, b))];
+    const [toMs, rawBytes] = [times.at(-1) ?? 0, blocks.reduce((sum, { length }) => sum + length, 0)];
+    const facts = { ...range, kind, writer, authRevision: tail.authRevision, fromMs, mostMs, toMs, rawBytes };
+    const first: Summary = { ...summary, timelineId: this.history.id, host, milestones: memory.value.milestones };
+    const content = await encodePiece([Buffer.from(JSON.stringify(first)), ...blocks], format);
     const name = segmentName(this.history, facts, content.length);
     this.stored.set(name, facts.runMs);
     return { name, content, facts };
   }
 
   /** Replaces small segments by one, so that a month does not need hundreds of thousands of objects. */
-  async #mergeIfDue(): Promise<void> {
+  async #mergeIfDue(isCovered: () => boolean): Promise<void> {
     const { target, logger } = this.#context;
     const small = this.#small;
     const [first, last] = [small[0], small.at(-1)];
@@ -285,15 +315,13 @@ export class Shipping {
     this.#eraBefore = last.facts.era;
     if (first === last || this.#isListing || !areAlike) return;
     try {
-      const { name, content } = await this.#encode(
-        mergedBatch(
-          first.batch,
-          small.slice(1).map(({ batch }) => batch),
-        ),
-      );
+      const others = small.slice(1).map(({ batch }) => batch);
+      const { name, content } = await this.#encode(mergedBatch(first.batch, others));
       await target.put(name, content);
       this.#lastName = name;
-      this.#announce();
+      this.#announce(isCovered);
+      // Whoever lists the target now may miss both, and notices that by the head.
+      await this.announced();
       await target.remove(small.map((segment) => segment.name).filter((each) => each !== name));
     } catch (error) {
       // The small ones are as good, and expiry removes those that are left beside the large one.

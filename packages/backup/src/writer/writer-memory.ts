@@ -1,12 +1,16 @@
-import type { Disk } from '@quorate/ports';
-import { type Logger, parentOf } from '@quorate/ports';
+import { type Disk, type Logger, parentOf } from '@quorate/ports';
 import { readFile, writeDurably } from '@quorate/snapshot';
+import type { Lineage } from '../ancestry/rivals.ts';
+import { isBefore, type Position } from '../catalog/position.ts';
 import type { Milestones } from '../piece/segment.ts';
+import { restoredFromFile } from '../restore/restore-backup.ts';
 
 export interface KnownPlaceOptions {
   readonly disk: Disk;
   /** The file that remembers the target. Its folder must exist. */
   readonly path: string;
+  /** The folder `member` of the data directory, in which a restore says where the data comes from. */
+  readonly memberFolder?: string;
 }
 
 /** What a member knows about its backups, and cannot read from a target that does not respond. */
@@ -15,13 +19,15 @@ export interface Remembered {
   readonly timelineId?: string | undefined;
   /** Of its cluster's log. */
   readonly milestones?: Milestones | undefined;
+  /** Where its data was at the first start on another host or in another directory. */
+  readonly movedAt?: Position | undefined;
   /** Since when changes have been waiting, by the wall clock, if that is long. */
   readonly unsavedSinceMs?: number | undefined;
   /** Members whose data differs, until the target has a note about them. */
   readonly suspects?: readonly string[] | undefined;
 }
 
-/** Keeps that across restarts, in a file beside the one of `KnownPlace`. Without options, only in memory. */
+/** Keeps that across restarts, in a file beside the one of `KnownTarget`. Without options, only in memory. */
 export class WriterMemory {
   value: Remembered = {};
   /** Resolves when the file has been read, and all changes so far are written. Never rejects. */
@@ -29,21 +35,21 @@ export class WriterMemory {
   readonly isDurable: boolean;
   /** Whether the file was written on another host or in another directory, and no timeline was confirmed since. */
   hasMoved = false;
+  readonly #options: KnownPlaceOptions | undefined;
   readonly #write: () => Promise<void>;
 
   /** `owner` names the cluster and the target. A file about others is ignored. */
   constructor(options: KnownPlaceOptions | undefined, owner: string, logger: Logger, host?: string) {
     const [disk, path] = [options?.disk, `${options?.path}.state`];
     this.isDurable = disk !== undefined;
+    this.#options = options;
     // Docker names each new container with 12 random digits.
     const place = host?.replace(/^[\da-f]{12}:/, ':');
     let storedPlace: string | undefined;
     this.#write = async () => {
-      const content = Buffer.from(
-        JSON.stringify({ owner, place: this.hasMoved ? storedPlace : place, value: this.value }),
-      );
+      const content = JSON.stringify({ owner, place: this.hasMoved ? storedPlace : place, value: this.value });
       if (disk === undefined) return;
-      await writeDurably(disk, parentOf(path), path, content).catch((error) =>
+      await writeDurably(disk, parentOf(path), path, Buffer.from(content)).catch((error) =>
         logger.warn('cannot record the state of the backups', { path, error }),
       );
     };
@@ -57,20 +63,31 @@ export class WriterMemory {
     this.settled = read().catch(() => {});
   }
 
-  /** The file may have outlived the member's data. Call this at the start, before a snapshot can advance `step`. */
-  forgetMilestonesAfter(step: number): void {
+  /** Call this at the start, before the source advances. The file may have outlived the member's data. */
+  startAt(position: Position): void {
     this.settled = this.settled.then(() => {
       const all = Object.entries(this.value.milestones ?? {});
-      const reached = all.filter(([index]) => Number(index) <= step);
-      if (reached.length === all.length) return;
-      this.value = { ...this.value, milestones: Object.fromEntries(reached) };
+      const reached = all.filter(([index]) => Number(index) <= position.step);
+      const earlier = this.value.movedAt ?? position;
+      const movedAt = this.hasMoved ? (isBefore(earlier, position) ? earlier : position) : undefined;
+      if (reached.length === all.length && movedAt === this.value.movedAt) return;
+      this.value = { ...this.value, milestones: Object.fromEntries(reached), movedAt };
       return this.#write();
     });
   }
 
+  /** What a restore has recorded, for a cluster whose first timeline begins at `nowMs`. */
+  async restoredFrom(nowMs: number): Promise<Lineage['restoredFrom']> {
+    const { disk, memberFolder } = this.#options ?? {};
+    if (disk === undefined || memberFolder === undefined) return undefined;
+    return readFile(disk, `${memberFolder}/${restoredFromFile}`)
+      .then((content) => JSON.parse(Buffer.from(content).toString(), (_, value) => value ?? nowMs))
+      .catch(() => undefined);
+  }
+
   update(change: Remembered): void {
-    const value = { ...this.value, ...change };
     const hasArrived = this.hasMoved && change.timelineId !== undefined;
+    const value = { ...this.value, ...change, ...(hasArrived && { movedAt: undefined }) };
     if (hasArrived) this.hasMoved = false;
     else if (JSON.stringify(value) === JSON.stringify(this.value)) return;
     this.value = value;

@@ -66,6 +66,7 @@ interface Parts {
   readonly url: string;
   readonly target: BackupTarget;
   readonly clusterId: string;
+  readonly isRestored: boolean;
   readonly clock: Clock;
   readonly writer: BackupWriter;
   readonly verifier: BackupVerifier;
@@ -111,7 +112,7 @@ export class MemberBackups {
       source,
       // Unless its keys differ from the others', a damaged member still has the right changes, or fails to read them.
       isResponsible: () => member.leadership.isLeader && !damage.found?.trustedIds,
-      memory: { disk, path: `${dataDir}/backup-place` },
+      memory: { disk, path: `${dataDir}/backup-place`, memberFolder: `${dataDir}/member` },
     });
     const restoring = { ...storage, clusterId, disk, clock, source };
     const verifier = new BackupVerifier({
@@ -123,7 +124,8 @@ export class MemberBackups {
       isResponsible: () => !damage.found && verifies(member, isReachable),
     });
     this.moments = new PastMoments({ ...restoring, sharing: store.sharing, folder: `${dataDir}/restored-moment` });
-    this.#parts = { url, target: storage.target, clusterId, clock, writer, verifier, verifyEveryMs };
+    const isRestored = member.origin !== undefined;
+    this.#parts = { url, target: storage.target, clusterId, isRestored, clock, writer, verifier, verifyEveryMs };
     this.#openedMs = clock.monotonicMs();
   }
 
@@ -162,6 +164,8 @@ export class MemberBackups {
     const { verifiedMs, verifiedRevision, problem: verificationProblem } = this.verification;
     return {
       to: this.#parts.url,
+      // A cluster that began empty may be the one that lacks the data, so no command prefers it to another.
+      restoredClusterId: this.#parts.isRestored ? this.#parts.clusterId : undefined,
       isWriting,
       savedRevision,
       missingSeconds: this.missingSeconds,

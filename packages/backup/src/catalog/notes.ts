@@ -1,7 +1,7 @@
-import type { Catalog, Check } from '../catalog/catalog.ts';
 import type { Catalog as AnyCatalog } from '../catalog/earlier-shapes.ts';
-import { baseRequestPrefix, checkName, damageNoteName, defaultRequestPrefix, type History } from '../catalog/names.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
+import type { Catalog, Check } from './catalog.ts';
+import { baseRequestPrefix, checkName, damageNoteName, defaultRequestPrefix, type History } from './names.ts';
 
 /** The newest successful check of a cluster's backups; undefined if there was none. */
 export function lastCheck(catalogs: readonly AnyCatalog[]): Check | undefined {

@@ -2,16 +2,13 @@ import { DiskError, parentOf } from '@quorate/ports';
 import { readFile, writeDurably } from '@quorate/snapshot';
 import { BackupError } from '../backup-error.ts';
 import { type Catalog, readOutlines } from '../catalog/catalog.ts';
-import type { BackupTarget } from '../target/backup-target.ts';
 import type { WriterContext } from './writer-context.ts';
 import type { KnownPlaceOptions } from './writer-memory.ts';
 
 /** Whoever has deleted the backups of a folder on purpose creates this file in it. */
 const permission = 'begin-anew';
 
-/**
- * How often the other members ask whether a bucket has backups, until they have seen some. Each request costs money.
- */
+/** How often the other members ask whether a bucket has backups, until they have seen some. Requests cost money. */
 const askBucketEveryMs = 10_000;
 /** A member warns if it has seen none for this long. */
 const unseenMsMax = 600_000;
@@ -20,9 +17,8 @@ const unseenMsMax = 600_000;
  * Remembers that a target has had a cluster's backups. If a folder is empty later, its disk is probably not mounted:
  * backups would fill another disk, and be gone once the right one is there again.
  */
-export class KnownPlace {
+export class KnownTarget {
   readonly #options: KnownPlaceOptions;
-  readonly #target: BackupTarget;
   /** What the file contains if it is about this target and cluster. */
   readonly #content: string;
   #isKnown: boolean | undefined;
@@ -33,7 +29,6 @@ export class KnownPlace {
   constructor(options: KnownPlaceOptions, context: WriterContext) {
     this.#options = options;
     this.#context = context;
-    this.#target = context.target;
     this.#content = `${context.source.clusterId} ${context.target.url}\n`;
     this.#warnAtMs = context.clock.monotonicMs() + unseenMsMax;
   }
@@ -89,12 +84,11 @@ export class KnownPlace {
     }
     // Its base backups are damaged or deleted, but it is the right disk.
     if (!isKnown || catalogs.some(({ changes, damaged }) => changes.length > 1 || damaged.length > 0)) return false;
-    if (!this.#target.mayBeUnmounted) return true;
-    if (await this.#target.has(permission)) return false;
-    throw new BackupError(
-      'target',
-      `${this.#target.url} had backups of this cluster and has none any more: mount its disk, or create the file ${permission} in it if they were deleted on purpose`,
-    );
+    const { target } = this.#context;
+    if (!target.mayBeUnmounted) return true;
+    if (await target.has(permission)) return false;
+    const advice = `mount its disk, or create the file ${permission} in it if they were deleted on purpose`;
+    throw new BackupError('target', `${target.url} had backups of this cluster and has none any more: ${advice}`);
   }
 
   /** The target has a complete base backup. */
@@ -103,6 +97,6 @@ export class KnownPlace {
     await writeDurably(disk, parentOf(path), path, Buffer.from(this.#content));
     this.#isKnown = true;
     // It must not count for the next time.
-    if (this.#target.mayBeUnmounted) await this.#target.remove([permission]);
+    if (this.#context.target.mayBeUnmounted) await this.#context.target.remove([permission]);
   }
 }

@@ -1,11 +1,11 @@
 // Several clusters may write to a target under one id: a clone, a restored cluster, or one that has lost its disks.
-// A writer that begins a timeline asks `descends` about those before it, and stores the others as its rivals. From then
-// on, `rivalsOf` tells both the gauge and a restore whether the operator has to choose.
+// A writer that begins a timeline stores what `lineageAfter` says about those before it. From then on, `rivalsOf` tells
+// both the gauge and a restore whether the operator has to choose. All of these functions are pure.
 
+import { type Catalog, newestKnown } from '../catalog/catalog.ts';
+import { isFormat1 } from '../catalog/names.ts';
+import { currentTimelines, windowsOf } from '../catalog/spans.ts';
 import type { Summary } from '../piece/segment.ts';
-import type { Catalog } from './catalog.ts';
-import { isFormat1 } from './names.ts';
-import { currentTimelines, windowsOf } from './spans.ts';
 
 /** How a source relates to a segment. */
 export type Relation =
@@ -45,9 +45,34 @@ export function descends(evidence: Evidence): boolean {
   return isRemembered === true || (!isContested && (isAlike === true || isRemembered === undefined));
 }
 
+/** What all segments of a timeline repeat about those before it. */
+export type Lineage = Pick<Summary, 'rivals' | 'chosen' | 'restoredFrom'>;
+
 /** What a timeline's segments say about where its cluster comes from. */
-export interface Descent extends Pick<Summary, 'rivals' | 'chosen' | 'stamp'> {
-  readonly isPolled: boolean;
+export type Descent = Lineage & Pick<Summary, 'stamp'> & { readonly isPolled: boolean };
+
+/** The rivals of a new timeline are the current ones that its source does not descend from, and the rivals of all. */
+export function lineageAfter(
+  current: readonly { catalog: Catalog; descent: Descent | undefined; evidence: Evidence }[],
+  catalogs: readonly Catalog[],
+  forkedId: string | undefined,
+): Lineage {
+  const rivals = current.flatMap(({ catalog, descent, evidence }) => {
+    const earlier = descent?.rivals ?? earlierRivalsOf(catalog, descent, catalogs).map(({ history }) => history.id);
+    const isRival = !descends(evidence) && (newestKnown(catalog).end.revision > 1 || descent?.chosen);
+    return isRival ? [...earlier, catalog.history.id] : earlier;
+  });
+  const ancestors = current.filter(({ evidence }) => descends(evidence)).map(({ descent }) => descent);
+  return {
+    rivals: catalogs.map(({ history }) => history.id).filter((id) => id === forkedId || rivals.includes(id)),
+    chosen: ancestors.find((each) => each?.chosen)?.chosen,
+    restoredFrom: ancestors.find((each) => each?.restoredFrom)?.restoredFrom,
+  };
+}
+
+/** Whether another cluster was restored from the one with these timelines, and began after its last write. */
+export function isSucceeded(timelines: readonly Catalog[], { restoredFrom = {} }: Lineage): boolean {
+  return timelines.every((each) => newestKnown(each).atMs <= (restoredFrom[each.history.clusterId] ?? -1));
 }
 
 /**
@@ -60,11 +85,7 @@ export function rivalsOf(own: Catalog, descent: Descent | undefined, catalogs: r
 }
 
 /** The earlier timelines that can be restored, and that `own` does not descend from. */
-export function earlierRivalsOf(
-  own: Catalog,
-  descent: Descent | undefined,
-  catalogs: readonly Catalog[],
-): readonly Catalog[] {
+function earlierRivalsOf(own: Catalog, descent: Descent | undefined, catalogs: readonly Catalog[]): readonly Catalog[] {
   const restorable = catalogs.slice(catalogs.indexOf(own) + 1).filter(({ copies }) => copies.length > 0);
   if (descent === undefined && !isFormat1(own.history)) return restorable;
   const { rivals, chosen, stamp, isPolled } = descent ?? {};

@@ -1,19 +1,14 @@
-import { parentOf } from '@quorate/ports';
 import { mainOf } from '@quorate/protocol';
 import { DamagedObjectError } from '../backup-error.ts';
 import { type Catalog, type Changes, newestKnown } from '../catalog/catalog.ts';
-import type { Copy } from '../catalog/listed-bases.ts';
-import { type History, isFormat1, writerOfBase } from '../catalog/names.ts';
+import { type History, isFormat1 } from '../catalog/names.ts';
 import { comparePositions, isBefore } from '../catalog/position.ts';
-import type { Descent, Relation } from '../catalog/rivals.ts';
 import { type BackupEntry, lastRecordIn } from '../piece/entry.ts';
-import type { ReadFormat } from '../piece/piece.ts';
+import { timelinesMax } from '../piece/head.ts';
 import { UnencryptedError } from '../piece/piece.ts';
-import { type Milestones, SegmentReader, type Summary } from '../piece/segment.ts';
+import { type Milestones, type Reading, SegmentReader, type Summary } from '../piece/segment.ts';
 import type { BackupSource } from '../source/backup-source.ts';
-import type { BackupTarget } from '../target/backup-target.ts';
-import { timelinesMax } from './heads.ts';
-import type { WriterContext } from './writer-context.ts';
+import type { Descent, Relation } from './rivals.ts';
 
 /** How many of a timeline's last segments are tried. */
 const segmentsMax = 8;
@@ -34,15 +29,10 @@ export interface TimelineEnd extends SegmentEnd {
   readonly damaged: readonly string[];
 }
 
-export interface Reading {
-  readonly target: BackupTarget;
-  readonly format: ReadFormat;
-}
-
 export interface OwnTimelineOptions extends Reading {
   readonly source: BackupSource;
   /** Has the milestones from before the source's start. */
-  readonly memory?: WriterContext['memory'];
+  readonly memory?: { readonly value: { readonly milestones?: Milestones | undefined } };
 }
 
 type Member = Pick<OwnTimelineOptions, 'source' | 'memory'>;
@@ -91,33 +81,11 @@ export async function readEnd(catalog: Catalog, options: Reading): Promise<Timel
   return undefined;
 }
 
-export async function readSegmentEnd(
-  history: History,
-  segment: Changes,
-  { target, format }: Reading,
-): Promise<SegmentEnd> {
-  const { summary, blocks } = await new SegmentReader(target, format, history).open(segment);
+export async function readSegmentEnd(history: History, segment: Changes, reading: Reading): Promise<SegmentEnd> {
+  const { summary, blocks } = await new SegmentReader(reading, history).open(segment);
   let lastRecord: BackupEntry | undefined;
   for await (const block of blocks) lastRecord = lastRecordIn([block]) ?? lastRecord;
   return { history, segment, summary, lastRecord };
-}
-
-/** For `catch`: an object may be merged, expired, damaged or under another key, and then tells nothing. */
-export function ignoreUnreadable(error: { readonly code?: string }): undefined {
-  if (!['missing', 'damaged', 'key'].includes(error.code ?? '')) throw error;
-}
-
-/** Whether one of these base backups is provably a clone's, even if no segment of that clone is. */
-export async function hasForeignBase(context: WriterContext, bases: readonly Copy[]): Promise<boolean> {
-  const { source, writer, begunBases, isResponsible } = context;
-  // A clone of a running machine has the same writer's id.
-  if (bases.some((base) => writerOfBase(base) === writer && !begunBases.has(parentOf(base.parts[0] ?? ''))))
-    return true;
-  const isAhead = ({ position }: Copy) => isBefore({ revision: source.revision, step: source.step ?? 0 }, position);
-  // Only the steps of a log can be compared.
-  if (source.stamp?.() === undefined || !bases.some(isAhead)) return false;
-  await source.catchUp?.();
-  return bases.some(isAhead) && isResponsible();
 }
 
 /** Whether a source may add to a segment's timeline: not while a silent member may know that it is of other data. */
@@ -125,12 +93,8 @@ export async function continues(own: Member, end: SegmentEnd): Promise<boolean> 
   if ((await relationTo(own, end)) !== 'own') return false;
   const { stamp, milestones } = end.summary ?? {};
   if (stamp && own.source.hasApplied?.(stamp)) return true;
-  const { isAlike, isAnyoneSilent } = await compareMilestones(own.source, milestonesOf(own), milestones);
+  const { isAlike, isAnyoneSilent } = await compareMilestones(own, milestones);
   return isAlike ?? !isAnyoneSilent;
-}
-
-function milestonesOf({ source, memory }: Member): Milestones {
-  return { ...memory?.value.milestones, ...source.milestones?.() };
 }
 
 export async function relationTo(own: Member, end: SegmentEnd): Promise<Relation> {
@@ -146,10 +110,10 @@ export async function relationTo(own: Member, end: SegmentEnd): Promise<Relation
  * member that has caught up by snapshot lacks them, and asks the others.
  */
 export async function compareMilestones(
-  source: OwnTimelineOptions['source'],
-  known: Milestones | undefined,
+  { source, memory }: Member,
   stored: Milestones = {},
 ): Promise<{ readonly isAlike: boolean | undefined; readonly isAnyoneSilent: boolean }> {
+  const known = { ...memory?.value.milestones, ...source.milestones?.() };
   const matchesOf = (other: Milestones = {}) =>
     Object.entries(stored).flatMap(([index, crc]) => (index in other ? [other[index] === crc] : []));
   const asks = matchesOf(known).length === 0 && Object.keys(stored).length > 0;
@@ -168,8 +132,7 @@ async function relationNow(own: Member, { history, segment, summary, lastRecord 
     const step = (isAlike ? view.step : undefined) ?? segment.end.step;
     if (isInLog === false) return 'foreign';
     // Two clusters that began empty may have the same last record, because their clients do the same.
-    const known = milestonesOf(own);
-    if (!isInLog && (await compareMilestones(source, known, summary?.milestones)).isAlike === false) return 'foreign';
+    if (!isInLog && (await compareMilestones(own, summary?.milestones)).isAlike === false) return 'foreign';
     if (isBefore({ revision: view.revision, step }, segment.end)) return isInLog ? 'related' : 'foreign';
     if (lastRecord === undefined) {
       // Only a log tells a cluster from another one that had no keys yet. Without a log, every cluster continues that.

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { Catalog } from './catalog.ts';
-import { newTimeline } from './names.ts';
+import type { Catalog } from '../catalog/catalog.ts';
+import { newTimeline } from '../catalog/names.ts';
 import { type Descent, descends, type Evidence, rivalsOf } from './rivals.ts';
 
 const nothing: Evidence = {

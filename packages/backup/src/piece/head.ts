@@ -1,0 +1,39 @@
+import { ignoreUnreadable } from '../backup-error.ts';
+import type { Changes } from '../catalog/catalog.ts';
+import { type History, headName, headsPrefix, parseName } from '../catalog/names.ts';
+import { decodePiece } from './piece.ts';
+import type { LogStamp, Reading } from './segment.ts';
+
+/** How many timelines of a cluster are tried, newest first. */
+export const timelinesMax = 8;
+
+/** What a writer says after each segment, as JSON. It saves others a listing, or shows that theirs is incomplete. */
+export interface StoredHead {
+  /** The name of the segment. */
+  readonly name: string;
+  readonly stamp?: LogStamp | undefined;
+  /** Whether the writer's last listing showed that it can be restored. */
+  readonly isCovered: boolean;
+}
+
+export type Head = StoredHead & { readonly history: History; readonly segment: Changes };
+
+/** Undefined if there is none, or it cannot be read. Rejects if the target does not respond. */
+export async function readHead({ target, format }: Reading, name: string): Promise<Head | undefined> {
+  const reading = target.get(name).then((piece) => decodePiece(piece, format, name).next());
+  const block = await reading.catch(ignoreUnreadable);
+  const head: StoredHead | undefined = block && JSON.parse(Buffer.from(block.value).toString());
+  const parsed = head && parseName(head.name);
+  if (head === undefined || parsed?.is !== 'segment' || headName(parsed.history) !== name) return undefined;
+  const segment = { ...parsed.facts, name: head.name, sizeBytes: parsed.sizeBytes ?? 0 };
+  return { ...head, history: parsed.history, segment };
+}
+
+/** The heads of a cluster's timelines, newest first. */
+export async function* readHeads(reading: Reading, clusterId: string, except?: History): AsyncGenerator<Head> {
+  const names = (await reading.target.list(headsPrefix(clusterId))).map(({ name }) => name);
+  for (const name of names.sort().reverse().slice(0, timelinesMax)) {
+    const head = except && name === headName(except) ? undefined : await readHead(reading, name);
+    if (head !== undefined) yield head;
+  }
+}

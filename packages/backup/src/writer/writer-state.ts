@@ -1,0 +1,45 @@
+// following --elected--> starting --begun--> shipping --restart--> starting; `deposed` leads back to following.
+
+import { assert } from '@quorate/ports';
+import type { History } from '../catalog/names.ts';
+import type { Audit, Finding } from './audit.ts';
+import type { Left } from './begin-shipping.ts';
+import type { ShipResult } from './shipping.ts';
+
+export type WriterState = { readonly left: Left | undefined } & (
+  | /** Another member writes. */ { readonly is: 'following' }
+  | /** It finds out which timeline to write, and stores no segment. */ { readonly is: 'starting' }
+  | /** It writes the timeline of the audit's `shipping`. */ { readonly is: 'shipping'; readonly audit: Audit }
+);
+
+export type RestartReason = Exclude<ShipResult | Finding, 'current' | 'behind' | 'damaged'>;
+
+export type WriterEvent =
+  | { readonly is: 'elected' | 'deposed' }
+  | { readonly is: 'begun'; readonly audit: Audit }
+  /** `newest` is the cluster's newest timeline, if a listing is the cause. */
+  | { readonly is: 'restart'; readonly reason: RestartReason; readonly newest?: History | undefined };
+
+/** The only way in which a writer's state changes. */
+export function nextState(state: WriterState, event: WriterEvent): WriterState {
+  const { left } = state;
+  if (event.is === 'begun') {
+    const { history } = event.audit.shipping;
+    assert(state.is === 'starting', 'a writer ships to one timeline at a time, and only while it is responsible');
+    assert(!left?.isForked || left.history.id !== history.id, 'a writer never returns to a timeline with a clone');
+    return { is: 'shipping', audit: event.audit, left };
+  }
+  if (event.is !== 'restart') {
+    assert((state.is === 'following') === (event.is === 'elected'), 'elections and depositions alternate');
+    return { is: event.is === 'elected' ? 'starting' : 'following', left };
+  }
+  assert(state.is === 'shipping', 'only a writer that ships restarts');
+  const { history, tail } = state.audit.shipping;
+  const base = { history: event.newest ?? history, isForked: false, restoredFrom: tail.restoredFrom };
+  const leaving: Partial<Record<RestartReason, Left>> = {
+    forked: { ...base, history, isForked: true },
+    chosen: { ...base, asked: history },
+    overlap: { ...base, overlaps: (left?.overlaps ?? 0) + 1 },
+  };
+  return { is: 'starting', left: leaving[event.reason] ?? left };
+}
