@@ -117,7 +117,10 @@ export class BackedUpMember {
       memberId,
       memberIds: () => ['m1', 'm2', 'm3'],
       suspects: () => (this.isOutvoted ? [memberId] : []),
-      confirm: async () => typeof this.wrongIndex !== 'number',
+      confirm: async () => {
+        if (world.isDegraded) throw new Error('no majority');
+        return typeof this.wrongIndex !== 'number';
+      },
     };
     const source = new DatabaseSource({ clusterId, store, log: this, peers });
     const isResponsible = () => process.isLeader && !this.isOutvoted;
@@ -201,11 +204,17 @@ export class BackedUpMember {
     if (owner.lastSharedWith(model) < 0) {
       violations.add('a timeline has one cluster', `${this.name} stores ${name} of ${owner.name}`);
     }
+    if (rest.startsWith('unconfirmed-')) this.#world.count('unconfirmed base backups');
     if (folder === 'notes') return;
     writers.set(rest.slice(-8), model);
     const wrongIndex = typeof this.wrongIndex === 'number' ? this.wrongIndex : Number.POSITIVE_INFINITY;
     if (name.endsWith('.last') && Number(rest.split('-')[1]) >= wrongIndex) {
-      violations.add('only confirmed base backups count', `${this.name} stores ${name} with a wrong value`);
+      const [, , runMs = ''] = rest.split('-');
+      const note = `${clusterId}/${timeline}/notes/unconfirmed-${runMs.padStart(13, '0')}${rest.slice(-8)}`;
+      if (!target.objects.has(note)) {
+        violations.add('only confirmed base backups count', `${this.name} stores ${name} with a wrong value`);
+      }
+      tainted.add(timeline);
     }
     if (folder !== 'segments') return;
     this.#world.storedMs.set(model, nowMs);

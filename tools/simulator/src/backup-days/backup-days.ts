@@ -1,5 +1,6 @@
 import { requestDefault } from '@quorate/backup/internal';
 import { Database } from '@quorate/bbolt';
+import type { SeededRandom } from '@quorate/simulated-ports';
 import { outcome } from '../checks/backup-check.ts';
 import { Violation } from '../checks/violation.ts';
 import { BackedUpCluster } from './backed-up-cluster.ts';
@@ -31,6 +32,8 @@ export class BackupDays {
   readonly #world: World;
   readonly #restores: RestoreCheck;
   readonly #retention: RetentionCheck;
+  /** Decides when the cluster is degraded. */
+  readonly #degrading: SeededRandom;
   /** The cluster, and sometimes a second one that writes to the same target. */
   #clusters: BackedUpCluster[] = [];
   /** The last true time at which the target had trouble. */
@@ -46,6 +49,7 @@ export class BackupDays {
     this.models = world.models;
     this.#restores = new RestoreCheck(world);
     this.#retention = new RetentionCheck(world);
+    this.#degrading = world.random.fork('degraded');
   }
 
   /** Throws a Violation. */
@@ -124,6 +128,7 @@ export class BackupDays {
         await this.#faults[kind]?.();
         world.trace.tell('fault', () => `${kind}; the clock is off by ${world.calendar.errorMs} ms`);
       }
+      if (this.#degrading.oneIn(8)) world.isDegraded = !world.isDegraded;
       await this.#pass(random.below(world.pick([3000, 20_000, 60_000])), world.pick([1000, 5000, 60_000]));
       await this.#check();
       if (random.oneIn(3)) await this.#checkGreen();
@@ -249,6 +254,7 @@ export class BackupDays {
     if (this.#clusters.length > 1) await this.#toggleSecondCluster();
     if (calendar.errorMs !== 0) calendar.step(-calendar.errorMs);
     target.heal();
+    world.isDegraded = false;
     this.#main.heal();
     await this.#main.repair();
     const healedMs = world.nowMs;
@@ -269,6 +275,7 @@ export class BackupDays {
     if (newest?.last !== model.lastIndex || !(await this.#restores.byPoint(newest, newest.last))?.hasExactState) {
       throw fail(`entry ${model.lastIndex} cannot be restored exactly`);
     }
+    if (newest.window.copies.at(-1)?.isUnconfirmed) throw fail('the newest base backup is unconfirmed');
     await this.#checkNewest(false);
     const [unmarked] = [...world.unmarked].filter(
       (name) => target.objects.has(name) && !this.#unknowable.has(name.split('/')[1] ?? ''),

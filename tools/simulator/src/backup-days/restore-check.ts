@@ -229,7 +229,13 @@ export class RestoreCheck {
       if (!target.flipped.has(name)) throw new Violation('only damaged objects are called so', error.message);
       hasReadFlipped = true;
     };
-    const content = await restoreContent({ ...format, ...moment, ...bump, target, onDamage }).catch((error) => {
+    // Only a head can show that a listing is incomplete.
+    const { history } = all[0]?.catalog ?? {};
+    const head = `${history?.clusterId}.heads/${history?.id}`;
+    const hasHead = target.isAnnounced(head);
+    const listed = green && history && hasHead ? target.duringMerge(history.id) : target;
+    if (listed !== target) world.count('restores during a merge');
+    const content = await restoreContent({ ...format, ...moment, ...bump, target: listed, onDamage }).catch((error) => {
       if (!(error instanceof BackupError)) throw error;
       const excuses: Partial<Record<string, boolean>> = {
         ambiguous:
@@ -256,7 +262,7 @@ export class RestoreCheck {
     const own = all.filter(({ timeline }) => timeline === content.point.slice(0, 8));
     const { model } = own.find(({ window }) => !isBefore(window.to, position)) ?? (own.at(-1) as Promised);
     const isUnmarked = [...unmarked].some((name) => name.includes(content.history.id));
-    const isSound = !isUnmarked && !(content.isSuspect && tainted.has(content.history.id));
+    const isSound = !isUnmarked && !((content.isSuspect || content.isUnconfirmed) && tainted.has(content.history.id));
     const found = { ...content, model, isSound, index: model.indexOf(position) };
     this.#compare(found, found.index, what);
     this.#checkRaise(found);

@@ -8,7 +8,7 @@ export type Damage = 'flip' | 'truncate' | 'remove';
 export interface TargetObserver {
   onPut?(name: string): void;
   onRemove?(names: readonly string[]): void;
-  /** `prefix` was listed as it was at that true time. */
+  /** `prefix` was listed from that true time on. */
   onList?(prefix: string, atMs: number): void;
 }
 
@@ -28,10 +28,13 @@ export class TroubledTarget implements BackupTarget {
   capacityBytes: number = Number.POSITIVE_INFINITY;
   readonly #clock: Clock;
   readonly #random: SeededRandom;
+  /** Decides in which order a listing has its names, and when it passes each. */
+  readonly #scans: SeededRandom;
 
   constructor(clock: Clock, random: SeededRandom) {
     this.#clock = clock;
     this.#random = random;
+    this.#scans = random.fork('scans');
   }
 
   get sizeBytes(): number {
@@ -80,9 +83,32 @@ export class TroubledTarget implements BackupTarget {
   async list(prefix: string): Promise<readonly StoredObject[]> {
     const listed: StoredObject[] = [];
     for (const [name, { content }] of this.objects) {
-      if (name.startsWith(prefix)) listed.push({ name, sizeBytes: content.length });
+      if (!name.startsWith(prefix)) continue;
+      const [object, at] = [{ name, sizeBytes: content.length }, this.#scans.below(listed.length + 1)];
+      listed.push(listed[at] ?? object);
+      listed[at] = object;
     }
     return listed;
+  }
+
+  /** Whether a head is intact, and was stored after all segments of its timeline. */
+  isAnnounced(head: string): boolean {
+    const { storedMs = Number.NEGATIVE_INFINITY } = this.objects.get(head) ?? {};
+    const prefix = `${head.replace('.heads', '')}/segments/`;
+    const isEarlier = [...this.objects].every(([name, each]) => !name.startsWith(prefix) || each.storedMs <= storedMs);
+    return storedMs > this.damagedMs && isEarlier;
+  }
+
+  /** The target for a reader whose first listing overlaps with a merge, and misses the newest segments of a timeline. */
+  duringMerge(timelineId: string): BackupTarget {
+    const segments = [...this.objects.keys()].filter((name) => name.includes(`/${timelineId}/segments/`));
+    let missed = segments.slice(-1 - this.#scans.below(8));
+    const list = async (prefix: string) => {
+      const listed = (await this.list(prefix)).filter(({ name }) => !missed.includes(name));
+      missed = [];
+      return listed;
+    };
+    return { url: this.url, put: this.put.bind(this), get: this.get.bind(this), has: this.has.bind(this), remove: this.remove.bind(this), list };
   }
 
   async remove(names: readonly string[]): Promise<void> {
@@ -121,9 +147,14 @@ export class TroubledTarget implements BackupTarget {
       if (isCut) throw new BackupError('target', 'the removal was interrupted');
     };
     const list = async (prefix: string): Promise<readonly StoredObject[]> => {
-      const [listed, atMs] = await reach(async () => [await this.list(prefix), this.#clock.monotonicMs()] as const);
+      const scan = async () => [await this.list(prefix), this.#clock.monotonicMs(), this.version] as const;
+      const [first, atMs, version] = await reach(scan);
       observer.onList?.(prefix, atMs);
-      return listed;
+      if (version === this.version) return first;
+      // Each name is passed before or after the changes that were made meanwhile.
+      const last = await this.list(prefix);
+      const late = new Set([...new Set([...first, ...last].map(({ name }) => name))].filter(() => this.#scans.oneIn(2)));
+      return [...first.filter(({ name }) => !late.has(name)), ...last.filter(({ name }) => late.has(name))];
     };
     return {
       url: this.url,

@@ -32,6 +32,8 @@ export class World {
   readonly storedMs: Map<ClusterModel, number> = new Map();
   /** The last true time at which each cluster has verified its backups. */
   readonly verifiedMs: Map<ClusterModel, number> = new Map();
+  /** Whether too few members run to confirm a base backup. */
+  isDegraded = false;
   readonly models: ClusterModel[] = [];
   /** How often each fault has occurred, and each outcome of a check. */
   readonly counts: Map<string, number> = new Map();

@@ -117,6 +117,14 @@ export const backupMutants: readonly Mutant[] = [
     'the gauge is true',
   ),
   mutant(
+    'backup-trusts-a-listing',
+    'a restore gives old data because segments were merged during its listing',
+    ['restore/moment', 'heads.set(history.id, (await', 'heads.set("", (await'],
+    days,
+    'a recovery point has its keys',
+    'the gauge is true',
+  ),
+  mutant(
     'backup-raises-once',
     'a restore of an early point gives out revisions that clients have seen',
     ['restore/restore-backup', '(highestRevision - revision) / bumpRevision + 0.5', '0'],
