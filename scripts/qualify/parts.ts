@@ -39,7 +39,7 @@ export const parts: readonly Part[] = [
   { name: 'proxy-seeds', command: 'npm run simulate -- --workload proxy --budget 15m --jobs 2' },
   { name: 'power-cuts', command: 'npm run torture -- --power-cuts 600' },
   { name: 'backup-days', command: longTests('backup-days.long') },
-  { name: 'backup-months', command: 'npm run simulate -- --with backupDays=30 --budget 15m --jobs 2' },
+  { name: 'backup-months', command: 'npm run simulate -- --with backupDays=30 --seeds 10 --jobs 2' },
   { name: 'backup-faults', command: 'npm run simulate -- --with backups=1 --budget 10m --jobs 2' },
   { name: 'kubernetes', command: 'tools/e2e/kubernetes.sh' },
   { name: 'kubernetes-api', command: 'tools/e2e/kubernetes-api/run.sh bin/quorate' },

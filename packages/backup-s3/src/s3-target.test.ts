@@ -64,6 +64,37 @@ it('a list can begin after a name', async () => {
   expect(names).toEqual(['a/3', 'a/4', 'a/5']);
 });
 
+it('a directory bucket is listed folder by folder, without StartAfter or a part of a name', async () => {
+  const keys = ['c/2-x/s/3', 'c/2-x/s/1', 'c/2-x/b/2/1', 'c/2-x/b/1/1', 'c/1-x/s/1'].map((name) => `folder/${name}`);
+  service.quirk = ({ url: path = '' }, response) => {
+    const query = new URL(path, 'http://x').searchParams;
+    const expiry = '<Expiration>2999-01-01T00:00:00Z</Expiration>';
+    const session = `<AccessKeyId>a</AccessKeyId><SecretAccessKey>b</SecretAccessKey><SessionToken>c</SessionToken>${expiry}`;
+    if (query.has('session'))
+      return response.end(`<CreateSessionResult><Credentials>${session}</Credentials></CreateSessionResult>`);
+    const prefix = query.get('prefix') ?? '';
+    if (query.has('start-after') || !prefix.endsWith('/')) return refuse(response, 400, 'InvalidRequest');
+    const below = keys
+      .filter((key) => key.startsWith(prefix))
+      .map((key) => key.slice(prefix.length).replace(/\/.*/, '/'));
+    const entries = [...new Set(below)].map((name) =>
+      name.endsWith('/')
+        ? `<CommonPrefixes><Prefix>${prefix}${name}</Prefix></CommonPrefixes>`
+        : `<Contents><Key>${prefix}${name}</Key><Size>1</Size></Contents>`,
+    );
+    return response.end(`<ListBucketResult>${entries.join('')}</ListBucketResult>`);
+  };
+  const target = openS3Target(`s3://bucket--use1-az4--x-s3/folder?endpoint=http://127.0.0.1:${service.port}`);
+  const list = async (prefix: string, after?: string) => {
+    const names = [];
+    for await (const page of target.listInPages?.(prefix, after) ?? []) names.push(...page.map(({ name }) => name));
+    return names;
+  };
+  expect(await list('c/2-')).toEqual(['c/2-x/b/1/1', 'c/2-x/b/2/1', 'c/2-x/s/3', 'c/2-x/s/1']);
+  expect(await list('c/2-x/b/', 'c/2-x/b/2')).toEqual(['c/2-x/b/2/1']);
+  expect(await list('c/2-x/s/', 'c/2-x/s/2')).toEqual(['c/2-x/s/3']);
+});
+
 it('credentials that were replaced in their file are used', async () => {
   vi.stubEnv('AWS_ACCESS_KEY_ID', undefined);
   vi.stubEnv('AWS_SECRET_ACCESS_KEY', undefined);

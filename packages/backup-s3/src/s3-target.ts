@@ -5,6 +5,7 @@ import {
   GetObjectCommand,
   HeadObjectCommand,
   ListObjectsV2Command,
+  type ListObjectsV2Output,
   NoSuchKey,
   NotFound,
   PutObjectCommand,
@@ -17,6 +18,9 @@ import { parseS3Url, type S3Location } from './s3-url.ts';
 
 /** Objects that one request can remove. */
 const removalsMax = 1000;
+
+/** The names of directory buckets end with this. */
+const directoryBucketSuffix = '--x-s3';
 
 /** Attempts at a download that breaks off. The client repeats a request only until the headers arrive. */
 const downloadsMax = 3;
@@ -88,17 +92,37 @@ class S3Target implements BackupTarget {
   }
 
   async *listInPages(prefix: string, after?: string): AsyncGenerator<readonly StoredObject[]> {
-    const { Bucket, Key: Prefix } = this.#object(prefix);
+    const [start, first] = [this.#object(prefix).Key, after ? this.#object(after).Key : undefined];
+    if (this.#location.bucket.endsWith(directoryBucketSuffix)) return yield* this.#walk(start, first ?? '');
+    for await (const page of this.#pages({ Prefix: start }, first)) yield this.#objectsIn(page);
+  }
+
+  /** A directory bucket lists only whole folders, from their beginning and in no order. */
+  async *#walk(start: string, first: string): AsyncGenerator<readonly StoredObject[]> {
+    const folders: string[] = [];
+    const isWanted = (key: string) => key.startsWith(start) && key >= first.slice(0, key.length);
+    for await (const page of this.#pages({ Prefix: start.slice(0, start.lastIndexOf('/') + 1), Delimiter: '/' })) {
+      folders.push(...(page.CommonPrefixes ?? []).map(({ Prefix = '' }) => Prefix));
+      yield this.#objectsIn(page).filter(({ name }) => isWanted(this.#object(name).Key));
+    }
+    for (const folder of folders.filter(isWanted).sort()) yield* this.#walk(folder, first);
+  }
+
+  #objectsIn({ Contents = [] }: ListObjectsV2Output): readonly StoredObject[] {
+    return Contents.map(({ Key = '', Size = 0 }) => ({
+      name: Key.slice(this.#location.prefix.length),
+      sizeBytes: Size,
+    }));
+  }
+
+  async *#pages(query: { Prefix: string; Delimiter?: string }, after?: string): AsyncGenerator<ListObjectsV2Output> {
     const visited = new Set<string>();
-    for (let from: object = after ? { StartAfter: this.#object(after).Key } : {}; ; ) {
+    for (let from: object = after ? { StartAfter: after } : {}; ; ) {
       const page = await this.#explained('list', (client) =>
-        client.send(new ListObjectsV2Command({ Bucket, Prefix, ...from })),
+        client.send(new ListObjectsV2Command({ Bucket: this.#location.bucket, ...query, ...from })),
       );
       const { Contents = [], NextContinuationToken: token, IsTruncated = Boolean(token) } = page;
-      yield Contents.map(({ Key = '', Size = 0 }) => ({
-        name: Key.slice(this.#location.prefix.length),
-        sizeBytes: Size,
-      }));
+      yield page;
       if (!IsTruncated) return;
       // A partial list must never pass for a whole one: a restore would miss the newest segments.
       const next = token || Contents.at(-1)?.Key;

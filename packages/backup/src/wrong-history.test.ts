@@ -284,3 +284,27 @@ it.each([
   await cluster.clock.advance(10_000);
   expect(writer.status).toMatchObject({ rivalTimelines, isWriting: true });
 });
+
+it.each([
+  ['keeps its timeline', false, 0],
+  ['has a rival if its original has stored more than it had', true, 1],
+])('data that moves to another host during a long outage of the target %s', async (_, isCopy, rivalTimelines) => {
+  const { original, clone: moved, clock, target } = await twins();
+  passMilestones(original, moved);
+  const memory = { disk: new SimulatedDisk(), path: '/data/place' };
+  await memory.disk.makeDirectory('/data');
+  await backUp(original, undefined, { memory, host: 'pod-1:/data' });
+  if (isCopy) await backUp(original, () => original.write(3));
+  const list = target.list.bind(target);
+  target.list = () => Promise.reject(new Error('down'));
+  for (const host of ['pod-2:/data', 'pod-3:/data']) {
+    await backUp(moved, () => moved.write(20), { memory, host });
+    forgetPast(moved);
+    moved.restart();
+  }
+  target.list = list;
+  const writer = moved.start({ memory, host: 'pod-3:/data' });
+  await clock.advance(10_000);
+  expect(writer.status).toMatchObject({ rivalTimelines, isWriting: true });
+  if (!isCopy) expect((await moved.restore()).content).toEqual(moved.content);
+});

@@ -295,8 +295,8 @@ export class Database {
   }
 
   /**
-   * Closes a temporary database whose file is removed and has no readers. Its space is freed in steps, which do not hold up
-   * other users of the disk, and at once when `isUrgent`.
+   * Closes a temporary database whose file has been removed and has no readers. Its space is freed in steps, which do
+   * not hold up other users of the disk, and at once when `isUrgent`.
    */
   async discard(clock: Clock, isUrgent?: () => boolean): Promise<void> {
     // Closing frees the space too.

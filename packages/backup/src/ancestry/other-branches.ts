@@ -37,10 +37,8 @@ export async function verifyOneBranch(catalog: Catalog, reading: Reading, reques
   if (other === undefined) return;
   await requestBase(reading.target, catalog.history, requestId).catch(() => {});
   const what = other.end === undefined ? 'is damaged' : 'has other changes than the rest of its timeline';
-  throw new BackupError(
-    'ambiguous',
-    `${other.segment.name} ${what}, so a restore needs --point until the next base backup`,
-  );
+  const until = 'so a restore needs --point until the next base backup';
+  throw new BackupError('ambiguous', `${other.segment.name} ${what}, ${until}`);
 }
 
 export async function readOtherBranches(
@@ -100,10 +98,8 @@ export async function haveOtherChanges(
   const from = laterOf(segment.start, first.start);
   const to = [segment.end, last.end].reduce((a, b) => (isBefore(a, b) ? a : b), limit);
   const reader = new SegmentReader({ target, format }, history);
-  const [one, other] = [
-    await hashOfChanges([segment], from, to, reader),
-    await hashOfChanges(overlapping, from, to, reader),
-  ];
+  const one = await hashOfChanges([segment], from, to, reader);
+  const other = await hashOfChanges(overlapping, from, to, reader);
   return one.records !== other.records || (!kinds.includes('gap') && one.state !== other.state);
 }
 

@@ -74,9 +74,7 @@ export interface SegmentFacts extends ChangesRange {
   readonly mostMs: number;
   /** The era of its last time, which rises whenever the clock was set. */
   readonly era: number;
-  /**
-   * For how long writers had run when it was written. Schedules and expiry rely on this, which no clock step changes.
-   */
+  /** For how long writers had run when it was written. Schedules and expiry rely on it: no clock step changes it. */
   readonly runMs: number;
   /** The revision of users and roles, if they are only in base backups; otherwise 0. */
   readonly authRevision: number;

@@ -116,16 +116,13 @@ export async function findMomentIn(listed: readonly Catalog[], reading: Reading,
   }
   const catalogs = ofCluster.filter(({ history }) => timeline === undefined || shortIdOf(history) === timeline);
   const writer = catalogs.length === 0 ? timeline : undefined;
-  const found =
-    point !== undefined
-      ? (writer ? ofCluster.filter(({ history }) => !isFormat1(history)) : catalogs).flatMap((catalog) =>
-          between(catalog, windowsOf(catalog), point, point, writer),
-        )
-      : revision !== undefined
-        ? catalogs.flatMap((catalog) => atRevision(catalog, revision))
-        : atMs !== undefined
-          ? await atTime(catalogs, reading, atMs)
-          : await newest(await currentClusters(catalogs, reading, moment.preferredClusterId), reading);
+  const found = await (async () => {
+    const candidates = writer ? ofCluster.filter(({ history }) => !isFormat1(history)) : catalogs;
+    if (point !== undefined) return candidates.flatMap((each) => between(each, windowsOf(each), point, point, writer));
+    if (revision !== undefined) return catalogs.flatMap((catalog) => atRevision(catalog, revision));
+    if (atMs !== undefined) return atTime(catalogs, reading, atMs);
+    return newest(await currentClusters(catalogs, reading, moment.preferredClusterId), reading);
+  })();
   const [first, second] = found;
   if (first === undefined) throw unreachable(nameOf(moment), ofCluster);
   // A writer that has left a timeline has the position at which it did so in both.

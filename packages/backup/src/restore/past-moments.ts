@@ -111,11 +111,7 @@ export class PastMoments {
     return this.#opened.revision === revision ? this.#opened.store : undefined;
   }
 
-  async #use<Result>(
-    store: Store,
-    revision: number,
-    read: (moment: ReadableMoment) => Promise<Result>,
-  ): Promise<Result> {
+  async #use<T>(store: Store, revision: number, read: (moment: ReadableMoment) => Promise<T>): Promise<T> {
     this.#readers++;
     this.#idle?.cancel();
     try {

@@ -24,9 +24,7 @@ export interface ReplayOptions {
   readonly compactRevision: number;
   readonly reader: SegmentReader;
   readonly pace: Pace | undefined;
-  /**
-   * Gets the stored bytes of the segments read so far, and the memory in use. An error that it throws ends the work.
-   */
+  /** Gets the stored bytes of the segments read so far, and the memory in use. An error in it ends the work. */
   readonly onProgress: (doneBytes: number, memoryBytes: number) => void;
 }
 
@@ -150,9 +148,7 @@ function addMissingLeases(transaction: WriteTransaction, { latest }: RecordRepla
     const key = Buffer.alloc(8);
     key.writeBigInt64BE(id);
     if (leases.get(key) !== undefined) continue;
-    leases.put(
-      key,
-      laterLeases.get(keyText(key)) ?? LeaseRecord.encode(LeaseRecord.create({ id, ttl: unseenLeaseSeconds })),
-    );
+    const later = laterLeases.get(keyText(key));
+    leases.put(key, later ?? LeaseRecord.encode(LeaseRecord.create({ id, ttl: unseenLeaseSeconds })));
   }
 }

@@ -76,12 +76,10 @@ async function requireOwnBase(
   const segment = changes.findLast(
     (each) => each.writer === writer && isBefore(each.start, position) && isBefore(each.start, each.end),
   );
-  if (segment && (await haveOtherChanges(history, segment, branch, position, reading).catch(ignoreUnreadable))) {
-    throw new BackupError(
-      'damaged',
-      `${parts[0]} is of another cluster than the segments after it: two clusters wrote to the timeline`,
-    );
-  }
+  const differing = segment && haveOtherChanges(history, segment, branch, position, reading);
+  if (!(await differing?.catch(ignoreUnreadable))) return;
+  const what = 'is of another cluster than the segments after it: two clusters wrote to the timeline';
+  throw new BackupError('damaged', `${parts[0]} ${what}`);
 }
 
 /** Names a timeline's newest point. Beside other segments, only its writer says for good which branch is meant. */

@@ -106,7 +106,7 @@ export class LoggedCluster implements AppliedLog {
   /** Restores a recovery point, and starts a cluster with the same id from it. */
   async restore(options: Partial<RestoreBackupOptions> = {}) {
     const { target, clock } = this;
-    const disk = new SimulatedDisk();
+    const { disk = new SimulatedDisk() } = options;
     const markCompacted = (options.bumpRevision ?? 0) > 0;
     const restored = await restoreBackup({ disk, target, compression: compressionNow, markCompacted, ...options });
     const database = await settled(clock, Database.open({ disk, path: `${restored.snapDirectory}/db` }));

@@ -87,7 +87,7 @@ export class Audit {
   /** By the last listing. */
   #newestHistory: History | undefined;
   /** Timelines that no restore takes, unless their cluster writes again, and where their last segments begin. */
-  #dormant: readonly { readonly history: History; readonly revision: number }[] = [];
+  #dormant: readonly (readonly [History, revision: number])[] = [];
   #segmentCount = 0;
   #latestAtMs = 0;
   #notesAtMs = 0;
@@ -143,12 +143,9 @@ export class Audit {
       for (const each of catalogs) this.#learn(each.history, newestKnown(each).runMs);
       // These count as rivals already, however much they write.
       for (const each of currentTimelines(catalogs)) this.#learn(each.history, Number.POSITIVE_INFINITY);
-      this.#dormant = catalogs
-        .filter(
-          (each) => each !== own && !isFormat1(each.history) && Number.isFinite(this.#knownRunMs.get(each.history.id)),
-        )
-        .slice(0, timelinesMax)
-        .map(({ history, changes }) => ({ history, revision: changes.at(-1)?.after ?? 0 }));
+      const others = catalogs.filter((each) => each !== own && !isFormat1(each.history));
+      const dormant = others.filter((each) => Number.isFinite(this.#knownRunMs.get(each.history.id)));
+      this.#dormant = dormant.slice(0, timelinesMax).map((each) => [each.history, each.changes.at(-1)?.after ?? 0]);
       const wasWhole = this.coverage.isComplete && !this.coverage.hasNewDamage;
       const coverage = coverageOf(catalogs, { history, position, shippedBytes, writer });
       this.coverage = branches ? { ...coverage, isInDoubt: true } : coverage;
@@ -178,9 +175,9 @@ export class Audit {
     if (await hasNextTimeline(target, this.#newestHistory ?? history)) this.#listAtMs = 0;
     this.#latestBases = bases;
     let othersCount = 0;
-    for (const other of this.#dormant) {
-      const latest = await listLatest(target, other.history, other.revision);
-      for (const segment of latest.segments) this.#notice(other.history, segment.runMs);
+    for (const [other, revision] of this.#dormant) {
+      const latest = await listLatest(target, other, revision);
+      for (const segment of latest.segments) this.#notice(other, segment.runMs);
       othersCount += latest.count;
     }
     if (nowMs - this.#latest.sinceMs >= latestMsMin) {
