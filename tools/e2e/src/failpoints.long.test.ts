@@ -90,19 +90,14 @@ function underLoad({ member, post }: Awaited<ReturnType<typeof prepare>>, load: 
   const comesBack = async (point: string) => {
     const before = Math.max(0, ...[...load.acknowledged.values()].map((put) => put.revision));
     expect(await member.ended(), point).toEqual({ code: panicStatus, signal: null });
-    // Puts that fail or pile up would only take the processor from the member.
-    load.target([]);
     member.restart();
     await member.ready();
     expect(await revision(), point).toBeGreaterThanOrEqual(before);
-    load.target([member.endpoint]);
     await load.more(20);
-    load.target([]);
-    // Some puts are still under way, so the member only has to have those acknowledged before it is read.
+    // Puts continue while the member is being read, so it only has to have those acknowledged before.
     const acknowledged = new Set(load.acknowledged.keys());
     const lost = (await load.lostAt(member.endpoint)).filter(({ key }) => acknowledged.has(key));
     expect(lost, `lost by a crash at ${point}`).toEqual([]);
-    load.target([member.endpoint]);
   };
   return { revision, comesBack };
 }
@@ -207,11 +202,8 @@ describe('a member that crashes at a failpoint', () => {
       await load.more(20);
       const crash = async (who: (typeof three)[number], point: string) => {
         expect(await who.member.ended(), point).toEqual({ code: panicStatus, signal: null });
-        // With so short a log, a slow member would need one snapshot after the other while puts continue.
-        load.target([]);
         who.member.restart();
         await who.member.ready();
-        load.target(members.map(({ endpoint }) => endpoint));
       };
       const leading = async () => {
         const { member } = await view.leader(members);
