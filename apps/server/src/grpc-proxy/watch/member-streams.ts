@@ -12,6 +12,12 @@ import { readWatchAnswer, type WatchAnswer } from './watch-answer.ts';
  */
 const streamsMax = 4;
 
+/**
+ * How long one stream gets all new watches, in milliseconds. A stream reports no progress until they have caught up,
+ * which takes etcd 100 ms, so each needs times without any.
+ */
+const turnMs = 200;
+
 /** Progress responses that may be on their way. Requests that are unanswered beyond this count as dropped. */
 const progressResponsesMax = 16;
 
@@ -20,6 +26,8 @@ const noWatch = -1n;
 
 /** Receives what a member says about one watch. */
 export interface WatchListener {
+  /** The first revision whose events it lacks when the watch is created. */
+  readonly next: number;
   answered(answer: WatchAnswer): void;
   /** The stream has ended, and the watch with it. */
   ended(error: RpcError | undefined): void;
@@ -53,15 +61,15 @@ export class MemberStreams {
     const token = JSON.stringify(credentials);
     const streams = this.#byToken.get(token) ?? new Set();
     this.#byToken.set(token, streams);
-    if (streams.size < streamsMax) {
-      const stream = new MemberStream(this.#upstream, this.#view, credentials, () => {
-        if (streams.delete(stream) && streams.size === 0) this.#byToken.delete(token);
-      });
-      streams.add(stream);
+    if (streams.size === streamsMax) {
+      const turn = Math.floor(this.#upstream.runtime.clock.monotonicMs() / turnMs);
+      return ([...streams][turn % streamsMax] as MemberStream).add(request, listener);
     }
-    // A new watch has to catch up first, so a steady flow of them would keep those who ask for progress waiting.
-    const all = [...streams].sort((a, b) => Number(a.isAsked) - Number(b.isAsked) || a.size - b.size);
-    return (all[0] as MemberStream).add(request, listener);
+    const stream = new MemberStream(this.#upstream, this.#view, credentials, () => {
+      if (streams.delete(stream) && streams.size === 0) this.#byToken.delete(token);
+    });
+    streams.add(stream);
+    return stream.add(request, listener);
   }
 }
 
@@ -69,6 +77,7 @@ interface Entry {
   readonly listener: WatchListener;
   /** Chosen by the member. */
   id?: bigint;
+  createdRevision?: number;
   /**
    * Progress responses that may answer requests from before this watch. They say nothing about it, and etcd can send
    * them after the watch's first response.
@@ -111,14 +120,6 @@ class MemberStream {
         },
         (error) => this.#end(isRpcError(error) ? error : undefined),
       );
-  }
-
-  get size(): number {
-    return this.#entries.size;
-  }
-
-  get isAsked(): boolean {
-    return this.#asking.size > 0;
   }
 
   add(request: WatchCreateRequest, listener: WatchListener): MemberWatch {
@@ -185,9 +186,10 @@ class MemberStream {
     const [entry] = this.#unconfirmed;
     if (entry === undefined) return;
     this.#unconfirmed.delete(entry);
-    const { watchId, canceled } = answer.head;
+    const { watchId, canceled, header } = answer.head;
     if (!canceled) {
       entry.id = watchId;
+      entry.createdRevision = header?.revision ?? 0;
       this.#byId.set(watchId, entry);
     }
     if (this.#entries.has(entry)) entry.listener.answered(answer);
@@ -196,13 +198,12 @@ class MemberStream {
 
   #progressed(answer: WatchAnswer): void {
     this.#unansweredRequests = Math.max(0, this.#unansweredRequests - 1);
+    const revision = answer.head.header?.revision ?? 0;
     for (const entry of [...this.#asking]) {
-      if (entry.earlierResponses > 0) {
-        entry.earlierResponses--;
-        this.#askProgress();
-      } else if (this.#asking.delete(entry)) {
-        entry.listener.answered(answer);
-      }
+      const { listener, createdRevision = revision } = entry;
+      const mayBeEarlier = entry.earlierResponses-- > 0 && revision <= createdRevision;
+      if (mayBeEarlier && revision >= listener.next) this.#askProgress();
+      else if (this.#asking.delete(entry)) listener.answered(answer);
     }
   }
 

@@ -100,6 +100,7 @@ export class RangeWatch implements FollowedWatch {
     if (this.#isClosed || this.#isHeld || this.#watch !== undefined || first === undefined) return;
     this.#credentials = first.credentials;
     this.#watch = this.#context.streams.watch(this.#credentials, this.#createRequest(), {
+      next: this.next,
       answered: (answer) => this.#receive(answer),
       ended: (error) => this.#ended(error),
     });
