@@ -33,8 +33,6 @@ export interface ProxyMethodsOptions {
   readonly sharing: Sharing;
   /** The prefix under which proxies mark the keys they own; empty if they own none. */
   readonly leasingPrefix: string;
-  /** Bytes of recent events that each watch keeps. Default 4 MiB. */
-  readonly recentBytesMax?: number | undefined;
 }
 
 const { Range, Put, DeleteRange, Txn } = services['etcdserverpb.KV'];
@@ -56,7 +54,7 @@ export class ProxyMethods {
   constructor(options: ProxyMethodsOptions) {
     const { upstream, view, space, sharing } = options;
     this.#options = options;
-    this.hub = new SharedWatches(upstream, view, space, options.recentBytesMax, sharing.bytesMax(limits.proxyEvents));
+    this.hub = new SharedWatches(upstream, view, space, undefined, sharing.bytesMax(limits.proxyEvents));
     this.cache = new RangeCache(this.hub, sharing.bytesMax(limits.proxyAnswers));
     this.keepAlives = new KeepAlives(upstream);
     this.#forwarder = new CallForwarder(upstream, view, space === undefined ? new Map() : translations(space));

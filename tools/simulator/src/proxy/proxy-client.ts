@@ -19,6 +19,8 @@ export interface ProxyRun extends WorkloadParts {
   readonly flags: ProxyFlags;
   /** The longest value, in bytes. */
   readonly valueBytesMax: number;
+  /** A client's longest pause between two requests, in milliseconds. */
+  readonly thinkMsMax: number;
   /** The latest keys that were put with a lease. */
   readonly leaseKeys: string[];
 }
@@ -74,7 +76,7 @@ export abstract class ProxyClient {
   }
 
   protected think(): Promise<void> {
-    return this.sleep(1 + this.random.below(this.cluster.settings.thinkMsMax));
+    return this.sleep(1 + this.random.below(this.run.thinkMsMax));
   }
 
   protected tell(what: () => string): void {

@@ -1,18 +1,10 @@
-import type { KeyValueOperation, Step, Version } from '@quorate/linearizability';
-import {
-  DeleteRangeRequest,
-  type KeyValue,
-  PutRequest,
-  RangeRequest,
-  type RequestOp,
-  services,
-} from '@quorate/protocol';
+import type { KeyValueOperation, Step } from '@quorate/linearizability';
+import type { MethodDescriptor } from '@quorate/protocol';
 import { checkAnswer } from '../checks/check-answer.ts';
 import { Violation } from '../checks/violation.ts';
-import { isReadOnly, type KeyAnswer } from '../clients/key-requests.ts';
+import { type Call, carryOut, isReadOnly, type KeyAnswer } from '../clients/key-requests.ts';
+import { api, type MethodName } from '../model/api.ts';
 import { ProxyClient } from './proxy-client.ts';
-
-const { Range, Put, DeleteRange, Txn, Compact } = services['etcdserverpb.KV'];
 
 /** Writes and reads a few keys that all clients of the proxies share, sometimes many at once, and compacts. */
 export class ProxyKeyClient extends ProxyClient {
@@ -50,7 +42,7 @@ export class ProxyKeyClient extends ProxyClient {
     const { history } = this.cluster;
     const revision = Math.max(1, this.observed.newestRevision - this.random.below(10));
     history.compactRevision = Math.max(history.compactRevision, revision);
-    await this.call(Compact, { revision });
+    await this.call(api.Compact, { revision });
   }
 
   async #run(success: readonly Step[], serializable = false): Promise<void> {
@@ -95,36 +87,17 @@ export class ProxyKeyClient extends ProxyClient {
     throw new Violation('a leased key is never stale', detail);
   }
 
+  /** Sends the keys without the namespace. Resolves with undefined if the call fails. */
   async #carryOut(steps: readonly Step[], serializable: boolean): Promise<KeyAnswer | undefined> {
-    const success = steps.map((step) => this.#requestOf(step, serializable));
-    const only = steps.length === 1 ? success[0]?.request : undefined;
-    const response = await (only?.case === 'requestRange'
-      ? this.call(Range, only.value)
-      : only?.case === 'requestPut'
-        ? this.call(Put, only.value)
-        : only?.case === 'requestDeleteRange'
-          ? this.call(DeleteRange, only.value)
-          : this.call(Txn, { success }));
-    if (!response) return undefined;
-    const results = 'responses' in response ? response.responses.map((each) => each.response?.value) : [response];
-    return { revision: response.header?.revision ?? 0, response: { succeeded: true, before: results.map(beforeOf) } };
+    const success = steps.map((step) => ({ ...step, key: Buffer.from(this.toProxy(step.key)).toString() }));
+    let hasFailed = false;
+    const call = async (name: MethodName, request: object) => {
+      const method = api[name] as MethodDescriptor<object, object>;
+      const response = await this.call(method, request);
+      hasFailed = response === undefined;
+      return response ?? method.response.create();
+    };
+    const answer = await carryOut(call as Call, { guards: [], success, failure: [] }, serializable);
+    return hasFailed ? undefined : answer;
   }
-
-  #requestOf(step: Step, serializable: boolean): RequestOp {
-    const key = this.toProxy(step.key);
-    if (step.kind === 'get')
-      return { request: { case: 'requestRange', value: RangeRequest.create({ key, serializable }) } };
-    if (step.kind === 'delete') {
-      return { request: { case: 'requestDeleteRange', value: DeleteRangeRequest.create({ key, prevKv: true }) } };
-    }
-    const value = PutRequest.create({ key, value: Buffer.from(step.value), prevKv: true });
-    return { request: { case: 'requestPut', value } };
-  }
-}
-
-function beforeOf(
-  result: { kvs?: KeyValue[]; prevKv?: KeyValue | undefined; prevKvs?: KeyValue[]; header?: unknown } | undefined,
-): Version | undefined {
-  const kv = result?.prevKv ?? (result?.kvs ?? result?.prevKvs)?.[0];
-  return kv && { value: Buffer.from(kv.value).toString(), version: kv.version };
 }

@@ -18,7 +18,18 @@ const longPauseMs = 65_000;
 export const workload: WorkloadKind = {
   settings: (random) => ({
     members: pick(random, [1, 3, 3, 3]),
-    thinkMsMax: pick(random, [100, 300, 1_000]),
+    thinkMsMax: 1_000,
+    faultsMs: 15_000 + random.below(10_000),
+    outage: 0,
+    // The time goes to the proxy, and not to the members' disks.
+    snapshotEntries: pick(random, [100, 300]),
+    walSegmentBytes: 512 * 1024,
+    databaseCacheBytes: 4 * 2 ** 20,
+    batchIntervalMs: 500,
+    batchOperationsMax: 10_000,
+    compactionBatchMax: 1_000,
+    corruptCheckMs: 0,
+    autoDefragRatio: 0,
     // The lease of a proxy that was killed.
     leaseTtlSecondsMax: 60,
   }),
@@ -38,10 +49,15 @@ class ProxyWorkload implements Workload {
       namespace: random.oneIn(2) ? 'team/' : '',
       leasingPrefix,
       ordersReads: random.oneIn(6),
-      recentBytesMax: pick(random, [undefined, undefined, 1, 5_000]),
     };
     this.#random = random;
-    this.#run = { ...parts, flags, valueBytesMax: pick(random, [1, 1, 8_000]), leaseKeys: [] };
+    this.#run = {
+      ...parts,
+      flags,
+      valueBytesMax: pick(random, [1, 1, 8_000]),
+      thinkMsMax: pick(random, [50, 100, 400]),
+      leaseKeys: [],
+    };
   }
 
   start(): void {
@@ -57,7 +73,7 @@ class ProxyWorkload implements Workload {
     this.#clients = [
       ...make(2 + random.below(2), 'proxied', ProxyKeyClient),
       ...make(1 + random.below(3), 'watching', ProxyWatchClient),
-      ...make(random.below(3), 'renewing', ProxyLeaseClient),
+      ...make(1 + random.below(2), 'renewing', ProxyLeaseClient),
       ...make(pick(random, [0, 0, 2]), 'candidate', ProxyElectionClient),
     ];
     for (const client of this.#clients) client.start();

@@ -10,7 +10,6 @@ export interface ProxyFlags {
   readonly namespace: string;
   readonly leasingPrefix: string;
   readonly ordersReads: boolean;
-  readonly recentBytesMax: number | undefined;
 }
 
 /** How often a proxy learns of new members, in milliseconds. */

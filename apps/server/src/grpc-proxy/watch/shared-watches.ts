@@ -1,4 +1,5 @@
 import { type KeyRange, type KeySpace, repeat, type Timer } from '@quorate/client-core';
+import { knob } from '@quorate/ports';
 import { limits } from '@quorate/sharing';
 import type { Upstream } from '../../upstream/upstream.ts';
 import type { ClusterView } from '../cluster-view.ts';
@@ -11,7 +12,7 @@ import type { EventMemory } from './recent-events.ts';
 const progressMs = 60_000;
 
 /** Enough for several of etcd's largest events. */
-const recentBytesMaxDefault = 4 * 1024 * 1024;
+const recentBytes = knob('recent events of a proxy', 4 * 1024 * 1024, 500);
 
 /**
  * Lets watchers of the same range share a watch on a member; usually one is enough. A watcher that needs older events
@@ -32,7 +33,7 @@ export class SharedWatches implements WatchContext {
     upstream: Upstream,
     view: ClusterView,
     space: KeySpace | undefined,
-    recentBytesMax: number = recentBytesMaxDefault,
+    recentBytesMax: number = recentBytes.max,
     allBytesMax: number = limits.proxyEvents.max,
   ) {
     this.eventMemory = { bytes: 0, bytesMax: allBytesMax };
