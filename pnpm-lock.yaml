@@ -6,8 +6,11 @@ settings:
 
 overrides:
   quorate>@quorate/client: '-'
+  quorate>@quorate/node-ports: '-'
   quorate>@quorate/raft: '-'
   quorate>@quorate/server: '-'
+  quorate>@quorate/snapshot: '-'
+  quorate>@quorate/wal: '-'
 
 packageExtensionsChecksum: sha256-29M9q5V0uLmmryc0X1K4oQEpaK4xxfBEWVE5kSiBhmo=
 
@@ -225,15 +228,15 @@ importers:
       '@quorate/node-ports':
         specifier: workspace:*
         version: link:../packages/node-ports
-      '@quorate/protocol':
-        specifier: workspace:*
-        version: link:../packages/protocol
       '@quorate/raft':
         specifier: workspace:*
         version: link:../packages/raft
       '@quorate/server':
         specifier: workspace:*
         version: link:../apps/server
+      '@quorate/snapshot':
+        specifier: workspace:*
+        version: link:../packages/snapshot
       '@quorate/wal':
         specifier: workspace:*
         version: link:../packages/wal

@@ -30,5 +30,8 @@ publicHoistPattern:
 # The root's packages of ours are what `scripts/installable.mjs` builds for an installation from git. Here they are sources.
 overrides:
   quorate>@quorate/client: "-"
+  quorate>@quorate/node-ports: "-"
   quorate>@quorate/raft: "-"
   quorate>@quorate/server: "-"
+  quorate>@quorate/snapshot: "-"
+  quorate>@quorate/wal: "-"

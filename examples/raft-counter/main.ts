@@ -1,8 +1,5 @@
-// Three processes agree on a counter over TCP, each with its log on disk. The leader is killed halfway; no count is
-// lost.
-//
-//   node main.ts          runs the whole demonstration
-//   node node.ts 1 PORTS  runs one node; `curl -X POST http://127.0.0.1:PORT/any-id` counts, GET shows the count
+// Three processes agree on a counter over TCP, each with its log and snapshots on disk. The leader is killed halfway,
+// and no count is lost. node.ts says how to run nodes by hand, and how to add and remove them.
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -18,10 +15,10 @@ interface State {
   readonly leader: number;
 }
 
-const ids = [1, 2, 3];
 const folder = mkdtempSync(join(tmpdir(), 'raft-counter-'));
-/** Each node's port for its peers, followed by each node's port for clients. */
-const ports = await Promise.all([...ids, ...ids].map(freePort));
+const ids = [await freePort(), await freePort(), await freePort()];
+const clientPorts = new Map<number, number>();
+for (const id of ids) clientPorts.set(id, await freePort());
 const processes = new Map<number, ChildProcess>();
 
 async function freePort(): Promise<number> {
@@ -35,7 +32,7 @@ async function freePort(): Promise<number> {
 
 function start(id: number): void {
   const program = fileURLToPath(new URL('node.ts', import.meta.url));
-  const args = [...process.execArgv, program, String(id), ports.join(','), join(folder, `node-${id}`)];
+  const args = [...process.execArgv, program, join(folder, `node-${id}`), clientPorts.get(id), id, ...ids].map(String);
   processes.set(id, spawn(process.execPath, args, { stdio: 'inherit' }));
 }
 
@@ -47,14 +44,13 @@ async function kill(id: number): Promise<void> {
   await once(child, 'exit');
 }
 
-/** Asks a node repeatedly until it answers and `isGood` accepts the answer. */
-async function ask(id: number, path = '', isGood = (_: State) => true): Promise<State> {
+/** Asks a node repeatedly until it responds. */
+async function ask(id: number, path = ''): Promise<State> {
   for (;;) {
     try {
-      const url = `http://127.0.0.1:${ports[ids.length + id - 1]}/${path}`;
-      const answer = await fetch(url, { method: path === '' ? 'GET' : 'POST', signal: AbortSignal.timeout(2_000) });
-      const state = (await answer.json()) as State;
-      if (answer.ok && isGood(state)) return state;
+      const url = `http://127.0.0.1:${clientPorts.get(id)}/${path}`;
+      const answer = await fetch(url, { method: path === '' ? 'GET' : 'POST', signal: AbortSignal.timeout(5_000) });
+      if (answer.ok) return (await answer.json()) as State;
     } catch {
       // The node is still starting, or there is no leader at the moment.
     }
@@ -69,17 +65,18 @@ async function count(id: number, from: number, to: number): Promise<void> {
 
 try {
   for (const id of ids) start(id);
-  const { leader } = await ask(1, '', (state) => state.leader !== 0);
-  await count(1, 1, 5);
+  const [first = 0] = ids;
+  await count(first, 1, 5);
+  const { leader } = await ask(first);
   console.log('counted to 5; killing the leader');
   await kill(leader);
 
-  const survivor = ids.find((id) => id !== leader) ?? 1;
+  const survivor = ids.find((id) => id !== leader) ?? first;
   await count(survivor, 6, 10);
   console.log('counted to 10 without it; starting it again');
 
   start(leader);
-  const { count: caughtUp } = await ask(leader, '', (state) => state.count === 10);
+  const { count: caughtUp } = await ask(leader);
   console.log(`the node that was killed has ${caughtUp}, too`);
 } finally {
   await Promise.all(ids.map(kill));

@@ -10,6 +10,21 @@ export type { BasicStatus, ProgressStatus, ReplicationState, Status } from './st
 
 export type { ReadState, Ready, Role, SoftState } from './core/ready.ts';
 
+// What nodes store and send. The messages have `create`, `encode` and `decode`, in etcd's format.
+
+export {
+  ConfChange,
+  ConfChangeType,
+  ConfChangeV2,
+  ConfState,
+  Entry,
+  EntryType,
+  HardState,
+  MessageType,
+  RaftMessage,
+  RaftSnapshot,
+} from '@quorate/protocol';
+
 // Storage for the log.
 
 export { MemoryStorage } from './storage/memory-storage.ts';

@@ -11,6 +11,7 @@ import { describeAcceptance } from './acceptance/describe-acceptance.ts';
 import { hasManyCases } from './programs/cases.ts';
 import { inRepository } from './programs/repository.ts';
 import { EmptyProject, type NodeRelease } from './release/empty-project.ts';
+import { tryRaftCounter } from './release/raft-counter.ts';
 
 const run = promisify(execFile);
 const minutes = 60_000;
@@ -69,6 +70,12 @@ describe('installed from git with npm', () => {
       expect(await project.run(name, node)).toEqual({ exitCode: 0, output: 'hello\n' });
     }
   });
+
+  it(
+    'runs the example of raft, which survives a crash after each step of storing',
+    () => tryRaftCounter(project),
+    5 * minutes,
+  );
 
   describeAcceptance('its programs', () => ({
     ...npmPrograms(project.path('node_modules/.bin'), project.node(22)),

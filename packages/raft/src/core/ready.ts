@@ -23,7 +23,8 @@ export interface ReadState {
 /**
  * All the work since the last Ready. Without asynchronous storage writes, do it in this order:
  *
- * 1. store `snapshot`, `entries` and `hardState`, and sync them to disk when `mustSync`;
+ * 1. store `snapshot`, `entries` and `hardState`, in this order, and sync them to disk when `mustSync`. After a crash,
+ *    ignore a stored snapshot whose index is beyond the stored commit index;
  * 2. send `messages` (a leader may send its MsgApp while it stores: thesis, section 10.2.1; everything else must wait);
  * 3. apply `snapshot`, then `committedEntries`, in order, and call `applyConfChange` for each configuration change;
  * 4. call {@link RawNode.advance}.
