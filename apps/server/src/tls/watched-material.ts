@@ -1,4 +1,5 @@
-import { statSync } from 'node:fs';
+import { type Stats, statSync } from 'node:fs';
+import { stat } from 'node:fs/promises';
 import { hostTimerMsMax, type Logger } from '@quorate/ports';
 import { needsRenewal } from './self-signed.ts';
 import { loadTlsMaterial, type TlsMaterial, type TlsSources } from './tls-material.ts';
@@ -8,6 +9,20 @@ import { loadTlsMaterial, type TlsMaterial, type TlsSources } from './tls-materi
  * seconds do not matter.
  */
 const pollMsDefault = 2_000;
+
+/** After so many checks without a response from the file system, there is a warning. */
+const missedPollsMax = 5;
+
+/** All checks of the process take turns, so that a file system that hangs takes only one of the disk's threads. */
+let lastPoll: Promise<unknown> = Promise.resolve();
+
+/**
+ * Size, time and inode, or the error. They also change when a symbolic link points to another folder, which is how
+ * Kubernetes updates files.
+ */
+function stampOf(found: Stats | NodeJS.ErrnoException): string {
+  return 'ino' in found ? `${found.ino}:${found.size}:${found.mtimeMs}` : String(found.code);
+}
 
 /**
  * TLS files that are reloaded when they change, so that certificates, keys, CAs and revocation lists can be replaced
@@ -23,6 +38,9 @@ export class WatchedMaterial {
   #stamp: string;
   #complained = '';
   #isInvalid = false;
+  /** Checks that were due since the last one has ended. */
+  #duePolls = 0;
+  #isClosed = false;
 
   /** Reads the files immediately. Throws a `TlsSetupError`. */
   constructor(sources: TlsSources, log: Logger, pollMs = pollMsDefault) {
@@ -31,7 +49,7 @@ export class WatchedMaterial {
     this.#stamp = this.#stampNow();
     this.#current = loadTlsMaterial(sources);
     this.#checkExpiry();
-    this.#timer = setInterval(() => this.refresh(), Math.min(pollMs, hostTimerMsMax));
+    this.#timer = setInterval(() => this.#poll(), Math.min(pollMs, hostTimerMsMax));
     this.#timer.unref();
   }
 
@@ -49,6 +67,21 @@ export class WatchedMaterial {
   refresh(): void {
     this.#reload();
     this.#checkExpiry();
+  }
+
+  /** Reads the files only once they have changed, so that a network file system that is gone does not block. */
+  #poll(): void {
+    this.#checkExpiry();
+    if (this.#duePolls === missedPollsMax) {
+      this.#log.warn('cannot check the TLS files, because a file system does not respond', { files: this.#paths() });
+    }
+    if (this.#duePolls++ > 0) return;
+    lastPoll = lastPoll.then(async () => {
+      const stamps: string[] = [];
+      for (const path of this.#paths()) stamps.push(stampOf(await stat(path).catch((error) => error)));
+      this.#duePolls = 0;
+      if (!this.#isClosed && stamps.join() !== this.#stamp) this.refresh();
+    });
   }
 
   #reload(): void {
@@ -90,26 +123,24 @@ export class WatchedMaterial {
   }
 
   close(): void {
+    this.#isClosed = true;
     clearInterval(this.#timer);
     this.#listeners.clear();
   }
 
-  /**
-   * Sizes, times and inodes. They also change when a symbolic link points to another folder, which is how Kubernetes
-   * updates files.
-   */
-  #stampNow(): string {
+  #paths(): string[] {
     const { certFile, keyFile, trustedCaFile, crlFile } = this.#sources;
-    return [certFile, keyFile, trustedCaFile, crlFile]
-      .filter((path) => path !== '')
-      .map((path) => {
-        try {
-          const { ino, size, mtimeMs } = statSync(path);
-          return `${path}:${ino}:${size}:${mtimeMs}`;
-        } catch (error) {
-          return `${path}:${(error as NodeJS.ErrnoException).code}`;
-        }
-      })
-      .join('|');
+    return [certFile, keyFile, trustedCaFile, crlFile].filter((path) => path !== '');
+  }
+
+  #stampNow(): string {
+    const stamps = this.#paths().map((path) => {
+      try {
+        return stampOf(statSync(path));
+      } catch (error) {
+        return stampOf(error as NodeJS.ErrnoException);
+      }
+    });
+    return stamps.join();
   }
 }

@@ -12,7 +12,7 @@ async function lookUp(host: string): Promise<readonly string[]> {
   return (await dns.lookup(host, { all: true })).map(({ address }) => address);
 }
 
-/** The resolver of grpc-js, with its pauses between lookups, but without `getaddrinfo`, where names delay each other. */
+/** The resolver of grpc-js, with its pauses between lookups. Its `getaddrinfo` would let names delay each other. */
 class NameResolver implements experimental.Resolver {
   readonly #resolver: experimental.Resolver;
 

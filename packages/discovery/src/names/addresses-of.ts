@@ -33,7 +33,7 @@ export async function addressesOf(host: string): Promise<readonly string[]> {
 
 async function findAddresses(host: string): Promise<readonly string[]> {
   const name = plainName(host);
-  const listed = systemHosts().flatMap(({ address, names }) => (names.includes(name) ? [address] : []));
+  const listed = systemHosts().addresses.get(name) ?? [];
   // RFC 6761, section 6.3.
   if (listed.length === 0 && /(^|\.)localhost$/.test(name)) return ['127.0.0.1', '::1'];
   const sources = systemSources();
@@ -53,6 +53,5 @@ async function findAddresses(host: string): Promise<readonly string[]> {
 /** The names of an address: all that the hosts file has for it, or else those in DNS. Rejects if there are none. */
 export async function namesOf(address: string): Promise<readonly string[]> {
   const wanted = canonicalAddress(address);
-  const listed = systemHosts().flatMap((entry) => (entry.address === wanted ? entry.names : []));
-  return listed.length > 0 ? listed : inReverse(wanted);
+  return systemHosts().names.get(wanted) ?? inReverse(wanted);
 }

@@ -4,11 +4,9 @@ import { parseDnsSettings, parseHosts, parseSources } from './system-files.ts';
 it('reads hosts files as people write them', () => {
   const text =
     '\uFEFF10.0.0.1\tDB1.test. db1 # old\r\n# 10.0.0.2 no\nrubbish x\n FD00:0::0001 six\r\n::ffff:10.0.0.3 m';
-  expect(parseHosts(text)).toEqual([
-    { address: '10.0.0.1', names: ['db1.test', 'db1'] },
-    { address: 'fd00::1', names: ['six'] },
-    { address: '10.0.0.3', names: ['m'] },
-  ]);
+  const { names, addresses } = parseHosts(text);
+  expect(Object.fromEntries(names)).toEqual({ '10.0.0.1': ['db1.test', 'db1'], 'fd00::1': ['six'], '10.0.0.3': ['m'] });
+  expect(addresses.get('db1')).toEqual(['10.0.0.1']);
 });
 
 it('takes the last time limit, within the bounds of the C library', () => {

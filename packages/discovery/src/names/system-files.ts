@@ -2,10 +2,10 @@ import { readFileSync, statSync } from 'node:fs';
 import { isIP, SocketAddress } from 'node:net';
 import { parseSearchDomains, type SearchDomains } from '../search-domains.ts';
 
-/** A line of the hosts file. Names are in lower case, without a dot at the end. */
-export interface HostsEntry {
-  readonly address: string;
-  readonly names: readonly string[];
+/** What the hosts file says. Names are in lower case, without a dot at the end. */
+export interface Hosts {
+  readonly addresses: ReadonlyMap<string, readonly string[]>;
+  readonly names: ReadonlyMap<string, readonly string[]>;
 }
 
 /** What resolv.conf says, apart from the servers. */
@@ -28,11 +28,20 @@ export function plainName(name: string): string {
 }
 
 /** Reads hosts(5). Lines that do not begin with an address are ignored. */
-export function parseHosts(text: string): readonly HostsEntry[] {
-  return text.split('\n').flatMap((line) => {
-    const [address = '', ...names] = line.replace(/#.*/s, '').trim().split(/\s+/);
-    return isIP(address) === 0 ? [] : [{ address: canonicalAddress(address), names: names.map(plainName) }];
-  });
+export function parseHosts(text: string): Hosts {
+  const hosts = { addresses: new Map<string, string[]>(), names: new Map<string, string[]>() };
+  const add = (map: Map<string, string[]>, key: string, value: string) =>
+    map.get(key)?.push(value) ?? map.set(key, [value]);
+  for (const line of text.split('\n')) {
+    const [first = '', ...names] = line.replace(/#.*/s, '').trim().split(/\s+/);
+    if (isIP(first) === 0) continue;
+    const address = canonicalAddress(first);
+    for (const name of names.map(plainName)) {
+      add(hosts.addresses, name, address);
+      add(hosts.names, address, name);
+    }
+  }
+  return hosts;
 }
 
 /** Reads resolv.conf(5), with its defaults and limits. */
@@ -74,7 +83,7 @@ function follow<T>(path: string, parse: (text: string) => T): () => T {
   };
 }
 
-export const systemHosts: () => readonly HostsEntry[] = follow('/etc/hosts', parseHosts);
+export const systemHosts: () => Hosts = follow('/etc/hosts', parseHosts);
 export const systemDnsSettings: () => DnsSettings = follow('/etc/resolv.conf', (text) => {
   // The C library lets these variables override the file.
   const { LOCALDOMAIN: domains, RES_OPTIONS: options = '' } = process.env;

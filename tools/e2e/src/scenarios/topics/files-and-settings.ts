@@ -72,6 +72,21 @@ export const filesAndSettings: readonly Scenario[] = [
     },
   },
   {
+    name: 'a member keeps serving while the file system of its certificates hangs',
+    async run(world) {
+      const files = await tlsFiles();
+      const member = await world.single({
+        flags: [...files.memberFlags('server', 90), ...files.memberFlags('peer', 90)],
+      });
+      // A file system that never responds, like one whose server is gone.
+      const options = 'fd=3,rootmode=40000,user_id=0,group_id=0,allow_other';
+      world.shell(`exec 3<>/dev/fuse; mount -ci -t fuse -o ${options} gone ${dirname(files.ca)}; sleep 600 >&- 2>&- &`);
+      await sleep(5_000);
+      await writes([member]);
+      if (world.kind === 'quorate') await member.log.waitFor('a file system does not respond', 60_000);
+    },
+  },
+  {
     name: 'a member outlasts a time in which it can open no files',
     async run(world) {
       const member = await world.single({ scheme: 'https', flags: ['--auto-tls'] });
