@@ -1,14 +1,14 @@
 import { it, vi } from 'vitest';
 import { scenarios } from './scenarios/scenarios.ts';
 import { judge } from './scenarios/suite/judge.ts';
-import { missingForScenarios, runScenario } from './scenarios/suite/run-scenario.ts';
+import { canRun, missingForScenarios, runScenario } from './scenarios/suite/run-scenario.ts';
 
 // A scenario waits most of the time.
 vi.setConfig({ maxConcurrency: 5 });
 const missing = missingForScenarios();
 if (missing !== undefined) console.warn(`No scenario runs: ${missing}`);
 
-it.runIf(missing === undefined).concurrent.for(scenarios.map((each) => [each.name, each] as const))(
+it.runIf(missing === undefined).concurrent.for(scenarios.filter(canRun).map((each) => [each.name, each] as const))(
   '%s',
   async ([, scenario], { expect }) => {
     expect(judge(scenario, await runScenario(scenario, 'quorate'))).toBeUndefined();

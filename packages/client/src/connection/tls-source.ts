@@ -48,7 +48,13 @@ export class TlsSource {
       throw invalidArgument(`TLS cannot be set up: ${error instanceof Error ? error.message : String(error)}`);
     }
     if (options.caFile !== undefined || options.keyFile !== undefined || options.certFile !== undefined) {
-      this.#timer = repeat(options.reloadIntervalMs ?? reloadIntervalMsDefault, () => void this.reload());
+      // One at a time: on a file system that hangs, each would take another of the application's threads.
+      let reloading: Promise<void> | undefined;
+      this.#timer = repeat(options.reloadIntervalMs ?? reloadIntervalMsDefault, () => {
+        reloading ??= this.reload().finally(() => {
+          reloading = undefined;
+        });
+      });
     }
   }
 

@@ -3,7 +3,7 @@ import { parseArgs } from 'node:util';
 import { realEtcdProgram } from '@quorate/real-etcd';
 import { scenarios } from './scenarios.ts';
 import { judge } from './suite/judge.ts';
-import { missingForScenarios, runScenario } from './suite/run-scenario.ts';
+import { canRun, missingForScenarios, runScenario } from './suite/run-scenario.ts';
 import type { Outcome, Scenario } from './suite/scenario.ts';
 
 const { values, positionals } = parseArgs({
@@ -11,7 +11,7 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
 });
 const pattern = new RegExp(positionals.join(' '), 'i');
-const waiting = scenarios.filter(({ name }) => pattern.test(name));
+const waiting = scenarios.filter(({ name }) => pattern.test(name)).filter(canRun);
 const total = waiting.length;
 const missing = missingForScenarios();
 if (missing !== undefined) throw new Error(`the scenarios cannot run: ${missing}`);

@@ -21,6 +21,13 @@ export function missingForScenarios(): string | undefined {
   return status === 0 ? undefined : `they need Linux namespaces, iproute2 and util-linux. ${stderr ?? ''}`.trim();
 }
 
+/** Whether this machine has what a scenario needs. Says so if it does not. */
+export function canRun({ name, needs }: Scenario): boolean {
+  if (needs === undefined || spawnSync('sh', ['-c', needs]).status === 0) return true;
+  console.warn(`LEFT OUT: ${name}: this fails: ${needs}`);
+  return false;
+}
+
 /** Runs a scenario in namespaces of its own, which have no way to any network. Rejects if it has no outcome. */
 export async function runScenario({ name }: Scenario, kind: ServerKind): Promise<Outcome> {
   const folder = await mkdtemp(join(tmpdir(), 'quorate-scenario-'));

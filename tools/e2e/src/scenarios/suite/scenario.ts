@@ -6,6 +6,8 @@ export interface Scenario {
   readonly name: string;
   /** Throws if the expectation is not met. Whatever it starts, mounts or writes ends with it. */
   run(world: World): Promise<void>;
+  /** A shell command that fails on machines which lack something for it. It is left out there. */
+  readonly needs?: string;
   /** What etcd does instead, if it does not meet the expectation. */
   readonly etcdFails?: string;
   /** Set if Quorate is meant to fail, or to be slower. */

@@ -34,6 +34,14 @@ async function replacesOwnPair(member: MemberProcess, pair: { certificate: strin
   assert.ok(validFromDate <= new Date(), 'the certificate is not valid yet');
 }
 
+const hasFuse = 'exec 3<>/dev/fuse';
+
+/** Mounts a file system that never responds, like one whose server is gone. */
+function hang(world: World, folder: string): void {
+  const options = 'fd=3,rootmode=40000,user_id=0,group_id=0,allow_other';
+  world.shell(`${hasFuse}; mount -ci -t fuse -o ${options} gone ${folder}; sleep 600 >&- 2>&- &`);
+}
+
 /** What systemd does for `MemoryDenyWriteExecute=yes`: prctl(PR_SET_MDWE). */
 const denyWriteExecute = `syscall(${process.arch === 'x64' ? 157 : 167}, 65, 1, 0, 0, 0) == 0 or die $!; exec @ARGV`;
 
@@ -73,14 +81,13 @@ export const filesAndSettings: readonly Scenario[] = [
   },
   {
     name: 'a member keeps serving while the file system of its certificates hangs',
+    needs: hasFuse,
     async run(world) {
       const files = await tlsFiles();
       const member = await world.single({
         flags: [...files.memberFlags('server', 90), ...files.memberFlags('peer', 90)],
       });
-      // A file system that never responds, like one whose server is gone.
-      const options = 'fd=3,rootmode=40000,user_id=0,group_id=0,allow_other';
-      world.shell(`exec 3<>/dev/fuse; mount -ci -t fuse -o ${options} gone ${dirname(files.ca)}; sleep 600 >&- 2>&- &`);
+      hang(world, dirname(files.ca));
       await sleep(5_000);
       await writes([member]);
       if (world.kind === 'quorate') await member.log.waitFor('a file system does not respond', 60_000);
@@ -115,6 +122,7 @@ export const filesAndSettings: readonly Scenario[] = [
   },
   {
     name: 'a member starts with MemoryDenyWriteExecute=yes',
+    needs: `perl -e '${denyWriteExecute}' true`,
     difference: { listedAs: 'MemoryDenyWriteExecute', failsWith: /Set MemoryDenyWriteExecute=no/ },
     async run(world) {
       const member = await world.member();
