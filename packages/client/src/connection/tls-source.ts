@@ -49,10 +49,12 @@ export class TlsSource {
     }
     if (options.caFile !== undefined || options.keyFile !== undefined || options.certFile !== undefined) {
       // One at a time: on a file system that hangs, each would take another of the application's threads.
-      let reloading: Promise<void> | undefined;
+      let isReloading = false;
       this.#timer = repeat(options.reloadIntervalMs ?? reloadIntervalMsDefault, () => {
-        reloading ??= this.reload().finally(() => {
-          reloading = undefined;
+        if (isReloading) return;
+        isReloading = true;
+        void this.reload().finally(() => {
+          isReloading = false;
         });
       });
     }
