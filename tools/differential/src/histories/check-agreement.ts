@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { hexId, services } from '@quorate/protocol';
 import { type Cluster, Fault } from './cluster.ts';
 import type { ListedMember, Machine } from './machine.ts';
+import { type Program, runTool } from './programs.ts';
 
 /** A difference counts once it has lasted this long, in milliseconds, and for this many rounds. Late writes cause brief ones. */
 const differenceMsMax = 8_000;
@@ -117,6 +118,30 @@ async function compareLeases(cluster: Cluster, machine: Machine): Promise<void> 
     const owed = Math.floor(ttlSeconds - (Date.now() - renewedAtMs) / 1000);
     if (ttl < owed - leaseSlackSeconds) throw new Fault(`at ${machine}, lease ${id} has ${ttl} s left of ${owed} s`);
   }
+}
+
+/** Requires that the comparison among Quorate members, which hold the same, has raised no false alarm. */
+export function checkLogs({ everyMachine }: Cluster): void {
+  const isMislisted = everyMachine.some((machine) => machine.wasMislisted);
+  const isAlarm = (line: string) =>
+    /members have different|its keys differ|is damaged/.test(line) && !(isMislisted && /different members/.test(line));
+  for (const { name, process } of everyMachine) {
+    const line = process.log.raw.find(isAlarm);
+    if (line !== undefined) throw new Fault(`${name} has logged ${line}`);
+  }
+}
+
+/** Requires that `doctor` finds nothing critical. */
+export function checkDoctor(cluster: Cluster, quorate: Program): Promise<void> {
+  cluster.tell('run doctor');
+  const endpoints = `--endpoints=${cluster.voters.map(({ process }) => process.endpoint)}`;
+  const args = ['doctor', endpoints, '--write-out=json', ...(cluster.ledger.isAuthEnabled ? ['--user=root:root'] : [])];
+  return cluster.until('doctor finds nothing critical', async () => {
+    const output = await runTool(quorate, args).catch(({ stdout }: { stdout: string }) => stdout);
+    const { findings } = JSON.parse(output) as { findings: { level: string; text: string }[] };
+    const critical = findings.find(({ level }) => level === 'critical');
+    if (critical !== undefined) throw new Error(critical.text);
+  });
 }
 
 /** Renews every lease through a member, so that the next check finds a renewal that gave less than the full time. */

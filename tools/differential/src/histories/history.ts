@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { DowngradeAction, services } from '@quorate/protocol';
 import { SeededRandom } from '@quorate/simulated-ports';
 import { Chooser } from '../requests/chooser.ts';
-import { checkAgreement, renewLeases } from './check-agreement.ts';
+import { checkAgreement, checkDoctor, checkLogs, renewLeases } from './check-agreement.ts';
 import { checkMajority } from './check-quorums.ts';
 import type { Cluster } from './cluster.ts';
 import { changeLeases, moveLeader, setAlarm } from './data-changes.ts';
@@ -62,6 +62,7 @@ export class History {
     await this.#switchTo(quorate, way);
     await cluster.hasVersion(holdsVersion ? minor : quorate.minor);
     await this.#checkQuorums();
+    await checkDoctor(cluster, quorate);
     await this.#events(this.#choose.below(3));
     if (!lingers) return;
     cluster.tell('wait for five minutes');
@@ -71,7 +72,7 @@ export class History {
   async goBack(): Promise<void> {
     const [cluster, { wayBack, releaseBack, holdsVersion }] = [this.#cluster, this.#plan];
     const program = etcdProgram(releaseBack);
-    if (!holdsVersion && releaseBack === '3.6' && wayBack !== 'snapshot') {
+    if (!holdsVersion && releaseBack === '3.6') {
       cluster.tell('enable the downgrade to 3.6');
       const request = { action: DowngradeAction.Enable, version: '3.6' };
       const { Downgrade } = services['etcdserverpb.Maintenance'];
@@ -163,5 +164,6 @@ export class History {
     };
     await (isQuiet ? action() : underWrites(cluster, chooser('writes'), action));
     await checkAgreement(cluster);
+    checkLogs(cluster);
   }
 }

@@ -26,6 +26,8 @@ export class Machine {
   isLearner = false;
   /** etcd before 3.5.31 lists a learner as a voter once it has updated its URL, although it has no vote. */
   isMislisted = false;
+  /** Stays set after a restore. */
+  wasMislisted = false;
   /** False while it is stopped, killed or frozen on purpose. */
   isUp = false;
   peerUrl: string;

@@ -76,6 +76,7 @@ export async function move(cluster: Cluster, through: Machine, machine: Machine)
   cluster.tell(`move ${machine} to ${url} through ${through}`);
   await cluster.ensure(through, members.MemberUpdate, { id: machine.id, peerUrls: [url] });
   machine.isMislisted ||= machine.isLearner && through.program.mislistsLearners === true;
+  machine.wasMislisted ||= machine.isMislisted;
   await everyoneLists(cluster, url, (list) => list.some(({ peerUrls }) => peerUrls.includes(url)));
   await machine.stop();
   machine.peerUrl = url;

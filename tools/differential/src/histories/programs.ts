@@ -37,7 +37,7 @@ export function quorateProgram(server: string): Program {
   return { kind: 'quorate', name: 'Quorate', minor: '3.7', server, tool: `${server}ctl` };
 }
 
-/** Rejects with the tool's error output if it fails. */
-export async function runTool({ tool }: Program, args: readonly string[]): Promise<void> {
-  await promisify(execFile)(tool, args, { env: { PATH: process.env.PATH } });
+/** Resolves with the tool's output. Rejects with an error that has `stdout` if its exit status is not 0. */
+export async function runTool({ tool }: Program, args: readonly string[]): Promise<string> {
+  return (await promisify(execFile)(tool, args, { env: { PATH: process.env.PATH } })).stdout;
 }
