@@ -53,7 +53,7 @@ mkdirSync(dirname(retriedPath), { recursive: true });
 if (selection[0] !== '--second-half') writeFileSync(retriedPath, '');
 console.log('Looking for etcd 3.4 to 3.7. The first time, this downloads packages and compiles for minutes.');
 const missing = [];
-for (const release of ['3.4', '3.5', '3.6', '3.7']) {
+for (const release of ['3.4', '3.5.16', '3.5', '3.6', '3.7']) {
   if ((await runSource('tools/real-etcd/src/main.ts', release)) !== 0) missing.push(release);
 }
 const excluded = missing.includes('3.4') || missing.includes('3.5') ? drivenByEtcd : [];

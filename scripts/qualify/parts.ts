@@ -38,6 +38,8 @@ export const parts: readonly Part[] = [
   { name: 'new-seeds', command: 'npm run simulate -- --budget 30m --jobs 2 --marks' },
   { name: 'proxy-seeds', command: 'npm run simulate -- --workload proxy --budget 15m --jobs 2' },
   { name: 'power-cuts', command: 'npm run torture -- --power-cuts 600' },
+  { name: 'histories', command: 'npm run histories -- --seed "$QUORATE_SEED" --seeds 50', needs: ['go'] },
+  { name: 'long-leases', command: 'npm run histories -- --seed "$QUORATE_SEED" --seeds 8 --linger', needs: ['go'] },
   { name: 'backup-days', command: longTests('backup-days.long') },
   { name: 'backup-months', command: 'npm run simulate -- --with backupDays=30 --seeds 10 --jobs 2' },
   { name: 'backup-faults', command: 'npm run simulate -- --with backups=1 --budget 10m --jobs 2' },

@@ -33,6 +33,13 @@ it('a program in PATH is taken if its version is the wanted one', async () => {
   expect(findRealEtcd('etcdutl', '3.7')).toEqual({ missing: 'etcd 3.7 has no etcdutl' });
 });
 
+it('3.5.16 does not pass for 3.5.1', async () => {
+  install('other', '3.5.16', ['etcd', 'etcdctl']);
+  install('wanted', '3.5.1', ['etcd', 'etcdctl']);
+  const { findRealEtcd } = await import('./find-real-etcd.ts');
+  expect(findRealEtcd('etcd', '3.5.1')).toEqual({ path: join(folder, 'wanted/etcd') });
+});
+
 it('a fetched program comes before those in PATH', async () => {
   install('wanted', '3.7.4', ['etcd', 'etcdctl']);
   install('cache/quorate/etcd-3.7.4', '3.7.4', ['etcd']);

@@ -1,4 +1,4 @@
-/** The releases of etcd that tests compare with, and two older ones of 3.5 for the files that their bugs leave behind. */
+/** The releases of etcd that tests compare with, and two older ones for the files that their bugs leave behind. */
 export type EtcdRelease = '3.4' | '3.5.1' | '3.5.16' | '3.5' | '3.6' | '3.7';
 
 /** etcd's programs. Release 3.4 has no etcdutl, and of 3.5.1 and 3.6 only the server is built. */

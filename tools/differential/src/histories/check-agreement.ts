@@ -4,7 +4,7 @@ import { type Cluster, Fault } from './cluster.ts';
 import type { ListedMember, Machine } from './machine.ts';
 import { type Program, runTool } from './programs.ts';
 
-/** A difference counts once it has lasted this long, in milliseconds, and for this many rounds. Late writes cause brief ones. */
+/** A difference counts after this many milliseconds and rounds, because late writes cause brief ones. */
 const differenceMsMax = 8_000;
 const differingRoundsMax = 10;
 

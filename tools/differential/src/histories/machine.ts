@@ -94,7 +94,7 @@ export class Machine {
     return callUnary(this.#channel, method, method.request.create(request), options, token);
   }
 
-  /** The list that it gives to a member that joins. Unlike the client API, this works on learners and without a quorum. */
+  /** The list that it gives to a member that joins. Learners have it too, and it needs no quorum. */
   async membersForPeers(): Promise<ListedMember[]> {
     const text = await (await fetch(`${this.peerUrl}/members`, { signal: AbortSignal.timeout(callMsMax) })).text();
     const members: { id: string; name?: string; peerURLs: string[]; clientURLs?: string[]; isLearner?: boolean }[] =

@@ -4,7 +4,7 @@ import type { Chooser } from '../requests/chooser.ts';
 import type { Cluster } from './cluster.ts';
 import type { Machine } from './machine.ts';
 
-/** The pause between writes in the background grows by this many milliseconds, so that a slow step costs little more. */
+/** The pause between background writes grows by this many milliseconds, so that a slow step costs little more. */
 const pauseStepMs = 25;
 
 /** How long the writer in the background waits for a response, in milliseconds. */
