@@ -54,3 +54,22 @@ it('a lease whose renewal hangs is replaced, and a late answer does not bring it
   expect(lease.id).toBeGreaterThan(1n);
   await lease.stop();
 });
+
+it('a lease counts as lost while it is being revoked', async () => {
+  const revoked = Promise.withResolvers<object>();
+  const ask = vi.fn(() => revoked.promise).mockResolvedValueOnce(LeaseGrantResponse.create({ id: 5n, ttl: 60 }));
+  const lease = new OwnLease({
+    upstream: { ask, runtime: hostRuntime } as unknown as Upstream,
+    keepAlives: {} as KeepAlives,
+    ttlSeconds: 60,
+    granted: async () => undefined,
+    lost() {},
+  });
+  await vi.advanceTimersByTimeAsync(1);
+  expect(lease.id).toBe(5n);
+  const stopped = lease.stop();
+  await vi.advanceTimersByTimeAsync(1);
+  expect([ask.mock.calls.length, lease.id]).toEqual([2, undefined]);
+  revoked.resolve({});
+  await stopped;
+});

@@ -107,6 +107,8 @@ export class OwnLease {
       if (ttl <= 0) return;
       this.#times = leaseTimes(askedMs, ttl);
     }
+    // The lease ends before the answer arrives.
+    this.#id = undefined;
     const caller = { headers: [], timeoutMs: revokeMsMax, signal: timeoutSignal(revokeMsMax, this.#clock) };
     await upstream.ask(LeaseRevoke, { id }, caller).catch(() => undefined);
   }
