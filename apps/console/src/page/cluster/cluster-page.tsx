@@ -198,7 +198,11 @@ function MemberStatusCells({
       </td>
       <td data-label="Database">
         <span>
-          {formatBytes(usedBytes)} <span class="muted">used of {formatBytes(sizeBytes)}</span>
+          {formatBytes(sizeBytes)}{' '}
+          <span class="muted">
+            {quotaBytes ? `of ${formatBytes(quotaBytes)} quota, ` : ''}
+            {formatBytes(usedBytes)} in use
+          </span>
         </span>
         {quotaBytes !== undefined && quotaBytes > 0 && (
           <meter

@@ -99,7 +99,7 @@ export function KeyDetail({ name, revision, onClose, onChange, isEditing, onEdit
               <button type="button" class="quiet" onClick={() => onEdit(true)}>
                 Edit
               </button>
-              <button type="button" class="quiet" onClick={() => setDeleting(true)}>
+              <button type="button" class="quiet danger" onClick={() => setDeleting(true)}>
                 Delete
               </button>
             </>
@@ -155,12 +155,12 @@ function Facts({ keyValue }: { readonly keyValue: KeyValue }) {
       <div>
         <dt>Changed</dt>
         <dd>
-          {formatCount(modRevision)} <RevisionTime revision={modRevision} />
+          at revision {formatCount(modRevision)} <RevisionTime revision={modRevision} />
         </dd>
       </div>
       <div>
         <dt>Created</dt>
-        <dd>{formatCount(createRevision)}</dd>
+        <dd>at revision {formatCount(createRevision)}</dd>
       </div>
       <div>
         <dt>Version</dt>

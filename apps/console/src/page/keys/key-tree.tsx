@@ -90,7 +90,7 @@ function Level(props: LevelProps) {
             <ChooseAll ranges={[{ key: from, end }]} />
             {plural(first.count, 'key')} at revision {formatCount(first.revision)}
           </span>
-          <span>Changed at</span>
+          <span>Changed at revision</span>
         </p>
       )}
       {first?.entries.length === 0 && otherwise}

@@ -128,7 +128,7 @@ function Users({ access, ask }: PartProps) {
                 <button type="button" class="quiet" onClick={() => ask({ kind: 'password', user })}>
                   Password
                 </button>
-                <button type="button" class="quiet" onClick={() => ask({ kind: 'delete-user', user })}>
+                <button type="button" class="quiet danger" onClick={() => ask({ kind: 'delete-user', user })}>
                   Delete
                 </button>
               </div>
@@ -182,7 +182,7 @@ function Roles({ access, ask }: PartProps) {
                 <button type="button" class="quiet" onClick={() => ask({ kind: 'grant-permission', role })}>
                   Grant permission
                 </button>
-                <button type="button" class="quiet" onClick={() => ask({ kind: 'delete-role', role })}>
+                <button type="button" class="quiet danger" onClick={() => ask({ kind: 'delete-role', role })}>
                   Delete
                 </button>
               </div>

@@ -73,7 +73,7 @@ export function ListActions({ revision, onSearchValues, onChange }: ListActionsP
           </button>
           <button
             type="button"
-            class="quiet"
+            class="quiet danger"
             disabled={isNone || !picked.every(mayWrite)}
             onClick={() => open('delete')}
           >
