@@ -338,6 +338,7 @@ export function memberParts(
       memberId,
       clock,
       node,
+      storage,
       state,
       isReachable,
       propose: (change) => writes.proposeConfChange(change),

@@ -40,8 +40,11 @@ function listFindings(view: ClusterView): Finding[] {
       const text = `${start} ${danger} Remove it if no such member runs. Otherwise replace the members that lack it, one at a time.`;
       return [{ level: 'critical', text, command: quoratectl(view, `member remove ${subject.id}`) }];
     }
-    const text = `${start} ${danger} If it was promoted once, promote it again, which corrects the lists even if the command fails, and compare the members' hashes. If it never was, etcd 3.5 has changed its role in a "member update": repeat that update through a Quorate member.`;
-    return [{ level: 'critical', text, command: quoratectl(view, `member promote ${subject.id}`) }];
+    const text = `${start} ${danger} If it was promoted once, run "member promote" again, which corrects the lists even if the command fails, and compare the members' hashes. If it never was, etcd 3.5 has changed its role in a "member update": repeat that update through a Quorate member.`;
+    const mayBeMisfiled = asked.some(({ status }) => status?.version.startsWith('3.5.'));
+    return [
+      { level: 'critical', text, ...(!mayBeMisfiled && { command: quoratectl(view, `member promote ${subject.id}`) }) },
+    ];
   });
 }
 
@@ -70,7 +73,7 @@ function comparedFindings(view: ClusterView, knowsLists: boolean): Finding[] {
 /** An earlier release may have turned voters into learners on all members alike, and no file may show it any more. */
 function learnerFindings(view: ClusterView): Finding[] {
   const learners = view.members.filter(({ isLearner, status }) => isLearner && status !== undefined);
-  if (learners.length < 2 || learners.length * 2 < view.members.length) return [];
+  if (learners.length < 2) return [];
   return learners.map((learner) => ({
     level: 'warning',
     text: `${nameOf(learner)} is a learner: it does not vote, and refuses most requests. If it should be a voter, or once was, promote it.`,

@@ -1,6 +1,6 @@
 import { type Clock, pause } from '@quorate/ports';
 import { ConfChange, MessageType, type RaftMessage } from '@quorate/protocol';
-import type { RawNode } from '@quorate/raft';
+import type { MemoryStorage, RawNode } from '@quorate/raft';
 import { MemberError } from '../member-error.ts';
 import type { MemberState } from '../state/member-state.ts';
 import { type MembershipRequestsOptions, promotionOf } from './membership-requests.ts';
@@ -11,6 +11,7 @@ const retryMs = 500;
 export interface DemotedVotersOptions extends Pick<MembershipRequestsOptions, 'memberId' | 'propose'> {
   readonly clock: Clock;
   readonly node: RawNode;
+  readonly storage: MemoryStorage;
   readonly state: MemberState;
   readonly isReachable: (id: bigint) => boolean;
 }
@@ -45,11 +46,16 @@ export class DemotedVoters {
     }
   }
 
-  /** A candidate that asks for this member's vote counts it. It may have the shorter log, and never commit anything. */
-  received({ type }: RaftMessage): void {
-    const { memberId, node, state } = this.#options;
+  /**
+   * A candidate that asks for this member's vote counts it. If it has the older log it can never win, and this member
+   * has all that it has committed.
+   */
+  received({ type, index, logTerm }: RaftMessage): void {
+    const { memberId, node, storage, state } = this.#options;
     if (type !== MessageType.MsgVote && type !== MessageType.MsgPreVote) return;
     if (!this.#ids.has(memberId) || state.isReplacing) return;
+    const lastTerm = storage.term(storage.lastIndex()) ?? 0;
+    if (logTerm > lastTerm || (logTerm === lastTerm && index >= storage.lastIndex())) return;
     for (const id of this.#ids) {
       if (!state.membership.get(id)?.isLearner) continue;
       state.consistentIndex.confState = node.applyConfChange(ConfChange.create(promotionOf(id)));

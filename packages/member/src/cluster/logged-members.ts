@@ -37,10 +37,8 @@ export function loggedMembers(past: LoggedPast, stored: StoredMembers): MemberLi
     if (type === EntryType.EntryConfChange) replay.apply(ConfChange.decode(data));
   }
   const members = [...replay.members.values()].map((member) => {
-    const known = find(stored, member.id);
-    // No voter ever becomes a learner, so one source that has seen the promotion is enough.
-    const isVoter = stored.confState?.voters.includes(member.id) || (stored.isVersioned && known?.isLearner === false);
-    return clusterMember({ ...(known ?? member), peerUrls: member.peerUrls, isLearner: member.isLearner && !isVoter });
+    const isLearner = member.isLearner && !isStoredVoter(stored, member.id);
+    return clusterMember({ ...(find(stored, member.id) ?? member), peerUrls: member.peerUrls, isLearner });
   });
   const removedIds = [...new Set([...stored.removedIds, ...replay.removedIds])];
   return { members, removedIds: removedIds.filter((id) => !replay.members.has(id)) };
@@ -49,6 +47,11 @@ export function loggedMembers(past: LoggedPast, stored: StoredMembers): MemberLi
 /** Whether etcd 3.5 lists the member as a voter after this entry, even if it is a learner in raft. */
 export function listsAsVoter({ type, context }: ConfChange): boolean {
   return type === ConfChangeType.ConfChangeUpdateNode && !decodeMember(new TextDecoder().decode(context)).isLearner;
+}
+
+/** No voter ever becomes a learner, so one source that has seen the promotion is enough. */
+function isStoredVoter(stored: StoredMembers, id: bigint): boolean {
+  return stored.confState?.voters.includes(id) || (stored.isVersioned && find(stored, id)?.isLearner === false);
 }
 
 function find(list: MemberList | undefined, id: bigint): ClusterMember | undefined {
@@ -85,9 +88,11 @@ class Replay {
     if (change.kind === 'add') this.#add(change);
     else if (member === undefined) return;
     else if (change.kind === 'promote') {
-      if (!this.#misfiledIds.has(id)) this.members.set(id, { ...member, isLearner: false });
+      const isRefused = this.#misfiledIds.has(id) && !isStoredVoter(this.#stored, id);
+      if (!isRefused) this.members.set(id, { ...member, isLearner: false });
     } else if (change.kind === 'remove') {
-      if (!member.isLearner && this.#others(id).every(({ isLearner }) => isLearner)) return;
+      const isLastVoter = !member.isLearner && this.#others(id).every(({ isLearner }) => isLearner);
+      if (isLastVoter && !this.#stored.removedIds.includes(id)) return;
       this.members.delete(id);
       this.removedIds.add(id);
     } else if (!this.#others(id).some(({ peerUrls }) => peerUrls.some((url) => change.peerUrls.includes(url)))) {

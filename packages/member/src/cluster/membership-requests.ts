@@ -30,7 +30,7 @@ export interface MembershipRequestsOptions {
   readonly requestTimeoutMs: number;
   readonly strictReconfigCheck: boolean;
   readonly measures: MemberMeasures;
-  readonly support: Pick<EntrySupport, 'learnersMax'>;
+  readonly support: Pick<EntrySupport, 'learnersMax' | 'mayIncludeEtcd35'>;
   /** Resolves when everything committed at the time of the call has been applied here. */
   readonly barrier: () => Promise<void>;
   /** Proposes a change through the log; resolves with the members after the change. */
@@ -126,7 +126,7 @@ export class MembershipRequests {
     }
   }
 
-  #promote(id: bigint): Promise<readonly ClusterMember[]> {
+  async #promote(id: bigint): Promise<readonly ClusterMember[]> {
     const { membership, node, strictReconfigCheck, propose } = this.#options;
     // Refused through the log, as by etcd. That corrects a member which takes this voter for a learner.
     if (membership.get(id)?.isLearner === false) return propose(promotionOf(id));
@@ -140,6 +140,8 @@ export class MembershipRequests {
     if (strictReconfigCheck && !membership.isReadyFor('promote')) {
       throw this.#refusal('promote', 'not-enough-started-members');
     }
+    // After an update of its own, etcd 3.5 lists a learner as a voter, and would refuse what the others accept.
+    if (this.#options.support.mayIncludeEtcd35) await this.update(id, membership.get(id)?.peerUrls ?? []);
     return propose(promotionOf(id));
   }
 

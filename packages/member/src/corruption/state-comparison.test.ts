@@ -1,8 +1,8 @@
-import { silentLogger } from '@quorate/ports';
-import { AuthRoleAddRequest, LeaseRevokeRequest } from '@quorate/protocol';
+import { pause, silentLogger } from '@quorate/ports';
+import { AuthRoleAddRequest, LeaseGrantRequest, LeaseRevokeRequest } from '@quorate/protocol';
 import { expect, it } from 'vitest';
 import { memberOf, TestCluster, type TestMember } from '../testdata/test-cluster.ts';
-import { StateComparison } from './state-comparison.ts';
+import { StateComparison, type StateView } from './state-comparison.ts';
 
 async function setUp(isEtcd = false) {
   const cluster = new TestCluster(3);
@@ -13,20 +13,22 @@ async function setUp(isEtcd = false) {
   const at = ([url]: readonly string[]) =>
     (cluster.running.find(({ id }) => memberOf(id).peerUrls[0] === url) as TestMember).member;
   const logged: string[] = [];
+  const hooks = { around: async (view: () => StateView) => view() };
   const comparison = new StateComparison(asker.member, {
     logger: { ...silentLogger, error: (message) => logged.push(message) },
-    isReachable: () => true,
+    isReachable: (id) => id === other.id,
     catchUp: (urls) => at(urls).linearizableBarrier(),
-    viewOf: async (urls) => ({
-      members: at(urls).state.membership.list(),
-      digests: isEtcd ? undefined : at(urls).agreement.digests,
-    }),
+    viewOf: (urls) =>
+      hooks.around(() => ({
+        members: at(urls).state.membership.list(),
+        digests: isEtcd ? undefined : at(urls).agreement.digests,
+      })),
   });
   const round = async () => {
     await cluster.finish(comparison.round());
     return Object.entries(asker.member.agreement.differingIn).flatMap(([part, ids]) => (ids.has(other.id) ? part : []));
   };
-  return { cluster, other, logged, round };
+  return { cluster, other, logged, round, hooks };
 }
 
 const changes: Record<string, (state: TestMember['member']['state']) => unknown> = {
@@ -60,6 +62,21 @@ it('a member that runs etcd is compared by its list, until that is the same agai
   expect(await round()).toEqual(['members']);
   membership.restore(members, []);
   expect(await round()).toEqual([]);
+});
+
+it('a lease that exists only while the other member responds is no difference', async () => {
+  const { cluster, logged, round, hooks } = await setUp();
+  const { member } = cluster.leader;
+  const [grant, revoke] = [LeaseGrantRequest.create({ id: 2n, ttl: 60 }), LeaseRevokeRequest.create({ id: 2n })];
+  hooks.around = async (view) => {
+    await member.propose('leaseGrant', grant, LeaseGrantRequest.encode(grant));
+    await pause(cluster.clock, 300);
+    const seen = view();
+    await member.propose('leaseRevoke', revoke, LeaseRevokeRequest.encode(revoke));
+    await pause(cluster.clock, 300);
+    return seen;
+  };
+  expect([await round(), logged]).toEqual([[], []]);
 });
 
 it('a member that lags, or has restarted, does not differ', async () => {

@@ -58,8 +58,7 @@ export class StateComparison {
     let suspected = stateParts.filter(
       (part) => (theirs[part] ?? own[part]) !== own[part] && !differingIn[part].has(id),
     );
-    // A lease may come and go during one look.
-    for (let look = 0; look < 2 && suspected.length > 0; look++) suspected = await this.#confirm(suspected, peerUrls);
+    if (suspected.length > 0) suspected = await this.#confirm(suspected, peerUrls);
     for (const part of suspected) {
       differingIn[part].add(id);
       logger.error(`members have different ${part === 'users' ? 'users or roles' : part}`, {
@@ -73,12 +72,21 @@ export class StateComparison {
 
   /** The parts that differ although this member's have not changed from before the other's entry until after it. */
   async #confirm(parts: readonly StatePart[], urls: readonly string[]): Promise<StatePart[]> {
-    const before = this.#describe();
+    const { state } = this.#member;
+    // A lease or a member that comes and goes leaves the description as it was.
+    const changes = () => ({
+      members: state.consistentIndex.confState,
+      users: state.auth.revision,
+      leases: state.lessor.counters.granted + state.lessor.counters.revoked,
+    });
+    const [before, changesBefore, backend] = [this.#describe(), changes(), state.backend];
     await this.#options.catchUp(urls);
     const theirs = describe(await this.#options.viewOf(urls));
     await this.#member.linearizableBarrier();
     const after = this.#describe();
-    return parts.filter((part) => before[part] === after[part] && (theirs[part] ?? after[part]) !== after[part]);
+    if (backend !== state.backend || state.isReplacing) return [];
+    const steady = parts.filter((part) => before[part] === after[part] && changesBefore[part] === changes()[part]);
+    return steady.filter((part) => (theirs[part] ?? after[part]) !== after[part]);
   }
 
   #describe(): Described {

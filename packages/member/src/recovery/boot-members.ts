@@ -6,7 +6,7 @@ import { validSnapshotRecords } from '@quorate/wal';
 import { committedEntries, listSegments } from '@quorate/wal/internal';
 import { addPublished } from '../apply/published-attributes.ts';
 import { confStateOf, correctMembers, isJoint, storedMembers } from '../cluster/correct-members.ts';
-import { listsAsVoter, loggedMembers } from '../cluster/logged-members.ts';
+import { type LoggedPast, listsAsVoter, loggedMembers } from '../cluster/logged-members.ts';
 import { membershipChangeOf } from '../cluster/membership.ts';
 import type { MemberOptions } from '../member-options.ts';
 import type { MemberState } from '../state/member-state.ts';
@@ -27,16 +27,14 @@ export async function bootMembers(
   // etcd 3.4 stores no term, and its index is not exact.
   const isOfOldEtcd = consistentIndex.term === 0 && !stored.confState && !log.snapshot.confState;
   if (consistentIndex.index === 0 || isOfOldEtcd) return [];
-  const { index } = log.snapshot;
-  const entries = log.entries.slice(0, consistentIndex.index - index);
-  const { snapshot } = await loadNewestSnapFile(disk, layout.snapDirectory, (file) => file.index === index);
-  const confState = index === 0 ? ConfState.create() : (log.snapshot.confState ?? snapshot?.metadata.confState);
-  if (!confState || isJoint(confState) || entries.some(({ type }) => type === EntryType.EntryConfChangeV2)) return [];
-  const listed = index === 0 ? { members: [], removedIds: [] } : snapshot && decodeMembershipStore(snapshot.data);
-  const logged = loggedMembers({ confState, listed, entries }, stored);
+  const past = await loggedPast(disk, { layout, log }, consistentIndex.index);
+  if (!past) return [];
+  const logged = loggedMembers(past, stored);
 
   const hasLearners = logged.members.some(({ isLearner }) => isLearner);
-  const promotedIds = hasLearners ? await promotedUpTo(disk, layout.walDirectory, index) : new Set<bigint>();
+  const promotedIds = hasLearners
+    ? await promotedUpTo(disk, layout.walDirectory, log.snapshot.index)
+    : new Set<bigint>();
   const voterIds = logged.members.flatMap(({ id, isLearner }) => (!isLearner || promotedIds.has(id) ? [id] : []));
   const demotedIds = voterIds.filter((id) => stored.confState?.learners.includes(id));
   if (demotedIds.length > 0) {
@@ -50,9 +48,24 @@ export async function bootMembers(
   const voters = voterIds.filter((id) => !(waits && demotedIds.includes(id)));
   const members = logged.members.map((member) => ({ ...member, isLearner: !voters.includes(member.id) }));
   correctMembers(state, { ...logged, members }, logger);
-  addPublished(state, listed, entries);
+  addPublished(state, past.listed, past.entries);
   consistentIndex.confState = confStateOf(members);
   return demotedIds;
+}
+
+/** Undefined if the log's snapshot has no configuration, or if several voters were changed at once. */
+export async function loggedPast(
+  disk: Disk,
+  { layout, log }: Pick<MemberFiles, 'layout' | 'log'>,
+  lastIndex: number,
+): Promise<LoggedPast | undefined> {
+  const { index } = log.snapshot;
+  const entries = log.entries.slice(0, Math.max(0, lastIndex - index));
+  const { snapshot } = await loadNewestSnapFile(disk, layout.snapDirectory, (file) => file.index === index);
+  const confState = index === 0 ? ConfState.create() : (log.snapshot.confState ?? snapshot?.metadata.confState);
+  if (!confState || isJoint(confState) || entries.some(({ type }) => type === EntryType.EntryConfChangeV2)) return;
+  const listed = index === 0 ? { members: [], removedIds: [] } : snapshot && decodeMembershipStore(snapshot.data);
+  return { confState, listed, entries };
 }
 
 /** The members that have been voters at some entry up to `index`, as far as the segments reach back. */

@@ -20,19 +20,8 @@ export async function correctFetchedMembers(
   { confState, members }: FetchedMembers,
   listed: readonly ClusterMember[],
 ): Promise<void> {
-  if (
-    !hasIds(listed, idsIn(confState)) &&
-    !hasIds(
-      listed,
-      members.map(({ id }) => id),
-    )
-  ) {
-    throw new Error('it lists other members than its database');
-  }
-  const right = listed.map((member) => {
-    const stored = members.find(({ id }) => id === member.id);
-    return stored ? { ...stored, peerUrls: member.peerUrls } : member;
-  });
+  const right = withListed({ confState, members }, listed);
+  if (!right) throw new Error('it lists other members than its database');
   const sorted = (list: readonly ClusterMember[]) => list.map(encodeMember).sort().join();
   if (sorted(right) === sorted(members)) return;
   const database = await Database.open({ disk, path });
@@ -45,6 +34,16 @@ export async function correctFetchedMembers(
   } finally {
     await database.close();
   }
+}
+
+/** The stored members with the ids and peer URLs of a trusted list. Undefined if that is of another configuration. */
+export function withListed({ confState, members }: FetchedMembers, listed: readonly ClusterMember[]) {
+  const storedIds = members.map(({ id }) => id);
+  if (!hasIds(listed, idsIn(confState)) && !hasIds(listed, storedIds)) return undefined;
+  return listed.map((member) => ({
+    ...(members.find(({ id }) => id === member.id) ?? member),
+    peerUrls: member.peerUrls,
+  }));
 }
 
 /**

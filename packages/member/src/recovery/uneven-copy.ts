@@ -1,9 +1,12 @@
 import { DiskError, mark } from '@quorate/ports';
 import { foundingTerm } from '@quorate/protocol';
 import { readWal, validSnapshotRecords } from '@quorate/wal';
+import { loggedMembers } from '../cluster/logged-members.ts';
 import type { MemberOptions } from '../member-options.ts';
 import type { BootedLog, MemberFiles } from './boot-log.ts';
+import { loggedPast } from './boot-members.ts';
 import { readPosition, readUsable } from './fetch-database.ts';
+import { withListed } from './fetched-members.ts';
 import { recordAsSnapshot } from './install-database.ts';
 
 // A backup of a running member reads the database and the log at different times. The later one has all that the
@@ -33,7 +36,10 @@ export async function adoptDatabase(files: Files): Promise<boolean> {
   // A restored log begins with other data than the database that was there before.
   if (!database || committedTerm <= foundingTerm || database.term < committedTerm) return false;
   mark('a copied database is ahead of its log');
-  await recordAsSnapshot(files, database);
+  // The log that is given up may be all that has the right members of etcd 3.5.
+  const past = database.isVersioned ? undefined : await loggedPast(disk, files, commit);
+  const logged = past && withListed(database, loggedMembers(past, { ...database, removedIds: [] }).members);
+  await recordAsSnapshot(files, { ...database, members: logged ?? database.members });
   logger.warn('the log is an older copy than the database, and continues from there', { index: database.index });
   return true;
 }

@@ -85,6 +85,10 @@ export class EntrySupport {
     });
   }
 
+  get mayIncludeEtcd35(): boolean {
+    return this.#options.state.clusterStore.clusterVersion?.startsWith('3.5.') === true && this.mayIncludeEtcd;
+  }
+
   /** Whether a member is known to run etcd. */
   get includesEtcd(): boolean {
     const { state, transport } = this.#options;
@@ -93,9 +97,8 @@ export class EntrySupport {
 
   /** The limit on learners to propose with. etcd 3.5 has no flag for it, and refuses a second one. */
   get learnersMax(): number {
-    const { state, learnersMax } = this.#options;
-    const isFixed = state.clusterStore.clusterVersion?.startsWith('3.5.') && this.mayIncludeEtcd;
-    return isFixed ? Math.min(1, learnersMax) : learnersMax;
+    const { learnersMax } = this.#options;
+    return this.mayIncludeEtcd35 ? Math.min(1, learnersMax) : learnersMax;
   }
 
   /** Whether every member can apply entries of this kind. For callers that have an older form to fall back to. */

@@ -54,7 +54,12 @@ export function MemberActions({
       )}
       {mayAdminister() &&
         changesFor(member, view).map((name) => (
-          <button key={name} type="button" class={name === 'remove' ? 'quiet danger' : 'quiet'} onClick={() => setAsked(name)}>
+          <button
+            key={name}
+            type="button"
+            class={name === 'remove' ? 'quiet danger' : 'quiet'}
+            onClick={() => setAsked(name)}
+          >
             {questions[name].label}
           </button>
         ))}
