@@ -5,6 +5,7 @@ import { RequestError, type ServerErrorCode } from '@quorate/protocol';
 import type { Life } from '../cluster/member-life.ts';
 import type { Credentials } from '../cluster/simulated-call.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
+import { signerOf } from '../cluster/simulated-passwords.ts';
 import { type Exchange, isLinearizableRead, loggedOf, permitCall, rangesOf, readOf } from '../model/api.ts';
 import { show } from '../model/compare-response.ts';
 import { codeOf, refusalOf } from '../model/refusal.ts';
@@ -26,7 +27,6 @@ export class CallCheck {
   readonly #member: Member;
   readonly #credentials: Credentials;
   readonly #arrivedMs: number;
-  readonly #moment: number;
   /** The last entry that the member had applied when the call arrived, and that any member had. */
   readonly #ownIndex: number;
   readonly #committedIndex: number;
@@ -37,13 +37,12 @@ export class CallCheck {
 
   /** Create it when the call arrives at the member. */
   constructor(cluster: SimulatedCluster, life: Life, member: Member, credentials: Credentials, asked: Exchange) {
-    const { clock, model, rules, tokenTimes, leaseTimes } = cluster;
+    const { clock, model, tokenTimes, leaseTimes } = cluster;
     this.#cluster = cluster;
     this.#life = life;
     this.#member = member;
     this.#credentials = credentials;
     this.#arrivedMs = clock.monotonicMs();
-    this.#moment = rules.moment;
     this.#ownIndex = member.appliedIndex;
     this.#committedIndex = model.latest.index;
     this.#loginIndex = Number(credentials.token?.split('.')[1]) + 1;
@@ -69,10 +68,14 @@ export class CallCheck {
       const call = `${show(this.#credentials)} ${exchange.name} ${show(exchange.request)}`;
       throw new Violation(promise, `${problem}; ${who}, ${call} ends with ${error ?? show(exchange.response)}`);
     }
-    if (!error && isLinearizableRead(exchange)) rules.checkConfirmed(this.#member, this.#moment);
+    if (!error && isLinearizableRead(exchange)) rules.checkConfirmed(this.#member, this.#arrivedMs);
     const { name, response } = exchange;
     if ((name === 'LeaseGrant' || name === 'LeaseKeepAlive') && response?.ttl) {
       leaseTimes.promised(response.id, response.ttl, this.#arrivedMs);
+    }
+    if (name === 'LeaseKeepAlive' && response?.ttl) {
+      // The next leader adds only an election timeout to the lease.
+      rules.checkConfirmed(this.#member, this.#arrivedMs - 0.75 * this.#cluster.settings.electionMs);
     }
     if (this.#tokenUse) this.#tokenUse.calls--;
     const use = tokenTimes.of(this.#life, this.#loginIndex);
@@ -87,6 +90,7 @@ export class CallCheck {
     const { token, commonName } = this.#credentials;
     const { revision } = auth;
     if (token === undefined || !auth.isEnabled) return commonName ? { name: commonName, revision } : nobody;
+    if (this.#cluster.settings.signedTokens > 0) return signerOf(token);
     const login = this.#hasTokenExpired ? undefined : auth.tokens.get(token);
     return login && { name: login.name, revision };
   }
@@ -148,7 +152,12 @@ export class CallCheck {
   #isJustified(exchange: Exchange, code: ServerErrorCode, all: ModelStep[]): boolean {
     const { model } = this.#cluster;
     const { name, request } = exchange;
-    if (code === 'auth-revision-old') return all[0]?.auth.revision !== all.at(-1)?.auth.revision;
+    if (code === 'auth-revision-old') {
+      return (
+        new Set(all.flatMap((state) => [state.auth.revision, this.#callerIn(state)?.revision || state.auth.revision]))
+          .size > 1
+      );
+    }
     if (code === 'invalid-auth-token') return this.#mayBeInvalid(all);
     // A member that lags catches up before it refuses a write.
     const isLogged = loggedOf(exchange) && !/^(Compact|Alarm|Lease.*)$/.test(name);
@@ -185,6 +194,7 @@ export class CallCheck {
   #mayBeInvalid(states: ModelStep[]): boolean {
     const { clock, tokenTimes } = this.#cluster;
     const { auth, index } = states.at(-1) as ModelStep;
+    if (this.#cluster.settings.signedTokens > 0) return false;
     // The member must wait for a login that it has not applied yet.
     if (index < this.#loginIndex) return false;
     const use = tokenTimes.of(this.#life, this.#loginIndex);

@@ -18,7 +18,7 @@ import {
 import type { DiskPromises } from './disk-promises.ts';
 import type { RaftSafety } from './raft-safety.ts';
 import { type RecoveredDisk, recoverDisk } from './recovered-disk.ts';
-import { checkStoredLeases } from './state-check.ts';
+import { checkStored } from './state-check.ts';
 import { Violation } from './violation.ts';
 
 /** The longest time between two recoveries of all disks, in milliseconds, for each of the `recoveryOdds`. */
@@ -173,7 +173,7 @@ export class DiskCheck {
       const inspect = (state: Member['state']) =>
         violations.guard(() => {
           applies.compare(who, state);
-          checkStoredLeases(who, state, model.at(state.consistentIndex.index));
+          checkStored(who, state, model);
         });
       const recovered = await recoverDisk(crashed, { ...options, random }, mayLackData ? undefined : inspect).catch(
         (error) => {

@@ -1,4 +1,5 @@
 import type { Member } from '@quorate/member';
+import type { Clock } from '@quorate/ports';
 import { type Entry, EntryType, MessageType, type RaftMessage } from '@quorate/protocol';
 import type { SimulatedMember } from '../cluster/simulated-member.ts';
 import type { DiskPromises } from './disk-promises.ts';
@@ -21,19 +22,20 @@ interface Office {
   /** The last of them is its current configuration. Commits have been checked against those before `checkedConfigs`. */
   readonly configs: Voters[];
   checkedConfigs: number;
-  /** The last moment at which it may have been the only voter. */
-  aloneUntil: number;
+  /** The last true time at which it may have been the only voter. */
+  aloneUntilMs: number;
   /** For each follower: the last entry that it was sent, and that it has acknowledged. */
   readonly offered: Map<bigint, number>;
   readonly matched: Map<bigint, number>;
-  /** For each follower, the moment of its last response to a heartbeat. */
-  readonly confirmed: Map<bigint, number>;
+  /** For each follower, the true time of its last response to a heartbeat. */
+  readonly confirmedMs: Map<bigint, number>;
   /** For how long the leader had run when it last heard from each follower, and has run by now, in milliseconds. */
   readonly heardMs: Map<bigint, number>;
   ranMs: number;
 }
 
 interface RuledCluster {
+  readonly clock: Clock;
   readonly members: readonly SimulatedMember[];
   readonly settings: { readonly preVote: boolean; readonly electionMs: number };
   readonly violations: Violations;
@@ -50,8 +52,6 @@ const isQuorum = (voters: Voters, agrees: (id: bigint) => boolean) => 2 * voters
  * write. Sections are those of the paper.
  */
 export class RaftRules {
-  /** Counts the messages so far. */
-  moment = 0;
   readonly #cluster: RuledCluster;
   readonly #offices = new Map<number, Office>();
   /** For each candidate and term: the end of its log, and who has granted it a vote or a pre-vote. */
@@ -80,9 +80,9 @@ export class RaftRules {
     ) {
       this.#fail('a leader has the votes of a quorum', `m${id} leads in term ${term} among ${voters}`);
     }
-    const maps = { offered: new Map(), matched: new Map(), confirmed: new Map(), heardMs: new Map() };
+    const maps = { offered: new Map(), matched: new Map(), confirmedMs: new Map(), heardMs: new Map() };
     const { commit } = member.raftStatus().hardState;
-    const office = { leader: id, commit, configs: [], checkedConfigs: 0, aloneUntil: -1, ranMs: 0, ...maps };
+    const office = { leader: id, commit, configs: [], checkedConfigs: 0, aloneUntilMs: -Infinity, ranMs: 0, ...maps };
     if (!this.#offices.has(term)) this.#offices.set(term, office);
     this.#committed = Math.max(this.#committed, commit);
     this.#noteConfig(term, member);
@@ -92,14 +92,13 @@ export class RaftRules {
   sent(message: RaftMessage): void {
     const { type, from, to, term, index, reject } = message;
     const office = this.#offices.get(term);
-    this.moment++;
     if (type === MsgApp || type === MsgHeartbeat) {
       this.#noteConfig(term, this.#memberOf(from));
       if (office) this.#checkCommit(office, message);
       if (type === MsgApp) this.#checkConfChanges(message);
     } else if (type === MsgSnap) {
       this.#committed = Math.max(this.#committed, message.snapshot?.metadata.index ?? 0);
-    } else if (type === MsgHeartbeatResp) office?.confirmed.set(from, this.moment);
+    } else if (type === MsgHeartbeatResp) office?.confirmedMs.set(from, this.#cluster.clock.monotonicMs());
     else if (type === MsgVote) this.#checkCandidate(message);
     else if (type === MsgVoteResp && !reject) this.#checkLog(from, this.#candidates.get(`${to} ${term}`), `m${to}`);
     else if (
@@ -133,12 +132,12 @@ export class RaftRules {
     }
   }
 
-  /** A member has served a linearizable read. A quorum must have followed a leader after the read arrived (section 8). */
-  checkConfirmed(member: Member, arrived: number): void {
+  /** A member has served a read or a renewal, for which a quorum must have followed a leader since then (section 8). */
+  checkConfirmed(member: Member, sinceMs: number): void {
     this.#noteConfig(member.term, member);
-    for (const { leader, configs, confirmed, aloneUntil } of this.#offices.values()) {
-      const confirms = (id: bigint) => id === leader || (confirmed.get(id) ?? 0) > arrived;
-      if (aloneUntil >= arrived || configs.some((voters) => voters.length > 1 && isQuorum(voters, confirms))) return;
+    for (const { leader, configs, confirmedMs, aloneUntilMs } of this.#offices.values()) {
+      const confirms = (id: bigint) => id === leader || (confirmedMs.get(id) ?? -Infinity) >= sinceMs;
+      if (aloneUntilMs >= sinceMs || configs.some((voters) => voters.length > 1 && isQuorum(voters, confirms))) return;
     }
     this.#fail('a read waits for a quorum', `m${member.id} serves one that no quorum has confirmed`);
   }
@@ -168,7 +167,8 @@ export class RaftRules {
   #noteConfig(term: number, member: Member | undefined): void {
     const [office, voters] = [this.#offices.get(term), votersOf(member)];
     if (!voters || !office || office.leader !== member?.id) return;
-    if (voters.length === 1 || office.configs.at(-1)?.length === 1) office.aloneUntil = this.moment;
+    if (voters.length === 1 || office.configs.at(-1)?.length === 1)
+      office.aloneUntilMs = this.#cluster.clock.monotonicMs();
     if (office.configs.at(-1) !== voters) office.configs.push(voters);
   }
 
@@ -190,16 +190,16 @@ export class RaftRules {
     office.checkedConfigs = Math.max(0, office.configs.length - 1);
   }
 
-  /** A leader begins a change of members only when the one before is committed (thesis, section 4.1). */
-  #checkConfChanges({ from, term, entries, commit }: RaftMessage): void {
+  /** A leader begins a change of members only when it has applied the one before (thesis, section 4.1). */
+  #checkConfChanges({ from, term, entries }: RaftMessage): void {
     for (const entry of entries) {
       if (entry.type === EntryType.EntryNormal) continue;
       const isOpen = (earlier: LogPosition) =>
-        earlier.index > commit &&
+        earlier.index > (this.#memberOf(from)?.state.consistentIndex.index ?? Infinity) &&
         earlier.index < entry.index &&
         this.#cluster.safety.termInLogOf(term, earlier.index) === earlier.term;
       if (entry.term === term && this.#confChanges.some(isOpen)) {
-        this.#fail('one change of members at a time', `m${from} sends entry ${entry.index} with commit ${commit}`);
+        this.#fail('one change of members at a time', `m${from} sends entry ${entry.index} too early`);
       }
       const isKnown = this.#confChanges.some((each) => each.index === entry.index && each.term === entry.term);
       if (!isKnown) this.#confChanges.push(entry);
@@ -209,7 +209,16 @@ export class RaftRules {
   #checkCandidate({ from, term, index, logTerm, context }: RaftMessage): void {
     this.#candidates.set(`${from} ${term}`, { index, term: logTerm });
     this.#checkLog(from, { index, term: logTerm }, 'itself');
-    const voters = votersOf(this.#memberOf(from));
+    const member = this.#memberOf(from);
+    const voters = votersOf(member);
+    const isUnapplied = (change: LogPosition) =>
+      member &&
+      change.index > member.state.consistentIndex.index &&
+      change.index <= member.raftStatus().hardState.commit &&
+      this.#cluster.safety.committedTerm(change.index) === change.term;
+    if (member?.term === term && !member.leadership.hasLeader && this.#confChanges.some(isUnapplied)) {
+      this.#fail('one change of members at a time', `m${from} campaigns in term ${term} before it has applied one`);
+    }
     const agrees = (id: bigint) => id === from || this.#grants.has(`${MsgPreVoteResp} ${id} ${from} ${term}`);
     const needsPreVotes = this.#cluster.settings.preVote && context.length === 0;
     if (voters && (!voters.includes(from) || (needsPreVotes && !isQuorum(voters, agrees)))) {

@@ -1,6 +1,7 @@
 import type { Caller } from '@quorate/auth';
 import { emptyBytes, type LeaseTimeToLiveResponse, type TxnRequest } from '@quorate/protocol';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
+import { signerOf } from '../cluster/simulated-passwords.ts';
 import { type Exchange, loggedOf, readOf } from '../model/api.ts';
 import { requireKeys } from '../model/auth-model.ts';
 import { compareResponse, type KeyResponse, show } from '../model/compare-response.ts';
@@ -65,8 +66,11 @@ export function problemOfRead(cluster: SimulatedCluster, exchange: Exchange, met
   if (!response) return 'there is no response';
   switch (name) {
     case 'Authenticate': {
-      const { auth } = model.at(Number(response.token.split('.')[1]) + 1);
-      const isOwn = auth.tokens.get(response.token)?.name === request.name;
+      const signer = signerOf(response.token);
+      const { auth } =
+        met.own.find((state) => state.auth.revision === signer?.revision) ??
+        model.at(Number(response.token.split('.')[1]) + 1);
+      const isOwn = (signer ?? auth.tokens.get(response.token))?.name === request.name;
       const isRight = auth.users.get(request.name)?.passwordHash === `hash of ${request.password}`;
       return isOwn && isRight ? undefined : 'the user had another password at the login';
     }
@@ -83,7 +87,7 @@ export function problemOfRead(cluster: SimulatedCluster, exchange: Exchange, met
     case 'HashKV': {
       const { hash, hashRevision, compactRevision } = response;
       // A hash covers the compacted records that are still there if no key is left, as in etcd.
-      const isCertain = !cluster.hasDecoy && model.keys.hasKeysAt(hashRevision);
+      const isCertain = !cluster.hasDecoy && model.keys.countAt(hashRevision) > 0;
       const known = cluster.hashes.get(`${hashRevision} ${compactRevision}`) ?? hash;
       if (isCertain) cluster.hashes.set(`${hashRevision} ${compactRevision}`, known);
       return hash === known || !isCertain ? undefined : `another member has the hash ${known}`;

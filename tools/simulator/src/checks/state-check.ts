@@ -1,7 +1,8 @@
 import type { Member } from '@quorate/member';
-import { AuthUserGetRequest, emptyBytes, KeyValue, LeaseRecord } from '@quorate/protocol';
+import { encodeRangeResponse } from '@quorate/mvcc-store';
+import { AuthUserGetRequest, emptyBytes, KeyValue, LeaseRecord, RangeRequest, RangeResponse } from '@quorate/protocol';
 import { readAuth, requireKeys } from '../model/auth-model.ts';
-import { isSameVersion, show } from '../model/compare-response.ts';
+import { compareResponse, isSameVersion, show } from '../model/compare-response.ts';
 import { codeOf, refusalOf } from '../model/refusal.ts';
 import type { ModelState, StateModel } from '../model/state-model.ts';
 import type { AgreedHistory } from './agreed-history.ts';
@@ -57,8 +58,24 @@ function checkLeases(where: string, { lessor }: State, model: StateModel, { leas
   }
 }
 
-/** Checks what a database has stored of leases. Throws a Violation. */
-export function checkStoredLeases(who: string, { backend }: State, { leases }: ModelState): void {
+/**
+ * Checks the keys, their history and the leases as they come from the database. It reads many pages at once, which a
+ * member with a bad disk must not. Throws a Violation.
+ */
+export function checkStored(who: string, { backend, store, consistentIndex }: State, model: StateModel): void {
+  const state = model.at(consistentIndex.index);
+  const { leases, revision, compactRevision } = state;
+  const oldest = Math.max(1, compactRevision);
+  for (const at of new Set([revision, oldest, (oldest + revision) >> 1])) {
+    // The keys after the decoy.
+    const request = RangeRequest.create({ key: Buffer.from('e'), rangeEnd: Uint8Array.of(0), revision: at });
+    const response = RangeResponse.decode(
+      encodeRangeResponse({ clusterId: 0n, memberId: 0n, raftTerm: 0 }, store.range(request)),
+    );
+    const problem = compareResponse(model.keys.run({ case: 'requestRange', value: request }, state), response);
+    if (problem) throw new Violation('a database reads back as it was written', `${who} at revision ${at}: ${problem}`);
+  }
+  requireSame(`${who}, keys`, store.keyCount, model.keys.countAt(revision));
   const stored: unknown[] = [];
   backend.bucket('lease').forEach((_key, value = emptyBytes) => {
     const { id, ttl, remainingTtl } = LeaseRecord.decode(value);
@@ -66,6 +83,13 @@ export function checkStoredLeases(who: string, { backend }: State, { leases }: M
   });
   const expected = [...leases].map(([id, { ttl, checkpoint }]) => [id, ttl, checkpoint]);
   requireSame(`${who}, stored leases`, sorted(stored), sorted(expected));
+}
+
+/** Checks that a finished compaction has left no more and no fewer records than it should. Throws a Violation. */
+export function checkRecords(who: string, { backend, store }: State, model: StateModel): void {
+  let records = 0;
+  backend.bucket('key').forEach(() => void records++);
+  requireSame(`${who}, records`, records, model.keys.recordsAfter(store.compactRevision));
 }
 
 function checkAuth(where: string, { auth }: State, { auth: expected }: ModelState): void {

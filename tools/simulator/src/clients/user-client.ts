@@ -21,7 +21,7 @@ export class UserClient extends ApiClient {
 
   protected override async act(action: Parameters<ApiClient['act']>[0]): Promise<unknown> {
     const { random, requests, name } = this;
-    const { isEnabled, users, tokens } = this.cluster.model.latest.auth;
+    const { isEnabled, users } = this.cluster.model.latest.auth;
     if (random.oneIn(40) || (this.#needsLogin && isEnabled && users.has(name) && random.oneIn(2))) {
       this.#needsLogin = false;
       const right = users.get(name)?.passwordHash?.replace('hash of ', '');
@@ -30,8 +30,8 @@ export class UserClient extends ApiClient {
     }
     if (random.oneIn(20)) return this.#meddle();
     return super.act(action).catch((error) => {
-      const isRevoked = !tokens.has(this.#tokens.at(-1) ?? '');
-      if (isRevoked || (codeOf(error) === 'invalid-auth-token' && random.oneIn(3))) this.#needsLogin = true;
+      const isOutdated = /^(invalid-auth-token|auth-revision-old|user-empty)$/.test(codeOf(error) ?? '');
+      if (isOutdated && random.oneIn(3)) this.#needsLogin = true;
       throw error;
     });
   }

@@ -1,7 +1,7 @@
 import type { InitialCluster, MemberSettings } from '@quorate/member/internal';
 import type { Settings } from '../run/settings.ts';
 import type { SimulatedMember } from './simulated-member.ts';
-import { simulatedPasswords } from './simulated-passwords.ts';
+import { simulatedPasswords, simulatedSignedTokens } from './simulated-passwords.ts';
 
 /** Keys of the clients that the operator never needs to write. */
 const limitedPrefixes = ['q/', 'r/a'];
@@ -18,7 +18,11 @@ export function memberSettings(
     clientUrls: [`http://${machine.name}:2379`],
     peerUrls: [machine.url],
     initialCluster,
-    auth: { tokens: { simpleTtlMs: settings.tokenTtlMs }, passwords: simulatedPasswords, passwordChecksMax: 1 },
+    auth: {
+      tokens: settings.signedTokens > 0 ? simulatedSignedTokens : { simpleTtlMs: settings.tokenTtlMs },
+      passwords: simulatedPasswords,
+      passwordChecksMax: 1,
+    },
     dataDirectory: '/data',
     heartbeatMs: settings.heartbeatMs,
     electionMs: settings.electionMs,

@@ -124,6 +124,7 @@ export class SimulatedCluster implements MachineHost {
       }
       this.trace.tell('network', () => `${fate} ${describeMessage(message)}`);
     });
+    this.network.isOrdered = parts.settings.busy + parts.settings.knobPercent > 0;
     this.network.onArrival = (message) => this.rules.arrived(message);
     const founders = Array.from({ length: parts.settings.members }, () => this.newMember());
     const members = founders.map(({ id, url }) => clusterMember({ id, peerUrls: [url] }));

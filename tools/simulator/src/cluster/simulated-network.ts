@@ -31,6 +31,8 @@ const snapshotRepeatMsMax = 3_000;
 /** Carries messages between members as bytes. They may arrive late, twice, out of order, or not at all. */
 export class SimulatedNetwork {
   weather: Weather = fairWeather;
+  /** Whether messages keep their order in fair weather, as on one connection. Otherwise long runs of appends never do. */
+  isOrdered = false;
   /** Added to the delay of every message, in milliseconds. */
   distanceMs = 0;
   /** Added to the delay of a message, in milliseconds. Undefined if it is lost. */
@@ -55,6 +57,8 @@ export class SimulatedNetwork {
   readonly #blocks = new Map<string, number>();
   /** When the members of a pair were last unable to reach each other, in true milliseconds. */
   readonly #brokenMs = new Map<string, number>();
+  /** When the last message to each member arrives that keeps its order, in true milliseconds. */
+  readonly #lastArrivalsMs = new WeakMap<NetworkProcess, Map<bigint, number>>();
   #delivered = 0;
 
   constructor(clock: VirtualClock, random: SeededRandom, wiretap: Wiretap) {
@@ -132,12 +136,22 @@ export class SimulatedNetwork {
     const bytes = RaftMessage.encode(message);
     const leastMs = this.distanceMs + (streamMs ?? 0);
     const echoMs = isProposal ? undefined : this.echoMs?.(message);
-    for (const delayMs of echoMs === undefined ? times : [...times, echoMs]) {
-      this.#clock.setTimer(leastMs + delayMs, () => {
+    const isOrdered = this.isOrdered && weather === fairWeather && streamMs === 0;
+    const delays = times.map((ms) => (isOrdered ? this.#inOrder(from, to, leastMs + ms) : leastMs + ms));
+    for (const delayMs of echoMs === undefined ? delays : [...delays, leastMs + echoMs]) {
+      this.#clock.setTimer(delayMs, () => {
         this.#arrive(from, to, bytes);
         if (message.type === MessageType.MsgApp) this.#pipeline(from, message);
       });
     }
+  }
+
+  #inOrder(from: NetworkProcess, to: bigint, delayMs: number): number {
+    const arrivalsMs = this.#lastArrivalsMs.get(from) ?? new Map<bigint, number>();
+    const nowMs = this.#clock.monotonicMs();
+    const arrivalMs = Math.max(nowMs + delayMs, (arrivalsMs.get(to) ?? 0) + 1e-6);
+    this.#lastArrivalsMs.set(from, arrivalsMs.set(to, arrivalMs));
+    return arrivalMs - nowMs;
   }
 
   /** Sends a MsgSnap with its database. Both members and the connection must last until it is complete. */

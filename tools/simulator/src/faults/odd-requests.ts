@@ -6,7 +6,7 @@ import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 const alarmIds = [0xa1n, 0xa2n];
 
 /**
- * Asks several members at once for changes of the members, again and again. They change nothing, but raft must take
+ * Asks several members at once for changes of the members, above all around elections. They change nothing, but raft must take
  * them one at a time all the same. Returns a function that ends this.
  */
 export function overlapChanges(cluster: SimulatedCluster, random: SeededRandom): () => void {
@@ -16,10 +16,19 @@ export function overlapChanges(cluster: SimulatedCluster, random: SeededRandom):
       const { id, url } = machine;
       machine.call((member) => member.membershipRequests.update(id, [url])).catch(() => {});
     }
-    timer = cluster.clock.setTimer(random.below(random.oneIn(2) ? 10 : 400), ask);
   };
-  let timer = cluster.clock.setTimer(0, ask);
-  return () => timer.cancel();
+  let isOver = false;
+  // The ones before a fault are left uncommitted for the next leader.
+  const askSoon = () => cluster.clock.setTimer(random.below(4), () => isOver || ask());
+  const repeat = () => {
+    askSoon();
+    if (!isOver) cluster.clock.setTimer(random.below(2_000), repeat);
+  };
+  repeat();
+  cluster.onEvent.push((_machine, event) => /elected|vote|isolate|kill|pause|split/.test(event) && askSoon());
+  return () => {
+    isOver = true;
+  };
 }
 
 /** Raises alarms, as an operator may. */

@@ -58,8 +58,15 @@ export class KeyModel {
     return change?.version ? change : undefined;
   }
 
-  hasKeysAt(revision: number): boolean {
-    return this.#sorted.some((key) => this.at(key, revision));
+  countAt(revision: number): number {
+    return this.#sorted.filter((key) => this.at(key, revision)).length;
+  }
+
+  /** How many records a compaction keeps: the changes from its revision on, and older versions that are live there. */
+  recordsAfter(compactRevision: number): number {
+    const isKept = (kv: KeyValue) =>
+      kv.modRevision >= compactRevision || kv === this.at(textOf(kv.key), compactRevision);
+    return [...this.#versions.values()].flat().filter(isKept).length;
   }
 
   /** The keys of each lease, in order. */

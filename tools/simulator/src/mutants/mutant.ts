@@ -43,6 +43,7 @@ export const fewClients = {
   users: 0,
   knobPercent: 0,
   outage: 0,
+  signedTokens: 0,
   diskLosses: 0,
   drills: 0,
   recoveryDrill: 0,

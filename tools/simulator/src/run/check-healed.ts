@@ -6,6 +6,7 @@ import { SimulatedDisk, type VirtualClock } from '@quorate/simulated-ports';
 import type { Workload } from '../bridge/workload.ts';
 import type { AgreedHistory } from '../checks/agreed-history.ts';
 import { isDifferenceUnknown } from '../checks/alarm-check.ts';
+import { checkRecords, checkStored } from '../checks/state-check.ts';
 import { Violation, type Violations } from '../checks/violation.ts';
 import { asRoot } from '../clients/as-root.ts';
 import type { Clients } from '../clients/make-clients.ts';
@@ -91,7 +92,10 @@ export async function checkHealed(run: HealedRun): Promise<boolean> {
   );
   if (!run.violations.first) await checkHashes(run);
   for (const { name, member } of run.violations.first ? [] : cluster.running) {
-    if (member) cluster.applies.compare(name, member.state);
+    if (!member) continue;
+    cluster.applies.compare(name, member.state);
+    checkStored(name, member.state, cluster.model);
+    checkRecords(name, member.state, cluster.model);
   }
   return true;
 }

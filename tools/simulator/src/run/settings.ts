@@ -70,6 +70,8 @@ export interface Settings {
   readonly knobPercent: number;
   /** How long a token lasts after its last use. */
   readonly tokenTtlMs: number;
+  /** 1 if tokens are signed, so that members need not remember them. */
+  readonly signedTokens: number;
   /** 1 if a minority stays down for a while after all other faults have ended. */
   readonly outage: number;
   /** The largest value in a burst, in bytes. */
@@ -126,7 +128,7 @@ function pick<T>(random: SeededRandom, choices: readonly [T, ...T[]]): T {
   return choices[random.below(choices.length)] ?? choices[0];
 }
 
-export function settingsOf(random: SeededRandom, busy: number = random.fork('busy').below(5) < 3 ? 1 : 0): Settings {
+export function settingsOf(random: SeededRandom, busy: number = random.fork('busy').oneIn(3) ? 0 : 1): Settings {
   const extremePercent = pick(random, [10, 10, 40, 90, 90]);
   const extremeOr = (extreme: number, choices: readonly [number, ...number[]]) =>
     random.below(100) < extremePercent ? extreme : pick(random, choices);
@@ -162,6 +164,7 @@ export function settingsOf(random: SeededRandom, busy: number = random.fork('bus
     compactionOdds: pick(random, [1, 2, 5, 1_000]),
     knobPercent: pick(random, [0, 30, 60, 90]),
     tokenTtlMs: pick(random, [1_000, 3_000, 300_000]),
+    signedTokens: pick(random, [0, 0, 0, 1]),
     outage: random.below(2),
     burstClients: extremeOr(2, [0, 1, 1]),
     valueBytesMax: extremeOr(1500, [1, 300]),
@@ -180,7 +183,7 @@ export function settingsOf(random: SeededRandom, busy: number = random.fork('bus
     backupDays: 0,
     recoveryDrill: drillOf(random.fork('recovery drill')),
     ...flagsOf(random.fork('flags')),
-    ...(busy > 0 ? busyOf(random.fork('busy')) : random.below(100) < extremePercent / 2 ? quiet : {}),
+    ...(busy > 0 ? busyOf(random.fork('busy settings')) : random.below(100) < extremePercent / 2 ? quiet : {}),
   };
 }
 
@@ -195,8 +198,8 @@ function busyOf(random: SeededRandom): Partial<Settings> {
     batchIntervalMs: pick(random, [100, 500]),
     batchOperationsMax: pick(random, [100, 10_000]),
     compactionBatchMax: pick(random, [5, 50, 1000]),
-    recoveryOdds: 80,
-    callsPerSecond: pick(random, [50, 100]),
+    recoveryOdds: 40,
+    callsPerSecond: pick(random, [60, 120]),
     keyClients: 1,
     thinkMsMax: 300,
     watchers: 1 + random.below(3),
