@@ -254,6 +254,14 @@ describe('pre-vote (thesis, section 9.6)', () => {
     expect(one.raw.basicStatus().role).toBe('candidate');
   });
 
+  it('does not count a late one that was granted for the term before', () => {
+    const one = follower({ preVote: true });
+    one.raw.campaign();
+    one.work();
+    one.raw.step(message(MsgPreVoteResp, 2, 1, { term: 3 }));
+    expect(one.raw.basicStatus()).toMatchObject({ role: 'pre-candidate', hardState: { term: 3 } });
+  });
+
   it('of a lower term is answered, so that its node learns the term', () => {
     expect(answerOf(follower(), MsgPreVote, 2, 9, 9)).toMatchObject({ reject: true, term: 3 });
   });

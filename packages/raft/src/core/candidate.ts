@@ -68,7 +68,10 @@ export class Candidate {
         this.#host.step(message);
         return;
       case MessageType.MsgPreVoteResp:
-        if (this.name === 'pre-candidate') this.#countVote(message);
+        // A pre-vote that was granted for the current term is a late response to an earlier pre-election.
+        if (this.name === 'pre-candidate' && (message.reject || message.term > this.#host.ballot.term)) {
+          this.#countVote(message);
+        }
         return;
       case MessageType.MsgVoteResp:
         if (this.name === 'candidate') this.#countVote(message);
