@@ -9,7 +9,7 @@ const knobs: { name: string; limit: { max: number }; usual: number; small: numbe
  * Declares a knob. Read `max` where it is used, and not while a module is loaded.
  *
  * @param limit the value in production, or an object that has it
- * @param small the lowest value that the code must work with, as it must with every multiple of it
+ * @param small the lowest value that the code must work with, as it must with that value doubled any number of times
  */
 export function knob(name: string, limit: number | Knob, small: number): Knob {
   const declared = typeof limit === 'number' ? { max: limit } : limit;

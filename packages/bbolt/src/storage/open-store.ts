@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { type Disk, DiskError, type DiskFile, recoveryAdvice } from '@quorate/ports';
+import { type Disk, DiskError, type DiskFile, knob, recoveryAdvice } from '@quorate/ports';
 import type { DatabaseOptions, OpeningScan, OpenReport } from '../api/options.ts';
 import { DatabaseError, damagedFile } from '../database-error.ts';
 import { initialPages, pageSizeDefault, pageSizeMax, pageSizeMin } from '../format/layout.ts';
@@ -15,6 +15,8 @@ import { rereading } from './rereading.ts';
 
 /** The operating system caches the file as well. */
 const cacheBytesDefault = 32 * 1024 * 1024;
+
+const newPageBytes = knob('newPageBytes', pageSizeDefault, pageSizeMin);
 
 export interface OpenedStore {
   readonly store: PageStore;
@@ -56,7 +58,7 @@ export async function scanAhead(disk: Disk, path: string, scan: OpeningScan): Pr
 
 /** Opens and locks a file and reads its meta and free pages. Closes it again on any error. */
 export async function openStore(options: DatabaseOptions, scan?: OpeningScan): Promise<OpenedStore> {
-  const pageSize = requirePageSize(options.pageSize ?? pageSizeDefault);
+  const pageSize = requirePageSize(options.pageSize ?? newPageBytes.max);
   const file = rereading(await options.disk.open(options.path, options.readOnly ? 'read' : 'create'));
   try {
     await lock(file);

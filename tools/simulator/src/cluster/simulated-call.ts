@@ -35,7 +35,9 @@ export interface CallOptions {
   readonly pauseOdds: number;
 }
 
-const pauseMsMax = 300;
+/** Long enough for a watcher to fall behind, and for a compaction or a snapshot to meet a streamed response. */
+const pauseMsMax = 400;
+const streamPauseMsMax = 1_000;
 
 /** Responses above these sizes are split: those of watches into fragments, and streamed ranges into pieces. */
 const fragmentBytes = 300;
@@ -139,7 +141,7 @@ export class SimulatedCall implements StreamCall {
         chunks.push(Buffer.concat(held));
         if (!parts) break;
         held = parts;
-        if (!this.#mayGoOn()) await this.drained();
+        if (!this.#mayGoOn(streamPauseMsMax)) await this.drained();
         if (this.ended) return message.close();
       }
       const whole = Buffer.concat(chunks);
@@ -151,15 +153,15 @@ export class SimulatedCall implements StreamCall {
 
   write(message: EncodedMessage): boolean {
     if (!this.ended) this.#listener.message(Buffer.concat([message].flat()));
-    return this.#mayGoOn();
+    return this.#mayGoOn(pauseMsMax);
   }
 
-  #mayGoOn(): boolean {
+  #mayGoOn(msMax: number): boolean {
     const { random, pauseOdds } = this.#options;
     if (this.#paused || pauseOdds === 0 || !random.oneIn(pauseOdds)) return !this.#paused;
     this.#wasPaused = true;
     this.#paused = new Promise((resolve) => {
-      this.#life.clock.setTimer(random.below(random.oneIn(3) ? pauseMsMax : 10), () => {
+      this.#life.clock.setTimer(random.below(random.oneIn(4) ? msMax : 10), () => {
         this.#paused = undefined;
         resolve();
       });

@@ -184,6 +184,8 @@ export class FaultInjector {
           () => true,
         );
       }
+      case 'cold-caches':
+        return coolCaches(this.#cluster.members, random);
       case 'echoes':
         return echoMessages(this.#cluster, random);
       case 'overlapping-changes':
@@ -410,6 +412,13 @@ function crashInOperation({ trouble }: SimulatedMember, survival: Survival, rand
   };
   return () => {
     trouble.crashesAt = undefined;
+  };
+}
+
+function coolCaches(machines: readonly SimulatedMember[], random: SeededRandom): () => void {
+  for (const { disk, trouble } of machines) [disk.hasSlowReads, trouble.readMs] = [true, random.below(3)];
+  return () => {
+    for (const { disk, trouble } of machines) [disk.hasSlowReads, trouble.readMs] = [false, 0];
   };
 }
 

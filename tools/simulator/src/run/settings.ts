@@ -197,7 +197,7 @@ function busyOf(random: SeededRandom): Partial<Settings> {
     walSegmentBytes: pick(random, [16, 64, 512]) * 1024,
     batchIntervalMs: pick(random, [100, 500]),
     batchOperationsMax: pick(random, [100, 10_000]),
-    compactionBatchMax: pick(random, [5, 50, 1000]),
+    compactionBatchMax: pick(random, [5, 5, 50, 1000]),
     recoveryOdds: 40,
     callsPerSecond: pick(random, [60, 120]),
     keyClients: 1,

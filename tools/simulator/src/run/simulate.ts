@@ -111,8 +111,11 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
   try {
     if (settings.busy === 0) await checkSharing(random.fork('sharing'));
     listenToMarks(onMark);
+    // Faults that damage pages know their usual size.
     turnKnobs((name, small) =>
-      drawKnob(random.fork(`knob ${name}`), settings, small, (max) => trace.tell('run', () => `${name} is ${max}`)),
+      name === 'newPageBytes' && settings.busy === 0
+        ? undefined
+        : drawKnob(random.fork(`knob ${name}`), settings, small, (max) => trace.tell('run', () => `${name} is ${max}`)),
     );
     // No request may fail in a drill, so the faults wait for its end. Fewer than three members have no failover.
     const hasDrills = settings.drills > 0 && settings.members >= 3;
@@ -175,7 +178,7 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
 
 function drawKnob(random: SeededRandom, { knobPercent }: Settings, small: number, tell: (max: number) => void) {
   if (random.below(100) >= knobPercent) return undefined;
-  const max = small * ([1, 1, 2, 3, 8][random.below(5)] ?? 1);
+  const max = small * ([1, 1, 2, 4, 8][random.below(5)] ?? 1);
   tell(max);
   return max;
 }
