@@ -35,5 +35,6 @@ export {
 } from './checks/format.ts';
 export { type Histogram, histogramOf, quantileBetween, readMetrics, type Sample } from './checks/metrics-text.ts';
 export { readCluster } from './checks/read-cluster.ts';
+export { recoveryFindingsIn } from './checks/recovery-findings.ts';
 export { doubtOfLocalTime } from './local-time.ts';
 export { type UsageRow, type UsageView, usageView } from './usage-view.ts';

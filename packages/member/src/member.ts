@@ -5,6 +5,7 @@ import type { RawNode } from '@quorate/raft';
 import type { Admission } from './admission/admission.ts';
 import type { SlowApplies } from './apply/slow-applies.ts';
 import type { MembershipRequests } from './cluster/membership-requests.ts';
+import type { UrlsOf } from './cluster/peer-directory.ts';
 import { publish } from './cluster/publish.ts';
 import { completeOptions, type GivenMemberOptions } from './complete-options.ts';
 import { Agreement } from './corruption/agreement.ts';
@@ -156,6 +157,13 @@ export class Member {
       node.campaign();
       loop.schedule();
     }
+  }
+
+  /** Looks for the other members at other URLs than their stored ones; without `urlsOf`, at those again. */
+  redirectPeers(urlsOf?: UrlsOf): void {
+    const { peers, loop } = this.#parts;
+    peers.redirect(urlsOf);
+    if (loop.isStarted && !loop.isStopped) peers.replace(this.state.membership.list());
   }
 
   /** Publishes name and client URLs, retrying until it succeeds. Resolves with false if the member stops first. */

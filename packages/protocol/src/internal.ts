@@ -18,5 +18,6 @@ export { keyAfter } from './key-after.ts';
 export { prefixLength, startsWith } from './prefix-length.ts';
 export { type SpaceAdvice, type SpaceUsage, spaceAdvice } from './space-advice.ts';
 export { weightOf } from './traffic-weight.ts';
+export { metricsOfUnreadyMember } from './unready-metrics.ts';
 export { slabAllocator } from './wire/allocate.ts';
 export { decodeText } from './wire/decode-text.ts';

@@ -13,7 +13,10 @@ import { ConnectionBudget, clientConnectionsMax } from './connection-limits.ts';
 import { listenAddresses } from './listen-addresses.ts';
 
 /** What is served at an address, and to whom. */
-export type Served = Pick<ClientListenerOptions, 'grpc' | 'http' | 'onUpgrade' | 'accessControl' | 'ready'>;
+export type Served = Pick<
+  ClientListenerOptions,
+  'grpc' | 'http' | 'onUpgrade' | 'accessControl' | 'ready' | 'earlyTarget'
+>;
 
 export interface ClientListenersOptions {
   readonly tls: ServerTls | undefined;

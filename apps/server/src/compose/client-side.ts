@@ -19,6 +19,7 @@ import {
 } from '@quorate/grpc-server';
 import type { Failpoints, Logger } from '@quorate/ports';
 import { services as definitions } from '@quorate/protocol';
+import { metricsOfUnreadyMember } from '@quorate/protocol/internal';
 import type { Sharing } from '@quorate/sharing';
 import type { Activity } from '../activity/activity.ts';
 import { type EtcdUrl, isSecure } from '../config/etcd-url.ts';
@@ -43,6 +44,7 @@ export class ClientSide {
   readonly #main: HttpRouter = new HttpRouter();
   readonly #metricsOnly: HttpRouter = new HttpRouter();
   #grpc: GrpcServer | undefined;
+  #isServing = false;
 
   /** Throws if the process may not open enough files. */
   constructor(
@@ -153,7 +155,12 @@ export class ClientSide {
       await routeProfiles(routes, this.#logger);
     }
     const here = hasConsole ? consoleAtRoot(routes.handle) : routes.handle;
-    this.#main.route('/', withMemberRouting(here, members, this.#sharing));
+    const routed = withMemberRouting(here, members, this.#sharing);
+    this.#main.route('/', (request) => {
+      // A connection that was let in for the metrics may ask for more.
+      const mayPass = this.#isServing || (request.path === '/metrics' && request.query.has('unready'));
+      return mayPass ? routed(request) : this.#ready.promise.then(() => routed(request));
+    });
     this.#metricsOnly.route('/', observabilityRoutes(backend, endpoints, { probeTimeoutMs }).handle);
     const apart = listenClientHttpUrls.length > 0;
     const served = { grpc, ...(apart ? {} : { http: this.#main.handle }) };
@@ -164,6 +171,7 @@ export class ClientSide {
 
   /** Serves waiting and future connections. */
   serve(): void {
+    this.#isServing = true;
     this.#ready.resolve();
     for (const { url, traffic } of this.#served) {
       if (traffic === 'metrics') continue;
@@ -191,6 +199,7 @@ export class ClientSide {
               hostWhitelist: hostWhitelist && [...hostWhitelist],
             },
             ready: this.#ready.promise,
+            earlyTarget: metricsOfUnreadyMember,
           };
     const all = [...listenClientUrls, ...listenClientHttpUrls, ...listenMetricsUrls];
     await this.#listeners.listen(urls, { ...served, ...reach }, all);

@@ -47,6 +47,7 @@ export async function memberSettings(config: ServerConfig, log: RootLogger): Pro
     ...(featureGates.LeaseCheckpoint && { leaseCheckpointSeconds }),
     autoRepair: config.autoRepair,
     autoReplace: config.autoReplace,
+    updatesPeerUrls: config.updatePeerUrls,
     lostMemberIds: config.lostMemberIds,
     initialCorruptCheck: featureGates.InitialCorruptCheck,
     corruptCheckMs: config.corruptCheckTimeMs,

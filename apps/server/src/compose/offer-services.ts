@@ -21,6 +21,7 @@ import { MetricsHistory } from '../metrics/metrics-history.ts';
 import { nameMetrics } from '../metrics/name-metrics.ts';
 import { peerMetrics } from '../metrics/peer-metrics.ts';
 import { prefixQuotaMetrics } from '../metrics/prefix-quota-metrics.ts';
+import { recoveryMetrics } from '../metrics/recovery-metrics.ts';
 import { runtimeMetrics } from '../metrics/runtime-metrics.ts';
 import { scrapeMetrics } from '../metrics/scrape-metrics.ts';
 import { sharingMetrics } from '../metrics/sharing-metrics.ts';
@@ -93,6 +94,7 @@ export async function offerServices(
   const metrics = [
     memberMetrics(member, { quotaBytes, featureGates: config.featureGates }),
     storageMetrics(member),
+    recoveryMetrics(member, transport.identity.peerUrls),
     peerMetrics(transport),
     clientMetrics(services, config.metrics === 'extensive'),
     healthMetrics(health),

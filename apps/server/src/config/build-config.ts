@@ -93,6 +93,7 @@ function clustering(values: FlagValues, given: ReadonlySet<FlagName>) {
     autoRepair: values['auto-repair'],
     autoReplace: values['auto-replace'],
     trustMounts: values['trust-mounts'],
+    updatePeerUrls: values['update-peer-urls'],
     lostMemberIds: parseMemberIds(values['lost-members']),
     holdClusterVersion: values['hold-cluster-version'],
     strictReconfigCheck: values['strict-reconfig-check'],

@@ -83,6 +83,10 @@ const clustering = {
     'Ids of members whose data is lost for good. A member that waits before it votes does not wait for them. Not in etcd.',
     parseMemberIds,
   ),
+  'update-peer-urls': flag.boolean(
+    false,
+    'Give the members of an existing cluster the peer URLs in --initial-cluster. Not in etcd.',
+  ),
   'hold-cluster-version': flag.boolean(
     false,
     'Keep the cluster and storage version where etcd left them, so that the same etcd can take over again. Not in etcd.',

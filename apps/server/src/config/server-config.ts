@@ -109,6 +109,8 @@ export interface ServerConfig {
   readonly autoReplace?: boolean;
   readonly trustMounts?: boolean;
   readonly lostMemberIds?: readonly bigint[];
+  /** `--update-peer-urls` */
+  readonly updatePeerUrls?: boolean;
   readonly holdClusterVersion?: boolean;
   readonly strictReconfigCheck: boolean;
   readonly learnersMax: number;

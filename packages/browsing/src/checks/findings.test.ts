@@ -354,3 +354,21 @@ it('says when a limit will be reached, unless that is far away', () => {
     'quorate_space_remaining_seconds{resource="disk"} 10800\nquorate_space_remaining_seconds{resource="quota"} 9e6\n';
   expect(shown(three({}, { metrics }))).toEqual(like(/^note: At the current growth, .* fills its disk in 3 h/));
 });
+
+it('a second voter that never started cannot be removed, and a fourth can', () => {
+  const added = { ...silent(9), name: '', peerUrls: ['http://10.0.0.9:2380'] };
+  const adviceWith = (...members: MemberView[]) =>
+    textsOf([...members, added]).find((text) => text.includes('never started'));
+  expect(adviceWith(member(1, { leaderId: '0' }))).toMatch(/restart m1 once with --force-new-cluster/);
+  expect(adviceWith(member(1, { leaderId: '0' }), silent(2), silent(3))).toMatch(/only once there is a quorum again/);
+  expect(adviceWith(member(1), member(2), member(3))).toMatch(/Remove it, or start it/);
+});
+
+it('peer URLs that differ are updated with a command while there is a leader, and otherwise with a flag', () => {
+  const metrics =
+    'etcd_server_id{server_id="1"} 1\nquorate_peer_urls_differ{advertised="http://new:1",stored="http://old:1"} 1';
+  const adviceUnder = (leaderId: string) =>
+    shown([{ ...member(1, { leaderId }), metrics }]).find((text) => text.includes('http://old:1'));
+  expect(adviceUnder('1')).toMatch(/^warning.*\$ quoratectl .* member update 1 --peer-urls http:..new:1$/);
+  expect(adviceUnder('0')).toMatch(/--update-peer-urls/);
+});

@@ -11,6 +11,7 @@ import { formatMs, plural } from './format.ts';
 import { gapFindings } from './gap-findings.ts';
 import { membershipFindings } from './membership-findings.ts';
 import { quorumFindings } from './quorum-findings.ts';
+import { recoveryFindings } from './recovery-findings.ts';
 import { spaceFindings } from './space-findings.ts';
 
 /**
@@ -39,6 +40,7 @@ export function findingsOf(view: ClusterView, logSyncMs: (memberId: string) => n
     ({ what }) => !(isDown && ['the alarms', 'the list of members'].includes(what)),
   );
   const findings = [
+    ...recoveryFindings(view),
     ...quorum,
     ...alarmFindings(view),
     ...damageFindings(view),

@@ -82,16 +82,25 @@ export function quorumFindings(view: ClusterView): Finding[] {
       text: `${voters.length} voting members tolerate no more failures than ${voters.length - 1} would${outlook}`,
     });
   }
-  return [...findings, ...members.flatMap((member) => memberFindings(member, view))];
+  return [
+    ...findings,
+    ...members.flatMap((member) => memberFindings(member, view, spare >= 0 || view.hasCommitted === true)),
+  ];
 }
 
-function memberFindings(member: MemberView, view: ClusterView): Finding[] {
+function memberFindings(member: MemberView, view: ClusterView, hasQuorum: boolean): Finding[] {
   const { status, isLearner } = member;
   if (member.name === '') {
+    const started = votersOf(view.members).filter(({ name }) => name !== '');
+    // A removal goes through the log.
+    const wayBack =
+      started.length === 1
+        ? `Without it there is no quorum to remove it: if it was a mistake, restart ${namesOf(started)} once with --force-new-cluster, which keeps all data. Otherwise`
+        : 'It can be removed only once there is a quorum again. Start the other members, or';
     return [
       {
         level: 'warning',
-        text: `The ${isLearner ? 'learner' : 'member'} for ${member.peerUrls.join(', ')} was added, but never started.${isLearner ? '' : ' It counts as a failed member.'} Remove it, or start it with an empty data directory. Beside its usual flags (name, listen URLs, TLS), set these, with its name for NAME: ${joinFlags(member.peerUrls, view.members)}`,
+        text: `The ${isLearner ? 'learner' : 'member'} for ${member.peerUrls.join(', ')} was added, but never started.${isLearner ? '' : ' It counts as a failed member.'} ${hasQuorum ? 'Remove it, or' : wayBack} start it with an empty data directory. Beside its usual flags (name, listen URLs, TLS), set these, with its name for NAME: ${joinFlags(member.peerUrls, view.members)}`,
       },
     ];
   }

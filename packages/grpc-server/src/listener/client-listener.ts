@@ -48,6 +48,8 @@ export interface ClientListenerOptions {
    * wait instead of being rejected.
    */
   readonly ready?: Promise<void>;
+  /** An HTTP/1.1 connection that begins with a GET of exactly this target does not wait for `ready`. */
+  readonly earlyTarget?: string;
   /** Decides whether to keep a newly accepted connection; otherwise it is closed. Default: keep all. */
   readonly admit?: (socket: Socket) => boolean;
   /** Checks a TLS client after its handshake. Resolves to the reason for rejecting it, if any. */
@@ -85,13 +87,17 @@ export class ClientListener {
   readonly #tcpSockets = new WeakMap<Account, Socket>();
   /** Connections whose protocol is not known yet. */
   readonly #undecided = new Set<Socket>();
-  #isReady = false;
+  #isReady: boolean;
   /** The TCP port in use. */
   #port: number | undefined;
 
   constructor(options: ClientListenerOptions) {
     this.#options = options;
-    const { accessControl = {} } = options;
+    const { accessControl = {}, ready } = options;
+    this.#isReady = ready === undefined;
+    void ready?.then(() => {
+      this.#isReady = true;
+    });
     this.#sharing = options.sharing ?? options.grpc?.sharing ?? new Sharing({ clock: systemClock });
     const isFree = accessControl === 'none';
     const ownPort = () => this.#port;
@@ -112,7 +118,7 @@ export class ClientListener {
         server: this.#tls,
         turns: this.#sharing.turns,
         verify: options.verify,
-        serve: (socket) => this.#whenReady(socket, () => this.#serveEncrypted(socket)),
+        serve: (socket) => this.#serveEncrypted(socket),
         onRejected: (address, error) => options.onRejected?.(address, error),
       });
     this.#server = createServer({ noDelay: true }, (socket: Socket) => this.#accept(socket));
@@ -175,7 +181,7 @@ export class ClientListener {
     });
     const entrance = this.#entrance;
     if (entrance === undefined) {
-      this.#whenReady(socket, () => this.#sniff(socket));
+      this.#sniff(socket);
       return;
     }
     this.#undecided.add(socket);
@@ -186,7 +192,7 @@ export class ClientListener {
       if (isTls || !plainToo) {
         entrance.enter(socket, account);
       } else {
-        this.#whenReady(socket, () => this.#sniff(socket));
+        this.#sniff(socket);
       }
     };
     sniffTls(socket, decided, plainToo ? undefined : tlsHandshakeTimeoutMs);
@@ -211,7 +217,6 @@ export class ClientListener {
     this.#undecided.add(socket);
     socket.once('close', () => this.#undecided.delete(socket));
     void ready.then(() => {
-      this.#isReady = true;
       this.#undecided.delete(socket);
       if (!socket.destroyed) serve();
     });
@@ -219,8 +224,8 @@ export class ClientListener {
 
   #serveEncrypted(socket: TLSSocket): void {
     if (socket.alpnProtocol === 'h2') {
-      this.#serveHttp2(socket);
-    } else if (socket.alpnProtocol === 'http/1.1') {
+      this.#whenReady(socket, () => this.#serveHttp2(socket));
+    } else if (socket.alpnProtocol === 'http/1.1' && this.#isReady) {
       this.#serveHttp1(socket);
     } else {
       this.#sniff(socket);
@@ -233,11 +238,15 @@ export class ClientListener {
     sniffProtocol(socket, ({ protocol, bytes }) => {
       this.#undecided.delete(socket);
       if (protocol === 'http2') {
-        this.#serveHttp2(socket, bytes);
+        this.#whenReady(socket, () => this.#serveHttp2(socket, bytes));
         return;
       }
       socket.unshift(bytes);
-      this.#serveHttp1(socket);
+      const { earlyTarget } = this.#options;
+      const isEarly =
+        !this.#isReady && earlyTarget !== undefined && Buffer.from(bytes).indexOf(`GET ${earlyTarget} `) === 0;
+      if (isEarly) this.#serveHttp1(socket);
+      else this.#whenReady(socket, () => this.#serveHttp1(socket));
     });
   }
 

@@ -20,6 +20,8 @@ export interface MemberSettings extends Omit<MemberOptions, Derived> {
   /** `--initial-advertise-peer-urls` */
   readonly peerUrls: readonly string[];
   readonly initialCluster: InitialCluster;
+  /** `--update-peer-urls` */
+  readonly updatesPeerUrls?: boolean | undefined;
   /** `--auto-repair`; on by default. */
   readonly autoRepair?: boolean | undefined;
   /** The gate `InitialCorruptCheck`. */

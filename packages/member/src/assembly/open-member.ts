@@ -118,6 +118,7 @@ function repairOptions({ settings, machine, network: { peers }, damage }: Start)
   const key = backup?.keyFile ? ` --key-file ${backup.keyFile}` : '';
   return {
     damage,
+    ignoresStoredUrls: settings.updatesPeerUrls === true,
     keepsOutvoted: !settings.autoReplace,
     ...(repairsMax === undefined ? {} : { repairsMax }),
     knownPeerUrls: urlsOf(name, initialCluster).otherUrls.filter((urls) => !urls.some((url) => peerUrls.includes(url))),

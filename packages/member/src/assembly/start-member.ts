@@ -13,9 +13,10 @@ import { dataFilesWatch } from '../recovery/data-files-watch.ts';
 import { dataLayout } from '../recovery/data-layout.ts';
 import type { Damage } from '../recovery/database-damage.ts';
 import { hashesRanges } from '../version/entry-support.ts';
-import type { Machine, Network } from './machine.ts';
+import type { Machine } from './machine.ts';
 import type { MemberSettings } from './member-settings.ts';
 import { type OpenedMember, openMember, repairs, type Start } from './open-member.ts';
+import { PeerUrlUpdate } from './peer-url-update.ts';
 import { SameOrigin } from './same-origin.ts';
 import { SecondCluster } from './second-cluster.ts';
 import { stopMember } from './stop-member.ts';
@@ -66,11 +67,15 @@ async function startOpened(start: Start, opened: OpenedMember, ended: Promise<Me
   const second = new SecondCluster({ ...opened, clock, peers: network.peers, dataDirectory: dataDir, onFound: fail });
   await second.admit(settings.forceNewCluster === true);
   network.onStranger?.((id, urls) => second.calledBy(id, urls));
+  const urlUpdate =
+    settings.updatesPeerUrls && isRestart
+      ? new PeerUrlUpdate({ settings, member, clock, logger: log.named('assembly/peer-url-update.ts') })
+      : undefined;
   const defragmenting = { clock, databasePath, logger: log.named('defragmentation/defragment-at-start.ts') };
   const { sizeBytes } = member.state;
   await defragmentAtStart(member, settings.startDefragBytes ?? 0, defragmenting);
   const corruption = corruptionChecks(start, opened);
-  if (isRestart && settings.initialCorruptCheck)
+  if (isRestart && settings.initialCorruptCheck && !urlUpdate?.isUnderWay)
     await corruption.compareWithPeers(member.state.sizeBytes !== sizeBytes);
   const backups =
     settings.backup &&
@@ -105,6 +110,7 @@ async function startOpened(start: Start, opened: OpenedMember, ended: Promise<Me
   const tasks = [
     corruption,
     origin,
+    urlUpdate,
     autoCompactor(settings, member, clock, log.named('compaction/auto-compactor.ts')),
     autoDefragmenter(settings, {
       member,
@@ -131,10 +137,11 @@ async function startOpened(start: Start, opened: OpenedMember, ended: Promise<Me
     for (const task of tasks) task?.stop();
   };
   let stopping: Promise<void> | undefined;
-  return {
-    ready: announce(member, second, origin, network),
-    stop: () => (stopping ??= stopMember(member, network, endTasks)),
-  };
+  const ready = mayServe(member, second, urlUpdate, origin)
+    .catch(fail)
+    // A member that was removed or stopped while waiting never serves clients.
+    .then((may) => (may ? network.serveClients(member) : new Promise<void>(() => {})));
+  return { ready, stop: () => (stopping ??= stopMember(member, network, endTasks)) };
 }
 
 function corruptionChecks(
@@ -169,11 +176,15 @@ function corruptionChecks(
   });
 }
 
-/** Serves clients once the member has published itself, which requires a quorum, and the cluster has a version. */
-async function announce(member: Member, second: SecondCluster, origin: SameOrigin, network: Network): Promise<void> {
-  // A member that was removed or stopped while waiting never serves clients.
-  if (!(await second.confirm()) || !(await member.publish())) return new Promise(() => {});
+/** Resolves once the member has published itself, which requires a quorum, and the cluster has a version. */
+async function mayServe(
+  member: Member,
+  second: SecondCluster,
+  urlUpdate: PeerUrlUpdate | undefined,
+  origin: SameOrigin,
+) {
+  if (!(await second.confirm()) || !(await member.publish())) return false;
+  if (urlUpdate && !(await urlUpdate.store())) return false;
   await member.version.decided();
-  if (!origin.confirm()) return new Promise(() => {});
-  network.serveClients(member);
+  return origin.confirm();
 }

@@ -2,11 +2,18 @@ import type { ClusterMember } from '@quorate/snapshot';
 import type { PeerTransport } from '../transport/peer-transport.ts';
 import type { MembershipChange } from './membership.ts';
 
+/** Where a member is to be found. */
+export type UrlsOf = (member: ClusterMember) => readonly string[];
+
+const storedUrls: UrlsOf = ({ peerUrls }) => peerUrls;
+
 /** Keeps the transport's peers in line with the cluster's members. */
 export class PeerDirectory {
   readonly #memberId: bigint;
   readonly #transport: PeerTransport;
-  readonly #ids = new Set<bigint>();
+  /** The URLs that the transport has for each peer. */
+  readonly #urls = new Map<bigint, string>();
+  #urlsOf: UrlsOf = storedUrls;
 
   constructor(memberId: bigint, transport: PeerTransport) {
     this.#memberId = memberId;
@@ -15,14 +22,19 @@ export class PeerDirectory {
 
   /** Whether this is another member of the cluster. */
   has(id: bigint): boolean {
-    return this.#ids.has(id);
+    return this.#urls.has(id);
   }
 
   /** Adopts a list of members, in which some that were known may be missing or have other URLs. */
   replace(members: readonly ClusterMember[]): void {
     const listed = new Set(members.map(({ id }) => id));
-    for (const id of [...this.#ids]) if (!listed.has(id)) this.#remove(id);
+    for (const id of [...this.#urls.keys()]) if (!listed.has(id)) this.#remove(id);
     for (const member of members) this.#save(member);
+  }
+
+  /** From now on, looks for members at other URLs than their stored ones, or at those again. */
+  redirect(urlsOf: UrlsOf = storedUrls): void {
+    this.#urlsOf = urlsOf;
   }
 
   /** Applies a membership change; `member` is the member after the change, or the removed member. */
@@ -31,14 +43,16 @@ export class PeerDirectory {
     else this.#save(member);
   }
 
-  #save({ id, peerUrls }: ClusterMember): void {
-    if (id === this.#memberId) return;
-    if (this.#ids.has(id)) this.#transport.updatePeer(id, peerUrls);
-    else this.#transport.addPeer(id, peerUrls);
-    this.#ids.add(id);
+  #save(member: ClusterMember): void {
+    const { id } = member;
+    const urls = this.#urlsOf(member);
+    if (id === this.#memberId || this.#urls.get(id) === urls.join()) return;
+    if (this.#urls.has(id)) this.#transport.updatePeer(id, urls);
+    else this.#transport.addPeer(id, urls);
+    this.#urls.set(id, urls.join());
   }
 
   #remove(id: bigint): void {
-    if (this.#ids.delete(id)) this.#transport.removePeer(id);
+    if (this.#urls.delete(id)) this.#transport.removePeer(id);
   }
 }

@@ -146,6 +146,10 @@ export class RaftLoop {
     await this.#lastInstallation;
   }
 
+  get isStarted(): boolean {
+    return this.#isStarted;
+  }
+
   get isStopped(): boolean {
     return this.#stopped;
   }

@@ -86,7 +86,9 @@ export async function knownPeers({ disk, repair, layout, log, recovery }: Member
   }
   peers.delete(log.memberId);
   const named = [...peers].flatMap(([id, peerUrls]) => (trustedIds?.includes(id) === false ? [] : [{ id, peerUrls }]));
-  const all = [...(trustedIds ? [] : (repair?.knownPeerUrls ?? [])).map((peerUrls) => ({ peerUrls })), ...named];
+  const isListed = (urls: readonly string[]) => repair?.knownPeerUrls?.some((each) => each.join() === urls.join());
+  const stored = named.filter(({ peerUrls }) => !repair?.ignoresStoredUrls || isListed(peerUrls));
+  const all = [...(trustedIds ? [] : (repair?.knownPeerUrls ?? [])).map((peerUrls) => ({ peerUrls })), ...stored];
   return [...new Map(all.map((donor) => [donor.peerUrls.join(), donor])).values()];
 }
 

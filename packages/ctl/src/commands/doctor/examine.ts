@@ -7,6 +7,7 @@ import {
   quantileBetween,
   readCluster,
   readMetrics,
+  recoveryFindingsIn,
 } from '@quorate/browsing/internal/checks';
 import type { EndpointMetrics, MemberSource } from './member-source.ts';
 
@@ -31,6 +32,7 @@ export async function examine(source: MemberSource, commandFlags: readonly strin
   const view = { ...read, commandFlags, endpoints: await source.endpoints };
   const logSyncMs = await timeDisks(source, view);
   const findings = findingsOf(view, (id) => logSyncMs.get(id));
+  findings.unshift(...(await ofUnreadyMembers(source, view)));
   const isSeenFromOutside = view.members.some(
     ({ status, certificates = [] }) => status?.build === undefined && certificates.length > 0,
   );
@@ -39,6 +41,26 @@ export async function examine(source: MemberSource, commandFlags: readonly strin
     findings.push({ level: 'note', text });
   }
   return { view, findings };
+}
+
+/** After a start, a member shows its status only once it has a leader. */
+async function ofUnreadyMembers(source: MemberSource, view: ClusterView): Promise<Finding[]> {
+  const unready = view.members.filter(({ status, isRefusing }) => !status && !isRefusing);
+  if (view.hasCommitted || unready.length === 0) return [];
+  const pages = await source.givenMetrics(unready.flatMap(({ clientUrls }) => clientUrls.slice(0, 1)));
+  return unready.flatMap(({ id, name }) => {
+    const page = pages.find(({ text }) => memberIdIn(text) === id);
+    return recoveryFindingsIn(page?.text ?? '', name || id, view);
+  });
+}
+
+function recoveryFindingsOf(pages: readonly EndpointMetrics[]): Finding[] {
+  const byMember = new Map(pages.toReversed().map((page) => [memberIdIn(page.text), page]));
+  return [...byMember.values()].toReversed().flatMap(({ endpoint, text }) => recoveryFindingsIn(text, endpoint));
+}
+
+function memberIdIn(metrics: string): string | undefined {
+  return /^etcd_server_id\{server_id="(\w+)"/m.exec(metrics)?.[1];
 }
 
 /** Logging in with a password needs a quorum. The metrics do not, and say whether it is missing. */
@@ -53,7 +75,7 @@ async function withoutMembers(source: MemberSource, error: Error): Promise<Exami
           text: `There is no leader at ${leaderless.map(({ endpoint }) => endpoint).join(', ')}, so nothing can be written there, and nobody can log in with a password. Start the missing members, and check that they can reach each other at their peer URLs. A member that waits for others before it votes says so in its log. Nothing else could be checked.`,
         }
       : { level: 'unchecked', text: `Nothing could be checked: ${error.message}${hint}` };
-  return { view: undefined, findings: [finding], metrics };
+  return { view: undefined, findings: [finding, ...recoveryFindingsOf(metrics)], metrics };
 }
 
 /** How long each member takes to sync its log, in milliseconds. An idle cluster needs entries for that. */

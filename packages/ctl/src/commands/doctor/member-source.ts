@@ -4,6 +4,7 @@ import { fromJson, gatewayMethod, toJson } from '@quorate/grpc-server/internal';
 import { hostTimerMsMax } from '@quorate/ports';
 import { keyText } from '@quorate/ports/internal';
 import { hexId, type MemberListResponse, services } from '@quorate/protocol';
+import { metricsOfUnreadyMember } from '@quorate/protocol/internal';
 import type { CommandContext } from '../../command-spec.ts';
 import type { Cluster } from '../../connection/cluster.ts';
 import { fetchPage } from '../../connection/fetch-page.ts';
@@ -96,10 +97,10 @@ export class MemberSource implements ClusterSource {
     return this.#context.flags.strings('metrics-endpoints').map((url) => url.replace(/\/(metrics)?$/, ''));
   }
 
-  /** The metrics of those of the given endpoints that respond. */
-  async givenMetrics(): Promise<EndpointMetrics[]> {
-    const pages = [...this.#cluster.endpoints, ...this.#metricsEndpoints].map((endpoint) =>
-      fetchPage(endpoint, '/metrics', this.#settings.tls, this.#signal()).then(
+  /** The metrics of those of the given endpoints, and of `more`, that respond. Their members need not be ready. */
+  async givenMetrics(more: readonly string[] = []): Promise<EndpointMetrics[]> {
+    const pages = [...new Set([...this.#cluster.endpoints, ...this.#metricsEndpoints, ...more])].map((endpoint) =>
+      fetchPage(endpoint, metricsOfUnreadyMember, this.#settings.tls, this.#signal()).then(
         (text) => [{ endpoint, text }],
         () => [],
       ),

@@ -8,6 +8,10 @@ import { print } from '../../printing/print.ts';
 import { withHexIds } from './hex-ids.ts';
 import { peerUrlsOf } from './member-change.ts';
 
+const secondVoterWarning =
+  'Warning: the cluster has no quorum until the new member runs, so a mistake cannot be undone with "member remove". ' +
+  'In that case, restart the first member once with --force-new-cluster. With --learner there is no such risk.\n';
+
 /** `member add <name> --peer-urls=…` */
 export async function memberAdd(context: CommandContext): Promise<void> {
   const { args, flags, io } = context;
@@ -35,6 +39,9 @@ export async function memberAdd(context: CommandContext): Promise<void> {
     simple: (out) => out.line(`Member ${id} added ${isLearner ? 'as learner ' : ''}to cluster ${clusterId}`),
   });
   await print(context, withHexIds(context, answer));
+  if (!isLearner && response.members.filter((member) => !member.isLearner).length === 2) {
+    writeText(io.stderr, secondVoterWarning);
+  }
   if (flags.string('write-out') === 'simple') {
     writeText(io.stdout, `\n${startSettings(name, response.member, response.members).join('\n')}\n`);
   }
