@@ -54,7 +54,10 @@ export async function openLog(options: MemberOptions, directory: string): Promis
     : undefined;
   // The newest record is not always the last one. A snapshot that this member started before it received the leader's
   // may be recorded after it, and the log does not have the entries between the two.
-  const records = await validSnapshotRecords(options.disk, directory, onShort && (() => {}));
+  let shortfall: string | undefined;
+  const records = await validSnapshotRecords(options.disk, directory, (problem) => {
+    shortfall = problem;
+  });
   const { index = 0, term = 0, confState } = records.sort((one, other) => one.index - other.index).at(-1) ?? {};
   const from = { index, term };
   const onDoubt: OpenWalOptions['onDoubt'] = async (doubt, metadata) => {
@@ -85,6 +88,9 @@ export async function openLog(options: MemberOptions, directory: string): Promis
     throw new IncompleteLogError(
       `the log in ${directory} does not say which member it belongs to; move the data directory away, then remove the member and add it again`,
     );
+  }
+  if (shortfall && !onShort) {
+    options.logger.warn('the log was restored or copied, and lacks later writes of this member', { error: shortfall });
   }
   if (opened.repaired) {
     const { path, offset, brokenPath } = opened.repaired;

@@ -150,13 +150,15 @@ export const recovery: readonly Scenario[] = [
   ),
   {
     name: 'a moved member makes a quorum while the third is down',
-    difference: { listedAs: 'A member whose directory is a copy', failsWith: /no write/ },
+    difference: { listedAs: 'A member whose directory is a copy', failsWith: /it waits for the third/ },
     async run(world) {
       const [a, b, c] = await world.cluster();
       await kill(b, c);
       move(world, b);
       b.restart();
-      await writes([a, b], 'after', world.kind === 'etcd' ? undefined : 8000);
+      const waits = () => b.log.tail(50).includes('waits for all voters');
+      await eventually('write', () => waits() || put(a, 'after'));
+      assert.ok(!waits(), 'it waits for the third');
     },
   },
   {
