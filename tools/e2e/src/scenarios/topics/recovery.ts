@@ -157,7 +157,7 @@ export const recovery: readonly Scenario[] = [
       move(world, b);
       b.restart();
       const waits = () => b.log.tail(50).includes('waits for all voters');
-      await eventually('write', () => waits() || put(a, 'after'));
+      await eventually('write', async () => waits() || put(a, 'after'));
       assert.ok(!waits(), 'it waits for the third');
     },
   },
