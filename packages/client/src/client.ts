@@ -48,7 +48,7 @@ export class EtcdClient extends RemoteStore implements AsyncDisposable {
       kv: remoteKv(transport),
       watch: new WatchStreams(transport),
       leases: new LeaseClient(transport),
-      context: { clock, random, namespace: emptyBytes },
+      context: { clock, random, closed: transport.closed, namespace: emptyBytes },
     });
     this.#connection = connection;
     this.auth = createAuth(transport);

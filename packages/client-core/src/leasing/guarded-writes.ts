@@ -84,13 +84,21 @@ export class GuardedWrites<Options extends Cancellable> {
     const value = PutRequest.create({ key, value: revocation, ignoreLease: true });
     const compare = [created(key, createRevision)];
     let success: RequestOp[] = [{ request: { case: 'requestPut', value } }];
-    for (;;) {
-      const released = this.#releases.next(lookMs, options.signal, idOf(key));
-      const { succeeded } = await this.#calls.repeatableTxn({ compare, success, failure: [] }, options);
-      if (!succeeded || (await released)) return;
-      options.signal?.throwIfAborted();
-      // The news may have been lost, so look whether the key is still there.
-      success = [];
+    const done = new AbortController();
+    const stop = AbortSignal.any(
+      [done.signal, options.signal, this.#calls.closed].filter((signal) => signal !== undefined),
+    );
+    try {
+      for (;;) {
+        const released = this.#releases.next(lookMs, stop, idOf(key));
+        const { succeeded } = await this.#calls.repeatableTxn({ compare, success, failure: [] }, options);
+        if (!succeeded || (await released)) return;
+        options.signal?.throwIfAborted();
+        // The news may have been lost, so look whether the key is still there.
+        success = [];
+      }
+    } finally {
+      done.abort();
     }
   }
 

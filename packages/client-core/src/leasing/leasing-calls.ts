@@ -27,6 +27,8 @@ export interface LeasingCalls<Options extends Cancellable> {
   readonly bytesMax: number;
   /** Defaults to the machine's. */
   readonly clock?: TimerClock | undefined;
+  /** Fires when no more calls can be made, so that writers stop waiting. */
+  readonly closed?: AbortSignal | undefined;
   /**
    * The lease of those keys; undefined while it is not certain to be alive. It must ask the clock, because timers are
    * late in a process that was blocked.

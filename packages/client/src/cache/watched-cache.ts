@@ -1,8 +1,8 @@
 import { EventEmitter } from 'node:events';
-import { backoffMs, Changes, pause, type Runtime } from '@quorate/client-core';
+import { Changes } from '@quorate/client-core';
 import type { KeyValue } from '@quorate/protocol';
 import { unlessAborted } from '../connection/time-limit.ts';
-import { isOutage } from '../connection/until-answered.ts';
+import { backOff, type ClientRuntime, isOutage } from '../connection/until-answered.ts';
 import { isEtcdError } from '../errors/etcd-error.ts';
 import { abortedError, closedError } from '../errors/local-errors.ts';
 import { type BytesLike, toBytes } from '../kv/bytes.ts';
@@ -21,7 +21,7 @@ const progressPauseMs = 20;
 /** A cache that reads its range once and then follows it with a watch. */
 export class WatchedCache extends EventEmitter<CacheEvents> implements Cache {
   readonly #store: Store;
-  readonly #runtime: Runtime;
+  readonly #runtime: ClientRuntime;
   readonly #selector: KeyRange;
   readonly #filter: (kv: KeyValue) => boolean;
   readonly #keys = new SortedKeys();
@@ -47,8 +47,11 @@ export class WatchedCache extends EventEmitter<CacheEvents> implements Cache {
     this.#moves = new Changes(this.#runtime.clock);
     this.#selector = toKeyRange(selector);
     this.#filter = options.filter ?? (() => true);
-    this.#signal =
-      options.signal === undefined ? this.#ending.signal : AbortSignal.any([this.#ending.signal, options.signal]);
+    this.#signal = AbortSignal.any([
+      this.#ending.signal,
+      this.#runtime.closed,
+      ...(options.signal ? [options.signal] : []),
+    ]);
     this.#ready.promise.catch(() => undefined);
     void this.#run();
   }
@@ -109,10 +112,6 @@ export class WatchedCache extends EventEmitter<CacheEvents> implements Cache {
     this.#isAskingProgress = false;
   }
 
-  #backOff(failures: number, signal: AbortSignal): Promise<void> {
-    return pause(backoffMs(failures, this.#runtime.random), signal, this.#runtime.clock);
-  }
-
   async #run(): Promise<void> {
     let failures = 0;
     while (!this.#signal.aborted) {
@@ -129,7 +128,7 @@ export class WatchedCache extends EventEmitter<CacheEvents> implements Cache {
         }
         failures++;
         this.#becomeStale(error);
-        await this.#backOff(failures, this.#signal);
+        await backOff(this.#runtime, failures, this.#signal);
       }
     }
     this.#ready.reject(closedError('the cache', false));
@@ -196,7 +195,7 @@ export class WatchedCache extends EventEmitter<CacheEvents> implements Cache {
         await this.waitFor((await this.#store.kv.range(this.#selector, options)).revision, { signal });
         break;
       } catch {
-        await this.#backOff(attempts, signal);
+        await backOff(this.#runtime, attempts, signal);
       }
     }
     const isSame = onDiffering === undefined || (await this.#equalsStore(signal).catch(() => false));

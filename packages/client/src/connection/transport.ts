@@ -1,4 +1,3 @@
-import { setMaxListeners } from 'node:events';
 import { Metadata } from '@grpc/grpc-js';
 import {
   backoffMs,
@@ -84,8 +83,6 @@ export class Transport {
     this.endpoints = options.endpoints;
     this.runtime = options.runtime ?? hostRuntime;
     this.#options = options;
-    // Every watch, cache and pause of the client listens to it.
-    setMaxListeners(0, this.#closing.signal);
     this.#tokens = new TokenSource(options.credentials, (name, password) => options.authenticate(this, name, password));
   }
 

@@ -1,10 +1,23 @@
-import { backoffMs, isTransient, type Runtime } from '@quorate/client-core';
+import { backoffMs, isTransient, pause, type Runtime } from '@quorate/client-core';
 import { isEtcdError } from '../errors/etcd-error.ts';
-import { sleep } from './sleep.ts';
+
+/** A client's clock and randomness, and the signal that fires when it is closed. */
+export interface ClientRuntime extends Runtime {
+  readonly closed: AbortSignal;
+}
+
+/** Pauses after so many failures in a row. It ends early with the signal or the client, as the next call will say. */
+export function backOff(
+  { clock, random, closed }: ClientRuntime,
+  failures: number,
+  signal?: AbortSignal,
+): Promise<void> {
+  return pause(backoffMs(failures, random), signal ? AbortSignal.any([signal, closed]) : closed, clock);
+}
 
 /** Repeats a read through an outage of any length, for those who wait without a time limit. */
 export async function untilAnswered<Result>(
-  { clock, random }: Runtime,
+  runtime: ClientRuntime,
   signal: AbortSignal | undefined,
   read: () => Promise<Result>,
 ): Promise<Result> {
@@ -14,7 +27,7 @@ export async function untilAnswered<Result>(
     } catch (error) {
       if (!isOutage(error)) throw error;
     }
-    await sleep(clock, backoffMs(attempts, random), signal);
+    await backOff(runtime, attempts, signal);
   }
 }
 

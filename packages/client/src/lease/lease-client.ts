@@ -1,8 +1,7 @@
-import { backoffMs, isTransient, leaseTimes, type RandomSource, type TimerClock } from '@quorate/client-core';
+import { backoffMs, isTransient, leaseTimes, pause, type RandomSource, type TimerClock } from '@quorate/client-core';
 import { ResponseHeader, services } from '@quorate/protocol';
 import type { CallOptions } from '../connection/call-options.ts';
 import { readMessages } from '../connection/read-messages.ts';
-import { sleep } from '../connection/sleep.ts';
 import { withinTimeLimit } from '../connection/time-limit.ts';
 import type { Transport } from '../connection/transport.ts';
 import { EtcdError, isEtcdError } from '../errors/etcd-error.ts';
@@ -45,6 +44,7 @@ export class LeaseClient implements Leases {
     const idempotent = options.idempotent ?? options.id === undefined;
     const sentMs = this.#clock.monotonicMs();
     const granted = await this.#grant(id, ttlSeconds, { ...options, idempotent });
+    if (granted === undefined) return await this.#obtain(ttlSeconds, options);
     const keepAlive = options.keepAlive ?? true;
     // After a long wait for a connection, only a renewal tells how much time the lease has left.
     const isLate = keepAlive && this.#clock.monotonicMs() >= leaseTimes(sentMs, granted).lostMs;
@@ -68,7 +68,8 @@ export class LeaseClient implements Leases {
       } catch (error) {
         const pauseMs = backoffMs(attempts, this.#transport.runtime.random);
         if (!isEtcdError(error) || !isTransient(error.code) || remainingMs() <= pauseMs) throw error;
-        await sleep(this.#clock, pauseMs, options.signal);
+        const { closed } = this.#transport;
+        await pause(pauseMs, options.signal ? AbortSignal.any([options.signal, closed]) : closed, this.#clock);
       }
     }
   }
@@ -102,13 +103,18 @@ export class LeaseClient implements Leases {
     return leases.map(({ id }) => id);
   }
 
-  async #grant(id: bigint, ttl: number, options: GrantOptions): Promise<number> {
+  /** Resolves with the TTL, or with `undefined` if an earlier attempt got the lease and it has expired since. */
+  async #grant(id: bigint, ttl: number, options: GrantOptions): Promise<number | undefined> {
     try {
       return (await this.#transport.unary(rpcs.LeaseGrant, { id, ttl }, 'write', options)).ttl;
     } catch (error) {
       // An earlier attempt succeeded. A keep-alive returns the TTL it was granted.
-      if (isEtcdError(error) && error.code === 'lease-exists' && error.mayHaveExecuted)
-        return await this.keepAliveOnce(id, options);
+      if (isEtcdError(error) && error.code === 'lease-exists' && error.mayHaveExecuted) {
+        return await this.keepAliveOnce(id, options).catch((reason: unknown) => {
+          if (isEtcdError(reason) && reason.code === 'lease-not-found') return undefined;
+          throw reason;
+        });
+      }
       // Nobody else knows the id, so a lease that was granted after all would be orphaned. Revoke it.
       if (isEtcdError(error) && error.mayHaveExecuted && options.id === undefined && !this.#transport.closed.aborted) {
         void this.revoke(id, { timeoutMs: keepAliveTimeoutMsDefault }).catch(() => undefined);

@@ -29,13 +29,14 @@ export function createLeasing(
 }
 
 async function begin(store: Store, calls: KvCalls, start: BytesLike, options: SessionOptions): Promise<Leasing> {
-  const { clock } = contextOf(store);
+  const { clock, closed } = contextOf(store);
   const owners = keySpace(start);
   const session = await createSession(store.leases, options);
   const giveUp = () => void session.close().catch(() => undefined);
   const leased = new LeasedKeys<CallOptions>({
     owners,
     clock,
+    closed,
     bytesMax: heldBytesMax,
     lease: () => (KeptLease.isAlive(session.lease) ? session.lease.id : undefined),
     range: (request, options) => calls.range(request, options),

@@ -1,9 +1,8 @@
 import { EventEmitter, once } from 'node:events';
-import { backoffMs } from '@quorate/client-core';
 import type { CallOptions } from '../connection/call-options.ts';
 import { releaseAtEndOfScope } from '../connection/end-of-scope.ts';
-import { sleep } from '../connection/sleep.ts';
 import { withinTimeLimit } from '../connection/time-limit.ts';
+import { backOff } from '../connection/until-answered.ts';
 import { isEtcdError } from '../errors/etcd-error.ts';
 import { type BytesLike, text, toBytes } from '../kv/bytes.ts';
 import type { Lease } from '../lease/lease.ts';
@@ -157,10 +156,9 @@ class KeptRegistration extends EventEmitter<RegistrationEvents> implements Regis
   /** Retries every error, because a full database or a missing permission can be fixed too. */
   async #restore(): Promise<Written | undefined> {
     const { signal } = this.#closing;
-    const { clock, random } = contextOf(this.#store);
     for (let attempts = 1; ; attempts++) {
       try {
-        await sleep(clock, backoffMs(attempts, random), signal);
+        await backOff(contextOf(this.#store), attempts, signal);
         return await this.#write({ signal });
       } catch (error) {
         if (this.#isEndedBy(error)) return undefined;

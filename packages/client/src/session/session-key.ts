@@ -1,6 +1,6 @@
-import { backoffMs, pause, type Timer } from '@quorate/client-core';
+import type { Timer } from '@quorate/client-core';
 import type { CallOptions } from '../connection/call-options.ts';
-import { isOutage, untilAnswered } from '../connection/until-answered.ts';
+import { backOff, isOutage, untilAnswered } from '../connection/until-answered.ts';
 import { isEtcdError, LeaseLostError } from '../errors/etcd-error.ts';
 import { type BytesLike, keyId, text } from '../kv/bytes.ts';
 import { compare } from '../kv/compare.ts';
@@ -62,7 +62,7 @@ export class SessionKey {
     this.#onUnused = onUnused;
   }
 
-  /** Creates the key, or finds that it exists. The caller has the turn, and may see the key through another namespace. */
+  /** Creates or finds the key. The caller has the turn, and may see the key through another namespace. */
   async take(store: Store, name: Uint8Array, value: BytesLike, options: CallOptions): Promise<QueuePosition> {
     const { lease } = this.#session;
     const key = keyInQueue(name, this.#session);
@@ -105,14 +105,13 @@ export class SessionKey {
    * place. Never rejects.
    */
   async endTurn(): Promise<void> {
-    const { clock, random } = contextOf(this.#store);
     const { signal } = this.#session;
     for (let failures = 0; this.#removedRevision < this.#createdRevision && !signal.aborted; ) {
       try {
         await this.remove(this.#createdRevision, { signal });
       } catch (error) {
         if (isEtcdError(error) && error.code === 'closed') break;
-        await pause(backoffMs(++failures, random), signal, clock);
+        await backOff(contextOf(this.#store), ++failures, signal);
       }
     }
     // A restored cluster uses revisions again.

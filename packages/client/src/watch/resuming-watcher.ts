@@ -30,7 +30,7 @@ const refusedTokensMax = 2;
 
 const skipFilters = { puts: FilterType.Noput, deletes: FilterType.Nodelete } as const;
 
-/** A progress request is repeated like a call that has failed this many times: after 100 ms, then less and less often. */
+/** A progress request is repeated like a call that has failed this often: after 100 ms, then more slowly. */
 const progressFailuresMin = 3;
 
 /** The read that explains a dropped progress request must not hold up the next one for longer, in milliseconds. */

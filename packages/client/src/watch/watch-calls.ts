@@ -14,7 +14,7 @@ export interface WatchListener {
   canceled(error: EtcdError): void;
   /** The stream broke. */
   interrupted(error: EtcdError): void;
-  /** The watch has not reached its start yet, and was ended to make way for others. It is to be opened again at once. */
+  /** The watch starts in the future, and was ended to make way for others. It is to be opened again at once. */
   displaced(): void;
 }
 
