@@ -967,6 +967,9 @@ importers:
       '@quorate/bbolt':
         specifier: workspace:*
         version: link:../../packages/bbolt
+      '@quorate/client':
+        specifier: workspace:*
+        version: link:../../packages/client
       '@quorate/client-core':
         specifier: workspace:*
         version: link:../../packages/client-core

@@ -36,6 +36,7 @@ export const parts: readonly Part[] = [
   { name: 'http2-fuzzer', command: 'scripts/run packages/http2/src/fuzz/main.ts --budget 60s' },
   { name: 'fixed-seeds', command: 'npm run simulate -- --seed 700000 --seeds 50 --jobs 2' },
   { name: 'new-seeds', command: 'npm run simulate -- --budget 30m --jobs 2 --marks' },
+  { name: 'sdk-seeds', command: 'npm run simulate -- --workload sdk --budget 15m --jobs 2' },
   { name: 'proxy-seeds', command: 'npm run simulate -- --workload proxy --budget 15m --jobs 2' },
   { name: 'power-cuts', command: 'npm run torture -- --power-cuts 600' },
   { name: 'histories', command: 'npm run histories -- --seed "$QUORATE_SEED" --seeds 50', needs: ['go'] },

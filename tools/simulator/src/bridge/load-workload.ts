@@ -6,6 +6,7 @@ import type { Workload, WorkloadKind } from './workload.ts';
 /** Each is loaded only by the runs that use it. */
 const workloads: Partial<Record<Settings['workload'], () => Promise<{ readonly workload: WorkloadKind }>>> = {
   proxy: () => import('../proxy/proxy-workload.ts'),
+  sdk: () => import('../applications/applications.ts'),
 };
 
 /** What all workloads leave out: users, the loss of a cluster, and checks that cost time and concern members only. */

@@ -1,4 +1,5 @@
 import { backupMutants } from './backup-mutants.ts';
+import { clientMutants } from './client-mutants.ts';
 import { durabilityMutants } from './durability-mutants.ts';
 import { etcdMutants } from './etcd-mutants.ts';
 import { failoverMutants } from './failover-mutants.ts';
@@ -21,5 +22,6 @@ export const mutants: readonly Mutant[] = [
   ...backupMutants,
   ...repairMutants,
   ...replacementMutants,
+  ...clientMutants,
   ...proxyMutants,
 ];

@@ -1,0 +1,140 @@
+import { repeat } from '@quorate/client-core';
+import { pause } from '@quorate/ports';
+import type { SeededRandom } from '@quorate/simulated-ports';
+import type { Workload, WorkloadKind, WorkloadParts } from '../bridge/workload.ts';
+import { type Activity, Application } from './application.ts';
+import { keepLease, keepRegistered, shortJob } from './lease-activities.ts';
+import { LeaseSignals } from './lease-signals.ts';
+import { leaseKeys } from './leasing-activity.ts';
+import { LockActivities } from './lock-activities.ts';
+import { transfer } from './stm-activity.ts';
+import { askProgress, followMirror, keepCache, writeItems } from './view-activities.ts';
+
+/** Time for connections, pauses and slow disks to recover after the faults, in milliseconds. */
+const settleMs = 7_000;
+
+/** How long the applications run after that, in milliseconds. */
+const calmMs = 4_000;
+
+/** The activities whose rounds are short enough to make an application busy. */
+const quickActivities = ['writer', 'job', 'transfer', 'lock'];
+
+/** Programs that use `@quorate/client`. Each seed draws some kinds of activities, which all its applications run. */
+class Applications implements Workload {
+  readonly #parts: WorkloadParts;
+  readonly #random: SeededRandom;
+  readonly #signals = new LeaseSignals();
+  readonly #locks = new LockActivities(this.#signals);
+  readonly #activities: (readonly [string, Activity])[];
+  readonly #live = new Set<Application>();
+  readonly #troubles: Promise<void>[] = [];
+  #started = 0;
+
+  constructor(parts: WorkloadParts) {
+    this.#parts = parts;
+    const random = parts.cluster.random.fork('applications');
+    this.#random = random;
+    const { hold, observe } = this.#locks;
+    const kinds: (readonly [string, Activity])[][] = [
+      [
+        ['lock', hold],
+        ['lock', hold],
+        ['lock', hold],
+        ['observer', observe],
+      ],
+      [
+        ['lease', keepLease(this.#signals)],
+        ['job', shortJob],
+        ['registration', keepRegistered],
+      ],
+      [
+        ['transfer', transfer],
+        ['transfer', transfer],
+      ],
+      [
+        ['cache', keepCache],
+        ['mirror', followMirror],
+        ['progress', askProgress],
+      ],
+      [['leasing', leaseKeys]],
+    ];
+    const certain = random.below(kinds.length);
+    this.#activities = [
+      ['writer', writeItems],
+      ...kinds.filter((_, index) => index === certain || random.oneIn(3)).flat(),
+    ];
+  }
+
+  start(): void {
+    for (let count = 2 + this.#random.below(2); count > 0; count--) this.#troubles.push(this.#runAndTrouble());
+    repeat(100, () => this.#signals.check(), this.#parts.cluster.clock);
+  }
+
+  async finish(): Promise<void> {
+    const { clock } = this.#parts.cluster;
+    await Promise.all([...this.#troubles, pause(clock, settleMs)]);
+    const applications = [...this.#live];
+    for (const application of applications) application.isCalm = true;
+    await pause(clock, calmMs);
+    for (const application of applications) application.stop();
+    for (const application of applications) {
+      await application.until('everybody gets a turn', () => application.running.length === 0, 60_000);
+    }
+    for (const application of applications) await this.#locks.checkEmpty(application);
+    await Promise.all(applications.map((application) => application.close()));
+    this.#signals.check();
+  }
+
+  /** Keeps one application running. Until the faults end, it is made busy, blocked, killed and closed. */
+  async #runAndTrouble(): Promise<void> {
+    const { cluster, network } = this.#parts;
+    const random = this.#random;
+    let application = this.#launch();
+    for (;;) {
+      await pause(cluster.clock, 1 + random.below(6_000));
+      if (network.isHealed) return;
+      const trouble = random.below(8);
+      if (trouble < 2) application.beBusy(this.#busyName(), random.below(6_000));
+      else if (trouble < 6) await application.block(1 + random.below(trouble < 4 ? 1_000 : 7_000));
+      else {
+        if (trouble === 6) application.kill();
+        else await application.close();
+        this.#live.delete(application);
+        application = this.#launch();
+      }
+    }
+  }
+
+  #busyName(): string {
+    const names = this.#activities.map(([name]) => name).filter((name) => quickActivities.includes(name));
+    return names[this.#random.below(names.length)] ?? '';
+  }
+
+  #launch(): Application {
+    const application = new Application(this.#parts, `app${++this.#started}`);
+    this.#live.add(application);
+    for (const [name, activity] of this.#activities) void application.repeat(name, activity);
+    return application;
+  }
+}
+
+export const workload: WorkloadKind = {
+  settings: (random) => ({
+    // The client reports a loss after nine tenths of the time to live, which allows for no more.
+    driftMax: random.oneIn(2) ? 0 : 0.02,
+    members: random.oneIn(5) ? 1 : 3,
+    // Commits and snapshots after every few entries cost most of a run's time, and clients cannot tell.
+    batchOperationsMax: 10_000,
+    batchIntervalMs: 500,
+    databaseCacheBytes: 4096 * 1024,
+    snapshotEntries: random.oneIn(2) ? 300 : 10_000,
+    walSegmentBytes: 64 * 1024,
+    corruptCheckMs: 0,
+    // One of the knobs lets only a few leases expire each second, and applications leave hundreds behind.
+    knobPercent: 0,
+    faultsMs: 8_000 + random.below(10_000),
+    leaseTtlSecondsMax: 10,
+    thinkMsMax: 500,
+  }),
+  create: (parts) => new Applications(parts),
+};
