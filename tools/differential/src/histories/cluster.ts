@@ -101,7 +101,8 @@ export class Cluster {
       isValid = true;
       return await action(text);
     } catch (error) {
-      const isRefused = /auth token|revision of auth store|user name is empty/.test((error as Error).message);
+      // etcd does not respond to a token from before a restore: it waits for the entry that the token names.
+      const isRefused = /auth token|auth store|name is empty|DEADLINE|CANCELLED/.test((error as Error).message);
       if (this.#token === token && (isRefused || !isValid)) this.#token = undefined;
       throw error;
     }

@@ -75,9 +75,14 @@ export class History {
     if (!holdsVersion && releaseBack === '3.6') {
       cluster.tell('enable the downgrade to 3.6');
       const request = { action: DowngradeAction.Enable, version: '3.6' };
-      const { Downgrade } = services['etcdserverpb.Maintenance'];
+      const { Downgrade, Status } = services['etcdserverpb.Maintenance'];
       await cluster.ensure(server(cluster, this.#choose), Downgrade, request, /downgrade job in progress/);
-      await cluster.hasVersion('3.6');
+      for (const machine of cluster.machines) {
+        await cluster.until(`${machine} has the storage version 3.6`, async () => {
+          const { storageVersion } = await cluster.call(machine, Status, {});
+          if (storageVersion !== '3.6.0') throw new Error(`it has ${storageVersion}`);
+        });
+      }
     }
     await this.#switchTo(program, wayBack);
     await this.#checkQuorums();

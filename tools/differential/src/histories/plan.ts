@@ -60,7 +60,9 @@ export function planOf(seed: number): Plan {
   const holdsVersion = choose.percent(60);
   const releaseBack = holdsVersion ? last : choose.oneOf(['3.5', '3.6', '3.7', '3.7'] as const);
   const way = choose.weighted(ways);
-  const wayBack = holdsVersion || releaseBack !== '3.5' ? choose.weighted(ways) : 'snapshot';
+  const wanted = holdsVersion || releaseBack !== '3.5' ? choose.weighted(ways) : 'snapshot';
+  // etcd does not join a cluster during a downgrade.
+  const wayBack = !holdsVersion && releaseBack === '3.6' && wanted === 'joining' ? 'directories' : wanted;
   const settings = {
     ...commonSettings,
     ETCD_HOLD_CLUSTER_VERSION: String(holdsVersion),
