@@ -74,10 +74,10 @@ export class Cluster {
     for (let attempts = 1; ; await sleep(pollStepMs * attempts++)) {
       const ended = this.machines.find(({ isUp, process }) => isUp && !process.isRunning);
       if (ended !== undefined) {
-        await ended.process.ended();
+        const { code, signal } = await ended.process.ended();
         const lines = ended.process.log.raw.slice(-60);
         const reason = lines.findLast((line) => /"level":"(fatal|panic)"|^panic: | C \| /.test(line)) ?? lines.at(-1);
-        throw new Fault(`${ended} has exited: ${reason?.slice(0, 700)}`);
+        throw new Fault(`${ended} has exited (${signal ?? code}): ${reason?.slice(0, 700)}`);
       }
       try {
         return await attempt();
