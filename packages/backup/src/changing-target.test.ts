@@ -1,6 +1,11 @@
-import { describe, expect, it } from 'vitest';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { NodeDisk } from '@quorate/node-ports';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { readHead } from './piece/head.ts';
 import { findMoment } from './restore/moment.ts';
+import { FolderTarget } from './target/folder-target.ts';
 import { LoggedCluster } from './testdata/logged-cluster.ts';
 import { compressionNow, SmallCluster } from './testdata/small-cluster.ts';
 
@@ -76,6 +81,16 @@ it('a folder is read again if a file vanishes before its size is known', async (
     return kind(path);
   };
   expect((await target.list('')).map(({ name }) => name)).toEqual(['a/1', 'a/2']);
+});
+
+it('a folder that only looked empty keeps what another member has stored in it', async () => {
+  const [disk, folder] = [new NodeDisk(), await mkdtemp(join(tmpdir(), 'quorate-backup-'))];
+  onTestFinished(() => rm(folder, { recursive: true }));
+  const target = new FolderTarget(disk, folder);
+  for (const name of ['a/own', 'a/other', 'b/own']) await target.put(name, Uint8Array.of(0));
+  disk.listInPages = async function* () {};
+  await target.remove(['a/own', 'b/own']);
+  expect([await target.has('a/other'), await disk.kind(join(folder, 'b'))]).toEqual([true, undefined]);
 });
 
 it.each([

@@ -81,6 +81,12 @@ export class NodeDisk implements Disk {
     await attempt('remove', path, fs.promises.rm(path, { recursive: true, force: true }));
   }
 
+  async removeIfEmpty(path: string): Promise<void> {
+    await attempt('remove', path, fs.promises.rmdir(path)).catch((error) => {
+      if (error.code !== 'exists' && error.code !== 'not-found') throw error;
+    });
+  }
+
   async syncDirectory(path: string): Promise<void> {
     const handle = await attempt('open', path, fs.promises.open(path, O_RDONLY));
     try {

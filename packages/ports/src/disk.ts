@@ -94,6 +94,8 @@ export interface Disk {
   remove(path: string): Promise<void>;
   /** Removes a directory with everything in it. Does nothing if it does not exist. */
   removeTree(path: string): Promise<void>;
+  /** Removes a directory if it is empty, and otherwise does nothing. Others may add to it at any time. */
+  removeIfEmpty?(path: string): Promise<void>;
   syncDirectory(path: string): Promise<void>;
 }
 

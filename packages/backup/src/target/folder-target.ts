@@ -65,7 +65,7 @@ export class FolderTarget implements BackupTarget {
     for (const folder of new Set(paths.map(parentOf))) {
       await this.#gate.run(async () => {
         for await (const names of this.#namesIn(folder)) if (names.length > 0) return;
-        if (folder !== this.#folder) await this.#disk.removeTree(folder);
+        if (folder !== this.#folder) await (this.#disk.removeIfEmpty?.(folder) ?? this.#disk.removeTree(folder));
       });
     }
   }

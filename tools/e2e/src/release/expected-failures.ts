@@ -5,6 +5,10 @@
 export const expectedFailures: readonly { readonly names: RegExp; readonly reason: string }[] = [
   // Wrong results that were corrected.
   {
+    names: /retired-files\.test\.ts: (a replaced file is freed in steps|a tool can wait for the last step)/,
+    reason: 'truncating a replaced file cut off copies of it that were in progress',
+  },
+  {
     names: /: as etcdctl, with wrong arguments and with no server |\/compare-.* --prefix get from$/,
     reason: 'the usage has the format of etcd 3.7',
   },
