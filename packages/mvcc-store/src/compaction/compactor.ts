@@ -1,4 +1,4 @@
-import { type Clock, type Failpoints, type Logger, pause } from '@quorate/ports';
+import { type Clock, type Failpoints, type Logger, mark, pause } from '@quorate/ports';
 import { readCompactMarks } from '@quorate/protocol/internal';
 import { Gate, type Pace, type Slices, type Turns } from '@quorate/sharing';
 import type { StoreState } from '../state/store-state.ts';
@@ -63,6 +63,7 @@ export class Compactor {
     state.compactRevision = revision;
     state.recordCounts.forgetBefore(revision);
     markScheduled(state.backend, revision);
+    mark('a compaction begins');
     // Readers learn of it at once, so that the waits of queued compactions do not add up.
     void state.pins.noneBelow(revision);
     const done = this.#gate.run(() => this.#run(revision, before, scheduled === finished));

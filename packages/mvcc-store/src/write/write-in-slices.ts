@@ -1,3 +1,4 @@
+import { mark } from '@quorate/ports';
 import type { Backend } from '../backend/backend.ts';
 import type { Writing } from './writing.ts';
 
@@ -15,6 +16,7 @@ export function* writeInSlices<Result>(
     let slice = slices.next();
     for (; !slice.done; slice = slices.next()) {
       complete ??= backend.beginChange();
+      mark('a write takes another turn');
       yield;
     }
     result = slice.value;

@@ -5,7 +5,7 @@ import { show } from '../model/compare-response.ts';
 import { codeOf } from '../model/refusal.ts';
 import type { ModelStep, StateModel } from '../model/state-model.ts';
 import type { AgreedHistory } from './agreed-history.ts';
-import { checkChanges, checkState } from './state-check.ts';
+import { checkChanges, checkLeaseRights, checkState } from './state-check.ts';
 import { Violation } from './violation.ts';
 
 /** A member's whole state is compared after one in so many requests on keys, and in so many others. */
@@ -42,7 +42,13 @@ export class ApplyCheck {
     }
     if (isNew) checkChanges(this.#model, this.#history);
     const isDue = this.#restored.delete(member) || member.state.store.revision !== step.revision;
-    if (isDue || this.#random.oneIn(step.outcome ? keyOdds : otherOdds)) this.compare(who, member.state, entry.index);
+    // One member, so that what it has cached before a change is looked at after it.
+    const isAuthChange =
+      member.leadership.isLeader && step.auth.revision !== this.#model.at(entry.index - 1).auth.revision;
+    if (isDue || isAuthChange || this.#random.oneIn(step.outcome ? keyOdds : otherOdds)) {
+      this.compare(who, member.state, entry.index);
+      checkLeaseRights(who, member, this.#model, step);
+    }
     return step;
   }
 

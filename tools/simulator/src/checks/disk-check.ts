@@ -82,7 +82,7 @@ export class DiskCheck {
     const { earlier = '', mark: last = '', tornStepsLeft = 0 } = this.#recent.get(machine) ?? {};
     const isRare =
       !triggers.some((common) => common === mark) &&
-      this.#isDrawn(mark, Math.ceil(this.#cluster.settings.recoveryOdds / 8));
+      this.#isDrawn(mark, Math.ceil(this.#cluster.settings.recoveryOdds / 20));
     const recent = { earlier: last === mark ? earlier : last, mark, steps: 0 };
     this.#recent.set(machine, { ...recent, tornStepsLeft: isRare ? tornStepsMax : tornStepsLeft });
   }

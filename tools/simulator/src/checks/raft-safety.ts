@@ -99,6 +99,14 @@ export class RaftSafety {
     return RaftMessage.create({ type: MessageType.MsgApp, from, to, term, index, logTerm, entries, commit });
   }
 
+  /** An empty append of the same leader at a committed entry, as if it looked for where the logs agree. */
+  appendBefore({ from, to, term, commit }: RaftMessage, distance: number): RaftMessage | undefined {
+    const index = commit - distance;
+    const logTerm = this.#committedTerms.get(index);
+    if (logTerm === undefined) return undefined;
+    return RaftMessage.create({ type: MessageType.MsgApp, from, to, term, index, logTerm, commit });
+  }
+
   #logOf(term: number): Map<number, number> {
     const log = this.#logs.get(term) ?? new Map<number, number>();
     this.#logs.set(term, log);

@@ -22,7 +22,8 @@ export const habits = {
   reader: { ...reading, txn: 2 },
   user: { ...writing, ...reading },
   /** It never waits for a write, so it keeps reading from a leader that is cut off. */
-  linearizable: { linearizable: 1 },
+  linearizable: { linearizable: 20, renew: 3, timeToLive: 3 },
+  stalker: { linearizable: 20, renew: 20, timeToLive: 20 },
 } satisfies Record<string, Partial<Record<Action, number>>>;
 
 /** Makes any call that programs make, with any options. The checks of each call are all that it needs. */
@@ -37,14 +38,12 @@ export class ApiClient extends Client {
     // As with faults, each client leaves out some actions and favours others, so that they do not undo each other.
     const factors = [0, 1, 1, 1, 1, 3];
     this.#actions = Object.entries(habits[habit]).flatMap(([action, weight]) =>
-      Array<Action>(
-        weight * Math.max(Number(weight >= 20 || habit === 'linearizable'), this.requests.pick(factors)),
-      ).fill(action as Action),
+      Array<Action>(weight * Math.max(Number(weight >= 20), this.requests.pick(factors))).fill(action as Action),
     );
   }
 
   protected async work(): Promise<void> {
-    const { settings, violations } = this.cluster;
+    const { settings } = this.cluster;
     while (!this.isStopping || this.#calls > 0) {
       const isRush = this.observed.isRush;
       const count = isRush ? 1 + this.random.below(this.random.oneIn(3) ? 2 : togetherMax) : 1;
@@ -52,13 +51,16 @@ export class ApiClient extends Client {
         1 + this.random.below(isRush ? Math.ceil((2_000 * count) / settings.callsPerSecond) : 2 * calmMs),
       );
       if (this.random.oneIn(10)) this.changeEndpoint();
-      for (let left = count; left > 0 && this.#calls < callsMax && !this.isStopping; left--) {
-        this.#calls++;
-        this.act(this.requests.pick(this.#actions))
-          .catch((error) => error instanceof TypeError && violations.addError('a client works', error))
-          .finally(() => this.#calls--);
-      }
+      for (let left = count; left > 0 && this.#calls < callsMax && !this.isStopping; left--) this.actAtRandom();
     }
+  }
+
+  /** Begins a call. Whatever is wrong with its outcome has been reported by the time it fails. */
+  protected actAtRandom(): void {
+    this.#calls++;
+    this.act(this.requests.pick(this.#actions))
+      .catch((error) => error instanceof TypeError && this.cluster.violations.addError('a client works', error))
+      .finally(() => this.#calls--);
   }
 
   protected async act(action: Action): Promise<unknown> {
@@ -102,7 +104,7 @@ export class ApiClient extends Client {
       case 'renew':
         return this.call('LeaseKeepAlive', { id: requests.lease() });
       case 'timeToLive':
-        return this.call('LeaseTimeToLive', { id: requests.lease(), keys: !random.oneIn(4) });
+        return this.call('LeaseTimeToLive', { id: requests.anyLease(), keys: !random.oneIn(4) });
       case 'leases':
         return this.call('LeaseLeases', {});
       case 'maintain':

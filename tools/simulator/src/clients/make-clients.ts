@@ -8,6 +8,7 @@ import { KeyClient } from './key-client.ts';
 import { LeaseClient } from './lease-client.ts';
 import { LockClient } from './lock-client.ts';
 import type { Observed } from './observed.ts';
+import { Stalker } from './stalker.ts';
 import { UserClient } from './user-client.ts';
 import { WatchClient } from './watch-client.ts';
 
@@ -30,6 +31,7 @@ export function makeClients(cluster: SimulatedCluster, observed: Observed, setti
   const txns = make(settings.txnClients, 'txn', (name) => new ApiClient(cluster, observed, name, 'writer'));
   const readers = make(settings.readers, 'reader', (name) => new ApiClient(cluster, observed, name, 'linearizable'));
   const bursts = make(settings.burstClients, 'burst', (name) => new BurstClient(cluster, observed, name));
+  const stalkers = make(settings.stalkers, 'stalker', (name) => new Stalker(cluster, observed, name));
   const users = make(settings.users, 'user', (name) => new UserClient(cluster, observed, name));
   const names = users.map(({ name }) => name);
   const administrators = make(
@@ -49,6 +51,7 @@ export function makeClients(cluster: SimulatedCluster, observed: Observed, setti
       ...txns,
       ...readers,
       ...bursts,
+      ...stalkers,
     ],
     watchers,
     lockers,

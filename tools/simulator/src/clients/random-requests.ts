@@ -88,6 +88,17 @@ export class RandomRequests {
     return this.pick(existing.length === 0 || this.#random.oneIn(6) ? leaseIds : existing);
   }
 
+  /** Often the one that has changed last, whoever holds it. */
+  anyLease(): bigint {
+    const { latest } = this.#model;
+    const recent = this.#model
+      .between(latest.index - 20, latest.index)
+      .findLast(({ asked }) => asked && 'id' in asked.request);
+    return recent?.asked && 'id' in recent.asked.request && this.#random.oneIn(2)
+      ? recent.asked.request.id
+      : this.lease();
+  }
+
   unusedLease(): bigint {
     return leaseIds.find((id) => !this.#model.latest.leases.has(id) && !this.#random.oneIn(3)) ?? this.lease();
   }

@@ -22,7 +22,7 @@ export class UserClient extends ApiClient {
   protected override async act(action: Parameters<ApiClient['act']>[0]): Promise<unknown> {
     const { random, requests, name } = this;
     const { isEnabled, users } = this.cluster.model.latest.auth;
-    if (random.oneIn(40) || (this.#needsLogin && isEnabled && users.has(name) && random.oneIn(2))) {
+    if (random.oneIn(30) || (this.#needsLogin && isEnabled && users.has(name) && random.oneIn(2))) {
       this.#needsLogin = false;
       const right = users.get(name)?.passwordHash?.replace('hash of ', '');
       const password = (!random.oneIn(8) && right) || requests.pick(passwords);

@@ -87,7 +87,7 @@ export class WatchClient extends Client {
     const without = requests.pick(['nothing', 'nothing', 'nothing', 'puts', 'deletes'] as const);
     const range = { start: textOf(key), end: textOf(rangeEnd), withPrevious: random.oneIn(2), without };
     const check = new WatchCheck(this.cluster.history, this.name, range);
-    check.startsAnew(requests.revision() + (random.oneIn(6) ? random.below(20) : -1));
+    check.startsAnew(random.oneIn(3) ? this.cluster.model.latest.revision + random.below(12) : requests.revision() - 1);
     return { check, fragment: random.oneIn(3), fragments: [] };
   }
 
@@ -116,7 +116,7 @@ export class WatchClient extends Client {
     const options = {
       credentials: this.credentials,
       random: this.random,
-      pauseOdds: this.#requests.pick([0, 0, 3, 20]),
+      pauseOdds: this.#requests.pick([0, 2, 4, 20]),
     };
     const call = new SimulatedCall(life, api.Watch, options, {
       message: (bytes) =>
@@ -136,7 +136,7 @@ export class WatchClient extends Client {
       stream.call.send(WatchRequest.encode({ requestUnion }));
     const at = random.below(this.#watches.length);
     const old = this.#watches[at];
-    if (old?.id !== undefined && this.observed.isRush && random.oneIn(4)) {
+    if (old?.id !== undefined && this.observed.isRush && random.oneIn(2)) {
       stream.cancelling.add(old.id);
       send({ case: 'cancelRequest', value: { watchId: old.id } });
       this.#watches[at] = this.#draw();
@@ -157,7 +157,21 @@ export class WatchClient extends Client {
       });
       send({ case: 'createRequest', value });
     }
+    if (
+      stream.life.member?.state.watchHub.counts.slowWatchers &&
+      random.oneIn(3 * this.cluster.settings.compactionOdds)
+    )
+      this.#compact();
     if (random.oneIn(2)) send({ case: 'progressRequest', value: {} });
+  }
+
+  /** Takes away the history that watchers are being caught up from. */
+  #compact(): void {
+    const { history, model } = this.cluster;
+    if (!this.observed.isRush || this.cluster.settings.txnClients === 0) return;
+    const { revision } = model.latest;
+    history.compactRevision = Math.max(history.compactRevision, revision);
+    this.call('Compact', { revision }).catch(() => {});
   }
 
   /** A watcher that is stuck would get its events after all on the next stream, so this cannot wait until the end. */

@@ -1,4 +1,5 @@
 import type { InitialCluster, MemberSettings } from '@quorate/member/internal';
+import { SeededRandom } from '@quorate/simulated-ports';
 import type { Settings } from '../run/settings.ts';
 import type { SimulatedMember } from './simulated-member.ts';
 import { simulatedPasswords, simulatedSignedTokens } from './simulated-passwords.ts';
@@ -20,7 +21,7 @@ export function memberSettings(
     initialCluster,
     auth: {
       tokens: settings.signedTokens > 0 ? simulatedSignedTokens : { simpleTtlMs: settings.tokenTtlMs },
-      passwords: simulatedPasswords,
+      passwords: simulatedPasswords(() => machine.life?.clock, new SeededRandom(Number(machine.id & 0xffffn))),
       passwordChecksMax: 1,
     },
     dataDirectory: '/data',

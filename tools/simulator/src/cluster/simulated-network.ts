@@ -59,6 +59,7 @@ export class SimulatedNetwork {
   readonly #brokenMs = new Map<string, number>();
   /** When the last message to each member arrives that keeps its order, in true milliseconds. */
   readonly #lastArrivalsMs = new WeakMap<NetworkProcess, Map<bigint, number>>();
+  readonly #stalledUntilMs = new Map<string, number>();
   #delivered = 0;
 
   constructor(clock: VirtualClock, random: SeededRandom, wiretap: Wiretap) {
@@ -99,6 +100,11 @@ export class SimulatedNetwork {
     };
   }
 
+  /** Holds back the messages in one direction for a while, as a connection does after it has lost a packet. */
+  stall(from: bigint, to: bigint, ms: number): void {
+    this.#stalledUntilMs.set(`${from}>${to}`, this.#clock.monotonicMs() + ms);
+  }
+
   isBlocked(from: bigint, to: bigint): boolean {
     return Boolean(this.#blocks.get(`${from}>${to}`));
   }
@@ -134,7 +140,8 @@ export class SimulatedNetwork {
     this.#wiretap(message, times.length > 0 ? 'sent' : 'lost');
     if (times.length === 0) return;
     const bytes = RaftMessage.encode(message);
-    const leastMs = this.distanceMs + (streamMs ?? 0);
+    const stalledMs = Math.max(0, (this.#stalledUntilMs.get(`${from.id}>${to}`) ?? 0) - this.#clock.monotonicMs());
+    const leastMs = this.distanceMs + (streamMs ?? 0) + stalledMs;
     const echoMs = isProposal ? undefined : this.echoMs?.(message);
     const isOrdered = this.isOrdered && weather === fairWeather && streamMs === 0;
     const delays = times.map((ms) => (isOrdered ? this.#inOrder(from, to, leastMs + ms) : leastMs + ms));

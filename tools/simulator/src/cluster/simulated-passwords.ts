@@ -1,11 +1,21 @@
 import type { Caller, Passwords, SignedTokens } from '@quorate/auth';
+import { type Clock, pause, type Random } from '@quorate/ports';
 
-/** Password hashes that cost nothing and protect nothing. */
-export const simulatedPasswords: Passwords = {
-  hash: async (password) => `hash of ${password}`,
-  matches: async (password, hash) => hash === `hash of ${password}`,
-  hashNow: (password) => `hash of ${password}`,
-};
+/** bcrypt takes about 50 ms, and longer if its threads are busy. */
+const checkMsMax = 400;
+
+/** Password hashes that protect nothing, but take time to check. */
+export function simulatedPasswords(clockOf: () => Clock | undefined, random: Random): Passwords {
+  return {
+    hash: async (password) => `hash of ${password}`,
+    async matches(password, hash) {
+      const clock = clockOf();
+      if (clock) await pause(clock, random.below(random.below(2) === 0 ? checkMsMax : 50));
+      return hash === `hash of ${password}`;
+    },
+    hashNow: (password) => `hash of ${password}`,
+  };
+}
 
 /** Tokens that say who has logged in, and at which revision of users and roles, as JWTs do. */
 export const simulatedSignedTokens: SignedTokens = {

@@ -29,9 +29,12 @@ export function spoilStreams(cluster: SimulatedCluster, random: SeededRandom): (
   };
 }
 
-/** Lets further entries arrive right behind an append or a snapshot. Returns a function that ends this. */
+/** Lets further entries, or a probe of earlier ones, arrive right behind an append or a snapshot. Returns a function that ends this. */
 export function pipelineAppends({ network, safety }: SimulatedCluster, random: SeededRandom): () => void {
-  network.pipelined = (message) => (random.oneIn(4) ? undefined : safety.appendAfter(message, 1 + random.below(30)));
+  network.pipelined = (message) => {
+    if (random.oneIn(message.logTerm < message.term ? 2 : 20)) return safety.appendBefore(message, random.below(30));
+    return random.oneIn(4) ? undefined : safety.appendAfter(message, 1 + random.below(30));
+  };
   return () => {
     network.pipelined = undefined;
   };
@@ -46,4 +49,18 @@ export function echoMessages({ network, settings }: SimulatedCluster, random: Se
   return () => {
     network.echoMs = undefined;
   };
+}
+
+/** Holds back what one member after another receives or sends, and loses none of it. Returns a function that ends this. */
+export function stallLinks(cluster: SimulatedCluster, random: SeededRandom): () => void {
+  const { clock, network, members, settings } = cluster;
+  const stall = () => {
+    const victim = members[random.below(members.length)] ?? cluster.leader;
+    const [ms, isInward] = [random.below(4 * settings.electionMs), !random.oneIn(3)];
+    for (const { id } of members) if (victim) network.stall(isInward ? id : victim.id, isInward ? victim.id : id, ms);
+    for (const listener of cluster.onEvent) if (victim) listener(victim, 'stalled-links');
+    timer = clock.setTimer(ms + random.below(6 * settings.electionMs), stall);
+  };
+  let timer = clock.setTimer(0, stall);
+  return () => timer.cancel();
 }

@@ -8,7 +8,7 @@ import { between, fairWeather, type Weather } from '../cluster/link-weather.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { SimulatedMember } from '../cluster/simulated-member.ts';
 import { BadDisks } from './bad-disks.ts';
-import { echoMessages, pipelineAppends, spoilStreams } from './bad-streams.ts';
+import { echoMessages, pipelineAppends, spoilStreams, stallLinks } from './bad-streams.ts';
 import { keepBareQuorum } from './bare-quorum.ts';
 import { describeFault, type FaultKind, type PlannedFault } from './fault-plan.ts';
 import { mayLoseData } from './may-lose-data.ts';
@@ -186,6 +186,8 @@ export class FaultInjector {
       }
       case 'cold-caches':
         return coolCaches(this.#cluster.members, random);
+      case 'stalled-links':
+        return stallLinks(this.#cluster, random);
       case 'echoes':
         return echoMessages(this.#cluster, random);
       case 'overlapping-changes':

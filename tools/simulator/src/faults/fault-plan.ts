@@ -25,6 +25,8 @@ export const faultKinds = [
   'eager-leaders',
   /** Nothing is in the system's cache, so members fetch pages before they read them. */
   'cold-caches',
+  /** Messages to or from one member after another are held back, and then arrive all at once. */
+  'stalled-links',
   /** Some messages arrive once more, up to several election timeouts late. */
   'echoes',
   /** Nothing of the process runs for a while, then everything that has become due at once. */
@@ -122,6 +124,7 @@ const lasting: ReadonlySet<FaultKind> = new Set([
   'eager-leaders',
   'echoes',
   'cold-caches',
+  'stalled-links',
   'overlapping-changes',
 ]);
 
@@ -162,6 +165,7 @@ export function planFaults(
   const isDrawn = (kind: FaultKind) => {
     // It leaves no member that could fall behind while it runs.
     if (kind === 'bare-quorum') return random.oneIn(4);
+    if (kind === 'stalled-links' && busy === 0) return random.oneIn(4);
     if (kind === 'overlapping-changes' || kind === 'cold-caches') return random.oneIn(4);
     // It hinders nobody, so it hides nothing.
     if (kind === 'eager-leaders') return !random.oneIn(4);
@@ -169,7 +173,8 @@ export function planFaults(
     // Only a leader that is cut off gets a tail that is replaced.
     if (kind === 'isolate') return !random.oneIn(3);
     // Short runs need their restarts, new leaders and learners.
-    if (busy > 0 && /^(kill|pause|move-leader|add-learner|defragment|busy-process)$/.test(kind)) return random.oneIn(2);
+    if (busy > 0 && /^(kill|pause|move-leader|add-learner|defragment|busy-process|hung-disk|stalled-links)$/.test(kind))
+      return random.oneIn(2);
     // These take long, or leave a cluster that serves few clients.
     if (busy > 0 && /^(backlog|damaged-files|older-log|wrong-record|fill-space)$/.test(kind)) return false;
     if (kind === 'damaged-pages') return repairs > 0;

@@ -44,6 +44,8 @@ export class KeyModel {
   /** Oldest first. A deletion has version 0. */
   readonly #versions = new Map<string, KeyValue[]>();
   readonly #sorted: string[] = [];
+  /** The last result of `attachedAt`. */
+  #attached: { readonly revision: number; readonly keys: Map<bigint, string[]> } | undefined;
 
   /** The last put or deletion of a key up to a revision. */
   changeAt(key: string, revision: number): KeyValue | undefined {
@@ -71,11 +73,14 @@ export class KeyModel {
 
   /** The keys of each lease, in order. */
   attachedAt(revision: number): Map<bigint, string[]> {
+    if (this.#attached?.revision === revision) return this.#attached.keys;
     const leaseOf = (key: string) => this.at(key, revision)?.lease ?? 0n;
-    return Map.groupBy(
+    const keys = Map.groupBy(
       this.#sorted.filter((key) => leaseOf(key) !== 0n),
       leaseOf,
     );
+    this.#attached = { revision, keys };
+    return keys;
   }
 
   /** Runs an operation, and adds what it writes to `changes`. Throws a Refusal before it writes anything. */

@@ -40,6 +40,7 @@ export const fewClients = {
   pastReaders: 0,
   txnClients: 0,
   burstClients: 0,
+  stalkers: 0,
   users: 0,
   knobPercent: 0,
   outage: 0,

@@ -60,6 +60,7 @@ export interface Settings {
   readonly pastReaders: number;
   readonly txnClients: number;
   readonly burstClients: number;
+  readonly stalkers: number;
   /** How fast each of `readers`, `pastReaders`, `txnClients` and `users` makes calls while faults occur. */
   readonly callsPerSecond: number;
   /** How many keys these share. */
@@ -166,6 +167,7 @@ export function settingsOf(random: SeededRandom, busy: number = random.fork('bus
     tokenTtlMs: pick(random, [1_000, 3_000, 300_000]),
     signedTokens: pick(random, [0, 0, 0, 1]),
     outage: random.below(2),
+    stalkers: random.fork('stalkers').below(2),
     burstClients: extremeOr(2, [0, 1, 1]),
     valueBytesMax: extremeOr(1500, [1, 300]),
     recoveryOdds: 8,
@@ -192,9 +194,9 @@ function busyOf(random: SeededRandom): Partial<Settings> {
     members: pick(random, [1, 2, 3, 3, 3, 3, 3, 4]),
     faultsMs: 8_000 + random.below(6_000),
     electionMs: 500,
-    snapshotEntries: pick(random, [30, 100, 300]),
+    snapshotEntries: pick(random, [20, 50, 200]),
     catchUpEntries: pick(random, [0, 5, 20]),
-    walSegmentBytes: pick(random, [16, 64, 512]) * 1024,
+    walSegmentBytes: pick(random, [16, 512, 512]) * 1024,
     batchIntervalMs: pick(random, [100, 500]),
     batchOperationsMax: pick(random, [100, 10_000]),
     compactionBatchMax: pick(random, [5, 5, 50, 1000]),
@@ -206,7 +208,8 @@ function busyOf(random: SeededRandom): Partial<Settings> {
     leaseHolders: pick(random, [1, 2, 4]),
     pastReaders: 1,
     burstClients: random.below(2),
-    users: pick(random, [0, 1, 2, 2]),
+    stalkers: 1,
+    users: pick(random, [0, 1, 2, 2, 2]),
     ...{ diskLosses: 0, drills: 0, recoveryDrill: 0, backups: 0, repairs: 0, wreck: 0, corruptCheckMs: 0 },
   };
 }
