@@ -6,30 +6,43 @@ import { type Call, carryOut, isReadOnly, type KeyAnswer } from '../clients/key-
 import { api, type MethodName } from '../model/api.ts';
 import { ProxyClient } from './proxy-client.ts';
 
+/** Pairs of keys. */
+const groups = 3;
+const pendingMax = 12;
+
 /** Writes and reads a few keys that all clients of the proxies share, sometimes many at once, and compacts. */
 export class ProxyKeyClient extends ProxyClient {
   #written = 0;
   /** The latest revision that this start of its proxy has told it. */
   #told = { starts: 0, revision: 0 };
 
+  /** It does not wait for responses, so a slow one does not keep it from writing and reading other keys. */
   protected async work(): Promise<void> {
+    const pending = new Set<Promise<unknown>>();
     while (!this.isStopping) {
       await this.think();
-      const draw = this.random.below(100);
-      const [key, other] = (this.random.oneIn(2) ? ['x/a', 'x/b'] : ['x/b', 'x/a']).map((name) => this.keyOf(name));
-      if (key === undefined || other === undefined) continue;
-      const get: Step = { kind: 'get', key };
-      if (draw < 20) await this.#run([this.#put(key)]);
-      else if (draw < 25) await this.#run([{ kind: 'delete', key }]);
-      else if (draw < 30) await this.#run([this.#put(key), this.#put(other)]);
-      else if (draw < 35) await this.#run([get, { kind: 'get', key: other }], this.random.oneIn(2));
-      else if (draw < 60) await this.#run([get]);
-      else if (draw < 80) await this.#run([{ kind: 'get', key: this.pick([key, ...this.run.leaseKeys]) }]);
-      else if (draw < 99) {
-        const read = () => this.#run([get], true);
-        await Promise.all(Array.from({ length: this.pick([1, 1, 4]) }, read));
-      } else await this.#compact();
+      if (pending.size === pendingMax) continue;
+      const step: Promise<unknown> = this.#step()
+        .catch((error) => this.cluster.violations.addError('a client works', error))
+        .finally(() => pending.delete(step));
+      pending.add(step);
     }
+    await Promise.all(pending);
+  }
+
+  #step(): Promise<unknown> {
+    const draw = this.random.below(100);
+    const group = this.keyOf(`x/${this.random.below(groups)}/`);
+    const [key, other] = this.random.oneIn(2) ? [`${group}a`, `${group}b`] : [`${group}b`, `${group}a`];
+    const get: Step = { kind: 'get', key };
+    if (draw < 20) return this.#run([this.#put(key)]);
+    if (draw < 25) return this.#run([{ kind: 'delete', key }]);
+    if (draw < 30) return this.#run([this.#put(key), this.#put(other)]);
+    if (draw < 35) return this.#run([get, { kind: 'get', key: other }], this.random.oneIn(2));
+    if (draw < 65) return this.#run([get]);
+    if (draw < 85) return this.#run([{ kind: 'get', key: this.pick([key, ...this.run.leaseKeys]) }]);
+    if (draw < 99) return Promise.all(Array.from({ length: this.pick([1, 1, 4]) }, () => this.#run([get], true)));
+    return this.#compact();
   }
 
   /** Every value is unique, so that it identifies the write it came from. */
@@ -54,7 +67,7 @@ export class ProxyKeyClient extends ProxyClient {
       () => `asks: ${success.map(({ kind, key }) => `${kind} ${key}`)}${serializable ? ' (serializable)' : ''}`,
     );
     const given = await this.#carryOut(success, serializable);
-    const observation = { client: who, group: 'x', operation, invoked };
+    const observation = { client: who, group: success[0]?.key.slice(0, -1) ?? '', operation, invoked };
     if (!given) {
       if (!isReadOnly(operation))
         observed.operations.push({ ...observation, returned: undefined, response: undefined });

@@ -18,7 +18,7 @@ const catchUpMsMax = 30_000;
 const ranges = [
   ['x/', 'x0'],
   ['x/', 'x0'],
-  ['x/a', ''],
+  ['x/0/a', ''],
   ['lease/', 'y'],
   ['idle', ''],
 ] as const;

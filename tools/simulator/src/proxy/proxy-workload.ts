@@ -17,7 +17,7 @@ const longPauseMs = 65_000;
 /** The real gRPC proxy between the members and clients that check their reads, watches, leases and elections. */
 export const workload: WorkloadKind = {
   settings: (random) => ({
-    members: pick(random, [1, 3, 3, 3]),
+    members: pick(random, [1, 3, 3, 3, 3]),
     thinkMsMax: 1_000,
     faultsMs: 15_000 + random.below(10_000),
     outage: 0,
@@ -77,7 +77,7 @@ class ProxyWorkload implements Workload {
       ...make(pick(random, [0, 0, 2]), 'candidate', ProxyElectionClient),
     ];
     for (const client of this.#clients) client.start();
-    this.#troubleLater();
+    this.#troubleLater(pick(random, [20_000, 100_000]));
   }
 
   async finish(): Promise<void> {
@@ -109,11 +109,11 @@ class ProxyWorkload implements Workload {
     );
   }
 
-  #troubleLater(): void {
+  #troubleLater(intervalMsMax: number): void {
     const random = this.#random;
-    this.#run.cluster.clock.setTimer(random.below(20_000), () => {
+    this.#run.cluster.clock.setTimer(random.below(intervalMsMax), () => {
       if (this.#run.network.isHealed) return;
-      this.#troubleLater();
+      this.#troubleLater(intervalMsMax);
       const proxy = pick(random, this.#proxies);
       const mayLoseLease = this.#run.flags.leasingPrefix !== '' && this.#proxies.length > 1;
       if (random.oneIn(4)) proxy.restart();

@@ -93,6 +93,8 @@ export class SimulatedProxy {
     const process = network.process(`${this.name}.${++this.starts}`);
     const { clock } = process;
     const members = new SimulatedUpstream(network, process, 2 ** 20);
+    const lateOdds = process.random.oneIn(3) ? 1_000 : 15;
+    members.upstream.isLate = () => !network.isHealed && process.random.oneIn(lateOdds);
     const sync = () => {
       members.connectTo(cluster.members.filter(({ isGone }) => !isGone).map(({ name }) => name));
       clock.setTimer(syncMs, sync);

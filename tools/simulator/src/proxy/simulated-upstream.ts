@@ -1,4 +1,4 @@
-import { readEndpoint } from '@quorate/client-core';
+import { pause, readEndpoint } from '@quorate/client-core';
 import type { Http2ClientConnection } from '@quorate/http2';
 import { silentLogger } from '@quorate/ports';
 import { Upstream } from '@quorate/server/internal';
@@ -6,14 +6,28 @@ import type { ClientNetwork, ClientProcess } from '../bridge/client-network.ts';
 
 const messageBytesMax = 2 ** 21;
 
+/** The longest time by which a single response is late, in milliseconds. */
+const lateMsMax = 2_500;
+
+/** Calls are independent of each other, so a response can be overtaken by any others. */
+class OvertakenUpstream extends Upstream {
+  isLate: () => boolean = () => false;
+
+  override async unary(...args: Parameters<Upstream['unary']>): Promise<Uint8Array> {
+    const response = await super.unary(...args);
+    if (this.isLate()) await pause(this.runtime.random.below(lateMsMax), undefined, this.runtime.clock);
+    return response;
+  }
+}
+
 /** The proxy's gRPC client on the simulated network. The proxy's own clients use it too. */
 export class SimulatedUpstream {
-  readonly upstream: Upstream;
+  readonly upstream: OvertakenUpstream;
   readonly #connections: Http2ClientConnection[] = [];
 
   constructor(network: ClientNetwork, process: ClientProcess, streamWindowBytes: number) {
     const limits = { concurrentStreamsMax: 1_000_000, streamWindowBytes };
-    this.upstream = new Upstream(
+    this.upstream = new OvertakenUpstream(
       [],
       {
         tls: () => undefined,
