@@ -13,7 +13,7 @@ export const proxyMutants: readonly Mutant[] = [
   mutant(
     'proxy-leases-expiring-key',
     'a leased key is served after its lease has ended',
-    ['a leased key is never stale'],
+    ['a leased key is never stale', 'no wrong answer'],
     {
       file: leasedKeys,
       find: ', attachedTo(key, 0n)];',
@@ -23,7 +23,7 @@ export const proxyMutants: readonly Mutant[] = [
   mutant(
     'proxy-forgets-revocation',
     'a key is served from a response that came after its revocation was forgotten',
-    ['a leased key is never stale'],
+    ['a leased key is never stale', 'no wrong answer'],
     {
       file: leasedKeys,
       find: 'if (taking.endedRevision > revision)',
@@ -91,9 +91,8 @@ export const proxyMutants: readonly Mutant[] = [
     ['no lease expires early', 'no live lease is denied'],
     {
       file: `${proxy}/lease/keep-alives.ts`,
-      find: '    this.#idle?.cancel();\n    const renewal',
-      replace:
-        '    this.#idle?.cancel();\n    if (this.#sent.has(id)) return this.#sent.get(id).promise;\n    const renewal',
+      find: 'const renewal = this.#waiting.get(id) ??',
+      replace: 'if (this.#sent.has(id)) return this.#sent.get(id).promise; const renewal = this.#waiting.get(id) ??',
     },
   ),
   mutant(

@@ -76,7 +76,7 @@ export class ProxyKeyClient extends ProxyClient {
     this.tell(() => `is answered at revision ${given.revision}: ${given.response.before.map((each) => each?.version)}`);
     const answer = serializable ? given : this.#asOfRequest(success, given, floor);
     checkAnswer(this.cluster.history, { operation, answer, serializable, floor, who });
-    const isOrdered = this.run.flags.ordersReads && told.starts === this.proxy.starts;
+    const isOrdered = (this.run.flags.ordersReads || !serializable) && told.starts === this.proxy.starts;
     if (isOrdered && given.revision < told.revision) {
       throw new Violation('ordered reads never go back', `${who} gets ${given.revision} after ${told.revision}`);
     }
@@ -89,7 +89,7 @@ export class ProxyKeyClient extends ProxyClient {
     observed.operations.push({ ...observation, returned: observed.nextMoment(), response });
   }
 
-  /** A leased key keeps the header of its first read. It must still be current when it is asked for. */
+  /** The header of a leased key has only what its proxy has seen. It must still be current when it is asked for. */
   #asOfRequest([step, ...more]: readonly Step[], answer: KeyAnswer, floor: number): KeyAnswer {
     const mayBeLeased = this.run.flags.leasingPrefix !== '' && step?.kind === 'get' && more.length === 0;
     if (!mayBeLeased || answer.revision >= floor) return answer;

@@ -1,7 +1,7 @@
 import { hostRuntime } from '@quorate/client-core';
 import type { AnswerHandler } from '@quorate/grpc-server/internal';
 import { LeaseKeepAliveResponse } from '@quorate/protocol';
-import { expect, it, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import type { Upstream } from '../../upstream/upstream.ts';
 import { KeepAlives } from './keep-alives.ts';
 
@@ -21,4 +21,18 @@ it('a renewal is not answered by one that was sent before it, but those that wai
   }
   expect([await Promise.all(renewals), write.mock.calls.length]).toEqual([[10, 20, 20], 2]);
   member?.end(undefined);
+});
+
+it('a renewal goes to the next member if one is silent', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const silent = { write() {}, cancel: vi.fn() };
+  const answer = LeaseKeepAliveResponse.encode(LeaseKeepAliveResponse.create({ id: 5n, ttl: 5 }));
+  const stream = vi
+    .fn(async (_path: string, _caller: unknown, { message }: AnswerHandler) => ({ write: () => message(answer) }))
+    .mockResolvedValueOnce(silent);
+  const renewed = vi.fn();
+  void new KeepAlives({ stream, runtime: hostRuntime } as unknown as Upstream).renew(5n, []).then(renewed);
+  await vi.advanceTimersByTimeAsync(2_000);
+  expect([renewed.mock.calls, silent.cancel.mock.calls.length]).toEqual([[[answer]], 1]);
 });

@@ -1,5 +1,5 @@
 import type { Timer, TimerClock } from '@quorate/client-core';
-import { isRpcError, type RpcError, StatusCode } from '@quorate/grpc-server';
+import { isRpcError, RpcError, StatusCode } from '@quorate/grpc-server';
 import type { UpstreamCall } from '@quorate/grpc-server/internal';
 import type { HeaderField } from '@quorate/http2';
 import { LeaseKeepAliveRequest, LeaseKeepAliveResponse, services } from '@quorate/protocol';
@@ -15,6 +15,9 @@ const lanesMax = 8;
 
 /** Idle streams are closed after this many milliseconds. */
 const idleMsMax = 60_000;
+
+/** A member that owes answers and gives none for so many milliseconds is left, in time to save short leases. */
+const silenceMsMax = 1_500;
 
 /** How many members are tried for a renewal, because the connection to the first may just have been lost. */
 const attemptsMax = 3;
@@ -38,7 +41,7 @@ export class KeepAlives {
     const name = headers.length > 0 ? JSON.stringify(headers) : String(BigInt.asUintN(64, id) % BigInt(lanesMax));
     for (let attempt = 1; ; attempt++) {
       try {
-        return await this.#laneOf(name, headers).renew(id);
+        return await this.#laneOf(name, headers, attempt).renew(id);
       } catch (error) {
         const mayPass = isRpcError(error) && error.code === StatusCode.Unavailable;
         if (!mayPass || attempt === attemptsMax) throw error;
@@ -46,10 +49,11 @@ export class KeepAlives {
     }
   }
 
-  #laneOf(name: string, headers: readonly HeaderField[]): Lane {
+  #laneOf(name: string, headers: readonly HeaderField[], attempt: number): Lane {
     const known = this.#lanes.get(name);
     if (known !== undefined) return known;
-    const lane = new Lane(this.#upstream, headers, () => {
+    // All members may be slow.
+    const lane = new Lane(this.#upstream, headers, silenceMsMax * 2 ** (attempt - 1), () => {
       if (this.#lanes.get(name) === lane) this.#lanes.delete(name);
     });
     this.#lanes.set(name, lane);
@@ -69,10 +73,13 @@ class Lane {
    * counts the TTL from its own request, and the member may have renewed the lease long before.
    */
   readonly #waiting = new Map<bigint, Renewal>();
+  readonly #patienceMs: number;
   readonly #onEnd: () => void;
-  #idle: Timer | undefined;
+  /** Ends the stream when it is idle, or the member is silent. */
+  #timer: Timer | undefined;
 
-  constructor(upstream: Upstream, headers: readonly HeaderField[], onEnd: () => void) {
+  constructor(upstream: Upstream, headers: readonly HeaderField[], patienceMs: number, onEnd: () => void) {
+    this.#patienceMs = patienceMs;
     this.#onEnd = onEnd;
     this.#clock = upstream.runtime.clock;
     this.#stream = upstream.stream(
@@ -87,7 +94,7 @@ class Lane {
   }
 
   renew(id: bigint): Promise<Uint8Array> {
-    this.#idle?.cancel();
+    if (this.#sent.size === 0) this.#endAfter(this.#patienceMs);
     const renewal = this.#waiting.get(id) ?? Promise.withResolvers();
     if (this.#sent.has(id)) this.#waiting.set(id, renewal);
     else this.#send(id, renewal);
@@ -106,16 +113,20 @@ class Lane {
     const next = this.#waiting.get(id);
     this.#waiting.delete(id);
     if (next !== undefined) this.#send(id, next);
-    if (this.#sent.size > 0) return;
-    const close = () => {
-      this.#onEnd();
-      void this.#stream.then((stream) => stream.cancel());
+    this.#endAfter(this.#sent.size > 0 ? this.#patienceMs : idleMsMax);
+  }
+
+  #endAfter(ms: number): void {
+    const end = () => {
+      this.#stream.then((stream) => stream.cancel()).catch(() => undefined);
+      this.#ended(new RpcError(StatusCode.Unavailable, `the member has renewed no lease for ${ms / 1_000} s`));
     };
-    this.#idle = this.#clock.setTimer(idleMsMax, close, false);
+    this.#timer?.cancel();
+    this.#timer = this.#clock.setTimer(ms, end, false);
   }
 
   #ended(error: RpcError | undefined): void {
-    this.#idle?.cancel();
+    this.#timer?.cancel();
     this.#onEnd();
     const reason = error ?? new Error('the member ended the renewals');
     for (const { reject } of [...this.#sent.values(), ...this.#waiting.values()]) reject(reason);

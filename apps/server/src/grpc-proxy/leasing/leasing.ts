@@ -1,7 +1,16 @@
 import { type KeySpace, LeasedKeys, onlyReads } from '@quorate/client-core';
 import { RpcError, StatusCode } from '@quorate/grpc-server';
-import { Event, EventType, type MethodDescriptor, prefixEnd, RangeRequest, services } from '@quorate/protocol';
+import {
+  Event,
+  EventType,
+  type MethodDescriptor,
+  prefixEnd,
+  RangeRequest,
+  RangeResponse,
+  services,
+} from '@quorate/protocol';
 import { type ForwardedCaller, thisProcess, type Upstream } from '../../upstream/upstream.ts';
+import { headerOf } from '../cluster-view.ts';
 import type { KeepAlives } from '../lease/keep-alives.ts';
 import { OwnLease } from '../lease/own-lease.ts';
 import { keySpace } from '../namespace/key-space.ts';
@@ -80,8 +89,9 @@ export class Leasing implements Follower {
       const request = Txn.request.decode(raw);
       if (!onlyReads(request)) return Txn.response.encode(await writes.txn(request, caller));
     }
+    const revision = this.#options.hub.view.revision();
     const held = path === Range.path && !hasToken ? await this.#keys.read(RangeRequest.decode(raw), caller) : undefined;
-    return held ?? this.#options.ask(path, raw, caller);
+    return held === undefined ? this.#options.ask(path, raw, caller) : asOf(revision, held);
   }
 
   events(_revision: number, events: readonly Uint8Array[]): void {
@@ -127,4 +137,14 @@ export class Leasing implements Follower {
   ): Promise<Response> {
     return response.decode(await this.#options.ask(path, encoder.encode(request), caller));
   }
+}
+
+/**
+ * An owned key is unchanged at every revision that was known before the read. Clients go on to read or watch at the
+ * revision in the header, where an old one would show them old values of other keys.
+ */
+function asOf(revision: number, answer: Uint8Array): Uint8Array {
+  const header = headerOf(answer);
+  if (header === undefined || header.revision >= revision) return answer;
+  return RangeResponse.encode({ ...RangeResponse.decode(answer), header: { ...header, revision } });
 }

@@ -30,6 +30,8 @@ export class FakeMember {
   /** Revisions that the cluster has beyond this member's. */
   lag = 0;
   compactRevision = 0;
+  clusterId = 1n;
+  isReachable = true;
   /** Size of each value in bytes. */
   valueBytes = 1;
   /** Whether it reports progress before it has sent the events, as early releases of etcd do. */
@@ -68,7 +70,7 @@ export class FakeMember {
   }
 
   answer({ handler, watchId }: Pick<FakeStream, 'handler' | 'watchId'>, answer: Partial<WatchResponse>): void {
-    const header = ResponseHeader.create({ revision: this.revision });
+    const header = ResponseHeader.create({ revision: this.revision, clusterId: this.clusterId });
     handler.message(WatchResponse.encode(WatchResponse.create({ header, watchId, ...answer })));
   }
 
@@ -87,6 +89,7 @@ export class FakeMember {
   }
 
   #open(headers: FakeStream['headers'], handler: AnswerHandler): UpstreamCall {
+    if (!this.isReachable) throw new RpcError(StatusCode.Unavailable, 'no member can be reached');
     this.calls.add(handler);
     let nextId = 0n;
     const isSynced = ({ next, startRevision }: FakeStream) => next > this.revision && startRevision <= this.revision;

@@ -5,13 +5,14 @@ import type { SharedWatches } from '../watch/shared-watches.ts';
 
 /** A client's watch stream. */
 export class WatchClient {
-  /** The revisions of events, and the responses to progress requests. */
+  /** The revisions of events, the responses to progress requests, and errors. */
   readonly heard: (number | string)[] = [];
   readonly source: WatchSource;
   #nextId = 0n;
 
   constructor(hub: SharedWatches) {
-    this.source = clientWatches(hub, { header: () => undefined } as unknown as StreamCall).open({
+    const call = { header: () => undefined, fail: ({ message }: Error) => this.heard.push(message) };
+    this.source = clientWatches(hub, call as unknown as StreamCall).open({
       events: (_id, _revision, events) => this.heard.push(...events.map(revisionOf)) > 0,
       progressed: (revision, id) => id === undefined && this.heard.push(`progress ${revision}`),
       compacted: () => this.heard.push('compacted'),

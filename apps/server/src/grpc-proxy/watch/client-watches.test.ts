@@ -2,6 +2,7 @@ import { StatusCode, type StreamCall, type WatchSink } from '@quorate/grpc-serve
 import { expect, it } from 'vitest';
 import { ClusterView } from '../cluster-view.ts';
 import { FakeMember } from '../testdata/fake-member.ts';
+import { WatchClient } from '../testdata/watch-client.ts';
 import { clientWatches } from './client-watches.ts';
 import { SharedWatches } from './shared-watches.ts';
 
@@ -30,4 +31,21 @@ it('a client whose token has expired has to open its stream again, which makes i
   expect(await toldAfter(reason('InvalidArgument', 'revision of auth store is old'))).toEqual(unavailable);
   const denied = reason('PermissionDenied', 'permission denied');
   expect(await toldAfter(denied)).toEqual([denied]);
+});
+
+it.each([
+  ['no member can be reached', { isReachable: false }],
+  ['compacted', { clusterId: 2n, revision: 9 }],
+])('a client hears "%s" if its member is lost and there is none of its cluster', async (heard, change) => {
+  const member = new FakeMember();
+  const hub = new SharedWatches(member.upstream, new ClusterView(), undefined);
+  const client = new WatchClient(hub);
+  client.watch('k', 1);
+  await expect.poll(() => member.streams.size).toBe(1);
+  Object.assign(member, change);
+  for (const stream of [...member.streams]) member.cut(stream);
+  expect(client.heard).toEqual([]);
+  await expect.poll(() => client.heard[0]).toBe(heard);
+  client.source.close();
+  hub.close();
 });

@@ -152,6 +152,10 @@ class ClientWatches implements WatchSource {
     this.progress.reported(watcher);
   }
 
+  fail(error: RpcError): void {
+    this.#call.fail(error);
+  }
+
   compacted(watchId: bigint, compactRevision: number): void {
     this.remove(watchId);
     this.#sink.compacted(watchId, compactRevision);
@@ -218,6 +222,8 @@ class ClientWatcher implements Follower {
     this.#client.refused(this.watchId, reason);
   }
 
-  /** The watch continues by itself. */
-  interrupted(): void {}
+  /** The watch continues by itself on another member. Without one, the client must know, and may try another proxy. */
+  interrupted(cutOff?: RpcError): void {
+    if (cutOff !== undefined) this.#client.fail(cutOff);
+  }
 }

@@ -1,3 +1,4 @@
+import type { RpcError } from '@quorate/grpc-server';
 import type { HeaderField } from '@quorate/http2';
 
 /** A watched range, in the store's keys. Watchers of the same range share the events from a member. */
@@ -43,8 +44,8 @@ export interface Follower {
   compacted(compactRevision: number): void;
   /** A member refused its watch for this reason, so it is no longer served. */
   refused(reason: string): void;
-  /** The connection to the member broke, so events are delayed. */
-  interrupted(): void;
+  /** The connection to the member broke, so events are delayed. With an error, no member can be reached. */
+  interrupted(cutOff?: RpcError): void;
 }
 
 /** The revision up to which a follower has received everything. */

@@ -67,3 +67,12 @@ it('a watch that is cancelled before the member has confirmed it does not stay',
   await pass();
   expect([member.opened, member.streams.size]).toEqual([6, 4]);
 });
+
+it('with many tokens, each gets one stream', () => {
+  const streams = new MemberStreams(new FakeMember().upstream, new ClusterView());
+  const listener = { next: 1, answered() {}, ended() {} };
+  for (let count = 0; count < 1_000; count++) {
+    streams.watch([['token', String(Math.floor(count / 10))]], WatchCreateRequest.create(), listener);
+  }
+  expect(streams.size).toBe(8 * 4 + 92);
+});

@@ -12,6 +12,9 @@ import { readWatchAnswer, type WatchAnswer } from './watch-answer.ts';
  */
 const streamsMax = 4;
 
+/** Beyond this many streams in all, a token gets only one. With authentication, each client has its own token. */
+const sparingStreams = 32;
+
 /**
  * How long one stream gets all new watches, in milliseconds. A stream reports no progress until they have caught up,
  * which takes etcd 100 ms, so each needs times without any.
@@ -29,8 +32,8 @@ export interface WatchListener {
   /** The first revision whose events it lacks when the watch is created. */
   readonly next: number;
   answered(answer: WatchAnswer): void;
-  /** The stream has ended, and the watch with it. */
-  ended(error: RpcError | undefined): void;
+  /** The stream has ended, and the watch with it. It was never open if no member could be reached in time. */
+  ended(error: RpcError | undefined, wasOpen: boolean): void;
 }
 
 /** A watch on a member. */
@@ -46,6 +49,7 @@ export class MemberStreams {
   readonly #upstream: Upstream;
   readonly #view: ClusterView;
   readonly #byToken = new Map<string, Set<MemberStream>>();
+  #size = 0;
 
   constructor(upstream: Upstream, view: ClusterView) {
     this.#upstream = upstream;
@@ -53,7 +57,7 @@ export class MemberStreams {
   }
 
   get size(): number {
-    return [...this.#byToken.values()].reduce((sum, streams) => sum + streams.size, 0);
+    return this.#size;
   }
 
   /** The watch must not start at a future revision, or else no watch of its stream is told any progress. */
@@ -61,13 +65,15 @@ export class MemberStreams {
     const token = JSON.stringify(credentials);
     const streams = this.#byToken.get(token) ?? new Set();
     this.#byToken.set(token, streams);
-    if (streams.size === streamsMax) {
+    if (streams.size >= (this.#size < sparingStreams ? streamsMax : 1)) {
       const turn = Math.floor(this.#upstream.runtime.clock.monotonicMs() / turnMs);
-      return ([...streams][turn % streamsMax] as MemberStream).add(request, listener);
+      return ([...streams][turn % streams.size] as MemberStream).add(request, listener);
     }
     const stream = new MemberStream(this.#upstream, this.#view, credentials, () => {
+      this.#size--;
       if (streams.delete(stream) && streams.size === 0) this.#byToken.delete(token);
     });
+    this.#size++;
     streams.add(stream);
     return stream.add(request, listener);
   }
@@ -215,7 +221,7 @@ class MemberStream {
     this.#byId.clear();
     for (const entry of this.#entries) {
       this.#entries.delete(entry);
-      entry.listener.ended(error);
+      entry.listener.ended(error, this.#call !== undefined);
     }
   }
 }

@@ -62,6 +62,7 @@ export class RangeWatch implements FollowedWatch {
   #withoutLeader = 0;
   /** The highest revision that the cluster is known to have had. */
   #seenRevision: number;
+  #clusterId: bigint | undefined;
 
   constructor(context: WatchContext, range: WatchedRange, startRevision: number) {
     this.#context = context;
@@ -102,7 +103,7 @@ export class RangeWatch implements FollowedWatch {
     this.#watch = this.#context.streams.watch(this.#credentials, this.#createRequest(), {
       next: this.next,
       answered: (answer) => this.#receive(answer),
-      ended: (error) => this.#ended(error),
+      ended: (error, wasOpen) => this.#ended(error, wasOpen),
     });
   }
 
@@ -139,6 +140,8 @@ export class RangeWatch implements FollowedWatch {
     this.#seenRevision = Math.max(this.#seenRevision, revision);
     if (head.canceled) {
       this.#canceled(head);
+    } else if (head.created && this.#isOtherCluster(head)) {
+      this.#restored(revision);
     } else if (head.created) {
       this.isLive = true;
       this.#failures = 0;
@@ -157,19 +160,28 @@ export class RangeWatch implements FollowedWatch {
    * such a cluster are told that their history is compacted, upon which clients read their keys again.
    */
   async #endIfRestored(): Promise<void> {
-    const { upstream, view } = this.#context;
+    const { upstream } = this.#context;
     const [watch, seen] = [this.#watch, this.#seenRevision];
     const request = { key: this.range.key, countOnly: true };
     const caller = { headers: this.#credentials, signal: timeoutSignal(readMsMax, upstream.runtime.clock) };
     const response = await upstream.ask(services['etcdserverpb.KV'].Range, request, caller).catch(() => undefined);
     const revision = response?.header?.revision;
     if (revision !== undefined && revision < seen) {
-      view.rewind(revision);
-      this.#dismiss([...this.followers], (follower) => follower.compacted(revision));
+      this.#restored(revision);
     } else if (revision === undefined && this.isLive && watch === this.#watch) {
       this.#cancel();
       this.#openLater();
     }
+  }
+
+  #isOtherCluster({ header }: WatchResponse): boolean {
+    this.#clusterId ??= header?.clusterId;
+    return this.#clusterId !== header?.clusterId;
+  }
+
+  #restored(revision: number): void {
+    this.#context.view.rewind(revision);
+    this.#dismiss([...this.followers], (follower) => follower.compacted(revision));
   }
 
   #distribute({ head, events, revisions }: WatchAnswer): void {
@@ -272,9 +284,9 @@ export class RangeWatch implements FollowedWatch {
     }
   }
 
-  #ended(error: RpcError | undefined): void {
+  #ended(error: RpcError | undefined, wasOpen: boolean): void {
     this.#cancel();
-    for (const follower of [...this.followers]) follower.interrupted();
+    for (const follower of [...this.followers]) follower.interrupted(wasOpen ? undefined : error);
     const meaning = error && meaningOf(error);
     if (refusals.has(meaning)) {
       this.#refused(error?.describe() ?? '');
