@@ -2,7 +2,8 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { NodeDisk } from '@quorate/node-ports';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { DiskError } from '@quorate/ports';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { readHead } from './piece/head.ts';
 import { findMoment } from './restore/moment.ts';
 import { FolderTarget } from './target/folder-target.ts';
@@ -51,6 +52,35 @@ it('a restore refuses if the head names a later segment than any listing, and sa
   const { message } = await cluster.restore().catch((error) => error);
   expect(message).toContain('the newest known write (revision 41) cannot be restored');
   expect((await cluster.restore({ point: message.split(' ').at(-1) })).newest.revision).toBe(41);
+});
+
+it('a head that cannot be read fails a restore of the newest state, and no other', async () => {
+  const cluster = await backedUp();
+  const { target } = cluster;
+  const { point } = await cluster.restore();
+  const get = target.get.bind(target);
+  target.get = (name) => (name.includes('.heads/') ? Promise.reject(new Error('EIO')) : get(name));
+  await expect(cluster.restore()).rejects.toThrow('EIO');
+  expect((await cluster.restore({ point })).content).toEqual(cluster.content);
+});
+
+it('a restore refuses if the timeline that was written last has only its head', async () => {
+  const { cluster } = await (await backedUp()).restore();
+  const writer = cluster.start();
+  await cluster.write(20);
+  writer.stop();
+  await cluster.target.remove(cluster.target.named('/000002-').filter((name) => !name.includes('.heads/')));
+  await expect(cluster.restore()).rejects.toThrow('--point');
+});
+
+it('a file that another machine has replaced is read again', async () => {
+  const { disk, target } = await SmallCluster.create();
+  await target.put('a/1', Uint8Array.of(7));
+  const stale = new DiskError('io', 'a/1', 'stale', { cause: { code: 'ESTALE' } });
+  const open = vi.spyOn(disk, 'open').mockRejectedValueOnce(stale);
+  expect([...(await target.get('a/1'))]).toEqual([7]);
+  open.mockRejectedValueOnce(stale);
+  expect(await target.list('')).toEqual([{ name: 'a/1', sizeBytes: 1 }]);
 });
 
 it('a merge removes segments only once the head names the merged one', async () => {

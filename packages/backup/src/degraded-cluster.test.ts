@@ -8,10 +8,12 @@ const minute = 60_000;
 /** A member whose peers give `majority.verdict`, or none. */
 async function started(verdict: boolean | undefined, options: Partial<BackupWriterOptions> = {}) {
   const cluster = await LoggedCluster.create();
-  const majority = { verdict, asked: [] as number[] };
+  const majority = { verdict, isDisputed: false, asked: [] as number[] };
   const confirm = async (revision: number) => {
     majority.asked.push(revision);
-    return majority.verdict ?? Promise.reject(new Error('no majority'));
+    return (
+      majority.verdict ?? Promise.reject(Object.assign(new Error('no majority'), { isDisputed: majority.isDisputed }))
+    );
   };
   cluster.restart({ memberId: 'a', memberIds: () => ['a'], suspects: () => [], confirm });
   cluster.put('first', 'value');
@@ -54,6 +56,15 @@ it('a member that has followed meanwhile does not vouch for it, and replaces it 
   isLeader = true;
   await clock.advance(minute);
   expect(uploads()).toBe(1);
+  majority.verdict = true;
+  await clock.advance(6 * minute);
+  expect((await readCatalogs(cluster.target))[0]?.copies.map((base) => base.isUnconfirmed)).toEqual([true, undefined]);
+});
+
+it('it stays unconfirmed if a member has had other keys, and a new one is taken', async () => {
+  const { cluster, majority, clock } = await started(undefined);
+  majority.isDisputed = true;
+  await clock.advance(minute);
   majority.verdict = true;
   await clock.advance(6 * minute);
   expect((await readCatalogs(cluster.target))[0]?.copies.map((base) => base.isUnconfirmed)).toEqual([true, undefined]);

@@ -35,6 +35,22 @@ it('a restore takes the cluster that was restored from the others, whichever ids
   }
 });
 
+it('it names the cluster that it has passed over, also after a restore that has left no record', async () => {
+  const first = await backedUp();
+  first.writer.stop();
+  const { originalClusterId } = await first.cluster.restore();
+  const second = await succeed(first.cluster, 'a');
+  second.writer.stop();
+  const { cluster } = await second.cluster.restore();
+  cluster.start({ source: new DatabaseSource({ clusterId: second.clusterId, store: cluster.store, log: cluster }) });
+  await cluster.clock.advance(10_000);
+  expect(await cluster.restore()).toMatchObject({
+    originalClusterId: second.clusterId,
+    passedOver: [originalClusterId],
+  });
+  expect((await cluster.restore({ clusterId: originalClusterId })).passedOver).toEqual([]);
+});
+
 it('its later timelines remember that', async () => {
   const first = await backedUp();
   first.writer.stop();

@@ -8,7 +8,11 @@ const pageNamesMax = 1000;
 /** A directory up to this size in bytes has some thousand names, which are read at once. */
 const smallBytesMax = 1024 * 1024;
 
-/** Responds to each message with a page. An entry that vanishes before Node has asked for its type is skipped. */
+/** Some file systems give all directories a small size. These have turned out to have more than this many names. */
+const largePaths = new Set<string>();
+const smallNamesMax = 20_000;
+
+/** Responds to each message with a page. Node fails on an entry that vanishes before it has asked for its type. */
 const readerSource = `
 const { parentPort, workerData } = process.getBuiltinModule('node:worker_threads');
 let directory;
@@ -22,6 +26,7 @@ parentPort.on('message', () => {
       names.push(entry.name);
     } catch (error) {
       if (error.syscall !== 'lstat' || !['ENOENT', 'ESTALE'].includes(error.code)) throw error;
+      names.push(error.path.slice(error.path.lastIndexOf('/') + 1));
     }
   }
   parentPort.postMessage(names);
@@ -33,8 +38,9 @@ parentPort.on('message', () => {
  * in a thread of its own, and only for a directory that is too large for `readdir`.
  */
 export async function* namesInPages(path: string): AsyncGenerator<string[]> {
-  if ((await fs.promises.stat(path)).size <= smallBytesMax) {
+  if ((await fs.promises.stat(path)).size <= smallBytesMax && !largePaths.has(path)) {
     const names = (await fs.promises.readdir(path)).sort();
+    if (names.length > smallNamesMax) largePaths.add(path);
     while (names.length > 0) yield names.splice(0, pageNamesMax);
     return;
   }

@@ -20,8 +20,7 @@ import { hex16 } from '@quorate/protocol';
 import { askMember, type MemberBackups } from './ask-member.ts';
 import { parseMoment } from './parse-moment.ts';
 
-export const unconfirmedBase =
-  'an unconfirmed base backup: too few members were running to compare its keys with those of a majority';
+export const unconfirmedBase = 'an unconfirmed base backup: no majority of the members was found to have the same keys';
 
 /** Where a command reads backups, and with which key. */
 export interface BackupPlace {
@@ -124,8 +123,14 @@ export function warnOfDamage({ stderr }: CommandContext['io'], { message }: Erro
 /** Says so if values may be wrong, or if a time may lack more than the last second's changes. */
 export function warnOfDoubts(
   { stderr }: CommandContext['io'],
-  { untimed, isSuspect, isUnconfirmed }: Pick<OpenMoment, 'untimed' | 'isSuspect' | 'isUnconfirmed'>,
+  doubts: Pick<OpenMoment, 'untimed' | 'isSuspect' | 'isUnconfirmed' | 'passedOver'>,
 ): void {
+  const { untimed, isSuspect, isUnconfirmed, passedOver = [] } = doubts;
+  for (const id of passedOver) {
+    stderr.write(
+      `warning: this is the state of a restored cluster. The target also has cluster ${id}, which may have writes that this one lacks. To choose it, add --cluster ${id}\n`,
+    );
+  }
   if (isUnconfirmed) stderr.write(`warning: this point needs ${unconfirmedBase}\n`);
   if (isSuspect) {
     stderr.write(

@@ -59,7 +59,10 @@ export async function compareEndpoints(
     if (majority === undefined && !mayReachMajority) return undefined;
     const isCertain = outvoted.every((endpoint) => before.includes(endpoint));
     if (hasWanted(majority?.compacted) && isCertain) return { outvoted };
-    if (round === roundsMax) throw new Error(`no majority confirms revision ${revision} (${problems.join('; ')})`);
+    if (round === roundsMax) {
+      const error = new Error(`no majority confirms revision ${revision} (${problems.join('; ')})`);
+      throw Object.assign(error, { isDisputed: new Set(answers.map(({ hash }) => hash)).size > 1 });
+    }
     before = outvoted;
     await setTimeout(roundPauseMs);
     // etcd 3.5 does not hash the revision of a compaction, but it does hash the newest one, as 0.

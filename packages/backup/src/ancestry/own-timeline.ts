@@ -29,13 +29,12 @@ export interface TimelineEnd extends SegmentEnd {
   readonly damaged: readonly string[];
 }
 
-export interface OwnTimelineOptions extends Reading {
+/** The member whose timeline is sought. */
+export interface Member {
   readonly source: BackupSource;
   /** Has the milestones from before the source's start. */
   readonly memory?: { readonly value: { readonly milestones?: Milestones | undefined } };
 }
-
-type Member = Pick<OwnTimelineOptions, 'source' | 'memory'>;
 
 /**
  * Finds the timeline that a source provably continues; undefined if there is none. A cluster's id proves nothing: a
@@ -43,7 +42,7 @@ type Member = Pick<OwnTimelineOptions, 'source' | 'memory'>;
  */
 export async function findOwnTimeline(
   catalogs: readonly Catalog[],
-  options: OwnTimelineOptions,
+  options: Member & Reading,
   isOwn: typeof continues = async (own, end) => (await relationTo(own, end)) === 'own',
 ): Promise<TimelineEnd | undefined> {
   let chosen: TimelineEnd | undefined;

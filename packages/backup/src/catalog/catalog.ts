@@ -123,9 +123,11 @@ export async function readCatalogsWith(
     }
   }
   for (const builder of collected.values()) if (builder.hasNewDamageNotes) await builder.applyDamageNotes(afterNames);
-  return [...collected.values()]
-    .map((builder) => builder.build())
-    .sort(({ history: a }, { history: b }) => numberOf(b) - numberOf(a) || b.begunMs - a.begunMs);
+  return [...collected.values()].map((builder) => builder.build()).sort(newestFirst);
+}
+
+export function newestFirst({ history: a }: Catalog, { history: b }: Catalog): number {
+  return numberOf(b) - numberOf(a) || b.begunMs - a.begunMs;
 }
 
 /** The newest thing that a timeline has heard of, whether it can be restored or not. */

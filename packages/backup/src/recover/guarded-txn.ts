@@ -1,12 +1,5 @@
-import {
-  type Compare,
-  CompareResult,
-  CompareTarget,
-  PutRequest,
-  type RequestOp,
-  TxnRequest,
-  type TxnResponse,
-} from '@quorate/protocol';
+import type { Compare, RequestOp, TxnResponse } from '@quorate/protocol';
+import { CompareResult, CompareTarget, PutRequest, TxnRequest } from '@quorate/protocol';
 import type { GuardedPut } from './running-cluster.ts';
 
 /**

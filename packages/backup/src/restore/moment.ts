@@ -1,8 +1,8 @@
 import { readEnd } from '../ancestry/own-timeline.ts';
 import { isSucceeded } from '../ancestry/rivals.ts';
 import { BackupError, ignoreUnreadable } from '../backup-error.ts';
-import { type Catalog, type Changes, isSuspect, newestKnown, readCatalogs } from '../catalog/catalog.ts';
-import { headName, isFormat1, shortIdOf, writerOfBase } from '../catalog/names.ts';
+import { type Catalog, isSuspect, newestFirst, newestKnown, readCatalogs } from '../catalog/catalog.ts';
+import { isFormat1, numberOf, shortIdOf, writerOfBase } from '../catalog/names.ts';
 import { branchOf, planPositions } from '../catalog/plan.ts';
 import type { Position } from '../catalog/position.ts';
 import { comparePositions, endOfRevision, isBefore, laterOf, parsePointId, pointId } from '../catalog/position.ts';
@@ -17,7 +17,7 @@ import {
 } from '../catalog/spans.ts';
 import { format1PointAt, planFormat1 } from '../format-1/find-point.ts';
 import { StoredMarks } from '../format-1/stored-marks.ts';
-import { readHead } from '../piece/head.ts';
+import { type Head, readHeads } from '../piece/head.ts';
 import type { ReadFormat } from '../piece/piece.ts';
 import { type Reading, SegmentReader } from '../piece/segment.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
@@ -30,6 +30,7 @@ export const storedWithinMs = 45_000;
 
 /** How often a target is listed while the listing lacks what a head names. */
 const listingsMax = 3;
+const emptyCatalog = { copies: [], changes: [], checks: [], unfinished: [], damaged: [], notes: [] };
 
 /** Which state to restore. Without a recovery point, a time or a revision, the newest. */
 export interface Moment {
@@ -65,18 +66,25 @@ export async function listUpToHeads(
   reading: Reading,
 ): Promise<readonly Catalog[]> {
   let catalogs = await list();
-  const heads = new Map<string, Changes | undefined>();
-  for (const { history } of byCluster(catalogs).flatMap((own) => own.slice(0, 1))) {
-    heads.set(history.id, (await readHead(reading, headName(history)).catch(() => undefined))?.segment);
+  const heads: Head[] = [];
+  for (const newest of byCluster(catalogs).flatMap((own) => own.slice(0, 1))) {
+    for await (const head of readHeads(reading, newest.history.clusterId)) {
+      if (numberOf(head.history) < numberOf(newest.history)) break;
+      // The head of a timeline that was deleted by hand counts only until another one is written.
+      if (head.history.id === newest.history.id || head.segment.runMs > newestKnown(newest).runMs) heads.push(head);
+    }
   }
-  const isShort = (catalog: Catalog, head = heads.get(catalog.history.id)) =>
-    head && (isBefore(windowsOf(catalog).at(-1)?.to ?? head.end, head.end) || newestKnown(catalog).runMs < head.runMs);
-  for (let count = 1; count < listingsMax && catalogs.some((each) => isShort(each)); count++) catalogs = await list();
-  return catalogs.map((catalog) => {
-    const head = heads.get(catalog.history.id);
-    const isMissing = head !== undefined && isBefore(newestKnown(catalog).end, head.end);
-    return isMissing ? { ...catalog, damaged: [...catalog.damaged, { ...head, atMs: head.toMs }] } : catalog;
-  });
+  const catalogOf = ({ history }: Head): Catalog =>
+    catalogs.find((each) => each.history.id === history.id) ?? { ...emptyCatalog, history };
+  const isShort = (head: Head, catalog = catalogOf(head), { end, runMs } = head.segment) =>
+    isBefore(windowsOf(catalog).at(-1)?.to ?? end, end) || newestKnown(catalog).runMs < runMs;
+  for (let count = 1; count < listingsMax && heads.some((head) => isShort(head)); count++) catalogs = await list();
+  for (const head of heads.filter((each) => isBefore(newestKnown(catalogOf(each)).end, each.segment.end))) {
+    const catalog = catalogOf(head);
+    const damaged = [...catalog.damaged, { ...head.segment, atMs: head.segment.toMs }];
+    catalogs = [{ ...catalog, damaged }, ...catalogs.filter((each) => each !== catalog)].sort(newestFirst);
+  }
+  return catalogs;
 }
 
 /** Leaves out the clusters that a restored one has succeeded, or all but the preferred one if that can be restored. */
@@ -129,7 +137,9 @@ export async function findMomentIn(listed: readonly Catalog[], reading: Reading,
   if (second === undefined || writer !== undefined) {
     const namedBy = point ? 'point' : (revision ?? atMs) === undefined ? 'nothing' : 'time or revision';
     await requireOneBranch(first, namedBy, reading);
-    return first;
+    const others = namedBy === 'nothing' ? byCluster(ofCluster).filter(hasBase) : [];
+    const ids = others.flatMap(([newest]) => newest?.history.clusterId ?? []);
+    return { ...first, passedOver: ids.filter((id) => id !== first.clusterId) };
   }
   const clusterIds = [...new Set(found.map((each) => each.clusterId))];
   const described = await Promise.all(found.map((each) => describe(each, reading)));

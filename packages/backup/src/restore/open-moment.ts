@@ -38,30 +38,18 @@ export async function openPoint(options: Parameters<typeof openMoment>[0] & Read
   // A reader sees the revisions as they were.
   const point = options.point === undefined ? {} : { point: options.point.replace(/\+\d+\s*$/, '') };
   const restored = await restorePoint({ ...options, ...point, isTemporary: true });
-  const {
-    snapDirectory,
-    revision,
-    history,
-    untimed,
-    isSuspect = false,
-    isUnconfirmed = false,
-    keyCount,
-    keyBytes,
-  } = restored;
+  const { snapDirectory, revision, history, keyCount, keyBytes } = restored;
+  const { untimed, isSuspect = false, isUnconfirmed = false, passedOver = [] } = restored;
   const { disk, clock, sharing = new Sharing({ clock }) } = options;
   options.onMemory?.(2 * cacheBytes + keyCount * indexBytesPerKey + keyBytes);
   const database = await Database.open({ disk, path: `${snapDirectory}/db`, noSync: true, cacheBytes });
   // Failed writes surface when the backend is closed, and nothing depends on them.
   const backend = new Backend({ database, clock, onFailure: () => {} });
   const store = await Store.open({ backend, clock, sharing, valueCacheBytesMax: cacheBytes });
+  const doubts = { untimed, isSuspect, isUnconfirmed, passedOver };
+  const facts = { store, revision, historyId: history.id, clusterId: history.clusterId, ...doubts };
   return {
-    store,
-    revision,
-    historyId: history.id,
-    clusterId: history.clusterId,
-    untimed,
-    isSuspect,
-    isUnconfirmed,
+    ...facts,
     async close(isUrgent) {
       await store.close();
       await backend.close();

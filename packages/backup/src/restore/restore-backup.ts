@@ -3,6 +3,7 @@ import { type Clock, type DiskFile, parentOf } from '@quorate/ports';
 import { AlarmMember, type AlarmType } from '@quorate/protocol';
 import { type Sharing, Turns } from '@quorate/sharing';
 import { type NewMemberOptions, type RestoredMember, restoreMember, writeDurably } from '@quorate/snapshot';
+import { readEnd } from '../ancestry/own-timeline.ts';
 import { BackupError, DamagedObjectError } from '../backup-error.ts';
 import { type Catalog, newestKnown, readCatalogsWith } from '../catalog/catalog.ts';
 import { type History, isFormat1, shortIdOf } from '../catalog/names.ts';
@@ -121,7 +122,9 @@ export async function restorePoint(options: RestoreBackupOptions & ReadingOption
       const clusterId = options.isTemporary ? options.clusterId : undefined;
       const listing = { damaged: new Set(damaged.keys()), isOutline: options.isOutline, needed };
       const list = () => readCatalogsWith(listing, target, clusterId, options.clock);
-      const catalogs = await (options.isTemporary && needed ? list() : listUpToHeads(list, reading));
+      // A recovery point does not depend on a head, so one that cannot be read must not be in its way.
+      const checked = options.isTemporary && needed ? list() : listUpToHeads(list, reading);
+      const catalogs = await checked.catch((error) => (needed ? list() : Promise.reject(error)));
       const found = await findMomentIn(catalogs, reading, moment);
       // Another attempt must not end in another timeline.
       moment = { ...moment, timeline: shortIdOf(found.catalog.history) };
@@ -181,7 +184,8 @@ async function restoreFound(
     if (options.isTemporary) return;
     await shrink(database, replayed.removedBytes);
     const folder = parentOf(parentOf(database.path ?? ''));
-    const restoredFrom = JSON.stringify({ ...summary?.restoredFrom, [history.clusterId]: null });
+    const end = summary ? { summary } : await readEnd(catalog, reading).catch(() => undefined);
+    const restoredFrom = JSON.stringify({ ...end?.summary?.restoredFrom, [history.clusterId]: null });
     await writeDurably(options.disk, folder, `${folder}/${restoredFromFile}`, Buffer.from(restoredFrom));
   };
   const bump = raise === (options.bumpRevision ?? 0) ? {} : { bumpRevision: raise, markCompacted: raise > 0 };
@@ -212,6 +216,7 @@ async function restoreFound(
     newest: newestWrite(catalogs.find((each) => each.history.clusterId === history.clusterId) ?? catalog),
     originalClusterId: history.clusterId,
     untimed: wanted.untimed,
+    passedOver: wanted.passedOver ?? [],
   };
 }
 
@@ -237,10 +242,8 @@ function newestWrite(catalog: Catalog): RestoredBackup['newest'] {
 
 async function hasRivals(found: FoundMoment, catalogs: readonly Catalog[], reading: Reading): Promise<boolean> {
   const own = catalogs.filter(({ history }) => history.clusterId === found.clusterId);
-  if (found.writer !== undefined) return true;
   // The restore is complete, so a failed read must not end it. But that read rules out no rival either.
-  const rivals = await rivalTimelines(own, reading).catch(() => undefined);
-  return rivals === undefined || rivals.length > 0;
+  return found.writer !== undefined || (await rivalTimelines(own, reading).catch(() => own)).length > 0;
 }
 
 async function isRevisionAmbiguous(

@@ -42,8 +42,8 @@ export interface BackupSource {
   readonly beganEmpty?: boolean;
   /**
    * Resolves with true if a majority of the members has the keys of a revision as this source has them, and with false
-   * if a majority has others. Rejects if that cannot be found out. It is called right after `copy`, with the copy's
-   * revision, and the base backup counts only if it is confirmed.
+   * if a majority has others. Otherwise rejects, with `isDisputed` in the error if any member had others. It is called
+   * right after `copy`, with the copy's revision, and again while the base backup is unconfirmed.
    */
   confirm?(revision: number): Promise<boolean>;
   /** The member that this source reads, and the ids of all members. */

@@ -37,12 +37,11 @@ export class FolderTarget implements BackupTarget {
     });
   }
 
-  get(name: string): Promise<Uint8Array> {
-    return this.#gate.run(() =>
-      readFile(this.#disk, this.#pathOf(name)).catch((error) => {
-        throw isMissing(error) ? new BackupError('missing', `${this.url} has no ${name}`, { cause: error }) : error;
-      }),
-    );
+  async get(name: string): Promise<Uint8Array> {
+    const read = () => this.#gate.run(() => readFile(this.#disk, this.#pathOf(name)));
+    const again = () => read().catch(ignoreMissing);
+    const content = await read().catch((error) => (isStale(error) ? again() : ignoreMissing(error)));
+    return content ?? Promise.reject(new BackupError('missing', `${this.url} has no ${name}`));
   }
 
   has(name: string): Promise<boolean> {
@@ -89,8 +88,9 @@ export class FolderTarget implements BackupTarget {
       for (let names = await next(); names !== undefined; names = await next()) {
         const found: StoredObject[] = [];
         for (const name of names.filter((each) => isWanted(each) && !seen.has(each))) {
-          if (count > 0 || seen.size < seenNamesMax) seen.add(name);
-          const size = await this.#gate.run(() => this.#sizeOf(this.#pathOf(`${folder}${name}`)));
+          const sizing = this.#gate.run(() => this.#sizeOf(this.#pathOf(`${folder}${name}`)));
+          const size = await sizing.catch((error) => (isStale(error) ? undefined : ignoreMissing(error)));
+          if (size !== undefined && (count > 0 || seen.size < seenNamesMax)) seen.add(name);
           if (size === undefined) isWhole = false;
           else if (size === 'directory') yield* this.#pagesBelow(`${folder}${name}/`, prefix, after);
           else found.push({ name: `${folder}${name}`, sizeBytes: size });
@@ -108,19 +108,20 @@ export class FolderTarget implements BackupTarget {
     }
   }
 
-  /** Undefined if there is no such file. The writer may have merged it meanwhile. */
+  /** Rejects or resolves with undefined if there is no such file. The writer may have merged it meanwhile. */
   async #sizeOf(path: string): Promise<number | 'directory' | undefined> {
     const kind = await this.#disk.kind(path);
-    if (kind !== 'file') return kind === 'directory' ? kind : undefined;
-    const file = await this.#disk.open(path, 'read').catch(ignoreMissing);
-    return file?.size().finally(() => file.close());
+    if (kind !== 'file') return kind;
+    const file = await this.#disk.open(path, 'read');
+    return file.size().finally(() => file.close());
   }
 }
 
-function isMissing(error: unknown): boolean {
-  return error instanceof DiskError && error.code === 'not-found';
+/** NFS says this about a file that another machine has removed or replaced. */
+function isStale(error: unknown): boolean {
+  return error instanceof DiskError && (error.cause as NodeJS.ErrnoException | undefined)?.code === 'ESTALE';
 }
 
 function ignoreMissing(error: unknown): undefined {
-  if (!isMissing(error)) throw error;
+  if (!(error instanceof DiskError && error.code === 'not-found')) throw error;
 }

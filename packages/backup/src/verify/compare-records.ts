@@ -23,18 +23,12 @@ export async function compareRecords(restored: Database, store: Store, revision:
   }
 }
 
-interface Comparison {
-  readonly store: Store;
-  readonly revision: number;
-  readonly pace: Pace;
-}
-
 /** Compares records from `from` on, and returns where to go on; undefined at the end. */
 async function compareSome(
   copy: ReadTransaction,
   live: ReadTransaction,
   from: Uint8Array,
-  { store, revision, pace }: Comparison,
+  { store, revision, pace }: { store: Store; revision: number; pace: Pace },
 ): Promise<Uint8Array | undefined> {
   const compacted = Math.max(readCompactMarks(copy).scheduled ?? 0, readCompactMarks(live).scheduled ?? 0);
   const [saved, current] = [new Records(copy, from, revision), new Records(live, from, revision)];
@@ -54,7 +48,7 @@ async function compareSome(
     if (order >= 0) current.next();
     if (count % sliceEntries === 0 && pace.isOver) await pace.pause();
   }
-  const next = earlier(saved.key, current.key);
+  const [next] = [saved.key, current.key].filter((key) => key !== undefined).sort(Buffer.compare);
   return next && Uint8Array.from(next);
 }
 
@@ -62,11 +56,6 @@ async function compareSome(
 function isNeeded(store: Store, key: Uint8Array, value: Uint8Array, compacted: number): boolean {
   const kept = store.keyAt(keyText(keyOf(value)), Math.max(compacted, store.compactRevision));
   return kept !== undefined && KeyValue.decode(kept).modRevision === mainOf(key);
-}
-
-function earlier(a: Uint8Array | undefined, b: Uint8Array | undefined): Uint8Array | undefined {
-  if (a === undefined || b === undefined) return a ?? b;
-  return Buffer.compare(a, b) < 0 ? a : b;
 }
 
 /** The records of a database from a key on, up to a revision. */

@@ -445,8 +445,7 @@ export class BackupWriter {
     for (const job of [this.#jobs.ship, this.#jobs.base]) job.wake();
     if (!found.isShortened) return;
     this.#evictions++;
-    logger.warn('the backups have reached their size limit, so the oldest were removed early', {
-      'backup-to': target.url,
-    });
+    const fields = { 'backup-to': target.url };
+    logger.warn('the backups have reached their size limit, so the oldest were removed early', fields);
   }
 }

@@ -83,10 +83,11 @@ export class BaseBackups {
   async take(shipping: Shipping, { requests }: Coverage, reason: string): Promise<string> {
     const { source, target, format, marks, clock, logger, writer } = this.#context;
     const startedMs = clock.monotonicMs();
+    this.forgetOwn();
     const { end, authRevision } = shipping.tail;
     const { revision, step = revision === end.revision ? end.step : 0, chunks } = await source.copy();
     const { wanted } = this;
-    const confirming = source.confirm?.(revision).catch(() => 'unknown');
+    const confirming = this.#ask(revision).catch(() => 'unknown');
     marks.note(source);
     const times = { runMs: shipping.runMs, atMs: clock.wallMs(), keepMs: this.#options.keepMs };
     const facts = { position: { revision, step }, ...times, authRevision };
@@ -135,15 +136,23 @@ export class BaseBackups {
     if (base === undefined || this.wanted !== undefined) return false;
     const note = unconfirmedNoteName(history, base.runMs, writerOfBase(base));
     const revision = base.revision > source.compactRevision ? base.revision : source.revision;
-    if ((await source.confirm?.(revision)) === false) throw new OutvotedError(revision);
+    if ((await this.#ask(revision)) === false) throw new OutvotedError(revision);
     if (note === this.#ownNote) await target.remove([note]);
     else this.wanted = 'the last one is unconfirmed';
     return this.wanted === undefined;
   }
 
-  /** The member follows, so a leader's snapshot may replace its database. */
+  /** A leader's snapshot may replace the database, or another one is copied. */
   forgetOwn(): void {
     this.#ownNote = undefined;
+  }
+
+  /** Once a member has had other keys, agreement on a later revision says nothing about the base backup. */
+  async #ask(revision: number): Promise<boolean | undefined> {
+    return this.#context.source.confirm?.(revision).catch((error) => {
+      if (error.isDisputed) this.forgetOwn();
+      throw error;
+    });
   }
 }
 

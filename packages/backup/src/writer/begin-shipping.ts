@@ -187,7 +187,8 @@ async function lineageOf(
   const restorable = catalogs.filter((each) => each.copies.length > 0 || each === own?.catalog);
   const forkedId = catalogs.find(({ history }) => left?.isForked && history.id === left.history.id)?.history.id;
   if (forkedId === undefined && (await isNewlyRestored(context, restorable))) {
-    return { rivals: [], restoredFrom: await context.memory.restoredFrom(context.clock.wallMs()) };
+    const before = (restorable[0] && (await readAnyEnd(context, restorable[0])))?.summary?.restoredFrom;
+    return { rivals: [], restoredFrom: { ...before, ...(await context.memory.restoredFrom(context.clock.wallMs())) } };
   }
   const current = [];
   for (const catalog of currentTimelines(restorable)) {

@@ -185,10 +185,9 @@ export class Shipping {
     const { changes = [], copies = [] } = own ?? {};
     const [listed, listedRunMs] = [new Set(changes.map(({ name }) => name)), changes.at(-1)?.runMs ?? 0];
     for (const [name, runMs] of this.stored) if (runMs < listedRunMs && !listed.has(name)) this.stored.delete(name);
-    if ((await this.hasForeignSegment(changes)) || (await this.#hasForeignBase(copies))) {
-      this.#isForked = true;
-      return 'forked';
-    }
+    const isForeign = (await this.hasForeignSegment(changes)) || (await this.#hasForeignBase(copies));
+    this.#isForked ||= isForeign;
+    if (isForeign) return 'forked';
     const others = own === undefined ? [] : await otherBranchesOf(own, this.#context, this.#agreeing);
     for (const { end } of others) {
       const relation = end && (await relationTo(this.#context, end));

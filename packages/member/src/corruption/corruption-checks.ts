@@ -136,7 +136,8 @@ export class CorruptionChecks {
       if (attempt === confirmAttemptsMax) {
         const hash = compared.opinions.find(({ memberId }) => memberId === id)?.hash;
         const found = [...differenceFields(compared).hashes, ...compared.errors].join('; ');
-        throw new Error(`no majority confirms the hash ${hash} of revision ${revision} (${found})`);
+        const error = new Error(`no majority confirms the hash ${hash} of revision ${revision} (${found})`);
+        throw Object.assign(error, { isDisputed: compared.differingIds.length > 0 });
       }
       await pause(this.#options.clock, alarmPauseMs);
     }

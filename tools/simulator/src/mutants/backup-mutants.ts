@@ -119,7 +119,7 @@ export const backupMutants: readonly Mutant[] = [
   mutant(
     'backup-trusts-a-listing',
     'a restore gives old data because segments were merged during its listing',
-    ['restore/moment', 'heads.set(history.id, (await', 'heads.set("", (await'],
+    ['restore/moment', '.runMs) heads.push(head);', '.runMs) break;'],
     days,
     'a recovery point has its keys',
     'the gauge is true',
