@@ -53,7 +53,7 @@ export class WatchClient extends Client {
   constructor(cluster: SimulatedCluster, observed: Observed, name: string) {
     super(cluster, observed, name);
     this.#requests = new RandomRequests(name, this.random, cluster);
-    for (let more = 2 + this.random.below(5); more > 0; more--) this.#watches.push(this.#draw());
+    for (let more = 3 + this.random.below(5); more > 0; more--) this.#watches.push(this.#draw());
   }
 
   /** Whether it has received everything up to a revision. Used by the final check. */
@@ -87,7 +87,7 @@ export class WatchClient extends Client {
     const without = requests.pick(['nothing', 'nothing', 'nothing', 'puts', 'deletes'] as const);
     const range = { start: textOf(key), end: textOf(rangeEnd), withPrevious: random.oneIn(2), without };
     const check = new WatchCheck(this.cluster.history, this.name, range);
-    check.startsAnew(random.oneIn(3) ? this.cluster.model.latest.revision + random.below(12) : requests.revision() - 1);
+    check.startsAnew(random.oneIn(2) ? this.cluster.model.latest.revision + random.below(12) : requests.revision() - 1);
     return { check, fragment: random.oneIn(3), fragments: [] };
   }
 
@@ -134,11 +134,11 @@ export class WatchClient extends Client {
     this.#checkDelivered(stream);
     const send = (requestUnion: WatchRequest['requestUnion']) =>
       stream.call.send(WatchRequest.encode({ requestUnion }));
-    const at = random.below(this.#watches.length);
-    const old = this.#watches[at];
-    if (old?.id !== undefined && this.observed.isRush && random.oneIn(2)) {
-      stream.cancelling.add(old.id);
-      send({ case: 'cancelRequest', value: { watchId: old.id } });
+    for (const [at, { id }] of this.#watches.entries()) {
+      // The first ones live long enough to see snapshots and new leaders.
+      if (id === undefined || !this.observed.isRush || !random.oneIn(at < 2 ? 40 : 3)) continue;
+      stream.cancelling.add(id);
+      send({ case: 'cancelRequest', value: { watchId: id } });
       this.#watches[at] = this.#draw();
     }
     for (const watch of this.#watches.filter(({ start }) => start === undefined)) {

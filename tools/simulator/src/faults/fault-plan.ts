@@ -173,8 +173,7 @@ export function planFaults(
     // Only a leader that is cut off gets a tail that is replaced.
     if (kind === 'isolate') return !random.oneIn(3);
     // Short runs need their restarts, new leaders and learners.
-    if (busy > 0 && /^(kill|pause|move-leader|add-learner|defragment|busy-process|hung-disk|stalled-links)$/.test(kind))
-      return random.oneIn(2);
+    if (busy > 0 && /^(kill|pause|move-leader|add-learner|defragment|hung-disk)$/.test(kind)) return random.oneIn(2);
     // These take long, or leave a cluster that serves few clients.
     if (busy > 0 && /^(backlog|damaged-files|older-log|wrong-record|fill-space)$/.test(kind)) return false;
     if (kind === 'damaged-pages') return repairs > 0;

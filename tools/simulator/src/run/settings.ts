@@ -129,7 +129,10 @@ function pick<T>(random: SeededRandom, choices: readonly [T, ...T[]]): T {
   return choices[random.below(choices.length)] ?? choices[0];
 }
 
-export function settingsOf(random: SeededRandom, busy: number = random.fork('busy').oneIn(3) ? 0 : 1): Settings {
+/** Draws all settings. Of those that are `given`, it only looks at whether they ask for a run that is not busy. */
+export function settingsOf(random: SeededRandom, given: Partial<Settings> = {}): Settings {
+  const isAboutDisks = Object.keys(lengthy).some((name) => given[name as keyof typeof lengthy]);
+  const busy = given.busy ?? (isAboutDisks || random.fork('busy').oneIn(3) ? 0 : 1);
   const extremePercent = pick(random, [10, 10, 40, 90, 90]);
   const extremeOr = (extreme: number, choices: readonly [number, ...number[]]) =>
     random.below(100) < extremePercent ? extreme : pick(random, choices);
@@ -162,7 +165,7 @@ export function settingsOf(random: SeededRandom, busy: number = random.fork('bus
     txnClients: 1,
     callsPerSecond: pick(random, [5, 10, 20]),
     keysMax: pick(random, [8, 24, 60, 200]),
-    compactionOdds: pick(random, [1, 2, 5, 1_000]),
+    compactionOdds: pick(random, [1, 1, 2, 5, 1_000]),
     knobPercent: pick(random, [0, 30, 60, 90]),
     tokenTtlMs: pick(random, [1_000, 3_000, 300_000]),
     signedTokens: pick(random, [0, 0, 0, 1]),
@@ -189,6 +192,9 @@ export function settingsOf(random: SeededRandom, busy: number = random.fork('bus
   };
 }
 
+/** What a busy run has no time for. */
+const lengthy = { diskLosses: 0, drills: 0, recoveryDrill: 0, backups: 0, repairs: 0, wreck: 0 };
+
 function busyOf(random: SeededRandom): Partial<Settings> {
   return {
     members: pick(random, [1, 2, 3, 3, 3, 3, 3, 4]),
@@ -210,7 +216,8 @@ function busyOf(random: SeededRandom): Partial<Settings> {
     burstClients: random.below(2),
     stalkers: 1,
     users: pick(random, [0, 1, 2, 2, 2]),
-    ...{ diskLosses: 0, drills: 0, recoveryDrill: 0, backups: 0, repairs: 0, wreck: 0, corruptCheckMs: 0 },
+    corruptCheckMs: 0,
+    ...lengthy,
   };
 }
 

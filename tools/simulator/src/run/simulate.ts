@@ -65,7 +65,7 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
   const random = new SeededRandom(seed);
   const workloadKind = await loadWorkload(options.settings?.workload);
   const settings = {
-    ...settingsOf(random.fork('settings'), options.settings?.busy),
+    ...settingsOf(random.fork('settings'), options.settings),
     ...workloadKind?.settings(random.fork('workload')),
     ...options.settings,
   };
