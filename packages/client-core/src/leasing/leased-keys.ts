@@ -49,6 +49,8 @@ export class LeasedKeys<Options extends Cancellable> {
   readonly #clock: TimerClock;
   readonly #held = new Map<string, Held>();
   #heldBytes = 0;
+  /** The lease with which keys were last taken. They are released on request even while it is uncertain. */
+  #lastLease: bigint | undefined;
   readonly #taking = new Map<string, Taking>();
   /** For each key that was asked for lately, the time until which it is not owned again, earliest first. */
   readonly #cooling = new Map<string, number>();
@@ -92,7 +94,7 @@ export class LeasedKeys<Options extends Cancellable> {
       this.#cooling.delete(old);
     }
     this.#end(id, modRevision);
-    if (lease === this.#calls.lease()) void this.#release(Uint8Array.from(key), createRevision);
+    if (lease === (this.#calls.lease() ?? this.#lastLease)) void this.#release(Uint8Array.from(key), createRevision);
   }
 
   /** To be called for every deletion of an owner's key, with its revision. */
@@ -117,6 +119,7 @@ export class LeasedKeys<Options extends Cancellable> {
     const taking = this.#taking.get(id) ?? { requests: 0, endedRevision: 0 };
     this.#taking.set(id, taking);
     taking.requests++;
+    this.#lastLease = lease;
     try {
       const { succeeded, responses, header } = await this.#calls.repeatableTxn(request, options);
       const response = responses.at(-1)?.response;

@@ -7,9 +7,10 @@ import { isEtcdError } from '../errors/etcd-error.ts';
 import { abortedError, closedError } from '../errors/local-errors.ts';
 import { type BytesLike, toBytes } from '../kv/bytes.ts';
 import { type KeyRange, type KeySelector, toKeyRange } from '../kv/key-range.ts';
+import { withCurrentRevision } from '../kv/kv-options.ts';
 import type { Store } from '../store.ts';
 import { contextOf } from '../store-context.ts';
-import { type ContinuingOptions, SeenHistory } from '../watch/seen-history.ts';
+import { type ContinuingOptions, isHistoryGone, SeenHistory } from '../watch/seen-history.ts';
 import type { WatchEvent } from '../watch/watch-options.ts';
 import type { Watcher } from '../watch/watcher.ts';
 import type { Cache, CacheEvents, CacheOptions } from './cache.ts';
@@ -121,8 +122,8 @@ export class WatchedCache extends EventEmitter<CacheEvents> implements Cache {
         if ((await this.#follow(seen)) === 'ended') break;
       } catch (error) {
         if (this.#signal.aborted) break;
-        if (isEtcdError(error) && error.code === 'compacted') continue;
-        if (!isEtcdError(error) || !(isOutage(error) || ['history-changed', 'future-revision'].includes(error.code))) {
+        if (!this.#isReady && isEtcdError(error) && error.code === 'compacted') continue;
+        if (!isEtcdError(error) || !(isOutage(error) || isHistoryGone(error) || error.code === 'future-revision')) {
           this.#fail(error instanceof Error ? error : new Error(String(error)));
           break;
         }
@@ -146,7 +147,8 @@ export class WatchedCache extends EventEmitter<CacheEvents> implements Cache {
     const seen = new SeenHistory();
     const found = new SortedKeys();
     let revision = 0;
-    for await (const page of this.#store.kv.pages(this.#selector, { signal: this.#signal })) {
+    const options = { ...(this.#selector.rangeEnd.length === 0 ? withCurrentRevision : {}), signal: this.#signal };
+    for await (const page of this.#store.kv.pages(this.#selector, options)) {
       revision = page.revision;
       seen.addPage(page);
       for (const kv of page.kvs) if (this.#filter(kv)) found.set(copyOf(kv));

@@ -109,6 +109,10 @@ describe.each(serversUnderTest())('guarantees on %s', (kind) => {
     await expect(writer.kv.put(name, '', { timeoutMs: 300, ...soon() })).rejects.toEqual(withCode('timeout'));
   });
 
+  it('a transaction keeps its time limit while its work waits for something else', async () => {
+    await expect(client.stm(() => new Promise(() => {}), { timeoutMs: 50 })).rejects.toEqual(withCode('timeout'));
+  });
+
   it('leasing does not serve a key whose lease is gone', async () => {
     await using leasing = await client.leasing('owners/');
     const lease = await client.leases.grant(60);

@@ -33,6 +33,12 @@ export interface RangeReadOptions extends ReadOptions {
   readonly maxCreateRevision?: number | undefined;
 }
 
+/**
+ * For a read of one key whose revision matters. A proxy that leases the key responds to a plain read with the revision
+ * from which it has held the key. This bound excludes no key, and makes it ask a member.
+ */
+export const withCurrentRevision: RangeReadOptions = { minModRevision: 1 };
+
 /** Options of a put. */
 export interface PutOptions {
   /** Lease to attach the key to, or {@link keep}. Without it, the key is attached to no lease. */

@@ -28,8 +28,7 @@ export class KeptLease extends EventEmitter<LeaseEvents> implements Lease, Lease
    * asks the clock, and fires the signal if it is due.
    */
   static isAlive(lease: Lease): boolean {
-    if (#keeper in lease) lease.#keeper.loseIfLate(lease.id);
-    return !lease.signal.aborted;
+    return !lease.signal.aborted && (!(#keeper in lease) || lease.#keeper.confirm(lease.id));
   }
 
   get ttlSeconds(): number {

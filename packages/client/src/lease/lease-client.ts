@@ -46,10 +46,11 @@ export class LeaseClient implements Leases {
     const granted = await this.#grant(id, ttlSeconds, { ...options, idempotent });
     if (granted === undefined) return await this.#obtain(ttlSeconds, options);
     const keepAlive = options.keepAlive ?? true;
+    if (!keepAlive || this.#clock.monotonicMs() < leaseTimes(sentMs, granted).lostMs) {
+      return this.#handle(id, granted, sentMs, keepAlive);
+    }
     // After a long wait for a connection, only a renewal tells how much time the lease has left.
-    const isLate = keepAlive && this.#clock.monotonicMs() >= leaseTimes(sentMs, granted).lostMs;
-    const renewed = isLate ? await this.adopt(id, options).catch(() => undefined) : undefined;
-    return renewed ?? this.#handle(id, granted, sentMs, keepAlive);
+    return (await this.adopt(id, options).catch(unlessExpired)) ?? (await this.#obtain(ttlSeconds, options));
   }
 
   async adopt(id: bigint, options: CallOptions = {}): Promise<Lease> {
@@ -110,10 +111,7 @@ export class LeaseClient implements Leases {
     } catch (error) {
       // An earlier attempt succeeded. A keep-alive returns the TTL it was granted.
       if (isEtcdError(error) && error.code === 'lease-exists' && error.mayHaveExecuted) {
-        return await this.keepAliveOnce(id, options).catch((reason: unknown) => {
-          if (isEtcdError(reason) && reason.code === 'lease-not-found') return undefined;
-          throw reason;
-        });
+        return await this.keepAliveOnce(id, options).catch(unlessExpired);
       }
       // Nobody else knows the id, so a lease that was granted after all would be orphaned. Revoke it.
       if (isEtcdError(error) && error.mayHaveExecuted && options.id === undefined && !this.#transport.closed.aborted) {
@@ -138,6 +136,10 @@ export class LeaseClient implements Leases {
     if (keepAlive) this.#keeper.keep(id, ttlSeconds, sentMs, lease);
     return lease;
   }
+}
+
+function unlessExpired(error: unknown): undefined {
+  if (!isEtcdError(error) || error.code !== 'lease-not-found') throw error;
 }
 
 /** A random lease id. etcd requires a positive number. */

@@ -59,3 +59,13 @@ it('a round of renewals does not look at every lease for each response', async (
   expect(holder.alive).toHaveBeenCalledTimes(500);
   expect(comparisons.mock.calls.length).toBeLessThan(20 * 500);
 });
+
+it('after the machine was suspended, a lease is uncertain until it has been renewed', async () => {
+  const keeper = startKeeper(true);
+  keeper.keep(1n, 10, performance.now(), newHolder());
+  expect(keeper.confirm(1n)).toBe(true);
+  vi.spyOn(Date, 'now').mockReturnValue(Date.now() + 60_000);
+  expect(keeper.confirm(1n)).toBe(false);
+  await vi.advanceTimersByTimeAsync(100);
+  expect(keeper.confirm(1n)).toBe(true);
+});

@@ -31,6 +31,8 @@ interface KeptLease {
   readonly holders: Set<LeaseHolder>;
   ttlMs: number;
   lostMs: number;
+  /** The same moment by the wall clock. */
+  lostWallMs: number;
   dueMs: number;
   /** When the unanswered request was sent. */
   sentMs: number | undefined;
@@ -66,10 +68,9 @@ export class LeaseKeeper {
       holder.closed();
       return;
     }
-    const ttlMs = ttlSeconds * 1_000;
-    const times = leaseTimes(sentMs, ttlSeconds);
-    const lease = this.#leases.get(id) ?? { id, holders: new Set(), ttlMs, ...times, sentMs: undefined };
-    Object.assign(lease, { ttlMs }, times);
+    const times = this.#times(sentMs, ttlSeconds);
+    const lease = this.#leases.get(id) ?? { id, holders: new Set(), ...times, sentMs: undefined };
+    Object.assign(lease, times);
     lease.holders.add(holder);
     this.#leases.set(id, lease);
     this.#scheduleFor(lease);
@@ -83,10 +84,28 @@ export class LeaseKeeper {
     if (this.#leases.size === 0) this.#rest();
   }
 
-  /** Reports the loss of a lease whose time is up, without waiting for the timer. */
-  loseIfLate(id: bigint): void {
+  /**
+   * Whether a lease is certain to be alive. It reports the loss of one whose time is up, without waiting for the timer.
+   */
+  confirm(id: bigint): boolean {
     const lease = this.#leases.get(id);
-    if (lease !== undefined && this.#clock.monotonicMs() >= lease.lostMs) this.#lose(lease, notRenewed(lease));
+    if (lease === undefined) return false;
+    const nowMs = this.#clock.monotonicMs();
+    if (nowMs >= lease.lostMs) {
+      this.#lose(lease, notRenewed(lease));
+      return false;
+    }
+    if (this.#clock.wallMs() < lease.lostWallMs) return true;
+    // The machine was suspended, which the monotonic clock does not count, or its time was set. A renewal tells which.
+    lease.dueMs = Math.min(lease.dueMs, nowMs);
+    this.#scheduleFor(lease);
+    return false;
+  }
+
+  #times(sentMs: number, ttlSeconds: number): Pick<KeptLease, 'ttlMs' | 'dueMs' | 'lostMs' | 'lostWallMs'> {
+    const { dueMs, lostMs } = leaseTimes(sentMs, ttlSeconds);
+    const lostWallMs = this.#clock.wallMs() + lostMs - this.#clock.monotonicMs();
+    return { ttlMs: ttlSeconds * 1_000, dueMs, lostMs, lostWallMs };
   }
 
   #tick(): void {
@@ -165,8 +184,7 @@ export class LeaseKeeper {
     // It responds to a request from before the lease was released and adopted again.
     if (sentMs === undefined) return;
     lease.sentMs = undefined;
-    lease.ttlMs = ttl * 1_000;
-    Object.assign(lease, leaseTimes(sentMs, ttl));
+    Object.assign(lease, this.#times(sentMs, ttl));
     for (const holder of lease.holders) holder.alive(ttl);
     this.#scheduleFor(lease);
   }

@@ -2,7 +2,7 @@ import { LeasedKeys, onlyReads, type TimerClock } from '@quorate/client-core';
 import { RangeResponse } from '@quorate/protocol';
 import type { CallOptions } from '../connection/call-options.ts';
 import { unlessAborted, withinTimeLimit } from '../connection/time-limit.ts';
-import { EtcdError } from '../errors/etcd-error.ts';
+import { EtcdError, isEtcdError } from '../errors/etcd-error.ts';
 import type { BytesLike } from '../kv/bytes.ts';
 import { prefix } from '../kv/key-range.ts';
 import { createKv } from '../kv/kv.ts';
@@ -47,8 +47,10 @@ async function begin(store: Store, calls: KvCalls, start: BytesLike, options: Se
   });
   session.signal.addEventListener('abort', () => leased.clear());
   await unlessAborted(listen(leased, store, start, session, giveUp), options.signal).catch((error: unknown) => {
+    const reason =
+      session.signal.aborted && isEtcdError(error) && error.code === 'aborted' ? session.signal.reason : error;
     giveUp();
-    throw error;
+    throw reason;
   });
   return {
     kv: createKv(leasingKv(calls, leased, clock)),

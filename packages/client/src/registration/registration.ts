@@ -123,11 +123,13 @@ class KeptRegistration extends EventEmitter<RegistrationEvents> implements Regis
     const lease = this.#lease;
     try {
       const { revision } = await this.#store.kv.put(this.#key, this.#value, { ...options, lease, idempotent: true });
-      return { lease, revision };
+      if (!lease.signal.aborted) return { lease, revision };
     } catch (error) {
       if (isEtcdError(error) && error.code === 'lease-not-found') lease.release();
       throw error;
     }
+    // The lease was lost while the response was on its way.
+    return await this.#write(options);
   }
 
   /** Listeners run in a microtask, so that one that throws does not end the loop. */

@@ -93,7 +93,8 @@ async function holdIn(
       // The key is from an earlier request, which may have had another value.
       if (!place.isFresh) await rewrite(store, place, value, signal);
       if (!isFirst) await waitForTurn(store, name, place, session, signal);
-      if (!KeptLease.isAlive(session.lease)) throw session.signal.reason;
+      // The response may have waited for a process that was blocked until its lease expired.
+      if (!KeptLease.isAlive(session.lease)) session.signal.throwIfAborted();
       return held(candidate, key, place);
     }
   } catch (error) {

@@ -1,10 +1,10 @@
 import type { KeyValue } from '@quorate/protocol';
-import { untilAnswered } from '../connection/until-answered.ts';
-import { LeaseLostError } from '../errors/etcd-error.ts';
+import { backOff, untilAnswered } from '../connection/until-answered.ts';
+import { isEtcdError, LeaseLostError } from '../errors/etcd-error.ts';
 import { invalidArgument } from '../errors/local-errors.ts';
 import { type BytesLike, text, toBytes } from '../kv/bytes.ts';
 import { type KeyRange, type KeySelector, prefix } from '../kv/key-range.ts';
-import type { RangeOptions, RangeResult } from '../kv/kv-options.ts';
+import { type RangeOptions, type RangeResult, withCurrentRevision } from '../kv/kv-options.ts';
 import type { Store } from '../store.ts';
 import { contextOf } from '../store-context.ts';
 import { isHistoryGone } from '../watch/seen-history.ts';
@@ -56,7 +56,7 @@ export async function waitForTurn(
     // Wait only for the place directly ahead, so that each departure wakes one waiter and not all of them.
     const { kvs, revision } = await readPatiently(store, queueRange(name), ahead);
     if (kvs[0] === undefined) break;
-    await deleted(store, kvs[0].key, revision + 1, signal).catch((error: unknown) => {
+    await deleted(store, kvs[0].key, revision, signal).catch((error: unknown) => {
       if (!isHistoryGone(error)) throw error;
     });
   }
@@ -74,7 +74,12 @@ export function readPatiently(store: Store, selector: KeySelector, options: Rang
   return untilAnswered(contextOf(store), options.signal, () => store.kv.range(selector, options));
 }
 
-/** Resolves with `true` when the key is deleted, or with `false` when the signal fires or the client closes. */
+/**
+ * Resolves with `true` when the key is deleted, or with `false` when the signal fires or the client closes.
+ *
+ * @param startRevision one at which the key exists. From the next one, a compaction in an older etcd could drop the
+ *   deletion without failing the watch.
+ */
 async function deleted(store: Store, key: Uint8Array, startRevision: number, signal: AbortSignal): Promise<boolean> {
   for await (const { type } of store.watch(key, { startRevision, signal, skip: 'puts' })) {
     if (type === 'delete') return true;
@@ -84,27 +89,26 @@ async function deleted(store: Store, key: Uint8Array, startRevision: number, sig
 
 /**
  * Watches a key that was written at a revision. Resolves with `true` when it has been deleted, or with `false` when the
- * watch is no longer needed or cannot continue.
+ * watch is no longer needed or not permitted.
  */
 export async function guardPlace(
   store: Store,
   { key, revision }: Pick<QueuePosition, 'key' | 'revision'>,
   signal: AbortSignal,
 ): Promise<boolean> {
-  let startRevision = revision + 1;
-  for (;;) {
+  const context = contextOf(store);
+  for (let failures = 0; !signal.aborted && !context.closed.aborted; ) {
     try {
-      return await deleted(store, key, startRevision, signal);
-    } catch (error) {
-      if (!isHistoryGone(error)) return false;
-    }
-    try {
-      const now = await readPatiently(store, key, { signal });
+      if (failures === 0) return await deleted(store, key, revision, signal);
+      const now = await store.kv.range(key, { ...withCurrentRevision, signal });
       const [kv] = now.kvs;
       if (kv === undefined || kv.createRevision > revision || kv.modRevision < revision) return true;
-      startRevision = now.revision + 1;
-    } catch {
-      return false;
+      return await deleted(store, key, now.revision, signal);
+    } catch (error) {
+      if (isEtcdError(error) && error.code === 'permission-denied') break;
+      failures = isHistoryGone(error) ? 1 : failures + 1;
+      await backOff(context, failures, signal);
     }
   }
+  return false;
 }

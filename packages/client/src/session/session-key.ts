@@ -4,6 +4,7 @@ import { backOff, isOutage, untilAnswered } from '../connection/until-answered.t
 import { isEtcdError, LeaseLostError } from '../errors/etcd-error.ts';
 import { type BytesLike, keyId, text } from '../kv/bytes.ts';
 import { compare } from '../kv/compare.ts';
+import { withCurrentRevision } from '../kv/kv-options.ts';
 import { op } from '../kv/op.ts';
 import type { Lease } from '../lease/lease.ts';
 import type { Store } from '../store.ts';
@@ -123,7 +124,7 @@ export class SessionKey {
   /** Looks whether a request without a response has created the key. */
   async lookForLateKey(signal: AbortSignal): Promise<number | undefined> {
     if (this.#following === undefined) return undefined;
-    const read = () => this.#store.kv.range(this.#key, { signal });
+    const read = () => this.#store.kv.range(this.#key, { ...withCurrentRevision, signal });
     const { kvs, revision } = await untilAnswered(contextOf(this.#store), signal, read);
     this.#found(kvs[0]?.createRevision ?? 0);
     return revision;

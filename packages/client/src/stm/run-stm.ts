@@ -1,6 +1,6 @@
 import type { RandomSource, Runtime } from '@quorate/client-core';
 import { sleep } from '../connection/sleep.ts';
-import { withinTimeLimit } from '../connection/time-limit.ts';
+import { unlessAborted, withinTimeLimit } from '../connection/time-limit.ts';
 import { EtcdError, isEtcdError } from '../errors/etcd-error.ts';
 import { choose } from '../errors/local-errors.ts';
 import type { Kv } from '../kv/kv.ts';
@@ -37,7 +37,7 @@ async function repeat<T>(
     const attempt = new StmAttempt(kv, isolation, callOptions, prefetched);
     prefetched = undefined;
     try {
-      const value = await work(attempt);
+      const value = await unlessAborted(Promise.resolve(work(attempt)), callOptions.signal);
       const reads = attempt.reads();
       if (reads.header !== undefined && !attempt.writes && isSnapshot) {
         return { value, revision: reads.header.revision, header: reads.header };

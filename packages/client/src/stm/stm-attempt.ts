@@ -3,7 +3,7 @@ import type { CallOptions } from '../connection/call-options.ts';
 import { type BytesLike, keyId, text, toBytes } from '../kv/bytes.ts';
 import { compare } from '../kv/compare.ts';
 import type { Kv } from '../kv/kv.ts';
-import type { PutOptions } from '../kv/kv-options.ts';
+import { type PutOptions, withCurrentRevision } from '../kv/kv-options.ts';
 import { op } from '../kv/op.ts';
 import type { Op } from '../kv/txn-step.ts';
 import type { Isolation, StmTransaction } from './stm.ts';
@@ -129,11 +129,13 @@ export class StmAttempt implements StmTransaction {
     const isSnapshot = readsOneRevision[this.#isolation];
     while (this.#firstRead !== undefined) await this.#firstRead;
     const revision = isSnapshot ? this.#header?.revision : undefined;
-    const reading = this.#kv.range(key, { ...this.#callOptions, revision }).then(({ header, kvs }) => {
+    const fixesRevision = isSnapshot && revision === undefined;
+    const options = { ...this.#callOptions, revision, ...(fixesRevision ? withCurrentRevision : {}) };
+    const reading = this.#kv.range(key, options).then(({ header, kvs }) => {
       this.#header ??= header;
       return kvs[0];
     });
-    if (isSnapshot && revision === undefined) {
+    if (fixesRevision) {
       const settle = () => {
         this.#firstRead = undefined;
       };

@@ -17,6 +17,9 @@ const method = services['etcdserverpb.Watch'].Watch;
 /** Watch id in responses that apply to every watch on the stream. */
 const everyWatch = -1n;
 
+/** More progress requests than this without a response were dropped, rather than being on their way. */
+const unansweredMax = 16;
+
 /** A watch on the stream, and the handle that its creator holds. */
 class Subscription implements WatchHandle {
   readonly listener: WatchListener;
@@ -24,6 +27,10 @@ class Subscription implements WatchHandle {
   /** Assigned by the server. */
   id: bigint | undefined;
   isCanceled = false;
+  /** The store's revision when the watch was created. */
+  createdRevision = 0;
+  /** How many progress responses may still come for requests from before this watch. */
+  earlierResponses = 0;
   /** Events of a response whose last fragment has not arrived yet. */
   fragments: Event[] | undefined = undefined;
   readonly #stream: SharedWatchCall;
@@ -59,6 +66,8 @@ export class SharedWatchCall {
   #isDisplacing = false;
   /** The highest revision in a response. */
   #revision = 0;
+  /** Progress requests without a response. */
+  #unanswered = 0;
 
   /** @param onEnd called when the stream accepts no more watches */
   constructor(transport: Transport, requireLeader: boolean, onEnd: () => void) {
@@ -80,6 +89,7 @@ export class SharedWatchCall {
   /** Adds a watch. */
   add(request: WatchCreateRequest, listener: WatchListener): WatchHandle {
     const subscription = new Subscription(this, listener, request.startRevision);
+    subscription.earlierResponses = this.#unanswered;
     this.#creating.push(subscription);
     this.#send({ case: 'createRequest', value: request });
     return subscription;
@@ -87,6 +97,7 @@ export class SharedWatchCall {
 
   /** Asks the server for an empty response once all events of all watches have been sent. */
   requestProgress(): void {
+    this.#unanswered = Math.min(this.#unanswered + 1, unansweredMax);
     this.#send({ case: 'progressRequest', value: {} });
   }
 
@@ -150,7 +161,7 @@ export class SharedWatchCall {
     if (response.created) {
       this.#created(response, header);
     } else if (response.watchId === everyWatch) {
-      for (const { listener } of this.#watches.values()) listener.events([], header);
+      this.#progressed(header);
     } else {
       const subscription = this.#watches.get(response.watchId);
       if (subscription === undefined) return;
@@ -163,6 +174,22 @@ export class SharedWatchCall {
     }
   }
 
+  /**
+   * etcd may report a watch as created before it responds to an earlier progress request. That response says nothing
+   * about the events that the new watch has to catch up on.
+   */
+  #progressed(header: ResponseHeader): void {
+    this.#unanswered = Math.max(0, this.#unanswered - 1);
+    let isAskedAgain = false;
+    for (const subscription of this.#watches.values()) {
+      const { startRevision, createdRevision, listener } = subscription;
+      const mayBeEarlier = subscription.earlierResponses-- > 0 && header.revision <= createdRevision;
+      if (mayBeEarlier && startRevision > 0 && startRevision <= header.revision) isAskedAgain = true;
+      else listener.events([], header);
+    }
+    if (isAskedAgain) this.requestProgress();
+  }
+
   #created(response: WatchResponse, header: ResponseHeader): void {
     const subscription = this.#creating.shift();
     if (subscription === undefined) return;
@@ -172,6 +199,7 @@ export class SharedWatchCall {
       this.#send({ case: 'cancelRequest', value: { watchId: response.watchId } });
     } else {
       subscription.id = response.watchId;
+      subscription.createdRevision = header.revision;
       this.#watches.set(response.watchId, subscription);
       subscription.listener.created(header);
     }
