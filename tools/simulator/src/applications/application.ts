@@ -27,6 +27,8 @@ export class Application {
   readonly history: AgreedHistory;
   /** Whether the faults have ended, and the cluster has had time to settle. */
   isCalm = false;
+  /** Whether some calls get their responses seconds late. */
+  hasLateResponses = false;
   readonly #parts: WorkloadParts;
   readonly #process: ClientProcess;
   /** The client's timers that are set. */
@@ -47,12 +49,14 @@ export class Application {
     this.name = name;
     this.random = process.random;
     this.history = cluster.history;
+    const lateOdds = this.pick([5, 30, 300]);
     const connection = createConnectionOn(
       {
         clock: this.#countingClock(),
         random: process.random.fork('client'),
         openChannel: (target, _credentials, options) => {
           const channel = new SimulatedChannel(network, process, target, options);
+          channel.lateMs = () => (this.hasLateResponses && this.random.oneIn(lateOdds) ? this.random.below(3_000) : 0);
           this.#channels.push(channel);
           return channel;
         },

@@ -8,13 +8,19 @@ import { LeaseSignals } from './lease-signals.ts';
 import { leaseKeys } from './leasing-activity.ts';
 import { LockActivities } from './lock-activities.ts';
 import { transfer } from './stm-activity.ts';
-import { askProgress, followMirror, keepCache, writeItems } from './view-activities.ts';
+import { askProgress, followMirror, keepCache, readInOrder, writeItems } from './view-activities.ts';
 
-/** Time for connections, pauses and slow disks to recover after the faults, in milliseconds. */
-const settleMs = 7_000;
+/**
+ * How long the applications are troubled after the cluster's faults, in milliseconds. Many bugs show only if the
+ * cluster and another application carry on meanwhile.
+ */
+const aloneMs = 10_000;
+
+/** Time for late responses to arrive after that, in milliseconds. */
+const settleMs = 3_500;
 
 /** How long the applications run after that, in milliseconds. */
-const calmMs = 4_000;
+const calmMs = 3_000;
 
 /** The activities whose rounds are short enough to make an application busy. */
 const quickActivities = ['writer', 'job', 'transfer', 'lock'];
@@ -29,6 +35,7 @@ class Applications implements Workload {
   readonly #live = new Set<Application>();
   readonly #troubles: Promise<void>[] = [];
   #started = 0;
+  #isTroubling = true;
 
   constructor(parts: WorkloadParts) {
     this.#parts = parts;
@@ -55,6 +62,7 @@ class Applications implements Workload {
         ['cache', keepCache],
         ['mirror', followMirror],
         ['progress', askProgress],
+        ['ordered', readInOrder],
       ],
       [['leasing', leaseKeys]],
     ];
@@ -72,6 +80,9 @@ class Applications implements Workload {
 
   async finish(): Promise<void> {
     const { clock } = this.#parts.cluster;
+    await pause(clock, aloneMs);
+    this.#isTroubling = false;
+    for (const application of this.#live) application.hasLateResponses = false;
     await Promise.all([...this.#troubles, pause(clock, settleMs)]);
     const applications = [...this.#live];
     for (const application of applications) application.isCalm = true;
@@ -85,17 +96,19 @@ class Applications implements Workload {
     this.#signals.check();
   }
 
-  /** Keeps one application running. Until the faults end, it is made busy, blocked, killed and closed. */
+  /** Keeps one application running. It is made busy, blocked, killed and closed. */
   async #runAndTrouble(): Promise<void> {
-    const { cluster, network } = this.#parts;
+    const { cluster } = this.#parts;
     const random = this.#random;
+    const intervalMsMax = random.oneIn(2) ? 3_000 : 8_000;
     let application = this.#launch();
     for (;;) {
-      await pause(cluster.clock, 1 + random.below(6_000));
-      if (network.isHealed) return;
+      await pause(cluster.clock, 1 + random.below(intervalMsMax));
+      if (!this.#isTroubling) return;
       const trouble = random.below(8);
       if (trouble < 2) application.beBusy(this.#busyName(), random.below(6_000));
-      else if (trouble < 6) await application.block(1 + random.below(trouble < 4 ? 1_000 : 7_000));
+      else if (trouble < 6)
+        await application.block(trouble < 3 ? 1 + random.below(2_000) : 2_000 + random.below(5_000));
       else {
         if (trouble === 6) application.kill();
         else await application.close();
@@ -112,6 +125,7 @@ class Applications implements Workload {
 
   #launch(): Application {
     const application = new Application(this.#parts, `app${++this.#started}`);
+    application.hasLateResponses = this.#isTroubling;
     this.#live.add(application);
     for (const [name, activity] of this.#activities) void application.repeat(name, activity);
     return application;
@@ -132,7 +146,7 @@ export const workload: WorkloadKind = {
     corruptCheckMs: 0,
     // One of the knobs lets only a few leases expire each second, and applications leave hundreds behind.
     knobPercent: 0,
-    faultsMs: 8_000 + random.below(10_000),
+    faultsMs: 5_000 + random.below(10_000),
     leaseTtlSecondsMax: 10,
     thinkMsMax: 500,
   }),

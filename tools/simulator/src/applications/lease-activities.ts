@@ -3,7 +3,7 @@ import type { Activity, Application } from './application.ts';
 import type { LeaseSignals } from './lease-signals.ts';
 
 /** Short enough for pauses and outages to outlast a lease. */
-export const ttlSecondsOf = (application: Application): number => application.pick([2, 3, 5, 10]);
+export const ttlSecondsOf = (application: Application): number => application.pick([2, 2, 3, 3, 5, 10]);
 
 /** Ties a key to a lease for a while, then revokes the lease or lets it expire. */
 export function keepLease(signals: LeaseSignals): Activity {

@@ -7,7 +7,7 @@ export const leaseKeys: Activity = async (application) => {
   const { client, random } = application;
   const start = (options: CallOptions) =>
     client.leasing('app/owners/', { ...options, ttlSeconds: ttlSecondsOf(application) });
-  await using leasing = await application.call('leasing', start);
+  await using leasing = await application.call('leasing', start, ['lease-lost']);
   if (!leasing) return;
   const writeOdds = application.pick([2, 3, 10]);
   const hot = new Set<string>();

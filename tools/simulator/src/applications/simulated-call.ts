@@ -22,6 +22,8 @@ export class SimulatedCall implements Call {
   #started: { readonly listener: Listener; readonly metadata: Metadata } | undefined;
   #deadline: Timer | undefined;
   #isReading = false;
+  /** Nothing is delivered while it runs. */
+  #delay: Timer | undefined;
   #status: { readonly code: number; readonly details: string } | undefined;
 
   /** @param deadlineMs by the wall clock */
@@ -78,7 +80,14 @@ export class SimulatedCall implements Call {
 
   cancelWithStatus(code: number, details: string): void {
     this.#call?.cancel();
+    if (this.#delay) this.#status = undefined;
+    this.#endDelay();
     this.#end(code, details);
+  }
+
+  /** Holds the responses back, as a busy server can do with one call of a connection. */
+  delayResponses(ms: number): void {
+    this.#delay = this.#clock.setTimer(ms, () => this.#endDelay());
   }
 
   getPeer(): string {
@@ -96,14 +105,19 @@ export class SimulatedCall implements Call {
   }
 
   #end(code: number, details: string): void {
-    this.#deadline?.cancel();
     this.#status ??= { code, details };
+    this.#deliverSoon();
+  }
+
+  #endDelay(): void {
+    this.#delay?.cancel();
+    this.#delay = undefined;
     this.#deliverSoon();
   }
 
   #deliverSoon(): void {
     queueMicrotask(() => {
-      if (!this.#started) return;
+      if (!this.#started || this.#delay) return;
       const { listener, metadata } = this.#started;
       const message = this.#isReading ? this.#unread.shift() : undefined;
       if (message) {
@@ -113,6 +127,7 @@ export class SimulatedCall implements Call {
       // An error overtakes the messages that have not been read.
       if (!this.#status || (this.#status.code === StatusCode.OK && this.#unread.length > 0)) return;
       this.#started = undefined;
+      this.#deadline?.cancel();
       listener.onReceiveStatus({ ...this.#status, metadata });
     });
   }

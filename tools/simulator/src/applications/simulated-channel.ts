@@ -12,6 +12,8 @@ type ChannelOptions = Parameters<ClientMachine['openChannel']>[2];
  * failure, pings while there are calls, and lets them finish when it is closed.
  */
 export class SimulatedChannel implements Channel {
+  /** Draws by how many milliseconds the responses to a call are late. */
+  lateMs: () => number = () => 0;
   readonly #network: ClientNetwork;
   readonly #process: ClientProcess;
   readonly #target: string;
@@ -48,7 +50,10 @@ export class SimulatedChannel implements Channel {
 
   createCall(path: string, deadline: Date | number): SimulatedCall {
     const connection = this.#state === connectivityState.READY ? this.#connection : undefined;
-    return new SimulatedCall(this.#process.clock, connection, this.#target, path, Number(deadline));
+    const call = new SimulatedCall(this.#process.clock, connection, this.#target, path, Number(deadline));
+    const lateMs = connection ? this.lateMs() : 0;
+    if (lateMs > 0) call.delayResponses(lateMs);
+    return call;
   }
 
   close(): void {

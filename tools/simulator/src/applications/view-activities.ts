@@ -105,3 +105,14 @@ export const askProgress: Activity = async (application) => {
     last = revision;
   }
 };
+
+/** Serializable reads of an ordered view never go back in time, whichever member responds. */
+export const readInOrder: Activity = async (application) => {
+  const { kv } = application.client.ordered();
+  for (let last = 0; !application.isStopping; await application.think()) {
+    const read = (options: CallOptions) => kv.range(prefix(folder), { ...options, serializable: true });
+    const { revision = last } = (await application.call('ordered read', read)) ?? {};
+    if (revision < last) application.broke('ordered reads never go back', `${revision} after ${last}`);
+    last = revision;
+  }
+};
