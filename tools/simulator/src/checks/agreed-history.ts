@@ -32,8 +32,6 @@ export interface AgreedRevision {
 export class AgreedHistory {
   /** The highest revision that a client asked to compact. Anything before it may be gone. */
   compactRevision = 0;
-  /** Anything before this revision is certainly gone, because a client was told that it is compacted. */
-  compactedFloor = 0;
   readonly #violations: Violations;
   readonly #revisions: (AgreedRevision | undefined)[] = [];
   readonly #byKey = new Map<string, KeyChange[]>();

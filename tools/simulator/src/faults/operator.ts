@@ -76,7 +76,6 @@ export class Operator {
       const request = CompactionRequest.create({ revision });
       const { revision: told } = await member.propose('compaction', request, CompactionRequest.encode(request));
       history.checkTold('compaction', told);
-      history.compactedFloor = Math.max(history.compactedFloor, revision);
     });
   }
 

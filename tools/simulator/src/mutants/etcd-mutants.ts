@@ -269,7 +269,7 @@ export const etcdMutants: readonly Mutant[] = [
       seed: 1,
       kinds: ['compact'],
       settings: { pastReaders: 3 },
-      promises: ['a revision never changes', 'a member goes on'],
+      promises: ['a request is refused exactly if it must be', 'a member goes on'],
     },
   },
   {
@@ -353,7 +353,7 @@ export const etcdMutants: readonly Mutant[] = [
       seed: 1,
       kinds: undefined,
       settings: { leaseHolders: 4, thinkMsMax: 50 },
-      promises: ['no key under a lease that has ended'],
+      promises: ['a request is refused exactly if it must be'],
     },
   },
   {
@@ -391,9 +391,8 @@ export const etcdMutants: readonly Mutant[] = [
       settings: { users: 3, snapshotEntries: 20, catchUpEntries: 5 },
       promises: [
         'state machine safety',
-        'equal users and roles',
-        'nobody without a right is served',
-        'nobody with a right is refused',
+        'a member has the state of the model',
+        'a request is refused exactly if it must be',
       ],
     },
   },
@@ -412,7 +411,7 @@ export const etcdMutants: readonly Mutant[] = [
       seed: 33,
       kinds: ['compact'],
       settings: { ...fewClients, faultsMs: 20_000, users: 4, thinkMsMax: 5 },
-      promises: ['nobody without a right is served'],
+      promises: ['a request is refused exactly if it must be'],
     },
   },
 ];

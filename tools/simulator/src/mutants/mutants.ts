@@ -1,4 +1,5 @@
 import { backupMutants } from './backup-mutants.ts';
+import { blindMutants } from './blind-mutants.ts';
 import { clientMutants } from './client-mutants.ts';
 import { durabilityMutants } from './durability-mutants.ts';
 import { etcdMutants } from './etcd-mutants.ts';
@@ -15,6 +16,7 @@ import { stressMutants } from './stress-mutants.ts';
 export const mutants: readonly Mutant[] = [
   ...etcdMutants,
   ...otherMutants,
+  ...blindMutants,
   ...durabilityMutants,
   ...stressMutants,
   ...failoverMutants,

@@ -214,7 +214,7 @@ export const otherMutants: readonly Mutant[] = [
       seed: 1,
       kinds: ['slow-disk', 'pause'],
       settings: { leaseHolders: 12, keyClients: 6, thinkMsMax: 20 },
-      promises: ['answers tell their own revision'],
+      promises: ['answers tell their own revision', 'a response is that of its entry'],
     },
   },
   {
