@@ -1,4 +1,5 @@
 import { readFile } from 'node:fs/promises';
+import { hostname } from 'node:os';
 
 /** How the machine completes names, as `/etc/resolv.conf` says. */
 export interface SearchDomains {
@@ -11,7 +12,12 @@ const none: SearchDomains = { domains: [], dotsMin: 1 };
 
 /** Reads the machine's search domains. There are none if the file is missing, as on Windows. */
 export async function systemSearchDomains(path = '/etc/resolv.conf'): Promise<SearchDomains> {
-  return parseSearchDomains(await readFile(path, 'utf8').catch(() => ''));
+  return parseSearchDomains(ownDomainLine() + (await readFile(path, 'utf8').catch(() => '')));
+}
+
+/** What resolv.conf begins with implicitly: without other search domains, that of the host's own name counts. */
+export function ownDomainLine(): string {
+  return `domain ${hostname().split('.').slice(1).join('.')}\n`;
 }
 
 /** Reads the lines `search` and `domain`, of which the last one counts, and `options ndots:n`. */

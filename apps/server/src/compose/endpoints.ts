@@ -4,6 +4,7 @@ import type { MemberBackups } from '@quorate/member/internal';
 import { etcdVersion, RangeRequest } from '@quorate/protocol';
 import { visibleArguments } from '../config/visible-arguments.ts';
 import type { HealthCounts } from '../metrics/health-metrics.ts';
+import { memoryUsage } from '../process/process-memory.ts';
 
 /** The answer to `/version`. */
 export function versionsOf(member: Member): { etcdserver: string; etcdcluster: string; storage: string } {
@@ -33,7 +34,7 @@ export function endpointsBackend(
     metrics: metricsText,
     debugVars: () => ({
       cmdline: visibleArguments(),
-      memstats: process.memoryUsage(),
+      memstats: memoryUsage(),
       'raft.status': raftStatus(member),
       ...(backups === undefined ? {} : { backup: backups.description }),
       server: { id: member.id.toString(16), version: etcdVersion, revision: member.state.store.revision },

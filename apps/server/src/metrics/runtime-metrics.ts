@@ -1,5 +1,6 @@
 import { constants, monitorEventLoopDelay, PerformanceObserver } from 'node:perf_hooks';
 import { getHeapStatistics } from 'node:v8';
+import { memoryUsage } from '../process/process-memory.ts';
 import { counter, counters, gauge, gauges, type MetricFamily, sample } from './metric-family.ts';
 import type { MetricGroup } from './metric-registry.ts';
 import { readProcessFacts } from './proc-file.ts';
@@ -125,7 +126,7 @@ const goMemoryWithoutCounterpart = [
 ];
 
 function heapMetrics(): MetricGroup {
-  const read = () => ({ memory: process.memoryUsage(), heap: getHeapStatistics() });
+  const read = () => ({ memory: memoryUsage(), heap: getHeapStatistics() });
   let now = read();
   const memory = (name: string, help: string, bytes: () => number) => gauge(`go_memstats_${name}`, help, bytes);
   const nothing = () => 0;
@@ -176,7 +177,7 @@ function processMetrics(): MetricGroup {
         const { user, system } = process.cpuUsage();
         return (user + system) / 1e6;
       }),
-      gauge('process_resident_memory_bytes', 'Memory in use.', () => process.memoryUsage.rss()),
+      gauge('process_resident_memory_bytes', 'Memory in use.', () => memoryUsage().rss),
       gauge('process_virtual_memory_bytes', 'Size of the address space.', () => facts.virtualMemoryBytes),
       gauge(
         'process_virtual_memory_max_bytes',

@@ -1,4 +1,5 @@
 import { totalmem } from 'node:os';
+import { getHeapStatistics } from 'node:v8';
 import type { Logger } from '@quorate/ports';
 
 /**
@@ -30,4 +31,14 @@ export function memberMemoryBytes(
 export function processMemoryBytes(): number {
   const ofContainer = process.constrainedMemory();
   return ofContainer > 0 ? Math.min(totalmem(), ofContainer) : totalmem();
+}
+
+/** `process.memoryUsage`, or the figures of V8 alone where /proc is missing or the process can open no more files. */
+export function memoryUsage(): NodeJS.MemoryUsage {
+  try {
+    return process.memoryUsage();
+  } catch {
+    const { total_heap_size: heapTotal, used_heap_size: heapUsed, external_memory: external } = getHeapStatistics();
+    return { rss: heapTotal + external, heapTotal, heapUsed, external, arrayBuffers: external };
+  }
 }

@@ -1,6 +1,7 @@
 import type { HeapProfiler, Profiler } from 'node:inspector';
 import { Session } from 'node:inspector/promises';
 import { hostTimerMsMax } from '@quorate/ports';
+import { memoryUsage } from '../process/process-memory.ts';
 import { type CallFrame, encodeProfile } from './encode-profile.ts';
 
 /** CPU sampling interval in microseconds, as in Go. V8's default takes ten times as many samples. */
@@ -117,6 +118,6 @@ function outsideOfHeap(): { stack: CallFrame[]; values: number[] } {
   const functionName = '(buffers outside the heap)';
   return {
     stack: [{ functionName, url: '', lineNumber: 0, columnNumber: 0 }],
-    values: [process.memoryUsage().arrayBuffers],
+    values: [memoryUsage().arrayBuffers],
   };
 }

@@ -1,8 +1,12 @@
 import type { X509Certificate } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { listsHost } from '@quorate/certificates';
 import { isUnanswered } from '@quorate/discovery/internal';
 import { commonNameOf } from '@quorate/grpc-server';
 import { normalizeSerial, type RevokedSerials } from './revocation-list.ts';
+
+/** How long the lookups of a certificate's names wait for the reverse lookup, which may spare them, in milliseconds. */
+const reverseLeadMs = 100;
 
 /** Resolves host names to addresses and addresses to host names. Both methods reject if there are none. */
 export interface Resolver {
@@ -95,12 +99,10 @@ function failedMatches(hosts: readonly string[], address: string, resolver: Reso
   const plain = (name: string) => name.toLowerCase().replace(/\.$/, '');
   const isListed = (name: string) =>
     hosts.map(plain).some((host) => (host.startsWith('*.') ? name.endsWith(host.slice(1)) : name === host));
-  const matches = [
-    resolver.namesOf(address).then((names) => names.map(plain).some(isListed)),
-    ...hosts
-      .filter((host) => !host.startsWith('*.'))
-      .map((host) => resolver.addressesOf(host).then((addresses) => addresses.includes(address))),
-  ];
+  const byName = resolver.namesOf(address).then((names) => names.map(plain).some(isListed));
+  const isSettled = Promise.race([byName.catch(() => false), sleep(reverseLeadMs, false)]);
+  const byAddress = async (host: string) => (await isSettled) || (await resolver.addressesOf(host)).includes(address);
+  const matches = [byName, ...hosts.filter((host) => !host.startsWith('*.')).map(byAddress)];
   return Promise.any(matches.map(async (match) => (await match) || Promise.reject())).then(
     () => undefined,
     ({ errors }: AggregateError) => errors,

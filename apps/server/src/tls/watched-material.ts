@@ -13,8 +13,14 @@ const pollMsDefault = 2_000;
 /** After so many checks without a response from the file system, there is a warning. */
 const missedPollsMax = 5;
 
-/** All checks of the process take turns, so that a file system that hangs takes only one of the disk's threads. */
-let lastPoll: Promise<unknown> = Promise.resolve();
+/** The checks on each file system take turns, so that one that hangs takes only one of the disk's threads. */
+const lastChecks = new Map<number | undefined, Promise<unknown>>();
+
+function statInTurn(path: string, device: number | undefined): Promise<Stats | NodeJS.ErrnoException> {
+  const found = (lastChecks.get(device) ?? Promise.resolve()).then(() => stat(path)).catch((error) => error);
+  lastChecks.set(device, found);
+  return found;
+}
 
 /**
  * Size, time and inode, or the error. They also change when a symbolic link points to another folder, which is how
@@ -33,6 +39,8 @@ export class WatchedMaterial {
   readonly #sources: TlsSources;
   readonly #log: Logger;
   readonly #listeners = new Set<(material: TlsMaterial) => void>();
+  /** The file system that each file was last seen on. */
+  readonly #devices = new Map<string, number>();
   readonly #timer: NodeJS.Timeout;
   #current: TlsMaterial;
   #stamp: string;
@@ -76,11 +84,9 @@ export class WatchedMaterial {
       this.#log.warn('cannot check the TLS files, because a file system does not respond', { files: this.#paths() });
     }
     if (this.#duePolls++ > 0) return;
-    lastPoll = lastPoll.then(async () => {
-      const stamps: string[] = [];
-      for (const path of this.#paths()) stamps.push(stampOf(await stat(path).catch((error) => error)));
+    void Promise.all(this.#paths().map((path) => statInTurn(path, this.#devices.get(path)))).then((found) => {
       this.#duePolls = 0;
-      if (!this.#isClosed && stamps.join() !== this.#stamp) this.refresh();
+      if (!this.#isClosed && found.map(stampOf).join() !== this.#stamp) this.refresh();
     });
   }
 
@@ -136,7 +142,9 @@ export class WatchedMaterial {
   #stampNow(): string {
     const stamps = this.#paths().map((path) => {
       try {
-        return stampOf(statSync(path));
+        const stats = statSync(path);
+        this.#devices.set(path, stats.dev);
+        return stampOf(stats);
       } catch (error) {
         return stampOf(error as NodeJS.ErrnoException);
       }

@@ -1,25 +1,21 @@
-import { promises as dns } from 'node:dns';
 import { isIP } from 'node:net';
+import { hostname, networkInterfaces } from 'node:os';
 import { addressesInDns, namesInDns } from './ask-dns.ts';
-import { LookupError } from './lookup-error.ts';
+import { systemLookups, whomToAsk } from './ask-system.ts';
 import { sharedLookups } from './shared-lookups.ts';
 import { canonicalAddress, plainName, systemDnsSettings, systemHosts, systemSources } from './system-files.ts';
 
 /** How soon a query without a response may be sent again, in milliseconds. It bounds the sockets that a name takes. */
 const repeatMs = 2_000;
 
-/** `getaddrinfo`, even after `replaceNodeLookups`. */
-const { lookup: systemLookup } = dns;
+const loopback = ['127.0.0.1', '::1'];
 
 const inDns = sharedLookups((host) => addressesInDns(host, systemDnsSettings()), repeatMs);
 const inReverse = sharedLookups((address) => namesInDns(address, systemDnsSettings()), repeatMs);
-const inSystem = sharedLookups(async (host) => {
-  const found = await systemLookup(host, { all: true });
-  return found.map(({ address }) => canonicalAddress(address));
-}, Number.POSITIVE_INFINITY);
+const inSystem = systemLookups();
 
 /**
- * The addresses of a host, IPv4 first. Rejects if there are none.
+ * The addresses of a host, in the order in which to try them. Rejects if there are none.
  *
  * `dns.lookup` runs `getaddrinfo` on two of the threads that also serve the disk, so two names without a response hold
  * up all others. Like Go, this function reads the hosts file and asks DNS itself. It leaves to `getaddrinfo` only what
@@ -27,27 +23,42 @@ const inSystem = sharedLookups(async (host) => {
  */
 export async function addressesOf(host: string): Promise<readonly string[]> {
   if (isIP(host) !== 0) return [canonicalAddress(host)];
-  const rank = (address: string) => (isIP(address) === 4 ? 0 : 1);
-  return [...new Set(await findAddresses(host))].sort((one, other) => rank(one) - rank(other));
+  const found = [...new Set(await findAddresses(host))];
+  // RFC 6724, section 2.1: global IPv6, if this machine has it, then IPv4, then the rest.
+  const prefersIpv6 = found.length > 1 && found.some(isGlobalIpv6) && hasGlobalIpv6();
+  const rank = (address: string) => (isIP(address) === 4 ? 1 : prefersIpv6 && isGlobalIpv6(address) ? 0 : 2);
+  return found.sort((one, other) => rank(one) - rank(other));
+}
+
+const isGlobalIpv6 = (address: string) => /^[23][\da-f]{3}:/.test(address);
+
+function hasGlobalIpv6(): boolean {
+  try {
+    return Object.values(networkInterfaces()).some((all) => all?.some(({ address }) => isGlobalIpv6(address)));
+  } catch {
+    // A service may be denied the netlink socket.
+    return false;
+  }
 }
 
 async function findAddresses(host: string): Promise<readonly string[]> {
   const name = plainName(host);
   const listed = systemHosts().addresses.get(name) ?? [];
-  // RFC 6761, section 6.3.
-  if (listed.length === 0 && /(^|\.)localhost$/.test(name)) return ['127.0.0.1', '::1'];
+  if (name === 'localhost') return listed.length > 0 ? listed : loopback;
   const sources = systemSources();
   const isDnsFirst = sources.includes('dns') && sources.indexOf('dns') < sources.indexOf('files');
-  if (listed.length > 0) return isDnsFirst && name !== 'localhost' ? inDns(host).catch(() => listed) : listed;
-  // The C library takes forms such as `0` and `127.1` for addresses, without asking anybody.
-  if (process.platform !== 'linux' || /^\d+(\.\d+){0,2}$/.test(host)) return inSystem(host);
-  try {
-    return await inDns(host);
-  } catch (error) {
-    const hasOthers = sources.some((source) => source !== 'files' && source !== 'dns');
-    if (hasOthers && error instanceof LookupError && !error.isTimeout) return inSystem(host);
-    throw error;
+  if (listed.length > 0) return isDnsFirst ? inDns(host).catch(() => listed) : listed;
+  const errors: unknown[] = [];
+  for (const source of process.platform === 'linux' ? whomToAsk(name, sources, plainName(hostname())) : ['system']) {
+    try {
+      return await (source === 'dns' ? inDns : inSystem)(host);
+    } catch (error) {
+      errors.push(error);
+    }
   }
+  // RFC 6761, section 6.3. Containers may have such names in DNS.
+  if (name.endsWith('.localhost')) return loopback;
+  throw errors[0];
 }
 
 /** The names of an address: all that the hosts file has for it, or else those in DNS. Rejects if there are none. */

@@ -3,7 +3,7 @@ import { completeName } from '../search-domains.ts';
 import { LookupError } from './lookup-error.ts';
 import type { DnsSettings } from './system-files.ts';
 
-/** How long addresses of one family wait for those of the other, in milliseconds. Some routers ignore IPv6 queries. */
+/** How long IPv4 addresses wait for those of IPv6, in milliseconds. Some routers ignore IPv6 queries. */
 const otherFamilyMsMax = 1_000;
 
 /** Settings for queries. Without `servers`, those of the system are asked. */
@@ -25,10 +25,10 @@ export async function addressesInDns(host: string, settings: QuerySettings): Pro
     const resolver = openResolver(settings);
     let timer: NodeJS.Timeout | undefined;
     const found = await Promise.all(
-      [resolver.resolve4(name), resolver.resolve6(name)].map(async (query) => {
+      [resolver.resolve4(name), resolver.resolve6(name)].map(async (query, index) => {
         try {
           const addresses = await query;
-          if (addresses.length > 0) timer ??= setTimeout(() => resolver.cancel(), otherFamilyMsMax);
+          if (index === 0 && addresses.length > 0) timer = setTimeout(() => resolver.cancel(), otherFamilyMsMax);
           return addresses;
         } catch (error) {
           errors.push(new LookupError(host, reasonOf(error)));

@@ -18,3 +18,9 @@ it.each([
   const down = 'http://silent:1';
   expect(await respellUrls([url, down], [down, known], resolve)).toEqual([isSame ? known : url, down]);
 });
+
+it('leaves URLs whose match is not one to one', async () => {
+  const [name, four, six] = ['http://db:1', 'http://10.0.0.1:1', 'http://[fd00::1]:1'];
+  expect(await respellUrls([name], [four, six], resolve)).toEqual([name]);
+  expect(await respellUrls([four, six], [name], resolve)).toEqual([four, six]);
+});

@@ -22,28 +22,31 @@ export async function awaitAddresses(host: string, onWait?: (error: Error) => vo
 }
 
 /**
- * Replaces each URL with the one among `known` that has its scheme, its port and one of its addresses. URLs that both
- * lists have are not looked up, so the name of a member that is down does not matter.
+ * Replaces each URL with the one among `known` that has its scheme, its port and one of its addresses. If a match is
+ * not one to one, as with a stale record, the URL stays: it could be another member's. URLs that both lists have are
+ * not looked up, so the name of a member that is down does not matter.
  */
-export function respellUrls(
+export async function respellUrls(
   urls: readonly string[],
   known: readonly string[],
   resolve: (host: string) => Promise<readonly string[]> = addressesOf,
 ): Promise<string[]> {
-  const candidates = known.filter((url) => !urls.includes(url));
-  const matching = async (url: string, candidate: string) => {
+  const candidates = [...new Set(known)].filter((url) => !urls.includes(url));
+  const isSame = async (url: string, candidate: string) => {
     const [one, other] = [partsOf(url), partsOf(candidate)];
-    if (one && other && one.rest === other.rest) {
-      const [left, right] = await Promise.all([resolve(one.host), resolve(other.host)]);
-      if (left.some((address) => right.includes(address))) return candidate;
-    }
-    throw new Error(`${url} is not ${candidate}`);
+    if (!one || !other || one.rest !== other.rest) return false;
+    const [left, right] = await Promise.all([one, other].map(({ host }) => resolve(host).catch(() => [])));
+    return left?.some((address) => right?.some((each) => each === address));
   };
-  return Promise.all(
-    urls.map((url) =>
-      known.includes(url) ? url : Promise.any(candidates.map((each) => matching(url, each))).catch(() => url),
-    ),
+  const pairs = [...new Set(urls)].flatMap((url) =>
+    known.includes(url) ? [] : candidates.map((candidate) => ({ url, candidate })),
   );
+  const verdicts = await Promise.all(pairs.map(({ url, candidate }) => isSame(url, candidate)));
+  const matches = pairs.filter((_, index) => verdicts[index]);
+  const unique = matches.filter((one) =>
+    matches.every((other) => other === one || (other.url !== one.url && other.candidate !== one.candidate)),
+  );
+  return urls.map((url) => unique.find((match) => match.url === url)?.candidate ?? url);
 }
 
 /** Undefined for unix sockets, and for `localhost`, which is another machine for each member. */

@@ -1,6 +1,6 @@
 import { readFileSync, statSync } from 'node:fs';
 import { isIP, SocketAddress } from 'node:net';
-import { parseSearchDomains, type SearchDomains } from '../search-domains.ts';
+import { ownDomainLine, parseSearchDomains, type SearchDomains } from '../search-domains.ts';
 
 /** What the hosts file says. Names are in lower case, without a dot at the end. */
 export interface Hosts {
@@ -50,10 +50,12 @@ export function parseDnsSettings(text: string): DnsSettings {
     const found = [...text.matchAll(new RegExp(`^options[^#;\\n]*\\s${name}:(\\d+)`, 'gm'))].at(-1);
     return Math.max(1, Math.min(Number(found?.[1] ?? byDefault), max));
   };
+  const [timeoutMs, attempts] = [1000 * option('timeout', 5, 30), option('attempts', 2, 5)];
+  // A dead first server must not use up the time for a connection. Each round waits twice as long as the one before.
+  const hasSeveral = (text.match(/^nameserver\s/gm)?.length ?? 0) > 1;
   return {
     ...parseSearchDomains(text),
-    timeoutMs: 1000 * option('timeout', 5, 30),
-    attempts: option('attempts', 2, 5),
+    ...(hasSeveral ? { timeoutMs: 1000, attempts: attempts + 2 } : { timeoutMs, attempts }),
   };
 }
 
@@ -87,6 +89,6 @@ export const systemHosts: () => Hosts = follow('/etc/hosts', parseHosts);
 export const systemDnsSettings: () => DnsSettings = follow('/etc/resolv.conf', (text) => {
   // The C library lets these variables override the file.
   const { LOCALDOMAIN: domains, RES_OPTIONS: options = '' } = process.env;
-  return parseDnsSettings(`${text}\n${domains ? `search ${domains}` : ''}\noptions ${options}`);
+  return parseDnsSettings(`${ownDomainLine()}${text}\n${domains ? `search ${domains}` : ''}\noptions ${options}`);
 });
 export const systemSources: () => readonly string[] = follow('/etc/nsswitch.conf', parseSources);

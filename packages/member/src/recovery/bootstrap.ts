@@ -94,10 +94,7 @@ export async function ownUrlsIn(
 ): Promise<readonly string[]> {
   const known = views.flatMap(({ members }) => members.flatMap(({ peerUrls }) => peerUrls));
   if (peers.respell === undefined || own.some((url) => known.includes(url))) return own;
-  return peers.respell(
-    own,
-    known.filter((url) => !others.flat().includes(url)),
-  );
+  return (await peers.respell([...own, ...others.flat()], known)).slice(0, own.length);
 }
 
 async function joining(joiner: Joiner, initial: InitialCluster, walDirectory: string): Promise<MemberBootstrap> {

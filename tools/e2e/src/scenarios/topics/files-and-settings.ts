@@ -72,7 +72,7 @@ export const filesAndSettings: readonly Scenario[] = [
     async run(world) {
       const folder = join(world.folder, 'other');
       mkdirSync(folder);
-      const flags = [`--log-outputs=${folder}/log`, '--enable-log-rotation'];
+      const flags = [`--log-outputs=${folder}/log`];
       if (world.kind === 'quorate') flags.push(`--backup-to=${folder}/backups`);
       const member = await world.single({ flags });
       for (const each of [folder, member.folder]) chmodSync(each, 0);

@@ -113,16 +113,31 @@ export const names: readonly Scenario[] = [
     },
   },
   {
-    name: 'short names are completed with the search domains, and the second DNS server is asked',
+    name: "short names are completed with the host's domain or the search domains, and a silent DNS server is passed over",
     async run(world) {
       const members = [await world.member(), await world.member()];
       await serveNames(world, members);
-      world.file('resolv.conf', 'nameserver 127.0.0.1\nnameserver 10.0.0.254\nsearch other test\noptions ndots:5\n');
+      world.shell('echo machine.test > /proc/sys/kernel/hostname');
+      world.file('nsswitch.conf', 'hosts: files myhostname dns\n');
+      world.file('resolv.conf', 'nameserver 10.0.0.254\n');
       for (const member of members) {
         const own = `--initial-advertise-peer-urls=http://${member.name}:2380`;
         member.startWith(['--initial-cluster=m1=http://m1:2380,m2=http://m2:2380', own]);
       }
       await writes(members);
+      // Nothing has the first address.
+      world.file('resolv.conf', 'nameserver 10.0.0.99\nnameserver 10.0.0.254\nsearch other test\n');
+      await world.timed('the command', () => world.tool('etcdctl', '--endpoints=m1.test:2379', 'get', 'a'));
+    },
+  },
+  {
+    name: 'a peer is refused if its certificate has only the names of other machines',
+    async run(world) {
+      const flags = await peerCertificate('DNS:m1.test,DNS:*.other.test');
+      const [a, b] = [await world.member({ peerScheme: 'https' }), await world.member({ peerScheme: 'https' })];
+      await serveNames(world, [a, b]);
+      for (const member of [a, b]) startByName(member, [a, b], flags);
+      await a.log.waitFor('does not match any of DNSNames', 90_000);
     },
   },
   {
