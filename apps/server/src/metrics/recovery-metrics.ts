@@ -3,7 +3,10 @@ import { hexId } from '@quorate/protocol';
 import { gauges } from './metric-family.ts';
 import type { MetricGroup } from './metric-registry.ts';
 
-/** What keeps a member from its cluster until an operator acts. Neither has a series while all is well. */
+/** Once a member has data, operators often leave out the flag, and then it has this value. */
+const peerUrlDefault = 'http://localhost:2380';
+
+/** What keeps a member from its cluster until an operator acts. None has a series while all is well. */
 export function recoveryMetrics(member: Member, advertisedPeerUrls: readonly string[]): MetricGroup {
   const { membership } = member.state;
   const advertised = advertisedPeerUrls.toSorted().join();
@@ -13,9 +16,14 @@ export function recoveryMetrics(member: Member, advertisedPeerUrls: readonly str
         const { doubt = '', awaited = [] } = member.withheldVote ?? {};
         return awaited.map((id) => [{ reason: doubt, id: hexId(id), name: membership.get(id)?.name ?? '' }, 1]);
       }),
+      gauges('quorate_second_voter_missing', 'The only other voter was added, and has never started.', () => {
+        const [other, ...more] = membership.voters().filter(({ id }) => id !== member.id);
+        const isMissing = other?.name === '' && more.length === 0 && membership.voters().length === 2;
+        return isMissing ? [[{ peer_urls: other.peerUrls.join() }, 1]] : [];
+      }),
       gauges('quorate_peer_urls_differ', 'This member advertises other peer URLs than the cluster has stored.', () => {
         const stored = membership.get(member.id)?.peerUrls.toSorted().join() ?? advertised;
-        return stored === advertised ? [] : [[{ advertised, stored }, 1]];
+        return stored === advertised || advertised === peerUrlDefault ? [] : [[{ advertised, stored }, 1]];
       }),
     ],
   };

@@ -16,7 +16,7 @@ export function recoveryFindings(view: ClusterView): Finding[] {
 export function recoveryFindingsIn(metrics: string, who: string, view?: ClusterView): Finding[] {
   const samples = readMetrics(
     metrics,
-    new Set(['quorate_vote_withheld', 'quorate_peer_urls_differ', 'etcd_server_id']),
+    new Set(['quorate_vote_withheld', 'quorate_second_voter_missing', 'quorate_peer_urls_differ', 'etcd_server_id']),
   );
   const awaited = (samples.get('quorate_vote_withheld') ?? []).map(({ labels }) => labels);
   const findings: Finding[] = [];
@@ -26,6 +26,14 @@ export function recoveryFindingsIn(metrics: string, who: string, view?: ClusterV
     findings.push({
       level: 'critical',
       text: `${who} does not vote until it has heard from ${names}, because ${cause}. Start ${names}. Or, if ${who} has not run since its files were copied, say so: create the file member/up-to-date in its data directory while it runs. If it has, that gives up the writes that only ${names} had.`,
+    });
+  }
+  const second = samples.get('quorate_second_voter_missing')?.[0]?.labels.peer_urls;
+  // With a list of members, that has a finding of its own.
+  if (second !== undefined && !view) {
+    findings.push({
+      level: 'critical',
+      text: `The member for ${second} was added, but never started, and there is no quorum without it. Start it, or, if it was a mistake, restart ${who} once with --force-new-cluster, which keeps all data.`,
     });
   }
   const { advertised, stored } = samples.get('quorate_peer_urls_differ')?.[0]?.labels ?? {};

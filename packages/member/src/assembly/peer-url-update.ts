@@ -29,9 +29,11 @@ export class PeerUrlUpdate {
   /** Call it before the member starts. Throws a FatalMemberError if the flags do not say where each member is. */
   constructor(options: PeerUrlUpdateOptions) {
     this.#options = options;
-    const { member } = options;
-    // A flag that was left in place must not stop a member, unless it would change something.
-    const isNeedless = member.state.membership.get(member.id) !== undefined && this.#outdated().length === 0;
+    const { member, settings } = options;
+    // A flag that was left in place must neither stop a member, nor undo a later `member update`.
+    const stored = member.state.membership.get(member.id)?.peerUrls ?? [];
+    const isDone = member.databaseNotes.notes.updatedTo === this.#list;
+    const isNeedless = areSame(stored, settings.peerUrls) && (isDone || this.#outdated(this.#wanted).length === 0);
     this.#status = isNeedless ? 'done' : 'under way';
     if (isNeedless) return;
     this.#requireComplete();
@@ -58,15 +60,20 @@ export class PeerUrlUpdate {
   /** Call it when the member has caught up. Resolves with false if it stops first. Rejects like the constructor. */
   async store(): Promise<boolean> {
     const { settings, member, clock, logger } = this.#options;
+    // It is noted even if there was nothing to do.
+    if (this.#status === 'done') await member.databaseNotes.note({ updatedTo: this.#list });
     const anyoneMs = clock.monotonicMs() + leaderFirstElections * settings.electionMs;
     while (this.isUnderWay) {
       this.#requireComplete();
       const next = this.#nextUpdate();
       if (!next) {
+        await member.state.flush();
+        await member.databaseNotes.note({ updatedTo: this.#list });
+        if (!this.isUnderWay) break;
         this.#status = 'done';
         member.redirectPeers();
         logger.warn('the cluster has the peer URLs of --initial-cluster', {
-          'what-to-do': 'remove --update-peer-urls',
+          'what-to-do': 'remove --update-peer-urls from this member',
         });
       } else if (member.leadership.isLeader || clock.monotonicMs() >= anyoneMs) {
         await member.membershipRequests.update(next.id, next.peerUrls).catch((error) => {
@@ -85,25 +92,39 @@ export class PeerUrlUpdate {
     this.#options.member.redirectPeers((each) => this.#wanted(each) ?? []);
   }
 
-  #wanted({ id, name }: ClusterMember): readonly string[] | undefined {
-    const { settings, member } = this.#options;
-    return settings.initialCluster.members.get(id === member.id ? settings.name : name);
+  get #list(): string {
+    return JSON.stringify([...this.#options.settings.initialCluster.members]);
   }
 
-  #outdated(): ClusterMember[] {
-    const differs = (each: ClusterMember) => !areSame(this.#wanted(each) ?? each.peerUrls, each.peerUrls);
-    return this.#options.member.state.membership.list().filter(differs);
+  readonly #wanted = ({ id, name }: ClusterMember): readonly string[] | undefined => {
+    const { settings, member } = this.#options;
+    return settings.initialCluster.members.get(id === member.id ? settings.name : name);
+  };
+
+  /** A member that has never started has no name to look up. Unless its URLs are listed, they may be another cluster's. */
+  readonly #toStore = (each: ClusterMember): readonly string[] => {
+    const listed = [...this.#options.settings.initialCluster.members];
+    const known = new Set(this.#options.member.state.membership.list().map(({ name }) => name));
+    const isListed = listed.some(
+      ([name, urls]) => !known.has(name) && name !== this.#options.settings.name && areSame(urls, each.peerUrls),
+    );
+    return this.#wanted(each) ?? (isListed ? each.peerUrls : nowhere(each.id));
+  };
+
+  #outdated(urlsOf: (each: ClusterMember) => readonly string[] | undefined): ClusterMember[] {
+    const members = this.#options.member.state.membership.list();
+    return members.filter((each) => !areSame(urlsOf(each) ?? each.peerUrls, each.peerUrls));
   }
 
   /** No two members may have the same URL. So if they have swapped addresses, one steps aside first. */
   #nextUpdate(): Pick<ClusterMember, 'id' | 'peerUrls'> | undefined {
-    const updates = this.#outdated().map((each) => ({ id: each.id, peerUrls: this.#wanted(each) ?? [] }));
+    const updates = this.#outdated(this.#toStore).map((each) => ({ id: each.id, peerUrls: this.#toStore(each) }));
     const holderOf = (update: (typeof updates)[number]) =>
       this.#options.member.state.membership
         .list()
         .find(({ id, peerUrls }) => id !== update.id && peerUrls.some((url) => update.peerUrls.includes(url)));
     const holder = updates[0] && holderOf(updates[0]);
-    const aside = holder && { id: holder.id, peerUrls: [`http://${hexId(holder.id)}.invalid:2380`] };
+    const aside = holder && { id: holder.id, peerUrls: nowhere(holder.id) };
     return updates.find((update) => !holderOf(update)) ?? aside;
   }
 
@@ -128,6 +149,10 @@ export class PeerUrlUpdate {
     const urls = [...listed.values()].flat();
     if (new Set(urls).size < urls.length) throw refuse('--initial-cluster has a URL twice');
   }
+}
+
+function nowhere(id: bigint): string[] {
+  return [`http://${hexId(id)}.invalid:2380`];
 }
 
 function areSame(some: readonly string[], others: readonly string[]): boolean {

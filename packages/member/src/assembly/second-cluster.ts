@@ -28,8 +28,9 @@ export interface SecondClusterOptions {
  *     it has lost its disk        its `--initial-cluster` names only itself, and the same flags give the same ids
  *     its files are an old copy   from before the others were added
  *
- * A restore looks like an old copy, so that takes a first cluster that has a quorum and began with the same data. A
- * removed member, and the old members after `--force-new-cluster`, stop nobody.
+ * A restore looks like an old copy. So the first cluster must have begun with the same data, and must have a quorum,
+ * unless the files are known to be a copy that has served nobody yet. A removed member, and the old members after
+ * `--force-new-cluster`, stop nobody.
  */
 export class SecondCluster {
   readonly #options: SecondClusterOptions;
@@ -42,7 +43,7 @@ export class SecondCluster {
   constructor(options: SecondClusterOptions) {
     this.#options = options;
     const { doubt, isNew } = options.member.databaseNotes.notes;
-    this.#files = doubt ? 'copied' : isNew && options.isRestart ? 'restored' : 'own';
+    this.#files = isNew && options.isRestart ? 'restored' : doubt ? 'copied' : 'own';
   }
 
   /** Rejects if the member was stopped before, unless the operator now chooses its data with `--force-new-cluster`. */
@@ -79,15 +80,15 @@ export class SecondCluster {
     if (![callerId, member.id].every((id) => view.members.some((listed) => listed.id === id))) return false;
     if (!this.#hasFoundedAgain()) {
       if (!this.#hasSameOrigin(view)) return false;
-      await peers.catchUp(urls, viewTimeoutMs);
+      if (this.#files !== 'copied' || this.#isServing) await peers.catchUp(urls, viewTimeoutMs);
     }
     // After a restart, the entry that has added the caller may not be applied yet.
     await member.linearizableBarrier();
     if (!this.#mayBeSecondTo(callerId)) return false;
     const others = view.members.filter(({ id }) => id !== member.id);
     const firstCluster = others.map(({ id, peerUrls }) => `${hexId(id)} (${peerUrls.join(',')})`).join(' and ');
-    // Files that nobody has written to may start again once the others are stopped.
-    const isUnused = this.#files !== 'own' && !this.#isServing;
+    // A restore that nobody has written to may start again once the old members are stopped.
+    const isUnused = this.#files === 'restored' && !this.#isServing;
     await member.databaseNotes.note(isUnused ? {} : { firstCluster }).finally(() => onFound(this.#error(firstCluster)));
     return true;
   }
@@ -107,11 +108,10 @@ export class SecondCluster {
     return beganEmpty && state.membership.list().length + state.membership.removedIds().length <= 1;
   }
 
-  /** Without fingerprints, a restored member that is in use must not end because the old ones are switched on. */
+  /** etcd announces no fingerprint, and a restore by etcdutl has none. */
   #hasSameOrigin({ fingerprint: theirs }: ClusterView): boolean {
     const own = this.#options.fingerprint;
-    if (own !== undefined && theirs !== undefined) return own === theirs;
-    return this.#files === 'copied' || (this.#files === 'restored' && !this.#isServing && own === theirs);
+    return own === theirs || (this.#files === 'copied' && (own === undefined || theirs === undefined));
   }
 
   #error(firstCluster: string): FatalMemberError {

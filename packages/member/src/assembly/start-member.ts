@@ -124,7 +124,9 @@ async function startOpened(start: Start, opened: OpenedMember, ended: Promise<Me
     backups,
   ];
   member.start();
-  for (const task of tasks) task?.start();
+  // It asks the others at their stored URLs.
+  const deferred: typeof tasks = urlUpdate?.isUnderWay ? [corruption] : [];
+  for (const task of tasks) if (!deferred.includes(task)) task?.start();
   network.servePeers(member, backups);
 
   let hasFailed = false;
@@ -140,7 +142,11 @@ async function startOpened(start: Start, opened: OpenedMember, ended: Promise<Me
   const ready = mayServe(member, second, urlUpdate, origin)
     .catch(fail)
     // A member that was removed or stopped while waiting never serves clients.
-    .then((may) => (may ? network.serveClients(member) : new Promise<void>(() => {})));
+    .then((may) => {
+      if (!may) return new Promise<void>(() => {});
+      for (const task of stopping ? [] : deferred) task?.start();
+      return network.serveClients(member);
+    });
   return { ready, stop: () => (stopping ??= stopMember(member, network, endTasks)) };
 }
 

@@ -61,6 +61,11 @@ export class MembershipRequests {
         throw this.#refusal('add', 'unhealthy');
       }
     }
+    if (!member.isLearner && membership.voters().length === 1) {
+      this.#options.logger.warn('adding a second voter: there is no quorum until it runs', {
+        'what-to-do': 'start it; if it was a mistake, restart this member once with --force-new-cluster',
+      });
+    }
     if (!member.isLearner) return propose(additionOf(member));
     // A learner too many stays out of the log, because etcd applies its own limit there, which may be higher.
     await barrier();

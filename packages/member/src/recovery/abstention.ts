@@ -258,8 +258,8 @@ export class Abstention {
     const candidate = isRequest(message) ? message : this.#ownEnd();
     if (this.#isOutdated || !this.#hasAsked(message.from, candidate.logTerm)) return false;
     const verdict = this.#verdictOn(candidate, message.from);
-    if (verdict.kind === 'overrule') this.#overrule(message);
-    if (verdict.kind !== 'wait') return true;
+    if (verdict.kind === 'overrule') return this.#overrule(message);
+    if (verdict.kind === 'vote') return true;
     mark('a member that may have lost entries abstains');
     this.#waitFor(verdict.awaited);
     return false;
@@ -289,13 +289,18 @@ export class Abstention {
     return verdictOn({ candidate, voters, isInDoubt: doubt !== undefined, isPatient: nowMs < this.#untilMs });
   }
 
-  /** Raft adopts the term of a refused pre-vote, and passes it on to the candidate. */
-  #overrule({ from, to, term }: RaftMessage): void {
-    if (this.#hasOverruled) return;
-    this.#hasOverruled = true;
+  /**
+   * Raft adopts the term of a request for its vote, from whomever, and tells it to the sender when it refuses. Returns
+   * whether the term has leapt, which it does not while there is a leader.
+   */
+  #overrule({ from, to, term }: RaftMessage): boolean {
+    if (this.#hasOverruled) return true;
     mark('a voter is given up');
-    const later = Math.max(term, this.#parts.node.term) + overrulingTerms;
-    this.#parts.step(RaftMessage.create({ type: MessageType.MsgPreVoteResp, reject: true, from, to, term: later }));
+    const { node, step } = this.#parts;
+    const later = Math.max(term, node.term) + overrulingTerms;
+    step(RaftMessage.create({ type: MessageType.MsgVote, from, to, term: later }));
+    this.#hasOverruled = node.term >= later;
+    return this.#hasOverruled;
   }
 
   #waitFor(awaited: readonly bigint[]): void {

@@ -104,6 +104,13 @@ async function openFiles(options: MemberOptions): Promise<MemberFiles> {
   await makeDurableDirectory(disk, parentOf(walDirectory));
   const isRestart = await hasWal(disk, walDirectory);
   await removeLeftovers(disk, layout, isRestart);
+  // It may have come back with an old copy.
+  if (await disk.kind(layout.upToDatePath)) {
+    await disk.remove(layout.upToDatePath);
+    options.logger.warn('removed a file that counts only if it is created while the member runs', {
+      path: layout.upToDatePath,
+    });
+  }
   // A database that was in use needs its own log, and a new one must not take that log's place.
   if (!isRestart && (await sizeOf(disk, databasePath)) > 0 && (await readPosition(disk, databasePath)).index > 0) {
     throw new FatalMemberError(
@@ -140,8 +147,6 @@ async function removeLeftovers(disk: Disk, layout: DataLayout, hasLog: boolean):
     const file = await disk.open(layout.databasePath, 'read');
     await file.lock().finally(() => file.close());
   }
-  // It was said of other files, or came back with a copy.
-  if (await disk.kind(layout.upToDatePath)) await disk.remove(layout.upToDatePath);
   const names = (await disk.list(layout.snapDirectory)).filter((name) => /^(db\.)?tmp/.test(name));
   const lock = hasLog && names.length > 0 ? await lockLog(disk, layout.walDirectory) : undefined;
   try {

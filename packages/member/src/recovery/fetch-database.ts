@@ -45,9 +45,11 @@ export interface FetchOptions extends MemberFiles, Pick<MemberOptions, 'disk' | 
  * Asks the members whose keys agree in turn, and stores the first usable database at `db.fetched`. Rejects with
  * the reason of each member if there is none.
  */
-export async function fetchDatabase(peers: readonly Donor[], options: FetchOptions): Promise<void> {
+export async function fetchDatabase(known: readonly Donor[], options: FetchOptions): Promise<void> {
   const { repair, recovery, log, logger, indexMin, voters, signal } = options;
   assert(repair !== undefined, 'only a member that repairs itself fetches a database');
+  const isListed = ({ peerUrls }: Donor) => repair.knownPeerUrls?.some((urls) => urls.join() === peerUrls.join());
+  const peers = repair.ignoresStoredUrls ? known.filter(isListed) : known;
   const request = { memberId: log.memberId, clusterId: log.clusterId, fingerprint: startingFingerprint(log), indexMin };
   const repairs = await recovery.countRepairs();
   if (repairs >= (repair.repairsMax ?? repairsMaxDefault)) {
@@ -86,9 +88,7 @@ export async function knownPeers({ disk, repair, layout, log, recovery }: Member
   }
   peers.delete(log.memberId);
   const named = [...peers].flatMap(([id, peerUrls]) => (trustedIds?.includes(id) === false ? [] : [{ id, peerUrls }]));
-  const isListed = (urls: readonly string[]) => repair?.knownPeerUrls?.some((each) => each.join() === urls.join());
-  const stored = named.filter(({ peerUrls }) => !repair?.ignoresStoredUrls || isListed(peerUrls));
-  const all = [...(trustedIds ? [] : (repair?.knownPeerUrls ?? [])).map((peerUrls) => ({ peerUrls })), ...stored];
+  const all = [...(trustedIds ? [] : (repair?.knownPeerUrls ?? [])).map((peerUrls) => ({ peerUrls })), ...named];
   return [...new Map(all.map((donor) => [donor.peerUrls.join(), donor])).values()];
 }
 

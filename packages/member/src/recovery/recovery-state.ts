@@ -39,6 +39,8 @@ interface Notes {
   readonly firstCluster?: string | undefined;
   /** The operator has chosen this cluster with `--force-new-cluster`, so no first one counts. */
   readonly isForced?: boolean | undefined;
+  /** The list that `--update-peer-urls` has stored, as JSON. */
+  readonly updatedTo?: string | undefined;
 }
 
 /** Voids what was noted about an earlier log and database in the same place. */

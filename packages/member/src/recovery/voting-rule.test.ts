@@ -15,6 +15,7 @@ const voters = {
   'in its first start': { ...down, hasRun: false, isReachable: true },
   'not seen to run, but longer': { ...down, hasRun: false, end: { logTerm: 5, index: 21 } },
   'given up': { ...down, isGivenUp: true },
+  'given up, but back with more': { ...down, isGivenUp: true, isReachable: true, end: { logTerm: 5, index: 21 } },
   'given up, but level': { ...down, isGivenUp: true, end: candidate },
 } satisfies Record<string, OtherVoter>;
 
@@ -30,6 +31,7 @@ it.each([
   ['in its first start', 'wait vote wait vote'],
   ['not seen to run, but longer', 'vote vote wait wait'],
   ['given up', 'vote vote overrule overrule'],
+  ['given up, but back with more', 'wait vote wait wait'],
   ['given up, but level', 'vote vote vote vote'],
 ] as const)('with a voter that is %s: %s', (name, expected) => {
   const verdicts = [false, true].flatMap((isInDoubt) =>

@@ -42,7 +42,10 @@ export function verdictOn({ candidate, voters, isInDoubt, isPatient }: Election)
   const matters = ({ end, hasRun, isReachable }: OtherVoter) =>
     (isInDoubt && (hasRun || end !== undefined)) || (isPatient && isReachable);
   const ahead = voters.filter((voter) => matters(voter) && mayBeAhead(voter));
-  const awaited = ahead.filter(({ isGivenUp }) => !isGivenUp).map(({ id }) => id);
+  // One that was given up counts again if it is back in time.
+  const awaited = ahead
+    .filter(({ isGivenUp, isReachable, end }) => !isGivenUp || (isReachable && end))
+    .map(({ id }) => id);
   if (awaited.length > 0) return { kind: 'wait', awaited };
   return { kind: isInDoubt && ahead.length > 0 ? 'overrule' : 'vote' };
 }

@@ -58,6 +58,25 @@ export const newAddresses: readonly Scenario[] = [
   allChange('get new addresses', ['10.0.1.1', '10.0.1.2', '10.0.1.3']),
   allChange('swap their addresses', ['10.0.0.2', '10.0.0.3', '10.0.0.1']),
   {
+    name: 'a forgotten --update-peer-urls does not undo a later member update',
+    etcdFails: noSuchFlag,
+    async run(world) {
+      const members = await world.cluster();
+      const [a, b, c] = members;
+      await readdress(world, members, ['10.0.1.1', '10.0.1.2', '10.0.1.3']);
+      for (const member of [a, b]) startUpdating(world, member, members);
+      await writes([a, b]);
+      const list = await world.tool('etcdctl', `--endpoints=${a.endpoint}`, 'member', 'list');
+      const id = /^(\w+), started, m3/m.exec(list)?.[1] ?? '';
+      c.host = '10.0.2.3';
+      await world.tool('etcdctl', `--endpoints=${a.endpoint}`, 'member', 'update', id, `--peer-urls=${c.peerUrl}`);
+      await a.stop();
+      a.restart();
+      await writes([a, b]);
+      assert.equal((await storedUrls(a))[2], `m3=${c.peerUrl}`);
+    },
+  },
+  {
     name: 'doctor explains a cluster whose addresses have all changed',
     etcdFails: 'It has no doctor.',
     async run(world) {
@@ -84,6 +103,10 @@ export const newAddresses: readonly Scenario[] = [
         member.restart();
       }
       assert.equal(world.kind, 'quorate', 'etcd has no --update-peer-urls');
+      const oldCluster = `--initial-cluster=${members.map(({ name, peerUrl }) => `${name}=${peerUrl}`)}`;
+      clones[0].startWith(['--name=m1', oldCluster, '--update-peer-urls']);
+      await clones[0].ended();
+      assert.match(clones[0].log.tail(), /--initial-cluster must list m1/);
       clones[0].startWith(['--name=m1', cluster.replace(/,m3=.*/, ''), '--update-peer-urls']);
       await clones[0].ended();
       assert.match(clones[0].log.tail(), /--initial-cluster lacks m3/);
@@ -110,6 +133,11 @@ export const newAddresses: readonly Scenario[] = [
       assert.match(stderr, /no quorum until the new member runs/);
       await eventually('advice', async () =>
         assert.match(await doctor(world, [member]), /restart m1 once with --force-new-cluster/),
+      );
+      await member.stop();
+      member.restart();
+      await eventually('advice', async () =>
+        assert.match(await doctor(world, [member]), /once with --force-new-cluster/),
       );
       await member.stop();
       member.restart(member.kind, ['--force-new-cluster']);

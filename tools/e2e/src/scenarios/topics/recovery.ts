@@ -227,6 +227,11 @@ export const recovery: readonly Scenario[] = [
       });
       assert.equal(first.isRunning, false, 'it has acknowledged a write');
       await writes(others);
+      if (world.kind === 'etcd') return;
+      // A service manager starts it again, when nobody calls.
+      await kill(...others);
+      first.restart();
+      await eventually('second end of the member', () => !first.isRunning);
     },
   },
   {
