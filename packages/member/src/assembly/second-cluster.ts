@@ -9,6 +9,10 @@ const viewTimeoutMs = 2000;
 
 /** Time for the members of a first cluster to call, in milliseconds. They try ten times a second. */
 const callsMs = 500;
+const callPauses = 10;
+
+/** How often a copy waits for that again, because a caller has not listed its members. It may never be able to. */
+const roundsMax = 10;
 
 export interface SecondClusterOptions {
   readonly clock: Clock;
@@ -37,6 +41,7 @@ export class SecondCluster {
   /** What the files were at the start. The member forgets that once it has elected itself. */
   readonly #files: 'own' | 'copied' | 'restored';
   #isServing = false;
+  #isUnanswered = false;
   /** Resolves with whether the caller has shown a first cluster. */
   #examination: Promise<boolean> | undefined;
 
@@ -54,9 +59,15 @@ export class SecondCluster {
     if (isForced) await databaseNotes.note({ firstCluster: undefined, isForced });
   }
 
-  /** Call it before the member serves. Gives a first cluster time to call, and resolves with false if one has. */
+  /** Call it last before the member serves. Gives a first cluster time to call, and resolves with false if one has. */
   async confirm(): Promise<boolean> {
-    if (this.#files !== 'own' && this.#isAlone()) await pause(this.#options.clock, callsMs);
+    let isDue = this.#files !== 'own' && this.#isAlone();
+    for (let round = 0; isDue && round < roundsMax; round++) {
+      this.#isUnanswered = false;
+      // A busy process reads its sockets between the pauses.
+      for (let at = 0; at < callPauses; at++) await pause(this.#options.clock, callsMs / callPauses);
+      isDue = !(await this.#examination) && this.#isUnanswered && this.#files === 'copied';
+    }
     this.#isServing = !(await this.#examination);
     return this.#isServing;
   }
@@ -75,8 +86,9 @@ export class SecondCluster {
 
   async #examine(callerId: bigint, urls: readonly string[]): Promise<boolean> {
     const { member, peers, onFound } = this.#options;
-    const view = await peers.view(urls, viewTimeoutMs);
-    if (view === 'founding' || view.clusterId !== member.clusterId) return false;
+    const view = await peers.view(urls, viewTimeoutMs).catch(() => undefined);
+    this.#isUnanswered ||= view === undefined;
+    if (view === undefined || view === 'founding' || view.clusterId !== member.clusterId) return false;
     if (![callerId, member.id].every((id) => view.members.some((listed) => listed.id === id))) return false;
     if (!this.#hasFoundedAgain()) {
       if (!this.#hasSameOrigin(view)) return false;

@@ -189,8 +189,8 @@ async function mayServe(
   urlUpdate: PeerUrlUpdate | undefined,
   origin: SameOrigin,
 ) {
-  if (!(await second.confirm()) || !(await member.publish())) return false;
+  if (!(await member.publish())) return false;
   if (urlUpdate && !(await urlUpdate.store())) return false;
   await member.version.decided();
-  return origin.confirm();
+  return (await second.confirm()) && origin.confirm();
 }
