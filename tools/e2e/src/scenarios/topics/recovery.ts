@@ -35,11 +35,15 @@ function restoreFlags({ name, peerUrl }: MemberProcess, cluster: readonly Member
 }
 
 /** Backs up running members as rsync and restic do, by the names of the files, and restores them with `restore`. */
-function runningBackups(how: string, restore: (backup: string, dataDir: string) => string): Scenario {
+function runningBackups(
+  how: string,
+  restore: (backup: string, dataDir: string) => string,
+  flags: string[] = [],
+): Scenario {
   return {
     name: `backups of the files of three running members start when they are restored ${how}`,
     async run(world) {
-      const members = await world.cluster({ flags: ['--snapshot-count=5'] });
+      const members = await world.cluster({ flags });
       await writes(members, 'before');
       for (const files of ['snap/*', 'wal/*.wal', 'wal/*.tmp']) {
         for (const { name, dataDir } of members) {
@@ -61,6 +65,8 @@ function runningBackups(how: string, restore: (backup: string, dataDir: string) 
     },
   };
 }
+
+const replace = (backup: string, dataDir: string) => `rm -r ${dataDir}; cp -r ${backup} ${dataDir}`;
 
 /** Crashes, copies and backups of data directories. */
 export const recovery: readonly Scenario[] = [
@@ -95,7 +101,11 @@ export const recovery: readonly Scenario[] = [
       await holds([a, b], ['before']);
     },
   },
-  runningBackups('into empty directories', (backup, dataDir) => `rm -r ${dataDir}; cp -r ${backup} ${dataDir}`),
+  runningBackups('into empty directories', replace),
+  {
+    ...runningBackups('with a database from before the last snapshot', replace, ['--snapshot-count=5']),
+    etcdFails: 'All three panic.',
+  },
   runningBackups('over the old files', (backup, dataDir) => `cp -a ${backup}/. ${dataDir}`),
   {
     name: 'a restore by etcdutl starts when it is copied over the old directories',
