@@ -91,15 +91,17 @@ export class Cluster {
   /** Uses root's token, if there must be one. Members forget tokens when they restart. */
   async asRoot<T>(machine: Machine, action: (token: string | undefined) => Promise<T>): Promise<T> {
     if (!this.ledger.isAuthEnabled) return action(undefined);
-    this.#token ??= (machine.isLearner ? (this.servers[0] ?? machine) : machine)
+    const issuer = machine.isLearner ? (this.servers[0] ?? machine) : machine;
+    const shift = (text: string, by: number) => text.replace(/\d+$/, (index) => String(Number(index) + by));
+    this.#token ??= issuer
       .call(services['etcdserverpb.Auth'].Authenticate, { name: 'root', password: 'root' })
-      .then(({ token }) => token);
+      .then(({ token }) => shift(token, -issuer.program.tokenOffset));
     const token = this.#token;
     let isValid = false;
     try {
       const text = await token;
       isValid = true;
-      return await action(text);
+      return await action(shift(text, machine.program.tokenOffset));
     } catch (error) {
       // etcd does not respond to a token from before a restore: it waits for the entry that the token names.
       const isRefused = /auth token|auth store|name is empty|DEADLINE|CANCELLED/.test((error as Error).message);

@@ -11,6 +11,8 @@ export interface Program {
   readonly minor: string;
   /** Whether its `member update` forgets that a member is a learner. */
   readonly mislistsLearners?: boolean;
+  /** What it adds to the index at the end of a simple token, compared with etcd since 3.5.3. */
+  readonly tokenOffset: number;
   readonly server: string;
   readonly tool: string;
 }
@@ -25,6 +27,7 @@ export function etcdProgram(release: EtcdRelease): Program {
     name: `etcd ${release}`,
     minor: release.slice(0, 3),
     mislistsLearners: release < '3.6',
+    tokenOffset: release === '3.4' || release === '3.5.1' ? 1 : 0,
     server: realEtcdProgram('etcd', release),
     tool: realEtcdProgram(release === '3.4' ? 'etcdctl' : 'etcdutl', toolRelease),
   };
@@ -34,7 +37,7 @@ export function etcdProgram(release: EtcdRelease): Program {
 
 /** `quoratectl` must be in the same folder as the server. */
 export function quorateProgram(server: string): Program {
-  return { kind: 'quorate', name: 'Quorate', minor: '3.7', server, tool: `${server}ctl` };
+  return { kind: 'quorate', name: 'Quorate', minor: '3.7', tokenOffset: 0, server, tool: `${server}ctl` };
 }
 
 /** Resolves with the tool's output. Rejects with an error that has `stdout` if its exit status is not 0. */
