@@ -71,6 +71,8 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
   };
   // Without pre-vote, a member that lags can spoil any number of elections, and no drill could expect a leader.
   settings.preVote ||= settings.drills > 0;
+  // Drills expect the speed that the limits of production allow.
+  if (settings.drills > 0) settings.knobPercent = 0;
   if (settings.backupDays > 0) return simulateBackupDays(random, settings, listener);
   const drawn = planFaults(random.fork('plan'), settings, kinds);
   const plan = drawn.filter(({ number }) => !faults || faults.includes(number));
