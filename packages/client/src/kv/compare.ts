@@ -14,6 +14,13 @@ const results: Readonly<Record<CompareOperator, CompareResult>> = {
   '>': CompareResult.Greater,
 };
 
+/** What callers without TypeScript write for them. */
+const synonyms = new Map<string, CompareOperator>([
+  ['==', '='],
+  ['===', '='],
+  ['!==', '!='],
+]);
+
 function on(
   selector: KeySelector,
   operator: CompareOperator,
@@ -21,7 +28,7 @@ function on(
   union: Compare['targetUnion'],
 ): Compare {
   const { key, rangeEnd } = toKeyRange(selector);
-  const result = choose('the operator of a comparison', results, operator);
+  const result = choose('the operator of a comparison', results, synonyms.get(operator) ?? operator);
   // Anything else would be sent as 0.
   const value: unknown = union?.value;
   if (target !== CompareTarget.Value && target !== CompareTarget.Lease && !Number.isSafeInteger(value)) {

@@ -22,9 +22,15 @@ const sortTargets: Readonly<Record<SortBy, SortTarget>> = {
 
 const sortOrders = { ascending: SortOrder.Ascend, descending: SortOrder.Descend } as const;
 
+/** What callers without TypeScript write for them. */
+const orderSynonyms = new Map<string, keyof typeof sortOrders>([
+  ['asc', 'ascending'],
+  ['desc', 'descending'],
+]);
+
 function sortOrder({ sortBy, order }: RangeReadOptions): SortOrder {
   if (order === undefined) return sortBy === undefined ? SortOrder.None : SortOrder.Ascend;
-  return choose('order', sortOrders, order);
+  return choose('order', sortOrders, orderSynonyms.get(order) ?? order);
 }
 
 /** Builds the request for a read. */

@@ -32,9 +32,16 @@ const uses: Record<string, (wrong: never) => unknown> = {
 };
 
 it.each(Object.entries(uses))('a wrong choice is rejected: %s', async (_name, use) => {
-  for (const wrong of ['!==', '>=', 'asc', 'put', 'toString', '', 1.5, true]) {
+  for (const wrong of ['<>', '>=', 'up', 'put', 'toString', '', 1.5, true]) {
     await expect(async () => use(wrong as never), String(wrong)).rejects.toMatchObject({ code: 'invalid-argument' });
   }
+});
+
+it('the usual other spellings have their plain meaning', () => {
+  const resultOf = (operator: string) => compare.value('k', operator as never, 'v').result;
+  expect(['==', '===', '!=='].map(resultOf)).toEqual(['=', '=', '!='].map(resultOf));
+  const rangeOf = (order: string) => op.range('k', { order: order as never });
+  expect(['asc', 'desc'].map(rangeOf)).toEqual(['ascending', 'descending'].map(rangeOf));
 });
 
 it('the error lists the choices', () => {
