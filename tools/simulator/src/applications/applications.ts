@@ -23,7 +23,7 @@ const settleMs = 3_500;
 const calmMs = 3_000;
 
 /** The activities whose rounds are short enough to make an application busy. */
-const quickActivities = ['writer', 'job', 'transfer', 'lock'];
+const quickActivities = ['job', 'transfer', 'lock'];
 
 /** Programs that use `@quorate/client`. Each seed draws some kinds of activities, which all its applications run. */
 class Applications implements Workload {

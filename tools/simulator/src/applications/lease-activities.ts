@@ -23,8 +23,10 @@ export function keepLease(signals: LeaseSignals): Activity {
 
 /** Takes a lease for a short job. Jobs come from outside, so none waits for the one before. */
 export const shortJob: Activity = async (application) => {
-  const grant = (options: CallOptions) => application.client.leases.grant(ttlSecondsOf(application), options);
-  void application.call('grant for a job', grant).then((lease) => lease?.release());
+  void application.client.leases.grant(ttlSecondsOf(application)).then(
+    (lease) => lease.release(),
+    (error) => application.expect('grant for a job', error),
+  );
 };
 
 /** Keeps a key registered, which others delete. It must be back once the faults have ended, and gone after `close`. */
