@@ -4,8 +4,8 @@ const client = 'packages/client/src';
 const leasedKeys = 'packages/client-core/src/leasing/leased-keys.ts';
 
 /** The applications find these with the settings and faults that each seed draws. */
-function inClient(name: string, bug: string, seed: number, promises: readonly string[], ...edits: Edit[]): Mutant {
-  const scenario = { seed, kinds: undefined, settings: { workload: 'sdk' }, promises } as const;
+function inClient(name: string, bug: string, promises: readonly string[], ...edits: Edit[]): Mutant {
+  const scenario = { seed: 1, kinds: undefined, settings: { workload: 'sdk' }, promises } as const;
   return { name, bug, known: 'an earlier release', edits, scenario };
 }
 
@@ -16,7 +16,6 @@ export const clientMutants: readonly Mutant[] = [
   inClient(
     'client-forgets-its-holder',
     'When the last waiter of a session gives up, the next one finds the queue empty and shares the lock.',
-    1,
     ['one holder at a time', 'tokens rise'],
     {
       file: `${client}/session/local-queue.ts`,
@@ -27,7 +26,6 @@ export const clientMutants: readonly Mutant[] = [
   inClient(
     'client-reads-at-two-revisions',
     'Reads of a transaction that are sent before the first response are at revisions of their own.',
-    1,
     ['transactions are serializable'],
     {
       file: `${client}/stm/stm-attempt.ts`,
@@ -38,7 +36,6 @@ export const clientMutants: readonly Mutant[] = [
   inClient(
     'client-postpones-renewals',
     'Each grant postpones the one timer that renews all leases and reports their loss.',
-    1,
     ['a signal comes before the lease expires', 'one holder at a time'],
     {
       file: `${client}/lease/lease-keeper.ts`,
@@ -46,31 +43,24 @@ export const clientMutants: readonly Mutant[] = [
       replace: 'this.#stopTimer(); this.#schedule();',
     },
   ),
-  inClient('client-owns-keys-with-leases', 'A leased key is served after its own lease has ended.', 1, stale, {
+  inClient('client-owns-keys-with-leases', 'A leased key is served after its own lease has ended.', stale, {
     file: leasedKeys,
     find: ', attachedTo(key, 0n)]',
     replace: ']',
   }),
-  inClient('client-keeps-late-response', 'A response is kept although the key was released meanwhile.', 1, stale, {
+  inClient('client-keeps-late-response', 'A response is kept although the key was released meanwhile.', stale, {
     file: leasedKeys,
     find: 'if (taking.endedRevision > revision)',
     replace: 'if (taking.endedRevision > revision && this.#cooling.has(id))',
   }),
-  inClient(
-    'client-trusts-its-timer',
-    'A process that was blocked serves leased keys until its timer fires.',
-    1,
-    stale,
-    {
-      file: `${client}/leasing/create-leasing.ts`,
-      find: 'KeptLease.isAlive(session.lease)',
-      replace: '!session.signal.aborted',
-    },
-  ),
+  inClient('client-trusts-its-timer', 'A process that was blocked serves leased keys until its timer fires.', stale, {
+    file: `${client}/leasing/create-leasing.ts`,
+    find: 'KeptLease.isAlive(session.lease)',
+    replace: '!session.signal.aborted',
+  }),
   inClient(
     'client-waiter-fails-on-compaction',
     'A waiter fails if its watch is compacted.',
-    1,
     ['errors name their cause'],
     {
       file: `${client}/session/place-in-queue.ts`,
@@ -81,7 +71,6 @@ export const clientMutants: readonly Mutant[] = [
   inClient(
     'client-leaves-past-its-deadline',
     'A waiter that has timed out waits for the cluster.',
-    1,
     ['a deadline holds'],
     {
       file: `${client}/session/held-place.ts`,
@@ -92,7 +81,6 @@ export const clientMutants: readonly Mutant[] = [
   inClient(
     'client-abandons-late-key',
     'A request that takes effect after its caller has left blocks the queue as long as the session lasts.',
-    1,
     ['everybody gets a turn', 'a waiter leaves no key behind'],
     {
       file: `${client}/session/session-key.ts`,
@@ -103,7 +91,6 @@ export const clientMutants: readonly Mutant[] = [
   inClient(
     'client-cache-misses-resync',
     'A cache keeps its keys when it reads them again.',
-    1,
     ['a cache equals the store'],
     {
       file: `${client}/cache/watched-cache.ts`,
@@ -114,7 +101,6 @@ export const clientMutants: readonly Mutant[] = [
   inClient(
     'client-asks-progress-once',
     'A progress request that the server drops is not repeated.',
-    1,
     ['everybody gets a turn'],
     {
       file: `${client}/watch/resuming-watcher.ts`,
@@ -125,7 +111,6 @@ export const clientMutants: readonly Mutant[] = [
   inClient(
     'client-writer-outlives-close',
     'A writer goes on waiting after `close()`.',
-    1,
     ['nothing is left after close'],
     {
       file: `${client}/leasing/create-leasing.ts`,
