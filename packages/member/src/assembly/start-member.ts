@@ -11,7 +11,7 @@ import type { MemberEnd } from '../member-end.ts';
 import { viewOf } from '../recovery/bootstrap.ts';
 import { dataFilesWatch } from '../recovery/data-files-watch.ts';
 import { dataLayout } from '../recovery/data-layout.ts';
-import type { Damage } from '../recovery/database-damage.ts';
+import { type Damage, damageIn } from '../recovery/database-damage.ts';
 import { hashesRanges } from '../version/entry-support.ts';
 import type { Machine } from './machine.ts';
 import type { MemberSettings } from './member-settings.ts';
@@ -52,6 +52,9 @@ export async function startMember(
     // The first error says what is wrong.
     await opened?.member.stop().catch(() => {});
     await network.close();
+    // Pages may go bad after they were opened, and the initial corruption check reads them again.
+    const found = opened && !damage && repairs(settings) ? damageIn(error) : undefined;
+    if (found) return startMember(settings, machine, found, onEnd);
     throw error;
   }
 }
