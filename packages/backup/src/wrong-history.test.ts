@@ -290,6 +290,8 @@ it.each([
   ['has a rival if its original has stored more than it had', true, 1],
 ])('data that moves to another host during a long outage of the target %s', async (_, isCopy, rivalTimelines) => {
   const { original, clone: moved, clock, target } = await twins();
+  // A compaction removes this record, which would prove whose timeline it is.
+  for (const cluster of [original, moved]) cluster.put('counter', 'first');
   passMilestones(original, moved);
   const memory = { disk: new SimulatedDisk(), path: '/data/place' };
   await memory.disk.makeDirectory('/data');
