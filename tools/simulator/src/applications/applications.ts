@@ -120,7 +120,7 @@ class Applications implements Workload {
 
   #busyName(): string {
     const names = this.#activities.map(([name]) => name).filter((name) => quickActivities.includes(name));
-    return names[this.#random.below(names.length)] ?? '';
+    return names[this.#random.below(Math.max(1, names.length))] ?? '';
   }
 
   #launch(): Application {
