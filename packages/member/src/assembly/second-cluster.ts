@@ -53,8 +53,11 @@ export class SecondCluster {
 
   /** Rejects if the member was stopped before, unless the operator now chooses its data with `--force-new-cluster`. */
   async admit(isForced: boolean): Promise<void> {
-    const { databaseNotes } = this.#options.member;
-    const { firstCluster } = databaseNotes.notes;
+    const { id, state, databaseNotes } = this.#options.member;
+    const { firstCluster, acknowledged } = databaseNotes.notes;
+    // A leader has reached it before it elected itself. Alone, it would wait for nobody.
+    const isOutdated = acknowledged !== undefined && state.membership.get(id) && this.#isAlone();
+    if (isOutdated && !isForced) throw this.#error(firstCluster ?? 'a leader that has more entries');
     if (firstCluster !== undefined && !isForced) throw this.#error(firstCluster);
     if (isForced) await databaseNotes.note({ firstCluster: undefined, isForced });
   }
