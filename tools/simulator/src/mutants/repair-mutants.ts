@@ -25,7 +25,7 @@ export const repairMutants: readonly Mutant[] = [
       },
     ],
     scenario: {
-      seed: 1,
+      seed: 28,
       kinds,
       settings,
       promises: ['a disk keeps what was acknowledged', 'a member goes on', 'live again'],
