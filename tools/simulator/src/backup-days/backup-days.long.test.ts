@@ -17,7 +17,16 @@ it('backups keep their promises through every kind of fault, and a seed replays 
   for (let seed = 1; seed <= (isMany ? 20 : 3); seed++) runs.push(await run(seed, isMany ? 1 : 0.2));
   const seen = runs.flatMap(({ counts }) => [...counts.keys()]);
   const faults = ['crash', 'clean stop', 'clock step', 'slow target', 'full target', 'damage', 'second cluster'];
-  const ofContent = ['clone', 'divergence', 'repairs', 'lost disks', 'elections in an outage', 'default restores', 'unconfirmed base backups', 'restores during a merge'];
+  const ofContent = [
+    'clone',
+    'divergence',
+    'repairs',
+    'lost disks',
+    'elections in an outage',
+    'default restores',
+    'unconfirmed base backups',
+    'restores during a merge',
+  ];
   expect(seen).toEqual(
     expect.arrayContaining([...faults, ...ofContent, 'restored clusters', 'exact restores', 'healings']),
   );

@@ -108,7 +108,14 @@ export class TroubledTarget implements BackupTarget {
       missed = [];
       return listed;
     };
-    return { url: this.url, put: this.put.bind(this), get: this.get.bind(this), has: this.has.bind(this), remove: this.remove.bind(this), list };
+    return {
+      url: this.url,
+      put: this.put.bind(this),
+      get: this.get.bind(this),
+      has: this.has.bind(this),
+      remove: this.remove.bind(this),
+      list,
+    };
   }
 
   async remove(names: readonly string[]): Promise<void> {
@@ -153,7 +160,9 @@ export class TroubledTarget implements BackupTarget {
       if (version === this.version) return first;
       // Each name is passed before or after the changes that were made meanwhile.
       const last = await this.list(prefix);
-      const late = new Set([...new Set([...first, ...last].map(({ name }) => name))].filter(() => this.#scans.oneIn(2)));
+      const late = new Set(
+        [...new Set([...first, ...last].map(({ name }) => name))].filter(() => this.#scans.oneIn(2)),
+      );
       return [...first.filter(({ name }) => !late.has(name)), ...last.filter(({ name }) => late.has(name))];
     };
     return {
