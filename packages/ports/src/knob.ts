@@ -17,7 +17,9 @@ export function knob(name: string, limit: number | Knob, small: number): Knob {
   return declared;
 }
 
-/** Sets all knobs in this process, while no member runs. Those for which `choose` returns nothing are as in production. */
+/**
+ * Sets all knobs in this process, while no member runs. Those for which `choose` returns nothing are as in production.
+ */
 export function turnKnobs(choose: (name: string, small: number) => number | undefined = () => undefined): void {
   for (const { name, limit, usual, small } of knobs) limit.max = Math.min(usual, choose(name, small) ?? usual);
 }

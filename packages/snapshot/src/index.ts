@@ -48,7 +48,12 @@ export {
 
 // `.snap` files.
 
-export { decodePublishedAttributes, encodeMembershipStore } from './snap-file/membership-store.ts';
+export {
+  decodePublishedAttributes,
+  encodeMembershipStore,
+  type KnownMembers,
+  type MemberList,
+} from './snap-file/membership-store.ts';
 export type { SnapFilePosition } from './snap-file/snap-files.ts';
 export {
   type LoadedSnapFile,

@@ -5,4 +5,4 @@ export { emptyFingerprint, revisionOfFingerprint } from './restore/data-fingerpr
 export { consumeRestoreMarker } from './restore/restore-marker.ts';
 export type { SalvageReport } from './salvage/salvage-report.ts';
 export { salvageSnapshot } from './salvage/salvage-snapshot.ts';
-export { decodeMembershipStore, type KnownMembers, type MemberList } from './snap-file/membership-store.ts';
+export { decodeMembershipStore } from './snap-file/membership-store.ts';

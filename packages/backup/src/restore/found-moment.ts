@@ -14,7 +14,9 @@ export interface Doubts {
   readonly isSuspect?: boolean;
   /** Whether no majority of the members has confirmed the keys of its base backup. */
   readonly isUnconfirmed?: boolean;
-  /** For the newest state: the ids of the other clusters that could be restored, but that a restored one has followed. */
+  /**
+   * For the newest state: the ids of the other clusters that could be restored, but that a restored one has followed.
+   */
   readonly passedOver?: readonly string[];
 }
 

@@ -22,7 +22,7 @@ import type { Shipping } from './shipping.ts';
 import { OutvotedError, Suspects } from './suspects.ts';
 import type { WriterContext } from './writer-context.ts';
 import { type KnownPlaceOptions, WriterMemory } from './writer-memory.ts';
-import { nextState, type RestartReason, type WriterEvent, type WriterState } from './writer-state.ts';
+import { nextState, type RestartReason, restartReasons, type WriterEvent, type WriterState } from './writer-state.ts';
 
 /** How often the writer looks what is to be done, in milliseconds. It is also how exactly a time can be restored. */
 const tickMs = 1000;
@@ -37,20 +37,6 @@ const beginAttemptsMax = 5;
 
 const minuteMs = 60_000;
 const dayMs = 24 * 60 * minuteMs;
-
-/** Why a writer starts again, for the log. */
-const restartReasons = {
-  lost: 'changes were compacted before they were backed up, so the backups start over with a base backup',
-  replaced: 'the backup target no longer has the last segment, so it is listed again',
-  damaged: 'a base backup or a segment is missing or damaged, so the backups start over with a base backup',
-  unrelated: 'the last backup does not lead to the current data, so the backups start a new timeline',
-  forked:
-    'another cluster, such as a clone of this one, writes to the same timeline, so the backups start a new one; give each cluster a target of its own',
-  suspect: 'a member whose data differs has written backups, so they start a new timeline with a base backup',
-  overlap: 'two leaders have written to different timelines at the same time, so the backups start a new one',
-  chosen: 'this cluster was made the default for restores, so the backups start a new timeline',
-  emptied: 'the target had backups of this cluster and has none any more, so the backups start over',
-} as const;
 
 export interface BackupWriterOptions {
   readonly source: BackupSource;

@@ -34,7 +34,9 @@ export class BaseBackups {
   /** Requests that were served. A target may refuse to remove them. */
   #served: readonly string[] = [];
   #restUntilMs = 0;
-  /** The note that the last one gets if it is unconfirmed. Only the database that it was copied from can vouch for it. */
+  /**
+   * The note that the last one gets if it is unconfirmed. Only the database that it was copied from can vouch for it.
+   */
   #ownNote: string | undefined;
   /** A reason for the next one that the target does not show. */
   wanted: string | undefined;

@@ -176,7 +176,9 @@ export async function overlapsWithItself(
   return true;
 }
 
-/** What a timeline that the source begins says about the others. `own` is one that it continues, but must not write to. */
+/**
+ * What a timeline that the source begins says about the others. `own` is one that it continues, but must not write to.
+ */
 async function lineageOf(
   context: WriterContext,
   catalogs: readonly Catalog[],

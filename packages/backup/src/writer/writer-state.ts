@@ -43,3 +43,17 @@ export function nextState(state: WriterState, event: WriterEvent): WriterState {
   };
   return { is: 'starting', left: leaving[event.reason] ?? left };
 }
+
+/** Why a writer starts again, for the log. */
+export const restartReasons = {
+  lost: 'changes were compacted before they were backed up, so the backups start over with a base backup',
+  replaced: 'the backup target no longer has the last segment, so it is listed again',
+  damaged: 'a base backup or a segment is missing or damaged, so the backups start over with a base backup',
+  unrelated: 'the last backup does not lead to the current data, so the backups start a new timeline',
+  forked:
+    'another cluster, such as a clone of this one, writes to the same timeline, so the backups start a new one; give each cluster a target of its own',
+  suspect: 'a member whose data differs has written backups, so they start a new timeline with a base backup',
+  overlap: 'two leaders have written to different timelines at the same time, so the backups start a new one',
+  chosen: 'this cluster was made the default for restores, so the backups start a new timeline',
+  emptied: 'the target had backups of this cluster and has none any more, so the backups start over',
+} as const;

@@ -1,6 +1,5 @@
 import { type Entry, EntryType } from '@quorate/protocol';
-import type { PublishedAttributes } from '@quorate/snapshot';
-import type { MemberList } from '@quorate/snapshot/internal';
+import type { MemberList, PublishedAttributes } from '@quorate/snapshot';
 import { unwrapRequest } from '../entry/request-envelope.ts';
 import type { MemberState } from '../state/member-state.ts';
 import { publishedWith } from './v2-request.ts';

@@ -8,7 +8,10 @@ import type { MemberSettings } from './member-settings.ts';
 /** How often it looks at the members, in milliseconds. */
 const roundMs = 100;
 
-/** Raft drops a change of members while another is under way, so a follower gives the leader this many election timeouts. */
+/**
+ * Raft drops a change of members while another is under way, so a follower gives the leader this many election
+ * timeouts.
+ */
 const leaderFirstElections = 3;
 
 export interface PeerUrlUpdateOptions {
@@ -101,7 +104,9 @@ export class PeerUrlUpdate {
     return settings.initialCluster.members.get(id === member.id ? settings.name : name);
   };
 
-  /** A member that has never started has no name to look up. Unless its URLs are listed, they may be another cluster's. */
+  /**
+   * A member that has never started has no name to look up. Unless its URLs are listed, they may be another cluster's.
+   */
   readonly #toStore = (each: ClusterMember): readonly string[] => {
     const listed = [...this.#options.settings.initialCluster.members];
     const known = new Set(this.#options.member.state.membership.list().map(({ name }) => name));

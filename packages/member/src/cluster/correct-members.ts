@@ -1,7 +1,7 @@
 import type { Logger } from '@quorate/ports';
 import { ConfState, hexId } from '@quorate/protocol';
+import type { MemberList } from '@quorate/snapshot';
 import { type ClusterMember, encodeMember } from '@quorate/snapshot';
-import type { MemberList } from '@quorate/snapshot/internal';
 import { FatalMemberError } from '../member-error.ts';
 import type { MemberState } from '../state/member-state.ts';
 import type { StoredMembers } from './logged-members.ts';

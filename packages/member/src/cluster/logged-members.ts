@@ -1,6 +1,6 @@
 import { ConfChange, ConfChangeType, type ConfState, type Entry, EntryType } from '@quorate/protocol';
+import type { MemberList } from '@quorate/snapshot';
 import { type ClusterMember, clusterMember, decodeMember } from '@quorate/snapshot';
-import type { MemberList } from '@quorate/snapshot/internal';
 import { type MembershipChange, membershipChangeOf } from './membership.ts';
 
 /** What the log says about the members, up to the entry at which the database stands. */

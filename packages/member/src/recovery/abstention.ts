@@ -17,8 +17,8 @@ const patienceElections = 3;
 const probationElections = 2.5;
 
 /**
- * More terms than a cluster goes through in years. After this leap, every new entry is more recent than those of a voter
- * that was given up. So that voter cannot be elected if it returns, and sees that the log has forked.
+ * More terms than a cluster goes through in years. After this leap, every new entry is more recent than those of a
+ * voter that was given up. So that voter cannot be elected if it returns, and sees that the log has forked.
  */
 const overrulingTerms = 1_000_000;
 

@@ -14,7 +14,9 @@ import { recordAsSnapshot } from './install-database.ts';
 
 type Files = MemberOptions & MemberFiles;
 
-/** The database is older. Reads the log from a snapshot that it has reached; undefined if entries in between are gone. */
+/**
+ * The database is older. Reads the log from a snapshot that it has reached; undefined if entries in between are gone.
+ */
 export async function logFromDatabase({ disk, layout, log }: Files): Promise<BootedLog | undefined> {
   const { index } = await readPosition(disk, layout.databasePath);
   const place = { disk, directory: layout.walDirectory, onShort() {} };

@@ -1,5 +1,6 @@
 import { type Clock, type Disk, type Failpoints, type Logger, mark } from '@quorate/ports';
 import { type ConfState, emptyBytes, hexId, type RaftMessage, RaftSnapshot } from '@quorate/protocol';
+import type { KnownMembers } from '@quorate/snapshot';
 import {
   encodeMembershipStore,
   findReceivedDatabase,
@@ -8,7 +9,7 @@ import {
   saveReceivedDatabase,
   saveSnapFile,
 } from '@quorate/snapshot';
-import { decodeMembershipStore, type KnownMembers } from '@quorate/snapshot/internal';
+import { decodeMembershipStore } from '@quorate/snapshot/internal';
 import type { Wal } from '@quorate/wal';
 import { addPublished } from '../apply/published-attributes.ts';
 import { correctMembers, isJoint, storedMembers } from '../cluster/correct-members.ts';

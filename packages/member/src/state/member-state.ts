@@ -5,7 +5,7 @@ import { Backend, RestoredKeys, Store, WatchHub } from '@quorate/mvcc-store';
 import type { Disk } from '@quorate/ports';
 import type { ConfState } from '@quorate/protocol';
 import { limits, Sharing } from '@quorate/sharing';
-import type { KnownMembers } from '@quorate/snapshot/internal';
+import type { KnownMembers } from '@quorate/snapshot';
 import { ClusterStore } from '../cluster/cluster-store.ts';
 import { Membership } from '../cluster/membership.ts';
 import type { MemberOptions } from '../member-options.ts';

@@ -99,7 +99,9 @@ export class TroubledTarget implements BackupTarget {
     return storedMs > this.damagedMs && isEarlier;
   }
 
-  /** The target for a reader whose first listing overlaps with a merge, and misses the newest segments of a timeline. */
+  /**
+   * The target for a reader whose first listing overlaps with a merge, and misses the newest segments of a timeline.
+   */
   duringMerge(timelineId: string): BackupTarget {
     const segments = [...this.objects.keys()].filter((name) => name.includes(`/${timelineId}/segments/`));
     let missed = segments.slice(-1 - this.#scans.below(8));

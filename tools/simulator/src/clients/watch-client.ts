@@ -16,7 +16,9 @@ import { keysOf, latin1, RandomRequests } from './random-requests.ts';
 /** How often the client looks after its stream, in milliseconds. */
 const lookMs = 150;
 
-/** After so many looks at a stream that nothing holds up, its watchers must have received what was there at the first. */
+/**
+ * After so many looks at a stream that nothing holds up, its watchers must have received what was there at the first.
+ */
 const calmLooksMax = 8;
 
 interface Watch {

@@ -31,7 +31,9 @@ const snapshotRepeatMsMax = 3_000;
 /** Carries messages between members as bytes. They may arrive late, twice, out of order, or not at all. */
 export class SimulatedNetwork {
   weather: Weather = fairWeather;
-  /** Whether messages keep their order in fair weather, as on one connection. Otherwise long runs of appends never do. */
+  /**
+   * Whether messages keep their order in fair weather, as on one connection. Otherwise long runs of appends never do.
+   */
   isOrdered = false;
   /** Added to the delay of every message, in milliseconds. */
   distanceMs = 0;

@@ -29,7 +29,10 @@ export function spoilStreams(cluster: SimulatedCluster, random: SeededRandom): (
   };
 }
 
-/** Lets further entries, or a probe of earlier ones, arrive right behind an append or a snapshot. Returns a function that ends this. */
+/**
+ * Lets further entries, or a probe of earlier ones, arrive right behind an append or a snapshot. Returns a function
+ * that ends this.
+ */
 export function pipelineAppends({ network, safety }: SimulatedCluster, random: SeededRandom): () => void {
   network.pipelined = (message) => {
     if (random.oneIn(message.logTerm < message.term ? 2 : 20)) return safety.appendBefore(message, random.below(30));
@@ -51,7 +54,9 @@ export function echoMessages({ network, settings }: SimulatedCluster, random: Se
   };
 }
 
-/** Holds back what one member after another receives or sends, and loses none of it. Returns a function that ends this. */
+/**
+ * Holds back what one member after another receives or sends, and loses none of it. Returns a function that ends this.
+ */
 export function stallLinks(cluster: SimulatedCluster, random: SeededRandom): () => void {
   const { clock, network, members, settings } = cluster;
   const stall = () => {

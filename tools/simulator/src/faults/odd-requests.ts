@@ -6,8 +6,8 @@ import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 const alarmIds = [0xa1n, 0xa2n];
 
 /**
- * Asks several members at once for changes of the members, above all around elections. They change nothing, but raft must take
- * them one at a time all the same. Returns a function that ends this.
+ * Asks several members at once for changes of the members, above all around elections. They change nothing, but raft
+ * must take them one at a time all the same. Returns a function that ends this.
  */
 export function overlapChanges(cluster: SimulatedCluster, random: SeededRandom): () => void {
   const ask = () => {

@@ -1,6 +1,8 @@
 import { type ServerErrorCode, serverErrors } from '@quorate/protocol';
 
-/** The model refuses a request, which changes nothing. It is no Error, whose stack would take most of the model's time. */
+/**
+ * The model refuses a request, which changes nothing. It is no Error, whose stack would take most of the model's time.
+ */
 export class Refusal {
   readonly code: ServerErrorCode;
 

@@ -68,9 +68,18 @@ export const surroundings: readonly Scenario[] = [
     async run(world) {
       const proxy = 'http://10.0.0.254:3128';
       const environment = {
-        ...{ ETCD_PORT: 'tcp://10.96.0.5:2379', ETCD_SERVICE_HOST: '10.96.0.5', ETCD_PORT_2379_TCP_PROTO: 'tcp' },
-        ...{ ETCD_CLIENT_PORT: 'tcp://10.96.0.6:2379', ETCD_VERSION_TAG: 'v3', ETCD_WAL_DIR: '', LANG: 'tr_TR.UTF-8' },
-        ...{ HTTP_PROXY: proxy, HTTPS_PROXY: proxy, NO_PROXY: '10.0.0.0/16', NODE_USE_ENV_PROXY: '1', TZ: 'Nowhere' },
+        ETCD_PORT: 'tcp://10.96.0.5:2379',
+        ETCD_SERVICE_HOST: '10.96.0.5',
+        ETCD_PORT_2379_TCP_PROTO: 'tcp',
+        ETCD_CLIENT_PORT: 'tcp://10.96.0.6:2379',
+        ETCD_VERSION_TAG: 'v3',
+        ETCD_WAL_DIR: '',
+        LANG: 'tr_TR.UTF-8',
+        HTTP_PROXY: proxy,
+        HTTPS_PROXY: proxy,
+        NO_PROXY: '10.0.0.0/16',
+        NODE_USE_ENV_PROXY: '1',
+        TZ: 'Nowhere',
       };
       const members = [await world.member({ environment }), await world.member({ environment })];
       for (const member of members) member.start(members);
