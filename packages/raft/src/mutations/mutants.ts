@@ -67,8 +67,8 @@ export const mutants: readonly Mutant[] = [
   {
     bug: 'counts pre-vote responses as votes',
     file: 'core/candidate.ts',
-    find: "if (this.name === 'pre-candidate') this.#countVote(message);",
-    replace: 'this.#countVote(message);',
+    find: "this.name === 'pre-candidate' && (message.reject || message.term > this.#host.ballot.term)",
+    replace: 'true',
   },
   {
     bug: 'campaigns before it has applied a committed membership change',
