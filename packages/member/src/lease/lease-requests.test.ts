@@ -2,7 +2,7 @@ import { LeaseError, type Lessor } from '@quorate/lease';
 import { VirtualClock } from '@quorate/simulated-ports';
 import { expect, it } from 'vitest';
 import type { Leadership } from '../leadership/leadership.ts';
-import { LeaseRequests } from './lease-requests.ts';
+import { LeaseRequests, type LeaseRequestsOptions } from './lease-requests.ts';
 
 interface FakeLessor {
   isPrimary: boolean;
@@ -102,4 +102,17 @@ it('a lease that was given time again while a quorum was asked is not revoked', 
   requests.expired([1n, 2n]);
   await clock.runTurns();
   expect(revoked).toEqual([2n]);
+});
+
+it('a forwarded request that fails after this member was elected ends with a timeout, which clients retry', async () => {
+  const clock = new VirtualClock();
+  const leadership = { isLeader: false };
+  const renewLease = async () => {
+    await clock.advance(10);
+    leadership.isLeader = true;
+    throw new Error('no response from the former leader');
+  };
+  const options = { clock, leadership, remote: { renewLease }, leaderUrls: () => ['url'], requestTimeoutMs: 5 };
+  const requests = new LeaseRequests(options as unknown as LeaseRequestsOptions);
+  await expect(requests.renew(1n)).rejects.toMatchObject({ code: 'timeout' });
 });

@@ -194,12 +194,13 @@ export class LeaseRequests {
     const deadlineMs = clock.monotonicMs() + requestTimeoutMs;
     for (;;) {
       const urls = leaderUrls();
+      const { isLeader } = leadership;
       try {
-        if (leadership.isLeader) return await here();
+        if (isLeader) return await here();
         if (urls.length > 0) return await there(leaderUrls);
       } catch (error) {
         if (error instanceof MemberError && finalErrors.has(error.code)) throw error;
-        if (leadership.isLeader && clock.monotonicMs() >= deadlineMs) throw error;
+        if (isLeader && leadership.isLeader && clock.monotonicMs() >= deadlineMs) throw error;
       }
       if (clock.monotonicMs() >= deadlineMs) throw new MemberError(urls.length > 0 ? 'timeout' : 'no-leader');
       await pause(clock, retryMs);
