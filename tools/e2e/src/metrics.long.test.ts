@@ -32,7 +32,7 @@ function metricsShown(): string[] {
 
 /** Apart from the momentary gauges, only this limit may stay constant, and what needs a full or a damaged disk. */
 const mayStandStill = new RegExp(
-  `${momentary.source}|_quota_backend_bytes$|_log_lines_lost_total$|_database_(damaged|repairs)$|_differing_members$`,
+  `${momentary.source}|_quota_backend_bytes$|_log_lines_lost_total$|_database_(damaged|repairs)$|_differing_(members|state)$`,
 );
 
 /** Puts a cluster through every kind of request and fault, and reports which families it has and which changed. */

@@ -81,6 +81,14 @@ export const expectedFailures: readonly { readonly names: RegExp; readonly reaso
 
   // Tests that cannot run this way.
   {
+    names: /: bugs made on purpose .*: has its place in the sources$/,
+    reason: 'they read sources that are not public',
+  },
+  {
+    names: /leased-keys\.test\.ts: an owner that cannot release a key gives up its lease/,
+    reason: "its fake store fails a comparison of a missing key's lease with 0, which holds in every server",
+  },
+  {
     names: /^apps\/ctl\/src\/main\.test\.ts: an old Node|^packages\/wal\/src\/kill\.test\.ts: /,
     reason: 'they start a source file that is not public',
   },
