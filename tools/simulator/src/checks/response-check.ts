@@ -3,7 +3,7 @@ import { emptyBytes, type LeaseTimeToLiveResponse, type TxnRequest } from '@quor
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import { signerOf } from '../cluster/simulated-passwords.ts';
 import { type Exchange, loggedOf, readOf } from '../model/api.ts';
-import { requireKeys } from '../model/auth-model.ts';
+import { isAdministrator, requireKeys } from '../model/auth-model.ts';
 import { compareResponse, type KeyResponse, show } from '../model/compare-response.ts';
 import { textOf } from '../model/key-model.ts';
 import { refusalOf } from '../model/refusal.ts';
@@ -111,7 +111,8 @@ function problemOfLease(model: StateModel, withKeys: boolean, response: LeaseTim
     const caller = met.callerIn(state);
     const check = () =>
       keys.map((key) => caller && requireKeys(state.auth, caller, 'read', { key, rangeEnd: emptyBytes }));
-    return caller && !refusalOf(check);
+    // As in etcd, an administrator's token may be older than the last change of users.
+    return caller && (isAdministrator(state.auth, caller) || !refusalOf(check));
   };
   return met.own.some(mayRead) ? undefined : 'the caller may not read all of these keys';
 }
