@@ -110,9 +110,23 @@ export class ClusterStore {
 
   /** Undefined removes the version from the database: servers before 3.6 do not write one. */
   setStorageVersion(version: string | undefined): void {
+    this.#putStorageVersion(version);
+    this.#storageVersion = version;
+  }
+
+  /**
+   * Reports the version only once it is on disk, because an operator may then replace the member with an older etcd.
+   */
+  async lowerStorageVersion(version: string | undefined): Promise<void> {
+    const backend = this.#backend;
+    this.#putStorageVersion(version);
+    await backend.forceCommit();
+    if (backend === this.#backend) this.#storageVersion = version;
+  }
+
+  #putStorageVersion(version: string | undefined): void {
     if (version === undefined) this.#backend.delete('meta', storageVersionKey);
     else this.#backend.put('meta', storageVersionKey, bytesOf(version));
-    this.#storageVersion = version;
   }
 }
 

@@ -185,7 +185,9 @@ export class ClusterVersion {
     if (!isReady || this.#isStopped || clusterVersion === undefined || clusterStore.clusterVersion !== clusterVersion)
       return;
     const storageVersion = this.#isAtLeast(clusterVersion) ? clusterVersion : undefined;
-    clusterStore.setStorageVersion(storageVersion);
+    this.#isLoweringStorage = true;
+    await clusterStore.lowerStorageVersion(storageVersion);
+    this.#isLoweringStorage = false;
     logger.info('updated storage version', { 'new-storage-version': storageVersion ?? '' });
     if (!clusterStore.downgrade.enabled) return;
     logger.info('The server is ready to downgrade', {
