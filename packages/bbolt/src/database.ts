@@ -305,7 +305,7 @@ export class Database {
    */
   async discard(clock: Clock, isUrgent?: () => boolean): Promise<void> {
     // Closing frees the space too.
-    if (!this.#isClosed) await freeInSteps(this.#store, clock, isUrgent).catch(() => {});
+    if (!this.#isClosed) await freeInSteps(this.#store, clock, { isUrgent }).catch(() => {});
     await this.close();
   }
 

@@ -1,5 +1,5 @@
 import type { Clock } from '@quorate/ports';
-import { freeUnlessCopied } from '../storage/free-in-steps.ts';
+import { freeInSteps } from '../storage/free-in-steps.ts';
 import type { PageStore } from '../storage/page-store.ts';
 
 /** The files that defragmentations have replaced. Each stays open until it is durably replaced and has no reader. */
@@ -29,7 +29,7 @@ export class RetiredFiles {
     if (clock === undefined || store.readerCount > 0) return;
     this.#stores.set(store, undefined);
     // The file has been replaced, so errors do no harm.
-    const freed = freeUnlessCopied(store, clock)
+    const freed = freeInSteps(store, clock, { mayBeCopied: true })
       .finally(() => store.close())
       .catch(() => {})
       .then(() => this.#stores.delete(store));

@@ -8,20 +8,23 @@ import type { PageStore } from './page-store.ts';
 const stepBytes = 32 * 1024 * 1024;
 const pauseMs = 50;
 
-/** Frees the space of a temporary file that has no name any more, until `isUrgent`. Closing it frees the rest. */
-export async function freeInSteps({ file, commits }: PageStore, clock: Clock, isUrgent?: () => boolean): Promise<void> {
+interface FreeOptions {
+  /** Another process may be copying the file. It then stays whole unless that is certainly not so. */
+  readonly mayBeCopied?: boolean;
+  /** Ends the steps early. */
+  readonly isUrgent?: (() => boolean) | undefined;
+}
+
+/** Frees the space of a file that has no name any more. Closing it frees the rest. */
+export async function freeInSteps({ file, commits }: PageStore, clock: Clock, options: FreeOptions): Promise<void> {
+  const { mayBeCopied, isUrgent } = options;
   await commits.flushed();
   if (!file || !(await file.isUnlinked?.())) return;
-  for (let bytes = (await file.size()) - stepBytes; bytes > 0 && !isUrgent?.(); bytes -= stepBytes) {
+  let bytes = (await file.size()) - stepBytes;
+  // Asked of a file without a name, which nobody can open afterwards.
+  if (bytes <= 0 || (mayBeCopied && !(await file.isOnlyOpenHere?.()))) return;
+  for (; bytes > 0 && !isUrgent?.(); bytes -= stepBytes) {
     await file.truncate(bytes);
     await pause(clock, pauseMs);
   }
-}
-
-/** The same for a file that another process may be copying. It stays whole unless that is certainly not so. */
-export async function freeUnlessCopied(store: PageStore, clock: Clock): Promise<void> {
-  const { file, commits } = store;
-  await commits.flushed();
-  // In this order, because nobody can open a file that has no name.
-  if ((await file?.isUnlinked?.()) && (await file?.isOnlyOpenHere?.())) await freeInSteps(store, clock);
 }
