@@ -1,4 +1,5 @@
 import fs from 'node:fs';
+import { loadFfi } from './load-ffi.ts';
 
 /** ext4, XFS and Btrfs. Elsewhere, a file may be open on another machine or in another layer, unknown to the kernel. */
 const localTypes: ReadonlySet<number> = new Set([0xef53, 0x58465342, 0x9123683e]);
@@ -20,21 +21,10 @@ export async function isOnlyDescriptor(descriptor: number): Promise<boolean> {
   if (process.platform !== 'linux' || !['x64', 'arm64'].includes(process.arch)) return false;
   try {
     if (!localTypes.has((await fs.promises.statfs(`/proc/self/fd/${descriptor}`)).type)) return false;
-    using library = quietFfi().dlopen(null, { fcntl: { arguments: ['i32', 'i32', 'i32'], return: 'i32' } });
-    const succeeds = (command: number, value: number) => library.functions.fcntl(descriptor, command, value) === 0;
+    using library = loadFfi()?.dlopen(null, { fcntl: { arguments: ['i32', 'i32', 'i32'], return: 'i32' } });
+    const succeeds = (command: number, value: number) => library?.functions.fcntl(descriptor, command, value) === 0;
     return succeeds(setSignal, harmlessSignal) && succeeds(setLease, writeLease) && succeeds(setLease, noLease);
   } catch {
     return false;
-  }
-}
-
-/** Node's warning that the module is experimental would appear in the output of programs that have not asked for it. */
-function quietFfi(): typeof import('node:ffi') {
-  const { emitWarning } = process;
-  process.emitWarning = () => {};
-  try {
-    return process.getBuiltinModule('node:ffi') as typeof import('node:ffi');
-  } finally {
-    process.emitWarning = emitWarning;
   }
 }

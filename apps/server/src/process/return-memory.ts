@@ -1,4 +1,5 @@
 import { getHeapStatistics } from 'node:v8';
+import { loadFfi } from '@quorate/node-ports';
 
 /** Memory counts as unused if it was at each of this many looks. Under load, garbage soon fills it again. */
 const looksMin = 3;
@@ -41,8 +42,7 @@ export function memoryReturner(): (isAfterBurst: boolean) => void {
 
 function findTrim() {
   try {
-    const { dlopen } = process.getBuiltinModule('node:ffi') as typeof import('node:ffi');
-    return dlopen(null, { malloc_trim: { arguments: ['u64'], return: 'i32' } }).functions.malloc_trim;
+    return loadFfi()?.dlopen(null, { malloc_trim: { arguments: ['u64'], return: 'i32' } }).functions.malloc_trim;
   } catch {
     return undefined;
   }

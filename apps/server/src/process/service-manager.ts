@@ -1,5 +1,6 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
+import { loadFfi } from '@quorate/node-ports';
 import type { Logger } from '@quorate/ports';
 
 /** The states that can be reported to a service manager; see sd_notify(3). */
@@ -39,12 +40,12 @@ export async function notifyServiceManager(
  * systemd by default only accepts messages from the main process of a unit.
  */
 async function sendDatagram(address: string, text: string): Promise<void> {
-  const { dlopen } = await import('node:ffi');
-  using library = dlopen(null, {
+  using library = loadFfi()?.dlopen(null, {
     socket: { arguments: ['i32', 'i32', 'i32'], return: 'i32' },
     sendto: { arguments: ['i32', 'buffer', 'u64', 'i32', 'buffer', 'u32'], return: 'i64' },
     close: { arguments: ['i32'], return: 'i32' },
   });
+  if (library === undefined) throw new Error('this version of Node cannot call the C library');
   const { socket, sendto, close } = library.functions;
   const path = Buffer.from(address.replace(/^@/, '\0'));
   const target = Buffer.concat([new Uint8Array(Uint16Array.of(unixFamily).buffer), path]);
