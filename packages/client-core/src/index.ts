@@ -29,7 +29,7 @@ export { linearizableRange, linearizableTxn, readInOrder } from './ordering/orde
 
 // Tokens.
 
-export { type Credentials, renewalsMax, TokenSource } from './tokens/token-source.ts';
+export { type Credentials, renewalsMax, renewalsMaxAfter, TokenSource } from './tokens/token-source.ts';
 
 // Waiting.
 

@@ -80,6 +80,18 @@ it('gets a token, and a new one once the service rejects it', async () => {
   });
 });
 
+it('goes on while changes of users outdate several tokens in a row', async () => {
+  let issued = 0;
+  const endpoint = await serve([
+    unary(Authenticate, () => AuthenticateResponse.create({ token: `token ${++issued}` })),
+    unary(Range, () => {
+      if (issued < 5) throw etcdError('auth-revision-old');
+      return size;
+    }),
+  ]);
+  expect(await connect(endpoint, { username: 'root', password: 'secret' }).size()).toBe(3);
+});
+
 it('says why no endpoint can be reached, and when one does not answer', async () => {
   const endpoint = await serve([unary(Range, () => new Promise<RangeResponse>(() => {}))]);
   await expect(connect(endpoint, { requestTimeoutMs: 300 }).size()).rejects.toMatchObject({

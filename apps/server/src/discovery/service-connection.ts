@@ -1,11 +1,11 @@
-import { type EndpointAddress, renewalsMax, TokenSource } from '@quorate/client-core';
-import { RpcError, StatusCode } from '@quorate/grpc-server';
+import { type EndpointAddress, renewalsMaxAfter, TokenSource } from '@quorate/client-core';
+import { isRpcError, RpcError, StatusCode } from '@quorate/grpc-server';
 import type { HeaderField } from '@quorate/http2';
 import type { Logger } from '@quorate/ports';
 import { type MethodDescriptor, services, WatchCreateRequest, WatchRequest, WatchResponse } from '@quorate/protocol';
 import type { DiscoveryService } from '../config/discovery-settings.ts';
 import type { ClientTls } from '../tls/client-tls.ts';
-import { type ForwardedCaller, timeoutSignal, type Upstream } from '../upstream/upstream.ts';
+import { type ForwardedCaller, meaningOf, timeoutSignal, type Upstream } from '../upstream/upstream.ts';
 import { connectService, serviceTls } from './connect-service.ts';
 import { codeOf, ServiceError } from './service-error.ts';
 
@@ -59,8 +59,9 @@ export class ServiceConnection implements Disposable {
       try {
         return await work(token === undefined ? [] : [['token', token]]);
       } catch (error) {
-        const isRefused = error instanceof ServiceError && error.code === 'token-refused';
-        if (!isRefused || !this.#tokens.canRenew || renewals === renewalsMax) throw error;
+        const refusal = error instanceof ServiceError && error.code === 'token-refused' ? error.cause : undefined;
+        if (!isRpcError(refusal) || !this.#tokens.canRenew) throw error;
+        if (renewals >= renewalsMaxAfter(meaningOf(refusal))) throw error;
         this.#tokens.refuse(token);
       }
     }

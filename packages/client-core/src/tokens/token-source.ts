@@ -1,3 +1,5 @@
+import type { EtcdErrorCode } from '../errors/etcd-error-code.ts';
+
 /** How the client authenticates. */
 export type Credentials =
   /** Exchanged for tokens, which are renewed as needed. */
@@ -9,6 +11,14 @@ export type Credentials =
 
 /** Maximum number of token renewals for one call. If a fresh token is rejected too, something else is wrong. */
 export const renewalsMax = 2;
+
+/** Each change of users or roles outdates all signed tokens, so a few of those in a row are no sign of a fault. */
+const outdatedTokensMax = 10;
+
+/** How many tokens in a row a call or a watch renews, if the last one was rejected with this code. */
+export function renewalsMaxAfter(code: EtcdErrorCode): number {
+  return code === 'auth-revision-old' ? outdatedTokensMax : renewalsMax;
+}
 
 /** The auth token sent with calls. Fetched once, and again when a server rejects it. */
 export class TokenSource {

@@ -1,9 +1,8 @@
-import { wantsToken } from '@quorate/client-core';
+import { renewalsMaxAfter, wantsToken } from '@quorate/client-core';
 import type { MethodDescriptor } from '@quorate/protocol';
 import { type EtcdError, isEtcdError } from '../errors/etcd-error.ts';
 import { abortedError } from '../errors/local-errors.ts';
 import type { CallOptions } from './call-options.ts';
-import { renewalsMaxAfter } from './token-renewals.ts';
 import type { Transport } from './transport.ts';
 
 /**

@@ -6,6 +6,7 @@ import {
   isTransient,
   pause,
   type Runtime,
+  renewalsMaxAfter,
   TokenSource,
   wantsToken,
 } from '@quorate/client-core';
@@ -19,7 +20,6 @@ import type { Endpoint } from './endpoint.ts';
 import type { EndpointSet } from './endpoint-set.ts';
 import { sleep } from './sleep.ts';
 import { StreamCall, type StreamReader } from './stream-call.ts';
-import { renewalsMaxAfter } from './token-renewals.ts';
 import { unaryCall } from './unary-call.ts';
 
 /** Whether a call only reads, or may also write. */

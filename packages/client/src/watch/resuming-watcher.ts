@@ -1,5 +1,5 @@
 import { EventEmitter } from 'node:events';
-import { backoffMs, isTransient, type Runtime, type Timer, wantsToken } from '@quorate/client-core';
+import { backoffMs, isTransient, type Runtime, renewalsMaxAfter, type Timer, wantsToken } from '@quorate/client-core';
 import {
   type Event,
   EventType,
@@ -10,7 +10,6 @@ import {
   WatchCreateRequest,
 } from '@quorate/protocol';
 import { notice } from '../connection/call-events.ts';
-import { renewalsMaxAfter } from '../connection/token-renewals.ts';
 import { type EtcdError, isEtcdError } from '../errors/etcd-error.ts';
 import { abortedError, choose, closedError, describeValue, invalidArgument } from '../errors/local-errors.ts';
 import { type KeySelector, toKeyRange } from '../kv/key-range.ts';
