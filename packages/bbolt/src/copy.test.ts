@@ -250,3 +250,10 @@ it('a copy keeps pace with a slow check, and does not fall silent before its las
   expect(Math.max(...silences)).toBeLessThan(batches / 3);
   await db.close();
 });
+
+it('a copy that was closed gives no further chunk, because its pages may have been reused', async () => {
+  const db = await Database.open({ disk: newDisk(), path: 'd/db' });
+  await write(db, new ModelBucket(), new SeededRandom(11));
+  const copy = await db.copy();
+  await expect(collect(copy, () => copy.close())).rejects.toMatchObject({ name: 'DatabaseError' });
+});

@@ -101,6 +101,7 @@ async function* readChunks(reader: Reader, checks: boolean, spare: Uint8Array[])
       // would come before the last one, and the receiver would give up on a silent sender.
       while (checkedBytes < at) await new Promise<void>((resolve) => (wake = resolve));
       if (at + copyChunkBytes.max >= reader.sizeBytes || hasFailed) await check;
+      reader.root.tree.requireOpen();
       // Later chunks are read from the file while the caller sends this one, more of them as it goes on.
       while (file !== undefined && reads.length < Math.min(count, chunksAhead)) {
         const nextAt = at + (reads.length + 1) * copyChunkBytes.max;

@@ -21,7 +21,7 @@ export async function freeInSteps({ file, commits }: PageStore, clock: Clock, op
   await commits.flushed();
   if (!file || !(await file.isUnlinked?.())) return;
   let bytes = (await file.size()) - stepBytes;
-  // Asked of a file without a name, which nobody can open afterwards.
+  // Asked once the file has no name, so that no new copy can begin at its path.
   if (bytes <= 0 || (mayBeCopied && !(await file.isOnlyOpenHere?.()))) return;
   for (; bytes > 0 && !isUrgent?.(); bytes -= stepBytes) {
     await file.truncate(bytes);
