@@ -227,8 +227,13 @@ describe('a member that crashes at a failpoint', () => {
       // enough.
       for (const point of byLeadersSnapshot) {
         await follower.member.stop('SIGKILL');
-        load.target(members.filter((member) => member !== follower.member).map(({ endpoint }) => endpoint));
-        await load.more(400);
+        const others = members.filter((member) => member !== follower.member);
+        load.target(others.map(({ endpoint }) => endpoint));
+        // For some seconds, a leader keeps its log for a member that was catching up.
+        const { member: head } = await view.leader(others);
+        const { raftIndex } = await view.status(head);
+        const isCompacted = () => head.log.parsed().some((line) => Number(line['compact-index']) > raftIndex + 100);
+        while (!isCompacted()) await load.more(100);
         follower.restartWith(`${point}=panic`);
         await crash(follower, point);
       }
