@@ -12,8 +12,8 @@ let copy: string;
 /** Copies what decides about versions: the manifests and the settings of changesets. */
 beforeEach(() => {
   copy = mkdtempSync(join(tmpdir(), 'quorate-release-'));
-  cpSync(join(repository, '.changeset/config.json'), join(copy, '.changeset/config.json'), { recursive: true });
-  for (const path of ['package.json', 'pnpm-workspace.yaml', 'pnpm-lock.yaml', ...manifests()]) {
+  const settings = ['.changeset/config.json', 'scripts/changelog.mjs'];
+  for (const path of [...settings, 'package.json', 'pnpm-workspace.yaml', 'pnpm-lock.yaml', ...manifests()]) {
     mkdirSync(join(copy, path, '..'), { recursive: true });
     cpSync(join(repository, path), join(copy, path));
   }
