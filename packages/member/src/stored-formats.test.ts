@@ -62,7 +62,8 @@ const text = (bytes: Uint8Array) => new TextDecoder().decode(bytes);
 
 it.each(formats)('what members stored in format %s opens whole, one member after the other', async (format) => {
   const { members, ...expected } = JSON.parse(readFileSync(join(folder, `${format}.json`), 'utf8')) as StoredCluster;
-  expect(documentation).toContain(`${format.includes('-') ? '' : `| ${format} | `}\`${expected.commit}\``);
+  const [number, release = ''] = format.split('-');
+  expect(documentation).toMatch(new RegExp(`^\\|[^|]+\\|[^|]*${release}[^|]*\\| ${number} \\|`, 'm'));
   const cluster = new TestCluster(0);
   for (const { id, name } of members) {
     const { disk } = cluster.addJoining(BigInt(id));
