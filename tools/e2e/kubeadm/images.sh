@@ -7,8 +7,6 @@ work=$1 etcd=$2
 shift 2
 rm -rf "$work/images"
 mkdir -p "$work/images"
-# Buildah keeps a cache there.
-mount -t tmpfs tmpfs /var/lib
 
 build() { buildah --root "$work/buildah" --runroot "$work/buildah-run" --storage-driver vfs "$@" >/dev/null; }
 
@@ -35,6 +33,8 @@ wrap() {
 # The Containerfile's first stage needs Node's image. Its two commands run here, and the other stages use the result.
 node scripts/executables.mjs --output "$work/executable" >/dev/null
 deploy/container/root-filesystem.sh "$work/executable/quorate" "$work/stage/image"
+# Buildah keeps a cache there. This also hides the list of packages, which the line above needs.
+mount -t tmpfs tmpfs /var/lib
 sed '/ AS build$/,/^$/d' deploy/container/Containerfile >"$work/Containerfile"
 save "localhost/quorate/etcd:$(deploy/container/image-name.sh etcd | sed -n '1s/.*://p')" \
   --file "$work/Containerfile" --target etcd --build-context "build=$work/stage" "$work/stage"
