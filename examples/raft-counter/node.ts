@@ -11,6 +11,10 @@ import { Replica } from './replica.ts';
 import { Storage } from './storage.ts';
 
 const [folder = '.', port = '', id = '', ...founders] = process.argv.slice(2);
+if (![port, id, ...founders].every((word) => /^[1-9]\d{0,4}$/.test(word))) {
+  console.error('usage: node node.ts FOLDER PORT ID [FOUNDER...]');
+  process.exit(2);
+}
 const replica = new Replica(BigInt(id), await Storage.open(folder), founders.map(BigInt));
 
 createServer(async ({ method, url = '' }, response) => {
@@ -19,6 +23,7 @@ createServer(async ({ method, url = '' }, response) => {
     if (node !== undefined && Number(node) < 2 ** 16 && (method === 'PUT' || method === 'DELETE')) {
       await replica.setVoter(BigInt(node), method === 'PUT');
     } else if (method === 'POST') await replica.count(url);
+    else if (method !== 'GET') return void response.writeHead(404).end('no such route\n');
     response.end(`${JSON.stringify(await replica.read())}\n`);
   } catch (error) {
     response.writeHead(503).end(`${error}\n`);
