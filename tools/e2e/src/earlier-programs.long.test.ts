@@ -8,7 +8,7 @@ import { asModule, examplesIn } from './release/examples.ts';
 import { expectedFailures } from './release/expected-failures.ts';
 
 /** Newest first. */
-const releases = ['890d8e86', '9b6601cf', 'e42e6d45', '861e032d'];
+const releases = ['bbbc766a', '890d8e86', '9b6601cf', 'e42e6d45', '861e032d'];
 
 /** The first version of the client that others wrote programs for, by its README. */
 const firstClient = '6a0c57c7e34a1bed96d0e68a22e5fd45e8ccab41';
