@@ -49,3 +49,34 @@ it('an error in a write fails its request, also if the caller is identified late
   );
   await expect(put).rejects.toBe(error);
 });
+
+it.each(['Range', 'Txn'])('a %s that waits while authentication is enabled is refused', async (name) => {
+  const refusal = new Error('user name is empty');
+  let isEnabled = false;
+  const require = () => {
+    if (isEnabled) throw refusal;
+  };
+  const close = vi.fn();
+  const later = async () => {
+    isEnabled = true;
+    return { length: 5e6, versions: [1], read: () => {}, close };
+  };
+  const pass = () => {};
+  const member = {
+    linearizableBarrier: async () => {},
+    measures: { ranges: { observe: pass }, requests: { observe: pass } },
+    slowApplies: { limitMs: 100 },
+    admission: { permissions: { requireRead: require, requireTxn: require, requireCurrent: pass } },
+    state: { damage: { requireNotOutvoted: pass }, store: { rangeStreamed: later, readTxnStreamed: later } },
+  } as unknown as Member;
+  const identity = { as: (_: Call, act: (caller: unknown) => unknown) => act(nobody) } as CallIdentity;
+  const backend = new MemberKvBackend(member, identity, new VirtualClock(), silentLogger);
+  const call = { peer: {} } as Call;
+  const answer = new Promise((stream, fail) => {
+    const responder = { stream, respond: stream, fail };
+    if (name === 'Range') backend.streamedRange(RangeRequest.create(), new Uint8Array(), call, responder);
+    else backend.txn(TxnRequest.create(), new Uint8Array(), call, responder);
+  });
+  await expect(answer).rejects.toBe(refusal);
+  expect(close).toHaveBeenCalledOnce();
+});

@@ -139,7 +139,7 @@ export class MemberKvBackend implements KvBackend {
     readMs: number,
     call: Call,
   ): Response | Promise<Response> {
-    this.#requireCurrent(caller, result);
+    this.#requireStillAllowed(request, caller, result);
     this.#times.rangeRead(readMs, true);
     if ('read' in result) return this.#rangeAnswered(request, result, this.#warnIfCutOff(result, call), startedMs);
     const answer = this.#encodeRange(result, call);
@@ -173,9 +173,17 @@ export class MemberKvBackend implements KvBackend {
     return response;
   }
 
-  #requireCurrent(caller: Caller, result: RangeResult | TxnResult | StreamedResult): void {
+  /** A read may have waited for a write, while permissions changed or authentication was enabled. */
+  #requireStillAllowed(
+    request: RangeRequest | TxnRequest,
+    caller: Caller,
+    result: RangeResult | TxnResult | StreamedResult,
+  ): void {
+    const { permissions } = this.#member.admission;
     try {
-      this.#member.admission.permissions.requireCurrent(caller);
+      permissions.requireCurrent(caller);
+      if ('key' in request) permissions.requireRead(caller, request.key, request.rangeEnd);
+      else permissions.requireTxn(caller, request);
     } catch (error) {
       if ('read' in result) result.close();
       throw error;
@@ -220,7 +228,7 @@ export class MemberKvBackend implements KvBackend {
       const result = await (mayStream
         ? state.store.readTxnStreamed(request, headerOf(this.#member), isAbandoned, call.peer.account)
         : state.store.readTxnSliced(request, isAbandoned, call.peer.account, true));
-      this.#requireCurrent(caller, result);
+      this.#requireStillAllowed(request, caller, result);
       const answer = 'read' in result ? this.#warnIfCutOff(result, call) : txnAnswer(headerOf(this.#member), result);
       if (this.#times.ended('readonlyTxn', startedMs, true)) {
         this.#times.reportAnswered(
