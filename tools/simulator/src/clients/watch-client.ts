@@ -98,8 +98,10 @@ export class WatchClient extends Client {
     return { check, fragment: random.oneIn(3), fragments: [] };
   }
 
-  #inProcess({ life }: Stream, action: () => void): void {
-    life.clock.run(() => {
+  #inProcess(stream: Stream, action: () => void): void {
+    stream.life.clock.run(() => {
+      // A paused process runs this later, when the client may have left.
+      if (this.#stream !== stream) return;
       try {
         action();
       } catch (error) {
@@ -127,8 +129,7 @@ export class WatchClient extends Client {
       requiresLeader: this.random.oneIn(8),
     };
     const call = new SimulatedCall(life, api.Watch, options, {
-      message: (bytes) =>
-        this.#stream === stream && this.#inProcess(stream, () => this.#received(stream, WatchResponse.decode(bytes))),
+      message: (bytes) => this.#inProcess(stream, () => this.#received(stream, WatchResponse.decode(bytes))),
       ended() {},
     });
     const stream: Stream = { machine, life, call, creating: [], cancelling: new Set() };
