@@ -205,8 +205,10 @@ export class BackedUpMember {
     if (folder === undefined) return;
     trace.tell(this.name, () => `stores ${timeline.slice(-8)}/${folder}/${rest.replace(/^0+/, '')}`);
     if (rest.startsWith('suspect-')) {
+      // The note says nothing about what other members have stored.
+      const tag = rest.slice('suspect-'.length);
       for (const names of [unmarked, overlapping]) {
-        for (const each of names) if (each.includes(timeline)) names.delete(each);
+        for (const each of names) if (each.includes(timeline) && each.slice(-8).startsWith(tag)) names.delete(each);
       }
       target.damagedMs = nowMs;
       return;
