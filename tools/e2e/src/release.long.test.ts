@@ -34,7 +34,7 @@ beforeAll(async () => {
   await project.addNodes([22, 24, 'unsupported']);
 }, 15 * minutes);
 
-afterAll(() => project[Symbol.dispose]());
+afterAll(() => project[Symbol.dispose](), 15 * minutes);
 
 describe.each(nodes)('on Node %s', (node) => {
   it('a CommonJS program exits after close(), whatever was in progress', async () => {
