@@ -25,6 +25,12 @@ export type Wiretap = (message: RaftMessage, fate: 'sent' | 'lost' | 'blocked') 
 
 /** How long a snapshot may take to arrive before its connection counts as broken, in milliseconds. */
 const snapshotTimeoutMs = 10_000;
+
+/**
+ * A link with this many appends under way loses further ones, as a transport does whose queue is full. If appends
+ * overtake each other, each stale response can make the leader send its whole window again.
+ */
+const appendsUnderWayMax = 1024;
 const snapshotChunkMs = 0.5;
 const snapshotRepeatMsMax = 3_000;
 
@@ -62,6 +68,7 @@ export class SimulatedNetwork {
   /** When the last message to each member arrives that keeps its order, in true milliseconds. */
   readonly #lastArrivalsMs = new WeakMap<NetworkProcess, Map<bigint, number>>();
   readonly #stalledUntilMs = new Map<string, number>();
+  readonly #appendsUnderWay = new Map<string, number>();
   #delivered = 0;
 
   constructor(clock: VirtualClock, random: SeededRandom, wiretap: Wiretap) {
@@ -138,21 +145,32 @@ export class SimulatedNetwork {
     const isProposal = message.type === MessageType.MsgProp;
     const weather = (isProposal && this.proposalWeather) || this.weather;
     const streamMs = this.streamDelayMs(message);
-    const times = streamMs === undefined ? [] : arrivals(weather, this.#random, !isProposal || message.index > 0);
+    const link = `${from.id}>${to}`;
+    const isAppend = message.type === MessageType.MsgApp;
+    const isLost = streamMs === undefined || (isAppend && this.#countAppends(link, 0) >= appendsUnderWayMax);
+    const times = isLost ? [] : arrivals(weather, this.#random, !isProposal || message.index > 0);
     this.#wiretap(message, times.length > 0 ? 'sent' : 'lost');
     if (times.length === 0) return;
     const bytes = RaftMessage.encode(message);
-    const stalledMs = Math.max(0, (this.#stalledUntilMs.get(`${from.id}>${to}`) ?? 0) - this.#clock.monotonicMs());
+    const stalledMs = Math.max(0, (this.#stalledUntilMs.get(link) ?? 0) - this.#clock.monotonicMs());
     const leastMs = this.distanceMs + (streamMs ?? 0) + stalledMs;
     const echoMs = isProposal ? undefined : this.echoMs?.(message);
     const isOrdered = this.isOrdered && weather === fairWeather && streamMs === 0;
     const delays = times.map((ms) => (isOrdered ? this.#inOrder(from, to, leastMs + ms) : leastMs + ms));
     for (const delayMs of echoMs === undefined ? delays : [...delays, leastMs + echoMs]) {
+      if (isAppend) this.#countAppends(link, 1);
       this.#clock.setTimer(delayMs, () => {
+        if (isAppend) this.#countAppends(link, -1);
         this.#arrive(from, to, bytes);
-        if (message.type === MessageType.MsgApp) this.#pipeline(from, message);
+        if (isAppend) this.#pipeline(from, message);
       });
     }
+  }
+
+  #countAppends(link: string, change: number): number {
+    const count = (this.#appendsUnderWay.get(link) ?? 0) + change;
+    this.#appendsUnderWay.set(link, count);
+    return count;
   }
 
   #inOrder(from: NetworkProcess, to: bigint, delayMs: number): number {
