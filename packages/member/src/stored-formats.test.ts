@@ -62,8 +62,9 @@ const text = (bytes: Uint8Array) => new TextDecoder().decode(bytes);
 
 it.each(formats)('what members stored in format %s opens whole, one member after the other', async (format) => {
   const { members, ...expected } = JSON.parse(readFileSync(join(folder, `${format}.json`), 'utf8')) as StoredCluster;
-  const [number, release = ''] = format.split('-');
-  expect(documentation).toMatch(new RegExp(`^\\|[^|]+\\|[^|]*${release}[^|]*\\| ${number} \\|`, 'm'));
+  // The first recording of format 2 is from a commit before its first release.
+  const commit = format === '2' ? '890d8e86' : expected.commit;
+  expect(documentation).toMatch(new RegExp(`\`${commit}\`[^|]*\\| ${format.split('-')[0]} \\|`));
   const cluster = new TestCluster(0);
   for (const { id, name } of members) {
     const { disk } = cluster.addJoining(BigInt(id));

@@ -25,14 +25,14 @@ export type Wiretap = (message: RaftMessage, fate: 'sent' | 'lost' | 'blocked') 
 
 /** How long a snapshot may take to arrive before its connection counts as broken, in milliseconds. */
 const snapshotTimeoutMs = 10_000;
+const snapshotChunkMs = 0.5;
+const snapshotRepeatMsMax = 3_000;
 
 /**
  * A link with this many appends under way loses further ones, as a transport does whose queue is full. If appends
  * overtake each other, each stale response can make the leader send its whole window again.
  */
 const appendsUnderWayMax = 1024;
-const snapshotChunkMs = 0.5;
-const snapshotRepeatMsMax = 3_000;
 
 /** Carries messages between members as bytes. They may arrive late, twice, out of order, or not at all. */
 export class SimulatedNetwork {

@@ -8,27 +8,34 @@ import { expect, it, vi } from 'vitest';
 import type { CallIdentity } from './call-identity.ts';
 import { MemberKvBackend } from './kv-backend.ts';
 
-it.each(['Range', 'Txn'])('a streamed %s that is cut off is logged with its client and the cause', async (name) => {
-  const onCutOff = vi.fn();
-  const streamed = () => ({ length: 5e6, versions: [1], read: () => {}, onCutOff });
-  const pass = () => {};
+const pass = () => {};
+
+/** Sends a Range or Txn to a member whose store answers with `read`. Resolves once the response is streamed. */
+function streamRead(name: string, read: () => unknown, { permit = pass, logger = silentLogger }) {
   const member = {
     linearizableBarrier: async () => {},
     measures: { ranges: { observe: pass }, requests: { observe: pass } },
     slowApplies: { limitMs: 100 },
-    admission: { permissions: { requireRead: pass, requireTxn: pass, requireCurrent: pass } },
-    state: { damage: { requireNotOutvoted: pass }, store: { rangeStreamed: streamed, readTxnStreamed: streamed } },
+    admission: { permissions: { requireRead: permit, requireTxn: permit, requireCurrent: pass } },
+    state: { damage: { requireNotOutvoted: pass }, store: { rangeStreamed: read, readTxnStreamed: read } },
   } as unknown as Member;
   const identity = { as: (_: Call, act: (caller: unknown) => unknown) => act(nobody) } as CallIdentity;
-  const warn = vi.fn();
-  const backend = new MemberKvBackend(member, identity, new VirtualClock(), { ...silentLogger, warn });
-  const path = `/etcdserverpb.KV/${name}`;
-  const call = { method: { path }, peer: { address: '127.0.0.1:4000' }, user: 'ada' } as Call;
-  await new Promise((stream, fail) => {
+  const backend = new MemberKvBackend(member, identity, new VirtualClock(), logger);
+  const method = { path: `/etcdserverpb.KV/${name}` };
+  const call = { method, peer: { address: '127.0.0.1:4000' }, user: 'ada' } as Call;
+  return new Promise((stream, fail) => {
     const responder = { stream, respond: fail, fail };
     if (name === 'Range') backend.streamedRange(RangeRequest.create(), new Uint8Array(), call, responder);
     else backend.txn(TxnRequest.create(), new Uint8Array(), call, responder);
   });
+}
+
+it.each(['Range', 'Txn'])('a streamed %s that is cut off is logged with its client and the cause', async (name) => {
+  const onCutOff = vi.fn();
+  const streamed = () => ({ length: 5e6, versions: [1], read: () => {}, onCutOff });
+  const warn = vi.fn();
+  const path = `/etcdserverpb.KV/${name}`;
+  await streamRead(name, streamed, { logger: { ...silentLogger, warn } });
   expect(warn).not.toHaveBeenCalled();
   onCutOff.mock.lastCall?.[0]('stalled');
   const fields = { remote: '127.0.0.1:4000', user: 'ada', 'response type': path, 'response size': 5e6 };
@@ -53,7 +60,7 @@ it('an error in a write fails its request, also if the caller is identified late
 it.each(['Range', 'Txn'])('a %s that waits while authentication is enabled is refused', async (name) => {
   const refusal = new Error('user name is empty');
   let isEnabled = false;
-  const require = () => {
+  const permit = () => {
     if (isEnabled) throw refusal;
   };
   const close = vi.fn();
@@ -61,22 +68,6 @@ it.each(['Range', 'Txn'])('a %s that waits while authentication is enabled is re
     isEnabled = true;
     return { length: 5e6, versions: [1], read: () => {}, close };
   };
-  const pass = () => {};
-  const member = {
-    linearizableBarrier: async () => {},
-    measures: { ranges: { observe: pass }, requests: { observe: pass } },
-    slowApplies: { limitMs: 100 },
-    admission: { permissions: { requireRead: require, requireTxn: require, requireCurrent: pass } },
-    state: { damage: { requireNotOutvoted: pass }, store: { rangeStreamed: later, readTxnStreamed: later } },
-  } as unknown as Member;
-  const identity = { as: (_: Call, act: (caller: unknown) => unknown) => act(nobody) } as CallIdentity;
-  const backend = new MemberKvBackend(member, identity, new VirtualClock(), silentLogger);
-  const call = { peer: {} } as Call;
-  const answer = new Promise((stream, fail) => {
-    const responder = { stream, respond: stream, fail };
-    if (name === 'Range') backend.streamedRange(RangeRequest.create(), new Uint8Array(), call, responder);
-    else backend.txn(TxnRequest.create(), new Uint8Array(), call, responder);
-  });
-  await expect(answer).rejects.toBe(refusal);
+  await expect(streamRead(name, later, { permit })).rejects.toBe(refusal);
   expect(close).toHaveBeenCalledOnce();
 });
