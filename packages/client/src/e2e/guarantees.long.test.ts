@@ -44,6 +44,20 @@ describe.each(serversUnderTest())('guarantees on %s', (kind) => {
     await server[Symbol.asyncDispose]();
   });
 
+  // This comes first, because leases that other tests leave behind raise the revision when they expire.
+  it('progress is reported to a watch that starts in the future, and to others beside it', async () => {
+    await using present = client.watch(name, soon());
+    await present.created;
+    const { revision } = await other.kv.put('unrelated', '');
+    await using future = client.watch(name, { startRevision: revision + 2, ...soon() });
+    await future.created;
+    expect(await present.progress()).toBe(revision);
+    expect(await future.progress()).toBeGreaterThanOrEqual(revision);
+    for (const value of ['early', 'in time']) await other.kv.put(name, value);
+    for await (const event of future) return void expect(event.revision).toBe(revision + 2);
+    expect.unreachable();
+  });
+
   it('a proclamation that arrives again does not undo a later one', async () => {
     const election = client.election(name);
     await using leadership = await election.campaign('first');
@@ -193,19 +207,6 @@ describe.each(serversUnderTest())('guarantees on %s', (kind) => {
     expect((await current)[0]).toBeGreaterThanOrEqual(second.revision);
     await other.kv.delete(lock.key);
     if (!lock.signal.aborted) await once(lock.signal, 'abort', soon());
-  });
-
-  it('progress is reported to a watch that starts in the future, and to others beside it', async () => {
-    await using present = client.watch(name, soon());
-    await present.created;
-    const { revision } = await other.kv.put('unrelated', '');
-    await using future = client.watch(name, { startRevision: revision + 2, ...soon() });
-    await future.created;
-    expect(await present.progress()).toBe(revision);
-    expect(await future.progress()).toBeGreaterThanOrEqual(revision);
-    for (const value of ['early', 'in time']) await other.kv.put(name, value);
-    for await (const event of future) return void expect(event.revision).toBe(revision + 2);
-    expect.unreachable();
   });
 
   it('a missing permission on a lock is reported as such', async () => {

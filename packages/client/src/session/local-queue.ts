@@ -1,10 +1,17 @@
 /** Lets callers in one process take turns, in the order in which they ask. */
 export class LocalQueue {
   #isTaken = false;
-  readonly #waiting = new Set<PromiseWithResolvers<void>>();
+  #arrivals = 0;
+  /** Those who wait, each with the number of its arrival. */
+  readonly #waiting = new Map<PromiseWithResolvers<void>, number>();
 
   get isTaken(): boolean {
     return this.#isTaken;
+  }
+
+  /** How many have come to wait so far. */
+  get arrivals(): number {
+    return this.#arrivals;
   }
 
   /** Takes the turn if nobody has it. */
@@ -23,19 +30,22 @@ export class LocalQueue {
       if (this.#waiting.delete(turn)) turn.reject(signal.reason);
     };
     signal.addEventListener('abort', onAbort);
-    this.#waiting.add(turn);
+    this.#waiting.set(turn, ++this.#arrivals);
     await turn.promise.finally(() => signal.removeEventListener('abort', onAbort));
   }
 
-  /** Rejects all who wait. The turn stays taken. */
-  fail(error: unknown): void {
-    for (const { reject } of this.#waiting) reject(error);
-    this.#waiting.clear();
+  /** Rejects those of the first `arrivals` who still wait. The turn stays taken. */
+  fail(error: unknown, arrivals: number): void {
+    for (const [turn, arrival] of this.#waiting) {
+      if (arrival > arrivals) return;
+      this.#waiting.delete(turn);
+      turn.reject(error);
+    }
   }
 
   /** Passes the turn on. */
   leave(): void {
-    const [next] = this.#waiting;
+    const [next] = this.#waiting.keys();
     this.#isTaken = next !== undefined;
     if (next === undefined) return;
     this.#waiting.delete(next);

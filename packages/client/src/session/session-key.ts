@@ -110,11 +110,13 @@ export class SessionKey {
   async endTurn(): Promise<void> {
     const { signal } = this.#session;
     for (let failures = 0; this.#removedRevision < this.#createdRevision && !signal.aborted; ) {
+      // For a caller that comes during this attempt, its error may be out of date.
+      const { arrivals } = this.turns;
       try {
         await this.remove(this.#createdRevision, { signal });
       } catch (error) {
         if (isEtcdError(error) && error.code === 'closed') break;
-        if (!isOutage(error) && !signal.aborted) this.turns.fail(error);
+        if (!isOutage(error) && !signal.aborted) this.turns.fail(error, arrivals);
         await backOff(contextOf(this.#store), ++failures, signal);
       }
     }
