@@ -1,3 +1,4 @@
+import { AuthError } from '@quorate/auth';
 import { type AnyMethod, type EtcdBackend, fillHeader, RpcError, StatusCode, unary } from '@quorate/grpc-server';
 import type { Member } from '@quorate/member';
 import { isOpenEnd, prefixEnd, ResponseHeader, services, UsageResponse } from '@quorate/protocol';
@@ -25,6 +26,8 @@ export function usageMethod(
     const isAbandoned = () => call.signal.aborted;
     const counted = quotasOnly ? undefined : await usage.count({ ...query, within }, isAbandoned, call.peer.account);
     member.admission.permissions.requireCurrent(caller);
+    // Authentication may have been enabled meanwhile, which does not raise its revision.
+    if (within === undefined && auth.readableRanges(caller) !== undefined) throw new AuthError('old-revision');
     const response = UsageResponse.create({
       ...counted,
       header: ResponseHeader.create({ revision: counted?.revision ?? store.revision }),
