@@ -9,6 +9,7 @@ import {
   StatusCode,
   unary,
 } from '@quorate/grpc-server';
+import type { Member } from '@quorate/member';
 import type { MemberBackups } from '@quorate/member/internal';
 import { keyText } from '@quorate/mvcc-store/internal';
 import {
@@ -22,6 +23,7 @@ import {
   RangeRequest,
   services,
 } from '@quorate/protocol';
+import type { CallIdentity } from '../compose/backend/call-identity.ts';
 import { callingCluster } from './calling-cluster.ts';
 import { collectPage } from './page.ts';
 
@@ -31,7 +33,12 @@ const unconfirmed =
 const none = new Uint8Array(0);
 
 /** The service `quoratepb.Backup`. Callers need the same permissions as for the current keys. */
-export function backupMethods(backups: MemberBackups, backend: EtcdBackend): AnyMethod[] {
+export function backupMethods(
+  backups: MemberBackups,
+  backend: EtcdBackend,
+  identity: CallIdentity,
+  admission: Member['admission'],
+): AnyMethod[] {
   const { member } = backend;
   return [
     unary(service.Status, async (_request, _raw, call) => {
@@ -44,6 +51,8 @@ export function backupMethods(backups: MemberBackups, backend: EtcdBackend): Any
         const { items, nextKey } = await collectPage(keysOf(opened, range), limit, ({ value }) =>
           keysOnly ? 0 : value.length,
         );
+        // The newest point may be from after the caller lost its permission. The other methods read the cluster again.
+        admission.permissions.requireRead(await identity.of(call), range.key, range.rangeEnd);
         return { revision: opened.revision, kvs: keysOnly ? items.map(withoutValue) : items, nextKey };
       };
       return fillHeader(member, BackupRangeResponse.create(await readMoment(backups, moment, read)));

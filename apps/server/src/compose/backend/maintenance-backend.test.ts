@@ -4,7 +4,7 @@ import type { Member } from '@quorate/member';
 import type { Defragmenter } from '@quorate/member/internal';
 import { Sharing } from '@quorate/sharing';
 import { VirtualClock } from '@quorate/simulated-ports';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import type { CallIdentity } from './call-identity.ts';
 import { MemberMaintenanceBackend } from './maintenance-backend.ts';
 
@@ -12,17 +12,20 @@ const call = { peer: {} } as Call;
 const identity = { of: () => nobody } as unknown as CallIdentity;
 
 /** A member whose copies consist of two chunks. Every copy fails while `isDamaged` is true. */
-function backendOf(disk: { isDamaged: boolean }): MemberMaintenanceBackend {
+function backendOf(
+  disk: { isDamaged: boolean; close?: () => void },
+  refusalAfterCopy?: Error,
+): MemberMaintenanceBackend {
   async function* chunks() {
     yield new Uint8Array(1);
     yield new Uint8Array(1);
   }
   const copy = async () => {
     if (disk.isDamaged) throw new Error('damaged');
-    return { database: { sizeBytes: 2, chunks } };
+    return { database: { sizeBytes: 2, chunks, close: disk.close } };
   };
   const member = {
-    admission: { permissions: { requireAdministrator: () => {} } },
+    admission: { permissions: { requireAdministrator: () => {}, administratorError: () => refusalAfterCopy } },
     state: { copy, clusterStore: { storageVersion: '3.7.0' } },
   };
   const options = {
@@ -47,4 +50,11 @@ it('clients get a limited number of snapshots at a time, and the next one when o
   await expect(backend.snapshot(call)).rejects.toMatchObject(tooMany);
   for await (const _ of second as AsyncIterable<Uint8Array>) break;
   await backend.snapshot(call);
+});
+
+it('a snapshot is refused and its copy closed if authentication was enabled while it waited', async () => {
+  const [close, refusal] = [vi.fn(), new Error('user name is empty')];
+  const backend = backendOf({ isDamaged: false, close }, refusal);
+  for (let i = 0; i < 20; i++) await expect(backend.snapshot(call)).rejects.toBe(refusal);
+  expect(close).toHaveBeenCalledTimes(20);
 });

@@ -97,13 +97,21 @@ export class MemberMaintenanceBackend implements MaintenanceBackend {
   }
 
   async snapshot(call: Call): Promise<DatabaseCopy> {
-    await this.#requireAdministrator(call);
+    const { permissions } = this.#member.admission;
+    const caller = await this.#identity.of(call);
+    permissions.requireAdministrator(caller);
     // Each reads the whole database, and holds some megabytes until the client has read them.
     const place = this.#options.sharing.snapshots.tryEnter(call.peer.account);
     if (place === undefined) throw new MemberError('too-many-requests');
     const { state } = this.#member;
     try {
       const { database } = await state.copy();
+      // The copy may have waited, and so be from after the caller lost the right to it.
+      const refusal = permissions.administratorError(caller);
+      if (refusal) {
+        database.close();
+        throw refusal;
+      }
       return {
         sizeBytes: database.sizeBytes,
         storageVersion: state.clusterStore.storageVersion ?? '',
