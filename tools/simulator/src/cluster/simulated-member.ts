@@ -126,8 +126,10 @@ export class SimulatedMember {
     this.disk.hangs = (operation) => {
       const hung = this.trouble.hangs(operation);
       const clock = this.#life?.clock;
-      // An operation that was hanging when its process died must not complete in the next process.
-      return hung && new Promise((resolve) => void hung.then(() => this.#life?.clock === clock && resolve()));
+      // An operation that was hanging when its process died must not complete. It goes on in a turn of its own, so that
+      // the process cannot die between this check and the operation's timer.
+      const goOn = (resolve: () => void) => cluster.clock.nextTurn(() => this.#life?.clock === clock && resolve());
+      return hung && new Promise((resolve) => void hung.then(() => goOn(resolve)));
     };
   }
 
