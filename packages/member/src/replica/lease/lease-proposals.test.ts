@@ -103,3 +103,14 @@ it('a grant that must fail does not delay an expiry', async () => {
   const cluster = await aroundFourthSecond(4, ({ leader }) => [grant(leader)]);
   expect(storedTtls(cluster)).toEqual([undefined, undefined]);
 });
+
+it('a change of members that Raft turns into an empty entry leaves the deadlines of leases alone', async () => {
+  const cluster = new TestCluster(3);
+  await cluster.start();
+  const { leader, followers } = cluster;
+  await leader.grant(1n, 60);
+  await cluster.clock.advance(30_500);
+  const move = ({ id, member }: TestMember) => member.membershipRequests.update(id, [`http://moved-${id}:2380`]);
+  await cluster.finish(Promise.allSettled(followers.map(move)));
+  expect(leader.member.state.lessor.lookup(1n)?.remainingTtl).toBeLessThan(30);
+});

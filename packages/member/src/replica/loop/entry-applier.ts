@@ -61,6 +61,7 @@ export class EntryApplier {
   /** The last entry that was applied here. */
   #lastIndex = 0;
   #lastTerm = 0;
+  #begunTerm = 0;
   #skippedIndex = 0;
   #writeNumber = 0;
 
@@ -123,7 +124,9 @@ export class EntryApplier {
   /** Returns false if the entry is not complete. */
   #applyNormal(entry: Entry): boolean {
     if (entry.data.length === 0) {
-      this.#options.onTermBegun(entry.term);
+      // Raft also leaves an empty entry in place of a change of members that it refuses.
+      if (entry.term !== this.#begunTerm) this.#options.onTermBegun(entry.term);
+      this.#begunTerm = entry.term;
       return true;
     }
     const { writes, state, onClusterVersion } = this.#options;
