@@ -119,6 +119,11 @@ export class RawNode {
     return index > log.lastIndex() ? undefined : log.entriesFrom(index, 0, index)?.[0];
   }
 
+  /** Like `entryAt` for the term, which is also known for the last entry of a snapshot, stored or not. */
+  termAt(index: number): number | undefined {
+    return this.#raft.log.term(index);
+  }
+
   /** On a `thrifty` leader: the last index, while it waits for only some of the followers to commit it. */
   get withheldIndex(): number | undefined {
     return this.#raft.leader?.withheldIndex;

@@ -1,6 +1,6 @@
 import { mark, recoveryAdvice } from '@quorate/ports';
 import { foundingTerm, hexId, MessageType, type RaftMessage } from '@quorate/protocol';
-import type { MemoryStorage, RawNode } from '@quorate/raft';
+import type { RawNode } from '@quorate/raft';
 import type { BootedMember } from '../../boot/open-state.ts';
 import { FatalMemberError, IncompleteLogError, MemberError } from '../../state/member-error.ts';
 import { endOf, overrulingTerms } from './voting-rule.ts';
@@ -32,13 +32,13 @@ export class LogGuard {
   /** Whether raft may see a message: it agrees with the log, and so did all before it. */
   admits(message: RaftMessage): boolean {
     const node = this.#node;
-    const { storage, layout } = this.#booted;
+    const { layout } = this.#booted;
     if (this.#hasEnded) return false;
     // Only a member on a fork of the log acknowledges more than its leader has.
     if (message.type === MessageType.MsgAppResp && !message.reject && message.index > node.committedIndex) {
       return message.term < overrulingTerms || message.index <= node.basicStatus().lastIndex;
     }
-    const evidence = evidenceIn(message, node, storage);
+    const evidence = evidenceIn(message, node);
     if (evidence?.kind === 'lacks') {
       mark('a leader shows that the log is outdated');
       const files = `the files in ${layout.memberDirectory} may be an old copy, or the log lost its end`;
@@ -122,7 +122,7 @@ type LogEvidence =
   | { readonly kind: 'disputed' };
 
 /** Undefined if the message agrees with the log. Raft must not see any other: it trusts what is committed. */
-function evidenceIn(message: RaftMessage, node: RawNode, storage: MemoryStorage): LogEvidence | undefined {
+function evidenceIn(message: RaftMessage, node: RawNode): LogEvidence | undefined {
   const { type, term, commit } = message;
   const committed = node.committedIndex;
   if (term < node.term) return undefined;
@@ -133,10 +133,9 @@ function evidenceIn(message: RaftMessage, node: RawNode, storage: MemoryStorage)
   }
   const told = lastToldUpTo(committed, message);
   if (!told) return undefined;
-  const termAt = (index: number) => node.entryAt(index)?.term ?? storage.term(index);
-  const own = termAt(told.index);
+  const own = node.termAt(told.index);
   // Terms never fall along a log, which is all that is known of compacted entries.
-  if (own === undefined ? told.term <= (termAt(committed) ?? told.term) : told.term === own) return undefined;
+  if (own === undefined ? told.term <= (node.termAt(committed) ?? told.term) : told.term === own) return undefined;
   return type === MessageType.MsgSnap || told.index <= commit
     ? { kind: 'forked', index: told.index }
     : { kind: 'disputed' };
