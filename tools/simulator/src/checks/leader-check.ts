@@ -1,3 +1,4 @@
+import type { Member } from '@quorate/member';
 import type { Life } from '../cluster/member-life.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 
@@ -31,8 +32,9 @@ export class LeaderCheck {
     for (const { id, name, life, member, isRunning, trouble } of members) {
       const { appliedIndex = 0, committedIndex = 0 } = member?.status() ?? {};
       const isStuck = isRunning && member?.leadership.isLeader && trouble.isLogHung && appliedIndex < committedIndex;
+      const isOvertaken = isStuck && othersHaveCommitted(member);
       const before = this.#stuck.get(id);
-      if (!life || !isStuck) {
+      if (!life || !isOvertaken) {
         this.#stuck.delete(id);
       } else if (before?.life !== life || before.appliedIndex !== appliedIndex) {
         this.#stuck.set(id, { life, appliedIndex, sinceMs: nowMs });
@@ -41,4 +43,10 @@ export class LeaderCheck {
       }
     }
   }
+}
+
+/** Whether entries are committed that this leader has not stored. Until then, nothing shows that the others can. */
+function othersHaveCommitted(leader: Member): boolean {
+  const { progress, hardState } = leader.raftStatus();
+  return (progress.find(({ id }) => id === leader.id)?.matchIndex ?? 0) < hardState.commit;
 }
