@@ -281,6 +281,8 @@ export class SimulatedMember {
     else if (this.#cluster.mayStop && String(error).includes('found data inconsistency')) return;
     else if (this.isLeaving || tooEarlyToJoin.test(String(error))) return;
     else if (this.hasDamagedPages && String(error).includes('no other member has sent its own')) return;
+    // A read that failed before the process began its repair is still the cause.
+    else if (this.hadFailingReads && /cannot read \S+: injected failure/.test(String(error))) return;
     else if (!life.hadDiskFault) this.#cluster.violations.addError('a member starts again', error);
   }
 
