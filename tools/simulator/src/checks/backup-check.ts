@@ -1,4 +1,4 @@
-import { type ListedCatalog, reachableSpans, readCatalogs } from '@quorate/backup';
+import { BackupError, type ListedCatalog, reachableSpans, readCatalogs } from '@quorate/backup';
 import { isBefore, pointId, shortIdOf, windowsOf } from '@quorate/backup/internal';
 import type { SeededRandom, VirtualClock } from '@quorate/simulated-ports';
 import { type Backups, compressionNow } from '../cluster/backups.ts';
@@ -37,7 +37,19 @@ export async function checkBackups(backups: Backups, history: AgreedHistory, ran
       }
     }
   }
-  await checkPoint(backups, history, Math.max(...backups.states.keys()), undefined);
+  const lastStep = Math.max(...backups.states.keys());
+  await checkPoint(backups, history, lastStep, undefined).catch((error: unknown) => {
+    const [latest, ...earlier] = catalogs;
+    const mustChoose = earlier.some(isUnprovable) && error instanceof BackupError && error.code === 'ambiguous';
+    if (!mustChoose || latest === undefined) throw error;
+    const point = pointId({ revision: newest, step: lastStep, timeline: shortIdOf(latest.history) });
+    return checkPoint(backups, history, lastStep, point);
+  });
+}
+
+/** Base backups with keys, but no stored change: nothing tells the next leader that they are of its own cluster. */
+function isUnprovable({ copies, changes }: ListedCatalog): boolean {
+  return copies.some(({ revision }) => revision > 1) && changes.every(({ to }) => to <= 1);
 }
 
 /** Changes are stored without a gap, whatever is compacted, as long as no member has forgotten anything. */
