@@ -6,6 +6,13 @@ import { ConsoleProcess } from './browser/console-process.ts';
 import { base64, gateway, put, readValue } from './browser/gateway.ts';
 import { MemberProcess } from './process/member-process.ts';
 
+/** Enables authentication, with the password `r` for root. */
+async function requireRoot(endpoint: string): Promise<void> {
+  await gateway(endpoint, 'auth/user/add', { name: 'root', password: 'r' });
+  await gateway(endpoint, 'auth/user/grant', { user: 'root', role: 'root' });
+  await gateway(endpoint, 'auth/enable');
+}
+
 /** Fills in the fields of the open dialog by their labels, and confirms it. */
 async function confirm(page: Page, action: string, fields: Readonly<Record<string, string>> = {}): Promise<void> {
   const dialog = page.getByRole('dialog');
@@ -125,16 +132,24 @@ describe.runIf(hasBrowser)('quoratectl console', () => {
     expect(complaints).toEqual([]);
   });
 
+  it('finds a member for a user of the page, although etcd lists members only after a login', async () => {
+    await using member = await MemberProcess.single({ kind: 'etcd' });
+    await requireRoot(member.endpoint);
+    await using served = await ConsoleProcess.start([member.endpoint]);
+    const { token, header } = await gateway(served.endpoint, 'auth/authenticate', { name: 'root', password: 'r' });
+    const memberId = BigInt((header as { member_id: string }).member_id).toString(16);
+    const response = await fetch(`${served.endpoint}/v3/kv/range`, {
+      method: 'POST',
+      headers: { authorization: String(token), 'quorate-member': memberId },
+      body: JSON.stringify({ key: base64('/a') }),
+    });
+    expect(response.status).toBe(200);
+  });
+
   it('asks for a code if it has credentials, and changes nothing if it is read-only', async () => {
     await using member = await MemberProcess.single({ kind: 'etcd' });
     await put(member.endpoint, '/a', 'one');
-    for (const [path, request] of [
-      ['auth/user/add', { name: 'root', password: 'r' }],
-      ['auth/user/grant', { user: 'root', role: 'root' }],
-      ['auth/enable', {}],
-    ] as const) {
-      await gateway(member.endpoint, path, request);
-    }
+    await requireRoot(member.endpoint);
     await using served = await ConsoleProcess.start([member.endpoint], ['--user', 'root:r', '--read-only']);
     await expect(readValue(served.endpoint, '/a')).rejects.toThrow('401');
     await using window = await openConsole(browser, served.endpoint, 'keys?key=/a');

@@ -112,7 +112,7 @@ function refused(): RpcError {
   return new RpcError(7, 'this console is read-only: start quoratectl console without --read-only');
 }
 
-function tokenOf(call: Call): string | undefined {
+export function tokenOf(call: Pick<Call, 'header'>): string | undefined {
   return call.header('authorization')?.replace(/^Bearer /, '');
 }
 

@@ -22,7 +22,7 @@ import {
   HttpRouter,
   plainText,
 } from '@quorate/grpc-server';
-import { type ClientGateway, clientGateway } from './client-gateway.ts';
+import { type ClientGateway, clientGateway, tokenOf } from './client-gateway.ts';
 import { MemberEndpoints } from './member-endpoints.ts';
 
 /** Maximum number of connections kept for logged-in users. After that, a user's next request opens a new one. */
@@ -123,7 +123,7 @@ class ConsoleCluster implements Disposable {
     this.#endpoints = [settings.endpoints].flat();
     this.#readOnly = readOnly;
     this.#own = createConnection(settings);
-    this.#members = new MemberEndpoints(this.#own.transport, this.#endpoints);
+    this.#members = new MemberEndpoints(this.#endpoints);
   }
 
   readonly handle: HttpHandler = async (request) => {
@@ -131,7 +131,7 @@ class ConsoleCluster implements Disposable {
     let endpoint: string | undefined;
     if (memberId !== undefined) {
       try {
-        endpoint = await this.#members.endpointOf(memberId);
+        endpoint = await this.#members.endpointOf(memberId, this.#connection(tokenOf(request)).transport);
       } catch (error) {
         if (!isEtcdError(error)) throw error;
         return refusal(503, 14, error.message);

@@ -9,22 +9,23 @@ const askMsMax = 1_000;
  * may not be reachable from here.
  */
 export class MemberEndpoints {
-  readonly #transport: Transport;
   readonly #given: readonly string[];
   readonly #byMember = new Map<string, string>();
 
-  constructor(transport: Transport, given: readonly string[]) {
-    this.#transport = transport;
+  constructor(given: readonly string[]) {
     this.#given = given;
   }
 
-  /** Resolves with `undefined` if the member is unknown or advertises no endpoint. Rejects with an `EtcdError`. */
-  async endpointOf(memberId: string): Promise<string | undefined> {
-    if (!this.#byMember.has(memberId)) await this.#askGiven();
-    return this.#byMember.get(memberId) ?? (await this.#advertised(memberId));
+  /**
+   * Resolves with `undefined` if the member is unknown or advertises no endpoint. Rejects with an `EtcdError`. The
+   * transport is that of the user who asks, because members may answer only those who have logged in.
+   */
+  async endpointOf(memberId: string, transport: Transport): Promise<string | undefined> {
+    if (!this.#byMember.has(memberId)) await this.#askGiven(transport);
+    return this.#byMember.get(memberId) ?? (await this.#advertised(memberId, transport));
   }
 
-  async #askGiven(): Promise<void> {
+  async #askGiven(transport: Transport): Promise<void> {
     const known = new Set(this.#byMember.values());
     const { Status } = services['etcdserverpb.Maintenance'];
     await Promise.allSettled(
@@ -32,15 +33,15 @@ export class MemberEndpoints {
         .filter((endpoint) => !known.has(endpoint))
         .map(async (endpoint) => {
           const options = { endpoint, timeoutMs: askMsMax };
-          const { header } = await this.#transport.unary(Status, StatusRequest.create(), 'read', options);
+          const { header } = await transport.unary(Status, StatusRequest.create(), 'read', options);
           if (header) this.#byMember.set(header.memberId.toString(16), endpoint);
         }),
     );
   }
 
-  async #advertised(memberId: string): Promise<string | undefined> {
+  async #advertised(memberId: string, transport: Transport): Promise<string | undefined> {
     const { MemberList } = services['etcdserverpb.Cluster'];
-    const { members } = await this.#transport.unary(MemberList, MemberListRequest.create(), 'read');
+    const { members } = await transport.unary(MemberList, MemberListRequest.create(), 'read');
     return members.find(({ id }) => id.toString(16) === memberId)?.clientUrls[0];
   }
 }
