@@ -28,6 +28,9 @@ const backlogEntries = 5_500;
 /** How often a member may wait for a single page while its disk is slow, before it fetches many at once. */
 const slowReadsMax = 100;
 
+/** In a smaller cache, pages that were fetched are evicted before they are read. */
+const fetchCacheBytesMin = 64 * 1024;
+
 /** How often to look for processes that have ended and restart them, in milliseconds. */
 const superviseMs = 300;
 
@@ -297,6 +300,7 @@ export class FaultInjector {
       trouble.slowMsMax = 0;
       disk.hasSlowReads = false;
       const reads = disk.slowReads - before;
+      if (this.#cluster.settings.databaseCacheBytes < fetchCacheBytesMin) return;
       // A start reads synchronously, and holds up nobody.
       if (reads <= slowReadsMax || !member || machine.member !== member) return;
       this.#cluster.violations.add('a member does not stand still while it reads', `${name} did so ${reads} times`);
