@@ -1,7 +1,9 @@
 import { pause, silentLogger } from '@quorate/ports';
+import { RaftMessage } from '@quorate/protocol';
 import { Sharing } from '@quorate/sharing';
 import { expect, it, vi } from 'vitest';
 import { TestCluster, type TestMember } from '../../testdata/test-cluster.ts';
+import { LogCatchUp } from './log-catch-up.ts';
 
 const value = 'v'.repeat(10_000);
 
@@ -154,4 +156,14 @@ it.each([
   await clock.advance(30_000);
   expect(absent.peek('last')).toBe('there');
   expect(databases).toHaveBeenCalledTimes(1);
+});
+
+it.for([
+  ['snapshot', 'no'],
+  ['replicate', 'done'],
+])('a request for a small database, for a member that is in state %s by now, gives %s', async ([state, served]) => {
+  const node = { status: () => ({ hardState: { term: 2 }, progress: [{ id: 4n, state, matchIndex: 76 }] }) };
+  const lagging = { hasDatabase: () => false };
+  const catchUp = new LogCatchUp({ node, loop: {}, lagging, state: { sizeBytes: 1 } } as never);
+  expect(await catchUp.serve(RaftMessage.create({ to: 4n, term: 2 }))).toBe(served);
 });

@@ -79,10 +79,11 @@ export class LogCatchUp {
     const { disk, layout, logger, lagging, storage, state, walSegmentBytes = defaultSegmentBytes } = this.#options;
     const { to } = request;
     this.#requests.set(to, request);
-    let matchIndex = this.#matchIndex(request) ?? 0;
+    let matchIndex = this.#matchIndex(request);
+    if (matchIndex === undefined) return 'done';
     // Under the same load, a second database would be outdated on arrival like the first.
     const bytesMax = lagging.hasDatabase(to) ? Number.POSITIVE_INFINITY : state.sizeBytes;
-    if (bytesMax <= walSegmentBytes || this.#matchIndex(request) === undefined) return 'no';
+    if (bytesMax <= walSegmentBytes) return 'no';
     lagging.sending(to, storage.firstIndex() - 1);
     let hasStalled = false;
     try {
