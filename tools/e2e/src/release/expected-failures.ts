@@ -82,6 +82,10 @@ export const expectedFailures: readonly ExpectedFailure[] = [
     reason: 'the events are the same, in other batches and objects',
   },
   {
+    names: /database-snapshot\.test\.ts: .* is discarded if a sync during the transfer fails/,
+    reason: 'syncs are more frequent, so the transfer fails before it asks for the next chunk',
+  },
+  {
     names: /: the status yields regularly if given a clock/,
     reason: 'it yields by the time, and the clock of this test stands still',
   },
@@ -105,6 +109,10 @@ export const expectedFailures: readonly ExpectedFailure[] = [
     reason: 'they start a source file that is not public',
   },
   { names: /: .* a watch that fails without an error listener /, reason: 'its program asks for the sources' },
+  {
+    names: /member\.test\.ts: three members (grow by a member with an empty disk|add neither a voter nor a learner)/,
+    reason: 'they add a member without waiting for the `publish` of the first three, which now takes longer',
+  },
   {
     names: /: a lone member, which keeps no old log entries, takes in a second one/,
     reason: "in the test's network, the late stop of a crashed member disconnects its successor",
