@@ -39,8 +39,7 @@ export async function serveConsole(context: CommandContext): Promise<void> {
   const readOnly = flags.bool('read-only');
   const isLocal = ['127.0.0.1', '::1', 'localhost'].includes(address.host);
   // Anyone who can reach this port acts with the certificate or the user that this command was given.
-  const hasIdentity = settings.credentials !== undefined || settings.tls?.cert !== undefined;
-  const code = hasIdentity || !isLocal ? randomBytes(10).toString('hex') : undefined;
+  const code = hasIdentity(settings) || !isLocal ? randomBytes(10).toString('hex') : undefined;
 
   // The built program is CommonJS, in which older releases of Node load an ES module only like this.
   const { consoleHandler, searchHandler } = await import('@quorate/console');
@@ -79,6 +78,10 @@ export async function serveConsole(context: CommandContext): Promise<void> {
   if (code !== undefined) io.stdout.write(`Log in with this code: ${code}\n`);
   if (!io.interrupted.aborted) await once(io.interrupted, 'abort');
   await listener.shutdown(shutdownGraceMs);
+}
+
+function hasIdentity({ credentials, tls }: ClientOptions): boolean {
+  return credentials !== undefined || tls?.cert !== undefined;
 }
 
 function parseAddress(text: string): { readonly host: string; readonly port: number } {
@@ -131,7 +134,8 @@ class ConsoleCluster implements Disposable {
     let endpoint: string | undefined;
     if (memberId !== undefined) {
       try {
-        endpoint = await this.#members.endpointOf(memberId, this.#connection(tokenOf(request)).transport);
+        const { transport } = hasIdentity(this.#settings) ? this.#own : this.#connection(tokenOf(request));
+        endpoint = await this.#members.endpointOf(memberId, transport);
       } catch (error) {
         if (!isEtcdError(error)) throw error;
         return refusal(503, 14, error.message);

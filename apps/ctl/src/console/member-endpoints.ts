@@ -18,7 +18,7 @@ export class MemberEndpoints {
 
   /**
    * Resolves with `undefined` if the member is unknown or advertises no endpoint. Rejects with an `EtcdError`. The
-   * transport is that of the user who asks, because members may answer only those who have logged in.
+   * transport needs a user, because members may answer only those who have logged in.
    */
   async endpointOf(memberId: string, transport: Transport): Promise<string | undefined> {
     if (!this.#byMember.has(memberId)) await this.#askGiven(transport);
