@@ -20,20 +20,27 @@ it.each([
   expect(BackupRecoverResponse.decode(response as Uint8Array)).toMatchObject({ revision: 5, warnings });
 });
 
-it('a range of a backup is refused if the permission ended while the backup was opened', async () => {
+it.for([
+  ['while the backup was opened', 5],
+  ['before a point that this member has not reached', 6],
+] as const)('a range of a backup is refused if the permission ended %s', async ([, revision]) => {
   const refusal = new Error('permission denied');
   let isAllowed = true;
   const requireRead = () => {
     if (!isAllowed) throw refusal;
   };
   const read = (_: unknown, work: (opened: unknown) => unknown) => {
-    isAllowed = false;
-    return work({ revision: 5, store: { rangeSliced: () => ({ kvs: [], more: false }) } });
+    isAllowed = revision > 5;
+    return work({ revision, store: { rangeSliced: () => ({ kvs: [], more: false }) } });
   };
   const member = { clusterId: 1n, memberId: 2n, revision: () => 5, raftTerm: () => 1 };
   const backend = { member, kv: { range: requireRead } } as unknown as EtcdBackend;
-  const [identity, admission] = [{ of: () => {} } as never, { permissions: { requireRead } } as never];
-  const method = backupMethods({ moments: { read } } as unknown as MemberBackups, backend, identity, admission)[1];
+  const linearizableBarrier = async () => {
+    isAllowed = false;
+  };
+  const identity = { of: () => {} } as never;
+  const replica = { admission: { permissions: { requireRead } }, linearizableBarrier } as never;
+  const method = backupMethods({ moments: { read } } as unknown as MemberBackups, backend, identity, replica)[1];
   if (method?.kind !== 'unary') expect.fail();
   const request = BackupRangeRequest.create({ key: Buffer.from('secret') });
   await expect(method.handle(request, new Uint8Array(0), {} as never)).rejects.toBe(refusal);

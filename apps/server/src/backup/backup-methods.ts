@@ -37,7 +37,7 @@ export function backupMethods(
   backups: MemberBackups,
   backend: EtcdBackend,
   identity: CallIdentity,
-  admission: Member['admission'],
+  replica: Pick<Member, 'admission' | 'linearizableBarrier'>,
 ): AnyMethod[] {
   const { member } = backend;
   return [
@@ -52,7 +52,8 @@ export function backupMethods(
           keysOnly ? 0 : value.length,
         );
         // The newest point may be from after the caller lost its permission. The other methods read the cluster again.
-        admission.permissions.requireRead(await identity.of(call), range.key, range.rangeEnd);
+        if (opened.revision > member.revision()) await replica.linearizableBarrier();
+        replica.admission.permissions.requireRead(await identity.of(call), range.key, range.rangeEnd);
         return { revision: opened.revision, kvs: keysOnly ? items.map(withoutValue) : items, nextKey };
       };
       return fillHeader(member, BackupRangeResponse.create(await readMoment(backups, moment, read)));

@@ -82,7 +82,7 @@ export async function offerServices(
     buildMethod(backend),
     usageMethod(usage, member, backend, identity),
     ...supportMethods(backend, { config, member, identity, tls, log, metricsText: () => scrape() }),
-    ...(backups ? backupMethods(backups, backend, identity, member.admission) : []),
+    ...(backups ? backupMethods(backups, backend, identity, member) : []),
   ]);
   const health = new HealthCounts();
   const runtime = runtimeMetrics();
