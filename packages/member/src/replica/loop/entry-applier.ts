@@ -61,7 +61,6 @@ export class EntryApplier {
   /** The last entry that was applied here. */
   #lastIndex = 0;
   #lastTerm = 0;
-  #begunTerm = 0;
   #skippedIndex = 0;
   #writeNumber = 0;
 
@@ -125,8 +124,7 @@ export class EntryApplier {
   #applyNormal(entry: Entry): boolean {
     if (entry.data.length === 0) {
       // Raft also leaves an empty entry in place of a change of members that it refuses.
-      if (entry.term !== this.#begunTerm) this.#options.onTermBegun(entry.term);
-      this.#begunTerm = entry.term;
+      if (entry.term !== this.#lastTerm) this.#options.onTermBegun(entry.term);
       return true;
     }
     const { writes, state, onClusterVersion } = this.#options;
