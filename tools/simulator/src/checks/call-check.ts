@@ -141,14 +141,13 @@ export class CallCheck {
 
   #checkRead(exchange: Exchange, all: ModelStep[]): string | undefined {
     if (loggedOf(exchange)) return 'no entry has the request';
-    const { model, running } = this.#cluster;
+    const { model } = this.#cluster;
     const isLocal = exchange.name === 'LeaseTimeToLive' || !isLinearizableRead(exchange);
     const states = isLocal ? all : this.#fresh(all);
     if (states.length === 0)
       throw new Violation('no stale answer', `m${this.#member.id} lacks ${this.#committedIndex}`);
     // As in etcd, the keys of a lease change one by one while a large request is applied.
-    const isChanging = running.some(({ member }) => member?.state.backend.unfinishedChange);
-    if (isChanging && exchange.name.startsWith('Lease')) return undefined;
+    if (exchange.name.startsWith('Lease') && this.#cluster.hasUnfinishedChange(this.#arrivedMs)) return undefined;
     // A caller that has lost a permission must not see what was written since.
     const seen = readOf(exchange)
       ? ((exchange.response as { header?: { revision: number } }).header?.revision ?? 0)

@@ -96,6 +96,8 @@ export class SimulatedCluster implements MachineHost {
   /** The flags of each machine that was told which cluster it belongs to. */
   readonly #initialClusters = new Map<SimulatedMember, InitialCluster>();
   #nextId = 1n;
+  /** When a member last ended in the middle of a large request. */
+  #changeCutOffMs = Number.NEGATIVE_INFINITY;
 
   constructor(parts: ClusterParts) {
     this.clock = parts.clock;
@@ -192,6 +194,12 @@ export class SimulatedCluster implements MachineHost {
   lifeEnded(life: Life): void {
     if (life.clock.isDead) this.#ended += life.clock.callbacks;
     if (life.endpoint) this.#snapshots.forget(life.endpoint.id);
+    if (isChanging(life)) this.#changeCutOffMs = this.clock.monotonicMs();
+  }
+
+  /** Whether a member has begun to apply a large request that it has not finished, also one that has ended since. */
+  hasUnfinishedChange(sinceMs: number): boolean {
+    return this.#changeCutOffMs >= sinceMs || this.members.some(({ life }) => isChanging(life));
   }
 
   /** A member has reached a mark or waits at a failpoint, or a fault hits it. */
@@ -301,4 +309,8 @@ export class SimulatedCluster implements MachineHost {
     if (step.asked?.kind === 'authenticate') this.tokenTimes.learned(life, step.index, this.clock.monotonicMs());
     if (isNew) this.leaseTimes.applied(step);
   }
+}
+
+function isChanging(life: Life | undefined): boolean {
+  return (life?.member ?? life?.stopping)?.state.backend.unfinishedChange !== undefined;
 }
