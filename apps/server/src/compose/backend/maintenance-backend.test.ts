@@ -2,11 +2,12 @@ import { nobody } from '@quorate/auth';
 import type { Call } from '@quorate/grpc-server';
 import type { Member } from '@quorate/member';
 import type { Defragmenter } from '@quorate/member/internal';
+import { DowngradeAction } from '@quorate/protocol';
 import { Sharing } from '@quorate/sharing';
 import { VirtualClock } from '@quorate/simulated-ports';
 import { expect, it, vi } from 'vitest';
 import type { CallIdentity } from './call-identity.ts';
-import { MemberMaintenanceBackend } from './maintenance-backend.ts';
+import { type MaintenanceOptions, MemberMaintenanceBackend } from './maintenance-backend.ts';
 
 const call = { peer: {} } as Call;
 const identity = { of: () => nobody } as unknown as CallIdentity;
@@ -57,4 +58,17 @@ it('a snapshot is refused and its copy closed if authentication was enabled whil
   const backend = backendOf({ isDamaged: false, close }, refusal);
   for (let i = 0; i < 20; i++) await expect(backend.snapshot(call)).rejects.toBe(refusal);
   expect(close).toHaveBeenCalledTimes(20);
+});
+
+it('a downgrade is refused if the member learns of authentication as it catches up', async () => {
+  const [requireAdministrator, setDowngrade, refusal] = [vi.fn(), vi.fn(), new Error('user name is empty')];
+  const member = {
+    admission: { permissions: { requireAdministrator } },
+    linearizableBarrier: async () => void requireAdministrator.mockThrow(refusal),
+    state: { clusterStore: { clusterVersion: '3.7.0', downgrade: { enabled: false } }, store: { revision: 1 } },
+    version: { setDowngrade },
+  };
+  const backend = new MemberMaintenanceBackend(member as unknown as Member, identity, {} as MaintenanceOptions);
+  await expect(backend.downgrade({ action: DowngradeAction.Enable, version: '3.6' }, call)).rejects.toBe(refusal);
+  expect(setDowngrade).not.toHaveBeenCalled();
 });

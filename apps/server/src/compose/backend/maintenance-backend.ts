@@ -131,6 +131,8 @@ export class MemberMaintenanceBackend implements MaintenanceBackend {
   async downgrade({ action, version }: DowngradeRequest, call: Call): Promise<DowngradeResponse> {
     await this.#requireAdministrator(call);
     await this.#member.linearizableBarrier();
+    // A member that lagged may only now know that the caller has no right to this.
+    await this.#requireAdministrator(call);
     const { clusterStore, store } = this.#member.state;
     const current = clusterStore.clusterVersion;
     let { revision } = store;
