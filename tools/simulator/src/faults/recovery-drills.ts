@@ -58,7 +58,7 @@ export class RecoveryDrill {
       'member runs etcd': () => this.#runEtcd(victim, [second, third]),
       'torn write in a bare quorum': () => this.#carryOnWithout(second, () => tearLastWrite(victim)),
       'move in a bare quorum': () => this.#carryOnWithout(second, () => this.#moveAndVouch(victim)),
-      'backup of a running member': () => this.#restoreFiles(victim, older),
+      'backup of a running member': () => this.#restoreFiles(victim, older, second),
     };
     await stage[drill]();
     if (!this.#cluster.mayStop) await this.#settle();
@@ -96,10 +96,13 @@ export class RecoveryDrill {
     victim.disk.place('/data/member/up-to-date', new Uint8Array(0));
   }
 
-  /** All directories are copies, and the segments of one were read long before its other files. */
-  async #restoreFiles(victim: SimulatedMember, older: SimulatedDisk): Promise<void> {
+  /** All directories are copies. The segments of one were read long before its other files, as was another's database. */
+  async #restoreFiles(victim: SimulatedMember, older: SimulatedDisk, second: SimulatedMember): Promise<void> {
+    const withOlderDatabase = second.disk.copy();
     await this.#write();
     for (const machine of this.#cluster.members) move(machine);
+    this.#damage(second, 'database');
+    rollBack(second.disk, withOlderDatabase, databasePath);
     victim.hasOlderLog = true;
     const syncedPath = `${directories.log}/synced.tmp`;
     const synced = contentsOf(victim.disk, syncedPath);
