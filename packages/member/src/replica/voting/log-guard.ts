@@ -48,7 +48,6 @@ export class LogGuard {
         index,
       );
     } else if (evidence?.kind === 'forked') {
-      mark('a leader shows that the log has forked');
       this.#endOutdated(
         `the cluster has continued without writes that this member has committed, at entry ${evidence.index} or ` +
           `before, as it does after --lost-members. They are only in ${layout.memberDirectory}: keep a copy if you need them`,
