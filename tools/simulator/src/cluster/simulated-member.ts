@@ -51,6 +51,7 @@ export interface MachineHost {
   readonly network: SimulatedNetwork;
   readonly disks: { operates(machine: SimulatedMember, operation: DiskOperation): void };
   readonly mayStop: boolean;
+  readonly running: readonly SimulatedMember[];
   /** The machine whose process ran last. */
   acting: SimulatedMember | undefined;
   settingsOf(machine: SimulatedMember): MemberSettings;
@@ -295,7 +296,11 @@ export class SimulatedMember {
     else this.#endProcess(life);
     if (end.kind === 'removed') {
       this.isGone = true;
-      if (!this.isLeaving) this.#cluster.violations.add('a member goes on', `${this.name} ends, but nobody removed it`);
+      // An older log brings back the id that the member gave up when it began to replace itself.
+      const isReplaced =
+        this.hasOlderLog && this.#cluster.running.some(({ member }) => member?.state.membership.isRemoved(this.id));
+      if (this.isLeaving || isReplaced) return;
+      this.#cluster.violations.add('a member goes on', `${this.name} ends, but nobody removed it`);
     } else if (this.hasOlderLog && String(end.error).includes('remove this member')) this.isGone = true;
     else if (!life.hadDiskFault && !this.isDamaged) this.#cluster.violations.addError('a member goes on', end.error);
   }
