@@ -147,7 +147,7 @@ export class CallCheck {
     if (states.length === 0)
       throw new Violation('no stale answer', `m${this.#member.id} lacks ${this.#committedIndex}`);
     // As in etcd, the keys of a lease change one by one while a large request is applied.
-    if (exchange.name.startsWith('Lease') && this.#cluster.hasUnfinishedChange(this.#arrivedMs)) return undefined;
+    if (exchange.name.startsWith('Lease') && this.#member.state.backend.unfinishedChange) return undefined;
     // A caller that has lost a permission must not see what was written since.
     const seen = readOf(exchange)
       ? ((exchange.response as { header?: { revision: number } }).header?.revision ?? 0)
@@ -156,7 +156,9 @@ export class CallCheck {
       state.revision >= seen && !this.#refusalIn(exchange, this.#callerIn(state), state);
     if (exchange.name !== 'Authenticate' && !states.some(mayRead)) return 'the caller has no permission';
     const latest = model.between(this.#committedIndex, model.latest.index);
-    return problemOfRead(this.#cluster, exchange, { own: states, latest, callerIn: (state) => this.#callerIn(state) });
+    const isChanging = this.#cluster.hasUnfinishedChange(this.#arrivedMs);
+    const callerIn = (state: ModelState) => this.#callerIn(state);
+    return problemOfRead(this.#cluster, exchange, { own: states, latest, isChanging, callerIn });
   }
 
   #checkError(exchange: Exchange, error: unknown, states: ModelStep[]): string | undefined {

@@ -56,6 +56,8 @@ export interface MetStates {
   readonly own: readonly ModelStep[];
   /** At a leader that has caught up. */
   readonly latest: readonly ModelStep[];
+  /** Whether a leader may have been in the middle of a request that `latest` lacks. */
+  readonly isChanging: boolean;
   callerIn(state: ModelState): Caller | undefined;
 }
 
@@ -141,7 +143,7 @@ function problemOfLease(model: StateModel, withKeys: boolean, response: LeaseTim
   const found = keys.map(textOf);
   const isListed = found.every((key, at) => (found[at - 1] ?? '') < key && lists.some((list) => list.includes(key)));
   const lacking = lists[0]?.find((key) => !found.includes(key) && lists.every((list) => list.includes(key)));
-  if (!isListed || lacking !== undefined) return `it had the keys ${show(lists[0])}`;
+  if (!met.isChanging && (!isListed || lacking !== undefined)) return `it had the keys ${show(lists[0])}`;
   const mayRead = (state: ModelState) => {
     const caller = met.callerIn(state);
     const check = () =>

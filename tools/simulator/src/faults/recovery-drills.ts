@@ -108,6 +108,9 @@ export class RecoveryDrill {
     const synced = contentsOf(victim.disk, syncedPath);
     rollBack(victim.disk, older, directories.log);
     victim.disk.place(syncedPath, synced);
+    await this.#settle();
+    // Its pages were only old, so no check has to allow for them from here on.
+    second.hasDamagedPages = false;
   }
 
   /** The last entry that a follower has acknowledged contains what a torn write leaves, and one wrong bit. */
