@@ -96,7 +96,7 @@ export class RecoveryDrill {
     victim.disk.place('/data/member/up-to-date', new Uint8Array(0));
   }
 
-  /** All directories are copies. The segments of one were read long before its other files, as was another's database. */
+  /** All directories are copies. One's segments were read long before its other files, as was another's database. */
   async #restoreFiles(victim: SimulatedMember, older: SimulatedDisk, second: SimulatedMember): Promise<void> {
     const withOlderDatabase = second.disk.copy();
     await this.#write();
