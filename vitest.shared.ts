@@ -33,7 +33,8 @@ export default defineConfig({
     passWithNoTests: true,
     // Four files at a time, although there may be only two processors: long tests wait for servers much of the time.
     // Vitest takes this number from each project, and by default runs one file at a time on such a machine.
-    maxWorkers: 4,
+    // With many cases they also compute, and four files leave a member too little time to answer.
+    maxWorkers: process.env.QUORATE_CASES === 'many' ? 2 : 4,
     // A program that has to start first takes longer than the second that is the default.
     expect: { poll: { timeout: 30_000 } },
   },
