@@ -1,5 +1,6 @@
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { globSync, readFileSync } from 'node:fs';
 import { mkdtemp, rename, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -53,6 +54,10 @@ describe.runIf(!remark)(title, { timeout: testMsMax }, () => {
     const words = ['backup', 'verify', `--from=${place}`, `--endpoints=${member.endpoint}`];
     return (await promisify(execFile)(quoratectl, words, { env: environment })).stdout;
   };
+  const remembered = () =>
+    globSync(join(home, '.local/state/quorate/backup-places', '?'.repeat(32))).map((path) =>
+      readFileSync(path, 'utf8'),
+    );
 
   /** Runs `backup run` while `work` runs, which gets all that it has printed so far. */
   async function whileRunning(place: string, work: (printed: () => string) => Promise<void>): Promise<void> {
@@ -100,6 +105,8 @@ describe.runIf(!remark)(title, { timeout: testMsMax }, () => {
     const place = join(home, 'backups');
     await whileRunning(place, async (printed) => {
       await expect.poll(printed, { timeout: storedMsMax }).toContain('backed up the whole database');
+      // The place is remembered a moment later.
+      await expect.poll(remembered).toContainEqual(expect.stringContaining(place));
     });
     await rename(place, `${place}-elsewhere`);
     await whileRunning(place, async (printed) => {
