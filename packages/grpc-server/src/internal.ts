@@ -14,3 +14,7 @@ export {
 export { fromJson } from './gateway/json-reader.ts';
 export { toJson } from './gateway/json-writer.ts';
 export { gatewayMethod } from './gateway/routes.ts';
+
+// For the peer port.
+
+export { identify, verifiedCertificate } from './listener/socket-peer.ts';

@@ -1,6 +1,8 @@
+import type { X509Certificate } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import { Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
+import { identify } from '@quorate/grpc-server/internal';
 import type { Member } from '@quorate/member';
 import { expect, it } from 'vitest';
 import { databaseRequests } from './database-request.ts';
@@ -14,7 +16,11 @@ const ask = (hasAuthentication: boolean, socket: Socket) =>
   } as unknown as IncomingMessage);
 
 it('with authentication on, only a peer with a verified certificate gets the database', async () => {
-  const tls = (authorized: boolean) => Object.assign(new TLSSocket(new Socket()), { authorized });
+  const tls = (isVerified: boolean) => {
+    const socket = new TLSSocket(new Socket());
+    identify(socket, isVerified ? ({} as X509Certificate) : undefined);
+    return socket;
+  };
   const refusal = { peerStatus: 403, message: expect.stringContaining('--peer-client-cert-auth') };
   await expect(ask(true, new Socket())).rejects.toMatchObject(refusal);
   await expect(ask(true, tls(false))).rejects.toMatchObject(refusal);

@@ -1,5 +1,5 @@
-import { TLSSocket } from 'node:tls';
 import type { PacedSocket } from '@quorate/grpc-server';
+import { verifiedCertificate } from '@quorate/grpc-server/internal';
 import type { Member } from '@quorate/member';
 import { PeerRequestError, type PeerRequests } from '@quorate/peer';
 import type { ServerConfig } from '../config/server-config.ts';
@@ -15,7 +15,7 @@ export function databaseRequests(
   return {
     async database(request, incoming) {
       const { socket } = incoming.socket as unknown as PacedSocket;
-      if (member.state.auth.isEnabled && !(socket instanceof TLSSocket && socket.authorized)) {
+      if (member.state.auth.isEnabled && !verifiedCertificate(socket)) {
         throw new PeerRequestError(
           forbidden,
           'authentication is on, so it sends its database only to a member with a verified peer certificate ' +

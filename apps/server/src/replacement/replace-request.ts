@@ -1,8 +1,8 @@
 import type { X509Certificate } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
-import { TLSSocket } from 'node:tls';
 import { listsHost } from '@quorate/certificates';
 import { commonNameOf, type PacedSocket } from '@quorate/grpc-server';
+import { verifiedCertificate } from '@quorate/grpc-server/internal';
 import { type ClusterMember, decodeMember, type Member, MemberError } from '@quorate/member';
 import { refusalOf } from '@quorate/member/internal';
 import { PeerRequestError } from '@quorate/peer';
@@ -19,8 +19,7 @@ export async function answerReplaceRequest(
   request: IncomingMessage,
 ): Promise<void> {
   if (!isAllowed) throw new PeerRequestError(refusalStatus.final, 'another member runs without --auto-replace');
-  const { socket } = request.socket as unknown as PacedSocket;
-  const certificate = socket instanceof TLSSocket && socket.authorized ? socket.getPeerX509Certificate() : undefined;
+  const certificate = verifiedCertificate((request.socket as unknown as PacedSocket).socket);
   if (!certificate) {
     const reason = 'it needs a peer certificate that the others verify (--peer-trusted-ca-file)';
     throw new PeerRequestError(refusalStatus.final, reason);

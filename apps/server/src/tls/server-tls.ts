@@ -1,3 +1,4 @@
+import type { X509Certificate } from 'node:crypto';
 import {
   type ConnectionOptions,
   createServer,
@@ -93,34 +94,30 @@ export class ServerTls {
 
   /**
    * Verifies a client's certificates: who signed them, revocation, allowed names, and whether they belong to the
-   * client's address. Await this before serving the first byte of a connection. Resolves with the reason for refusing
-   * the client, if there is one. The connection is closed by then.
+   * client's address. Await this before serving the first byte of a connection. Resolves with the verified
+   * certificate, or with the reason for refusing the client. The connection is closed by then.
    */
-  async verify(socket: TLSSocket): Promise<string | undefined> {
+  async verify(socket: TLSSocket): Promise<X509Certificate | string | undefined> {
     if (!this.#requestsCertificates()) return undefined;
-    const problem = await this.#problemOf(socket);
-    if (problem === undefined) socket.authorized = true;
-    else await refuseClient(socket, problem instanceof CertificateError ? problem.code : 'invalid');
-    return (
-      problem && `${problem instanceof CertificateError ? 'tls: failed to verify certificate: ' : ''}${problem.message}`
-    );
+    try {
+      return await this.#verified(socket);
+    } catch (error) {
+      const isOfChain = error instanceof CertificateError;
+      await refuseClient(socket, isOfChain ? error.code : 'invalid');
+      return `${isOfChain ? 'tls: failed to verify certificate: ' : ''}${(error as Error).message}`;
+    }
   }
 
-  async #problemOf(socket: TLSSocket): Promise<Error | undefined> {
+  async #verified(socket: TLSSocket): Promise<X509Certificate | undefined> {
     const { authorities, revoked } = this.#material.current;
     const presented = presentedCertificates(socket);
-    let chain: ReturnType<typeof verifyChain>;
-    try {
-      chain = verifyChain(presented, authorities(), 'client');
-    } catch (error) {
-      return error instanceof Error ? error : new Error(String(error));
-    }
+    const chain = verifyChain(presented, authorities(), 'client');
     const { policy, clients } = this.#settings;
     const refusal = await verifyPeerCertificate(presented, socket.remoteAddress ?? '', policy, revoked, this.#resolver);
-    if (refusal !== undefined) return new Error(refusal);
+    if (refusal !== undefined) throw new Error(refusal);
     // The last one is in the file of authorities.
     for (const { certificate } of chain.slice(0, -1)) clients?.add(certificate, socket);
-    return undefined;
+    return presented[0];
   }
 
   /** The certificates of the files in effect, and those of clients. */

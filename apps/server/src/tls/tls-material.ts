@@ -1,4 +1,4 @@
-import { createHash, createPrivateKey, X509Certificate } from 'node:crypto';
+import { constants, createHash, createPrivateKey, X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { createSecureContext, type SecureContextOptions } from 'node:tls';
 import { type Authorities, authoritiesIn } from '@quorate/certificates';
@@ -73,6 +73,7 @@ export function loadTlsMaterial(sources: TlsSources): TlsMaterial {
     ...(given !== undefined && { ca: given.pem }),
     ciphers: opensslCiphers(sources.cipherSuites),
     honorCipherOrder: sources.cipherSuites.length > 0,
+    secureOptions: constants.SSL_OP_NO_RENEGOTIATION,
   };
   checkContext(context, sources, { cert, key });
   const revoked = crl === undefined ? new Set<string>() : parseRevocationList(crl, sources.crlFile);

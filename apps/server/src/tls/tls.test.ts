@@ -127,7 +127,7 @@ async function listen(tls: ServerTls): Promise<Server> {
   const server = tls.createServer().on('secureConnection', async (socket: TLSSocket) => {
     socket.on('error', () => {});
     const reason = await tls.verify(socket);
-    if (reason === undefined) socket.end(`hello over ${socket.alpnProtocol}`);
+    if (typeof reason !== 'string') socket.end(`hello over ${socket.alpnProtocol}`);
     else failures.push(reason);
   });
   const unfollow = tls.follow(server);

@@ -1,3 +1,4 @@
+import type { X509Certificate } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import type { Server as HttpServer } from 'node:http';
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
@@ -16,7 +17,7 @@ import { type ListenAddress, listenTcp } from './listen-tcp.ts';
 import { PacedSocket } from './paced-socket.ts';
 import { PacedTransport } from './paced-transport.ts';
 import { sniffProtocol, sniffTls } from './sniff-protocol.ts';
-import { peerOf } from './socket-peer.ts';
+import { addressOf, peerOf } from './socket-peer.ts';
 import { destroyOnError, TlsEntrance } from './tls-entrance.ts';
 
 /** How long a TLS client may take for its handshake, in milliseconds. */
@@ -52,8 +53,8 @@ export interface ClientListenerOptions {
   readonly earlyTarget?: string;
   /** Decides whether to keep a newly accepted connection; otherwise it is closed. Default: keep all. */
   readonly admit?: (socket: Socket) => boolean;
-  /** Checks a TLS client after its handshake. Resolves to the reason for rejecting it, if any. */
-  readonly verify?: (socket: TLSSocket) => Promise<string | undefined>;
+  /** Checks a TLS client after its handshake. See `TlsEntranceOptions`. */
+  readonly verify?: (socket: TLSSocket) => Promise<string | X509Certificate | undefined>;
   /**
    * Called when a connection fails before it sends a request, for example in the TLS handshake. The address is empty if
    * the connection could not even be accepted, for example because the process has run out of file descriptors.
@@ -169,7 +170,7 @@ export class ClientListener {
       socket.destroy();
       return;
     }
-    const { address } = peerOf(socket);
+    const address = addressOf(socket);
     const account = new Account(() => socket.destroy());
     this.#sockets.add(socket);
     // Clients on a unix socket have no address.

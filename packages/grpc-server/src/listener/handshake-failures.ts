@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import type { TLSSocket, Server as TlsServer } from 'node:tls';
 import { tlsErrorText } from '@quorate/certificates';
-import { peerOf } from './socket-peer.ts';
+import { addressOf } from './socket-peer.ts';
 
 /**
  * The reason why a handshake failed, for the log. `error` and `socket` come from the server's `tlsClientError` event.
@@ -35,13 +35,13 @@ export class HandshakeFailures {
 
   constructor(server: TlsServer, tell: (remoteAddress: string, error: Error) => void) {
     this.#tell = tell;
-    server.on('secureConnection', (socket) => this.#underway.delete(peerOf(socket).address));
+    server.on('secureConnection', (socket) => this.#underway.delete(addressOf(socket)));
     server.on('tlsClientError', (error, socket) => this.#failed(error, socket));
   }
 
   /** Call this before the handshake of a connection begins. */
   watch(socket: Socket): void {
-    const { address } = peerOf(socket);
+    const address = addressOf(socket);
     if (address === '') return;
     this.#underway.add(address);
     socket.once('close', () => {
@@ -61,7 +61,7 @@ export class HandshakeFailures {
 
   #failed(error: Error, socket: TLSSocket): void {
     const reason = new Error(handshakeFailure(error, socket), { cause: error });
-    const { address } = peerOf(socket);
+    const address = addressOf(socket);
     this.#underway.delete(address);
     const known = address || this.#closed.shift();
     // Clients without an address, as on unix sockets, are not tracked, so no close event would pick up the error.

@@ -1,23 +1,37 @@
+import type { X509Certificate } from 'node:crypto';
 import type { Socket } from 'node:net';
 import { type PeerCertificate, TLSSocket } from 'node:tls';
 import type { Peer } from '../rpc/call.ts';
 
-/** The client at the other end of a socket. */
+/** Who a client is does not change after its verification, whatever its socket reports later. */
+const verdicts = new WeakMap<Socket, X509Certificate | undefined>();
+
+/** The client at the other end of a socket. Only a verified certificate proves a name, even if that name is empty. */
 export function peerOf(socket: Socket): Peer {
-  return { address: addressOf(socket), commonName: provenName(socket), viaGateway: false };
+  const certificate = verdicts.has(socket) ? verdicts.get(socket) : verifiedByNode(socket);
+  const commonName = certificate && commonNameOf(certificate.toLegacyObject());
+  return { address: addressOf(socket), commonName, viaGateway: false };
 }
 
-function addressOf({ remoteAddress, remotePort }: Pick<Socket, 'remoteAddress' | 'remotePort'>): string {
+/** Settles who the client is: the holder of the certificate, by default of the one that Node has verified, if any. */
+export function identify(socket: TLSSocket, certificate = verifiedByNode(socket)): void {
+  verdicts.set(socket, certificate);
+}
+
+/** The certificate that was verified when a `TlsEntrance` accepted the connection. */
+export function verifiedCertificate(socket: Socket): X509Certificate | undefined {
+  return verdicts.get(socket);
+}
+
+function verifiedByNode(socket: Socket): X509Certificate | undefined {
+  return socket instanceof TLSSocket && socket.authorized ? socket.getPeerX509Certificate() : undefined;
+}
+
+export function addressOf({ remoteAddress, remotePort }: Pick<Socket, 'remoteAddress' | 'remotePort'>): string {
   if (remoteAddress === undefined) return '';
   // On a listener for both families, this is how the system shows an IPv4 address.
   const address = remoteAddress.replace(/^::ffff:(?=\d+\.)/, '');
   return address.includes(':') ? `[${address}]:${remotePort}` : `${address}:${remotePort}`;
-}
-
-/** Only a verified certificate proves a name, even if that name is empty. */
-function provenName(socket: Socket): string | undefined {
-  if (!(socket instanceof TLSSocket) || !socket.authorized) return undefined;
-  return commonNameOf(socket.getPeerCertificate());
 }
 
 /** The common name of a certificate: the last one if there are several, as in Go. Empty if there is none. */

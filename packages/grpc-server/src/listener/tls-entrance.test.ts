@@ -1,10 +1,12 @@
+import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer } from 'node:net';
-import { connect as connectTls, createServer as createTlsServer, type TLSSocket } from 'node:tls';
+import { connect as connectTls, createServer as createTlsServer, type SecureVersion, type TLSSocket } from 'node:tls';
 import { createCertificate } from '@quorate/certificates';
 import { systemClock } from '@quorate/http2';
 import { Sharing } from '@quorate/sharing';
-import { afterEach, expect, it } from 'vitest';
+import { afterEach, expect, it, vi } from 'vitest';
+import { peerOf } from './socket-peer.ts';
 import { TlsEntrance } from './tls-entrance.ts';
 
 const hour = 3_600_000;
@@ -18,10 +20,10 @@ const listener = createServer();
 afterEach(() => listener.close());
 
 /** A client whose certificate is being checked. `finish` ends the check. */
-async function checkedClient() {
+async function checkedClient(maxVersion: SecureVersion = 'TLSv1.3') {
   const served: TLSSocket[] = [];
   const rejected: string[] = [];
-  const check = Promise.withResolvers<string | undefined>();
+  const check = Promise.withResolvers<string | X509Certificate | undefined>();
   const checked = Promise.withResolvers<TLSSocket>();
   const entrance = new TlsEntrance({
     server: createTlsServer({ cert: certificate, key }),
@@ -36,8 +38,8 @@ async function checkedClient() {
   listener.on('connection', (socket) => entrance.enter(socket)).listen(0, '127.0.0.1');
   await once(listener, 'listening');
   const raw = connect((listener.address() as AddressInfo).port, '127.0.0.1');
-  connectTls({ socket: raw, rejectUnauthorized: false }).on('error', () => {});
-  return { raw, socket: await checked.promise, finish: check.resolve, served, rejected };
+  const client = connectTls({ socket: raw, rejectUnauthorized: false, maxVersion }).on('error', () => {});
+  return { raw, client, socket: await checked.promise, finish: check.resolve, served, rejected };
 }
 
 it('a client that resets its connection while its certificate is checked ends only the connection', async () => {
@@ -54,4 +56,22 @@ it('a client is served once it has been checked, or rejected with the reason', a
   finish('the certificate was revoked');
   await once(socket, 'close');
   expect([served, rejected]).toEqual([[], ['the certificate was revoked']]);
+});
+
+it('a client is who its verification says, whatever its socket says', async () => {
+  const { raw, socket, finish, served } = await checkedClient();
+  finish(new X509Certificate(certificate));
+  await vi.waitUntil(() => served.length > 0);
+  expect([socket.getPeerX509Certificate(), peerOf(socket).commonName]).toEqual([undefined, 'test']);
+  raw.destroy();
+});
+
+it('a client that renegotiates is disconnected, also by a server that would allow it', async () => {
+  const { client, socket, finish } = await checkedClient('TLSv1.2');
+  await once(client, 'secureConnect');
+  finish(undefined);
+  const closed = new Promise((resolve) => socket.resume().once('close', resolve));
+  client.renegotiate({ rejectUnauthorized: false }, () => {});
+  await closed;
+  expect(socket.destroyed).toBe(true);
 });

@@ -1,17 +1,21 @@
+import type { X509Certificate } from 'node:crypto';
 import type { Socket } from 'node:net';
 import type { TLSSocket, Server as TlsServer } from 'node:tls';
 import type { Account, Turns } from '@quorate/sharing';
 import { HandshakeFailures } from './handshake-failures.ts';
 import { PacedHandshake } from './paced-socket.ts';
-import { peerOf } from './socket-peer.ts';
+import { addressOf, identify } from './socket-peer.ts';
 
 export interface TlsEntranceOptions {
   /** Performs the handshakes on connections passed to it; does not listen itself. */
   readonly server: TlsServer;
   /** Handshakes take place in these turns. */
   readonly turns: Turns;
-  /** Checks a client after its handshake. Resolves to the reason for rejecting it, if any. */
-  readonly verify?: ((socket: TLSSocket) => Promise<string | undefined>) | undefined;
+  /**
+   * Checks a client after its handshake. Resolves to the reason for rejecting it, or to the certificate that it has
+   * verified, which then identifies the client. Undefined accepts the client as Node sees it.
+   */
+  readonly verify?: ((socket: TLSSocket) => Promise<string | X509Certificate | undefined>) | undefined;
   /** Takes over the encrypted connection of an accepted client. */
   readonly serve: (socket: TLSSocket) => void;
   /** Called when the handshake fails, or the client is rejected. */
@@ -29,6 +33,8 @@ export class TlsEntrance {
     this.#failures = new HandshakeFailures(server, onRejected);
     server.on('secureConnection', (socket) => {
       destroyOnError(socket);
+      // A second handshake could bring a certificate that nobody checks.
+      socket.disableRenegotiation();
       void this.#check(socket);
     });
   }
@@ -43,13 +49,14 @@ export class TlsEntrance {
   async #check(socket: TLSSocket): Promise<void> {
     const { verify, serve, onRejected } = this.#options;
     // A closed socket has no address.
-    const { address } = peerOf(socket);
-    const refusal = verify && (await verify(socket).catch(String));
-    if (refusal === undefined) {
+    const address = addressOf(socket);
+    const verdict = verify && (await verify(socket).catch(String));
+    if (typeof verdict !== 'string') {
+      identify(socket, verdict);
       serve(socket);
       return;
     }
-    onRejected(address, new Error(refusal));
+    onRejected(address, new Error(verdict));
     socket.destroy();
   }
 }
