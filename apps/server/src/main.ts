@@ -37,13 +37,14 @@ if (subCommand === 'gateway') {
   const { runDevCommand } = await import('./local-cluster/dev-command.ts');
   await runDevCommand(words);
 } else {
-  const { runProgram } = await import('./process/run-program.ts');
+  const { endProcess, runProgram } = await import('./process/run-program.ts');
   (await import('./process/exit-despite-hung-files.ts')).exitDespiteHungFiles();
   await runProgram(async (config, log) => {
     const { serveMember } = await import('./compose/start-member.ts');
     const { openFailpoints } = await import('./process/open-failpoints.ts');
     const { tuneCompiler } = await import('./process/tune-compiler.ts');
-    const server = await serveMember(config, log, { failpoints: await openFailpoints(process.env, log) });
+    const failpoints = await openFailpoints(process.env, log);
+    const server = await serveMember(config, log, { failpoints, onEnd: (end) => endProcess(end, log) });
     tuneCollector(config.memoryLimitBytes);
     tuneCompiler(config.memoryLimitBytes);
     return server;

@@ -10,5 +10,6 @@ export const harmlessLosses: Readonly<Record<string, string>> = {
     'It stores these as before. Its type points to the asserted transitions.',
   'member type MemberOptions.onApplied needs (1)': 'Only the member calls it, and a callback may ignore an argument.',
   'member type GivenMemberOptions.onApplied needs (1)': 'The same.',
+  'member type Member.stopTasks': 'It was protected, and the private constructor rules out a subclass.',
   'sharing.limits.appendBytes.unit': 'It was always `bytes`, and its type says so.',
 };

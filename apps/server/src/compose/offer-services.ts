@@ -27,7 +27,7 @@ import { scrapeMetrics } from '../metrics/scrape-metrics.ts';
 import { sharingMetrics } from '../metrics/sharing-metrics.ts';
 import { SpaceForecast } from '../metrics/space-forecast.ts';
 import { storageMetrics } from '../metrics/storage-metrics.ts';
-import { memoryLeftBytes } from '../process/memory-watch.ts';
+import type { MemoryWatch } from '../process/memory-watch.ts';
 import type { MemberTls } from '../tls/member-tls.ts';
 import type { MemberTracing } from '../tracing/member-tracing.ts';
 import { MemberUsage } from '../usage/member-usage.ts';
@@ -48,6 +48,7 @@ interface Surroundings {
   readonly tracing: MemberTracing | undefined;
   readonly transport: HttpPeerTransport;
   readonly clients: ClientSide;
+  readonly memory: MemoryWatch;
 }
 
 /**
@@ -57,7 +58,7 @@ interface Surroundings {
 export async function offerServices(
   config: ServerConfig,
   { member, defragmenter, backups }: Services,
-  { clock, sharing, log, tls, tracing, transport, clients }: Surroundings,
+  { clock, sharing, log, tls, tracing, transport, clients, memory }: Surroundings,
 ): Promise<() => void> {
   const quotaBytes = config.quotaBackendBytes ?? Number.POSITIVE_INFINITY;
   const auditLog =
@@ -88,7 +89,7 @@ export async function offerServices(
   const runtime = runtimeMetrics();
   const forecast = new SpaceForecast(clock, {
     quota: () => quotaBytes - member.state.sizeInUseBytes,
-    memory: () => memoryLeftBytes(sharing),
+    memory: () => memory.leftBytes,
     disk: () => freeBytesIn(config.dataDir),
   });
   const metrics = [

@@ -1,5 +1,5 @@
 import { lookUpHost } from '@quorate/discovery/internal';
-import { announcedEntryKinds, type Member } from '@quorate/member';
+import { announcedEntryKinds, type Member, type MemberState } from '@quorate/member';
 import type { Network } from '@quorate/member/internal';
 import { HttpPeerTransport, PeerHttp } from '@quorate/peer';
 import type { Clock, Disk, Failpoints } from '@quorate/ports';
@@ -11,7 +11,7 @@ import type { ServerConfig } from '../config/server-config.ts';
 import { findFounders, patientResolver } from '../discovery/find-founders.ts';
 import { verifyBootstrap } from '../identity/verify-bootstrap.ts';
 import type { RootLogger } from '../logging/root-logger.ts';
-import { MemoryWatch } from '../process/memory-watch.ts';
+import { calculatedUse, MemoryWatch } from '../process/memory-watch.ts';
 import { databaseRequests } from '../repair/database-request.ts';
 import { answerReplaceRequest } from '../replacement/replace-request.ts';
 import { MemberTls } from '../tls/member-tls.ts';
@@ -37,19 +37,25 @@ interface Surroundings {
   readonly disk: Disk;
   readonly sharing: Sharing;
   readonly log: RootLogger;
-  readonly failpoints: Failpoints | undefined;
+  readonly failpoints?: Failpoints | undefined;
+  readonly isEmbedded?: boolean;
+  readonly memoryDisk?: Disk | undefined;
 }
 
 /** Binds the peer port, and connects one start of a member to its peers and clients. */
 export async function openNetwork(config: ServerConfig, surroundings: Surroundings): Promise<Network> {
-  const { clock, disk, sharing, log, failpoints } = surroundings;
+  const { clock, disk, sharing, log, failpoints, isEmbedded, memoryDisk } = surroundings;
   const logger = log.named('compose/open-network.ts');
   const tls = new MemberTls(config, log);
   const tracing =
     config.tracing && (await MemberTracing.open(config.tracing, clock, log.named('tracing/member-tracing.ts')));
   const clients = new ClientSide(config, tls.clientListener, sharing, log.named('compose/client-side.ts'), failpoints);
   const peerSide = new PeerSide(log.named('compose/peer-side.ts'), sharing);
-  const memory = new MemoryWatch({ sharing, clock, logger: log.named('process/memory-watch.ts') });
+  let state: MemberState | undefined;
+  const filesBytes = () => (memoryDisk && state?.sizeBytes) ?? 0;
+  const measure = () => calculatedUse(state?.store.keyCount ?? 0, sharing.clients.bytes + filesBytes());
+  const inHost = isEmbedded && { measure, collect() {} };
+  const memory = new MemoryWatch({ sharing, clock, logger: log.named('process/memory-watch.ts'), ...inHost });
   let closeServices: (() => void) | undefined;
   const close = async () => {
     await peerSide.close();
@@ -94,8 +100,8 @@ export async function openNetwork(config: ServerConfig, surroundings: Surroundin
     },
     remote: remoteMembers(http, () => transport.peerCount),
     peers: remotePeers(http, self, tls.clientDialer, patientResolver(logger)),
-    async discover() {
-      const found = await findFounders(config, logger);
+    async discover(signal) {
+      const found = await findFounders(config, logger, signal);
       await verifyBootstrap(found, patientResolver(logger));
       return initialClusterOf(found);
     },
@@ -109,9 +115,11 @@ export async function openNetwork(config: ServerConfig, surroundings: Surroundin
     },
     wrapLog: (wal, measures) => tracing?.log(measures)(wal) ?? wal,
     async listen(services) {
-      memory.checkKeys(services.member.state.store.keyCount);
+      ({ state } = services.member);
+      memory.checkKeys(state.store.keyCount);
       reportMember(config, services.member, transport, log);
-      closeServices = await offerServices(config, services, { clock, sharing, log, tls, tracing, transport, clients });
+      const parts = { clock, sharing, log, tls, tracing, transport, clients, memory };
+      closeServices = await offerServices(config, services, parts);
     },
     servePeers(member, backups) {
       const version = () => JSON.stringify({ ...versionsOf(member), etcdserver: member.version.offeredVersion });

@@ -18,10 +18,10 @@ export function patientResolver(logger: Logger): ResolveHost {
  * If the flags leave it to DNS or a discovery service, finds out who founds the cluster, and returns the configuration
  * with the founders in it. Only for a member without data; any other already knows its cluster.
  */
-export async function findFounders(config: ServerConfig, logger: Logger): Promise<ServerConfig> {
+export async function findFounders(config: ServerConfig, logger: Logger, signal: AbortSignal): Promise<ServerConfig> {
   const { discovery } = config;
   if (discovery === undefined) return config;
-  if (discovery.by === 'service') return withDiscoveryService(config, discovery.service, logger);
+  if (discovery.by === 'service') return withDiscoveryService(config, discovery.service, logger, signal);
   const { foundersFromDns } = await import('./founders-from-dns.ts');
   const dns = { resolveHost: addressesOf, resolveOwnHost: patientResolver(logger) };
   return { ...config, initialCluster: await foundersFromDns({ ...config, ...discovery }, dns, logger) };
@@ -31,6 +31,7 @@ async function withDiscoveryService(
   config: ServerConfig,
   service: DiscoveryService,
   logger: Logger,
+  signal: AbortSignal,
 ): Promise<ServerConfig> {
   if (config.initialClusterState === 'existing') {
     throw new ConfigError('invalid', 'discovery URL should not be set when joining existing initial cluster');
@@ -48,8 +49,9 @@ async function withDiscoveryService(
   const self = formatInitialCluster(new Map([[name, initialAdvertisePeerUrls]]));
   const memberId = memberIdFromPeerUrls(urlTexts(initialAdvertisePeerUrls), token);
   try {
-    using connection = new ServiceConnection(service, logger);
-    const initialCluster = await joinRegistry(new Registry(connection, token, memberId), self, logger, setTimeout);
+    using connection = new ServiceConnection(service, logger, signal);
+    const pause = (ms: number) => setTimeout(ms, undefined, { signal });
+    const initialCluster = await joinRegistry(new Registry(connection, token, memberId), self, logger, pause);
     logger.info('discovery joined cluster successfully', { ...place, cluster: formatInitialCluster(initialCluster) });
     return { ...config, initialCluster, initialClusterToken: token };
   } catch (error) {

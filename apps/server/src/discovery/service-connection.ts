@@ -1,3 +1,4 @@
+import { addAbortListener } from 'node:events';
 import { type EndpointAddress, renewalsMaxAfter, TokenSource } from '@quorate/client-core';
 import { isRpcError, RpcError, StatusCode } from '@quorate/grpc-server';
 import type { HeaderField } from '@quorate/http2';
@@ -17,9 +18,11 @@ export class ServiceConnection implements Disposable {
   readonly #tls: ClientTls;
   readonly #upstream: Upstream;
   readonly #tokens: TokenSource;
+  readonly #signal: AbortSignal;
 
-  /** Throws if an endpoint or a certificate is invalid. */
-  constructor(service: DiscoveryService, logger: Logger) {
+  /** Throws if an endpoint or a certificate is invalid. `signal` ends the wait for a change. */
+  constructor(service: DiscoveryService, logger: Logger, signal: AbortSignal = new AbortController().signal) {
+    this.#signal = signal;
     this.#service = service;
     const { username, password } = service;
     const authenticate = async (name: string, password: string) =>
@@ -89,6 +92,7 @@ export class ServiceConnection implements Disposable {
     try {
       const value = WatchCreateRequest.create(watch);
       call.write(WatchRequest.encode({ requestUnion: { case: 'createRequest', value } }));
+      using _cancellation = addAbortListener(this.#signal, changed.reject);
       await changed.promise;
     } finally {
       call.cancel();
@@ -105,6 +109,7 @@ export class ServiceConnection implements Disposable {
     try {
       return await work({ ...caller, onAsk });
     } catch (error) {
+      this.#signal.throwIfAborted();
       const fail = (message: string) => new ServiceError(codeOf(error), `${path}${message}`, { cause: error });
       if (asked === undefined) {
         const waitedMs = caller.signal ? Math.min(dialTimeoutMs, requestTimeoutMs) : dialTimeoutMs;

@@ -1,9 +1,11 @@
-import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import { Client, credentials } from '@grpc/grpc-js';
 import { type HealthCheckRequest, ServingStatus, services } from '@quorate/protocol';
 import { expect, it } from 'vitest';
+import { foundingText } from '../compose/remote-peers.ts';
 import { ConfigError } from '../config/config-error.ts';
 import { freePorts } from './free-ports.ts';
 import { startMember } from './start-member.ts';
@@ -86,6 +88,98 @@ it('a member whose client port is in use leaves no data behind', async () => {
   } finally {
     rmSync(dataDir, { recursive: true });
   }
+});
+
+async function expectFree(...urls: string[]): Promise<void> {
+  const ports = urls.map((url) => Number(new URL(url).port));
+  expect(await freePorts(ports)).toEqual(ports);
+}
+
+async function freeUrls(count: number): Promise<[string, string, string, ...string[]]> {
+  const ports = await freePorts(Array(count).fill(0));
+  return ports.map((port) => `http://127.0.0.1:${port}`) as [string, string, string];
+}
+
+it('a member whose directory is deleted stops itself, and frees its ports and files', async () => {
+  const dataDir = mkdtempSync(join(tmpdir(), 'quorate-embed-'));
+  await using member = await startMember({ dataDir });
+  rmSync(dataDir, { recursive: true });
+  await expect(member.ended).rejects.toThrow('was deleted or moved');
+  await expectFree(member.clientUrl, member.peerUrl);
+  expect(existsSync(dataDir)).toBe(false);
+});
+
+it('a removed member stops itself, also when it is started again', async () => {
+  const dataDir = mkdtempSync(join(tmpdir(), 'quorate-embed-'));
+  using _ = { [Symbol.dispose]: () => rmSync(dataDir, { recursive: true }) };
+  const [clientUrl, peerUrl, otherUrl] = await freeUrls(3);
+  const flags = {
+    'initial-cluster': `a=${peerUrl},b=${otherUrl}`,
+    'strict-reconfig-check': false,
+    'heartbeat-interval': 20,
+    'election-timeout': 200,
+  };
+  const start = () => startMember({ dataDir, clientUrl, peerUrl, flags: { ...flags, name: 'a' } });
+  const [member, other] = await Promise.all([
+    start(),
+    startMember({ peerUrl: otherUrl, flags: { ...flags, name: 'b' } }),
+  ]);
+  await using _other = other;
+  const post = (url: string, body: object) => fetch(url, { method: 'POST', body: JSON.stringify(body) });
+  const status = await (await post(`${clientUrl}/v3/maintenance/status`, {})).json();
+  const { member_id: id } = (status as { header: { member_id: string } }).header;
+  await post(`${other.clientUrl}/v3/cluster/member/remove`, { ID: id });
+  await expect(member.ended).rejects.toThrow('removed from the cluster');
+  await expectFree(clientUrl, peerUrl);
+  await expect(start()).rejects.toThrow('removed from the cluster');
+  await expectFree(clientUrl, peerUrl);
+});
+
+it.each(['a quorum', 'the other founders', 'discovery'])('a start that waits for %s can be cancelled', async (what) => {
+  const [clientUrl, peerUrl, absent] = await freeUrls(3);
+  await using service = await startMember();
+  await call(service.clientUrl, 'put', { key: base64('/_etcd/registry/t/_config/size'), value: base64('2') });
+  const flags =
+    what === 'discovery'
+      ? { 'discovery-endpoints': service.clientUrl, 'discovery-token': 't' }
+      : { 'initial-cluster': `default=${peerUrl},absent=${absent}`, 'auto-replace': what !== 'a quorum' };
+  const cancel = new AbortController();
+  const starting = startMember({ clientUrl, peerUrl, flags, signal: cancel.signal });
+  const get = async (url: string) => (await fetch(url)).text();
+  const watchers = () => expect.poll(() => get(`${service.clientUrl}/metrics`), { timeout: 10_000 });
+  if (what === 'discovery') await watchers().toContain('etcd_debugging_mvcc_watcher_total 1');
+  else {
+    const sign = what === 'a quorum' ? 'etcdserver' : foundingText;
+    await expect.poll(() => get(`${peerUrl}/version`), { timeout: 10_000 }).toContain(sign);
+  }
+  cancel.abort('no patience');
+  await expect(starting).rejects.toBe('no patience');
+  await expectFree(clientUrl, peerUrl);
+  await watchers().toContain('etcd_debugging_mvcc_watcher_total 0');
+});
+
+it('a signal prevents a start if it is aborted already, and leaves a member alone that serves', async () => {
+  await expect(startMember({ signal: AbortSignal.abort('too late') })).rejects.toBe('too late');
+  const cancel = new AbortController();
+  await using member = await startMember({ signal: cancel.signal });
+  cancel.abort();
+  await call(member.clientUrl, 'put', { key: base64('a') });
+});
+
+it('a start that fails at its second client URL frees the first', async () => {
+  const [clientUrl] = await freeUrls(1);
+  const flags = { 'listen-metrics-urls': clientUrl };
+  await expect(startMember({ clientUrl, flags })).rejects.toThrow('EADDRINUSE');
+  await expectFree(clientUrl);
+});
+
+it("the host's memory does not count as the member's", async () => {
+  const ofHost = Buffer.alloc(200 * 1024 ** 2, 1);
+  await using member = await startMember({ flags: { 'memory-limit': '200MiB' } });
+  // A member first looks at its memory after 100 ms.
+  await setTimeout(150);
+  await call(member.clientUrl, 'put', { key: base64('a') });
+  expect(ofHost.at(-1)).toBe(1);
 });
 
 it('a wrong flag is rejected with the reason', async () => {

@@ -1,3 +1,4 @@
+import { addAbortListener } from 'node:events';
 import zlib from 'node:zlib';
 import { SimulatedDisk } from '@quorate/simulated-ports';
 import { serveMember } from '../compose/start-member.ts';
@@ -20,6 +21,8 @@ export interface StartMemberOptions {
   readonly flags?: Readonly<Record<string, string | number | boolean>>;
   /** `silent` by default, because the embedding program has its own log. */
   readonly log?: 'silent' | 'stderr';
+  /** Cancels the start, which may wait for a quorum. It has no effect on a member that serves. */
+  readonly signal?: AbortSignal | undefined;
 }
 
 /** A member that runs in this process. */
@@ -27,10 +30,7 @@ export interface EmbeddedMember extends AsyncDisposable {
   /** The URL for clients. */
   readonly clientUrl: string;
   readonly peerUrl: string;
-  /**
-   * Rejects if the member cannot continue, because its disk failed or it was removed from its cluster. Never resolves
-   * before `stop`.
-   */
+  /** Resolves after `stop`. Rejects once the member has stopped itself, because its disk failed or it was removed. */
   readonly ended: Promise<void>;
   /** Transfers leadership, finishes pending requests and closes everything. Disposing the member does the same. */
   stop(): Promise<void>;
@@ -38,8 +38,8 @@ export interface EmbeddedMember extends AsyncDisposable {
 
 /**
  * Starts a member in this process and resolves when it serves clients. It is the only member of its cluster unless
- * `flags` say otherwise. Rejects with a ConfigError if a flag is invalid, and with the system's error if an address is
- * in use.
+ * `flags` say otherwise. Rejects with a ConfigError if a flag is invalid, with the system's error if an address is in
+ * use, and with the reason of `signal`. It then leaves nothing open.
  *
  * @example
  * ```ts
@@ -57,18 +57,20 @@ export async function startMember(options: StartMemberOptions = {}): Promise<Emb
   const peerUrl = options.peerUrl ?? firstUrlIn('listen-peer-urls') ?? `http://127.0.0.1:${peerPort}`;
   const isInMemory = (options.dataDir ?? options.flags?.['data-dir']) === undefined;
   const config = await configOf(options, clientUrl, peerUrl);
+  const { signal } = options;
   const ended = Promise.withResolvers<void>();
   // Avoids an unhandled rejection if nobody uses this promise.
   ended.promise.catch(() => {});
   const served = await serveMember(config, logOf(options, config), {
-    ...(isInMemory ? { disk: new SimulatedDisk() } : {}),
+    isEmbedded: true,
+    memoryDisk: isInMemory ? new SimulatedDisk() : undefined,
+    signal,
     onEnd: (end) =>
       ended.reject(end.kind === 'failed' ? end.error : new Error('the member was removed from the cluster')),
   });
-  const stop = async () => {
-    await served.stop();
-    ended.resolve();
-  };
+  const stop = () => served.stop().then(ended.resolve);
+  const cancel = () => void Promise.allSettled([served.stop()]).then(() => ended.reject(signal?.reason));
+  using _cancellation = signal && addAbortListener(signal, cancel);
   await Promise.race([served.ready, ended.promise]);
   return { clientUrl, peerUrl, ended: ended.promise, stop, [Symbol.asyncDispose]: stop };
 }

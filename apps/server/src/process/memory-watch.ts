@@ -58,9 +58,10 @@ function ofThisProcess(): MemoryUse {
   return { residentBytes: rss, heapBytes, heapBytesMax, bufferBytes: external };
 }
 
-/** What the data may still take before writes are refused, in bytes. Garbage counts as data. */
-export function memoryLeftBytes(sharing: Sharing): number {
-  return sharing.processBytes * fullShare - usedBytes(ofThisProcess()) + sharing.clients.bytes;
+/** The memory of a member in a host. No measurement of the process can tell the two apart, so this is calculated. */
+export function calculatedUse(keys: number, bufferBytes: number): MemoryUse {
+  const [heapBytes, heapBytesMax] = [keys * keyBytes, getHeapStatistics().heap_size_limit];
+  return { residentBytes: emptyBytes + heapBytes + bufferBytes, heapBytes, heapBytesMax, bufferBytes };
 }
 
 export interface MemoryWatchOptions {
@@ -112,6 +113,11 @@ export class MemoryWatch {
   stop(): void {
     clearTimeout(this.#timer);
     this.#sharing.onGrowth = undefined;
+  }
+
+  /** What the data may still take before writes are refused, in bytes. Garbage counts as data. */
+  get leftBytes(): number {
+    return this.#sharing.processBytes * fullShare - usedBytes(this.#measure()) + this.#sharing.clients.bytes;
   }
 
   /** Returns how long the next look can wait, in milliseconds. */

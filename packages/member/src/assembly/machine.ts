@@ -54,7 +54,7 @@ export interface Services {
 export interface Network extends Pick<MemberOptions, 'createTransport' | 'remote'> {
   readonly peers: Peers;
   /** Completes and checks the initial cluster with DNS or a discovery service. Only for a member without data. */
-  discover?(): Promise<InitialCluster>;
+  discover?(signal: AbortSignal): Promise<InitialCluster>;
   /** The fingerprint that another member has announced. */
   fingerprintOf(id: bigint): string | undefined;
   /** Calls `listener` for each request of a sender that names this cluster, but is no member here. */

@@ -6,7 +6,7 @@ import type { BackupSettings } from '../tasks/member-backups.ts';
 /** The options that come from the machine, or that the member derives. */
 type Derived =
   | ('clock' | 'random' | 'disk' | 'logger' | 'failpoints' | 'onApplied' | 'onLeaderChanged')
-  | ('createTransport' | 'remote' | 'wrapLog' | 'sharing' | 'measures' | 'bootstrap' | 'joiner' | 'repair');
+  | ('createTransport' | 'remote' | 'wrapLog' | 'sharing' | 'measures' | 'bootstrap' | 'joiner' | 'repair' | 'signal');
 
 /** Everything that an operator decides about a member. Any combination is valid. */
 export interface MemberSettings extends Omit<MemberOptions, Derived> {

@@ -2,7 +2,7 @@ import { AlarmType } from '@quorate/protocol';
 import type { ClusterMember } from '@quorate/snapshot';
 import { bootMember } from '../boot/boot-member.ts';
 import type { BootedMember } from '../boot/open-state.ts';
-import { type MemberEnd, MemberEnds } from '../replica/member-end.ts';
+import { Lifecycle, type MemberEnd } from '../replica/lifecycle.ts';
 import type { MemberOptions } from '../replica/member-options.ts';
 import { Replica } from '../replica/replica.ts';
 import { replicaParts } from '../replica/replica-parts.ts';
@@ -32,12 +32,10 @@ const withoutPasswords: AuthOptions = {
  */
 export class Member extends Replica {
   readonly replacements: Replacements;
-  readonly #damageResponse: DamageResponse;
-  readonly #selfPromotion: SelfPromotion;
 
-  private constructor(options: MemberOptions, booted: BootedMember, ends: MemberEnds) {
-    const parts = replicaParts(options, booted, ends);
-    super(options, booted, parts, ends);
+  private constructor(options: MemberOptions, booted: BootedMember, lifecycle: Lifecycle) {
+    const parts = replicaParts(options, booted, lifecycle);
+    super(options, booted, parts, lifecycle);
     const { clock, disk, logger, electionMs, repair, scrubBytesPerSecond } = options;
     const { basics, loop, snapshots, support, barrier, propose, isReachable } = parts;
     const { membership, damage, alarms } = booted.state;
@@ -54,12 +52,12 @@ export class Member extends Replica {
       countConnected,
     });
     const isHealthy = () => loop.logStalledMs < electionMs && damage.found === undefined;
-    this.#selfPromotion = new SelfPromotion({ ...changing, isHealthy });
     const declareUnfit = (reason: string) => this.declareUnfitToLead(reason);
-    this.#damageResponse = new DamageResponse(
+    const damageResponse = new DamageResponse(
       { clock, disk, logger, electionMs, repair, scrubBytesPerSecond },
-      { booted, snapshots, declareUnfit, countConnected, onEnd: ends.tell },
+      { booted, snapshots, declareUnfit, countConnected, onEnd: lifecycle.end },
     );
+    lifecycle.run('started', damageResponse, new SelfPromotion({ ...changing, isHealthy }));
   }
 
   /**
@@ -72,9 +70,10 @@ export class Member extends Replica {
     const { auth = withoutPasswords, measures = new MemberMeasures() } = given;
     // A repair opens the member again, which would force another new cluster.
     const options = { ...given, auth, measures, repair: given.forceNewCluster ? undefined : given.repair };
-    const ends = new MemberEnds(onEnd, options.repair !== undefined);
-    const booted = await bootMember(options, ends);
-    const member = new Member(options, booted, ends);
+    const lifecycle = new Lifecycle(options.repair !== undefined);
+    void lifecycle.ended.then(onEnd);
+    const booted = await bootMember(options, lifecycle);
+    const member = new Member(options, booted, lifecycle);
     try {
       // Only the count would be missing. A repair reads the file again.
       if (options.repair) await booted.recovery.countRepairs().catch(() => {});
@@ -84,16 +83,5 @@ export class Member extends Replica {
       throw error;
     }
     return member;
-  }
-
-  override start(): void {
-    this.#damageResponse.start();
-    super.start();
-    this.#selfPromotion.start();
-  }
-
-  protected stopTasks(): Promise<void> {
-    this.#selfPromotion.stop();
-    return this.#damageResponse.stop();
   }
 }

@@ -17,7 +17,6 @@ async function donorHashMs(quotaBytes: number): Promise<number | undefined> {
     machine: { ...options, log: { named: () => silentLogger }, freeBytes: async () => Number.POSITIVE_INFINITY },
     network: { ...options, peers: { ...options.repair, view: async () => 'founding', hashOf } },
     sharing: new Sharing({ clock: cluster.clock }),
-    onEnd() {},
   };
   const { member } = await cluster.finish(openMember(start as unknown as Start));
   await cluster.finish(member.stop());

@@ -3,7 +3,6 @@ import { dataLayout } from '../boot/data-layout.ts';
 import { membersTimeoutMs, urlsOf, viewOf } from '../boot/join/bootstrap.ts';
 import type { Joiner, MemberBootstrap } from '../boot/join/joiner.ts';
 import type { RepairOptions } from '../boot/repair/repair-options.ts';
-import type { MemberEnd } from '../replica/member-end.ts';
 import type { MemberOptions } from '../replica/member-options.ts';
 import type { PeerTransport } from '../replica/peers/peer-transport.ts';
 import type { Damage } from '../state/database-damage.ts';
@@ -33,7 +32,8 @@ export interface Start {
   readonly sharing: Sharing;
   /** Why the member is opened again. */
   readonly damage: Damage | undefined;
-  readonly onEnd: (end: MemberEnd) => void;
+  /** Cancels the start. */
+  readonly signal: AbortSignal;
 }
 
 /** A member whose files are open, but which is not running yet. */
@@ -48,7 +48,7 @@ export interface OpenedMember {
 
 /** Determines which cluster the member belongs to, and opens its files. It repairs or replaces them if it may. */
 export async function openMember(start: Start): Promise<OpenedMember> {
-  const { settings, machine, network, sharing, onEnd } = start;
+  const { settings, machine, network, sharing, signal } = start;
   const { clock, random, disk } = machine;
   const measures = new MemberMeasures();
   let transport: PeerTransport | undefined;
@@ -81,11 +81,12 @@ export async function openMember(start: Start): Promise<OpenedMember> {
     mounts: machine.mounts,
     peers: network.peers,
     logger: machine.log.named('recovery/open-or-rejoin.ts'),
-    initialCluster: async () => (await network.discover?.()) ?? settings.initialCluster,
+    initialCluster: async () =>
+      network.discover ? unlessAborted(network.discover(signal), signal) : settings.initialCluster,
     onFounding: (isFounding) => network.onFounding(isFounding),
     onOpening: (bootstrap) => machine.hooks?.onOpening?.({ ...options, bootstrap }),
   };
-  const member = await Member.open({ ...options, sharing, joiner }, onEnd);
+  const member = await Member.open({ ...options, sharing, joiner, signal }, () => {});
   if (settings.autoReplace && !settings.forceNewCluster) await leaveWitnesses(start, member);
   const isReachable = (id: bigint) => transport?.activeSinceMs(id) !== undefined;
   const announces = (id: bigint, kind: string) => {
@@ -133,10 +134,16 @@ function repairOptions({ settings, machine, network: { peers }, damage }: Start)
       // Its own database may be lost, so the quota stands for the size of the others'.
       const timeoutMs = hashMsMax(Math.min(settings.quotaBytes, databaseBytesMax), backgroundHashMsMin);
       const hash = peers.view(urls, answerMsMax).then(() => peers.hashOf(urls, request, revision, timeoutMs));
-      const aborted = Promise.withResolvers<never>();
-      const abort = () => aborted.reject(signal.reason);
-      signal.addEventListener('abort', abort);
-      return Promise.race([hash, aborted.promise]).finally(() => signal.removeEventListener('abort', abort));
+      return unlessAborted(hash, signal);
     },
   };
+}
+
+/** Stops waiting for `work`, which must not change any files, when `signal` is aborted. */
+export function unlessAborted<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {
+  const aborted = Promise.withResolvers<never>();
+  const abort = () => aborted.reject(signal.reason);
+  if (signal.aborted) abort();
+  signal.addEventListener('abort', abort);
+  return Promise.race([work, aborted.promise]).finally(() => signal.removeEventListener('abort', abort));
 }

@@ -1,5 +1,5 @@
 import type { Clock } from '@quorate/ports';
-import type { MemberEnd } from '../replica/member-end.ts';
+import type { MemberEnd } from '../replica/lifecycle.ts';
 import type { Damage } from '../state/database-damage.ts';
 import { IncompleteLogError } from '../state/member-error.ts';
 import type { Machine } from './machine.ts';
@@ -7,10 +7,14 @@ import type { MemberSettings } from './member-settings.ts';
 import { type StartedMember, startMember } from './start-member.ts';
 import { stopMsMaxOf } from './stop-member.ts';
 
-/** A damaged member gets at least this long to stop, in milliseconds. Its disk may hang. */
-const damagedStopMsMin = 30_000;
+/**
+ * How long a member that has ended gets to stop, in milliseconds. Its disk may hang. One that starts again needs its
+ * files closed, and one that has failed for good has nothing left to save.
+ */
+const endedStopMsMin = 30_000;
+const failedStopMsMax = 3000;
 
-export interface RunningMember extends StartedMember {
+export interface RunningMember extends Omit<StartedMember, 'ended'> {
   /** How long `stop` may take on a disk that works, in milliseconds. */
   readonly stopMsMax: number;
 }
@@ -18,60 +22,72 @@ export interface RunningMember extends StartedMember {
 /**
  * Runs a member: decides how it starts, opens it, and keeps its background tasks going. This is the only way in which
  * the server and the simulator get one. Resolves as soon as it can be stopped, even if it still waits for a quorum.
+ * Until then, `signal` cancels the start.
  *
  * Whenever the member ends to repair itself, it is started again. That cannot go on forever: such a start either
- * counts as a repair or a replacement, or fails. `onEnd` is called when it has ended for good.
+ * counts as a repair or a replacement, or fails. `onEnd` is called when it has ended for good, and was stopped.
  */
 export async function runMember(
   settings: MemberSettings,
   machine: Machine,
-  onEnd: (end: MemberEnd, running: RunningMember) => void,
+  onEnd: (end: MemberEnd) => void,
+  signal: AbortSignal = new AbortController().signal,
 ): Promise<RunningMember> {
+  const logger = machine.log.named('assembly/run-member.ts');
+  const stopMsMax = stopMsMaxOf(settings.electionMs);
   const ready = Promise.withResolvers<void>();
-  let isStopping = false;
+  const restarts = new AbortController();
   /** Undefined if a restart has failed or was called off. */
-  let current: Promise<StartedMember | undefined>;
-  const running: RunningMember = {
-    ready: ready.promise,
-    stopMsMax: stopMsMaxOf(settings.electionMs),
-    async stop() {
-      isStopping = true;
-      await (await current)?.stop();
-    },
-  };
+  let current: Promise<StartedMember | undefined> = start(undefined, signal);
 
-  async function start(damage?: Damage): Promise<StartedMember> {
-    const started = await startMember(settings, machine, damage, ended);
+  async function start(damage: Damage | undefined, signal: AbortSignal): Promise<StartedMember> {
+    const started = await startMember(settings, machine, damage, signal);
     void started.ready.then(ready.resolve);
+    void started.ended.then((end) => {
+      current = afterEnd(started, end);
+    });
     return started;
   }
 
-  function ended(end: MemberEnd): void {
-    const isReplaced = end.kind === 'failed' && end.error instanceof IncompleteLogError && settings.autoReplace;
+  async function afterEnd(started: StartedMember, end: MemberEnd): Promise<StartedMember | undefined> {
+    const isIncomplete = end.kind === 'failed' && end.error instanceof IncompleteLogError;
     const damage = end.kind === 'damaged' ? end.damage : undefined;
-    if (!damage && !(isReplaced && !settings.forceNewCluster)) onEnd(end, running);
-    else if (!isStopping) {
-      const logger = machine.log.named('assembly/run-member.ts');
-      if (damage) logger.warn('restarting the member to replace its damaged database', { error: damage.problem });
-      else logger.warn('restarting the member to have it replaced, because its log lacks entries that it acknowledged');
-      current = current
-        .then((started) => started && stopped(started, machine.clock, Math.max(damagedStopMsMin, running.stopMsMax)))
-        .then(() => (isStopping ? undefined : start(damage)))
-        .catch((error: unknown) => void onEnd({ kind: 'failed', error }, running));
+    const isFinal = !damage && !(isIncomplete && settings.autoReplace && !settings.forceNewCluster);
+    if (isFinal) logger.info('the member has ended; stopping', 'error' in end ? { error: end.error } : {});
+    else if (damage) logger.warn('restarting the member to replace its damaged database', { error: damage.problem });
+    else logger.warn('restarting the member to have it replaced, because its log lacks entries that it acknowledged');
+    const limitMs = isFinal && end.kind === 'failed' ? failedStopMsMax : Math.max(endedStopMsMin, stopMsMax);
+    const hasStopped = await stopsWithin(limitMs, started, machine.clock);
+    if (isFinal) onEnd(end);
+    else if (!hasStopped)
+      onEnd({ kind: 'failed', error: new Error('the member with the damaged database does not stop') });
+    else if (restarts.signal.aborted) return undefined;
+    else {
+      return start(damage, restarts.signal).catch((error: unknown) => {
+        if (!restarts.signal.aborted) onEnd({ kind: 'failed', error });
+        return undefined;
+      });
     }
+    return started;
   }
 
-  current = start();
   await current;
-  return running;
+  return {
+    ready: ready.promise,
+    stopMsMax,
+    async stop() {
+      restarts.abort();
+      // A failure during the stop is reported first.
+      await (await current)?.stop().finally(() => current);
+    },
+  };
 }
 
 /** A damaged database may fail its last commit. It is closed all the same. */
-function stopped(started: StartedMember, clock: Clock, stopMsMax: number): Promise<void> {
-  const { promise, resolve, reject } = Promise.withResolvers<void>();
-  const timer = clock.setTimer(stopMsMax, () =>
-    reject(new Error('the member with the damaged database does not stop')),
-  );
-  started.stop().then(resolve, () => resolve());
+function stopsWithin(limitMs: number, started: StartedMember, clock: Clock): Promise<boolean> {
+  const { promise, resolve } = Promise.withResolvers<boolean>();
+  const timer = clock.setTimer(limitMs, () => resolve(false));
+  const stopped = () => resolve(true);
+  started.stop().then(stopped, stopped);
   return promise.finally(() => timer.cancel());
 }

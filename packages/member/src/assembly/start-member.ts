@@ -1,7 +1,7 @@
 import { Sharing } from '@quorate/sharing';
 import { dataLayout } from '../boot/data-layout.ts';
 import { membersTimeoutMs, viewOf } from '../boot/join/bootstrap.ts';
-import type { MemberEnd } from '../replica/member-end.ts';
+import type { MemberEnd } from '../replica/lifecycle.ts';
 import { hashesRanges } from '../replica/version/entry-support.ts';
 import { type Damage, damageIn } from '../state/database-damage.ts';
 import { PeerUrlUpdate } from '../tasks/before-serving/peer-url-update.ts';
@@ -17,7 +17,7 @@ import { dataFilesWatch } from '../tasks/repair/data-files-watch.ts';
 import type { Machine } from './machine.ts';
 import type { Member } from './member.ts';
 import type { MemberSettings } from './member-settings.ts';
-import { type OpenedMember, openMember, repairs, type Start } from './open-member.ts';
+import { type OpenedMember, openMember, repairs, type Start, unlessAborted } from './open-member.ts';
 import { stopMember } from './stop-member.ts';
 
 /** Time for a member to hash a range of revisions, in milliseconds. One that hangs delays each round by this much. */
@@ -26,6 +26,8 @@ const rangeTimeoutMs = 10_000;
 export interface StartedMember {
   /** Resolves when clients are served, which requires a quorum. */
   readonly ready: Promise<void>;
+  /** Resolves if the member ends on its own. It must then be stopped. */
+  readonly ended: Promise<MemberEnd>;
   /** Transfers leadership, finishes pending requests and closes everything. */
   stop(): Promise<void>;
 }
@@ -35,37 +37,34 @@ export async function startMember(
   settings: MemberSettings,
   machine: Machine,
   damage: Damage | undefined,
-  onEnd: (end: MemberEnd) => void,
+  signal: AbortSignal,
 ): Promise<StartedMember> {
   const sharing = new Sharing({ clock: machine.clock, processBytes: machine.memoryBytes });
   const network = await machine.openNetwork(sharing);
-  const ended = Promise.withResolvers<MemberEnd>();
-  const start = { settings, machine, network, sharing, damage, onEnd: ended.resolve };
+  const start = { settings, machine, network, sharing, damage, signal };
   let opened: OpenedMember | undefined;
   try {
     opened = await openMember(start);
-    const started = await startOpened(start, opened, ended.promise);
-    void ended.promise.then(onEnd);
-    return started;
+    return await startOpened(start, opened);
   } catch (error) {
     // The first error says what is wrong.
-    await opened?.member.stop().catch(() => {});
-    await network.close();
+    await (opened ? stopMember(opened.member, network).catch(() => {}) : network.close());
+    signal.throwIfAborted();
     // Pages may go bad after they were opened, and the initial corruption check reads them again.
     const found = opened && !damage && repairs(settings) ? damageIn(error) : undefined;
-    if (found) return startMember(settings, machine, found, onEnd);
+    if (found) return startMember(settings, machine, found, signal);
     throw error;
   }
 }
 
-async function startOpened(start: Start, opened: OpenedMember, ended: Promise<MemberEnd>): Promise<StartedMember> {
-  const { settings, machine, network, onEnd } = start;
+async function startOpened(start: Start, opened: OpenedMember): Promise<StartedMember> {
+  const { settings, machine, network, signal } = start;
   const { clock, random, disk, log } = machine;
   const { member, isReachable, fingerprint } = opened;
-  const { isRestart } = member;
+  const { isRestart, lifecycle } = member;
   const layout = dataLayout(settings.dataDirectory, settings.walDirectory);
   const { dataDirectory: dataDir, databasePath } = layout;
-  const fail = (error: Error) => onEnd({ kind: 'failed', error });
+  const { ended, fail } = lifecycle;
 
   const second = new SecondCluster({ ...opened, clock, peers: network.peers, dataDirectory: dataDir, onFound: fail });
   await second.admit(settings.forceNewCluster === true);
@@ -81,7 +80,7 @@ async function startOpened(start: Start, opened: OpenedMember, ended: Promise<Me
   if (startDefragBytes) await new Defragmenter(member, defragmenting).defragmentIfItFrees(startDefragBytes);
   const corruption = corruptionChecks(start, opened);
   if (isRestart && settings.initialCorruptCheck && !urlUpdate?.isUnderWay)
-    await corruption.compareWithPeers(member.state.sizeBytes !== sizeBytes);
+    await unlessAborted(corruption.compareWithPeers(member.state.sizeBytes !== sizeBytes), signal);
   const backups =
     settings.backup &&
     new MemberBackups({
@@ -109,8 +108,10 @@ async function startOpened(start: Start, opened: OpenedMember, ended: Promise<Me
     voterIds: () => member.state.membership.voters().map(({ id }) => id),
     onRefused: fail,
   });
-  const tasks = [
-    corruption,
+  // These ask the others at their stored URLs.
+  lifecycle.run(urlUpdate?.isUnderWay ? 'serving' : 'started', corruption, backups);
+  lifecycle.run(
+    'started',
     origin,
     urlUpdate,
     autoCompactor(settings, member, clock, log.named('compaction/auto-compactor.ts')),
@@ -126,33 +127,17 @@ async function startOpened(start: Start, opened: OpenedMember, ended: Promise<Me
       freeBytes: () => machine.freeBytes(dataDir),
     }),
     dataFilesWatch(clock, disk, layout, fail),
-    backups,
-  ];
+  );
   member.start();
-  // These ask the others at their stored URLs.
-  const deferred: typeof tasks = urlUpdate?.isUnderWay ? [corruption, backups] : [];
-  for (const task of tasks) if (!deferred.includes(task)) task?.start();
   network.servePeers(member, backups);
 
-  let hasFailed = false;
-  void ended.then(({ kind }) => {
-    hasFailed = kind === 'failed';
-  });
-  const endTasks = async () => {
-    // A member that has failed may be in the middle of an entry.
-    if (!hasFailed && !member.hasFailed && !urlUpdate?.isUnderWay) await backups?.flush();
-    for (const task of tasks) task?.stop();
-  };
-  let stopping: Promise<void> | undefined;
   const ready = mayServe(member, second, urlUpdate, origin)
     .catch(fail)
-    // A member that was removed or stopped while waiting never serves clients.
-    .then((may) => {
-      if (!may) return new Promise<void>(() => {});
-      for (const task of stopping ? [] : deferred) task?.start();
-      return network.serveClients(member);
-    });
-  return { ready, stop: () => (stopping ??= stopMember(member, network, endTasks)) };
+    // A member that has ended or was stopped while waiting never serves clients.
+    .then((may) => (may && lifecycle.advance('serving') ? network.serveClients(member) : new Promise<void>(() => {})));
+  const flush = () => urlUpdate?.isUnderWay || backups?.flush();
+  let stopped: Promise<void> | undefined;
+  return { ready, ended, stop: () => (stopped ??= stopMember(member, network, flush)) };
 }
 
 function corruptionChecks(

@@ -15,6 +15,7 @@ it.each([
     const graces: number[] = [];
     const requestTimeoutMs = requestTimeoutMsOf({ electionMs });
     const member = {
+      lifecycle: { isAt: () => true, advance() {} },
       declareUnfitToLead() {},
       leadership: { leaderlessMs },
       requestTimeoutMs,

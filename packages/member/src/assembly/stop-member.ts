@@ -2,8 +2,8 @@ import { requestTimeoutMsOf } from '../replica/member-options.ts';
 import type { Network } from './machine.ts';
 import type { Member } from './member.ts';
 
-/** Time for calls to finish if there has long been no leader, so that there is little to wait for. */
-const leaderlessGraceMs = 1000;
+/** Time for calls to finish if there is little to wait for, such as after a long time without a leader. */
+const shortGraceMs = 1000;
 
 /** Time for the last backup and for closing the files, in milliseconds. */
 const lastStepsMs = 6000;
@@ -13,17 +13,19 @@ export function stopMsMaxOf(electionMs: number): number {
   return 2 * electionMs + requestTimeoutMsOf({ electionMs }) + lastStepsMs;
 }
 
-/** Stops a member that has started. `endTasks` finishes its background tasks, while its files are still open. */
-export async function stopMember(member: Member, network: Network, endTasks: () => Promise<void>): Promise<void> {
+/** Stops a member that is open, whatever the reason. `flush` stores the last backup. */
+export async function stopMember(member: Member, network: Network, flush?: () => unknown): Promise<void> {
+  const { lifecycle, leadership, requestTimeoutMs } = member;
+  // The request timeout outlasts a failover.
+  const canAnswer = lifecycle.isAt('serving') && !member.hasFailed && leadership.leaderlessMs < requestTimeoutMs;
+  lifecycle.advance('stopping');
   network.onStopping?.();
   member.declareUnfitToLead('the member stops');
-  // The request timeout outlasts a failover.
-  const { requestTimeoutMs } = member;
-  const graceMs = member.leadership.leaderlessMs < requestTimeoutMs ? requestTimeoutMs : leaderlessGraceMs;
   // Leadership is transferred first, so that the cluster continues while this member finishes its clients' calls.
   await member.handOver();
-  await network.drainClients(graceMs);
-  await endTasks();
+  await network.drainClients(canAnswer ? requestTimeoutMs : shortGraceMs);
+  // A member that has failed may be in the middle of an entry.
+  if (!member.hasFailed) await flush?.();
   try {
     await member.stop();
   } finally {

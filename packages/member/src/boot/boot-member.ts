@@ -23,6 +23,7 @@ export async function bootMember(options: BootOptions, delegate: StateDelegate):
   const boot = new Boot(options, delegate);
   try {
     for (let found = await boot.look(); ; ) {
+      options.signal?.throwIfAborted();
       const { action, reason } = decide(found);
       const { booted, ...changes } = await boot.actions[action](found, reason);
       if (booted) return booted;

@@ -24,4 +24,6 @@ export interface BootOptions extends StateOptions {
   readonly walSegmentBytes?: number | undefined;
   /** How a member without a usable log finds its identity. By default, `bootstrap` is taken to be an unused one. */
   readonly joiner?: Joiner | undefined;
+  /** Cancels a start that waits for other members, between two of its steps. */
+  readonly signal?: AbortSignal | undefined;
 }

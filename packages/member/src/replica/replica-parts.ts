@@ -16,9 +16,9 @@ import { Succession } from './leadership/succession.ts';
 import { Successors } from './leadership/successors.ts';
 import { LeaseProposals } from './lease/lease-proposals.ts';
 import { LeaseRequests } from './lease/lease-requests.ts';
+import type { Lifecycle } from './lifecycle.ts';
 import { EntryApplier } from './loop/entry-applier.ts';
 import { RaftLoop } from './loop/raft-loop.ts';
-import type { MemberEnds } from './member-end.ts';
 import { type MemberOptions, requestTimeoutMsOf } from './member-options.ts';
 import { MembershipRequests, type MembershipRequestsOptions } from './membership/membership-requests.ts';
 import { RoleCorrections } from './membership/role-corrections.ts';
@@ -49,17 +49,17 @@ type Consensus = ReturnType<typeof consensusParts>;
 type Core = Consensus & ReturnType<typeof requestParts> & ReturnType<typeof snapshotParts>;
 
 /** Puts a replica together from its open files. Each part gets the options and parts that it uses. Nothing runs yet. */
-export function replicaParts(options: MemberOptions, booted: BootedMember, ends: MemberEnds) {
-  const consensus = consensusParts(options, booted, ends);
+export function replicaParts(options: MemberOptions, booted: BootedMember, lifecycle: Lifecycle) {
+  const consensus = consensusParts(options, booted, lifecycle);
   const requests = requestParts(options, booted, consensus, (): AppliedProgress => applying.applier.progress);
-  const core: Core = { ...consensus, ...requests, ...snapshotParts(options, booted, consensus, ends) };
-  const applying = applyingParts(options, booted, core, ends);
+  const core: Core = { ...consensus, ...requests, ...snapshotParts(options, booted, consensus, lifecycle) };
+  const applying = applyingParts(options, booted, core, lifecycle);
   const leases = leaseParts(options, booted, core, applying.version);
   return { state: booted.state, ...core, ...applying, ...leases, ...membershipParts(options, booted, core) };
 }
 
 /** Raft, its connections, and who leads and votes. */
-function consensusParts(options: MemberOptions, booted: BootedMember, ends: MemberEnds) {
+function consensusParts(options: MemberOptions, booted: BootedMember, lifecycle: Lifecycle) {
   const { clock, disk, logger, measures, failpoints, electionMs, heartbeatMs, leaderPriority } = options;
   const { log, storage } = booted;
   const { memberId, clusterId, wal } = log;
@@ -96,7 +96,7 @@ function consensusParts(options: MemberOptions, booted: BootedMember, ends: Memb
     transfer,
     unappliedEntries,
   });
-  const guard = new LogGuard(booted, node, ends.fail);
+  const guard = new LogGuard(booted, node, lifecycle.fail);
   const awaited = new AwaitedVoters({ clock, disk, logger, lostMemberIds: options.lostMemberIds }, booted);
   const voting = { booted, node, loop, transport, guard, awaited };
   const abstention = new Abstention({ ...basics, ...voting, membersOf: options.membersOf });
@@ -170,7 +170,7 @@ function requestParts(options: MemberOptions, booted: BootedMember, parts: Conse
 }
 
 /** What keeps the log short, and what catches up members that it has left behind. */
-function snapshotParts(options: MemberOptions, booted: BootedMember, parts: Consensus, ends: MemberEnds) {
+function snapshotParts(options: MemberOptions, booted: BootedMember, parts: Consensus, lifecycle: Lifecycle) {
   const { clock, disk, walSegmentBytes, walDirectory } = options;
   const { snapshotEntries, catchUpEntries, walSegmentsMax, snapshotFilesMax, freeLogBytes } = options;
   const { basics, transport, node, loop, isReachable } = parts;
@@ -182,12 +182,12 @@ function snapshotParts(options: MemberOptions, booted: BootedMember, parts: Cons
   const retention = { snapshotEntries, catchUpEntries, walSegmentsMax, snapshotFilesMax, freeLogBytes, walDirectory };
   const exchange = new SnapshotExchange({ ...sending, wal, recovery });
   const catchUp = new LogCatchUp({ ...sending, ...log, walSegmentBytes, loop });
-  const writing = { ...basics, state, wal, onFailure: ends.fail };
+  const writing = { ...basics, state, wal, onFailure: lifecycle.fail };
   return { exchange, catchUp, snapshots: new LogSnapshots({ ...writing, ...log, ...retention, exchange, lagging }) };
 }
 
 /** What applies committed entries, and follows the cluster's version. */
-function applyingParts(options: MemberOptions, { state, bootstrap }: BootedMember, parts: Core, ends: MemberEnds) {
+function applyingParts(options: MemberOptions, { state, bootstrap }: BootedMember, parts: Core, lifecycle: Lifecycle) {
   const { clock, logger, measures, electionMs, remote, downgradeCheckMs, holdsClusterVersion } = options;
   const { basics, node, loop, peers, leadership, schedule, writes, pending, permissions, quota, snapshots } = parts;
   const { membership, clusterStore, lessor } = state;
@@ -199,7 +199,7 @@ function applyingParts(options: MemberOptions, { state, bootstrap }: BootedMembe
     membership,
     clusterStore,
     urlsOf: (member) => peers.urlsOf(member),
-    onFailure: ends.fail,
+    onFailure: lifecycle.fail,
     isLeader: () => leadership.isLeader,
     propose: (...request) => writes.propose(...request),
     proposeAsLeader: (...request) => writes.proposeAsLeader(loop.term, ...request),
@@ -232,7 +232,7 @@ function applyingParts(options: MemberOptions, { state, bootstrap }: BootedMembe
       if (change.kind !== 'remove' || member.id !== basics.memberId) return;
       logger.warn('server has been removed from the cluster', { 'local-member-id': hexId(member.id) });
       // Gives the other members time to learn that the removal is committed.
-      clock.setTimer(electionMs, () => ends.tell({ kind: 'removed' }));
+      clock.setTimer(electionMs, () => lifecycle.end({ kind: 'removed' }));
     },
   });
   return { version, slowApplies, applier };

@@ -16,7 +16,7 @@ import type { Admission } from './admission/admission.ts';
 import { isOnlyVoter } from './create-node.ts';
 import type { Leadership } from './leadership/leadership.ts';
 import type { LeaseRequests } from './lease/lease-requests.ts';
-import type { MemberEnd, MemberEnds } from './member-end.ts';
+import type { Lifecycle } from './lifecycle.ts';
 import type { MemberOptions } from './member-options.ts';
 import type { MembershipRequests } from './membership/membership-requests.ts';
 import { publish } from './membership/publish.ts';
@@ -61,18 +61,18 @@ export abstract class Replica {
   /** The recovery state: what the log and the database cannot show. */
   readonly databaseNotes: RecoveryState;
   readonly agreement: Agreement;
+  /** @internal */
+  readonly lifecycle: Lifecycle;
   readonly #options: MemberOptions;
   readonly #booted: BootedMember;
   readonly #parts: ReplicaParts;
-  readonly #onEnd: (end: MemberEnd) => void;
-  #stopped = false;
-  #hasFailed = false;
+  #closed: Promise<void> | undefined;
 
-  protected constructor(options: MemberOptions, booted: BootedMember, parts: ReplicaParts, ends: MemberEnds) {
+  protected constructor(options: MemberOptions, booted: BootedMember, parts: ReplicaParts, lifecycle: Lifecycle) {
     this.#options = options;
     this.#booted = booted;
     this.#parts = parts;
-    this.#onEnd = ends.tell;
+    this.lifecycle = lifecycle;
     this.id = booted.log.memberId;
     this.clusterId = booted.log.clusterId;
     this.state = parts.state;
@@ -87,31 +87,32 @@ export abstract class Replica {
     const { recovery } = booted;
     this.databaseNotes = recovery;
     this.agreement = new Agreement(parts.state, options.clock, recovery);
-    ends.attach({
+    lifecycle.attach({
       failed: () => this.#halt(),
       writeAhead: () => parts.loop.writeAhead(parts.state.consistentIndex.index),
       expired: (leaseIds) => parts.leases.expired(leaseIds),
       checkpoint: (checkpoints) => parts.leaseProposals.checkpoint(checkpoints),
       usesCheckpoints: () => parts.leaseProposals.usesCheckpoints,
     });
+    lifecycle.run('started', parts.version);
+    lifecycle.run('published', { start: () => parts.roles.start(this.#isStopped) });
   }
 
-  /** Ends the tasks that use this replica. Resolves when they write nothing any more. */
-  protected abstract stopTasks(): Promise<void>;
+  readonly #isStopped = () => this.lifecycle.isAt('stopped');
 
   /** Starts to take part in the cluster. */
   start(): void {
     const [{ electionTickAdvance }, { bootstrap }] = [this.#options, this.#booted];
-    const { node, loop, peers, transport, version } = this.#parts;
+    const { node, loop, peers, transport } = this.#parts;
     const { membership } = this.state;
-    const onRemoved = () => this.#onEnd({ kind: 'removed' });
-    transport.setHandler(new PeerReceiver({ ...this.#parts, isStopped: () => this.#stopped, onRemoved }));
+    const onRemoved = () => this.lifecycle.end({ kind: 'removed' });
+    transport.setHandler(new PeerReceiver({ ...this.#parts, isStopped: this.#isStopped, onRemoved }));
     // Until the first snapshot or entry arrives, only the options say who the members are.
     const members = membership.list();
     peers.replace(members.length > 0 ? members : bootstrap.members);
-    version.start();
+    this.lifecycle.advance('started');
     const directory = this.#booted.layout.memberDirectory;
-    const fail = (error: unknown) => this.#onEnd({ kind: 'failed', error: explained(error, directory) });
+    const fail = (error: unknown) => this.lifecycle.fail(explained(error, directory));
     loop.start(new RaftWork(this.#options, this.#parts, fail));
     if (electionTickAdvance && isOnlyVoter(this.id, node, bootstrap)) {
       // The first entries of a founder add the founder itself, and it cannot campaign until they are applied.
@@ -130,7 +131,7 @@ export abstract class Replica {
 
   /** Publishes name and client URLs, retrying until it succeeds. Resolves with false if the member stops first. */
   async publish(): Promise<boolean> {
-    const isStopped = () => this.#stopped || this.#hasFailed;
+    const isStopped = this.#isStopped;
     const { abstention, guard, leadership, reads } = this.#parts;
     const { name, clientUrls } = this.#options;
     const catchUp = async () => {
@@ -148,14 +149,14 @@ export abstract class Replica {
       nextInstall: () => this.#parts.exchange.nextInstall,
       propose: (request, raw) => this.propose('clusterMemberAttrSet', request, raw),
     });
-    if (isPublished) this.#parts.roles.start(isStopped);
+    if (!isPublished) return false;
+    this.lifecycle.advance('published');
     // If this fails, the doubt stays until the next start.
-    if (isPublished)
-      await guard.caughtUp(isStopped).then(
-        () => abstention.endPatience(),
-        () => {},
-      );
-    return isPublished;
+    await guard.caughtUp(isStopped).then(
+      () => abstention.endPatience(),
+      () => {},
+    );
+    return true;
   }
 
   /** Sends a request through the log without creating a promise; see `WritePath.write`. */
@@ -249,7 +250,7 @@ export abstract class Replica {
 
   /** Whether the member has failed, possibly in the middle of an entry. */
   get hasFailed(): boolean {
-    return this.#hasFailed;
+    return this.lifecycle.isAt('failed');
   }
 
   /** Returns a request id that is unique in the cluster. */
@@ -302,7 +303,7 @@ export abstract class Replica {
 
   /** Transfers leadership to another voter, if there is one, which saves the cluster an election. */
   async handOver(): Promise<void> {
-    if (this.#hasFailed) return;
+    if (this.hasFailed) return;
     await this.#parts.transfer.toAnybody('the member stops');
     // Forwards the proposals that waited for the transfer.
     this.#parts.loop.turn();
@@ -317,26 +318,28 @@ export abstract class Replica {
   }
 
   /** Transfers leadership if possible, fails pending requests, and closes the files. */
-  async stop(): Promise<void> {
-    if (this.#stopped) return;
+  stop(): Promise<void> {
+    this.#closed ??= this.#close();
+    return this.#closed;
+  }
+
+  async #close(): Promise<void> {
     await this.handOver();
-    this.#stopped = true;
-    const { version, leadership, loop, applier, writes, reads, transport, snapshots } = this.#parts;
-    const tasksStopped = this.stopTasks();
-    version.stop();
+    this.lifecycle.advance('stopped');
+    const { leadership, loop, applier, writes, reads, transport, snapshots } = this.#parts;
     leadership.stop();
     this.#parts.succession.stop();
     await loop.stop();
-    if (!this.#hasFailed) applier.finish();
+    if (!this.hasFailed) applier.finish();
     writes.stop();
     reads.stop();
     await transport.stop();
     await snapshots.idle();
-    await tasksStopped;
+    await this.lifecycle.idle();
     await this.databaseNotes.idle();
     await this.#booted.log.wal.close();
     // A commit that waited for a failed log fails too. The cause has been reported.
-    await this.state.close().catch((error) => this.#hasFailed || Promise.reject(error));
+    await this.state.close().catch((error) => this.hasFailed || Promise.reject(error));
   }
 
   /**
@@ -344,7 +347,6 @@ export abstract class Replica {
    * callers get an error. The caller of `open` is told next and stops the member.
    */
   #halt(): void {
-    this.#hasFailed = true;
     this.state.halt();
     this.#parts.succession.stop();
     this.#parts.writes.stop();

@@ -4,7 +4,7 @@ import { silentLogger } from '@quorate/ports';
 import { DeleteRangeRequest, KeyValue, LeaseGrantRequest, PutRequest, RangeRequest } from '@quorate/protocol';
 import { SeededRandom, SimulatedDisk, VirtualClock } from '@quorate/simulated-ports';
 import { Member } from '../assembly/member.ts';
-import type { MemberEnd } from '../replica/member-end.ts';
+import type { MemberEnd } from '../replica/lifecycle.ts';
 import { MemberMeasures } from '../state/member-measures.ts';
 import type { MemberOptions } from '../replica/member-options.ts';
 import { MemoryNetwork } from './memory-network.ts';

@@ -3,7 +3,7 @@ import { exponentialBackoffMs } from '@quorate/protocol/internal';
 import type { ClusterMember } from '@quorate/snapshot';
 import type { BootedMember } from '../../boot/open-state.ts';
 import { fetchDatabase } from '../../boot/repair/fetch-database.ts';
-import type { MemberEnd } from '../../replica/member-end.ts';
+import type { MemberEnd } from '../../replica/lifecycle.ts';
 import type { MemberOptions } from '../../replica/member-options.ts';
 import type { LogSnapshots } from '../../replica/snapshots/log-snapshots.ts';
 import { type Damage, problemIn } from '../../state/database-damage.ts';

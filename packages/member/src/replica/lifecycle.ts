@@ -1,0 +1,88 @@
+import type { Checkpoint } from '@quorate/lease';
+import { assert } from '@quorate/ports';
+import { type Damage, damageIn } from '../state/database-damage.ts';
+import { MemberError } from '../state/member-error.ts';
+import type { StateDelegate } from '../state/member-state.ts';
+
+/** Why a member ended on its own. */
+export type MemberEnd =
+  | { readonly kind: 'failed'; readonly error: unknown }
+  | { readonly kind: 'removed' }
+  /** Only with the option `repair`. Stop the member, and open it again with this `damage` in that option. */
+  | { readonly kind: 'damaged'; readonly error: unknown; readonly damage: Damage };
+
+/** The member's callbacks, attached once the member exists. */
+export interface MemberListener extends Required<Omit<StateDelegate, 'fail'>> {
+  /** The member cannot continue. Called before anyone else is told. */
+  failed(): void;
+}
+
+/** A member goes through these in order, and may skip some. It can fail at any time, even while its files are closed. */
+const statuses = ['opened', 'started', 'published', 'serving', 'stopping', 'stopped', 'failed'] as const;
+type Status = (typeof statuses)[number];
+
+/** Background work. `stop` is called once, even without a `start`, and resolves when nothing is written any more. */
+interface Task {
+  start(): void;
+  stop?(): unknown;
+}
+
+/** The status and the tasks of one start of a member. It exists before the member, whose files may already fail. */
+export class Lifecycle implements StateDelegate {
+  readonly #ended = Promise.withResolvers<MemberEnd>();
+  /** Resolves with the first reason why the member must be stopped. */
+  readonly ended = this.#ended.promise;
+  readonly #repairs: boolean;
+  readonly #tasks: { readonly from: Status; readonly task: Task }[] = [];
+  readonly #stops: unknown[] = [];
+  #status: Status = 'opened';
+  #listener: MemberListener | undefined;
+
+  /** `repairs`: whether the member is opened again after a failure that its damaged database has caused. */
+  constructor(repairs: boolean) {
+    this.#repairs = repairs;
+  }
+
+  /** Whether the member has reached this status or a later one. */
+  isAt(status: Status): boolean {
+    return statuses.indexOf(this.#status) >= statuses.indexOf(status);
+  }
+
+  /** Adds tasks that run from this status on, until the member has stopped or failed. */
+  run(from: Status, ...tasks: (Task | undefined)[]): void {
+    for (const task of tasks) if (task) this.#tasks.push({ from, task });
+  }
+
+  /** Starts or stops the tasks of a status. Returns false if the member is there already, or beyond. */
+  advance(status: Status): boolean {
+    if (this.isAt(status)) return false;
+    this.#status = status;
+    if (this.isAt('stopped')) this.#stops.push(...this.#tasks.splice(0).map(({ task }) => task.stop?.()));
+    for (const { from, task } of this.#tasks) if (from === status) task.start();
+    return true;
+  }
+
+  /** Resolves when the tasks that were stopped write nothing any more. */
+  async idle(): Promise<void> {
+    await Promise.all(this.#stops);
+  }
+
+  readonly end = (end: MemberEnd): void => {
+    if (end.kind === 'failed' && this.advance('failed')) this.#listener?.failed();
+    const error = end.kind === 'failed' && this.#repairs ? end.error : undefined;
+    const damage = damageIn(error);
+    this.#ended.resolve(damage ? { kind: 'damaged', error, damage } : end);
+  };
+
+  attach(listener: MemberListener): void {
+    assert(this.#listener === undefined, 'a state belongs to one replica');
+    this.#listener = listener;
+  }
+
+  readonly expired = (leaseIds: readonly bigint[]) => this.#listener?.expired(leaseIds);
+  readonly checkpoint = (checkpoints: readonly Checkpoint[]) =>
+    this.#listener?.checkpoint(checkpoints) ?? Promise.reject(new MemberError('not-leader'));
+  readonly usesCheckpoints = () => this.#listener?.usesCheckpoints() ?? false;
+  readonly writeAhead = () => this.#listener?.writeAhead();
+  readonly fail = (error: unknown): void => this.end({ kind: 'failed', error });
+}
