@@ -44,11 +44,12 @@ export class EtcdClient extends RemoteStore implements AsyncDisposable {
     const connection = isConnection(options) ? options : createConnection(options);
     const { transport } = connection;
     const { clock, random } = transport.runtime;
+    const { closed, connectTimeoutMs } = transport;
     super({
       kv: remoteKv(transport),
       watch: new WatchStreams(transport),
       leases: new LeaseClient(transport),
-      context: { clock, random, closed: transport.closed, namespace: emptyBytes },
+      context: { clock, random, closed, connectTimeoutMs, namespace: emptyBytes },
     });
     this.#connection = connection;
     this.auth = createAuth(transport);

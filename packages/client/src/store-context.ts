@@ -7,6 +7,8 @@ import type { Store } from './store.ts';
 export interface StoreContext extends ClientRuntime {
   /** The prefix of its keys in the cluster; empty outside a namespace. */
   readonly namespace: Uint8Array;
+  /** The client's option. */
+  readonly connectTimeoutMs?: number | undefined;
 }
 
 export const storeContexts: WeakMap<Store, StoreContext> = new WeakMap();

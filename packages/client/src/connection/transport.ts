@@ -74,6 +74,8 @@ interface CallState {
 export class Transport {
   readonly endpoints: EndpointSet;
   readonly runtime: Runtime;
+  /** @internal */
+  readonly connectTimeoutMs: number | undefined;
   readonly #options: TransportOptions;
   readonly #tokens: TokenSource;
   readonly #active = new Set<() => void>();
@@ -82,6 +84,7 @@ export class Transport {
   constructor(options: TransportOptions) {
     this.endpoints = options.endpoints;
     this.runtime = options.runtime ?? hostRuntime;
+    this.connectTimeoutMs = options.connectTimeoutMs;
     this.#options = options;
     this.#tokens = new TokenSource(options.credentials, (name, password) => options.authenticate(this, name, password));
   }

@@ -16,17 +16,18 @@ export function backOff(
   return pause(backoffMs(failures, random), signal ? AbortSignal.any([signal, closed]) : closed, clock);
 }
 
-/** Repeats a read through an outage of any length, for those who wait without a time limit. */
+/** Repeats a call through an outage of any length, for those who wait without a time limit. */
 export async function untilAnswered<Result>(
   runtime: ClientRuntime,
   signal: AbortSignal | undefined,
-  read: () => Promise<Result>,
+  call: () => Promise<Result>,
+  isRetried = isOutage,
 ): Promise<Result> {
   for (let attempts = 1; ; attempts++) {
     try {
-      return await read();
+      return await call();
     } catch (error) {
-      if (!isOutage(error)) throw error;
+      if (!isRetried(error)) throw error;
     }
     await backOff(runtime, attempts, signal);
   }

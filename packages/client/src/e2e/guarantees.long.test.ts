@@ -132,6 +132,21 @@ describe.each(serversUnderTest())('guarantees on %s', (kind) => {
     expect((await standby).revision).toBeGreaterThan(leader.revision);
   });
 
+  it('a lock waits for longer than a call, and than the session that it has created', async () => {
+    await using hasty = new EtcdClient({ endpoints: link.endpoint, callTimeoutMs: 1000 });
+    const held = await other.mutex(name).acquire();
+    const inQueue = hasty.mutex(name).acquire({ ttlSeconds: 2 });
+    await expect.poll(queued).toBe(2);
+    link.refuse();
+    const late = hasty.election(`${name}-office`).campaign('me', { timeoutMs: Infinity });
+    await expect.poll(queued, { timeout: 30_000 }).toBe(1);
+    await held.release();
+    link.refuse(false);
+    await using lock = await inQueue;
+    await using leadership = await late;
+    expect([lock.signal.aborted, leadership.signal.aborted]).toEqual([false, false]);
+  });
+
   it('a wait that is aborted in an outage ends before the outage does, and leaves the queue afterwards', async () => {
     await using _held = await other.mutex(name).acquire();
     const stop = new AbortController();

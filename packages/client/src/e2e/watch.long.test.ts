@@ -163,6 +163,61 @@ describe.each(serversUnderTest(true))('watches on %s', (kind) => {
     expect(watcher.revision).toBeGreaterThanOrEqual(revision);
   });
 
+  describe('the checkpoint', () => {
+    /** Writes revisions with so many events each, and returns the revision of each event. */
+    async function write(...sizes: number[]): Promise<number[]> {
+      const revisions: number[] = [];
+      for (const size of sizes) {
+        const puts = Array.from({ length: size }, (_, at) => op.put(`${range}${at}`, ''));
+        const { revision } = await client.kv
+          .txn()
+          .do(...puts)
+          .commit();
+        revisions.push(...puts.map(() => revision));
+      }
+      return revisions;
+    }
+
+    it.each([
+      ['as they happen', false, 100],
+      ['from the past', true, 100],
+      ['beyond the buffer', false, 2],
+    ])('stops before the first unread event, of those that arrive %s', async (_how, isPast, bufferedEventsMax) => {
+      const past = isPast ? await write(1, 3, 1, 2, 1) : undefined;
+      await using watcher = client.watch(prefix(range), { startRevision: past?.[0], bufferedEventsMax });
+      await watcher.created;
+      const unread = past ?? (await write(1, 3, 1, 2, 1));
+      expect(await watcher.progress()).toBe((unread[0] ?? 0) - 1);
+      for await (const event of watcher) {
+        expect(event.revision).toBe(unread.shift());
+        if (unread[0] === undefined) {
+          expect(await watcher.progress()).toBeGreaterThanOrEqual(event.revision);
+          break;
+        }
+        expect([watcher.revision, await watcher.progress()]).toEqual([unread[0] - 1, unread[0] - 1]);
+      }
+    });
+
+    it('stays behind the batches that a reader has left', async () => {
+      const watcher = client.watch(prefix(range));
+      await watcher.created;
+      const [revision] = await write(2);
+      await watcher.progress();
+      await write(1, 1);
+      await watcher.progress();
+      for await (const _ of watcher.batches()) break;
+      expect(watcher.revision).toBe(revision);
+    });
+
+    it('follows a listener through a batch', async () => {
+      const [first = 0, , , last] = await write(1, 2, 1);
+      await using watcher = client.watch(prefix(range), { startRevision: first });
+      const seen: number[] = [];
+      watcher.on('event', () => seen.push(watcher.revision));
+      await expect.poll(() => seen).toEqual([first, first, first + 1, last]);
+    });
+  });
+
   it('a server reports progress on request', async () => {
     const flag = isQuorate(kind) ? '--watch-progress-notify-interval' : '--experimental-watch-progress-notify-interval';
     await using often = await ServerProcess.start(kind, { args: [flag, '200ms'] });

@@ -53,7 +53,7 @@ export interface Leadership extends AsyncDisposable {
  */
 export interface Election {
   readonly name: Uint8Array;
-  /** Waits until elected. Rejects with `lease-lost`, `aborted` or `timeout`. */
+  /** Waits until elected, also through outages. Rejects with `lease-lost`, `aborted` or `timeout`. */
   campaign(value: BytesLike, options?: CampaignOptions): Promise<Leadership>;
   /** The current leader, or `undefined` if there is none. */
   leader(options?: CallOptions): Promise<ElectedLeader | undefined>;

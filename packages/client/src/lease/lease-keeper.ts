@@ -3,6 +3,7 @@ import { type LeaseKeepAliveRequest, type LeaseKeepAliveResponse, services } fro
 import type { StreamCall } from '../connection/stream-call.ts';
 import type { Transport } from '../connection/transport.ts';
 import { LeaseLostError } from '../errors/etcd-error.ts';
+import { timeoutError } from '../errors/local-errors.ts';
 
 const method = services['etcdserverpb.Lease'].LeaseKeepAlive;
 
@@ -92,7 +93,7 @@ export class LeaseKeeper {
     if (lease === undefined) return false;
     const nowMs = this.#clock.monotonicMs();
     if (nowMs >= lease.lostMs) {
-      this.#lose(lease, notRenewed(lease));
+      this.#loseUnrenewed(lease);
       return false;
     }
     if (this.#clock.wallMs() < lease.lostWallMs) return true;
@@ -114,7 +115,7 @@ export class LeaseKeeper {
     const due: KeptLease[] = [];
     let isStuck = false;
     for (const lease of this.#leases.values()) {
-      if (nowMs >= lease.lostMs) this.#lose(lease, notRenewed(lease));
+      if (nowMs >= lease.lostMs) this.#loseUnrenewed(lease);
       else if (lease.sentMs === undefined && nowMs >= lease.dueMs) due.push(lease);
       else if (lease.sentMs !== undefined && nowMs >= answerDueMs(lease)) isStuck = true;
     }
@@ -202,9 +203,14 @@ export class LeaseKeeper {
     this.#schedule();
   }
 
-  #lose(lease: KeptLease, why: string): void {
+  #loseUnrenewed(lease: KeptLease): void {
+    const cause = timeoutError('renewing the lease', lease.ttlMs, false);
+    this.#lose(lease, `was not renewed within its time to live of ${lease.ttlMs} ms`, cause);
+  }
+
+  #lose(lease: KeptLease, why: string, cause?: unknown): void {
     this.#leases.delete(lease.id);
-    const error = new LeaseLostError(lease.id, `lease ${lease.id.toString(16)} ${why}`);
+    const error = new LeaseLostError(lease.id, `lease ${lease.id.toString(16)} ${why}`, cause);
     for (const holder of lease.holders) holder.lost(error);
     if (this.#leases.size === 0) this.#rest();
   }
@@ -251,10 +257,6 @@ export class LeaseKeeper {
     this.#stream = undefined;
     stream?.cancel();
   }
-}
-
-function notRenewed({ ttlMs }: KeptLease): string {
-  return `was not renewed within its time to live of ${ttlMs} ms`;
 }
 
 function answerDueMs({ sentMs = 0, ttlMs }: KeptLease): number {

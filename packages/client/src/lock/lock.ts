@@ -42,7 +42,7 @@ export interface HeldLock extends AsyncDisposable {
  */
 export interface Mutex {
   readonly name: Uint8Array;
-  /** Waits in the queue for the lock. Rejects with `lease-lost`, `aborted` or `timeout`. */
+  /** Waits in the queue for the lock, also through outages. Rejects with `lease-lost`, `aborted` or `timeout`. */
   acquire(options?: LockOptions): Promise<HeldLock>;
   /** Acquires the lock if it is free. Otherwise resolves with `undefined`, also if the same session holds it. */
   tryAcquire(options?: LockOptions): Promise<HeldLock | undefined>;

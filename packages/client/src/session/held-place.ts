@@ -2,7 +2,8 @@ import { pause } from '@quorate/client-core';
 import type { CallOptions } from '../connection/call-options.ts';
 import { releaseAtEndOfScope } from '../connection/end-of-scope.ts';
 import { withinTimeLimit } from '../connection/time-limit.ts';
-import { LeaseLostError } from '../errors/etcd-error.ts';
+import { isOutage, untilAnswered } from '../connection/until-answered.ts';
+import { isEtcdError, LeaseLostError } from '../errors/etcd-error.ts';
 import { closedError } from '../errors/local-errors.ts';
 import { type BytesLike, text } from '../kv/bytes.ts';
 import { compare } from '../kv/compare.ts';
@@ -38,7 +39,8 @@ export interface HeldPlace {
 }
 
 /**
- * Joins the queue and waits until this session is at its head.
+ * Joins the queue and waits until this session is at its head. It joins again if an outage of any length has
+ * cost it the attempt, or the session that it created itself.
  *
  * @param onlyIfFree resolves with `undefined` instead of waiting if someone else is ahead
  * @throws {EtcdError} `lease-lost`, `aborted`, `timeout`
@@ -50,18 +52,39 @@ export function holdPlace(
   options: HoldOptions,
   onlyIfFree = false,
 ): Promise<HeldPlace | undefined> {
-  const hold = async ({ ttlSeconds, signal, connectTimeoutMs, endpoint, requireLeader }: HoldOptions) => {
-    const route = { connectTimeoutMs, endpoint, requireLeader };
+  const context = contextOf(store);
+  const { connectTimeoutMs = context.connectTimeoutMs, endpoint, requireLeader, ttlSeconds } = options;
+  const isPatient = !onlyIfFree || options.timeoutMs !== undefined;
+  const limitsConnecting = Number(connectTimeoutMs) < Infinity;
+  // Otherwise the time limit of one call could cut the wait for a connection short.
+  const route = {
+    connectTimeoutMs,
+    endpoint,
+    requireLeader,
+    ...(isPatient && limitsConnecting && { timeoutMs: Infinity }),
+  };
+  const ownsSession = options.session === undefined;
+  const isCurable = (error: unknown) => {
+    if (error instanceof LeaseLostError) return ownsSession && isOutage(error.cause);
+    return isEtcdError(error) && error.code === 'unreachable' ? !limitsConnecting : isOutage(error);
+  };
+  const attempt = async (signal: AbortSignal | undefined) => {
     const session =
       options.session ??
       (await createSession(store.leases, { ...route, ttlSeconds, signal }).catch((error: unknown) => {
         throw signal?.aborted ? signal.reason : error;
       }));
-    const candidate = { store, name, session, route, ownsSession: options.session === undefined };
     const stop = signal === undefined ? session.signal : AbortSignal.any([signal, session.signal]);
-    return await holdIn(candidate, value, onlyIfFree, stop);
+    return await holdIn({ store, name, session, route, ownsSession }, value, onlyIfFree, stop);
   };
-  return withinTimeLimit(contextOf(store).clock, `waiting for ${text(name)}`, options, hold, 0);
+  const hold = ({ signal }: HoldOptions) =>
+    untilAnswered(
+      context,
+      signal,
+      () => attempt(signal),
+      (error) => isPatient && !signal?.aborted && isCurable(error),
+    );
+  return withinTimeLimit(context.clock, `waiting for ${text(name)}`, options, hold, 0);
 }
 
 interface Candidate {
@@ -69,7 +92,7 @@ interface Candidate {
   readonly name: Uint8Array;
   readonly session: Session;
   /** How the requests that take the place find a member. */
-  readonly route: Pick<CallOptions, 'connectTimeoutMs' | 'endpoint' | 'requireLeader'>;
+  readonly route: CallOptions;
   /** Whether the session was created for this place. */
   readonly ownsSession: boolean;
 }

@@ -96,11 +96,13 @@ export class ResumingWatcher extends EventEmitter<WatcherEvents> implements Watc
   #refusedTokens = 0;
   /** The revision to resume from; 0 until known. */
   #nextRevision: number;
-  /** Revision of the last event delivered. Nothing up to it is reported again. */
-  #deliveredRevision = 0;
+  /** Revision of the last event received. Nothing up to it is reported again. */
+  #receivedRevision = 0;
   #revision = 0;
   /** The highest revision of an event or a progress response. */
   #reportedRevision = 0;
+  /** The revision before the first event that the reader has not been given; infinite if it has them all. */
+  #readRevision = Number.POSITIVE_INFINITY;
   #isIterated = false;
 
   constructor(runtime: Runtime, calls: WatchCalls, kv: KvCalls, selector: KeySelector, options: ContinuingOptions) {
@@ -136,7 +138,7 @@ export class ResumingWatcher extends EventEmitter<WatcherEvents> implements Watc
   }
 
   get revision(): number {
-    return this.#revision;
+    return Math.min(this.#revision, this.#readRevision);
   }
 
   get created(): Promise<number> {
@@ -149,6 +151,22 @@ export class ResumingWatcher extends EventEmitter<WatcherEvents> implements Watc
   }
 
   async *batches(): AsyncGenerator<WatchBatch, void, undefined> {
+    for await (const batch of this.#queued()) {
+      this.#handOut(batch.events, batch.events.length - 1);
+      yield batch;
+    }
+  }
+
+  async *[Symbol.asyncIterator](): AsyncGenerator<WatchEvent, void, undefined> {
+    for await (const { events } of this.#queued()) {
+      for (const [at, event] of events.entries()) {
+        this.#handOut(events, at);
+        yield event;
+      }
+    }
+  }
+
+  async *#queued(): AsyncGenerator<WatchBatch, void, undefined> {
     this.#isIterated = true;
     try {
       for (;;) {
@@ -162,8 +180,11 @@ export class ResumingWatcher extends EventEmitter<WatcherEvents> implements Watc
     }
   }
 
-  async *[Symbol.asyncIterator](): AsyncGenerator<WatchEvent, void, undefined> {
-    for await (const { events } of this.batches()) yield* events;
+  /** Notes that the reader gets the events of a batch up to this index. */
+  #handOut(events: readonly WatchEvent[], at: number): void {
+    const [event, next] = [events[at], events[at + 1]];
+    if (next) this.#readRevision = next.revision - 1;
+    else if (event) this.#readRevision = event.revision < this.#receivedRevision ? event.revision : Infinity;
   }
 
   progress(): Promise<number> {
@@ -184,6 +205,8 @@ export class ResumingWatcher extends EventEmitter<WatcherEvents> implements Watc
   }
 
   #requestProgress(): void {
+    // The reader may be the one who waits, and the watch resumes only when it reads on.
+    if (this.#state === 'paused') this.#answerProgress(this.#progress.length);
     if (this.#state !== 'watching' || this.#progress.length === 0) return;
     this.#handle?.requestProgress();
     if (this.#progressTimer === undefined) this.#repeatProgressRequest(progressFailuresMin);
@@ -264,23 +287,32 @@ export class ResumingWatcher extends EventEmitter<WatcherEvents> implements Watc
     }
     const events: WatchEvent[] = [];
     for (const event of received) {
-      if ((event.kv?.modRevision ?? 0) > this.#deliveredRevision) events.push(toWatchEvent(event));
+      if ((event.kv?.modRevision ?? 0) > this.#receivedRevision) events.push(toWatchEvent(event));
     }
-    const last = events.at(-1);
-    if (last === undefined) return;
+    const [first, last] = [events[0], events.at(-1)];
+    if (first === undefined || last === undefined) return;
+    this.#readRevision = Math.min(this.#readRevision, first.revision - 1);
     this.#seen.addEvents(events);
-    this.#deliveredRevision = last.revision;
+    this.#receivedRevision = last.revision;
     this.#advance(last.revision);
     this.#deliver({ events, revision: last.revision, header });
   }
 
   #onProgress(header: ResponseHeader, answered = this.#progress.length): void {
     this.#advance(header.revision);
+    this.#answerProgress(answered);
     // A member that lags reports an older revision.
-    const revision = this.#reportedRevision;
-    for (const { resolve } of this.#progress.splice(0, answered)) resolve(revision);
+    this.#deliver({ events: [], revision: this.#reportedRevision, header });
+  }
+
+  #answerProgress(count: number): void {
+    for (const { resolve } of this.#progress.splice(0, count)) {
+      const answer = () => resolve(Math.min(this.#reportedRevision, this.#readRevision));
+      // A reader that keeps up takes its events first.
+      if (this.#readRevision === Infinity) answer();
+      else this.#runtime.clock.setTimer(0, answer);
+    }
     if (this.#progress.length === 0) this.#stopProgressRequests();
-    this.#deliver({ events: [], revision, header });
   }
 
   #advance(revision: number): void {
@@ -326,8 +358,11 @@ export class ResumingWatcher extends EventEmitter<WatcherEvents> implements Watc
   }
 
   #emitBatch(batch: WatchBatch): void {
+    const isSplit = eventNames.some((name) => name !== 'batch' && this.listenerCount(name) > 0);
+    if (!isSplit) this.#handOut(batch.events, batch.events.length - 1);
     this.emit('batch', batch);
-    for (const event of batch.events) {
+    for (const [at, event] of batch.events.entries()) {
+      if (isSplit) this.#handOut(batch.events, at);
       this.emit('event', event);
       if (event.type === 'put') this.emit('put', event);
       else this.emit('delete', event);
@@ -346,6 +381,7 @@ export class ResumingWatcher extends EventEmitter<WatcherEvents> implements Watc
     this.#handle?.cancel();
     this.#handle = undefined;
     this.#state = 'paused';
+    this.#requestProgress();
     notice({ type: 'watch-paused', bufferedEvents: this.#queue.events });
   }
 

@@ -19,13 +19,13 @@ import type { WatchBatch, WatchEvent, WatcherEvents } from './watch-options.ts';
  * ```
  */
 export interface Watcher extends EventEmitter<WatcherEvents>, AsyncIterable<WatchEvent>, AsyncDisposable {
-  /** Everything up to this revision has been reported; 0 until the watch has started. */
+  /** The reader has been given everything up to this revision, so resume after it. 0 until the watch has started. */
   readonly revision: number;
   /** Resolves with the first revision watched once the server has created the watch. Rejects if the server refuses. */
   readonly created: Promise<number>;
   /** Yields the events in the batches in which they arrived. */
   batches(): AsyncIterableIterator<WatchBatch>;
-  /** Asks the server for its progress. Resolves with the revision up to which everything has been reported. */
+  /** Asks the server for its progress. Resolves with a revision up to which the reader has been given everything. */
   progress(): Promise<number>;
   /** Ends the watch. Readers still receive the events that have already arrived. */
   close(): Promise<void>;
