@@ -28,6 +28,7 @@ export {
 export { prefixLength, startsWith } from './prefix-length.ts';
 export { type SpaceAdvice, type SpaceUsage, spaceAdvice } from './space-advice.ts';
 export { weightOf } from './traffic-weight.ts';
+export { unlessAborted } from './unless-aborted.ts';
 export { metricsOfUnreadyMember } from './unready-metrics.ts';
 export { slabAllocator } from './wire/allocate.ts';
 export { decodeText } from './wire/decode-text.ts';

@@ -2,6 +2,7 @@ import type { SrvRecord } from 'node:dns';
 import { setMaxListeners } from 'node:events';
 import { DiscoveryError, lookUpService, type SrvLookup } from '@quorate/discovery';
 import { hostTimerMsMax, type Logger } from '@quorate/ports';
+import { unlessAborted } from '@quorate/protocol/internal';
 import { ConfigError } from '../config/config-error.ts';
 import { type EtcdUrl, urlTexts } from '../config/etcd-url.ts';
 import { type InitialCluster, readInitialCluster } from '../config/initial-cluster.ts';
@@ -141,11 +142,7 @@ class Naming {
    */
   async #isOwn({ name, port }: SrvRecord): Promise<boolean> {
     if (this.#timeIsUp.aborted) return false;
-    const { promise: noAnswer, resolve } = Promise.withResolvers<readonly string[]>();
-    const giveUp = () => resolve([]);
-    this.#timeIsUp.addEventListener('abort', giveUp, { once: true });
-    const addresses = await Promise.race([this.#resolveHost(name).catch((): readonly string[] => []), noAnswer]);
-    this.#timeIsUp.removeEventListener('abort', giveUp);
+    const addresses = await unlessAborted(this.#resolveHost(name), this.#timeIsUp).catch(() => []);
     return addresses.some((address) => this.#ownAddresses.has(`${address} ${port}`));
   }
 }

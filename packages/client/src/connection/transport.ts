@@ -11,6 +11,7 @@ import {
   wantsToken,
 } from '@quorate/client-core';
 import type { MethodDescriptor } from '@quorate/protocol';
+import { unlessAborted } from '@quorate/protocol/internal';
 import { type EtcdError, isEtcdError } from '../errors/etcd-error.ts';
 import { abortedError, closedError, timeoutError, unreachableError } from '../errors/local-errors.ts';
 import { type CallEvent, callChannel, notice } from './call-events.ts';
@@ -18,7 +19,6 @@ import type { CallOptions } from './call-options.ts';
 import type { Credentials } from './client-options.ts';
 import type { Endpoint } from './endpoint.ts';
 import type { EndpointSet } from './endpoint-set.ts';
-import { sleep } from './sleep.ts';
 import { StreamCall, type StreamReader } from './stream-call.ts';
 import { unaryCall } from './unary-call.ts';
 
@@ -325,16 +325,10 @@ export class Transport {
     const { signal } = options;
     const renewal = this.#tokens.renew(refused);
     const ended = new AbortController();
-    const isOver = sleep(
-      this.runtime.clock,
-      this.#remainingMs(state),
-      signal ? AbortSignal.any([signal, ended.signal]) : ended.signal,
-    );
+    const isOver = pause(this.#remainingMs(state), ended.signal, this.runtime.clock);
+    const timeout = isOver.then(() => Promise.reject(timeoutError(state.method, state.timeoutMs, false)));
     try {
-      await Promise.race([
-        renewal,
-        isOver.then(() => Promise.reject(timeoutError(state.method, state.timeoutMs, false))),
-      ]);
+      await unlessAborted(Promise.race([renewal, timeout]), signal);
     } catch (error) {
       if (signal?.aborted) throw abortedError(state.method, signal, state.mayHaveExecuted);
       throw isEtcdError(error) ? this.#final(error, state) : error;

@@ -1,7 +1,8 @@
 import { LeasedKeys, onlyReads, type TimerClock } from '@quorate/client-core';
 import { RangeResponse } from '@quorate/protocol';
+import { unlessAborted } from '@quorate/protocol/internal';
 import type { CallOptions } from '../connection/call-options.ts';
-import { unlessAborted, withinTimeLimit } from '../connection/time-limit.ts';
+import { withinTimeLimit } from '../connection/time-limit.ts';
 import { EtcdError, isEtcdError } from '../errors/etcd-error.ts';
 import type { BytesLike } from '../kv/bytes.ts';
 import { prefix } from '../kv/key-range.ts';

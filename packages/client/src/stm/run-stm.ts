@@ -1,6 +1,6 @@
-import type { RandomSource, Runtime } from '@quorate/client-core';
-import { sleep } from '../connection/sleep.ts';
-import { unlessAborted, withinTimeLimit } from '../connection/time-limit.ts';
+import { pause, type RandomSource, type Runtime } from '@quorate/client-core';
+import { unlessAborted } from '@quorate/protocol/internal';
+import { withinTimeLimit } from '../connection/time-limit.ts';
 import { EtcdError, isEtcdError } from '../errors/etcd-error.ts';
 import { choose } from '../errors/local-errors.ts';
 import type { Kv } from '../kv/kv.ts';
@@ -33,7 +33,10 @@ async function repeat<T>(
   const isSnapshot = choose('isolation', readsOneRevision, isolation);
   let prefetched: Prefetched | undefined;
   for (let attempts = 1; attempts <= attemptsMax; attempts++) {
-    if (attempts > eagerAttempts) await sleep(clock, pauseMs(attempts - eagerAttempts, random), callOptions.signal);
+    if (attempts > eagerAttempts) {
+      await pause(pauseMs(attempts - eagerAttempts, random), callOptions.signal, clock);
+      callOptions.signal?.throwIfAborted();
+    }
     const attempt = new StmAttempt(kv, isolation, callOptions, prefetched);
     prefetched = undefined;
     try {

@@ -3,7 +3,6 @@ import type { WatchBatch } from './watch-options.ts';
 /** Batches waiting for a reader that takes them one at a time. */
 export class BatchQueue {
   readonly #batches: WatchBatch[] = [];
-  #head = 0;
   #events = 0;
   #isEnded = false;
   #failure: Error | undefined;
@@ -15,7 +14,7 @@ export class BatchQueue {
   }
 
   get isEmpty(): boolean {
-    return this.#head === this.#batches.length;
+    return this.#batches.length === 0;
   }
 
   push(batch: WatchBatch): void {
@@ -34,14 +33,8 @@ export class BatchQueue {
 
   /** The next batch, or `undefined` if none is waiting. */
   shift(): WatchBatch | undefined {
-    const batch = this.#batches[this.#head];
-    if (batch === undefined) return undefined;
-    this.#head++;
-    this.#events -= batch.events.length;
-    if (this.isEmpty) {
-      this.#batches.length = 0;
-      this.#head = 0;
-    }
+    const batch = this.#batches.shift();
+    this.#events -= batch?.events.length ?? 0;
     return batch;
   }
 

@@ -98,7 +98,6 @@ export class ResumingWatcher extends EventEmitter<WatcherEvents> implements Watc
   #nextRevision: number;
   /** Revision of the last event received. Nothing up to it is reported again. */
   #receivedRevision = 0;
-  #revision = 0;
   /** The highest revision of an event or a progress response. */
   #reportedRevision = 0;
   /** The revision before the first event that the reader has not been given; infinite if it has them all. */
@@ -138,7 +137,7 @@ export class ResumingWatcher extends EventEmitter<WatcherEvents> implements Watc
   }
 
   get revision(): number {
-    return Math.min(this.#revision, this.#readRevision);
+    return this.#createdRevision === undefined ? 0 : Math.min(this.#nextRevision - 1, this.#readRevision);
   }
 
   get created(): Promise<number> {
@@ -271,7 +270,6 @@ export class ResumingWatcher extends EventEmitter<WatcherEvents> implements Watc
     this.#failures = 0;
     this.#refusedTokens = 0;
     if (this.#nextRevision <= 0) this.#nextRevision = header.revision + 1;
-    this.#revision = Math.max(this.#revision, this.#nextRevision - 1);
     this.#createdRevision ??= this.#nextRevision;
     this.#created?.resolve(this.#createdRevision);
     this.#created = undefined;
@@ -317,7 +315,6 @@ export class ResumingWatcher extends EventEmitter<WatcherEvents> implements Watc
 
   #advance(revision: number): void {
     this.#nextRevision = Math.max(this.#nextRevision, revision + 1);
-    this.#revision = Math.max(this.#revision, revision);
     this.#reportedRevision = Math.max(this.#reportedRevision, revision);
   }
 

@@ -5,10 +5,12 @@ import type { BootedMember } from '../boot/open-state.ts';
 import { Lifecycle, type MemberEnd } from '../replica/lifecycle.ts';
 import type { MemberOptions } from '../replica/member-options.ts';
 import { Replica } from '../replica/replica.ts';
-import { replicaParts } from '../replica/replica-parts.ts';
+import { type ReplicaParts, replicaParts } from '../replica/replica-parts.ts';
+import { MemberError } from '../state/member-error.ts';
 import { MemberMeasures } from '../state/member-measures.ts';
 import type { AuthOptions } from '../state/state-options.ts';
 import { DamageResponse } from '../tasks/repair/damage-response.ts';
+import { Scrubber } from '../tasks/repair/scrubber.ts';
 import { Replacements } from '../tasks/replacement/replacements.ts';
 import { SelfPromotion } from '../tasks/replacement/self-promotion.ts';
 
@@ -33,8 +35,7 @@ const withoutPasswords: AuthOptions = {
 export class Member extends Replica {
   readonly replacements: Replacements;
 
-  private constructor(options: MemberOptions, booted: BootedMember, lifecycle: Lifecycle) {
-    const parts = replicaParts(options, booted, lifecycle);
+  private constructor(options: MemberOptions, booted: BootedMember, parts: ReplicaParts, lifecycle: Lifecycle) {
     super(options, booted, parts, lifecycle);
     const { clock, disk, logger, electionMs, repair, scrubBytesPerSecond } = options;
     const { basics, loop, snapshots, support, barrier, propose, isReachable } = parts;
@@ -54,10 +55,11 @@ export class Member extends Replica {
     const isHealthy = () => loop.logStalledMs < electionMs && damage.found === undefined;
     const declareUnfit = (reason: string) => this.declareUnfitToLead(reason);
     const damageResponse = new DamageResponse(
-      { clock, disk, logger, electionMs, repair, scrubBytesPerSecond },
+      { clock, disk, logger, electionMs, repair },
       { booted, snapshots, declareUnfit, countConnected, onEnd: lifecycle.end },
     );
-    lifecycle.run('started', damageResponse, new SelfPromotion({ ...changing, isHealthy }));
+    const scrubber = scrubBytesPerSecond ? new Scrubber(booted.state, clock, logger, scrubBytesPerSecond) : undefined;
+    lifecycle.run('started', damageResponse, scrubber, new SelfPromotion({ ...changing, isHealthy }));
   }
 
   /**
@@ -70,10 +72,18 @@ export class Member extends Replica {
     const { auth = withoutPasswords, measures = new MemberMeasures() } = given;
     // A repair opens the member again, which would force another new cluster.
     const options = { ...given, auth, measures, repair: given.forceNewCluster ? undefined : given.repair };
-    const lifecycle = new Lifecycle(options.repair !== undefined);
-    void lifecycle.ended.then(onEnd);
-    const booted = await bootMember(options, lifecycle);
-    const member = new Member(options, booted, lifecycle);
+    const lifecycle = new Lifecycle(onEnd, options.repair !== undefined);
+    // The state may call before its replica exists.
+    let parts: ReplicaParts | undefined;
+    const booted = await bootMember(options, {
+      fail: lifecycle.fail,
+      writeAhead: () => parts?.loop.writeAhead(parts.state.consistentIndex.index),
+      expired: (leaseIds) => parts?.leases.expired(leaseIds),
+      checkpoint: (times) => parts?.leaseProposals.checkpoint(times) ?? Promise.reject(new MemberError('not-leader')),
+      usesCheckpoints: () => parts?.leaseProposals.usesCheckpoints ?? false,
+    });
+    parts = replicaParts(options, booted, lifecycle);
+    const member = new Member(options, booted, parts, lifecycle);
     try {
       // Only the count would be missing. A repair reads the file again.
       if (options.repair) await booted.recovery.countRepairs().catch(() => {});

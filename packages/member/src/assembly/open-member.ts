@@ -1,8 +1,10 @@
+import { unlessAborted } from '@quorate/protocol/internal';
 import { limits, type Sharing } from '@quorate/sharing';
 import { dataLayout } from '../boot/data-layout.ts';
 import { membersTimeoutMs, urlsOf, viewOf } from '../boot/join/bootstrap.ts';
 import type { Joiner, MemberBootstrap } from '../boot/join/joiner.ts';
 import type { RepairOptions } from '../boot/repair/repair-options.ts';
+import type { MemberEnd } from '../replica/lifecycle.ts';
 import type { MemberOptions } from '../replica/member-options.ts';
 import type { PeerTransport } from '../replica/peers/peer-transport.ts';
 import type { Damage } from '../state/database-damage.ts';
@@ -39,6 +41,8 @@ export interface Start {
 /** A member whose files are open, but which is not running yet. */
 export interface OpenedMember {
   readonly member: Member;
+  /** Resolves if the member ends on its own. It must then be stopped. */
+  readonly ended: Promise<MemberEnd>;
   /** Of the data that its log begins with, if that is known. */
   readonly fingerprint: string | undefined;
   readonly isReachable: (memberId: bigint) => boolean;
@@ -86,14 +90,15 @@ export async function openMember(start: Start): Promise<OpenedMember> {
     onFounding: (isFounding) => network.onFounding(isFounding),
     onOpening: (bootstrap) => machine.hooks?.onOpening?.({ ...options, bootstrap }),
   };
-  const member = await Member.open({ ...options, sharing, joiner, signal }, () => {});
+  const ended = Promise.withResolvers<MemberEnd>();
+  const member = await Member.open({ ...options, sharing, joiner, signal }, ended.resolve);
   if (settings.autoReplace && !settings.forceNewCluster) await leaveWitnesses(start, member);
   const isReachable = (id: bigint) => transport?.activeSinceMs(id) !== undefined;
   const announces = (id: bigint, kind: string) => {
     const kinds = transport?.entryKindsOf?.(id);
     return kinds !== 'etcd' && kinds?.has(kind) === true;
   };
-  return { member, fingerprint, isReachable, announces };
+  return { member, ended: ended.promise, fingerprint, isReachable, announces };
 }
 
 /** Whether the member replaces a damaged database. It is opened again for that, which would force another cluster. */
@@ -137,13 +142,4 @@ function repairOptions({ settings, machine, network: { peers }, damage }: Start)
       return unlessAborted(hash, signal);
     },
   };
-}
-
-/** Stops waiting for `work`, which must not change any files, when `signal` is aborted. */
-export function unlessAborted<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {
-  const aborted = Promise.withResolvers<never>();
-  const abort = () => aborted.reject(signal.reason);
-  if (signal.aborted) abort();
-  signal.addEventListener('abort', abort);
-  return Promise.race([work, aborted.promise]).finally(() => signal.removeEventListener('abort', abort));
 }

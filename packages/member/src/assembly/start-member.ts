@@ -1,7 +1,7 @@
+import { unlessAborted } from '@quorate/protocol/internal';
 import { Sharing } from '@quorate/sharing';
 import { dataLayout } from '../boot/data-layout.ts';
 import { membersTimeoutMs, viewOf } from '../boot/join/bootstrap.ts';
-import type { MemberEnd } from '../replica/lifecycle.ts';
 import { hashesRanges } from '../replica/version/entry-support.ts';
 import { type Damage, damageIn } from '../state/database-damage.ts';
 import { PeerUrlUpdate } from '../tasks/before-serving/peer-url-update.ts';
@@ -17,17 +17,15 @@ import { dataFilesWatch } from '../tasks/repair/data-files-watch.ts';
 import type { Machine } from './machine.ts';
 import type { Member } from './member.ts';
 import type { MemberSettings } from './member-settings.ts';
-import { type OpenedMember, openMember, repairs, type Start, unlessAborted } from './open-member.ts';
+import { type OpenedMember, openMember, repairs, type Start } from './open-member.ts';
 import { stopMember } from './stop-member.ts';
 
 /** Time for a member to hash a range of revisions, in milliseconds. One that hangs delays each round by this much. */
 const rangeTimeoutMs = 10_000;
 
-export interface StartedMember {
+export interface StartedMember extends Pick<OpenedMember, 'ended'> {
   /** Resolves when clients are served, which requires a quorum. */
   readonly ready: Promise<void>;
-  /** Resolves if the member ends on its own. It must then be stopped. */
-  readonly ended: Promise<MemberEnd>;
   /** Transfers leadership, finishes pending requests and closes everything. */
   stop(): Promise<void>;
 }
@@ -60,11 +58,11 @@ export async function startMember(
 async function startOpened(start: Start, opened: OpenedMember): Promise<StartedMember> {
   const { settings, machine, network, signal } = start;
   const { clock, random, disk, log } = machine;
-  const { member, isReachable, fingerprint } = opened;
+  const { member, ended, isReachable, fingerprint } = opened;
   const { isRestart, lifecycle } = member;
   const layout = dataLayout(settings.dataDirectory, settings.walDirectory);
   const { dataDirectory: dataDir, databasePath } = layout;
-  const { ended, fail } = lifecycle;
+  const { fail } = lifecycle;
 
   const second = new SecondCluster({ ...opened, clock, peers: network.peers, dataDirectory: dataDir, onFound: fail });
   await second.admit(settings.forceNewCluster === true);

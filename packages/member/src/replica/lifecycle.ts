@@ -1,8 +1,4 @@
-import type { Checkpoint } from '@quorate/lease';
-import { assert } from '@quorate/ports';
 import { type Damage, damageIn } from '../state/database-damage.ts';
-import { MemberError } from '../state/member-error.ts';
-import type { StateDelegate } from '../state/member-state.ts';
 
 /** Why a member ended on its own. */
 export type MemberEnd =
@@ -10,12 +6,6 @@ export type MemberEnd =
   | { readonly kind: 'removed' }
   /** Only with the option `repair`. Stop the member, and open it again with this `damage` in that option. */
   | { readonly kind: 'damaged'; readonly error: unknown; readonly damage: Damage };
-
-/** The member's callbacks, attached once the member exists. */
-export interface MemberListener extends Required<Omit<StateDelegate, 'fail'>> {
-  /** The member cannot continue. Called before anyone else is told. */
-  failed(): void;
-}
 
 /** A member goes through these in order, and may skip some. It can fail at any time, even while its files are closed. */
 const statuses = ['opened', 'started', 'published', 'serving', 'stopping', 'stopped', 'failed'] as const;
@@ -28,18 +18,19 @@ interface Task {
 }
 
 /** The status and the tasks of one start of a member. It exists before the member, whose files may already fail. */
-export class Lifecycle implements StateDelegate {
-  readonly #ended = Promise.withResolvers<MemberEnd>();
-  /** Resolves with the first reason why the member must be stopped. */
-  readonly ended = this.#ended.promise;
+export class Lifecycle {
+  /** Called at a failure, before anyone else is told. */
+  halt = () => {};
+  /** Undefined once it was called. */
+  #onEnd: ((end: MemberEnd) => void) | undefined;
   readonly #repairs: boolean;
   readonly #tasks: { readonly from: Status; readonly task: Task }[] = [];
   readonly #stops: unknown[] = [];
   #status: Status = 'opened';
-  #listener: MemberListener | undefined;
 
   /** `repairs`: whether the member is opened again after a failure that its damaged database has caused. */
-  constructor(repairs: boolean) {
+  constructor(onEnd: (end: MemberEnd) => void, repairs: boolean) {
+    this.#onEnd = onEnd;
     this.#repairs = repairs;
   }
 
@@ -68,21 +59,13 @@ export class Lifecycle implements StateDelegate {
   }
 
   readonly end = (end: MemberEnd): void => {
-    if (end.kind === 'failed' && this.advance('failed')) this.#listener?.failed();
+    if (end.kind === 'failed' && this.advance('failed')) this.halt();
     const error = end.kind === 'failed' && this.#repairs ? end.error : undefined;
     const damage = damageIn(error);
-    this.#ended.resolve(damage ? { kind: 'damaged', error, damage } : end);
+    const onEnd = this.#onEnd;
+    this.#onEnd = undefined;
+    onEnd?.(damage ? { kind: 'damaged', error, damage } : end);
   };
 
-  attach(listener: MemberListener): void {
-    assert(this.#listener === undefined, 'a state belongs to one replica');
-    this.#listener = listener;
-  }
-
-  readonly expired = (leaseIds: readonly bigint[]) => this.#listener?.expired(leaseIds);
-  readonly checkpoint = (checkpoints: readonly Checkpoint[]) =>
-    this.#listener?.checkpoint(checkpoints) ?? Promise.reject(new MemberError('not-leader'));
-  readonly usesCheckpoints = () => this.#listener?.usesCheckpoints() ?? false;
-  readonly writeAhead = () => this.#listener?.writeAhead();
   readonly fail = (error: unknown): void => this.end({ kind: 'failed', error });
 }

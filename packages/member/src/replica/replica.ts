@@ -87,13 +87,7 @@ export abstract class Replica {
     const { recovery } = booted;
     this.databaseNotes = recovery;
     this.agreement = new Agreement(parts.state, options.clock, recovery);
-    lifecycle.attach({
-      failed: () => this.#halt(),
-      writeAhead: () => parts.loop.writeAhead(parts.state.consistentIndex.index),
-      expired: (leaseIds) => parts.leases.expired(leaseIds),
-      checkpoint: (checkpoints) => parts.leaseProposals.checkpoint(checkpoints),
-      usesCheckpoints: () => parts.leaseProposals.usesCheckpoints,
-    });
+    lifecycle.halt = () => this.#halt();
     lifecycle.run('started', parts.version);
     lifecycle.run('published', { start: () => parts.roles.start(this.#isStopped) });
   }
@@ -105,8 +99,7 @@ export abstract class Replica {
     const [{ electionTickAdvance }, { bootstrap }] = [this.#options, this.#booted];
     const { node, loop, peers, transport } = this.#parts;
     const { membership } = this.state;
-    const onRemoved = () => this.lifecycle.end({ kind: 'removed' });
-    transport.setHandler(new PeerReceiver({ ...this.#parts, isStopped: this.#isStopped, onRemoved }));
+    transport.setHandler(new PeerReceiver({ ...this.#parts, lifecycle: this.lifecycle }));
     // Until the first snapshot or entry arrives, only the options say who the members are.
     const members = membership.list();
     peers.replace(members.length > 0 ? members : bootstrap.members);

@@ -1,4 +1,5 @@
 import { MessageType, type PeerHandler, type RaftMessage } from '@quorate/protocol';
+import type { Lifecycle } from '../lifecycle.ts';
 import type { ReplicaParts } from '../replica-parts.ts';
 
 /**
@@ -11,8 +12,7 @@ const termStepMax = 1_000;
 type Receivers = 'abstention' | 'forwarded' | 'successors' | 'catchUp' | 'exchange' | 'roles';
 
 export interface PeerReceiverOptions extends Pick<ReplicaParts, 'state' | 'node' | 'loop' | 'peers' | Receivers> {
-  readonly isStopped: () => boolean;
-  readonly onRemoved: () => void;
+  readonly lifecycle: Lifecycle;
 }
 
 /** Receives messages from the transport while the member runs. */
@@ -24,8 +24,8 @@ export class PeerReceiver implements PeerHandler {
   }
 
   receive(message: RaftMessage): void {
-    const { isStopped, state, loop } = this.#options;
-    if (isStopped() || state.membership.isRemoved(message.from)) return;
+    const { lifecycle, state, loop } = this.#options;
+    if (lifecycle.isAt('stopped') || state.membership.isRemoved(message.from)) return;
     if (this.#isStranger(message.from) || !this.#canFollow(message.term)) return;
     if (!this.#options.abstention.admits(message)) return;
     if (message.type === MessageType.MsgProp) {
@@ -74,19 +74,19 @@ export class PeerReceiver implements PeerHandler {
   }
 
   reportUnreachable(id: bigint): void {
-    if (this.#options.isStopped()) return;
+    if (this.#options.lifecycle.isAt('stopped')) return;
     this.#options.node.reportUnreachable(id);
     this.#options.loop.schedule();
   }
 
   reportSnapshot(id: bigint, delivered: boolean): void {
-    if (this.#options.isStopped()) return;
+    if (this.#options.lifecycle.isAt('stopped')) return;
     if (delivered) this.#options.exchange.delivered(id);
     this.#options.node.reportSnapshot(id, delivered ? 'finished' : 'failed');
     this.#options.loop.schedule();
   }
 
   removedFromCluster(from: bigint): void {
-    if (this.#options.peers.has(from)) this.#options.onRemoved();
+    if (this.#options.peers.has(from)) this.#options.lifecycle.end({ kind: 'removed' });
   }
 }

@@ -8,7 +8,6 @@ import type { MemberOptions } from '../../replica/member-options.ts';
 import type { LogSnapshots } from '../../replica/snapshots/log-snapshots.ts';
 import { type Damage, problemIn } from '../../state/database-damage.ts';
 import { FatalMemberError } from '../../state/member-error.ts';
-import { Scrubber } from './scrubber.ts';
 
 /** Longest pause between two attempts, in milliseconds. Each may make the other members read their whole database. */
 const retryMsMax = 300_000;
@@ -16,7 +15,7 @@ const retryMsMax = 300_000;
 /** How long a member that has fetched a database waits until the others can do without it, in milliseconds. */
 const neededMsMax = 60_000;
 
-type Options = Pick<MemberOptions, 'clock' | 'disk' | 'logger' | 'electionMs' | 'repair' | 'scrubBytesPerSecond'>;
+type Options = Pick<MemberOptions, 'clock' | 'disk' | 'logger' | 'electionMs' | 'repair'>;
 
 export interface DamageResponseParts {
   readonly booted: BootedMember;
@@ -29,13 +28,12 @@ export interface DamageResponseParts {
 }
 
 /**
- * What a running member does about damage. It looks for it, stops leading, and fetches another member's database. It
+ * What a running member does about damage. It stops leading, and fetches another member's database. It
  * goes on voting and replicating until it has one, and only then ends, so that it can be opened with it.
  */
 export class DamageResponse {
   readonly #options: Options;
   readonly #parts: DamageResponseParts;
-  readonly #scrubber: Scrubber | undefined;
   readonly #stopped = new AbortController();
   #withdraw: (() => void) | undefined;
   #fetching: Promise<void> | undefined;
@@ -43,10 +41,8 @@ export class DamageResponse {
   #ending: Timer | undefined;
 
   constructor(options: Options, parts: DamageResponseParts) {
-    const { clock, logger, scrubBytesPerSecond } = options;
     this.#options = options;
     this.#parts = parts;
-    if (scrubBytesPerSecond) this.#scrubber = new Scrubber(parts.booted.state, clock, logger, scrubBytesPerSecond);
   }
 
   start(): void {
@@ -54,13 +50,11 @@ export class DamageResponse {
     // Damage is found in the middle of other work.
     damage.onChange(() => this.#options.clock.nextTurn(() => this.#respond(0)));
     this.#respond(0);
-    this.#scrubber?.start();
   }
 
   /** Resolves when nothing is written any more. */
   async stop(): Promise<void> {
     this.#stopped.abort();
-    this.#scrubber?.stop();
     this.#retry?.cancel();
     this.#ending?.cancel();
     await this.#fetching;
