@@ -1,5 +1,6 @@
 import type { Readable } from 'node:stream';
 import { visibleText } from '@quorate/ports/internal';
+import { losslessBytes } from './text/lossless-bytes.ts';
 
 /** An output stream of a tool. */
 export interface CtlOutput {
@@ -16,7 +17,7 @@ export interface CtlOutput {
 
 /** Writes text that contains keys, values or names. A terminal gets it escaped; pipes and files get it as it is. */
 export function writeText(output: CtlOutput, text: string): void {
-  output.write(output.isTerminal ? visibleText(text) : text);
+  output.write(output.isTerminal ? visibleText(text) : text.isWellFormed() ? text : losslessBytes(text));
 }
 
 /** Drops everything. */
@@ -28,6 +29,8 @@ export interface CtlIo {
   readonly stdout: CtlOutput;
   readonly stderr: CtlOutput;
   readonly env: Readonly<Record<string, string | undefined>>;
+  /** The descriptors above 2 that the process has inherited, and passes on to the commands that it runs. */
+  readonly descriptors?: readonly number[];
   /** Fires when the process is asked to stop. */
   readonly interrupted: AbortSignal;
 }

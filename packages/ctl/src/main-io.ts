@@ -8,7 +8,8 @@ export function processIo(): CtlIo {
   for (const signal of signals) {
     process.once(signal, () => {
       interrupting.abort(signal);
-      process.once(signal, () => process.exit(1));
+      // A command that must outlive its child listens too.
+      process.on(signal, () => process.listenerCount(signal) === 1 && process.exit(1));
     });
   }
   return {

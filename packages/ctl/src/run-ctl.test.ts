@@ -49,6 +49,15 @@ it('warns before it deletes all keys between two', async () => {
   expect([code, stderr]).toEqual([5, expect.stringMatching(/^Warning: Keys between "a" and "b" will be deleted\./)]);
 });
 
+it.each([
+  ['argument 1', ['user', 'add', 'a\udcff']],
+  ['argument 1', ['role', 'grant-permission', '\udcff', 'read', 'key']],
+  ['argument 1', ['history', '\udcff']],
+  ['the value of --password', ['get', 'a', '--password', '\udcff']],
+])('refuses %s of %j, which must be text', async (what, words) => {
+  expect(await run('quoratectl', words)).toMatchObject({ code: 128, stderr: `Error: ${what} is not valid UTF-8\n` });
+});
+
 it('does not write only the first word of a value', async () => {
   const { code, stderr } = await run('quoratectl', ['put', 'greeting', 'hello', 'world']);
   expect([code, stderr]).toEqual([128, expect.stringContaining('Hint: Quote a value with spaces: "hello world"')]);

@@ -1,11 +1,18 @@
 import { findCommand } from './arguments/find-command.ts';
 import { FlagError, parseFlags } from './arguments/parse-flags.ts';
 import { type CommandSpec, flagsOfPath, type Tool } from './command-spec.ts';
-import { CtlError, exitCode } from './ctl-error.ts';
+import { badArguments, CtlError, exitCode } from './ctl-error.ts';
 import { type CtlIo, writeText } from './ctl-io.ts';
 
 /** The only API version left. Scripts still select it with `ETCDCTL_API`. */
 const apiVersion = '3';
+
+/** The position from which the arguments of a command may be any bytes. All others are text. */
+const bytesFrom = new Map([
+  ...['get', 'put', 'del', 'watch', 'lock', 'elect'].map((name) => [name, 0] as const),
+  ['role grant-permission', 2],
+  ['role revoke-permission', 1],
+]);
 
 /**
  * Runs a command of a tool and returns the exit code, once all output has been taken. Errors are printed to standard
@@ -15,20 +22,14 @@ const apiVersion = '3';
  */
 export async function runCtl(tool: Tool, typed: readonly string[], io: CtlIo): Promise<number> {
   try {
-    return await runAndReport(tool, typed, io);
-  } finally {
-    await Promise.all([io.stdout.flushed?.(), io.stderr.flushed?.()]);
-  }
-}
-
-async function runAndReport(tool: Tool, typed: readonly string[], io: CtlIo): Promise<number> {
-  try {
     return await run(tool, typed, io);
   } catch (error) {
     if (!(error instanceof CtlError)) throw error;
     if (error.message !== '') writeText(io.stderr, `Error: ${error.message}\n`);
     if (tool.showsHints && error.hint !== undefined) writeText(io.stderr, `Hint: ${error.hint}\n`);
     return error.exitCode;
+  } finally {
+    await Promise.all([io.stdout.flushed?.(), io.stderr.flushed?.()]);
   }
 }
 
@@ -53,8 +54,12 @@ async function run(tool: Tool, typed: readonly string[], io: CtlIo): Promise<num
       if (command.needsSubcommand !== true && (parsed.args.length === 0 || !tool.showsHints)) return exitCode.ok;
       throw new CtlError(exitCode.error, `"${wordsOf(path)}" needs a subcommand`);
     }
-    requireFlags(path, parsed.flags.isGiven.bind(parsed.flags));
     const { flags, args, argsBeforeDash } = parsed;
+    const missing = flagsOfPath(path).filter(({ name, required }) => required === true && !flags.isGiven(name));
+    if (missing[0])
+      throw new FlagError(`required flag(s) ${missing.map(({ name }) => `"${name}"`).join(', ')} not set`);
+    const notText = args.slice(0, bytesFrom.get(wordsOf(path.slice(1)))).findIndex((arg) => !arg.isWellFormed());
+    if (notText >= 0) throw badArguments(`argument ${notText + 1} is not valid UTF-8`);
     const work = await command.load();
     return (await work({ args, argsBeforeDash, typed, flags, io, tool, path })) ?? exitCode.ok;
   } catch (error) {
@@ -91,10 +96,4 @@ async function showHelp(tool: Tool, path: readonly CommandSpec[], io: CtlIo): Pr
   const { helpText } = await import('./help/help-text.ts');
   io.stdout.write(helpText(tool, path));
   return exitCode.ok;
-}
-
-function requireFlags(path: readonly CommandSpec[], isGiven: (name: string) => boolean): void {
-  const missing = flagsOfPath(path).filter(({ name, required }) => required === true && !isGiven(name));
-  if (missing.length === 0) return;
-  throw new FlagError(`required flag(s) ${missing.map(({ name }) => JSON.stringify(name)).join(', ')} not set`);
 }

@@ -1,2 +1,2 @@
 export { parseSize } from './parse-size.ts';
-export { keyText, visibleText } from './visible-text.ts';
+export { keyText, losslessText, visibleText } from './visible-text.ts';

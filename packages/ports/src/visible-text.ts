@@ -13,28 +13,30 @@ const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
  * bytes that are not UTF-8 become `\xff`. Line breaks and tabs stay.
  */
 export function visibleText(data: string | Uint8Array): string {
-  return typeof data === 'string' ? data.replace(unseenInText, escapeCharacter) : escapeBytes(data, unseenInText);
+  return (typeof data === 'string' ? data : losslessText(data)).replace(unseenInText, escapeCharacter);
 }
 
 /** Like `visibleText`, but also escapes line breaks, tabs and backslashes, so that the key can be typed as shown. */
 export function keyText(key: Uint8Array): string {
-  return escapeBytes(key, unseenInKeys);
+  return losslessText(key).replace(unseenInKeys, escapeCharacter);
 }
 
-function escapeBytes(bytes: Uint8Array, escaped: RegExp): string {
-  const shown = (start: number, end: number) =>
-    start === end ? '' : decoder.decode(bytes.subarray(start, end)).replace(escaped, escapeCharacter);
+/**
+ * Decodes UTF-8 so that different bytes never become the same text. A byte that is not UTF-8 becomes the lone surrogate
+ * U+DC00 plus its value, which no UTF-8 decodes to. Python calls this `surrogateescape`.
+ */
+export function losslessText(bytes: Uint8Array): string {
   let text = '';
   let start = 0;
   for (let at = 0; at < bytes.length; ) {
     const length = sequenceLength(bytes, at);
     if (length === 0) {
-      text += shown(start, at) + escapeByte(bytes[at] ?? 0);
+      text += decoder.decode(bytes.subarray(start, at)) + String.fromCharCode(0xdc00 + (bytes[at] ?? 0));
       start = at + 1;
     }
     at += length || 1;
   }
-  return text + shown(start, bytes.length);
+  return text + decoder.decode(bytes.subarray(start));
 }
 
 /** The length of the UTF-8 sequence at a position, or 0 if it is malformed (RFC 3629, section 4). */
@@ -54,7 +56,7 @@ function sequenceLength(bytes: Uint8Array, at: number): number {
 function escapeCharacter(character: string): string {
   if (character === '\\') return '\\\\';
   const code = character.codePointAt(0) ?? 0;
-  return code < 0x80 ? escapeByte(code) : `\\u{${code.toString(16)}}`;
+  return code < 0x80 || (code >= 0xdc80 && code <= 0xdcff) ? escapeByte(code & 0xff) : `\\u{${code.toString(16)}}`;
 }
 
 function escapeByte(byte: number): string {

@@ -18,7 +18,7 @@ export function restoreFromBackup(context: CommandContext): Promise<void> {
   return explained(async () => {
     const moment = chosenMoment(context);
     const place = await backupPlace(context);
-    const bumpRevision = flags.number('bump-revision');
+    const bumpRevision = Number(flags.bigint('bump-revision'));
     const member = await resolvedMemberOptions(flags);
     using bar = new ProgressBar(io.stderr, 'restoring');
     const restore = () =>

@@ -31,6 +31,7 @@ export function setFlagsFromEnvironment(flags: Flags, specs: readonly FlagSpec[]
     try {
       flags.set(spec.name, parseFlagValue(spec.kind, text));
     } catch (error) {
+      if (error instanceof CtlError) throw error;
       const reason = error instanceof Error ? error.message : String(error);
       throw new CtlError(exitCode.badArguments, `invalid value ${JSON.stringify(text)} for ${variable}: ${reason}`);
     }

@@ -1,3 +1,5 @@
+import { badArguments } from '../ctl-error.ts';
+import { nearestSafe } from '../text/parse-integer.ts';
 import type { FlagSpec, FlagValue } from './flag-spec.ts';
 
 /**
@@ -18,6 +20,7 @@ export class Flags {
 
   /** Sets a value. If a list flag is given more than once, its values are combined. */
   set(name: string, value: FlagValue): void {
+    if (!String(value).isWellFormed()) throw badArguments(`the value of --${name} is not valid UTF-8`);
     const before = this.#given.get(name);
     this.#given.set(name, Array.isArray(before) && Array.isArray(value) ? [...before, ...value] : value);
   }
@@ -44,9 +47,9 @@ export class Flags {
     return this.#value(name, (value): value is bigint => typeof value === 'bigint');
   }
 
-  /** The value of an integer flag as a number. Beyond the safe integers it is rounded. */
+  /** The value of an integer flag as a number. Beyond the safe integers, it is the nearest of them. */
   number(name: string): number {
-    return Number(this.bigint(name));
+    return nearestSafe(this.bigint(name));
   }
 
   /** The value of a duration flag, in milliseconds. */

@@ -37,7 +37,7 @@ const searches: Readonly<Record<Exclude<InCluster, 'keys'>, (cluster: Cluster) =
   leases: async (cluster) => {
     const { LeaseLeases } = services['etcdserverpb.Lease'];
     const { leases } = await cluster.read(LeaseLeases, LeaseLeasesRequest.create());
-    return plain(leases.map(({ id }) => hexId(id)));
+    return plain(leases.map(({ id }) => id.toString(16)));
   },
   members: async (cluster) => {
     const { MemberList } = services['etcdserverpb.Cluster'];

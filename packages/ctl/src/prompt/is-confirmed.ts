@@ -1,12 +1,11 @@
 import { CtlError, exitCode } from '../ctl-error.ts';
 import { type CtlIo, writeText } from '../ctl-io.ts';
-import { LineReader } from './line-reader.ts';
+import { readLine } from './read-line.ts';
 
 /** Asks a question on standard error. Everything but a yes means no, and so does the end of the input. */
 export async function isConfirmed(io: CtlIo, question: string): Promise<boolean> {
   writeText(io.stderr, `${question} [y/N] `);
-  using lines = new LineReader(io);
-  return /^y(es)?$/i.test((await lines.next())?.trim() ?? '');
+  return /^y(es)?$/i.test((await readLine(io)).trim());
 }
 
 /**

@@ -1,45 +1,39 @@
-import { CtlError, exitCode } from '../ctl-error.ts';
+import { badArguments, CtlError, exitCode } from '../ctl-error.ts';
 import type { CtlIo } from '../ctl-io.ts';
-import { untilInterrupted } from './until-interrupted.ts';
+import { readLine, trimmed } from './read-line.ts';
 
-const backspace = 0x7f;
-const controlC = 0x03;
-const controlD = 0x04;
+/** In raw mode, the only one in which Node hides the input, these arrive as characters: Ctrl-C, Ctrl-Z and Ctrl-\. */
+const interrupts = '\x03\x1a\x1c';
+const ends = `\r\n\x04${interrupts}`;
 
-interface Terminal {
-  setRawMode(isRaw: boolean): void;
-}
+/** What Backspace in its two forms, Ctrl-W and Ctrl-U erase. */
+const erased: Readonly<Record<string, RegExp>> = {
+  '\x7f': /.$/su,
+  '\b': /.$/su,
+  '\x17': /[\p{L}\p{N}_]*[^\p{L}\p{N}_]*$/u,
+  '\x15': /.*/s,
+};
 
-/** Prompts for a password. On a terminal, the input is not shown. Otherwise, reads one line. */
-export async function readPassword(io: CtlIo, prompt: string): Promise<string> {
+/** Reads a password, after a prompt if there is one. A terminal does not show it. Spaces around it do not count. */
+export async function readPassword(io: CtlIo, prompt = ''): Promise<string> {
+  const stdin: CtlIo['stdin'] & { setRawMode?(isRaw: boolean): unknown } = io.stdin;
+  const isRaw = prompt !== '' && stdin.setRawMode !== undefined;
+  if (isRaw) stdin.setRawMode?.(true);
   io.stdout.write(prompt);
-  const { stdin } = io;
-  const terminal = stdin.isTTY === true && 'setRawMode' in stdin ? (stdin as unknown as Terminal) : undefined;
-  terminal?.setRawMode(true);
   try {
-    return await untilInterrupted(io, readLine(stdin));
+    const password = trimmed(isRaw ? edited(await readLine(io, [...Buffer.from(ends)])) : await readLine(io));
+    if (!password.isWellFormed()) throw badArguments('the password is not valid UTF-8');
+    return password;
   } finally {
-    terminal?.setRawMode(false);
-    io.stdout.write('\n');
+    if (isRaw) stdin.setRawMode?.(false);
+    if (prompt !== '') io.stdout.write('\n');
   }
 }
 
-async function readLine(stdin: CtlIo['stdin']): Promise<string> {
-  const typed: number[] = [];
-  const text = () => Buffer.from(typed).toString();
-  // Leaving the loop must not close standard input, because the password may be asked for twice.
-  for await (const chunk of stdin.iterator({ destroyOnReturn: false })) {
-    const bytes = Buffer.from(chunk as Uint8Array | string);
-    for (const [index, byte] of bytes.entries()) {
-      if (byte === 0x0a || byte === 0x0d) {
-        if (index + 1 < bytes.length) stdin.unshift(bytes.subarray(index + 1));
-        return text();
-      }
-      if (byte === controlC) throw new CtlError(exitCode.interrupted, 'interrupted');
-      if (byte === controlD) return text();
-      if (byte === backspace) typed.pop();
-      else typed.push(byte);
-    }
-  }
-  return text();
+/** The line that a terminal would make of these keys. */
+function edited(keys: string): string {
+  return [...keys].reduce((line, key) => {
+    if (interrupts.includes(key)) throw new CtlError(exitCode.interrupted, 'interrupted');
+    return erased[key] ? line.replace(erased[key], '') : ends.includes(key) ? line : line + key;
+  }, '');
 }

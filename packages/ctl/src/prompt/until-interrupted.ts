@@ -1,3 +1,5 @@
+import { setTimeout } from 'node:timers/promises';
+import { hostTimerMsMax } from '@quorate/ports';
 import { CtlError, exitCode } from '../ctl-error.ts';
 import type { CtlIo } from '../ctl-io.ts';
 
@@ -16,4 +18,10 @@ export async function untilInterrupted<T>({ interrupted }: CtlIo, waiting: Promi
   } finally {
     interrupted.removeEventListener('abort', stop);
   }
+}
+
+/** Waits for some time. Throws a {@link CtlError} if the process is asked to stop first. */
+export async function pause({ interrupted }: CtlIo, ms: number): Promise<void> {
+  await setTimeout(Math.min(ms, hostTimerMsMax), undefined, { signal: interrupted }).catch(() => undefined);
+  if (interrupted.aborted) throw new CtlError(exitCode.interrupted, '');
 }

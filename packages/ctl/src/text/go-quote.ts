@@ -1,54 +1,41 @@
-const shortEscapes: Readonly<Record<number, string>> = {
-  7: '\\a',
-  8: '\\b',
-  9: '\\t',
-  10: '\\n',
-  11: '\\v',
-  12: '\\f',
-  13: '\\r',
-  34: '\\"',
-  92: '\\\\',
-};
+import { losslessText } from '@quorate/ports/internal';
+import { losslessBytes } from './lossless-bytes.ts';
 
-const replacement = 0xfffd;
+/** The characters with an escape of one letter, and these letters. */
+const [special, letters] = ['\x07\b\t\n\v\f\r"\\', 'abtnvfr"\\'];
+
+/** The pattern of a string in double quotes, whatever its escapes mean. */
+export const doubleQuoted = String.raw`"[^"\\]*(?:\\[^][^"\\]*)*"`;
 
 /** Formats bytes or a string like Go's `%q`: in quotes, with everything escaped that is not printable. */
 export function goQuote(value: Uint8Array | string): string {
-  const bytes = Buffer.from(value);
-  let quoted = '"';
-  for (let position = 0; position < bytes.length; ) {
-    const length = sequenceLength(bytes, position);
-    if (length === 0) {
-      quoted += `\\x${hex(bytes[position] ?? 0, 2)}`;
-      position++;
-      continue;
-    }
-    quoted += quotedRune(bytes.toString('utf8', position, position + length).codePointAt(0) ?? replacement);
-    position += length;
-  }
-  return `${quoted}"`;
+  const text = typeof value === 'string' ? value : losslessText(value);
+  return `"${text.replace(/["\\]|[^ \p{L}\p{M}\p{N}\p{P}\p{S}]/gu, escaped)}"`;
 }
 
-function quotedRune(rune: number): string {
-  const short = shortEscapes[rune];
-  if (short !== undefined) return short;
-  const character = String.fromCodePoint(rune);
-  if (rune === 0x20 || /^[\p{L}\p{M}\p{N}\p{P}\p{S}]$/u.test(character)) return character;
-  if (rune < 0x20 || rune === 0x7f) return `\\x${hex(rune, 2)}`;
-  return rune < 0x10000 ? `\\u${hex(rune, 4)}` : `\\U${hex(rune, 8)}`;
+function escaped(character: string): string {
+  const code = character.codePointAt(0) ?? 0;
+  if (special.includes(character)) return `\\${letters[special.indexOf(character)]}`;
+  if (code < 0x80 || !character.isWellFormed()) return `\\x${losslessBytes(character).toString('hex')}`;
+  return code < 0x10000 ? `\\u${code.toString(16).padStart(4, '0')}` : `\\U${code.toString(16).padStart(8, '0')}`;
 }
 
-/** The length of the UTF-8 sequence at `position`, in bytes; 0 if it is invalid. */
-function sequenceLength(bytes: Buffer, position: number): number {
-  const first = bytes[position] ?? 0;
-  if (first < 0x80) return 1;
-  const length = first >= 0xf0 ? 4 : first >= 0xe0 ? 3 : 2;
-  const text = bytes.toString('utf8', position, position + length);
-  const encoded = Buffer.from(text);
-  const isWhole = encoded.length === length && encoded.equals(bytes.subarray(position, position + length));
-  return isWhole && [...text].length === 1 ? length : 0;
+/**
+ * Reads a string literal of Go, in double quotes or backquotes. The result is `losslessText`, because escapes can stand
+ * for single bytes. It is `undefined` if an escape is invalid.
+ */
+export function goUnquote(literal: string): string | undefined {
+  const text = literal.slice(1, -1);
+  if (literal.startsWith('`')) return text;
+  const parts = text.split(/\\([0-3][0-7]{2}|x\p{AHex}{2}|u\p{AHex}{4}|U\p{AHex}{8}|.)/su);
+  const bytes = parts.map((part, index) => (index % 2 === 0 ? losslessBytes(part) : unescaped(part)));
+  return bytes.every((part) => part !== undefined) ? losslessText(Buffer.concat(bytes)) : undefined;
 }
 
-function hex(value: number, digits: number): string {
-  return value.toString(16).padStart(digits, '0');
+/** The bytes that the text after a backslash stands for. */
+function unescaped(text: string): Buffer | undefined {
+  if (text.length < 3) return letters.includes(text) ? Buffer.from(special.charAt(letters.indexOf(text))) : undefined;
+  const code = /^\d/.test(text) ? Number.parseInt(text, 8) : Number.parseInt(text.slice(1), 16);
+  if (text.length === 3) return Buffer.of(code);
+  return code < 0xd800 || (code > 0xdfff && code <= 0x10ffff) ? Buffer.from(String.fromCodePoint(code)) : undefined;
 }

@@ -8,11 +8,6 @@ import { parseInteger } from './parse-integer.ts';
  * @throws {CtlError}
  */
 export function parseHexId(text: string, what: string, type: 'int64' | 'uint64'): bigint {
-  try {
-    return parseInteger(text, 16, type);
-  } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
-    const list = what.startsWith('member') ? 'member list' : 'lease list';
-    throw badArguments(`bad ${what} (${reason}), expecting ID in Hex`, `See \`${list}\` for the IDs.`);
-  }
+  const hint = `See \`${what.startsWith('member') ? 'member' : 'lease'} list\` for the IDs.`;
+  return parseInteger(text, 16, type, (reason) => badArguments(`bad ${what} (${reason}), expecting ID in Hex`, hint));
 }

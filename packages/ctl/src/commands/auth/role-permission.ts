@@ -14,6 +14,7 @@ import { Cluster } from '../../connection/cluster.ts';
 import { badArguments } from '../../ctl-error.ts';
 import { doneAnswer } from '../../printing/message-answer.ts';
 import { print } from '../../printing/print.ts';
+import { losslessBytes } from '../../text/lossless-bytes.ts';
 import { rangeParts } from './role-answer.ts';
 import { tellWiderPermissions } from './wider-permissions.ts';
 
@@ -59,8 +60,8 @@ export async function roleRevokePermission(context: CommandContext): Promise<voi
     ...done,
     simple: (out) => {
       out.put('Permission of ');
-      if (range.rangeEnd.length === 0) out.put('key ', key);
-      else out.put('range ', ...rangeParts(Buffer.from(key), range.rangeEnd));
+      if (range.rangeEnd.length === 0) out.put('key ', losslessBytes(key));
+      else out.put('range ', ...rangeParts(losslessBytes(key), range.rangeEnd));
       out.line(` is revoked from role ${role}`);
     },
   });
@@ -75,10 +76,10 @@ function permissionRange(key: string, end: string | undefined, flags: Flags): Ke
   if (end !== undefined) {
     if (isPrefix) throw badArguments('unexpected endkey argument with --prefix flag');
     if (isFromKey) throw badArguments('unexpected endkey argument with --from-key flag');
-    return { key: Buffer.from(key), rangeEnd: Buffer.from(end) };
+    return { key: losslessBytes(key), rangeEnd: losslessBytes(end) };
   }
   if (isPrefix && isFromKey) throw badArguments('--from-key and --prefix flags are mutually exclusive');
-  if (isPrefix) return prefix(Buffer.from(key));
-  if (isFromKey) return fromKey(Buffer.from(key));
-  return { key: key === '' ? firstKey : Buffer.from(key), rangeEnd: new Uint8Array() };
+  if (isPrefix) return prefix(losslessBytes(key));
+  if (isFromKey) return fromKey(losslessBytes(key));
+  return { key: key === '' ? firstKey : losslessBytes(key), rangeEnd: new Uint8Array() };
 }

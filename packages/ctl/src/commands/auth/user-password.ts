@@ -10,7 +10,6 @@ import { Cluster } from '../../connection/cluster.ts';
 import { badArguments } from '../../ctl-error.ts';
 import { doneAnswer } from '../../printing/message-answer.ts';
 import { print } from '../../printing/print.ts';
-import { LineReader } from '../../prompt/line-reader.ts';
 import { readPassword } from '../../prompt/read-password.ts';
 import { userArgument } from './user.ts';
 
@@ -49,10 +48,7 @@ async function newUser(context: CommandContext, argument: string): Promise<{ nam
 
 /** Prompts for the password twice. With `--interactive=false`, reads one line from standard input. */
 async function askPassword({ flags, io }: CommandContext, name: string): Promise<string> {
-  if (!flags.bool('interactive')) {
-    using lines = new LineReader(io);
-    return (await lines.next()) ?? '';
-  }
+  if (!flags.bool('interactive')) return await readPassword(io);
   const password = await readPassword(io, `Password of ${name}: `);
   if (password === '') throw badArguments('empty password');
   const again = await readPassword(io, `Type password of ${name} again for confirmation: `);

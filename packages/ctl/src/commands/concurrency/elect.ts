@@ -3,16 +3,14 @@ import { RangeRequest, RangeResponse, services } from '@quorate/protocol';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { explainError } from '../../connection/explain-error.ts';
-import { badArguments, CtlError, exitCode } from '../../ctl-error.ts';
+import { badArguments, CtlError } from '../../ctl-error.ts';
 import { print } from '../../printing/print.ts';
+import { losslessBytes } from '../../text/lossless-bytes.ts';
 import { rangeAnswer } from '../kv/kv-answers.ts';
-import { untilEnd, withSession } from './held-session.ts';
+import { closeTimeoutMs, untilEnd, withSession } from './held-session.ts';
 
 /** Time after which a candidate that has died drops out of the election. */
 const sessionTtlSeconds = 60;
-
-/** How long an interrupted candidate tries to resign. */
-const resignTimeoutMs = 1_000;
 
 const { Range } = services['etcdserverpb.KV'];
 
@@ -36,7 +34,7 @@ async function observe(context: CommandContext, cluster: Cluster, name: string):
   const signal = context.io.interrupted;
   const client = await cluster.client();
   try {
-    for await (const leader of client.election(name).observe({ signal })) {
+    for await (const leader of client.election(losslessBytes(name)).observe({ signal })) {
       if (leader !== undefined) await print(context, rangeAnswer(await proclaimed(cluster, leader)));
     }
   } catch (error) {
@@ -46,28 +44,23 @@ async function observe(context: CommandContext, cluster: Cluster, name: string):
 
 /** The leader's key as of its last proclamation, or its current state if that revision has been compacted. */
 async function proclaimed(cluster: Cluster, { key, modRevision }: ElectedLeader): Promise<RangeResponse> {
-  try {
-    const { header, kvs } = await cluster.read(Range, RangeRequest.create({ key, revision: modRevision }));
-    return RangeResponse.create({ header, kvs });
-  } catch (error) {
-    const isCompacted = error instanceof CtlError && error.message.includes('has been compacted');
-    if (!isCompacted) throw error;
-    const { header, kvs } = await cluster.read(Range, RangeRequest.create({ key }));
-    return RangeResponse.create({ header, kvs });
-  }
+  const read = (revision: number) => cluster.read(Range, RangeRequest.create({ key, revision }));
+  const { header, kvs } = await read(modRevision).catch((error: unknown) => {
+    if (error instanceof CtlError && error.message.includes('has been compacted')) return read(0);
+    throw error;
+  });
+  return RangeResponse.create({ header, kvs });
 }
 
 async function campaign(context: CommandContext, cluster: Cluster, name: string, proposal: string): Promise<void> {
   const { io } = context;
   const client = await cluster.client();
   await withSession(context, client, sessionTtlSeconds, async (session) => {
-    const office = await client.election(name).campaign(proposal, { session, signal: io.interrupted });
+    const office = await client
+      .election(losslessBytes(name))
+      .campaign(losslessBytes(proposal), { session, signal: io.interrupted });
     await print(context, rangeAnswer(await cluster.read(Range, RangeRequest.create({ key: office.key }))));
-    try {
-      await untilEnd(office.signal, io.interrupted);
-    } catch (error) {
-      throw error instanceof CtlError ? new CtlError(exitCode.error, `elect: ${error.message}`) : error;
-    }
-    await office.resign({ timeoutMs: resignTimeoutMs }).catch(() => undefined);
+    await untilEnd(office.signal, io.interrupted, 'elect: session expired');
+    await office.resign({ timeoutMs: closeTimeoutMs }).catch(() => undefined);
   });
 }

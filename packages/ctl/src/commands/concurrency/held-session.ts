@@ -1,11 +1,12 @@
-import { once } from 'node:events';
+import { setTimeout } from 'node:timers/promises';
 import type { EtcdClient, Session } from '@quorate/client';
+import { hostTimerMsMax } from '@quorate/ports';
 import type { CommandContext } from '../../command-spec.ts';
 import { explainError } from '../../connection/explain-error.ts';
 import { CtlError, exitCode } from '../../ctl-error.ts';
 
-/** How long to try to end the session. If that fails, it ends when its lease expires. */
-const closeTimeoutMs = 1_000;
+/** How long each call at the end of a session may take. If it is not closed, it ends when its lease expires. */
+export const closeTimeoutMs = 1_000;
 
 /**
  * Runs `work` with a session, and ends the session afterwards.
@@ -32,18 +33,10 @@ export async function withSession<T>(
   }
 }
 
-/**
- * Waits for an interrupt.
- *
- * @throws {CtlError} if the lock or the election is lost first
- */
-export async function untilEnd(lost: AbortSignal, interrupted: AbortSignal): Promise<void> {
-  // An abort signal does not keep the process alive.
-  const keepAlive = setInterval(() => {}, 60_000);
-  try {
-    if (!lost.aborted && !interrupted.aborted) await Promise.race([once(lost, 'abort'), once(interrupted, 'abort')]);
-  } finally {
-    clearInterval(keepAlive);
-  }
-  if (!interrupted.aborted) throw new CtlError(exitCode.error, 'session expired');
+/** Waits for an interrupt. Throws a {@link CtlError} with the message if the lock or the election is lost first. */
+export async function untilEnd(lost: AbortSignal, interrupted: AbortSignal, message: string): Promise<void> {
+  const signal = AbortSignal.any([lost, interrupted]);
+  // Unlike an abort signal, a timer keeps the process alive.
+  while (!signal.aborted) await setTimeout(hostTimerMsMax, undefined, { signal }).catch(() => undefined);
+  if (!interrupted.aborted) throw new CtlError(exitCode.error, message);
 }

@@ -1,59 +1,90 @@
-import { spawn } from 'node:child_process';
+import type { ChildProcess } from 'node:child_process';
+import { addAbortListener } from 'node:events';
+import { setTimeout } from 'node:timers/promises';
 import type { HeldLock } from '@quorate/client';
+import { losslessText } from '@quorate/ports/internal';
 import { RangeRequest, services } from '@quorate/protocol';
+import { jobProcesses } from '../../child/job-processes.ts';
+import { runChild } from '../../child/run-child.ts';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { badArguments, CtlError, exitCode } from '../../ctl-error.ts';
+import type { CtlIo } from '../../ctl-io.ts';
 import { print } from '../../printing/print.ts';
+import { losslessBytes } from '../../text/lossless-bytes.ts';
 import { rangeAnswer } from '../kv/kv-answers.ts';
-import { untilEnd, withSession } from './held-session.ts';
+import { closeTimeoutMs, untilEnd, withSession } from './held-session.ts';
 
-/**
- * `lock <lockname> [command…]`: holds the lock until the command has finished or, without a command, until interrupted.
- */
-export async function lock(context: CommandContext): Promise<number> {
+/** How often to look whether a job that was told to stop has ended. */
+const pollMs = 100;
+
+const lostMessage = 'the lock was lost while the command ran';
+
+/** `lock <lockname> [command…]`: holds the lock until the command has ended or, without one, until interrupted. */
+export async function lock(context: CommandContext): Promise<void> {
   const { args, flags, io } = context;
   const [name, ...command] = args;
-  if (name === undefined) {
-    throw badArguments('lock takes a lock name argument and an optional command to execute');
-  }
+  if (name === undefined) throw badArguments('lock takes a lock name argument and an optional command to execute');
   using cluster = await Cluster.connect(context);
   const client = await cluster.client();
-  return await withSession(context, client, flags.number('ttl'), async (session) => {
-    const held = await client.mutex(name).acquire({ session, signal: io.interrupted });
+  await withSession(context, client, flags.number('ttl'), async (session) => {
+    const held = await client.mutex(losslessBytes(name)).acquire({ session, signal: io.interrupted });
     const answer = await cluster.read(services['etcdserverpb.KV'].Range, RangeRequest.create({ key: held.key }));
-    if (command.length > 0) return await run(command, held, answer.header?.revision ?? held.revision, context);
-    await print(context, rangeAnswer(answer));
-    await untilEnd(held.signal, io.interrupted);
-    return exitCode.ok;
+    if (answer.count === 0 || held.signal.aborted) throw new CtlError(exitCode.error, 'lock lost on init');
+    if (command.length === 0) {
+      await print(context, rangeAnswer(answer));
+      return await untilEnd(held.signal, io.interrupted, 'session expired');
+    }
+    io.interrupted.throwIfAborted();
+    const failure = await runJob(io, command, held, answer.header?.revision ?? held.revision);
+    if (held.signal.aborted) throw new CtlError(exitCode.error, '');
+    // The news of a loss may still be on its way.
+    const key = await client.kv.get(held.key, { timeoutMs: closeTimeoutMs }).catch(() => held.key);
+    if (key === undefined) throw new CtlError(exitCode.error, lostMessage);
+    if (failure !== undefined) throw failure;
   });
 }
 
 /**
- * Runs the command under the lock. If the lock is lost, the command is stopped, because someone else may hold it from
- * then on.
+ * Runs the command, and resolves with its error if it fails. An interrupt is passed on to the command, and then all
+ * that it has started must end before the lock is released. If the lock is lost, all of them are told to stop.
  */
-async function run(
-  [program = '', ...args]: readonly string[],
-  held: HeldLock,
-  revision: number,
-  { io }: CommandContext,
-): Promise<number> {
-  const child = spawn(program, args, {
-    stdio: 'inherit',
-    env: { ...io.env, ETCD_LOCK_KEY: Buffer.from(held.key).toString(), ETCD_LOCK_REV: String(revision) },
-  });
-  const kill = () => child.kill('SIGTERM');
-  held.signal.addEventListener('abort', kill, { once: true });
-  io.interrupted.addEventListener('abort', kill, { once: true });
-  return await new Promise((resolve, reject) => {
-    child.once('error', () => {
-      reject(new CtlError(exitCode.error, `exec: ${JSON.stringify(program)}: executable file not found in $PATH`));
-    });
-    child.once('close', (code) => {
-      const ended = code ?? exitCode.error;
-      if (ended === exitCode.ok) resolve(ended);
-      else reject(new CtlError(ended, `exit status ${ended}`));
-    });
-  });
+async function runJob(io: CtlIo, command: readonly string[], held: HeldLock, revision: number): Promise<unknown> {
+  const variables = { ETCD_LOCK_KEY: losslessText(held.key), ETCD_LOCK_REV: String(revision) };
+  let child: ChildProcess | undefined;
+  let job: number[] = [];
+  const look = () => {
+    const first = child?.pid !== undefined && (child.exitCode ?? child.signalCode) === null ? [child.pid] : [];
+    job = jobProcesses([...first, ...job], `ETCD_LOCK_KEY=${variables.ETCD_LOCK_KEY}`);
+    return job;
+  };
+  const stop = () => {
+    look();
+    child?.kill();
+  };
+  const stopAll = () => {
+    stop();
+    for (const id of job) if (id !== child?.pid) terminate(id);
+    io.stderr.write(`Error: ${lostMessage}\n`);
+  };
+  using _interrupt = addAbortListener(io.interrupted, stop);
+  using _loss = addAbortListener(held.signal, stopAll);
+  // If a second signal ended this process, the lock would expire while the job runs.
+  const [signals, stay] = [['SIGINT', 'SIGTERM', 'SIGHUP'], () => {}];
+  for (const signal of signals) process.on(signal, stay);
+  const onStart = (started: ChildProcess) => {
+    child = started;
+  };
+  const failure = await runChild(io, command, { variables, onStart }).catch((error: unknown) => error);
+  while ((io.interrupted.aborted || held.signal.aborted) && look().length > 0) await setTimeout(pollMs);
+  for (const signal of signals) process.off(signal, stay);
+  return failure;
+}
+
+function terminate(id: number): void {
+  try {
+    process.kill(id);
+  } catch {
+    // It has just ended, or belongs to another user.
+  }
 }

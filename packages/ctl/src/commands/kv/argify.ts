@@ -1,22 +1,14 @@
-/**
- * Splits a line into words, for the interactive forms of `txn` and `watch`. Words in double quotes may contain spaces
- * and escapes. Words in single quotes are taken literally.
- */
-export function argify(line: string): string[] {
-  const words = line.match(/"(?:[^"\\]|\\["\\]|\\.)*?"|'[^']*?'|\S+/gs) ?? [];
-  return words.map((word) => {
-    if (word.length < 2) return word;
-    if (word.startsWith("'") && word.endsWith("'")) return word.slice(1, -1);
-    if (word.startsWith('"') && word.endsWith('"')) return unquoted(word.slice(1, -1));
-    return word;
-  });
-}
+import { CtlError, exitCode } from '../../ctl-error.ts';
+import { doubleQuoted, goUnquote } from '../../text/go-quote.ts';
 
-/** Resolves escapes: a backslash before a special character, or followed by the octal or hexadecimal code of a byte. */
-function unquoted(text: string): string {
-  return text.replace(/\\(x[0-9a-fA-F]{2}|[0-7]{3}|.)/gs, (_, code: string) => {
-    if (/^x../.test(code)) return String.fromCharCode(Number.parseInt(code.slice(1), 16));
-    if (/^[0-7]{3}$/.test(code)) return String.fromCharCode(Number.parseInt(code, 8));
-    return { n: '\n', t: '\t', r: '\r' }[code] ?? code;
+/** Only spaces of ASCII end a word. As in etcdctl, a quote that is never closed is skipped. */
+const word = new RegExp(String.raw`${doubleQuoted}|'[^']*'|(?!["'])[^ \t\n\f\r]+`, 'g');
+
+/** Splits a line of `txn` or `watch -i` into words. Those in double quotes have Go's escapes. */
+export function argify(line: string): string[] {
+  return (line.match(word) ?? []).map((typed) => {
+    const text = typed.startsWith('"') ? goUnquote(typed) : typed.replace(/^'(.*)'$/s, '$1');
+    if (text !== undefined) return text;
+    throw new CtlError(exitCode.invalidInput, 'invalid syntax', `Write each backslash in ${typed} twice.`);
   });
 }

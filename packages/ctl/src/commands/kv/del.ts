@@ -1,4 +1,3 @@
-import { setTimeout } from 'node:timers/promises';
 import { DeleteRangeRequest, services } from '@quorate/protocol';
 import type { Flags } from '../../arguments/flags.ts';
 import type { CommandContext } from '../../command-spec.ts';
@@ -6,7 +5,7 @@ import { Cluster } from '../../connection/cluster.ts';
 import { badArguments, CtlError, exitCode } from '../../ctl-error.ts';
 import { print } from '../../printing/print.ts';
 import { isConfirmed } from '../../prompt/is-confirmed.ts';
-import { untilInterrupted } from '../../prompt/until-interrupted.ts';
+import { pause } from '../../prompt/until-interrupted.ts';
 import { goQuote } from '../../text/go-quote.ts';
 import { explainNothing } from './explain-nothing.ts';
 import { selectKeys } from './key-selection.ts';
@@ -44,11 +43,7 @@ async function confirmRange({ args, flags, io, tool }: CommandContext): Promise<
   const ways =
     'Please interrupt the command within next 2 seconds to cancel. You can provide `--range` flag to avoid the delay.';
   io.stderr.write(`Warning: ${keys} ${ways}\n`);
-  const time = setTimeout(reconsiderMs, undefined, { signal: io.interrupted });
-  await untilInterrupted(
-    io,
-    time.catch(() => undefined),
-  );
+  await pause(io, reconsiderMs);
 }
 
 /**

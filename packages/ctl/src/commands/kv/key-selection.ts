@@ -1,8 +1,7 @@
 import { fromKey, type KeyRange, prefix } from '@quorate/client/raw';
 import type { Flags } from '../../arguments/flags.ts';
 import { badArguments } from '../../ctl-error.ts';
-
-const nothing = new Uint8Array();
+import { losslessBytes } from '../../text/lossless-bytes.ts';
 
 /**
  * The keys selected by `<key> [range_end]` together with `--prefix` or `--from-key`.
@@ -19,7 +18,7 @@ export function selectKeys(args: readonly string[], flags: Flags): KeyRange {
   if (end !== undefined && (isPrefix || isFromKey)) {
     throw badArguments('too many arguments, only accept one argument when `--prefix` or `--from-key` is set');
   }
-  if (isPrefix) return prefix(Buffer.from(key));
-  if (isFromKey) return fromKey(Buffer.from(key));
-  return { key: Buffer.from(key), rangeEnd: end === undefined ? nothing : Buffer.from(end) };
+  if (isPrefix) return prefix(losslessBytes(key));
+  if (isFromKey) return fromKey(losslessBytes(key));
+  return { key: losslessBytes(key), rangeEnd: losslessBytes(end ?? '') };
 }

@@ -1,6 +1,7 @@
 import { prefixEnd, prefix as prefixRange } from '@quorate/client/raw';
 import { CompareResult, CompareTarget } from '@quorate/protocol';
 import { describe, expect, it } from 'vitest';
+import { losslessBytes } from '../../text/lossless-bytes.ts';
 import { argify } from './argify.ts';
 import { parseCompare } from './parse-compare.ts';
 
@@ -15,6 +16,16 @@ describe('keys', () => {
 
   it('splits lines as a shell would', () => {
     expect(argify(`put "a b" 'c "d"' e\\n "f\\"g"`)).toEqual(['put', 'a b', 'c "d"', 'e\\n', 'f"g']);
+  });
+
+  it.each([
+    [String.raw`"Z\u00fcrich"`, '5ac3bc72696368'],
+    [String.raw`"\xc3\xa9\377\U0001f600\a"`, 'c3a9fff09f988007'],
+    ['山　郎', 'e5b1b1e38080e9838e'],
+    ['"\udcff"', 'ff'],
+  ])('reads %j as bytes, in an operation and in a comparison', (typed, hex) => {
+    expect(argify(typed).map((word) => losslessBytes(word).toString('hex'))).toEqual([hex]);
+    expect(parseCompare(`value("k") = ${typed}`).targetUnion?.value).toEqual(Buffer.from(hex, 'hex'));
   });
 
   it('reads comparisons', () => {

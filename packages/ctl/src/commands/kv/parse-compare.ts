@@ -1,68 +1,43 @@
-import { Compare, CompareResult, CompareTarget, type CompareTargetUnion } from '@quorate/protocol';
+import { Compare, CompareResult, CompareTarget } from '@quorate/protocol';
 import { CtlError, exitCode } from '../../ctl-error.ts';
-import { parseHexId } from '../../text/parse-hex-id.ts';
-import { parseInteger } from '../../text/parse-integer.ts';
+import { doubleQuoted, goUnquote } from '../../text/go-quote.ts';
+import { losslessBytes } from '../../text/lossless-bytes.ts';
+import { nearestSafe, parseInteger } from '../../text/parse-integer.ts';
 
-const results: Readonly<Record<string, CompareResult>> = {
-  '=': CompareResult.Equal,
-  '!=': CompareResult.NotEqual,
-  '>': CompareResult.Greater,
-  '<': CompareResult.Less,
-};
+const results = new Map([
+  ['=', CompareResult.Equal],
+  ['!=', CompareResult.NotEqual],
+  ['>', CompareResult.Greater],
+  ['<', CompareResult.Less],
+]);
 
-type Side = Pick<Compare, 'target' | 'targetUnion'>;
+/** Unlike etcdctl, this allows spaces around the parentheses, and operands without quotes. */
+const operand = (bare: string) => `(${doubleQuoted}|\`[^\`]*\`|(?!["'\`])${bare}+)`;
+const [space, first, last] = [String.raw`\p{White_Space}`, operand('[^ \t")]'), operand('[^ \t]')];
+const comparison = new RegExp(String.raw`^([^(]*?) *\(${space}*${first} *\)${space}*([^ \t]+?)${space}+${last}`, 'u');
 
-/** How each target parses the value that it is compared with. */
-const targets: Readonly<Record<string, (value: string) => Side>> = {
-  ver: (value) => side(CompareTarget.Version, { case: 'version', value: counter(value) }),
-  version: (value) => side(CompareTarget.Version, { case: 'version', value: counter(value) }),
-  c: (value) => side(CompareTarget.Create, { case: 'createRevision', value: counter(value) }),
-  create: (value) => side(CompareTarget.Create, { case: 'createRevision', value: counter(value) }),
-  m: (value) => side(CompareTarget.Mod, { case: 'modRevision', value: counter(value) }),
-  mod: (value) => side(CompareTarget.Mod, { case: 'modRevision', value: counter(value) }),
-  val: (value) => side(CompareTarget.Value, { case: 'value', value: Buffer.from(value) }),
-  value: (value) => side(CompareTarget.Value, { case: 'value', value: Buffer.from(value) }),
-  lease: (value) => side(CompareTarget.Lease, { case: 'lease', value: parseHexId(value, 'lease ID', 'int64') }),
-};
-
-/**
- * Parses a comparison such as `mod("key") > "0"`.
- *
- * @throws {CtlError}
- */
+/** Parses a comparison such as `mod("key") > "0"`. */
 export function parseCompare(line: string): Compare {
-  const parts = /^\s*(\S+?)\s*\(\s*("(?:[^"\\]|\\.)*"|[^\s")]+)\s*\)\s*(\S+)\s+("(?:[^"\\]|\\.)*"|\S+)/s.exec(line);
-  const [, target, key, operator, value] = parts ?? [];
-  if (target === undefined || key === undefined || operator === undefined || value === undefined) {
-    throw invalid(`malformed comparison: ${line}`);
-  }
-  const read = targets[target];
-  if (read === undefined) throw invalid(`malformed comparison: ${line} (unknown target ${target})`);
-  const result = results[operator];
+  const [, target = '', left, operator = '', right] = comparison.exec(line) ?? [];
+  const [key, value] = [left, right].map((text) => (text && /^["`]/.test(text) ? goUnquote(text) : text));
+  if (key === undefined || value === undefined) throw invalid(`malformed comparison: ${line}`);
+  const side = sideOf(target, value, line);
+  const result = results.get(operator);
   if (result === undefined) throw invalid(`invalid txn compare request: ${line} (unknown operator ${operator})`);
-  return Compare.create({ result, key: Buffer.from(unquoted(key)), ...readSide(read, unquoted(value), line) });
+  return Compare.create({ result, key: losslessBytes(key), ...side });
 }
 
-function readSide(read: (value: string) => Side, value: string, line: string): Side {
-  try {
-    return read(value);
-  } catch (error) {
-    const reason = error instanceof CtlError ? ` (${error.message})` : '';
-    throw invalid(`invalid txn compare request: ${line}${reason}`);
-  }
-}
-
-function side(target: CompareTarget, targetUnion: CompareTargetUnion): Side {
-  return { target, targetUnion };
-}
-
-function counter(text: string): number {
-  return Number(parseInteger(text, 10, 'int64'));
-}
-
-function unquoted(text: string): string {
-  if (!text.startsWith('"')) return text;
-  return text.slice(1, -1).replace(/\\(.)/gs, '$1');
+function sideOf(target: string, text: string, line: string): Pick<Compare, 'target' | 'targetUnion'> {
+  const { Version, Create, Mod, Value, Lease } = CompareTarget;
+  const number = () =>
+    nearestSafe(parseInteger(text, 10, 'int64', () => invalid(`invalid txn compare request: ${line}`)));
+  if (/^ver(sion)?$/.test(target)) return { target: Version, targetUnion: { case: 'version', value: number() } };
+  if (/^c(reate)?$/.test(target)) return { target: Create, targetUnion: { case: 'createRevision', value: number() } };
+  if (/^m(od)?$/.test(target)) return { target: Mod, targetUnion: { case: 'modRevision', value: number() } };
+  if (/^val(ue)?$/.test(target)) return { target: Value, targetUnion: { case: 'value', value: losslessBytes(text) } };
+  if (target !== 'lease') throw invalid(`malformed comparison: ${line} (unknown target ${target})`);
+  const notAnId = (reason: string) => invalid(`invalid txn compare request: ${line} (${reason}, expecting ID in Hex)`);
+  return { target: Lease, targetUnion: { case: 'lease', value: parseInteger(text, 16, 'int64', notAnId) } };
 }
 
 function invalid(message: string): CtlError {

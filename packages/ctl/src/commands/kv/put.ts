@@ -1,11 +1,12 @@
+import { buffer } from 'node:stream/consumers';
 import { PutRequest, services } from '@quorate/protocol';
 import type { Flags } from '../../arguments/flags.ts';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { badArguments } from '../../ctl-error.ts';
-import type { CtlIo } from '../../ctl-io.ts';
 import { print } from '../../printing/print.ts';
 import { untilInterrupted } from '../../prompt/until-interrupted.ts';
+import { losslessBytes } from '../../text/lossless-bytes.ts';
 import { parseHexId } from '../../text/parse-hex-id.ts';
 import { putAnswer } from './kv-answers.ts';
 
@@ -17,46 +18,28 @@ export async function put(context: CommandContext): Promise<void> {
     const hint = `Quote a value with spaces: ${JSON.stringify(args.slice(1).join(' '))}`;
     throw badArguments(`put takes one key and one value, not ${args.length} arguments`, hint);
   }
-  const request = await putRequest(args, flags, () => untilInterrupted(io, readAll(io)));
+  const readsInput = args.length === 1 && !flags.bool('ignore-value') && io.stdin.isTTY !== true;
+  const request = putRequest(args, flags, readsInput ? await untilInterrupted(io, buffer(io.stdin)) : undefined);
   using cluster = await Cluster.connect(context);
   await print(context, putAnswer(await cluster.write(services['etcdserverpb.KV'].Put, request)));
 }
 
-/**
- * Builds the request from the arguments and flags of `put`.
- *
- * @param readValue reads the value if it is not among the arguments; resolves with `undefined` if there is nothing to
- *   read
- * @throws {CtlError}
- */
-export async function putRequest(
-  args: readonly string[],
-  flags: Flags,
-  readValue: () => Promise<Uint8Array | undefined>,
-): Promise<PutRequest> {
+/** Builds the request from the arguments and flags of `put`. `input` is the value if the arguments have none. */
+export function putRequest(args: readonly string[], flags: Flags, input?: Uint8Array): PutRequest {
   const [key, given] = args;
-  if (key === undefined) throw badArguments('put command needs 1 argument and input from stdin or 2 arguments');
   const ignoreValue = flags.bool('ignore-value');
+  if (key === undefined || (given === undefined && !ignoreValue && !input?.length)) {
+    throw badArguments('put command needs 1 argument and input from stdin or 2 arguments');
+  }
   if (ignoreValue && args.length > 1) {
     throw badArguments("put command needs only 1 argument when 'ignore-value' is set");
   }
-  const value = ignoreValue ? new Uint8Array() : given === undefined ? await readValue() : Buffer.from(given);
-  if (value === undefined) throw badArguments('put command needs 1 argument and input from stdin or 2 arguments');
   return PutRequest.create({
-    key: Buffer.from(key),
-    value,
+    key: losslessBytes(key),
+    value: input ?? losslessBytes(given ?? ''),
     lease: parseHexId(flags.string('lease'), 'lease ID', 'int64'),
     prevKv: flags.bool('prev-kv'),
     ignoreValue,
     ignoreLease: flags.bool('ignore-lease'),
   });
-}
-
-/** Reads all of standard input; `undefined` if it is empty or a terminal. */
-async function readAll({ stdin }: CtlIo): Promise<Uint8Array | undefined> {
-  if (stdin.isTTY === true) return undefined;
-  const chunks: Uint8Array[] = [];
-  for await (const chunk of stdin) chunks.push(Buffer.from(chunk as Uint8Array | string));
-  const content = Buffer.concat(chunks);
-  return content.length === 0 ? undefined : content;
 }

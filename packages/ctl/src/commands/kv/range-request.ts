@@ -1,6 +1,7 @@
 import { RangeRequest, SortOrder, SortTarget } from '@quorate/protocol';
 import type { Flags } from '../../arguments/flags.ts';
 import { badArguments, CtlError, exitCode } from '../../ctl-error.ts';
+import { nearestSafe } from '../../text/parse-integer.ts';
 import { selectKeys } from './key-selection.ts';
 
 const orders: Readonly<Record<string, SortOrder>> = {
@@ -31,6 +32,8 @@ export function rangeRequest(args: readonly string[], flags: Flags): RangeReques
     throw badArguments('`--keys-only` and `--count-only` cannot be set at the same time, choose one');
   }
   const selection = selectKeys(args, flags);
+  const [minCreateRevision, maxCreateRevision] = revisionBounds(flags, 'Create');
+  const [minModRevision, maxModRevision] = revisionBounds(flags, 'Mod');
   return RangeRequest.create({
     ...selection,
     limit: flags.number('limit'),
@@ -39,11 +42,20 @@ export function rangeRequest(args: readonly string[], flags: Flags): RangeReques
     serializable: isSerializable(flags),
     keysOnly: flags.bool('keys-only'),
     countOnly: flags.bool('count-only'),
-    minModRevision: flags.number('min-mod-rev'),
-    maxModRevision: flags.number('max-mod-rev'),
-    minCreateRevision: flags.number('min-create-rev'),
-    maxCreateRevision: flags.number('max-create-rev'),
+    minCreateRevision,
+    maxCreateRevision,
+    minModRevision,
+    maxModRevision,
   });
+}
+
+/** A bound that is not positive means none. */
+function revisionBounds(flags: Flags, kind: 'Create' | 'Mod'): readonly [min: number, max: number] {
+  const [min = 0n, max = 0n] = ['min', 'max'].map((end) => flags.bigint(`${end}-${kind.toLowerCase()}-rev`));
+  if (max > 0n && min > max) {
+    throw new CtlError(exitCode.badFeature, `getMin${kind}Rev(=${min}) > getMax${kind}Rev(=${max})`);
+  }
+  return [Math.max(nearestSafe(min), 0), Math.max(nearestSafe(max), 0)];
 }
 
 /**

@@ -1,10 +1,10 @@
-import { type Compare, RequestOp, services, TxnRequest } from '@quorate/protocol';
+import { type RequestOp, services, TxnRequest } from '@quorate/protocol';
 import { FlagError, parseFlags } from '../../arguments/parse-flags.ts';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { badArguments, CtlError, exitCode } from '../../ctl-error.ts';
 import { print } from '../../printing/print.ts';
-import { LineReader } from '../../prompt/line-reader.ts';
+import { readLine, trimmed } from '../../prompt/read-line.ts';
 import { argify } from './argify.ts';
 import { deleteRequest } from './del.ts';
 import { delFlags, getFlags, putFlags } from './kv-flags.ts';
@@ -13,63 +13,46 @@ import { putRequest } from './put.ts';
 import { rangeRequest } from './range-request.ts';
 import { txnAnswer } from './txn-answer.ts';
 
-/**
- * `txn`: reads comparisons, the operations to run if they hold, and those to run otherwise. Each part ends with a blank
- * line.
- */
+const operations = { get: getFlags, put: putFlags, del: delFlags };
+
+/** `txn`: reads comparisons, the operations to run if they hold, and those to run otherwise. */
 export async function txn(context: CommandContext): Promise<void> {
   if (context.args.length > 0) throw badArguments('txn command does not accept argument');
-  const request = await readTxn(context);
+  // A password comes before the transaction.
   using cluster = await Cluster.connect(context);
+  const compare = await readPart(context, 'compares:', parseCompare);
+  const success = await readPart(context, 'success requests (get, put, del):', parseOperation);
+  const failure = await readPart(context, 'failure requests (get, put, del):', parseOperation);
+  const request = TxnRequest.create({ compare, success, failure });
   await print(context, txnAnswer(await cluster.write(services['etcdserverpb.KV'].Txn, request)));
 }
 
-async function readTxn(context: CommandContext): Promise<TxnRequest> {
-  using lines = new LineReader(context.io);
-  const section = async <T>(prompt: string, read: (line: string) => T | Promise<T>): Promise<T[]> => {
-    if (context.flags.bool('interactive')) context.io.stdout.write(`${prompt}\n`);
-    return await readSection(lines, read);
-  };
-  const compare: Compare[] = await section('compares:', parseCompare);
-  const success = await section('success requests (get, put, del):', readOperation);
-  const failure = await section('failure requests (get, put, del):', readOperation);
-  return TxnRequest.create({ compare, success, failure });
-}
-
-async function readSection<T>(lines: LineReader, read: (line: string) => T | Promise<T>): Promise<T[]> {
+/** Reads up to a blank line. */
+async function readPart<T>({ flags, io }: CommandContext, prompt: string, parse: (line: string) => T): Promise<T[]> {
+  if (flags.bool('interactive')) io.stdout.write(`${prompt}\n`);
   const items: T[] = [];
-  for (;;) {
+  for (let typed = await readLine(io); typed.endsWith('\n'); typed = await readLine(io)) {
     // A script that was saved on Windows may begin with a byte order mark.
-    const line = (await lines.next())?.replace(/^\ufeff/, '');
-    if (line === undefined) {
-      throw new CtlError(exitCode.invalidInput, 'EOF', 'End each of the three parts with an empty line.');
-    }
+    const line = trimmed(typed.replace(/^\ufeff/, ''));
     if (line === '') return items;
-    items.push(await read(line));
+    items.push(parse(line));
   }
+  throw new CtlError(exitCode.invalidInput, 'EOF', 'End each of the three parts with an empty line.');
 }
 
-const noValue = () => Promise.resolve(undefined);
-
-async function readOperation(line: string): Promise<RequestOp> {
+function parseOperation(line: string): RequestOp {
   const [name = '', ...words] = argify(line);
   if (words.length === 0) throw new CtlError(exitCode.invalidInput, `invalid txn compare request: ${line}`);
+  // Like any command, an operation may be abbreviated.
+  const [kind, specs] = Object.entries(operations).find(([whole]) => name && whole.startsWith(name)) ?? [];
   try {
-    if (name === 'get') {
-      const { args, flags } = parseFlags(getFlags, words);
-      return RequestOp.create({ request: { case: 'requestRange', value: rangeRequest(args, flags) } });
-    }
-    if (name === 'put') {
-      const { args, flags } = parseFlags(putFlags, words);
-      return RequestOp.create({ request: { case: 'requestPut', value: await putRequest(args, flags, noValue) } });
-    }
-    if (name === 'del') {
-      const { args, flags } = parseFlags(delFlags, words);
-      return RequestOp.create({ request: { case: 'requestDeleteRange', value: deleteRequest(args, flags) } });
-    }
+    const { args, flags, wantsHelp } = parseFlags(specs ?? [], words);
+    if (kind === undefined || wantsHelp) throw new FlagError('Operations are get, put and del, with their flags.');
+    if (kind === 'get') return { request: { case: 'requestRange', value: rangeRequest(args, flags) } };
+    if (kind === 'put') return { request: { case: 'requestPut', value: putRequest(args, flags) } };
+    return { request: { case: 'requestDeleteRange', value: deleteRequest(args, flags) } };
   } catch (error) {
     if (!(error instanceof FlagError)) throw error;
     throw new CtlError(exitCode.invalidInput, `invalid txn request: ${line}`, error.message);
   }
-  throw new CtlError(exitCode.invalidInput, `invalid txn request: ${line}`, 'Operations are get, put and del.');
 }

@@ -1,11 +1,10 @@
-import { setTimeout as wait } from 'node:timers/promises';
-import { hostTimerMsMax } from '@quorate/ports';
-import { LeaseKeepAliveRequest, LeaseKeepAliveResponse, services } from '@quorate/protocol';
+import { LeaseKeepAliveResponse, services } from '@quorate/protocol';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { CtlError, exitCode } from '../../ctl-error.ts';
 import { field, headerFields, leaseField, messageAnswer } from '../../printing/message-answer.ts';
 import { type Answer, print } from '../../printing/print.ts';
+import { pause } from '../../prompt/until-interrupted.ts';
 import { hexLease } from '../../text/hex-bytes.ts';
 import { headerBytes, headerJson } from './header-json.ts';
 import { leaseArgument } from './lease.ts';
@@ -22,9 +21,13 @@ export async function keepAlive(context: CommandContext): Promise<void> {
   const { args, flags, io } = context;
   const id = leaseArgument(args, 'lease keep-alive command needs lease ID as argument');
   using cluster = await Cluster.connect(context);
-  const timeoutMs = flags.milliseconds('command-timeout');
-  const { interrupted } = io;
-  const first = await renew(cluster, id, timeoutMs, interrupted);
+  const renew = async (timeoutMs: number) => {
+    const { LeaseKeepAlive } = services['etcdserverpb.Lease'];
+    const options = { timeoutMs, signal: io.interrupted, requireLeader: true };
+    for await (const response of cluster.messages(LeaseKeepAlive, { id }, options)) return response;
+    throw new CtlError(exitCode.badConnection, 'the server ended the stream without a response');
+  };
+  const first = await renew(flags.milliseconds('command-timeout'));
   if (flags.bool('once')) {
     if (first.ttl <= 0) throw new CtlError(exitCode.badConnection, 'etcdserver: requested lease not found');
     await print(context, keepAliveAnswer(first));
@@ -34,50 +37,18 @@ export async function keepAlive(context: CommandContext): Promise<void> {
     await print(context, keepAliveAnswer(answer));
     const lifeMs = answer.ttl * millisecondsPerSecond;
     const endsMs = performance.now() + lifeMs;
-    await pause(lifeMs / renewalsPerTtl, interrupted);
-    answer = await renewUntil(endsMs, cluster, id, interrupted);
-  }
-  io.stdout.write(`lease ${hexLease(id)} expired or revoked.\n`);
-}
-
-async function pause(ms: number, interrupted: AbortSignal): Promise<void> {
-  await wait(Math.min(ms, hostTimerMsMax), undefined, { signal: interrupted }).catch(() => undefined);
-  if (interrupted.aborted) throw new CtlError(exitCode.interrupted, '');
-}
-
-/**
- * Renews a lease. Retries until the lease must have expired, because the member may be restarting. Returns `undefined`
- * if no attempt succeeded.
- */
-async function renewUntil(
-  endsMs: number,
-  cluster: Cluster,
-  id: bigint,
-  interrupted: AbortSignal,
-): Promise<LeaseKeepAliveResponse | undefined> {
-  for (let leftMs = endsMs - performance.now(); leftMs > 0; leftMs = endsMs - performance.now()) {
-    try {
-      return await renew(cluster, id, leftMs, interrupted);
-    } catch (error) {
-      if (!(error instanceof CtlError)) throw error;
-      await pause(retryMs, interrupted);
+    await pause(io, lifeMs / renewalsPerTtl);
+    // The member may be restarting, so try until the lease must have expired.
+    for (answer = undefined; answer === undefined && performance.now() < endsMs; ) {
+      try {
+        answer = await renew(Math.max(endsMs - performance.now(), 1));
+      } catch (error) {
+        if (!(error instanceof CtlError)) throw error;
+        await pause(io, retryMs);
+      }
     }
   }
-  return undefined;
-}
-
-async function renew(
-  cluster: Cluster,
-  id: bigint,
-  timeoutMs: number,
-  signal: AbortSignal,
-): Promise<LeaseKeepAliveResponse> {
-  const request = LeaseKeepAliveRequest.create({ id });
-  const options = { timeoutMs, signal, requireLeader: true };
-  for await (const response of cluster.messages(services['etcdserverpb.Lease'].LeaseKeepAlive, request, options)) {
-    return response;
-  }
-  throw new CtlError(exitCode.badConnection, 'the server ended the stream without a response');
+  io.stdout.write(`lease ${hexLease(id)} expired or revoked.\n`);
 }
 
 function keepAliveAnswer(response: LeaseKeepAliveResponse): Answer {

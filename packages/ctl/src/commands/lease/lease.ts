@@ -15,7 +15,7 @@ import { doneAnswer, field, headerFields, leaseField, messageAnswer } from '../.
 import { print } from '../../printing/print.ts';
 import { hexLease } from '../../text/hex-bytes.ts';
 import { parseHexId } from '../../text/parse-hex-id.ts';
-import { parseInteger } from '../../text/parse-integer.ts';
+import { nearestSafe, parseInteger } from '../../text/parse-integer.ts';
 import { headerBytes, headerJson } from './header-json.ts';
 import { timeToLiveAnswer } from './time-to-live-answer.ts';
 
@@ -25,7 +25,7 @@ const leases = services['etcdserverpb.Lease'];
 export async function grant(context: CommandContext): Promise<void> {
   const [text] = context.args;
   if (text === undefined || context.args.length > 1) throw badArguments('lease grant command needs TTL argument');
-  const ttl = ttlOf(text);
+  const ttl = nearestSafe(parseInteger(text, 10, 'int64', (reason) => badArguments(`bad TTL (${reason})`)));
   using cluster = await Cluster.connect(context);
   const request = LeaseGrantRequest.create({ ttl });
   const response = await withPrefix('failed to grant lease', cluster.write(leases.LeaseGrant, request));
@@ -91,14 +91,6 @@ async function withPrefix<T>(what: string, work: Promise<T>): Promise<T> {
   } catch (error) {
     if (!(error instanceof CtlError)) throw error;
     throw new CtlError(error.exitCode, `${what} (${error.message})`, error.hint);
-  }
-}
-
-function ttlOf(text: string): number {
-  try {
-    return Number(parseInteger(text, 10, 'int64'));
-  } catch (error) {
-    throw badArguments(`bad TTL (${error instanceof Error ? error.message : String(error)})`);
   }
 }
 

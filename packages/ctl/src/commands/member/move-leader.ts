@@ -39,10 +39,5 @@ async function findLeader(cluster: Cluster): Promise<{ endpoint: string; id: big
 function targetOf(args: readonly string[]): bigint {
   const [text] = args;
   if (text === undefined || args.length > 1) throw badArguments('move-leader command needs 1 argument');
-  try {
-    return parseInteger(text, 16, 'uint64');
-  } catch (error) {
-    const message = error instanceof Error ? error.message : String(error);
-    throw badArguments(message, 'See `member list` for the IDs.');
-  }
+  return parseInteger(text, 16, 'uint64', (reason) => badArguments(reason, 'See `member list` for the IDs.'));
 }

@@ -31,7 +31,7 @@ export async function snapshotRestore(context: CommandContext): Promise<void> {
       ...(await resolvedMemberOptions(flags)),
       snapshotPath,
       skipHashCheck: flags.bool('skip-hash-check'),
-      bumpRevision: flags.number('bump-revision'),
+      bumpRevision: Number(flags.bigint('bump-revision')),
       markCompacted: flags.bool('mark-compacted'),
       onProgress: (done, total) => {
         // What is there so far is removed, because nobody can start a member with it, or restore into its place.

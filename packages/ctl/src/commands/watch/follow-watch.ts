@@ -9,11 +9,17 @@ import {
 } from '@quorate/client';
 import { Event, EventType, KeyValue, WatchResponse } from '@quorate/protocol';
 import type { Flags } from '../../arguments/flags.ts';
+import { runChild } from '../../child/run-child.ts';
 import type { CommandContext } from '../../command-spec.ts';
-import { explainError } from '../../connection/explain-error.ts';
-import { badArguments, CtlError } from '../../ctl-error.ts';
+import { explainError, serverText } from '../../connection/explain-error.ts';
+import { badArguments, CtlError, exitCode } from '../../ctl-error.ts';
+import { writeText } from '../../ctl-io.ts';
+import { print } from '../../printing/print.ts';
+import { untilInterrupted } from '../../prompt/until-interrupted.ts';
+import { goQuote } from '../../text/go-quote.ts';
+import { losslessBytes } from '../../text/lossless-bytes.ts';
+import { eventName, watchAnswer } from './watch-answer.ts';
 import type { WatchTarget } from './watch-arguments.ts';
-import { showRefusal, showResponse } from './watch-response.ts';
 
 /**
  * Starts a watch that resumes where it stopped when a member is lost.
@@ -30,8 +36,8 @@ export function beginWatch(
     throw badArguments('`range_end` and `--prefix` are mutually exclusive');
   }
   const selector = flags.bool('prefix')
-    ? prefix(Buffer.from(key))
-    : { key: Buffer.from(key), rangeEnd: Buffer.from(rangeEnd ?? '') };
+    ? prefix(losslessBytes(key))
+    : { key: losslessBytes(key), rangeEnd: losslessBytes(rangeEnd ?? '') };
   return client.watch(selector, {
     startRevision: flags.number('rev'),
     prevKv: flags.bool('prev-kv'),
@@ -52,7 +58,7 @@ export async function followWatch(
   target: WatchTarget,
 ): Promise<string | undefined> {
   try {
-    for await (const batch of watcher.batches()) await showResponse(context, target, responseOf(batch));
+    for await (const batch of watcher.batches()) await showBatch(context, target, batch);
     return undefined;
   } catch (error) {
     // Learners reject the whole stream. Any other error without a header did not come from the server.
@@ -60,13 +66,37 @@ export async function followWatch(
     const explained = explainError(error, context);
     if (!isRefusal) throw explained;
     const compactRevision = error instanceof CompactedError ? error.compactRevision : 0;
-    await showRefusal(context, WatchResponse.create({ header: error.header, canceled: true, compactRevision }), error);
+    const reason =
+      error.code === 'compacted' ? 'etcdserver: mvcc: required revision has been compacted' : serverText(error);
+    writeText(context.io.stderr, `watch was canceled (${reason})\n`);
+    await print(context, watchAnswer(WatchResponse.create({ header: error.header, canceled: true, compactRevision })));
     return explained instanceof CtlError ? explained.hint : undefined;
   }
 }
 
-function responseOf({ header, events }: WatchBatch): WatchResponse {
-  return WatchResponse.create({ header, events: events.map(eventOf) });
+/** Prints events or the watch's progress, and runs the command, if any, on each event. */
+async function showBatch(context: CommandContext, { command }: WatchTarget, batch: WatchBatch): Promise<void> {
+  const { io } = context;
+  const [events, revision] = [batch.events.map(eventOf), String(batch.header?.revision ?? 0)];
+  if (events.length === 0) io.stdout.write(`progress notify: ${revision}\n`);
+  await print(context, watchAnswer(WatchResponse.create({ header: batch.header, events })));
+  for (const { type, kv } of command.length === 0 ? [] : events) {
+    if (io.interrupted.aborted) return;
+    const variables = {
+      ETCD_WATCH_REVISION: revision,
+      ETCD_WATCH_EVENT_TYPE: goQuote(eventName(type)),
+      ETCD_WATCH_KEY: goQuote(kv?.key ?? ''),
+      ETCD_WATCH_VALUE: goQuote(kv?.value ?? ''),
+    };
+    // As with etcdctl, an interrupt ends the watch at once, and leaves the command to finish.
+    const failure = await untilInterrupted(
+      io,
+      runChild(io, command, { variables }).catch((error: Error) => error),
+    );
+    if (!failure) continue;
+    writeText(io.stderr, `command [${command.map(goQuote).join(' ')}] error (${failure.message})\n`);
+    throw new CtlError(exitCode.error, '');
+  }
 }
 
 /** Converts an event back to the protocol message. */
