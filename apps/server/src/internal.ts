@@ -1,6 +1,8 @@
 // What the simulator runs of the server.
 
-export { createEtcdBackend } from './compose/backend/etcd-backend.ts';
+export { CallIdentity } from './api/call-identity.ts';
+export { createEtcdBackend } from './api/etcd-backend.ts';
+export { Pipeline } from './api/pipeline.ts';
 export { ClusterView } from './grpc-proxy/cluster-view.ts';
 export { keySpace } from './grpc-proxy/namespace/key-space.ts';
 export { ProxyMethods } from './grpc-proxy/proxy-methods.ts';

@@ -3,7 +3,7 @@
 export { type GivenMemberOptions, Member } from './assembly/member.ts';
 export type { MemberBootstrap } from './boot/join/joiner.ts';
 export type { DatabaseRequest, RepairOptions } from './boot/repair/repair-options.ts';
-export type { Credentials } from './replica/admission/callers.ts';
+export type { Credentials } from './replica/authorization/callers.ts';
 export type { LeaseTimeToLive } from './replica/lease/lease-requests.ts';
 export type { MemberEnd } from './replica/lifecycle.ts';
 export type { RaftLogWriter } from './replica/loop/raft-log-writer.ts';

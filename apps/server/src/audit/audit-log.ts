@@ -1,32 +1,15 @@
+import { type Call, StatusCode, statusCodeNames, toEtcdError } from '@quorate/grpc-server';
 import { type Logger, RepeatedWarning } from '@quorate/ports';
 import { GapRecorder } from '../logging/gap-recorder.ts';
 import type { LogOutput } from '../logging/line-writer.ts';
 
-/** When this many bytes of lines have gathered, they are written without waiting for the end of the turn. */
-const gatheredBytesMax = 64 * 1024;
+/** Longest recorded address of a client that another member reports, in characters. */
+const addressLengthMax = 128;
 
-/** One request in the audit log. */
-export interface AuditEntry {
-  /** Empty for unauthenticated callers. */
-  readonly user: string;
-  /** `host:port` of the client. */
-  readonly from: string;
-  /** The client behind the member at `from`, if that has forwarded the request. Other clients may claim anything. */
-  readonly forwardedFor: string | undefined;
-  /** `KV.Put`, `Auth.UserAdd`, … */
-  readonly request: string;
-  /** `OK`, or the name of the gRPC status. */
-  readonly outcome: string;
-  /** The keys, leases, users or roles that the request concerned. Never values, passwords or tokens. */
-  readonly about: Readonly<Record<string, unknown>>;
-}
-
-/** A file with one JSON line per request. Lines from the same turn of the event loop are written together. */
+/** A file with one JSON line per request. Each is written at once, so that no response can leave before it. */
 export class AuditLog {
   readonly #output: GapRecorder;
   readonly #nowMs: () => number;
-  #lines = '';
-  #isScheduled = false;
 
   constructor(output: LogOutput, logger: Logger, nowMs: () => number = Date.now) {
     const losing = new RepeatedWarning((_, last) => logger.warn('the audit log is losing lines', last));
@@ -42,27 +25,29 @@ export class AuditLog {
     return this.#output.lostLines;
   }
 
-  write({ user, from, forwardedFor, request, outcome, about }: AuditEntry): void {
-    const ts = new Date(this.#nowMs()).toISOString();
-    this.#lines += `${JSON.stringify({ ts, user, from, forwardedFor, request, outcome, ...about })}\n`;
-    if (this.#lines.length > gatheredBytesMax) {
-      this.#flush();
-    } else if (!this.#isScheduled) {
-      this.#isScheduled = true;
-      setImmediate(() => this.#flush());
-    }
+  /** `about` has the keys, leases, users or roles that the request concerned. Never values, passwords or tokens. */
+  write(call: Call, user: string, error: unknown, about: object): void {
+    const { service, method } = call.method;
+    const line = {
+      ts: new Date(this.#nowMs()).toISOString(),
+      user,
+      from: call.peer.address,
+      // Set by a member that has forwarded the request. Other clients may claim anything.
+      forwardedFor: call.header('quorate-client')?.slice(0, addressLengthMax),
+      request: `${service.slice(service.lastIndexOf('.') + 1)}.${method}`,
+      outcome: error === undefined ? 'OK' : statusCodeNames[codeOf(error)],
+      ...about,
+    };
+    this.#output.write(`${JSON.stringify(line)}\n`);
   }
 
   close(): void {
-    this.#flush();
     this.#output.close();
   }
+}
 
-  #flush(): void {
-    this.#isScheduled = false;
-    if (this.#lines === '') return;
-    const lines = this.#lines;
-    this.#lines = '';
-    this.#output.write(lines);
-  }
+/** Locks and elections send every error as Unknown. Its cause says more. */
+function codeOf(error: unknown): StatusCode {
+  const { code, cause } = toEtcdError(error);
+  return code === StatusCode.Unknown && cause instanceof Error ? toEtcdError(cause).code : code;
 }

@@ -18,15 +18,14 @@ import {
   withMemberRouting,
 } from '@quorate/grpc-server';
 import type { Failpoints, Logger } from '@quorate/ports';
-import { services as definitions } from '@quorate/protocol';
-import { metricsOfUnreadyMember } from '@quorate/protocol/internal';
+import { methodRows, metricsOfUnreadyMember } from '@quorate/protocol/internal';
 import type { Sharing } from '@quorate/sharing';
 import type { Activity } from '../activity/activity.ts';
+import type { CallRecords } from '../api/call-records.ts';
 import { type EtcdUrl, isSecure } from '../config/etcd-url.ts';
 import type { ServerConfig } from '../config/server-config.ts';
 import type { CountedServices } from '../metrics/client-metrics.ts';
 import type { ServerTls } from '../tls/server-tls.ts';
-import type { MemberTracing } from '../tracing/member-tracing.ts';
 import { ClientListeners, type Served } from './client-listeners.ts';
 import { consoleAtRoot } from './console-at-root.ts';
 import { requestStats } from './request-stats.ts';
@@ -65,8 +64,8 @@ export class ClientSide {
   createServices(
     backend: EtcdBackend,
     activity: Activity,
-    tracing?: MemberTracing,
-    more: readonly AnyMethod[] = [],
+    records: CallRecords | undefined,
+    more: readonly AnyMethod[],
   ): CountedServices {
     const config = this.#config;
     const failpoints = this.#failpoints;
@@ -86,13 +85,11 @@ export class ClientSide {
     const grpc = new GrpcServer({
       ...services,
       sharing: this.#sharing,
-      methods: tracing?.methods(methods) ?? methods,
+      methods: methods.map((method) => records?.method(method) ?? method),
+      gates: services.gates.map((gate) => records?.gate(gate) ?? gate),
       receiveBytesMax: config.requestBytesMax + GRPC_OVERHEAD_BYTES,
       concurrentStreamsMax: config.concurrentStreamsMax,
-      shortStreams: [
-        definitions['etcdserverpb.KV'].RangeStream.path,
-        definitions['etcdserverpb.Maintenance'].Snapshot.path,
-      ],
+      shortStreams: [...methodRows].filter(([, row]) => row.isShort).map(([path]) => path),
       keepalive: {
         intervalMs: config.grpcKeepaliveIntervalMs,
         timeoutMs: config.grpcKeepaliveTimeoutMs,

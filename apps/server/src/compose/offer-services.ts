@@ -1,12 +1,19 @@
+import type { Call } from '@quorate/grpc-server';
 import type { Services } from '@quorate/member/internal';
 import { freeBytesIn } from '@quorate/node-ports';
 import type { HttpPeerTransport } from '@quorate/peer';
 import type { Clock } from '@quorate/ports';
 import type { Sharing } from '@quorate/sharing';
 import { Activity } from '../activity/activity.ts';
-import { activityMethods } from '../activity/activity-methods.ts';
+import { activityMethods } from '../api/activity-methods.ts';
+import { backupMethods } from '../api/backup-methods.ts';
+import { CallIdentity } from '../api/call-identity.ts';
+import { CallRecords } from '../api/call-records.ts';
+import { createEtcdBackend } from '../api/etcd-backend.ts';
+import { Pipeline } from '../api/pipeline.ts';
+import { supportMethods } from '../api/support-methods.ts';
+import { usageMethod } from '../api/usage-method.ts';
 import { AuditLog } from '../audit/audit-log.ts';
-import { backupMethods } from '../backup/backup-methods.ts';
 import type { ServerConfig } from '../config/server-config.ts';
 import type { RootLogger } from '../logging/root-logger.ts';
 import { RotatingFile } from '../logging/rotating-file.ts';
@@ -31,14 +38,9 @@ import type { MemoryWatch } from '../process/memory-watch.ts';
 import type { MemberTls } from '../tls/member-tls.ts';
 import type { MemberTracing } from '../tracing/member-tracing.ts';
 import { MemberUsage } from '../usage/member-usage.ts';
-import { usageMethod } from '../usage/usage-method.ts';
-import { CallIdentity } from './backend/call-identity.ts';
-import { createEtcdBackend } from './backend/etcd-backend.ts';
-import { buildMethod } from './build-method.ts';
 import type { ClientSide } from './client-side.ts';
 import { endpointsBackend } from './endpoints.ts';
 import { gatewayFinder, otherMembers } from './other-members.ts';
-import { supportMethods } from './support-methods.ts';
 
 interface Surroundings {
   readonly clock: Clock;
@@ -65,25 +67,19 @@ export async function offerServices(
     config.auditLog &&
     new AuditLog(new RotatingFile(config.auditLog.path, config.auditLog.rotation), log.named('audit/audit-log.ts'));
   const activity = new Activity(clock, (id) => member.state.lessor.lookup(id)?.keys.size);
-  const backend = createEtcdBackend(member, {
-    activity,
-    auditLog,
-    tracing,
-    clock,
-    sharing,
-    defragmenter,
-    quotaBytes,
-    clientCertAuth: config.clientTls.clientCertAuth,
-    logger: log.named('compose/backend/etcd-backend.ts'),
-  });
-  const identity = new CallIdentity(member, config.clientTls.clientCertAuth, log.named('compose/call-identity.ts'));
+  const logger = log.named('api/etcd-backend.ts');
+  const identity = new CallIdentity(member, config.clientTls.clientCertAuth, logger);
+  const trace = tracing && ((call: Call) => tracing.begin(call, member));
+  const records = auditLog || trace ? new CallRecords({ identity, auditLog, trace }) : undefined;
+  const pipeline = new Pipeline(member, identity, records);
+  const backend = createEtcdBackend(pipeline, { activity, clock, sharing, defragmenter, quotaBytes, logger });
+  const api = { pipeline, backend };
   const usage = new MemberUsage(member, clock);
-  const services = clients.createServices(backend, activity, tracing, [
-    ...activityMethods(activity, { name: config.name, member, backend, identity, auditLog }),
-    buildMethod(backend),
-    usageMethod(usage, member, backend, identity),
-    ...supportMethods(backend, { config, member, identity, tls, log, metricsText: () => scrape() }),
-    ...(backups ? backupMethods(backups, backend, identity, member) : []),
+  const services = clients.createServices(backend, activity, records, [
+    ...activityMethods(api, activity, config.name),
+    usageMethod(api, usage, quotaBytes),
+    ...supportMethods(api, { config, tls, log, metricsText: () => scrape() }),
+    ...(backups ? backupMethods(api, backups) : []),
   ]);
   const health = new HealthCounts();
   const runtime = runtimeMetrics();

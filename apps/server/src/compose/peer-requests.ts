@@ -32,8 +32,8 @@ export function peerRequests(member: Member, version: () => string, failpoints?:
     promote: async (id, authorization) => {
       try {
         const token = authorization?.replace(/^Bearer /, '');
-        member.admission.permissions.requireAdministrator(
-          await member.admission.callers.identify({ token, commonName: undefined }),
+        member.authorization.permissions.requireAdministrator(
+          await member.authorization.callers.identify({ token, commonName: undefined }),
         );
         return encodeMembers(await member.membershipRequests.promoteHere(id));
       } catch (error) {

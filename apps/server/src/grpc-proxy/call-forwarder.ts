@@ -10,6 +10,7 @@ import {
   streaming,
 } from '@quorate/grpc-server';
 import { type MethodDescriptor, services } from '@quorate/protocol';
+import { rowOf } from '@quorate/protocol/internal';
 import { callerOf, type ForwardedCaller, type Upstream } from '../upstream/upstream.ts';
 import { type ClusterView, headerOf } from './cluster-view.ts';
 import type { RawTranslation } from './namespace/translations.ts';
@@ -26,12 +27,20 @@ const asBytes: MessageDecoder<Uint8Array> = { decode: (bytes) => bytes };
 export class CallForwarder {
   readonly #upstream: Upstream;
   readonly #view: ClusterView;
-  readonly #translations: ReadonlyMap<string, RawTranslation>;
+  readonly #translations: ReadonlyMap<string, RawTranslation> | undefined;
 
-  constructor(upstream: Upstream, view: ClusterView, translations: ReadonlyMap<string, RawTranslation>) {
+  constructor(upstream: Upstream, view: ClusterView, translations?: ReadonlyMap<string, RawTranslation>) {
     this.#upstream = upstream;
     this.#view = view;
     this.#translations = translations;
+  }
+
+  /** In a namespace, only methods that have no keys, or whose keys can be translated. */
+  serves(method: MethodDescriptor): boolean {
+    const { namespace } = rowOf(method);
+    return (
+      !this.#translations || namespace === 'pass' || (namespace === 'translate' && this.#translations.has(method.path))
+    );
   }
 
   /** A method that is forwarded unchanged. */
@@ -53,7 +62,7 @@ export class CallForwarder {
 
   /** Forwards a client's request to a member, on behalf of the client. */
   async unary(path: string, raw: Uint8Array, caller: ForwardedCaller): Promise<Uint8Array> {
-    const translation = this.#translations.get(path);
+    const translation = this.#translations?.get(path);
     const request = translation === undefined ? raw : translation.enter(raw);
     const answer = await this.#upstream.unary({ path }, request, caller);
     this.#view.learn(answer);
@@ -85,7 +94,7 @@ export class CallForwarder {
 
   /** Each direction is paused while its receiver does not read. */
   #stream(path: string, call: StreamCall): StreamReceiver<Uint8Array> {
-    const translation = this.#translations.get(path);
+    const translation = this.#translations?.get(path);
     const opened = this.#upstream.stream(path, callerOf(call), {
       message: (bytes) => {
         if (call.write(translation === undefined ? bytes : translation.leave(bytes))) return;

@@ -57,7 +57,7 @@ export class ProxyMethods {
     this.hub = new SharedWatches(upstream, view, space, undefined, sharing.bytesMax(limits.proxyEvents));
     this.cache = new RangeCache(this.hub, sharing.bytesMax(limits.proxyAnswers));
     this.keepAlives = new KeepAlives(upstream);
-    this.#forwarder = new CallForwarder(upstream, view, space === undefined ? new Map() : translations(space));
+    this.#forwarder = new CallForwarder(upstream, view, space && translations(space));
     const ask: Ask = (path, request, caller) => this.#forwarder.unary(path, request, caller);
     const { hub, keepAlives } = this;
     const prefix = options.leasingPrefix;
@@ -75,14 +75,10 @@ export class ProxyMethods {
       this.#authEnable(),
     ];
     const paths = new Set(own.map(({ path }) => path));
-    // Support reports and answers about clients, backups and usage would have keys outside of a namespace.
-    if (this.#options.space !== undefined)
-      paths.add(services['quoratepb.Support'].Report.path).add(services['quoratepb.Support'].Metrics.path);
-    const left = [
-      'grpc.health.v1.Health',
-      ...(this.#options.space === undefined ? [] : ['quoratepb.Activity', 'quoratepb.Backup', 'quoratepb.Usage']),
-    ];
-    const others = [...methods.values()].filter(({ path, service }) => !paths.has(path) && !left.includes(service));
+    const others = [...methods.values()].filter(
+      (method) =>
+        !paths.has(method.path) && method.service !== 'grpc.health.v1.Health' && this.#forwarder.serves(method),
+    );
     return [...own, ...others.map((descriptor) => this.#forwarder.method(descriptor))];
   }
 

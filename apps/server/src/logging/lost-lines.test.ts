@@ -10,7 +10,7 @@ import { RotatingFile } from './rotating-file.ts';
 
 const error = 'ENOSPC: no space left on device, write';
 const settings = { level: 'info', format: 'json' } as const;
-const entry = { user: '', from: '', forwardedFor: undefined, request: 'KV.Put', outcome: 'OK', about: {} };
+const call = { method: { service: 'etcdserverpb.KV', method: 'Put' }, peer: {}, header: () => undefined } as never;
 
 class Output implements LogOutput {
   readonly lines: unknown[] = [];
@@ -34,7 +34,7 @@ it('the audit log warns, counts the requests that it loses, and records the gap 
   const audit = new AuditLog(file, createLog(settings, [log]).named('test'));
   file.isFull = true;
   for (const requests of [1, 20]) {
-    for (let n = 0; n < requests; n++) audit.write(entry);
+    for (let n = 0; n < requests; n++) audit.write(call, 'ann', undefined, {});
     vi.advanceTimersByTime(2_000);
   }
   expect(audit.lostLines).toBe(21);
@@ -42,7 +42,7 @@ it('the audit log warns, counts the requests that it loses, and records the gap 
   file.isFull = false;
   vi.advanceTimersByTime(2_000);
   expect(file.lines).toMatchObject([{ gap: { lines: 21, since: '1970-01-01T00:00:00.000Z', error } }]);
-  audit.write(entry);
+  audit.write(call, 'ann', undefined, {});
   audit.close();
   expect(file.lines).toMatchObject([{ gap: {} }, { request: 'KV.Put' }]);
 });

@@ -19,7 +19,8 @@ const dayMs = 86_400_000;
 
 /**
  * A log file that is renamed before it exceeds its maximum size. The new name contains the time
- * (`quorate-2026-01-02T03-04-05.678.log`). Old files are removed by number and age.
+ * (`quorate-2026-01-02T03-04-05.678.log`). Old files are removed by number and age. If the file is deleted, it is
+ * created again.
  */
 export class RotatingFile implements LogOutput {
   readonly #path: string;
@@ -39,6 +40,13 @@ export class RotatingFile implements LogOutput {
   }
 
   write(lines: string): Loss | undefined {
+    try {
+      // Lines would still be accepted, and nobody could read them.
+      const file = fstatSync(this.#descriptor);
+      if (file.nlink === 0 && file.isFile()) this.#open();
+    } catch (error) {
+      return { lines: lines.split('\n').length - 1, error: `the file was deleted: ${(error as Error).message}` };
+    }
     const length = Buffer.byteLength(lines);
     if (this.#size > 0 && this.#size + length > this.#rotation.sizeBytesMax) this.#putAside();
     const loss = this.#writer.write(lines);
@@ -53,8 +61,7 @@ export class RotatingFile implements LogOutput {
 
   /**
    * Rotates the file. If that fails because the disk is full or read-only, logging continues in the open file under its
-   * latest name, because the log must not end the member. The old file is only closed once the new one is open.
-   * Otherwise its descriptor could soon refer to another file, perhaps the database.
+   * latest name, because the log must not end the member.
    */
   #putAside(): void {
     // Whether or not this succeeds, the next attempt follows after another full file.
@@ -64,15 +71,21 @@ export class RotatingFile implements LogOutput {
       // The file is missing if the previous attempt failed after renaming it.
       const isThere = existsSync(this.#path);
       if (isThere) renameSync(this.#path, backup);
-      const descriptor = openSync(this.#path, 'a', 0o600);
-      closeSync(this.#descriptor);
-      this.#descriptor = descriptor;
-      this.#writer = new LineWriter(descriptor, true);
+      this.#open();
       if (isThere && this.#rotation.compress) compress(backup);
       this.#removeOld();
     } catch {
       // There is no other place to report the error.
     }
+  }
+
+  /** The old file is only closed once the new one is open. Otherwise its descriptor could soon be the database's. */
+  #open(): void {
+    const descriptor = openSync(this.#path, 'a', 0o600);
+    closeSync(this.#descriptor);
+    this.#descriptor = descriptor;
+    this.#writer = new LineWriter(descriptor, true);
+    this.#size = fstatSync(descriptor).size;
   }
 
   /** Two rotations in the same millisecond must not overwrite each other's file. */

@@ -87,7 +87,7 @@ export function memberMetrics(member: Member, { quotaBytes, featureGates }: Memb
       counter(
         'quorate_auth_logins_failed_total',
         'Logins rejected because of a wrong name or password, or because there were too many of them.',
-        () => member.admission.logins.failures,
+        () => member.authorization.logins.failures,
       ),
       counter('etcd_debugging_server_lease_expired_total', 'Leases that expired.', () => measures.leasesExpired),
       counter('etcd_debugging_lease_granted_total', 'Leases granted.', () => leases.granted),

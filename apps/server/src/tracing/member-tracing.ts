@@ -1,12 +1,10 @@
-import type { AnyMethod, EtcdBackend } from '@quorate/grpc-server';
+import type { Call } from '@quorate/grpc-server';
 import type { Member, MemberMeasures, MemberOptions, PeerTransport } from '@quorate/member';
 import { type Clock, type Logger, RepeatedWarning } from '@quorate/ports';
 import type { Tracing } from '@quorate/tracing';
 import type { TracingSettings } from '../config/server-config.ts';
-import { tracedBackend } from './traced-backend.ts';
-import { TracedCalls } from './traced-calls.ts';
+import { TracedCall } from './traced-call.ts';
 import { tracedLog, tracedTransport } from './traced-replication.ts';
-import { TracedWrites } from './traced-writes.ts';
 import { WriteSteps } from './write-steps.ts';
 
 /** Time limit for sending the last spans to the collector when a member stops, in milliseconds. */
@@ -19,13 +17,11 @@ const closeMsMax = 1000;
 export class MemberTracing {
   readonly #tracing: Tracing;
   readonly #clock: Clock;
-  readonly #calls: TracedCalls;
   readonly #steps: WriteSteps;
 
   private constructor(tracing: Tracing, clock: Clock) {
     this.#tracing = tracing;
     this.#clock = clock;
-    this.#calls = new TracedCalls(tracing, clock);
     this.#steps = new WriteSteps(clock);
   }
 
@@ -55,12 +51,12 @@ export class MemberTracing {
     return (log) => tracedLog(log, this.#steps, measures, this.#clock);
   }
 
-  backend(member: Member, backend: EtcdBackend): EtcdBackend {
-    return tracedBackend(backend, this.#calls, new TracedWrites(member, this.#steps, this.#clock), this.#clock);
-  }
-
-  methods(methods: readonly AnyMethod[]): AnyMethod[] {
-    return this.#calls.methods(methods);
+  /** Begins the span of a call, named as by etcd's gRPC library. Undefined if the call is not sampled. */
+  begin(call: Call, member: Member): TracedCall | undefined {
+    const name = call.method.path.slice(1);
+    const attributes = { 'rpc.system.name': 'grpc', 'rpc.method': name };
+    const span = this.#tracing.begin(name, (field) => call.header(field), this.#clock.monotonicMs(), attributes);
+    return span && new TracedCall(span, member, this.#steps, this.#clock);
   }
 
   async close(): Promise<void> {

@@ -1,8 +1,18 @@
-import type { DeleteRangeRequest, PutRequest, RangeRequest, RequestOp, TxnRequest } from '@quorate/protocol';
+import type {
+  CompactionRequest,
+  DeleteRangeRequest,
+  LeaseGrantRequest,
+  PutRequest,
+  RangeRequest,
+  RequestOp,
+  TxnRequest,
+  WatcherOptions,
+  WatchRequest,
+} from '@quorate/protocol';
 import type { SpanAttributes } from '@quorate/tracing';
 
-/** The attributes of etcd's spans for key requests, under etcd's names. */
-export const attributesOf = {
+/** The attributes of etcd's spans, by the names of the spans. */
+export const attributesOf: Readonly<Record<string, (request: never) => SpanAttributes>> = {
   range: ({ key, rangeEnd, revision, limit, countOnly, keysOnly }: RangeRequest): SpanAttributes => ({
     range_begin: text(key),
     range_end: text(rangeEnd),
@@ -11,7 +21,7 @@ export const attributesOf = {
     count_only: countOnly,
     keys_only: keysOnly,
   }),
-  rangeStreaming: ({ key, rangeEnd, revision, limit, countOnly }: RangeRequest): SpanAttributes => ({
+  range_streaming: ({ key, rangeEnd, revision, limit, countOnly }: RangeRequest): SpanAttributes => ({
     range_begin: text(key),
     range_end: text(rangeEnd),
     rev: revision,
@@ -19,7 +29,7 @@ export const attributesOf = {
     count_only: countOnly,
   }),
   put: ({ key }: PutRequest): SpanAttributes => ({ key: text(key) }),
-  deleteRange: ({ key, rangeEnd }: DeleteRangeRequest): SpanAttributes => ({
+  delete_range: ({ key, rangeEnd }: DeleteRangeRequest): SpanAttributes => ({
     range_begin: text(key),
     range_end: text(rangeEnd),
   }),
@@ -33,7 +43,23 @@ export const attributesOf = {
     failure_len: failure.length,
     read_only: [...success, ...failure].every(({ request }) => request?.case === 'requestRange'),
   }),
+  compact: ({ physical, revision }: CompactionRequest) => ({ is_physical: physical, rev: revision }),
+  lease_grant: ({ id, ttl }: LeaseGrantRequest) => ({ id: Number(id), ttl }),
+  lease_revoke: ({ id }: { id: bigint }) => ({ id: Number(id) }),
+  lease_renew: ({ id }: { id: bigint }) => ({ id: Number(id) }),
 };
+
+export function watchAttributes(watcher: WatcherOptions, { requestUnion }: WatchRequest): SpanAttributes {
+  const create = requestUnion?.case === 'createRequest' ? requestUnion.value : undefined;
+  return {
+    key: text(watcher.key),
+    range_end: text(watcher.rangeEnd),
+    start_rev: watcher.startRevision,
+    progress_notify: create?.progressNotify ?? false,
+    prev_kv: watcher.prevKv,
+    fragment: create?.fragment ?? false,
+  };
+}
 
 const operationNames = {
   requestPut: 'put',
@@ -44,7 +70,7 @@ const operationNames = {
 };
 
 /** Converts a key to text, because keys are bytes but attributes are strings. */
-export function text(bytes: Uint8Array = new Uint8Array(0)): string {
+function text(bytes: Uint8Array = new Uint8Array(0)): string {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString();
 }
 

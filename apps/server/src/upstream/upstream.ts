@@ -18,7 +18,8 @@ import {
   UpstreamCall,
 } from '@quorate/grpc-server/internal';
 import type { HeaderField, Http2ClientConnection } from '@quorate/http2';
-import { type MethodDescriptor, services } from '@quorate/protocol';
+import type { MethodDescriptor } from '@quorate/protocol';
+import { methodRows } from '@quorate/protocol/internal';
 import { type ConnectionSettings, UpstreamMember } from './upstream-member.ts';
 
 /** How long a call waits for a connection by default, in milliseconds: long enough for a member to restart. */
@@ -26,14 +27,6 @@ const connectMsDefault = 5_000;
 
 /** Number of lost connections after which a call fails. */
 const attemptsMax = 5;
-
-/** Calls that change nothing, so they can safely be repeated. */
-const reads: ReadonlySet<string> = new Set([
-  services['etcdserverpb.KV'].Range.path,
-  services['etcdserverpb.Lease'].LeaseTimeToLive.path,
-  services['etcdserverpb.Lease'].LeaseLeases.path,
-  services['etcdserverpb.Cluster'].MemberList.path,
-]);
 
 /** The caller on whose behalf a member is asked, and the deadline. */
 export interface ForwardedCaller {
@@ -117,7 +110,8 @@ export class Upstream {
         const isRefused = isRpcError(error) && meaningOf(error) === 'not-supported-for-learner';
         const isForVoter = isRefused && !this.#members.areLearners;
         needsVoter ||= isForVoter;
-        const isLost = error instanceof NoAnswerError && (!error.mayHaveExecuted || reads.has(method.path));
+        const isLost =
+          error instanceof NoAnswerError && (!error.mayHaveExecuted || methodRows.get(method.path)?.onlyReads);
         if (!(isForVoter || isLost) || attempt === attemptsMax) throw error;
       }
     }

@@ -40,6 +40,7 @@ export class AuthStore {
   readonly #logger: Logger;
   readonly #simpleTokens: SimpleTokens | undefined;
   readonly #access = new Map<string, UserAccess>();
+  readonly #listeners = new Set<() => void>();
 
   constructor({ backend, logger, simpleTokens, hashNow }: AuthStoreOptions) {
     this.#records = new AuthRecords(backend);
@@ -61,6 +62,16 @@ export class AuthStore {
     if (this.#records.revision !== revision) this.#simpleTokens?.revokeAll();
     this.#access.clear();
     this.#begin();
+    this.#tell();
+  }
+
+  /**
+   * Calls `listener` whenever somebody may have lost a right, before any later entry is applied. Returns a function
+   * that removes it.
+   */
+  onChange(listener: () => void): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
   }
 
   /** Whether requests are checked at all. */
@@ -144,6 +155,17 @@ export class AuthStore {
    * @throws AuthError the error to return to the caller; nothing has been changed
    */
   apply(asked: AuthRequest, index: number): AuthResults[AuthRequestKind] {
+    const { isEnabled, revision } = this;
+    const result = this.#apply(asked, index);
+    if (isEnabled !== this.isEnabled || revision !== this.revision) this.#tell();
+    return result;
+  }
+
+  #tell(): void {
+    if (this.isEnabled) for (const listener of this.#listeners) listener();
+  }
+
+  #apply(asked: AuthRequest, index: number): AuthResults[AuthRequestKind] {
     switch (asked.kind) {
       case 'authEnable':
         return this.#enable();

@@ -1,11 +1,10 @@
-import { type Member, services } from '@quorate/protocol';
+import type { Member } from '@quorate/protocol';
+import { methodRows, rowFor } from '@quorate/protocol/internal';
 
-const { Snapshot, Status } = services['etcdserverpb.Maintenance'];
-const { Range } = services['etcdserverpb.KV'];
-
-/** Learners serve their status, snapshots and serializable reads, and reject everything else. */
+/** Whether every learner serves a request, also one that runs etcd. */
 export function isServedByLearners(path: string, isSerializable: boolean): boolean {
-  return path === Status.path || path === Snapshot.path || (path === Range.path && isSerializable);
+  const row = methodRows.get(path);
+  return row?.learners === 'all' && rowFor(row, { serializable: isSerializable } as never).learners === 'all';
 }
 
 /** The client URLs of the voting members. */

@@ -1,26 +1,12 @@
-import { services } from '@quorate/protocol';
+import { methodRows } from '@quorate/protocol/internal';
 import type { Call, StreamCall } from '../rpc/call.ts';
 import type { CallGate } from '../rpc/server-options.ts';
 import type { MemberView } from './backend.ts';
 import type { ClientVersions } from './client-versions.ts';
 import { etcdError } from './etcd-errors.ts';
 
-/**
- * Methods that a learner serves. For ranges, the KV service checks that they are serializable. etcd refuses to
- * defragment a learner, although its database grows like any other.
- */
-const servedByLearners: ReadonlySet<string> = new Set([
-  services['etcdserverpb.Maintenance'].Status.path,
-  services['etcdserverpb.Maintenance'].Snapshot.path,
-  services['etcdserverpb.Maintenance'].Defragment.path,
-  services['etcdserverpb.KV'].Range.path,
-  services['quoratepb.Usage'].Status.path,
-  services['quoratepb.Activity'].Status.path,
-  services['quoratepb.Build'].Status.path,
-  services['quoratepb.Support'].Certificates.path,
-  services['quoratepb.Support'].Metrics.path,
-  services['quoratepb.Support'].Report.path,
-]);
+/** For ranges, the KV service also looks at the request. */
+const servedByLearners = new Set([...methodRows].filter(([, row]) => row.learners !== 'none').map(([path]) => path));
 
 /**
  * etcd's checks for every call: whether the cluster is capable, whether the member is a learner, the client's version,

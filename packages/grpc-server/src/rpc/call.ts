@@ -80,7 +80,7 @@ export interface StreamCall extends Call {
   readonly ended: boolean;
   /**
    * Calls `listener` once when the call ends for any reason, or immediately if it already has. Use it to release what a
-   * handler holds for the call.
+   * handler holds for the call. `error` is the status of a call that is just failing.
    */
-  onEnd(listener: () => void): void;
+  onEnd(listener: (error?: unknown) => void): void;
 }

@@ -4,18 +4,13 @@ import type { MessageDecoder, StreamReceiver, UnaryHandler } from './method.ts';
 import type { ServerCall } from './server-call.ts';
 
 /** Runs the gates, which may refuse a call before its request is decoded. Returns a promise if one holds it back. */
-export function passGates(call: ServerCall, from = 0): Promise<void> | undefined {
+export function passGates(call: ServerCall, raw?: Uint8Array, from = 0): Promise<void> | undefined {
   const { gates } = call.core;
   for (let i = from; i < gates.length; i++) {
-    const held = (gates[i] as (call: ServerCall) => unknown)(call);
-    if (held instanceof Promise && call.method.kind === 'unary') return passGatesAfter(held, call, i + 1);
+    const held = (gates[i] as (call: ServerCall, raw?: Uint8Array) => unknown)(call, raw);
+    if (held instanceof Promise && call.method.kind === 'unary') return held.then(() => passGates(call, raw, i + 1));
   }
   return undefined;
-}
-
-async function passGatesAfter(held: Promise<unknown>, call: ServerCall, from: number): Promise<void> {
-  await held;
-  await passGates(call, from);
 }
 
 /** Decodes a message. Malformed bytes end the call with the same error as in grpc-go. */
@@ -49,7 +44,7 @@ function handleUnary(call: ServerCall, raw: Uint8Array, hasPassed: boolean): voi
   let answer: ReturnType<UnaryHandler<unknown>>;
   try {
     if (definition.kind !== 'unary') throw new TypeError(`${definition.path} is not a unary method`);
-    const held = hasPassed ? undefined : passGates(call);
+    const held = hasPassed ? undefined : passGates(call, raw);
     if (held !== undefined) {
       handleAfter(held, call, raw);
       return;

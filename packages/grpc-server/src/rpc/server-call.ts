@@ -25,7 +25,7 @@ export abstract class ServerCall implements StreamCall, Expiring {
   #deadlineSlot: DeadlineSlot | undefined = undefined;
   #abort: AbortController | undefined = undefined;
   #metadata: Metadata | undefined = undefined;
-  #endListeners: (() => void)[] | undefined = undefined;
+  #endListeners: ((error?: unknown) => void)[] | undefined = undefined;
   #startedMs = 0;
   /** The request of a call that takes exactly one, once decoded. */
   decodedRequest: unknown = undefined;
@@ -214,7 +214,7 @@ export abstract class ServerCall implements StreamCall, Expiring {
     this.#abort?.abort(reason);
   }
 
-  onEnd(listener: () => void): void {
+  onEnd(listener: (error?: unknown) => void): void {
     if (this.#ended) listener();
     else if (this.#endListeners === undefined) this.#endListeners = [listener];
     else this.#endListeners.push(listener);
@@ -236,7 +236,7 @@ export abstract class ServerCall implements StreamCall, Expiring {
     if (this.#endListeners === undefined) return;
     for (const listener of this.#endListeners) {
       try {
-        listener();
+        listener(error);
       } catch (thrown) {
         core.contain(thrown, this);
       }

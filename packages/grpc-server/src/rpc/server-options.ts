@@ -9,9 +9,9 @@ import type { AnyMethod } from './method.ts';
 /**
  * Checks every call, unary or streaming, before its handler runs. Throws an `RpcError` to refuse it. Gates cost no
  * allocation and no promise, so use them for anything that can be decided synchronously. A gate may hold back a unary
- * call by returning a promise, which refuses the call if it rejects.
+ * call by returning a promise, which refuses the call if it rejects. `raw` is the encoded request of a unary call.
  */
-export type CallGate = (call: Call) => void;
+export type CallGate = (call: Call, raw?: Uint8Array) => void;
 
 /** Options of a `GrpcServer`. Defaults match etcd's. */
 export interface GrpcServerOptions {

@@ -6,9 +6,9 @@ import { Applier } from '../state/apply/applier.ts';
 import { Permissions } from '../state/apply/permissions.ts';
 import { SlowApplies } from '../state/apply/slow-applies.ts';
 import { SpaceQuota } from '../state/apply/space-quota.ts';
-import { Admission } from './admission/admission.ts';
-import { Callers } from './admission/callers.ts';
-import { Logins, type LoginsOptions } from './admission/logins.ts';
+import { Authorization } from './authorization/authorization.ts';
+import { Callers } from './authorization/callers.ts';
+import { Logins, type LoginsOptions } from './authorization/logins.ts';
 import { createNode } from './create-node.ts';
 import { LeaderTransfer } from './leadership/leader-transfer.ts';
 import { Leadership } from './leadership/leadership.ts';
@@ -104,7 +104,7 @@ function consensusParts(options: MemberOptions, booted: BootedMember, lifecycle:
   return { ...running, leadership, successors, transfer, succession, guard, awaited, abstention };
 }
 
-/** The way of reads and writes, from their admission to their response. */
+/** The way of reads and writes, from their authorization to their response. */
 function requestParts(options: MemberOptions, booted: BootedMember, parts: Consensus, applied: () => AppliedProgress) {
   const { clock, logger, measures, electionMs, quotaBytes, learnersMax } = options;
   const { basics, transport, node, loop, leadership, schedule, unappliedEntries } = parts;
@@ -164,9 +164,9 @@ function requestParts(options: MemberOptions, booted: BootedMember, parts: Conse
   const { passwords, passwordChecksMax } = options.auth;
   const propose: LoginsOptions['propose'] = (request, raw) => writes.propose('authenticate', request, raw);
   const logins = new Logins({ ...basics, auth, tokens, barrier, passwords, passwordChecksMax, propose });
-  const admission = new Admission(callers, permissions, logins, barrier);
+  const authorization = new Authorization(callers, permissions, logins, barrier);
   const forwarded = new ForwardedProposals(basics);
-  return { ids, reads, barrier, permissions, quota, prefixQuotas, pending, support, writes, admission, forwarded };
+  return { ids, reads, barrier, permissions, quota, prefixQuotas, pending, support, writes, authorization, forwarded };
 }
 
 /** What keeps the log short, and what catches up members that it has left behind. */

@@ -12,7 +12,7 @@ import type { Provenance } from '../state/hash-comparison.ts';
 import { explained, MemberError } from '../state/member-error.ts';
 import type { MemberMeasures } from '../state/member-measures.ts';
 import type { MemberState } from '../state/member-state.ts';
-import type { Admission } from './admission/admission.ts';
+import type { Authorization } from './authorization/authorization.ts';
 import { isOnlyVoter } from './create-node.ts';
 import type { Leadership } from './leadership/leadership.ts';
 import type { LeaseRequests } from './lease/lease-requests.ts';
@@ -50,7 +50,7 @@ export abstract class Replica {
   readonly clusterId: bigint;
   readonly state: MemberState;
   readonly leadership: Leadership;
-  readonly admission: Admission;
+  readonly authorization: Authorization;
   readonly prefixQuotas: ReplicaParts['prefixQuotas'];
   readonly leases: LeaseRequests;
   readonly membershipRequests: MembershipRequests;
@@ -77,7 +77,7 @@ export abstract class Replica {
     this.clusterId = booted.log.clusterId;
     this.state = parts.state;
     this.leadership = parts.leadership;
-    this.admission = parts.admission;
+    this.authorization = parts.authorization;
     this.prefixQuotas = parts.prefixQuotas;
     this.leases = parts.leases;
     this.membershipRequests = parts.membershipRequests;
@@ -180,6 +180,11 @@ export abstract class Replica {
   /** Resolves when this member may answer a linearizable read. All calls in a turn share one read index. */
   linearizableBarrier(): Promise<void> {
     return this.#parts.reads.barrier();
+  }
+
+  /** @deprecated Use `authorization`. */
+  get admission(): Authorization {
+    return this.authorization;
   }
 
   /** The index of the last entry that was applied to the store. */

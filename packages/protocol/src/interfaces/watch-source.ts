@@ -59,8 +59,8 @@ export interface WatchSink {
   /** The watcher needs history that was compacted up to `compactRevision`. The store has removed the watcher. */
   compacted(watchId: bigint, compactRevision: number): void;
   /**
-   * The watcher needs history from a damaged database page, which the error names. The store has removed the watcher;
-   * others continue.
+   * The watcher needs history from a damaged database page, which the error names, or its caller has lost the right to
+   * it. The store has removed the watcher; others continue.
    */
   failed(watchId: bigint, error: Error): void;
 }

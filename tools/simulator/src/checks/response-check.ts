@@ -102,6 +102,9 @@ export function problemOfRead(cluster: SimulatedCluster, exchange: Exchange, met
         request.action !== DowngradeAction.Enable && !state.downgradeTarget && !refusalOfDowngrade(request, state);
       return met.own.some(needsNoEntry) ? undefined : 'it must be refused or logged';
     }
+    case 'MemberAdd':
+    case 'Replace':
+      return `${response.member?.peerUrls}` === `${request.peerUrls}` ? undefined : 'another member was added';
     case 'MemberRemove':
       return response.members.some(({ id }) => id === request.id) ? 'the member is still listed' : undefined;
     case 'MemberPromote':

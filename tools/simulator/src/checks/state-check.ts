@@ -132,13 +132,13 @@ function checkAuth(where: string, { auth }: State, { auth: expected }: ModelStat
 }
 
 /** Checks who may use each lease, which members remember for its keys. Throws a Violation. */
-export function checkLeaseRights(who: string, { admission }: Member, model: StateModel, state: ModelState): void {
+export function checkLeaseRights(who: string, { authorization }: Member, model: StateModel, state: ModelState): void {
   const { auth, leases, index } = state;
   for (const name of auth.isEnabled ? auth.users.keys() : []) {
     const caller = { name, revision: auth.revision };
     for (const id of leases.keys()) {
       for (const access of ['read', 'write'] as const) {
-        const refusal = errorOf(() => admission.permissions.requireLeaseKeys(access, caller, id));
+        const refusal = errorOf(() => authorization.permissions.requireLeaseKeys(access, caller, id));
         const wanted = refusalOf(() => model.permitLease(access, id, caller, state));
         requireSame(`${who} at entry ${index}, ${name} is refused to ${access} lease ${id}`, refusal, wanted);
       }

@@ -1,4 +1,5 @@
-import { clusterMember, type Member } from '@quorate/member';
+import { type Member, MemberError } from '@quorate/member';
+import { refusalOf } from '@quorate/member/internal';
 import { CompactionRequest, DeleteRangeRequest, PutRequest } from '@quorate/protocol';
 import type { SeededRandom } from '@quorate/simulated-ports';
 import { asRoot } from '../clients/as-root.ts';
@@ -32,6 +33,7 @@ export class Operator {
   /** Removes a member and replaces it with a new one on an empty machine. */
   async replace(target: SimulatedMember): Promise<void> {
     await this.#work(async () => {
+      if (target.isGone && this.#random.oneIn(2) && (await this.#replaceAtOnce(target))) return;
       if (await this.#remove(target)) await this.#add();
     });
   }
@@ -179,7 +181,10 @@ export class Operator {
     // The recommended way: add a learner first, and promote it once it has caught up.
     const isLearner = this.#random.below(4) !== 0;
     const machine = await this.#join(isLearner);
-    if (!isLearner) return;
+    if (isLearner) await this.#promote(machine);
+  }
+
+  async #promote(machine: SimulatedMember): Promise<void> {
     const { id } = machine;
     machine.isPromoted = true;
     const promote = (member: Member) => administer(this.#cluster, member, 'MemberPromote', { id });
@@ -188,21 +193,44 @@ export class Operator {
 
   async #join(isLearner: boolean): Promise<SimulatedMember> {
     const machine = this.#cluster.newMember();
-    const { id, url } = machine;
-    const member = clusterMember({ id, peerUrls: [url], isLearner });
-    const add = () => this.#attempt(({ membershipRequests }) => membershipRequests.add(member), 'member-id-exists');
-    let members = this.#membersWith(id);
+    const request = { peerUrls: [machine.url], isLearner };
+    const add = () => this.#attempt((at) => administer(this.#cluster, at, 'MemberAdd', request), 'member-id-exists');
+    let members = this.#membersWith(machine.url);
     // An attempt that timed out may have succeeded. The next one could be refused for ever, because the new member has
     // not started yet.
-    for (; !members; members = this.#membersWith(id)) if (!(await add())) await this.#sleep(retryMs);
+    for (; !members; members = this.#membersWith(machine.url)) if (!(await add())) await this.#sleep(retryMs);
     this.#cluster.join(machine, members);
     return machine;
   }
 
-  #membersWith(id: bigint) {
+  /** `member replace`. Returns false if it was refused, and so has changed nothing. */
+  async #replaceAtOnce(lost: SimulatedMember): Promise<boolean> {
+    const machine = this.#cluster.newMember();
+    const request = { id: lost.id, name: machine.name, peerUrls: [machine.url], clientUrls: [], isLearner: false };
+    let isRefused = false;
+    const replace = (member: Member) =>
+      administer(this.#cluster, member, 'Replace', request).catch((error) => {
+        isRefused = error instanceof MemberError && refusalOf(error) !== undefined;
+        throw error;
+      });
+    lost.isLeaving = true;
+    let members = this.#membersWith(machine.url);
+    for (let attempt = 1; !members; attempt++, members = this.#membersWith(machine.url)) {
+      if (await this.#attempt(replace)) continue;
+      machine.isGone = attempt === 1 && isRefused;
+      if (machine.isGone) return false;
+      await this.#sleep(retryMs);
+    }
+    machine.id = members.find(({ peerUrls }) => peerUrls.includes(machine.url))?.id ?? 0n;
+    this.#cluster.join(machine, members);
+    await this.#promote(machine);
+    return true;
+  }
+
+  #membersWith(url: string) {
     for (const { member } of this.#cluster.running) {
       const members = member?.state.membership.list() ?? [];
-      if (members.some((each) => each.id === id)) return members;
+      if (members.some(({ peerUrls }) => peerUrls.includes(url))) return members;
     }
     return undefined;
   }

@@ -12,6 +12,7 @@ export const api = {
   ...services['etcdserverpb.Watch'],
   ...services['etcdserverpb.Lease'],
   ...services['etcdserverpb.Cluster'],
+  ...services['quoratepb.Members'],
   ...services['etcdserverpb.Maintenance'],
   ...services['etcdserverpb.Auth'],
   ...queueApi,
@@ -71,7 +72,7 @@ export function permitCall(
   const { auth } = state;
   const [read, logged] = [readOf(exchange), loggedOf(exchange)];
   const isForAdministrators =
-    /^(Compact|Hash|HashKV|Defragment|Snapshot|Downgrade|MoveLeader|Member[RUP].*)$/.test(name) ||
+    /^(Compact|Hash|HashKV|Defragment|Snapshot|Downgrade|MoveLeader|Member[ARUP].*|Replace)$/.test(name) ||
     (name === 'Alarm' && request.action);
   const isForUsers = /^(Lease.*|Alarm|Status|MemberList)$/.test(name);
   if (isForAdministrators || (isForUsers && caller.revision === 0)) requireAdministrator(auth, caller);

@@ -124,7 +124,7 @@ export const blindMutants: readonly Mutant[] = [
     'login-notes-revision-after-password-check',
     'a password that is changed while it is checked still gives a token',
     {
-      file: 'packages/member/src/replica/admission/logins.ts',
+      file: 'packages/member/src/replica/authorization/logins.ts',
       find: '        revision = auth.revision;\n        const hash = auth.passwordOf(name);\n        const matches = await passwords.matches(password, hash ?? this.#decoy);\n',
       replace:
         '        const hash = auth.passwordOf(name);\n        const matches = await passwords.matches(password, hash ?? this.#decoy);\n        revision = auth.revision;\n',

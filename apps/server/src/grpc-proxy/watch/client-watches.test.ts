@@ -17,7 +17,8 @@ async function toldAfter(cancelReason: string): Promise<unknown[]> {
   const range = { key: Buffer.from('k'), rangeEnd: new Uint8Array(0) };
   const all = { startRevision: 1, withoutPuts: false, withoutDeletes: false, prevKv: false };
   watches.add({ watchId: 1n, ...range, ...all });
-  await expect.poll(() => member.streams.size).toBe(1);
+  // The watch, and its guard.
+  await expect.poll(() => member.streams.size).toBe(2);
   for (const stream of member.streams) member.answer(stream, { canceled: true, cancelReason });
   watches.close();
   hub.close();

@@ -107,7 +107,28 @@ class ClientWatches implements WatchSource {
     this.progress.added(watcher);
     queueMicrotask(() => {
       if (this.#watchers.get(options.watchId) === watcher) this.#hub.resume(watcher);
+      this.#guard(watcher);
     });
+  }
+
+  /** Its events may come from another user's watch. One of its own, without events, ends when its right does. */
+  #guard(watcher: ClientWatcher, revision = this.#hub.view.revision()): void {
+    const { credentials, watchId } = watcher;
+    if (credentials.length === 0 || this.#watchers.get(watchId) !== watcher) return;
+    const ignore = () => {};
+    watcher.guard = {
+      credentials,
+      watch: undefined,
+      isOpen: true,
+      events: ignore,
+      progressed: ignore,
+      interrupted: ignore,
+      range: { ...watcher.range, withoutPuts: true, withoutDeletes: true, owner: JSON.stringify(credentials) },
+      next: revision + 1,
+      compacted: (compacted) => queueMicrotask(() => this.#guard(watcher, compacted)),
+      refused: (reason) => this.refused(watchId, reason),
+    };
+    this.#hub.join(watcher.guard);
   }
 
   remove(watchId: bigint): void {
@@ -115,6 +136,7 @@ class ClientWatches implements WatchSource {
     if (watcher === undefined) return;
     this.#watchers.delete(watchId);
     this.#hub.leave(watcher);
+    if (watcher.guard) this.#hub.leave(watcher.guard);
     this.progress.reported(watcher, true);
   }
 
@@ -183,6 +205,7 @@ class ClientWatcher implements Follower {
   readonly #client: ClientWatches;
   next: number;
   watch: FollowedWatch | undefined;
+  guard: Follower | undefined;
 
   constructor(
     client: ClientWatches,

@@ -8,6 +8,8 @@ export interface WatchedRange {
   readonly withoutPuts: boolean;
   readonly withoutDeletes: boolean;
   readonly prevKv: boolean;
+  /** If set, only followers with the same owner share a watch. */
+  readonly owner?: string;
 }
 
 /** The source of a follower's events. */

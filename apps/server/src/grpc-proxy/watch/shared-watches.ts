@@ -122,7 +122,7 @@ export class SharedWatches implements WatchContext {
   }
 }
 
-function idOf({ key, rangeEnd, withoutPuts, withoutDeletes, prevKv }: WatchedRange): string {
+function idOf({ key, rangeEnd, withoutPuts, withoutDeletes, prevKv, owner = '' }: WatchedRange): string {
   const kind = Number(withoutPuts) + 2 * Number(withoutDeletes) + 4 * Number(prevKv);
-  return `${kind} ${key.length} ${Buffer.from(key).toString('latin1')}${Buffer.from(rangeEnd).toString('latin1')}`;
+  return `${owner}${kind} ${key.length} ${Buffer.from(key).toString('latin1')}${Buffer.from(rangeEnd).toString('latin1')}`;
 }

@@ -88,10 +88,11 @@ export async function untilFirst(
       });
       const predecessor = before.kvs[0];
       if (predecessor === undefined) return before.header;
-      await untilDeleted(backend.watch, predecessor.key, (before.header?.revision ?? 0) + 1, call.signal);
+      await untilDeleted(backend.watch, predecessor.key, (before.header?.revision ?? 0) + 1, call.signal, call);
     }
   } catch (error) {
-    await leaveQueue(backend, key, createRevision, new BackgroundCall(call));
+    // If this fails too, the key ends with its lease.
+    await leaveQueue(backend, key, createRevision, new BackgroundCall(call)).catch(() => {});
     throw error;
   }
 }

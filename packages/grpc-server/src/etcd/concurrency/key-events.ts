@@ -1,4 +1,5 @@
-import { Event, EventType, emptyBytes } from '@quorate/protocol';
+import { Event, EventType, emptyBytes, type WatchSink } from '@quorate/protocol';
+import type { Call } from '../../rpc/call.ts';
 import type { WatchBackend } from '../watch/watch-backend.ts';
 
 /** Events that may wait for their reader, and their bytes. Beyond this, the store pauses. */
@@ -17,19 +18,20 @@ export interface KeyEventsOptions {
 /**
  * The events of a key or a range of keys from a revision on. Other readers share their keys and values. When `signal`
  * aborts, throws its reason. Ends if the history that it needs has been compacted: the caller then reads the keys
- * again. Throws the store's error if the history is damaged.
+ * again. Throws the store's error if the history is damaged, or `waiter` may no longer read the keys.
  */
 export async function* keyEvents(
   watch: WatchBackend,
   { key, rangeEnd, startRevision, withoutPuts = false }: KeyEventsOptions,
   signal: AbortSignal,
+  waiter?: Call,
 ): AsyncIterable<Event> {
   const waiting: Event[] = [];
   let waitingBytes = 0;
   let wake: () => void = () => {};
   let failure: Error | undefined;
   let isCompacted = false;
-  const source = watch.open({
+  const sink: WatchSink = {
     events(_watchId, _revision, events) {
       for (const event of events) {
         waiting.push(Event.decode(event));
@@ -46,7 +48,8 @@ export async function* keyEvents(
       failure = error;
       wake();
     },
-  });
+  };
+  const source = watch.open(sink, undefined, waiter);
   const onAbort = () => wake();
   signal.addEventListener('abort', onAbort);
   try {
@@ -78,9 +81,10 @@ export async function untilDeleted(
   key: Uint8Array,
   startRevision: number,
   signal: AbortSignal,
+  waiter?: Call,
 ): Promise<void> {
   // Thousands may wait for the same key, and its values may be large.
-  const deletions = keyEvents(watch, { key, rangeEnd: emptyBytes, startRevision, withoutPuts: true }, signal);
+  const deletions = keyEvents(watch, { key, rangeEnd: emptyBytes, startRevision, withoutPuts: true }, signal, waiter);
   for await (const { type } of deletions) {
     if (type === EventType.Delete) return;
   }

@@ -31,7 +31,12 @@ async function firstPut(
   startRevision: number,
   call: StreamCall,
 ): Promise<KeyValue | undefined> {
-  const events = keyEvents(backend.watch, { key: prefix, rangeEnd: prefixEnd(prefix), startRevision }, call.signal);
+  const events = keyEvents(
+    backend.watch,
+    { key: prefix, rangeEnd: prefixEnd(prefix), startRevision },
+    call.signal,
+    call,
+  );
   for await (const { type, kv } of events) {
     if (type === EventType.Put && kv !== undefined) return kv;
   }
@@ -46,7 +51,7 @@ async function followLeader(
   call: StreamCall,
 ): Promise<KeyValue> {
   let last = leader;
-  const events = keyEvents(backend.watch, { key: leader.key, rangeEnd: emptyBytes, startRevision }, call.signal);
+  const events = keyEvents(backend.watch, { key: leader.key, rangeEnd: emptyBytes, startRevision }, call.signal, call);
   for await (const { type, kv } of events) {
     if (type === EventType.Delete || kv === undefined) break;
     last = kv;

@@ -1,4 +1,5 @@
 import { services } from '@quorate/protocol';
+import { rowFor, rowOf } from '@quorate/protocol/internal';
 import { answerOneRequest, streaming, unaryEncoded } from '../../rpc/define-method.ts';
 import type { AnyMethod } from '../../rpc/method.ts';
 import type { EtcdBackend } from '../backend.ts';
@@ -8,6 +9,7 @@ import { streamRange } from './range-stream.ts';
 import { checkDeleteRange, checkPut, checkRange, checkTxn } from './request-checks.ts';
 
 const kv = services['etcdserverpb.KV'];
+const rangeRow = rowOf(kv.Range);
 
 /** etcdserverpb.KV. Requests are validated here; the backend returns encoded answers. */
 export function kvMethods(backend: EtcdBackend, options: EtcdServiceOptions): AnyMethod[] {
@@ -16,7 +18,8 @@ export function kvMethods(backend: EtcdBackend, options: EtcdServiceOptions): An
   return [
     unaryEncoded(kv.Range, (request, raw, call) => {
       // Whether a learner may answer depends on the request, so the gate lets every range through.
-      if (!request.serializable && member.isLearner()) throw etcdError('not-supported-for-learner');
+      if (rowFor(rangeRow, request).learners === 'none' && member.isLearner())
+        throw etcdError('not-supported-for-learner');
       checkRange(request);
       if (backend.kv.streamedRange === undefined || call.stream === undefined)
         return backend.kv.range(request, raw, call);

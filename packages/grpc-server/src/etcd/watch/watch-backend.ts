@@ -8,9 +8,10 @@ import type { Call, StreamCall } from '../../rpc/call.ts';
 export interface WatchBackend {
   /**
    * Opens the store's side of a stream. The store may call `sink` from then on, but never from within a method of the
-   * returned source. `call` is the client's Watch call, if the stream serves one.
+   * returned source. `call` is the client's Watch call, if the stream serves one. Otherwise `waiter` is the call that
+   * waits for the events, whose caller has just read the keys.
    */
-  open(sink: WatchSink, call?: StreamCall): WatchSource;
+  open(sink: WatchSink, call?: StreamCall, waiter?: Call): WatchSource;
   /** Throws or rejects if the caller may not read every key in the range. Without this method, everybody may. */
   permit?(range: { readonly key: Uint8Array; readonly rangeEnd: Uint8Array }, call: Call): void | Promise<void>;
 }

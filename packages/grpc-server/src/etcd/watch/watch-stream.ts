@@ -174,7 +174,8 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
   failed(watchId: bigint, error: Error): void {
     if (!this.#watchers.delete(watchId)) return;
     const header = headerAt(this.#member, this.#member.revision());
-    this.#send({ header, watchId, canceled: true, cancelReason: error.message });
+    const cancelReason = error.message === permissionDenied ? reasonOf(error) : error.message;
+    this.#send({ header, watchId, canceled: true, cancelReason });
   }
 
   #create(request: WatchCreateRequest): void | Promise<void> {
@@ -322,6 +323,8 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
     if (!this.#call.ended && !this.#paused && this.#held === undefined) this.#source.resume();
   }
 }
+
+const permissionDenied = etcdError('permission-denied').message;
 
 /** Authentication errors that a cancelled watch reports by name, like damage. All others become "permission denied". */
 const namedReasons = new Set<string>([

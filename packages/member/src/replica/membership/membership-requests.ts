@@ -47,16 +47,8 @@ export class MembershipRequests {
 
   /** Adds a member that has not started yet; resolves with all members. */
   async add(member: ClusterMember): Promise<readonly ClusterMember[]> {
-    const { membership, strictReconfigCheck, support, barrier, propose } = this.#options;
-    if (strictReconfigCheck) {
-      if (!member.isLearner && !membership.isReadyFor('add')) throw this.#refusal('add', 'not-enough-started-members');
-      // The new member counts as not connected. A single member may always add another one, or no cluster could ever
-      // grow.
-      const voters = membership.voters();
-      if (voters.length > 1 && this.countConnected(voters) < quorumOf(voters.length + 1)) {
-        throw this.#refusal('add', 'unhealthy');
-      }
-    }
+    const { membership, support, barrier, propose } = this.#options;
+    this.checkAddition(member.isLearner);
     if (!member.isLearner && membership.voters().length === 1) {
       this.#options.logger.warn('adding a second voter: there is no quorum until it runs', {
         'what-to-do': 'start it; if it was a mistake, restart this member once with --force-new-cluster',
@@ -73,7 +65,7 @@ export class MembershipRequests {
   /** Removes a member permanently; resolves with the remaining ones. */
   async remove(id: bigint): Promise<readonly ClusterMember[]> {
     const { propose } = this.#options;
-    this.#checkRemoval(id);
+    this.checkRemoval(id);
     return propose(removalOf(id));
   }
 
@@ -146,7 +138,20 @@ export class MembershipRequests {
     return propose(promotionOf(id));
   }
 
-  #checkRemoval(id: bigint): void {
+  /** Throws if another member could cost the quorum, as far as this one knows. */
+  checkAddition(isLearner: boolean): void {
+    const { membership, strictReconfigCheck } = this.#options;
+    if (!strictReconfigCheck) return;
+    if (!isLearner && !membership.isReadyFor('add')) throw this.#refusal('add', 'not-enough-started-members');
+    // The new member counts as not connected. A single member may always add another one, or no cluster could grow.
+    const voters = membership.voters();
+    if (voters.length > 1 && this.countConnected(voters) < quorumOf(voters.length + 1)) {
+      throw this.#refusal('add', 'unhealthy');
+    }
+  }
+
+  /** The same for a member less. */
+  checkRemoval(id: bigint): void {
     const { membership, strictReconfigCheck, transport, memberId } = this.#options;
     if (!strictReconfigCheck || membership.get(id)?.isLearner) return;
     if (!membership.isReadyFor({ remove: id })) throw this.#refusal('remove', 'not-enough-started-members');

@@ -1,0 +1,51 @@
+import type { Caller } from '@quorate/auth';
+import type { Member } from '@quorate/member';
+import { emptyBytes } from '@quorate/protocol';
+import type { KeyUse, MethodRow } from '@quorate/protocol/internal';
+import type { Slices } from '@quorate/sharing';
+
+/** Permissions to check in one go: less than a millisecond of work. */
+const checksPerSlice = 1_000;
+
+/** Throws an AuthError unless a caller may make a request. A member whose keys are wrong lets nobody use them. */
+export function authorize<Request>(member: Member, row: MethodRow<Request>, request: Request, caller: Caller): void {
+  if (row.keys) member.state.damage.requireNotOutvoted();
+  if (!member.state.auth.isEnabled) return;
+  const { permissions } = member.authorization;
+  if (row.who === 'root') permissions.requireAdministrator(caller);
+  if (row.who === 'user') permissions.requireIdentity(caller);
+  if (row.lease) permissions.requireLeaseKeys(row.onlyReads ? 'read' : 'write', caller, row.lease(request));
+  if (row.entry) permissions.requireLogged({ kind: row.entry, request, caller } as never);
+  else for (const { key, rangeEnd } of row.keys?.(request) ?? []) permissions.requireRead(caller, key, rangeEnd);
+}
+
+/** True for everybody while authentication is off. */
+export function isAdministrator(member: Member, caller: Caller): boolean {
+  return member.authorization.permissions.administratorError(caller) === undefined;
+}
+
+/** Whether a user may still read keys. It does not matter whether its token is still valid. */
+export function mayRead(member: Member, name: string, { key, rangeEnd }: Omit<KeyUse, 'does'>): boolean {
+  try {
+    member.authorization.permissions.requireRead({ name, revision: member.state.auth.revision }, key, rangeEnd);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/**
+ * Requires that a caller may read what a response lists: keys, or the keys of leases. Other calls run in between,
+ * because there can be hundreds of thousands.
+ */
+export async function requireReadable(member: Member, caller: Caller, listed: readonly (Uint8Array | bigint)[]) {
+  const { permissions } = member.authorization;
+  function* checkEach(): Slices<void> {
+    for (const [index, item] of listed.entries()) {
+      if (index % checksPerSlice === checksPerSlice - 1) yield;
+      if (typeof item === 'bigint') permissions.requireLeaseKeys('read', caller, item);
+      else permissions.requireRead(caller, item, emptyBytes);
+    }
+  }
+  if (!isAdministrator(member, caller)) await member.state.store.sharing.reads.run(checkEach);
+}

@@ -1,0 +1,34 @@
+import type { AnyMethod } from '@quorate/grpc-server';
+import { services } from '@quorate/protocol';
+import type { ServerConfig } from '../config/server-config.ts';
+import { visibleSettings } from '../config/visible-settings.ts';
+import type { RootLogger } from '../logging/root-logger.ts';
+import type { MemberTls } from '../tls/member-tls.ts';
+import { quorateCommit, quorateVersion } from '../version.ts';
+import { isAdministrator } from './authorize.ts';
+import { type Api, ownMethod } from './own-method.ts';
+
+const { Certificates, Metrics, Report } = services['quoratepb.Support'];
+
+export interface SupportSources {
+  readonly config: ServerConfig;
+  readonly tls: MemberTls;
+  readonly log: RootLogger;
+  readonly metricsText: () => string;
+}
+
+/** The services `quoratepb.Build` and `quoratepb.Support`. */
+export function supportMethods(api: Api, { config, tls, log, metricsText }: SupportSources): AnyMethod[] {
+  return [
+    ownMethod(api, services['quoratepb.Build'].Status, () => ({ version: quorateVersion(), commit: quorateCommit() })),
+    ownMethod(api, Certificates, ({ caller }) => {
+      const isRoot = isAdministrator(api.pipeline.member, caller);
+      const certificates = tls
+        .certificates()
+        .map((each) => (isRoot || each.use !== 'client' ? each : { ...each, subject: '', source: '' }));
+      return { certificates };
+    }),
+    ownMethod(api, Metrics, () => ({ text: metricsText() })),
+    ownMethod(api, Report, () => ({ settings: visibleSettings(config), log: log.recentLines?.() ?? '' })),
+  ];
+}
