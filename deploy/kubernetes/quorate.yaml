@@ -107,8 +107,9 @@ spec:
   serviceName: quorate-peers
   # A member is ready when a majority runs, so the first must not be waited for.
   podManagementPolicy: Parallel
-  # A removed member's data must not come back with the next pod of that name.
-  persistentVolumeClaimRetentionPolicy: { whenScaled: Delete, whenDeleted: Retain }
+  # A pod that is scaled away is still a member, and its volume may have the last copy of the data. The policy is
+  # spelt out, so that an upgrade overwrites any other.
+  persistentVolumeClaimRetentionPolicy: { whenScaled: Retain, whenDeleted: Retain }
   selector:
     matchLabels:
       app.kubernetes.io/name: quorate

@@ -52,6 +52,11 @@ describe('on Kubernetes', () => {
     expect(startupProbe.periodSeconds * startupProbe.failureThreshold).toBeGreaterThanOrEqual(6 * 3600);
   });
 
+  it('neither scaling nor deleting the stateful set deletes a volume', () => {
+    const { spec } = find(readPlainManifests(), 'StatefulSet', 'quorate');
+    expect(spec.persistentVolumeClaimRetentionPolicy).toEqual({ whenScaled: 'Retain', whenDeleted: 'Retain' });
+  });
+
   const helm = findHelm();
   it(`the chart makes these manifests, and others for other values${helm ? '' : ' (SKIPPED: no helm)'}`, async () => {
     if (!helm) return;

@@ -1,8 +1,10 @@
-// Follows deploy/README.md on a real cluster: installs the chart, then deletes, kills, adds, removes, restarts and
-// recovers members while a client writes, and restores a backup. tools/e2e/helm-chart.sh starts the cluster and this.
+// Follows deploy/README.md on a real cluster: installs the chart, then deletes, kills, scales, adds, removes, restarts
+// and recovers members while a client writes, and restores a backup. tools/e2e/helm-chart.sh starts the cluster and
+// this.
 
+import { deepStrictEqual } from 'node:assert';
 import { execFile } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { say } from '../process/say.ts';
@@ -73,7 +75,54 @@ async function killContainer(pod: string): Promise<void> {
   });
 }
 
+async function addMember(ordinal: number): Promise<void> {
+  const pod = `quorate-${ordinal}`;
+  await until('member add', () => quoratectl('quorate-0', `member add ${pod} --peer-urls=${peerUrl(pod)}`));
+  await upgrade(`replicaCount=${ordinal + 1}`);
+  await rolledOut();
+  await healthy();
+  await expectGreeting(pod);
+}
+
+async function removeMember(ordinal: number): Promise<void> {
+  const pod = `quorate-${ordinal}`;
+  await until('member remove', async () => quoratectl('quorate-0', `member remove ${await memberId(pod)}`));
+  await upgrade(`replicaCount=${ordinal}`);
+  await kubectl(`wait --for=delete pod/${pod} --timeout=120s`);
+  await rolledOut();
+  await healthy();
+}
+
+/** Scales the stateful set down without removing members, and up again. They must all return as who they were. */
+async function scaleAndReturn(replicas: number, scale: (replicas: number) => Promise<unknown>): Promise<void> {
+  const identities = async () => [
+    await kubectl('get persistentvolumeclaims --output=jsonpath={.items[*].metadata.uid}'),
+    await quoratectl('quorate-0', 'member list'),
+  ];
+  const before = await identities();
+  await scale(replicas);
+  for (let ordinal = replicas; ordinal < 3; ordinal++)
+    await kubectl(`wait --for=delete pod/quorate-${ordinal} --timeout=120s`);
+  await scale(3);
+  await rolledOut();
+  await healthy();
+  deepStrictEqual(await identities(), before);
+}
+
 const steps: Record<string, () => Promise<void>> = {
+  async 'an upgrade from a chart that deletes volumes, then scaled to none and to one, and back'() {
+    await upgrade();
+    for (const replicas of [0, 1])
+      await scaleAndReturn(replicas, (to) => kubectl(`scale statefulset/quorate --replicas=${to}`));
+    await scaleAndReturn(1, (to) => upgrade(`replicaCount=${to}`));
+  },
+
+  async 'all pods deleted at once'() {
+    await kubectl('delete pods --selector=app.kubernetes.io/instance=quorate');
+    await healthy();
+    await rolledOut();
+  },
+
   async 'each pod deleted, and the leader'() {
     for (const pod of ['quorate-0', 'quorate-1', 'quorate-2', await leader()]) {
       await kubectl(`delete pod ${pod}`);
@@ -90,24 +139,17 @@ const steps: Record<string, () => Promise<void>> = {
   },
 
   async 'three members to five'() {
-    for (const ordinal of [3, 4]) {
-      const pod = `quorate-${ordinal}`;
-      await until('member add', () => quoratectl('quorate-0', `member add ${pod} --peer-urls=${peerUrl(pod)}`));
-      await upgrade(`replicaCount=${ordinal + 1}`);
-      await rolledOut();
-    }
-    await healthy();
+    for (const ordinal of [3, 4]) await addMember(ordinal);
   },
 
   async 'five members to three'() {
-    for (const ordinal of [4, 3]) {
-      await until('member remove', async () =>
-        quoratectl('quorate-0', `member remove ${await memberId(`quorate-${ordinal}`)}`),
-      );
-      await upgrade(`replicaCount=${ordinal}`);
-      await rolledOut();
-    }
-    await healthy();
+    for (const ordinal of [4, 3]) await removeMember(ordinal);
+  },
+
+  async 'a member added on the volume of a removed one'() {
+    await kubectl('get persistentvolumeclaim data-quorate-3');
+    await addMember(3);
+    await removeMember(3);
   },
 
   async 'an upgrade that restarts all, and its rollback'() {
@@ -153,16 +195,27 @@ const steps: Record<string, () => Promise<void>> = {
   },
 
   async 'uninstalled and installed again: the data is still there'() {
-    await writer.finish();
+    await writer.stop();
     await run('helm', 'uninstall', 'quorate', '--wait');
     await kubectl('wait --for=delete pod --selector=app.kubernetes.io/instance=quorate --timeout=60s');
     await run('helm', 'install', 'quorate', chart);
     await rolledOut();
     await expectGreeting('quorate-0');
   },
+
+  // The only member has no quorum from `member add` until the second one runs.
+  async 'three members to one, and to two on the old volume'() {
+    for (const ordinal of [2, 1]) await removeMember(ordinal);
+    await addMember(1);
+  },
 };
 
-await run('helm', 'install', 'quorate', chart);
+// Earlier releases of the chart had this policy.
+const earlierChart = join(work, 'earlier-chart');
+cpSync(chart, earlierChart, { recursive: true });
+const template = join(earlierChart, 'templates/cluster.yaml');
+writeFileSync(template, readFileSync(template, 'utf8').replace('whenScaled: Retain', 'whenScaled: Delete'));
+await run('helm', 'install', 'quorate', earlierChart);
 await rolledOut();
 say('installed');
 await quoratectl('quorate-0', 'put greeting hello');
@@ -176,7 +229,7 @@ const writer = new Writer({
 for (const [name, step] of Object.entries(steps)) {
   say(name);
   await step();
+  await writer.expectAll(() => until('get', () => quoratectl('quorate-0', 'get --prefix written/ --keys-only')));
   say(`  longest write ${writer.takeLongestMs()} ms`);
 }
-await writer.finish();
 say('done');

@@ -1,10 +1,10 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { type ClientOptions, EtcdClient, prefix } from '@quorate/client';
+import { type ClientOptions, EtcdClient } from '@quorate/client';
 
 /** Pause between two writes, in milliseconds. */
 const pauseMs = 20;
 
-/** A client in the cluster that writes all the time. Nothing that it was told is written may be missing at the end. */
+/** A client in the cluster that writes all the time. Nothing that it was told is written may be missing later. */
 export class Writer {
   readonly #client: EtcdClient;
   readonly #loop: Promise<void>;
@@ -25,14 +25,18 @@ export class Writer {
     return Math.round(longestMs);
   }
 
-  /** Stops writing, and checks that everything is there. */
-  async finish(): Promise<void> {
-    if (this.#stopped) return;
+  /** Checks that a listing with one key on each line has all that were acknowledged before it began. */
+  async expectAll(listKeys: () => Promise<string>): Promise<void> {
+    const written = Array.from({ length: this.#written }, (_, at) => `written/${at}`);
+    const stored = new Set((await listKeys()).split('\n'));
+    const lost = written.filter((key) => !stored.has(key));
+    if (written.length === 0 || lost.length > 0) throw new Error(`${lost.length} of ${written.length} keys are lost`);
+  }
+
+  async stop(): Promise<void> {
     this.#stopped = true;
     await this.#loop;
-    const { count } = await this.#client.kv.range(prefix('written/'), { countOnly: true });
     await this.#client.close();
-    if (count < this.#written) throw new Error(`${this.#written} keys were written, and ${count} are there`);
   }
 
   async #write(): Promise<void> {
