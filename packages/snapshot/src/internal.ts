@@ -3,6 +3,7 @@ export { readFile, writeDurably } from './database/files.ts';
 export { trailerBytes } from './database/snapshot-blobs.ts';
 export { emptyFingerprint, revisionOfFingerprint } from './restore/data-fingerprint.ts';
 export { consumeRestoreMarker } from './restore/restore-marker.ts';
+export { hasMember } from './restore/restore-snapshot.ts';
 export type { SalvageReport } from './salvage/salvage-report.ts';
 export { salvageSnapshot } from './salvage/salvage-snapshot.ts';
 export { decodeMembershipStore } from './snap-file/membership-store.ts';

@@ -22,7 +22,7 @@ export interface NewMemberOptions {
   readonly name?: string;
   /** `--data-dir`; `<name>.etcd`. Must be missing or empty. */
   readonly dataDirectory?: string;
-  /** `--wal-dir`; `<data-dir>/member/wal`. Must be missing. */
+  /** `--wal-dir`; `<data-dir>/member/wal`. Must be missing or empty. */
   readonly walDirectory?: string;
   /** `--initial-cluster`; `default=http://localhost:2380`. */
   readonly initialCluster?: string;
@@ -69,6 +69,15 @@ export interface RestorePlan {
 
 const defaultPeerUrl = 'http://localhost:2380';
 
+/** Where the member's files go. */
+export function directoriesOf({ name = 'default', dataDirectory = `${name}.etcd`, walDirectory }: NewMemberOptions) {
+  return {
+    dataDirectory,
+    walDirectory: walDirectory ?? `${dataDirectory}/member/wal`,
+    snapDirectory: `${dataDirectory}/member/snap`,
+  };
+}
+
 /**
  * Fills in the defaults and checks that the options are consistent, before anything is written. Throws
  * `invalid-option`.
@@ -84,12 +93,9 @@ export function planRestore(options: NewMemberOptions): RestorePlan {
   const token = options.initialClusterToken ?? 'etcd-cluster';
   const members = parseInitialCluster(options.initialCluster ?? `default=${defaultPeerUrl}`, token);
   const advertised = parsePeerUrls(options.initialAdvertisePeerUrls ?? defaultPeerUrl);
-  const dataDirectory = options.dataDirectory ?? `${name}.etcd`;
   return {
     disk: options.disk,
-    dataDirectory,
-    walDirectory: options.walDirectory ?? `${dataDirectory}/member/wal`,
-    snapDirectory: `${dataDirectory}/member/snap`,
+    ...directoriesOf(options),
     members,
     local: findLocalMember(members, name, advertised),
     bumpRevision,

@@ -1,4 +1,5 @@
 import { type Disk, DiskError, makeDurableDirectory, parentOf } from '@quorate/ports';
+import { hasWal } from '@quorate/wal';
 import { type ClusterMember, clusterIdFromMemberIds } from '../cluster/cluster-member.ts';
 import { copyDatabaseSnapshot } from '../database/copy-database.ts';
 import { SnapshotError } from '../snapshot-error.ts';
@@ -7,6 +8,7 @@ import { restoreLog } from './restore-log.ts';
 import { writeRestoreMarker } from './restore-marker.ts';
 import {
   type DatabaseOrigin,
+  directoriesOf,
   type NewMemberOptions,
   planRestore,
   type RestoreOptions,
@@ -49,6 +51,7 @@ export async function restoreMember(options: NewMemberOptions, origin: DatabaseO
   const { disk, dataDirectory, walDirectory, snapDirectory, local, members } = plan;
   await checkFree(plan);
   const hadDirectory = (await disk.kind(dataDirectory)) !== undefined;
+  let isLogBegun = false;
   try {
     await makeDurableDirectory(disk, snapDirectory);
     await makeDurableDirectory(disk, parentOf(walDirectory));
@@ -56,9 +59,10 @@ export async function restoreMember(options: NewMemberOptions, origin: DatabaseO
     if (fingerprint !== undefined) {
       await writeRestoreMarker(disk, parentOf(snapDirectory), { transactionId, fingerprint, walDirectory });
     }
+    isLogBegun = true;
     await restoreLog(plan, fingerprint);
   } catch (error) {
-    await disk.removeTree(walDirectory).catch(() => {});
+    if (isLogBegun) await disk.removeTree(walDirectory).catch(() => {});
     await disk.removeTree(hadDirectory ? `${dataDirectory}/member` : dataDirectory).catch(() => {});
     throw error;
   }
@@ -66,11 +70,16 @@ export async function restoreMember(options: NewMemberOptions, origin: DatabaseO
   return { dataDirectory, walDirectory, snapDirectory, memberId: local.id, clusterId, members };
 }
 
+/** Whether there is a member where a restore would create one. Only a log shows that: a directory may be empty. */
+export function hasMember(options: NewMemberOptions): Promise<boolean> {
+  return hasWal(options.disk, directoriesOf(options).walDirectory);
+}
+
 async function checkFree({ disk, dataDirectory, walDirectory }: RestorePlan): Promise<void> {
   if (!(await isMissingOrEmpty(disk, dataDirectory))) {
     throw new SnapshotError('not-empty', `data-dir "${dataDirectory}" not empty or could not be read`);
   }
-  if ((await disk.kind(walDirectory)) !== undefined) {
+  if (!(await isMissingOrEmpty(disk, walDirectory))) {
     throw new SnapshotError('not-empty', `wal-dir "${walDirectory}" exists`);
   }
 }

@@ -8,28 +8,22 @@ const placeholder = '{time}';
 /** Files whose names differ only in the time, e.g. `/backup/db1-{time}.db`. */
 export class DatedFiles {
   readonly #folder: string;
-  readonly #before: string;
-  readonly #after: string;
+  readonly #name: string;
 
-  /** Returns `undefined` if the name does not contain `{time}`. */
+  /** Returns `undefined` if the name does not contain `{time}` once. */
   static of(pattern: string): DatedFiles | undefined {
-    const parts = basename(pattern).split(placeholder);
-    const [before, after] = parts;
-    return parts.length === 2 && before !== undefined && after !== undefined
-      ? new DatedFiles(dirname(pattern), before, after)
-      : undefined;
+    return basename(pattern).split(placeholder).length === 2 ? new DatedFiles(pattern) : undefined;
   }
 
-  private constructor(folder: string, before: string, after: string) {
-    this.#folder = folder;
-    this.#before = before;
-    this.#after = after;
+  private constructor(pattern: string) {
+    this.#folder = dirname(pattern);
+    this.#name = basename(pattern);
   }
 
   /** The path of a file created at this time, e.g. `/backup/db1-20260102T030405Z.db`. */
   at(time: Date): string {
     const text = time.toISOString().replace(/\.\d+/, '').replaceAll(/[-:]/g, '');
-    return join(this.#folder, `${this.#before}${text}${this.#after}`);
+    return join(this.#folder, this.#name.replace(placeholder, text));
   }
 
   /**
@@ -66,7 +60,7 @@ export class DatedFiles {
   }
 
   #isOurs(name: string): boolean {
-    if (!name.startsWith(this.#before) || !name.endsWith(this.#after)) return false;
-    return /^\d{8}T\d{6}Z$/.test(name.slice(this.#before.length, name.length - this.#after.length));
+    const time = /^\d{8}T\d{6}Z/.exec(name.slice(this.#name.indexOf(placeholder)))?.[0];
+    return time !== undefined && name === this.#name.replace(placeholder, time);
   }
 }

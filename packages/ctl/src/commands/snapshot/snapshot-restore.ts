@@ -1,13 +1,12 @@
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
 import { hexId } from '@quorate/protocol';
 import { restoreSnapshot } from '@quorate/snapshot';
+import { hasMember } from '@quorate/snapshot/internal';
 import type { CommandContext } from '../../command-spec.ts';
 import { badArguments, CtlError, exitCode } from '../../ctl-error.ts';
 import { tell } from '../../printing/tell.ts';
 import { ProgressBar } from '../../progress/progress-bar.ts';
 import { snapshotFailure } from './file-failure.ts';
-import { resolvedMemberOptions } from './new-member-options.ts';
+import { newMemberOptions, resolvedMemberOptions } from './new-member-options.ts';
 
 /** `snapshot restore <filename>` */
 export async function snapshotRestore(context: CommandContext): Promise<void> {
@@ -19,14 +18,12 @@ export async function snapshotRestore(context: CommandContext): Promise<void> {
   if (flags.number('bump-revision') > 0 !== flags.bool('mark-compacted')) {
     throw badArguments('--mark-compacted required if --revision-bump > 0');
   }
-  // The log is created last, and atomically. If it exists, there is a complete member.
-  const log = flags.string('wal-dir') || join(flags.string('data-dir') || `${flags.string('name')}.etcd`, 'member/wal');
-  if (flags.bool('if-missing') && existsSync(log)) {
-    io.stderr.write('The data directory already contains a member; nothing was restored\n');
-    return;
-  }
   using bar = new ProgressBar(io.stderr, 'restoring');
   try {
+    if (flags.bool('if-missing') && (await hasMember(newMemberOptions(flags)))) {
+      io.stderr.write('The data directory already contains a member; nothing was restored\n');
+      return;
+    }
     const restored = await restoreSnapshot({
       ...(await resolvedMemberOptions(flags)),
       snapshotPath,

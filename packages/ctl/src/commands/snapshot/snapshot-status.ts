@@ -19,13 +19,10 @@ export async function snapshotStatus(context: CommandContext): Promise<void> {
     throw new CtlError(exitCode.error, `stat ${path}: no such file or directory`);
   }
   using bar = new ProgressBar(io.stderr, 'reading');
-  let status: SnapshotStatus;
-  try {
-    const onProgress = (done: number, total: number | undefined) => bar.show(done, total);
-    status = await databaseSnapshotStatus(disk, path, { clock: new NodeClock(), onProgress });
-  } catch (error) {
+  const options = { clock: new NodeClock(), onProgress: bar.show.bind(bar) };
+  const status = await databaseSnapshotStatus(disk, path, options).catch((error) => {
     throw snapshotFailure(error, path);
-  }
+  });
   bar[Symbol.dispose]();
   await print(context, statusAnswer(status));
 }
