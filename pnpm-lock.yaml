@@ -438,7 +438,7 @@ importers:
         specifier: workspace:^
         version: link:../http2
       '@quorate/kubernetes-objects':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../kubernetes-objects
       '@quorate/node-ports':
         specifier: workspace:^

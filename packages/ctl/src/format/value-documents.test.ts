@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { parse } from 'yaml';
 import { valueDocuments } from './value-documents.ts';
 
 it('has a YAML document for each value', () => {
@@ -10,4 +11,9 @@ it('has a YAML document for each value', () => {
     '---\ntext\n',
     '---\n"{{ template }}"\n',
   ]);
+});
+
+it('keeps a line of one space in a long text with quotes', () => {
+  const text = 'a carriage return needs quotes\r\n \nand this makes it long';
+  expect(parse([...valueDocuments([Buffer.from(text)])].join())).toBe(text);
 });

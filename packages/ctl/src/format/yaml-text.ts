@@ -1,13 +1,10 @@
-import { Scalar, stringify } from 'yaml';
+import { checkedLongYaml } from '@quorate/kubernetes-objects/internal';
+import { CtlError, exitCode } from '../ctl-error.ts';
 import type { GoJson } from './go-json.ts';
 
 /** Formats a YAML document. It starts with `---`, to separate it from the one before. */
 export function yamlText(value: GoJson): string {
-  return `---\n${stringify(value, quoteBlank, { lineWidth: 0 })}`;
-}
-
-/** The library would write blank lines as a block, which loses their spaces. */
-function quoteBlank(_: unknown, value: unknown): unknown {
-  const isBlank = typeof value === 'string' && /^\s+$/.test(value);
-  return isBlank ? Object.assign(new Scalar(value), { type: Scalar.QUOTE_DOUBLE }) : value;
+  const yaml = checkedLongYaml(value);
+  if (yaml === undefined) throw new CtlError(exitCode.error, 'YAML would change this data', 'Use -w json.');
+  return `---\n${yaml}`;
 }

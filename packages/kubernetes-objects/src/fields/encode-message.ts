@@ -4,6 +4,7 @@ import { bytesField, joinBytes, utf8 } from '../wire/write-field.ts';
 import { bytesIn, decodeField, decodeMessage, decodeValue, wireFieldsOf } from './decode-message.ts';
 import { encodeScalar } from './encode-scalar.ts';
 import type { Field } from './field.ts';
+import { originsOf } from './list-origins.ts';
 import { fieldsOf } from './messages.ts';
 import { type Path, ValueError } from './value-error.ts';
 
@@ -61,20 +62,30 @@ function encodeField(field: Field, values: readonly WireField[], after: JsonMap,
 
 function encodeList(field: Field, values: readonly WireField[], wanted: Json, path: Path): readonly Uint8Array[] {
   if (!isList(wanted)) throw new ValueError(path, 'must be a list');
-  const before = values.map((value) => ({ ...value, shown: decodeValue(field, value.value) }));
-  return wanted.map((item, index) => {
-    const same = before.find(({ shown }) => isEqual(shown, item));
-    if (same !== undefined) return same.encoded;
-    const name = nameOf(item);
-    const named = name === undefined ? undefined : before.find(({ shown }) => nameOf(shown) === name);
-    const old = named ?? (wanted.length === before.length ? before[index] : undefined);
-    return encodeValue(field, old?.value, item, [...path, index]);
+  const before = values.map((value) => {
+    let hasUnknown = false;
+    const shown = decodeValue(field, value.value, () => (hasUnknown = true));
+    return { ...value, shown, hasUnknown };
   });
-}
-
-/** What tells the items of a list apart. */
-function nameOf(item: Json): Json | undefined {
-  return isMap(item) ? (item.get('name') ?? item.get('type')) : undefined;
+  const origins = originsOf(
+    before.map(({ shown }) => shown),
+    wanted,
+  );
+  const taken = new Set(origins);
+  if (taken.has(undefined) && before.some(({ hasUnknown }, index) => hasUnknown && !taken.has(index))) {
+    throw new ValueError(
+      path,
+      'has items with unknown fields, which this edit could lose: change, add or remove one item at a time',
+    );
+  }
+  return origins.map((origin, index) => {
+    const item = wanted[index] ?? null;
+    const old =
+      origin === undefined
+        ? before.find(({ shown, hasUnknown }) => !hasUnknown && isEqual(shown, item))
+        : before[origin];
+    return old && isEqual(old.shown, item) ? old.encoded : encodeValue(field, old?.value, item, [...path, index]);
+  });
 }
 
 function encodeMap(field: Field, values: readonly WireField[], wanted: Json, path: Path): readonly Uint8Array[] {
@@ -126,10 +137,12 @@ function encodeValue(field: Field, before: WireField['value'] | undefined, after
     return bytesField(number, Uint8Array.of(8, after ? 1 : 0));
   }
   if (!isList(after)) throw new ValueError(path, 'must be a schema or a list');
-  const items = after.map((item, index) =>
-    kind === 'A'
-      ? bytesField(2, schema(new Uint8Array(0), item))
-      : encodeScalar({ ...keyField, number: 2 }, item, [...path, index]),
+  const itemField = kind === 'A' ? { ...field, kind: 'm' as const, number: 2 } : { ...keyField, number: 2 };
+  const items = encodeList(
+    itemField,
+    old.filter((part) => part.number === 2),
+    after,
+    path,
   );
   return bytesField(number, joinBytes(items));
 }

@@ -38,6 +38,23 @@ export class ObjectYamlError extends Error {
  * @throws ObjectYamlError if it is not YAML, or if a value does not fit its field
  */
 export function yamlToObject(yaml: string, before: Uint8Array): Uint8Array<ArrayBuffer> {
+  const { object, document, fail } = readObjectYaml(yaml);
+  try {
+    return isProtobufObject(before) ? replaceObject(openObject(before), object) : replaceJsonObject(before, object);
+  } catch (reason) {
+    if (!(reason instanceof ValueError)) throw reason;
+    const { offset, node } = placeOf(document, reason.path);
+    // Quotes go around what was typed: `0400`, not the 256 that it means.
+    const typed = isScalar(node) ? node.source : undefined;
+    return fail(
+      offset,
+      reason.message.replace(/(?<=must be text: write ")[^"]*(?="$)/, (value) => typed ?? value),
+    );
+  }
+}
+
+/** Parses YAML as kubectl does. `fail` throws an `ObjectYamlError` for a position in the text. */
+export function readObjectYaml(yaml: string) {
   const lines = new LineCounter();
   const document = parseDocument(yaml, {
     lineCounter: lines,
@@ -84,18 +101,7 @@ export function yamlToObject(yaml: string, before: Uint8Array): Uint8Array<Array
     return fail(0, (reason as Error).message);
   }
   if (!isMap(object)) throw new ObjectYamlError(1, 'this must be a Kubernetes object');
-  try {
-    return isProtobufObject(before) ? replaceObject(openObject(before), object) : replaceJsonObject(before, object);
-  } catch (reason) {
-    if (!(reason instanceof ValueError)) throw reason;
-    const { offset, node } = placeOf(document, reason.path);
-    // Quotes go around what was typed: `0400`, not the 256 that it means.
-    const typed = isScalar(node) ? node.source : undefined;
-    return fail(
-      offset,
-      reason.message.replace(/(?<=must be text: write ")[^"]*(?="$)/, (value) => typed ?? value),
-    );
-  }
+  return { object, document, fail };
 }
 
 /** Reads a name or a value as kubectl does. */

@@ -1,0 +1,1 @@
+export { checkedLongYaml } from './text/checked-yaml.ts';
