@@ -159,6 +159,11 @@ function rankNeeded({ title, row }: SampleCall): number {
   return row.who === 'root' ? 3 : 2;
 }
 
+async function leader(): Promise<Server> {
+  const { response } = await first.ask(sampleOf('Maintenance.Status'), { certificate: 'root' });
+  return response?.leader === (response?.header as { memberId: bigint }).memberId ? first : second;
+}
+
 /** The line is there when the response is, unless the stream has been cancelled before it did anything. */
 async function expectLine(server: Server, { name }: SampleCall, line: object): Promise<void> {
   const lines = server.newLines();
@@ -180,17 +185,19 @@ describe.each([
 
   it('every method ends as its row says, as in etcd, and has its audit line', async () => {
     const [caller, callerOfEtcd] = [await callerAt(first), oracle && (await callerAt(oracle))];
-    first.newLines();
     for (const sample of sampleCalls) {
       const isAllowed = rank >= rankNeeded(sample);
       if (isAllowed && sample.title === 'Auth.AuthDisable') continue;
-      const outcome = await first.ask(sample, caller);
+      // As in etcd, a follower passes on only a token with this one.
+      const server = sample.title === 'Cluster.MemberPromote' ? await leader() : first;
+      server.newLines();
+      const outcome = await server.ask(sample, caller);
       expect([sample.title, !isAllowed && isRefusal(outcome) ? 'refused' : outcome.code], outcome.text).toEqual([
         sample.title,
         isAllowed ? sample.ends : 'refused',
       ]);
       const refusal = user ? 'PermissionDenied' : 'InvalidArgument';
-      await expectLine(first, sample, { user, outcome: isAllowed ? sample.ends : refusal });
+      await expectLine(server, sample, { user, outcome: isAllowed ? sample.ends : refusal });
       if (!oracle || !callerOfEtcd || sample.method.service.startsWith('quoratepb')) continue;
       // etcd ends this stream without an error.
       if (!isAllowed && sample.title === 'Election.Observe') continue;
