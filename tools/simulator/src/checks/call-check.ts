@@ -6,7 +6,16 @@ import type { Life } from '../cluster/member-life.ts';
 import type { Credentials } from '../cluster/simulated-call.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import { signerOf } from '../cluster/simulated-passwords.ts';
-import { type Exchange, isLinearizableRead, loggedOf, permitCall, queueApi, rangesOf, readOf } from '../model/api.ts';
+import {
+  changesCluster,
+  type Exchange,
+  isLinearizableRead,
+  loggedOf,
+  permitCall,
+  queueApi,
+  rangesOf,
+  readOf,
+} from '../model/api.ts';
 import { show } from '../model/compare-response.ts';
 import { codeOf, refusalOf } from '../model/refusal.ts';
 import type { ModelState, ModelStep } from '../model/state-model.ts';
@@ -127,7 +136,7 @@ export class CallCheck {
     if (step.index <= this.#committedIndex) return `its entry ${step.index} is older than the call`;
     // These are checked by the member alone, and logged without their caller.
     const isAnonymous = /^(Compact|Alarm|Downgrade)$/.test(exchange.name);
-    const isIdentified = states.some((state) => {
+    const isIdentified = (changesCluster(exchange) ? this.#fresh(states) : states).some((state) => {
       const caller = this.#callerIn(state);
       if (isAnonymous) return !this.#refusalIn(exchange, caller, state);
       return caller?.name === step.caller?.name && caller?.revision === step.caller?.revision;
@@ -142,7 +151,7 @@ export class CallCheck {
   #checkRead(exchange: Exchange, all: ModelStep[]): string | undefined {
     if (loggedOf(exchange)) return 'no entry has the request';
     const { model } = this.#cluster;
-    const isLocal = exchange.name === 'LeaseTimeToLive' || !isLinearizableRead(exchange);
+    const isLocal = exchange.name === 'LeaseTimeToLive' || !(isLinearizableRead(exchange) || changesCluster(exchange));
     const states = isLocal ? all : this.#fresh(all);
     if (states.length === 0)
       throw new Violation('no stale answer', `m${this.#member.id} lacks ${this.#committedIndex}`);
