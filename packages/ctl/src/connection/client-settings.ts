@@ -29,8 +29,8 @@ export async function clientSettings(context: CommandContext): Promise<ClientOpt
     connectTimeoutMs: Number.POSITIVE_INFINITY,
     keepaliveIntervalMs: Math.max(flags.milliseconds('keepalive-time'), keepaliveMsMin),
     keepaliveTimeoutMs: flags.milliseconds('keepalive-timeout'),
-    sendBytesMax: flags.number('max-request-bytes') || undefined,
-    receiveBytesMax: flags.number('max-recv-bytes') || receiveBytesDefault,
+    sendBytesMax: Math.max(flags.number('max-request-bytes'), 0) || undefined,
+    receiveBytesMax: Math.max(flags.number('max-recv-bytes'), 0) || receiveBytesDefault,
   };
 }
 

@@ -43,3 +43,11 @@ it.each(['wrong\x15right\r', 'righé\x7ft\r', 'righx\bt\n', 'wrong \x17right\x04
 it('refuses a password that is not UTF-8', async () => {
   await expect(readPassword(ioOf(Readable.from([Buffer.of(0xff)])))).rejects.toThrow('not valid UTF-8');
 });
+
+it('takes no part of a password if the rest cannot be read', async () => {
+  const stdin = new PassThrough();
+  stdin.write('pass');
+  const password = readPassword(ioOf(stdin));
+  stdin.destroy(new Error('it broke'));
+  await expect(password).rejects.toThrow('read /dev/stdin: it broke');
+});

@@ -1,6 +1,8 @@
 import { finished } from 'node:stream';
 import { losslessText } from '@quorate/ports/internal';
+import { CtlError, exitCode } from '../ctl-error.ts';
 import type { CtlIo } from '../ctl-io.ts';
+import { systemReason } from '../text/system-reason.ts';
 import { untilInterrupted } from './until-interrupted.ts';
 
 /**
@@ -8,11 +10,11 @@ import { untilInterrupted } from './until-interrupted.ts';
  * the end of the input, there is no line break.
  *
  * @param ends the bytes that end a line
- * @throws {CtlError} if the process is asked to stop first
+ * @throws {CtlError} if the input cannot be read, or if the process is asked to stop first
  */
 export async function readLine(io: CtlIo, ends: readonly number[] = [0x0a]): Promise<string> {
   const { stdin } = io;
-  const { promise, resolve } = Promise.withResolvers<unknown>();
+  const { promise, resolve, reject } = Promise.withResolvers<unknown>();
   const parts: Buffer[] = [];
   const take = (chunk: Uint8Array | string) => {
     const bytes = Buffer.isBuffer(chunk) ? chunk : Buffer.from(chunk);
@@ -22,7 +24,9 @@ export async function readLine(io: CtlIo, ends: readonly number[] = [0x0a]): Pro
     resolve(stdin.off('data', take).pause());
     if (length < bytes.length) stdin.unshift(bytes.subarray(length));
   };
-  const stopWaiting = finished(stdin.on('data', take).resume(), { writable: false }, resolve);
+  const stopWaiting = finished(stdin.on('data', take).resume(), { writable: false }, (error) =>
+    error ? reject(new CtlError(exitCode.invalidInput, `read /dev/stdin: ${systemReason(error)}`)) : resolve(stdin),
+  );
   await untilInterrupted(io, promise).finally(() => {
     stopWaiting();
     stdin.off('data', take).pause();

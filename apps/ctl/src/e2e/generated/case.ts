@@ -28,7 +28,7 @@ export interface Running {
 
 /** Something to do with both tools. */
 export interface Case {
-  /** `$ENDPOINT` stands for the server. */
+  /** `$REVISION` stands for that of the stored keys. */
   readonly args: readonly Bytes[];
   /** Standard input, in the parts in which it arrives. */
   readonly input?: readonly Bytes[];
@@ -40,7 +40,7 @@ export interface Case {
   readonly meanwhile?: (tool: Running) => Promise<void>;
   /** The password that the user `u` must have if the tool succeeds. */
   readonly password?: string;
-  /** Where ours differs on purpose. The README of `@quorate/ctl` lists these. */
+  /** Where ours differs on purpose. */
   readonly ours?: Partial<Outcome>;
 }
 

@@ -32,7 +32,10 @@ function inParts(choose: Chooser, input: Bytes): Bytes[] {
 export function commandLine(choose: Chooser): Case {
   const words = operation(choose).map((word) => word.replaceAll('\0', ''));
   const readsValue = words[0] === 'put' && choose.percent(25);
-  const args = [...format(choose), ...(readsValue ? words.toSpliced(2, 1) : words)];
+  const limits = ['request', 'recv'].map(
+    (name) => `--max-${name}-bytes=${choose.oneOf(['-1', '9223372036854775807'])}`,
+  );
+  const args = [...format(choose), ...some(choose, 5, limits), ...(readsValue ? words.toSpliced(2, 1) : words)];
   return { args, input: inParts(choose, anyValue(choose)) };
 }
 

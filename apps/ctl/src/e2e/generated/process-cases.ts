@@ -14,6 +14,9 @@ function anyCommand(choose: Chooser): Bytes[] {
   return choose.oneOf([
     sh(`exit ${choose.oneOf([0, 1, 5, 127, 255])}`),
     sh(`kill -${choose.oneOf(['TERM', 'KILL', 'INT'])} $$`),
+    sh(
+      '"$CTL" --endpoints $ENDPOINT lease timetolive "$(printenv ETCD_LOCK_KEY | tail -n1 | sed s,.*/,,)" 2>&- | cut -d" " -f3-',
+    ),
     sh('cat; echo three >&3; echo nine >&9; read line <&7; echo "$line"'),
     [
       ...sh('printf "[%s]" "$@" "$ODD" "$ETCD_LOCK_REV"; printenv ETCD_LOCK_KEY; env | grep -a ^ETCD_WATCH | sort'),
@@ -28,8 +31,9 @@ function anyCommand(choose: Chooser): Bytes[] {
 const withDescriptors = 'exec "$@" 3>&1 9>&2 7< <(echo seven)';
 
 export function lockedCommand(choose: Chooser): Case {
+  const ttl = choose.oneOf(['30', '30', '0x20', '0', '-1', '9000000000', '9223372036854775807']);
   return {
-    args: ['lock', `L${anyBytes(choose)}x`, '--', ...anyCommand(choose)],
+    args: ['lock', `L${anyBytes(choose)}x`, `--ttl=${ttl}`, '--', ...anyCommand(choose)],
     input: ['the next line of a loop\n'],
     env: { ODD: anyBytes(choose) },
     shell: withDescriptors,

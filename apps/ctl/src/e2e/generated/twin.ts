@@ -78,9 +78,8 @@ export class Twin {
   }
 
   async run(given: Case, revision: number): Promise<Outcome> {
-    const fill = (text: Bytes) =>
-      text.replace('$ENDPOINT', this.member.endpoint).replace('$REVISION', String(revision));
-    const args = ['--endpoints=$ENDPOINT', '--command-timeout=60s', ...given.args].map(fill);
+    const fill = (text: Bytes) => text.replace('$REVISION', String(revision));
+    const args = [`--endpoints=${this.member.endpoint}`, '--command-timeout=60s', ...given.args].map(fill);
     const isInside = this.#whose === 'ours' && given.shell === undefined;
     const printed = await (isInside ? this.#runInside(args, given) : this.#runProcess(args, given, fill));
     const [{ header, kvs }, { leases = [] }] = await Promise.all([

@@ -22,7 +22,7 @@ export async function withSession<T>(
   const signal = context.io.interrupted;
   let session: Session | undefined;
   try {
-    session = await client.session({ ttlSeconds, signal });
+    session = await client.session({ ttlSeconds: ttlSeconds > 0 ? ttlSeconds : undefined, signal });
     return await work(session);
   } catch (error) {
     if (error instanceof CtlError) throw error;

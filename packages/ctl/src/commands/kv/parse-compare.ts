@@ -14,7 +14,10 @@ const results = new Map([
 /** Unlike etcdctl, this allows spaces around the parentheses, and operands without quotes. */
 const operand = (bare: string) => `(${doubleQuoted}|\`[^\`]*\`|(?!["'\`])${bare}+)`;
 const [space, first, last] = [String.raw`\p{White_Space}`, operand('[^ \t")]'), operand('[^ \t]')];
-const comparison = new RegExp(String.raw`^([^(]*?) *\(${space}*${first} *\)${space}*([^ \t]+?)${space}+${last}`, 'u');
+const comparison = new RegExp(
+  String.raw`^([^(]*?)${space}*\(${space}*${first}${space}*\)${space}*([^ \t]+?)${space}+${last}`,
+  'u',
+);
 
 /** Parses a comparison such as `mod("key") > "0"`. */
 export function parseCompare(line: string): Compare {
