@@ -24,7 +24,11 @@ interface ChildOptions {
  *
  * @throws {CtlError} with the message and the status of etcdctl, if the command cannot be started or fails
  */
-export async function runChild(io: CtlIo, command: readonly string[], options: ChildOptions = {}): Promise<void> {
+export async function runChild(
+  io: Pick<CtlIo, 'env' | 'descriptors'>,
+  command: readonly string[],
+  options: ChildOptions = {},
+): Promise<void> {
   const env = { ...io.env, ...options.variables };
   const { descriptors = [] } = io;
   const others = Array.from({ length: Math.max(2, ...descriptors) }, (_, index) => index + 1);

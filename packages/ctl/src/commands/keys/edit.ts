@@ -1,9 +1,9 @@
-import { spawn } from 'node:child_process';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { RangeRequest, services } from '@quorate/protocol';
 import { decodeText } from '@quorate/protocol/internal';
+import { runChild } from '../../child/run-child.ts';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { badArguments, CtlError, exitCode } from '../../ctl-error.ts';
@@ -94,14 +94,11 @@ function withSameEnd(edited: string, before: string): string {
   return before.endsWith('\n') ? edited : edited.replace(/\r?\n$/, '');
 }
 
-async function runEditor({ env }: CtlIo, file: string): Promise<void> {
-  const editor = env.VISUAL || env.EDITOR || 'vi';
+async function runEditor(io: CtlIo, file: string): Promise<void> {
+  const env = { ...process.env, ...io.env };
+  const editor = io.env.VISUAL || io.env.EDITOR || 'vi';
   // The variable may contain arguments, as in `code --wait`.
-  const child = spawn('sh', ['-c', `${editor} "$1"`, 'sh', file], { stdio: 'inherit' });
-  const code = await new Promise((resolve, reject) => {
-    child.once('error', reject);
-    child.once('close', resolve);
+  await runChild({ env }, ['sh', '-c', `${editor} "$1"`, 'sh', file], { input: 'inherit' }).catch(() => {
+    throw new CtlError(exitCode.error, `the editor (${editor}) failed. Nothing was written`);
   });
-  if (code === 0) return;
-  throw new CtlError(exitCode.error, `the editor (${editor}) failed. Nothing was written`);
 }
