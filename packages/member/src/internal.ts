@@ -3,7 +3,7 @@ export type { Machine, Network, Peers, Services } from './assembly/machine.ts';
 export type { MemberSettings } from './assembly/member-settings.ts';
 export { type RunningMember, runMember } from './assembly/run-member.ts';
 export { bootMember } from './boot/boot-member.ts';
-export type { ClusterView, InitialCluster, Mounts, Witness } from './boot/join/joiner.ts';
+export type { ClusterView, InitialCluster, MarkerFile, Mounts } from './boot/join/joiner.ts';
 export { hasRun, isMarkedForPromotion, markedForPromotion } from './state/cluster/successor.ts';
 export type { AppliedEntry } from './state/entry/applied-results.ts';
 export { quotaBytesDefault } from './state/state-options.ts';

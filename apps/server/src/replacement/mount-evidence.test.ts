@@ -65,12 +65,14 @@ it('unless mounts are trusted, only the witness counts', async () => {
   expect(await wary.isMounted(at('disk/data'))).toBe(false);
 });
 
-it('the witness keeps the URLs of the other members', async () => {
+it("the marker file keeps the member's id and the URLs of the others", async () => {
   expect(await evidence.findWitness(at('disk/data'))).toBeUndefined();
   const otherUrls = [['https://a:2380', 'https://[::1]:2380'], ['http://b:2380']];
   await evidence.record(at('disk/data'), otherUrls);
   rmSync(at('disk/data'), { recursive: true });
   expect(await evidence.findWitness(at('disk/data'))).toEqual({ path: at('disk/.data.quorate'), otherUrls });
+  await evidence.record(at('disk/data'), otherUrls, 0xabcn);
+  expect(await evidence.findWitness(at('disk/data'))).toMatchObject({ otherUrls, memberId: 0xabcn });
 });
 
 it('a bind mount from the same file system is a mount, so its absence does not pass for a lost disk', async () => {

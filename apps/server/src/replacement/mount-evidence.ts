@@ -1,6 +1,7 @@
 import { lstat, readFile, realpath, rm, stat, writeFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
-import type { Witness } from '@quorate/member/internal';
+import type { MarkerFile } from '@quorate/member/internal';
+import { hexId } from '@quorate/protocol';
 
 /** Returns the id of the file system that a path is on; undefined if the path does not exist. */
 export type DeviceOf = (path: string) => Promise<number | undefined>;
@@ -13,8 +14,8 @@ const systemDeviceOf: DeviceOf = async (path) => (await stat(path).catch(() => u
 const systemMountTable = () => readFile('/proc/self/mountinfo', 'utf8').catch(() => '');
 
 /**
- * Tells an empty directory from the mount point of a disk that is missing. The evidence is the witness `.NAME.quorate`
- * beside it, which the member leaves only where its data is on the parent's file system.
+ * Tells an empty directory from the mount point of a disk that is missing. The evidence is the marker file
+ * `.NAME.quorate` beside it, which the member leaves only where its data is on the parent's file system.
  *
  * A mount proves nothing by itself: a bind mount is there without the disk beneath it, and the parent of a missing
  * directory may be another disk. With `trustsMounts`, the deployment rules both out, and these count too:
@@ -33,20 +34,22 @@ export class MountEvidence {
     this.#mountTable = mountTable;
   }
 
-  async findWitness(directory: string): Promise<Witness | undefined> {
+  async findWitness(directory: string): Promise<MarkerFile | undefined> {
     const real = await realPathOf(directory);
     if (real === undefined) return undefined;
-    const path = witnessOf(real);
+    const path = markerOf(real);
     if ((await this.#deviceOf(path)) === undefined) return undefined;
     const lines = (await readFile(path, 'utf8').catch(() => '')).split('\n').map((line) => line.trim());
-    return { path, otherUrls: lines.filter((line) => /^\w+:\S+$/.test(line)).map((line) => line.split(',')) };
+    const otherUrls = lines.filter((line) => /^\w+:\S+$/.test(line)).map((line) => line.split(','));
+    const id = /^member ([\da-f]+)$/.exec(lines[1] ?? '')?.[1];
+    return { path, otherUrls, memberId: id === undefined ? undefined : BigInt(`0x${id}`) };
   }
 
   async isMounted(directory: string): Promise<boolean> {
     const path = await realPathOf(directory);
     if (path === undefined) return false;
     if (await this.#isMountPoint(path)) return this.#trustsMounts;
-    if ((await this.#deviceOf(witnessOf(path))) !== undefined) return true;
+    if ((await this.#deviceOf(markerOf(path))) !== undefined) return true;
     if (!this.#trustsMounts) return false;
     if ((await this.#deviceOf(path)) !== undefined || !(await this.#isMountPoint(dirname(path)))) return false;
     // The directory is about to be created, which would destroy this evidence.
@@ -54,14 +57,14 @@ export class MountEvidence {
     return true;
   }
 
-  /** Call it for a directory that holds the member's data. A parent that cannot be written gets no witness. */
-  async record(directory: string, otherUrls: Witness['otherUrls'] = []): Promise<void> {
+  /** Call it for a directory that holds the member's data. A parent that cannot be written gets no marker. */
+  async record(directory: string, otherUrls: MarkerFile['otherUrls'] = [], memberId?: bigint): Promise<void> {
     const path = await realPathOf(directory);
     if (path === undefined) return;
     const heading = `Quorate has kept ${basename(path)} on this file system. If it is empty, its data is lost.`;
-    const text = [heading, ...otherUrls, ''].join('\n');
+    const text = [heading, ...(memberId ? [`member ${hexId(memberId)}`] : []), ...otherUrls, ''].join('\n');
     const isOwnDisk = await this.#isMountPoint(path);
-    await (isOwnDisk ? rm(witnessOf(path)) : writeFile(witnessOf(path), text, { flush: true })).catch(() => {});
+    await (isOwnDisk ? rm(markerOf(path)) : writeFile(markerOf(path), text, { flush: true })).catch(() => {});
   }
 
   async #isMountPoint(path: string): Promise<boolean> {
@@ -77,7 +80,7 @@ export class MountEvidence {
   }
 }
 
-function witnessOf(path: string): string {
+function markerOf(path: string): string {
   return join(dirname(path), `.${basename(path)}.quorate`);
 }
 

@@ -97,10 +97,13 @@ function memberFindings(member: MemberView, view: ClusterView, hasQuorum: boolea
       started.length === 1
         ? `Without it there is no quorum to remove it: if it was a mistake, restart ${namesOf(started)} once with --force-new-cluster, which keeps all data. Otherwise`
         : 'It can be removed only once there is a quorum again. Start the other members, or';
+    const marker = hasQuorum
+      ? ''
+      : ' If it runs, its log says why it waits, such as for a marker file of --auto-replace.';
     return [
       {
         level: 'warning',
-        text: `The ${isLearner ? 'learner' : 'member'} for ${member.peerUrls.join(', ')} was added, but never started.${isLearner ? '' : ' It counts as a failed member.'} ${hasQuorum ? 'Remove it, or' : wayBack} start it with an empty data directory. Beside its usual flags (name, listen URLs, TLS), set these, with its name for NAME: ${joinFlags(member.peerUrls, view.members)}`,
+        text: `The ${isLearner ? 'learner' : 'member'} for ${member.peerUrls.join(', ')} was added, but never started.${isLearner ? '' : ' It counts as a failed member.'}${marker} ${hasQuorum ? 'Remove it, or' : wayBack} start it with an empty data directory. Beside its usual flags (name, listen URLs, TLS), set these, with its name for NAME: ${joinFlags(member.peerUrls, view.members)}`,
       },
     ];
   }

@@ -92,7 +92,7 @@ export async function openMember(start: Start): Promise<OpenedMember> {
   };
   const ended = Promise.withResolvers<MemberEnd>();
   const member = await Member.open({ ...options, sharing, joiner, signal }, ended.resolve);
-  if (settings.autoReplace && !settings.forceNewCluster) await leaveWitnesses(start, member);
+  if (settings.autoReplace && !settings.forceNewCluster) await leaveMarkers(start, member);
   const isReachable = (id: bigint) => transport?.activeSinceMs(id) !== undefined;
   const announces = (id: bigint, kind: string) => {
     const kinds = transport?.entryKindsOf?.(id);
@@ -106,12 +106,12 @@ export function repairs({ autoRepair, forceNewCluster }: MemberSettings): boolea
   return autoRepair !== false && !forceNewCluster;
 }
 
-/** Keeps the peers' URLs beside the member's directories, where they outlive its data. */
-function leaveWitnesses({ settings, machine }: Start, { id: ownId, state: { membership } }: Member): Promise<void> {
+/** Keeps its id and the peers' URLs beside the member's directories, where they outlive its data. */
+function leaveMarkers({ settings, machine }: Start, { id: ownId, state: { membership } }: Member): Promise<void> {
   const { roots } = dataLayout(settings.dataDirectory, settings.walDirectory);
   const leave = async () => {
     const otherUrls = membership.list().flatMap(({ id, peerUrls }) => (id === ownId ? [] : [peerUrls]));
-    for (const directory of roots) await machine.mounts.record(directory, otherUrls);
+    for (const directory of roots) await machine.mounts.record(directory, otherUrls, ownId);
   };
   let recorded = leave();
   membership.changeListeners.add(() => {

@@ -14,7 +14,7 @@ import { stopMsMaxOf } from './stop-member.ts';
 const endedStopMsMin = 30_000;
 const failedStopMsMax = 3000;
 
-export interface RunningMember extends Omit<StartedMember, 'ended'> {
+export interface RunningMember extends Omit<StartedMember, 'ended' | 'isUnused'> {
   /** How long `stop` may take on a disk that works, in milliseconds. */
   readonly stopMsMax: number;
 }
@@ -24,8 +24,8 @@ export interface RunningMember extends Omit<StartedMember, 'ended'> {
  * the server and the simulator get one. Resolves as soon as it can be stopped, even if it still waits for a quorum.
  * Until then, `signal` cancels the start.
  *
- * Whenever the member ends to repair itself, it is started again. That cannot go on forever: such a start either
- * counts as a repair or a replacement, or fails. `onEnd` is called when it has ended for good, and was stopped.
+ * Whenever the member ends to repair itself, it is started again. That cannot go on forever: such a start counts as a
+ * repair, fails, or waits for a replacement. `onEnd` is called when it has ended for good, and was stopped.
  */
 export async function runMember(
   settings: MemberSettings,
@@ -37,6 +37,7 @@ export async function runMember(
   const stopMsMax = stopMsMaxOf(settings.electionMs);
   const ready = Promise.withResolvers<void>();
   const restarts = new AbortController();
+  let hasAskedAgain = false;
   /** Undefined if a restart has failed or was called off. */
   let current: Promise<StartedMember | undefined> = start(undefined, signal);
 
@@ -52,9 +53,13 @@ export async function runMember(
   async function afterEnd(started: StartedMember, end: MemberEnd): Promise<StartedMember | undefined> {
     const isIncomplete = end.kind === 'failed' && end.error instanceof IncompleteLogError;
     const damage = end.kind === 'damaged' ? end.damage : undefined;
-    const isFinal = !damage && !(isIncomplete && settings.autoReplace && !settings.forceNewCluster);
+    // A founder whose peers were slow to respond may have missed that it has a successor.
+    const asksAgain = end.kind === 'removed' && started.isUnused() && !hasAskedAgain;
+    hasAskedAgain ||= asksAgain;
+    const isFinal = !damage && !asksAgain && !(isIncomplete && settings.autoReplace && !settings.forceNewCluster);
     if (isFinal) logger.info('the member has ended; stopping', 'error' in end ? { error: end.error } : {});
     else if (damage) logger.warn('restarting the member to replace its damaged database', { error: damage.problem });
+    else if (asksAgain) logger.warn('restarting the member, which was removed before it ran, to find its successor');
     else logger.warn('restarting the member to have it replaced, because its log lacks entries that it acknowledged');
     const limitMs = isFinal && end.kind === 'failed' ? failedStopMsMax : Math.max(endedStopMsMin, stopMsMax);
     const hasStopped = await stopsWithin(limitMs, started, machine.clock);

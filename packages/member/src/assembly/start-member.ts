@@ -26,6 +26,8 @@ const rangeTimeoutMs = 10_000;
 export interface StartedMember extends Pick<OpenedMember, 'ended'> {
   /** Resolves when clients are served, which requires a quorum. */
   readonly ready: Promise<void>;
+  /** Whether it has founded a cluster, and has never caught up with a leader. */
+  isUnused(): boolean;
   /** Transfers leadership, finishes pending requests and closes everything. */
   stop(): Promise<void>;
 }
@@ -69,10 +71,8 @@ async function startOpened(start: Start, opened: OpenedMember): Promise<StartedM
   network.onStranger?.((id, urls) => second.calledBy(id, urls));
   const isElsewhere = async (id: bigint, urls: readonly string[]) =>
     isReachable(id) && !(await network.peers.view(urls, membersTimeoutMs).catch(() => false));
-  const urlUpdate =
-    settings.updatesPeerUrls && isRestart
-      ? new PeerUrlUpdate({ settings, member, clock, isElsewhere, logger: log.named('assembly/peer-url-update.ts') })
-      : undefined;
+  const logger = log.named('assembly/peer-url-update.ts');
+  const urlUpdate = await PeerUrlUpdate.open({ settings, member, clock, isElsewhere, logger });
   const defragmenting = { clock, databasePath, logger: log.named('defragmentation/defragmenter.ts') };
   const [{ sizeBytes }, { startDefragBytes }] = [member.state, settings];
   if (startDefragBytes) await new Defragmenter(member, defragmenting).defragmentIfItFrees(startDefragBytes);
@@ -135,7 +135,8 @@ async function startOpened(start: Start, opened: OpenedMember): Promise<StartedM
     .then((may) => (may && lifecycle.advance('serving') ? network.serveClients(member) : new Promise<void>(() => {})));
   const flush = () => urlUpdate?.isUnderWay || backups?.flush();
   let stopped: Promise<void> | undefined;
-  return { ready, ended, stop: () => (stopped ??= stopMember(member, network, flush)) };
+  const isUnused = () => member.beganEmpty && member.databaseNotes.log.isNew === true;
+  return { ready, ended, isUnused, stop: () => (stopped ??= stopMember(member, network, flush)) };
 }
 
 function corruptionChecks(

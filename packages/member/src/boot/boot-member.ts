@@ -7,7 +7,10 @@ import type { BootOptions } from './boot-options.ts';
 import { type DataLayout, dataLayout } from './data-layout.ts';
 import { type Action, decide, type Found } from './decide.ts';
 import { inspect, inspectFailure, inspectWithoutLog } from './findings.ts';
+import { successorOfFounder } from './join/bootstrap.ts';
+import type { InitialCluster, Joiner, MemberBootstrap } from './join/joiner.ts';
 import { Rejoin } from './join/rejoin.ts';
+import { setAside } from './join/set-aside.ts';
 import { openFiles } from './open-files.ts';
 import { type BootedMember, type Outcome, openState } from './open-state.ts';
 import { RecoveryState } from './recovery-state.ts';
@@ -26,7 +29,7 @@ export async function bootMember(options: BootOptions, delegate: StateDelegate):
       options.signal?.throwIfAborted();
       const { action, reason } = decide(found);
       const { booted, ...changes } = await boot.actions[action](found, reason);
-      if (booted) return booted;
+      if (booted) return { ...booted, refusal: boot.refusal };
       found = { ...found, ...changes };
     }
   } catch (error) {
@@ -36,6 +39,8 @@ export async function bootMember(options: BootOptions, delegate: StateDelegate):
 }
 
 class Boot {
+  /** Why the others will not replace the member, if it goes on without that. */
+  refusal: string | undefined;
   #options: BootOptions;
   readonly #delegate: StateDelegate;
   readonly #directory: MemberDirectory;
@@ -43,6 +48,8 @@ class Boot {
   #files: MemberFiles | undefined;
   /** Defined once the member has turned to the others for an identity. */
   #rejoin: Rejoin | undefined;
+  #initial: Promise<InitialCluster> | undefined;
+  #successor: MemberBootstrap | undefined;
   #hasFetched = false;
 
   constructor(options: BootOptions, delegate: StateDelegate) {
@@ -85,16 +92,41 @@ class Boot {
     install: () => this.#install(false),
     'install-with-doubt': () => this.#install(true),
     bootstrap: async () => (await this.#others()).bootstrap(),
-    ask: async (found) => (await this.#others()).ask(found),
-    wait: async (found, reason) => (await this.#others()).wait(found, reason),
+    'find-successor': async () => {
+      this.#successor = await successorOfFounder(this.#joiner, this.#open.log);
+      return { peers: this.#successor ? 'successor' : 'unknown' };
+    },
+    ask: async (found) => {
+      // Flags that only a first start needs may have gone stale.
+      const others = await this.#others().catch((error) =>
+        found.log === 'outdated' ? undefined : Promise.reject(error),
+      );
+      if (!this.#files) await this.#directory.recovery.load();
+      return this.#unlessChanged(found, (await others?.ask(found)) ?? { peers: 'unknown' });
+    },
+    wait: async (found, reason) => {
+      const changes = await (await this.#others()).wait(found, reason);
+      // A damaged log takes long to read, and `ask` follows.
+      return found.log === 'none' ? this.#unlessChanged(found, changes) : changes;
+    },
+    'fall-back': async (found, reason) => {
+      const why = this.#rejoin?.explain(found, reason) ?? reason;
+      this.#joiner.logger.warn('this member is not replaced, and tries to catch up under its id', { reason: why });
+      if (['refused', 'unknown', 'unlisted'].includes(found.peers)) this.refusal = why;
+      else await this.#rejoin?.rest();
+      [this.#options, this.#rejoin] = [{ ...this.#options, autoReplace: false }, undefined];
+      return { cause: undefined, ...(await this.look()), peers: 'unknown' };
+    },
     replace: async (found) => (await this.#others()).replace(found),
     'set-aside': async (found, reason) => {
       await this.close();
-      await (await this.#others()).setAside(found);
+      const paths = await setAside(this.#options.disk, this.#directory.layout);
+      if (this.#successor) this.#joiner.logger.warn('set the files of the replaced member aside', { paths });
+      else this.#joiner.logger.warn('set the damaged files aside', { paths, error: found.problem });
       return this.actions.join(found, reason);
     },
     join: async () => {
-      const bootstrap = this.#rejoin?.identity ?? this.#options.bootstrap;
+      const bootstrap = this.#successor ?? this.#rejoin?.identity ?? this.#options.bootstrap;
       this.#rejoin = undefined;
       // A disk may have been mounted while the member waited for the others.
       const found = await this.#lookAgain();
@@ -108,7 +140,9 @@ class Boot {
   async look(): Promise<Found> {
     const options = this.#options;
     const { layout } = this.#directory;
+    await this.close();
     if (!(await hasWal(options.disk, layout.walDirectory))) return inspectWithoutLog(options, layout);
+    if (this.#initial) this.#joiner.onFounding(false);
     try {
       this.#files = await openFiles(options, this.#directory, true);
     } catch (error) {
@@ -131,9 +165,23 @@ class Boot {
     return { ...this.#options, ...this.#files };
   }
 
+  get #joiner(): Joiner {
+    assert(this.#options.joiner !== undefined, 'only a member that knows how to reach the others asks them');
+    return this.#options.joiner;
+  }
+
   async #others(): Promise<Rejoin> {
-    this.#rejoin ??= await Rejoin.begin(this.#options, this.#directory);
+    this.#initial ??= this.#joiner.initialCluster();
+    this.#rejoin ??= new Rejoin({ ...this.#options, ...this.#directory, joiner: this.#joiner }, await this.#initial);
     return this.#rejoin;
+  }
+
+  /** A disk may be mounted, or files put back, at any time. What the others have said was about the files before. */
+  async #unlessChanged(before: Found, changes: Outcome): Promise<Outcome> {
+    const found = await this.look();
+    if (found.log === before.log && found.database === before.database) return changes;
+    this.#rejoin = undefined;
+    return { cause: undefined, ...found };
   }
 
   /** Files that were restored in place show that they are copies only by not fitting together. */
@@ -150,7 +198,6 @@ class Boot {
   async #lookAgain(): Promise<Outcome> {
     const { repair } = this.#options;
     this.#options = { ...this.#options, repair: repair && { ...repair, damage: undefined } };
-    await this.close();
     return { cause: undefined, ...(await this.look()) };
   }
 }

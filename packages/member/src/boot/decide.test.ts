@@ -9,8 +9,9 @@ const all = names.reduce<object[]>(
 ) as Findings[];
 const decided = all.map((found) => ({ found, rule: decide(found) }));
 
-/** Expects that whatever leads to one of these actions meets the condition. */
-function expectOnlyIf(actions: readonly Action[], condition: (found: Findings) => boolean): void {
+/** Expects that whatever leads to one of these actions meets one of the conditions. */
+function expectOnlyIf(actions: readonly Action[], ...anyOf: ((found: Findings) => boolean)[]): void {
+  const condition = (found: Findings) => anyOf.some((each) => each(found));
   expect(decided.find(({ found, rule }) => actions.includes(rule.action) && !condition(found))).toBeUndefined();
 }
 
@@ -36,8 +37,12 @@ it('a member keeps its id only with its log, and no other database hides a loss'
 
 it('a new log is never created over files, and under --auto-replace only with an unused id', () => {
   expectOnlyIf(['bootstrap'], ({ log, replace }) => log === 'none' && replace === 'off');
-  expectOnlyIf(['join'], (found) => isEmpty(found) && ['founding', 'unused', 'successor'].includes(found.peers));
-  expectOnlyIf(['join'], ({ peers, marker }) => peers !== 'founding' || marker !== 'witness');
+  expectOnlyIf(
+    ['join'],
+    (found) => isEmpty(found) && ['founding', 'added', 'unused', 'successor'].includes(found.peers),
+  );
+  expectOnlyIf(['join'], ({ peers, marker }) => peers !== 'added' || marker === 'none');
+  expectOnlyIf(['join'], ({ peers, marker }) => peers !== 'founding' || marker !== 'has-run');
   expectOnlyIf(
     ['join'],
     ({ peers, marker, replace }) => peers !== 'founding' || marker === 'none' || replace === 'off',
@@ -48,13 +53,25 @@ it('a member gives up its id and its files only with the flag, a quorum of the o
   expectOnlyIf(
     ['replace', 'set-aside'],
     (found) => found.replace === 'on' && (!hasLog(found) || found.log === 'outdated'),
+    // Such a log holds nothing.
+    ({ marker }) => marker === 'founded',
   );
+  expectOnlyIf(['replace'], ({ replace }) => replace === 'on');
   expectOnlyIf(['replace'], ({ mount }) => mount === 'present');
   expectOnlyIf(
     ['replace'],
     ({ peers, marker }) => /^(un)?used$/.test(peers) || (peers === 'unlisted' && marker === 'replacing'),
   );
   expectOnlyIf(['set-aside'], ({ peers }) => peers === 'successor');
+});
+
+it('--auto-replace stops no member that could run without it', () => {
+  expectOnlyIf(['stop'], (found) => {
+    const isUnderWay = found.marker === 'replacing' || found.mount === 'unproven';
+    return (
+      found.replace === 'off' || !hasLog(found) || isUnderWay || decide({ ...found, replace: 'off' }).action === 'stop'
+    );
+  });
 });
 
 /** Starts a member whose files are intact, with one more row on top of the table. */

@@ -8,22 +8,27 @@
  *   reach back to it. `behind` or `ahead` if the files are copies, and it stands before the log's snapshot or after its
  *   end. `none` if it is missing, but no log needs it. `foreign` if it was restored, or belongs to another log.
  *   `unread` if it may hold data, but there is no log to compare it with.
- * - marker: `fetched` if `db.fetched` exists. `spent` if this start has fetched one already. `replacing` if the member
- *   has asked to be replaced. `witness` if the file beside its directory exists.
+ * - marker: `fetched` if `db.fetched` exists. `spent` if this start has fetched one already. `founded` if the log has
+ *   only what a founder writes by itself. `replacing` if the member has asked to be replaced. `has-run` if the marker
+ *   file beside its directory exists, and may be about the id that the others list.
  * - mount: `unproven` if nothing shows that its disk is mounted.
  * - repair, replace: `--auto-repair` and `--auto-replace`. `--force-new-cluster` turns both off.
- * - peers: `unknown` if it knows none. `founding` if all respond, and none has seen it run. A quorum lists it as
- *   `used`, as `unused`, as the unused `successor` that it asked for, or not at all (`unlisted`). `refused` if none
- *   gives a database, or none replaces it.
+ * - peers: `unknown` if it knows none. `founding` if all respond, and none has seen it run. A quorum, or all others,
+ *   list it as `used`, as `unused`, as its unused `successor`, or not at all (`unlisted`). `added` if only a minority
+ *   responds, and has not seen it run since `member add`. `refused` if none gives a database, or none replaces it.
+ *   `deferred` if they have put that off for a while.
  */
 export const findings = {
   log: ['intact', 'unchecked', 'outdated', 'short', 'damaged', 'none'],
   database: ['intact', 'damaged', 'unreadable', 'old', 'behind', 'ahead', 'missing', 'foreign', 'unread', 'none'],
-  marker: ['none', 'fetched', 'spent', 'replacing', 'witness'],
+  marker: ['none', 'fetched', 'spent', 'founded', 'replacing', 'has-run'],
   mount: ['present', 'unproven'],
   repair: ['on', 'off'],
   replace: ['on', 'off'],
-  peers: ['unasked', 'unknown', 'founding', 'no-quorum', 'unused', 'successor', 'used', 'unlisted', 'refused'],
+  peers: [
+    ...(['unasked', 'unknown', 'founding', 'added', 'no-quorum'] as const),
+    ...(['unused', 'successor', 'used', 'unlisted', 'refused', 'deferred'] as const),
+  ],
 } as const;
 
 export type Findings = { readonly [Name in keyof typeof findings]: (typeof findings)[Name][number] };
@@ -33,13 +38,14 @@ export type Found = Findings & { readonly problem?: string; readonly cause?: unk
 
 /**
  * After an action `with-doubt`, the member waits before it votes. `bootstrap` finds its identity as etcd does, and
- * fails if a member that responds has seen it run. The peers are then `founding` or `unused`.
+ * fails if a member that responds has seen it run. The peers are then `founding` or `unused`. `fall-back` goes on as
+ * without `--auto-replace`. `ask` and `wait` end with a fresh look at the files.
  */
 export type Action =
   | ('start' | 'start-with-doubt' | 'stop')
   | ('replay' | 'adopt')
   | ('fetch' | 'install' | 'install-with-doubt')
-  | ('bootstrap' | 'ask' | 'wait' | 'replace' | 'set-aside' | 'join');
+  | ('bootstrap' | 'find-successor' | 'ask' | 'wait' | 'fall-back' | 'replace' | 'set-aside' | 'join');
 
 export interface Decision {
   /** What is not named here does not matter. */
@@ -52,6 +58,10 @@ const rule = (when: Decision['when'], action: Action, reason: string): Decision 
 
 /** The member has forgotten votes and entries, and may come back only under a new id. */
 const lost = { log: ['outdated', 'short', 'damaged', 'none'], replace: ['on'] } as const;
+/** It can also catch up under its id, once the leader that remembers its longer log is gone. */
+const outdated = { log: ['outdated'], replace: ['on'] } as const;
+const founded = { log: ['intact', 'unchecked', 'outdated'], marker: ['founded'] } as const;
+const unnoted = ['none', 'fetched', 'spent', 'founded', 'has-run'] as const;
 const empty = { log: ['none'], database: ['none'] } as const;
 /** These cannot show whether the log has lost its end. */
 const withoutPosition = ['unreadable', 'old', 'missing'] as const;
@@ -61,17 +71,24 @@ const unusable = { database: ['damaged', ...withoutPosition] } as const;
 export const rules: readonly Decision[] = [
   rule({ ...lost, peers: ['unasked'] }, 'ask', 'only the others know whether it has run before'),
   rule({ ...lost, ...empty, marker: ['none'], peers: ['founding'] }, 'join', 'all others expect its first start'),
+  rule({ ...lost, ...empty, marker: ['none'], peers: ['added'] }, 'join', 'the others may need its vote'),
+  rule({ ...outdated, peers: ['unknown', 'refused'] }, 'fall-back', 'nobody replaces it'),
+  rule({ ...outdated, peers: ['deferred'] }, 'fall-back', 'nobody replaces it now'),
+  rule({ ...outdated, marker: unnoted, peers: ['no-quorum', 'unlisted'] }, 'fall-back', 'no quorum lists it'),
   rule({ ...lost, peers: ['unknown'] }, 'stop', '--initial-cluster names no other member'),
-  rule({ ...lost, peers: ['founding', 'no-quorum'] }, 'wait', 'the other members are not a quorum'),
+  rule({ ...lost, peers: ['founding', 'added', 'no-quorum'] }, 'wait', 'the other members are not a quorum'),
   rule({ ...lost, ...empty, peers: ['unused', 'successor'] }, 'join', 'its id has never been used'),
   rule({ ...lost, peers: ['successor'] }, 'set-aside', 'its successor has been added'),
-  rule({ ...lost, marker: ['none', 'fetched', 'spent', 'witness'], peers: ['unlisted'] }, 'stop', 'it is not a member'),
+  rule({ ...lost, marker: unnoted, peers: ['unlisted'] }, 'stop', 'it is not a member'),
   rule({ ...lost, mount: ['unproven'] }, 'stop', 'its files may be on a disk that is not mounted'),
   rule({ ...lost, peers: ['refused'] }, 'stop', 'the others refuse'),
+  rule({ ...lost, peers: ['deferred'] }, 'wait', 'the others cannot replace it yet'),
   rule(lost, 'replace', 'a quorum of the others has all acknowledged writes'),
   rule({ log: ['none'], peers: ['unasked'] }, 'bootstrap', 'its flags say whether it founds a cluster or joins one'),
-  rule({ ...empty, marker: ['witness'], peers: ['founding'] }, 'stop', 'it has run here before'),
+  rule({ ...empty, marker: ['has-run'], peers: ['founding'] }, 'stop', 'it has run here before'),
   rule({ ...empty, peers: ['founding', 'unused'] }, 'join', 'nothing on its disk says that it has run before'),
+  rule({ ...founded, peers: ['unasked'] }, 'find-successor', 'the others may have been too slow to name one'),
+  rule({ ...founded, peers: ['successor'] }, 'set-aside', 'it has founded again after `member replace`'),
   rule({ log: ['short', 'damaged', 'none'] }, 'stop', 'it must not vote with what is left of its log'),
   rule({ database: ['foreign', 'unread'] }, 'stop', 'only an operator knows whether the log or the database is right'),
   rule(

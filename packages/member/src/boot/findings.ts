@@ -52,17 +52,18 @@ export async function inspectFailure(options: BootOptions, layout: DataLayout, e
 }
 
 /** Compares the position of the database with the log, and changes neither. */
-export async function inspect(options: BootOptions, { layout, log, recovery }: MemberFiles): Promise<Found> {
-  const { disk } = options;
+export async function inspect(options: BootOptions, files: MemberFiles): Promise<Found> {
+  const [{ disk }, { layout, log, recovery, isRestart }] = [options, files];
   const { databasePath: path, walDirectory } = layout;
   const { doubt, acknowledged = 0 } = recovery.log;
   const lastIndex = log.snapshot.index + log.entries.length;
   const ends = `the log in ${walDirectory} ends at ${lastIndex}`;
+  const isFounded = !options.forceNewCluster && log.snapshot.index === 0 && log.entries.at(-1)?.term === foundingTerm;
   const found: Found = {
     ...settingsOf(options),
     log: acknowledged > lastIndex ? 'outdated' : doubt ? 'unchecked' : 'intact',
     database: 'intact',
-    marker: (await disk.kind(layout.fetchedPath)) ? 'fetched' : 'none',
+    marker: (await disk.kind(layout.fetchedPath)) ? 'fetched' : isFounded && isRestart ? 'founded' : 'none',
     problem: `${ends}, and lacks entries that the member has acknowledged: it may be an old copy`,
   };
   // A crash has interrupted the installation, which has already judged the database.

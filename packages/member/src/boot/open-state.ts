@@ -18,6 +18,8 @@ export interface BootedMember extends MemberFiles, Pick<BootOptions, 'bootstrap'
   readonly storage: MemoryStorage;
   /** The voters that an earlier release has taken for learners. */
   readonly demotedIds: readonly bigint[];
+  /** Why the others will not replace this member, if it has asked them. */
+  readonly refusal?: string | undefined;
 }
 
 /** The member, or what has changed about the findings. */

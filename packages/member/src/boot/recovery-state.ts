@@ -34,7 +34,7 @@ interface OtherNotes {
   readonly firstCluster?: string | undefined;
   /** The ids of members of a first cluster that does not count, because the operator has forced this one. */
   readonly overruled?: readonly string[] | undefined;
-  /** @deprecated Not read any more: it also excused members that were added later. */
+  /** What an earlier release noted in place of `overruled`. It does not say who the members of the first cluster are. */
   readonly isForced?: boolean | undefined;
   /** The list that `--update-peer-urls` has stored, as JSON. */
   readonly updatedTo?: string | undefined;

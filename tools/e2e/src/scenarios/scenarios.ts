@@ -1,16 +1,27 @@
 import type { Scenario } from './suite/scenario.ts';
+import { chart, kubeadm } from './suite/setups.ts';
 import { disks } from './topics/disks.ts';
 import { filesAndSettings } from './topics/files-and-settings.ts';
 import { names } from './topics/names.ts';
 import { networks } from './topics/networks.ts';
 import { newAddresses } from './topics/new-addresses.ts';
+import { options } from './topics/options.ts';
 import { recovery } from './topics/recovery.ts';
 import { surroundings } from './topics/surroundings.ts';
+
+/** No option of ours may spoil a recovery, so each runs again as we deploy members. */
+const deployed = [chart, kubeadm].flatMap((setup) =>
+  [...recovery, ...options]
+    .filter((each) => !each.setup)
+    .map((each) => ({ ...each, name: `${each.name}, ${setup.label}`, setup, isVariation: true })),
+);
 
 /** All scenarios. */
 export const scenarios: readonly Scenario[] = [
   ...names,
   ...recovery,
+  ...options,
+  ...deployed,
   ...newAddresses,
   ...filesAndSettings,
   ...networks,

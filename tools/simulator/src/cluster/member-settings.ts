@@ -52,6 +52,7 @@ export function memberSettings(
     prefixQuotas: limitBytes > 0 ? limitedPrefixes.map((prefix) => ({ prefix: Buffer.from(prefix), limitBytes })) : [],
     holdsClusterVersion: settings.versionHold > 0,
     autoReplace: settings.autoReplace > 0 || settings.diskLosses > 0,
+    updatesPeerUrls: settings.updatePeerUrls > 0,
     initialCorruptCheck: settings.initialCorruptCheck > 0,
     corruptCheckMs,
     compactHashCheckMs: corruptCheckMs || undefined,

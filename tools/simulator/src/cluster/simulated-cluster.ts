@@ -5,7 +5,13 @@ import {
   type Member,
   type MemberBootstrap,
 } from '@quorate/member';
-import type { AppliedEntry, InitialCluster, Machine, MemberSettings } from '@quorate/member/internal';
+import {
+  type AppliedEntry,
+  hasRun,
+  type InitialCluster,
+  type Machine,
+  type MemberSettings,
+} from '@quorate/member/internal';
 import type { LogFields, Logger } from '@quorate/ports';
 import { MessageType } from '@quorate/protocol';
 import { describeMessage } from '@quorate/raft';
@@ -236,10 +242,11 @@ export class SimulatedCluster implements MachineHost {
   }
 
   settingsOf(machine: SimulatedMember): MemberSettings {
-    // The operator keeps the flags of a machine that joins up to date.
+    // The operator corrects the flags of a machine until it has joined, and then leaves them as they are.
     const members = this.leader?.member?.state.membership.list() ?? [];
     const isFounder = this.#initialClusters.get(machine)?.founding !== undefined;
-    if (!isFounder && members.some(({ peerUrls }) => peerUrls.includes(machine.url))) this.#tell(machine, members);
+    const isJoining = members.some((each) => each.peerUrls.includes(machine.url) && !hasRun(each));
+    if (!isFounder && isJoining) this.#tell(machine, members);
     const initialCluster = this.#initialClusters.get(machine);
     if (!initialCluster) throw new Error(`${machine.name} was told of no cluster`);
     return { ...memberSettings(this.settings, machine, initialCluster), lostMemberIds: machine.lostMemberIds };
@@ -264,6 +271,10 @@ export class SimulatedCluster implements MachineHost {
       }
       if ('suspected-member-id' in fields && !this.hasDecoy && !this.members.some(({ isDamaged }) => isDamaged)) {
         this.violations.add('healthy members agree', `${machine.name} logs "${message}" ${JSON.stringify(fields)}`);
+      }
+      // No machine changes its address. Damage may take the note that the list was applied.
+      if (message === 'the cluster has the peer URLs of --initial-cluster' && !machine.isDamaged) {
+        this.violations.add('a flag that was left in place does nothing', `${machine.name} logs "${message}"`);
       }
       if (Array.isArray(fields['waits-for'])) life.waitsFor = fields['waits-for'].map((id) => BigInt(`0x${id}`));
       this.autoReplace?.logged(machine, life, message, fields);

@@ -48,7 +48,7 @@ export function simulatedMachine(cluster: MachineCluster, machine: SimulatedMemb
   };
 }
 
-/** The data of every second machine is on the file system of its parent directory, where a witness outlives it. */
+/** The data of every second machine is on the file system of its parent directory, where a marker outlives it. */
 function mountsOf({ autoReplace, members }: MachineCluster, machine: SimulatedMember, process: MemberProcess): Mounts {
   return {
     async isMounted() {
@@ -56,9 +56,9 @@ function mountsOf({ autoReplace, members }: MachineCluster, machine: SimulatedMe
       process.life.hadDiskFault = true;
       return false;
     },
-    findWitness: async () => machine.witness,
-    async record(_directory, otherUrls) {
-      if (members.indexOf(machine) % 2 === 1) machine.witness = { path: '/.data.quorate', otherUrls };
+    findWitness: async () => machine.marker,
+    async record(_directory, otherUrls, memberId) {
+      if (members.indexOf(machine) % 2 === 1) machine.marker = { path: '/.data.quorate', otherUrls, memberId };
     },
   };
 }

@@ -1,10 +1,10 @@
 import type { Member, MemberEnd, MemberOptions } from '@quorate/member';
 import {
   type Machine,
+  type MarkerFile,
   type MemberSettings,
   type RunningMember,
   runMember,
-  type Witness,
 } from '@quorate/member/internal';
 import type { Clock } from '@quorate/ports';
 import {
@@ -103,7 +103,7 @@ export class SimulatedMember {
   /** How many faults currently prevent it from starting. */
   heldDown = 0;
   /** What its member has left outside its data directory. */
-  witness: Witness | undefined;
+  marker: MarkerFile | undefined;
   readonly #cluster: MachineHost;
   #life: Life | undefined;
   #lives = 0;

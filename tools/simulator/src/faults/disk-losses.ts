@@ -128,12 +128,14 @@ export class DiskLosses {
     this.#change(machine, 'unmounted-disk', () => disk.rename('/data', '/unmounted'));
     const mount = () => {
       if (!disk.powered) return void this.#cluster.clock.setTimer(1, mount);
-      machine.crash('all', 'its disk is back');
+      // Nobody restarts a member that waits, so it must notice the disk by itself.
+      const { faults } = disk;
       this.#auto.unmounted.delete(machine);
       disk.faults = undefined;
       this.#change(machine, 'mounted-disk', () =>
         Promise.all([disk.removeTree('/data'), disk.rename('/unmounted', '/data')]),
       );
+      disk.faults = faults;
     };
     this.#cluster.clock.setTimer(1_000 + this.#random.below(8_000), mount);
   }

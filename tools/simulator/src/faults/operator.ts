@@ -38,6 +38,18 @@ export class Operator {
     });
   }
 
+  /** Gives one member after another a second peer URL, and changes nobody's flags. Goes on until `untilMs`. */
+  async updatePeerUrls(untilMs: number): Promise<void> {
+    const { clock, members, random: parent } = this.#cluster;
+    const random = parent.fork('peer URLs');
+    for (let number = 1; clock.monotonicMs() < untilMs; number++) {
+      const { id, name, url } = members[random.below(members.length)] as SimulatedMember;
+      const peerUrls = [url, `http://${name}-${number}:2380`];
+      await this.#attempt((member) => administer(this.#cluster, member, 'MemberUpdate', { id, peerUrls }));
+      await this.#sleep(random.below(8 * retryMs));
+    }
+  }
+
   /** Follows the advice of a member that waits only for voters that have lost their log. */
   endFutileWaits(): void {
     const { members, leader, autoReplace } = this.#cluster;

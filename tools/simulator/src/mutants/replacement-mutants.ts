@@ -79,7 +79,7 @@ export const replacementMutants: readonly Mutant[] = [
     edits: [
       {
         file: `${folder}/boot/join/rejoin.ts`,
-        find: "this.#report.unmounted ? 'unproven' : 'present'",
+        find: "unmounted ? 'unproven' : 'present'",
         replace: "'present'",
       },
     ],
@@ -104,8 +104,8 @@ export const replacementMutants: readonly Mutant[] = [
     known: 'our own review',
     edits: [
       {
-        file: `${folder}/boot/join/rejoin.ts`,
-        find: 'await directory.recovery.load();',
+        file: `${folder}/boot/boot-member.ts`,
+        find: 'if (!this.#files) await this.#directory.recovery.load();',
         replace: '',
       },
     ],

@@ -124,6 +124,8 @@ export interface Settings {
   readonly corruptCheckMs: number;
   /** `diskLosses` implies it. */
   readonly autoReplace: number;
+  /** The flag stays in place, while the operator gives members further URLs. */
+  readonly updatePeerUrls: number;
 }
 
 function pick<T>(random: SeededRandom, choices: readonly [T, ...T[]]): T {
@@ -253,6 +255,7 @@ function flagsOf(random: SeededRandom) {
     initialCorruptCheck: pick(random, [0, 0, 1]),
     corruptCheckMs: pick(random, [0, 0, 1000, 5000]),
     autoReplace: pick(random, [0, 0, 1]),
+    updatePeerUrls: pick(random, [0, 0, 0, 1]),
   };
 }
 

@@ -158,6 +158,7 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
     injector.start(plan);
     observed.isRush = true;
     losses?.start();
+    if (settings.updatePeerUrls > 0) void operator.updatePeerUrls(clock.monotonicMs() + settings.faultsMs);
     await passTime(clock, settings.faultsMs, violations);
     trace.tell('run', () => 'faults end');
     injector.heal();

@@ -1,7 +1,9 @@
-import { hexId } from '@quorate/protocol';
+import { ConfChange, hexId } from '@quorate/protocol';
 import type { ClusterMember } from '@quorate/snapshot';
+import { membershipChangeOf } from '../../state/cluster/membership.ts';
 import { hasRun, isMarkedForPromotion } from '../../state/cluster/successor.ts';
-import type { ClusterView, InitialCluster, Joiner, JoinPeers, MemberBootstrap, Witness } from './joiner.ts';
+import type { BootedLog } from '../boot-log.ts';
+import type { ClusterView, InitialCluster, Joiner, JoinPeers, MarkerFile, MemberBootstrap } from './joiner.ts';
 
 /** Time limit for asking a running cluster for its members, in milliseconds. */
 export const membersTimeoutMs = 5000;
@@ -41,11 +43,12 @@ async function foundingUnlessRunning(
   { peers }: Joiner,
   founding: MemberBootstrap,
   walDirectory: string,
+  timeoutMs = founderTimeoutMs,
 ): Promise<MemberBootstrap> {
   const { memberId, clusterId, members: founders } = founding;
   const ownUrls = founders.find(({ id }) => id === memberId)?.peerUrls ?? [];
   const others = founders.filter(({ id }) => id !== memberId);
-  const views = await Promise.allSettled(others.map(({ peerUrls }) => viewOf(peers, peerUrls, founderTimeoutMs)));
+  const views = await Promise.allSettled(others.map(({ peerUrls }) => viewOf(peers, peerUrls, timeoutMs)));
   let identity = founding;
   for (const { value: view } of views.filter((each) => each.status === 'fulfilled')) {
     const { members } = view;
@@ -64,6 +67,16 @@ async function foundingUnlessRunning(
   return identity;
 }
 
+/** Asks again, and more patiently, for a founder whose log has only its first entries. Undefined if it keeps its id. */
+export async function successorOfFounder(joiner: Joiner, log: BootedLog): Promise<MemberBootstrap | undefined> {
+  const changes = log.entries.map(({ data }) => membershipChangeOf(ConfChange.decode(data)));
+  const members = changes.flatMap((change) => (change.kind === 'add' ? [change.member] : []));
+  const founding = { state: 'new', memberId: log.memberId, clusterId: log.clusterId, members } as const;
+  // Whatever else is wrong, the running member finds it out.
+  const identity = await foundingUnlessRunning(joiner, founding, '', membersTimeoutMs).catch(() => founding);
+  return identity === founding ? undefined : identity;
+}
+
 function requireNeverStarted(member: ClusterMember, walDirectory: string): void {
   if (!hasRun(member)) return;
   throw new Error(
@@ -76,7 +89,7 @@ function requireNeverStarted(member: ClusterMember, walDirectory: string): void 
 export async function ownUrlsIn(
   views: readonly ClusterView[],
   own: readonly string[],
-  others: Witness['otherUrls'],
+  others: MarkerFile['otherUrls'],
   peers: JoinPeers,
 ): Promise<readonly string[]> {
   const known = views.flatMap(({ members }) => members.flatMap(({ peerUrls }) => peerUrls));
@@ -101,7 +114,7 @@ async function joining(joiner: Joiner, initial: InitialCluster, walDirectory: st
   return { ...view, state: 'existing', memberId: self.id };
 }
 
-async function existingCluster(urlLists: Witness['otherUrls'], { peers, logger }: Joiner): Promise<ClusterView> {
+async function existingCluster(urlLists: MarkerFile['otherUrls'], { peers, logger }: Joiner): Promise<ClusterView> {
   for (const urls of urlLists) {
     try {
       const view = await viewOf(peers, urls, membersTimeoutMs);

@@ -42,8 +42,10 @@ export interface ClusterView extends Pick<MemberBootstrap, 'clusterId' | 'member
 }
 
 /** A file that a member leaves beside its directory, and that outlives it. */
-export interface Witness {
+export interface MarkerFile {
   readonly path: string;
+  /** The id under which it last ran. Earlier releases do not write it. */
+  readonly memberId?: bigint | undefined;
   /** The peer URLs of each other member, when this one last ran. */
   readonly otherUrls: readonly (readonly string[])[];
 }
@@ -51,9 +53,10 @@ export interface Witness {
 /** What tells an empty directory from the mount point of a disk that is missing. */
 export interface Mounts {
   isMounted(directory: string): Promise<boolean>;
-  findWitness(directory: string): Promise<Witness | undefined>;
-  /** Leaves a witness beside a directory that holds the member's data, if that would prove anything. */
-  record(directory: string, otherUrls: Witness['otherUrls']): Promise<void>;
+  /** Reads the marker file. The method has this name because a release has published it. */
+  findWitness(directory: string): Promise<MarkerFile | undefined>;
+  /** Leaves a marker file beside a directory that holds the member's data, if that would prove anything. */
+  record(directory: string, otherUrls: MarkerFile['otherUrls'], memberId?: bigint): Promise<void>;
 }
 
 /** Why a member does not replace the one that asks: not yet, or never. The request has changed nothing. */

@@ -135,7 +135,7 @@ it('does not undo a removal that follows a refusal, even after a restart', async
   expect(cluster.members).toEqual([member(1n), member(2n)]);
 });
 
-it('a member whose flags name only itself asks the peers in its witness, and never founds again', async () => {
+it('a member whose flags name only itself asks the peers in its marker file, and never founds again', async () => {
   const startAlone = (otherUrls: string[][] | undefined) => {
     return machine().start({
       names: ['m3'],
@@ -147,7 +147,7 @@ it('a member whose flags name only itself asks the peers in its witness, and nev
   expect(await startAlone([['m1']])).toBe(`${successorOf(member(3n)).id}`);
 });
 
-it('without --auto-replace, a witness keeps a member from founding again, but not from joining', async () => {
+it('without --auto-replace, a marker file keeps a member from founding again, but not from joining', async () => {
   const { cluster, peers, start } = machine();
   const changes = { autoReplace: false, findWitness: async () => ({ path: '/.data.quorate', otherUrls: [] }) };
   const view = () => Promise.reject(new Error('down'));
@@ -177,4 +177,49 @@ it('continues a replacement that an earlier release has noted', async () => {
   cluster.members = [member(1n), member(2n)];
   disk.place('/data/replacing', Buffer.from(encodeMember(member(3n))));
   expect(await start()).toBe(`${successorOf(member(3n)).id}`);
+});
+
+it.each([true, false])(
+  'starts from a disk that is mounted while it waits; the others are a quorum: %s',
+  async (isQuorum) => {
+    const earlier = machine();
+    await earlier.start({ peers: { ...earlier.peers, view: async () => 'founding' } });
+    const { disk, cluster, peers, start } = machine();
+    const catchUp = async () => {
+      for (const path of earlier.disk.paths()) disk.place(path, earlier.disk.contents(path) ?? new Uint8Array(0));
+      if (!isQuorum) throw new Error('no leader');
+    };
+    expect(await start({ peers: { ...peers, catchUp } })).toBe('3');
+    expect(cluster.members).toEqual(founders);
+  },
+);
+
+it.each([
+  { markedId: 3n, silent: 'm2', outcome: '7' },
+  { markedId: undefined, silent: 'gone', outcome: '7' },
+  { markedId: undefined, silent: 'm2', outcome: 'waits' },
+  { markedId: 7n, silent: 'm2', outcome: 'waits' },
+  { markedId: 7n, silent: 'gone', outcome: 'waits' },
+  { markedId: 7n, silent: 'none', outcome: '7' },
+])(
+  'after member add, a marker holds it up only if a silent member may have seen it run: $markedId, $silent',
+  async (row) => {
+    const { cluster, peers, start } = machine();
+    cluster.members = [member(1n), member(2n), clusterMember({ id: 7n, peerUrls: ['m3'] })];
+    const view = async (urls: readonly string[]) =>
+      urls.includes(row.silent) ? Promise.reject(new Error('down')) : cluster;
+    const changes = {
+      peers: { ...peers, view, catchUp: () => Promise.reject(new Error('no leader')) },
+      findWitness: async () => ({ path: '/.data.quorate', memberId: row.markedId, otherUrls: [['gone']] }),
+    };
+    expect(await start(changes)).toBe(row.outcome);
+  },
+);
+
+it('a founder that has missed its successor becomes that at its next start', async () => {
+  const { cluster, peers, start } = machine();
+  cluster.members = [member(1n), member(2n), successorOf(member(3n))];
+  const silent = { autoReplace: false, peers: { ...peers, view: () => Promise.reject(new Error('late')) } };
+  expect([await start(silent), await start(silent)]).toEqual(['3', '3']);
+  expect(await start({ autoReplace: false })).toBe(`${successorOf(member(3n)).id}`);
 });

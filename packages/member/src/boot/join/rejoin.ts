@@ -1,4 +1,4 @@
-import { assert, parentOf, pause } from '@quorate/ports';
+import { assert, pause } from '@quorate/ports';
 import { hexId } from '@quorate/protocol';
 import type { ClusterMember } from '@quorate/snapshot';
 import { hasWal } from '@quorate/wal';
@@ -11,11 +11,14 @@ import type { DataLayout } from '../data-layout.ts';
 import type { Findings, Found } from '../decide.ts';
 import type { RecoveryState } from '../recovery-state.ts';
 import { bootstrapOf, ownUrlsIn, urlsOf, viewOf } from './bootstrap.ts';
-import type { ClusterView, InitialCluster, Joiner, MemberBootstrap, Witness } from './joiner.ts';
+import type { ClusterView, InitialCluster, Joiner, MarkerFile, MemberBootstrap } from './joiner.ts';
 
 /** Pause between two rounds of questions, and between two reminders of why the member waits, in milliseconds. */
 const roundMs = 500;
 const reminderMs = 10_000;
+
+/** How long the others may put off a replacement, in milliseconds. They need 5 s to count each other as connected. */
+const patienceMs = 10_000;
 
 /** Time limits for a view, and for a request that needs a quorum: longer than the other member's own by default. */
 const viewTimeoutMs = 2000;
@@ -25,8 +28,8 @@ const quorumTimeoutMs = 8000;
 const setAsideMax = 3;
 
 const noQuorumAdvice =
-  'start the others; if a majority has lost its data, restore a backup, or use --force-new-cluster on an intact ' +
-  'member, which loses the writes that it lacks';
+  'mount its disk if that is missing, and start the others; only if a majority has lost its data for good, restore a ' +
+  'backup, or use --force-new-cluster on an intact member, which loses the writes that it lacks';
 
 type Place = Pick<BootOptions, 'clock' | 'disk' | 'forceNewCluster'> & MemberDirectory & { readonly joiner: Joiner };
 
@@ -57,29 +60,21 @@ export class Rejoin {
   readonly #layout: DataLayout;
   readonly #recovery: RecoveryState;
   readonly #initial: InitialCluster;
-  readonly #witness: Witness | undefined;
   readonly #isLogApart: boolean;
+  #marker: MarkerFile | undefined;
+  /** When the others first put off its replacement. */
+  #deferredMs: number | undefined;
   #isKnownToHaveRun = false;
   #report: Report = { peers: 'unasked' };
   #bootstrapped: MemberBootstrap | undefined;
   #told = { reason: '', atMs: 0 };
 
-  static async begin(options: BootOptions, directory: MemberDirectory): Promise<Rejoin> {
-    const { joiner } = options;
-    assert(joiner !== undefined, 'only a member that knows how to reach the others asks them');
-    const initial = await joiner.initialCluster();
-    const witnesses = await Promise.all(directory.layout.roots.map((root) => joiner.mounts.findWitness(root)));
-    await directory.recovery.load();
-    return new Rejoin({ ...options, ...directory, joiner }, initial, witnesses.find(Boolean));
-  }
-
-  private constructor(place: Place, initial: InitialCluster, witness: Witness | undefined) {
+  constructor(place: Place, initial: InitialCluster) {
     this.#options = place;
     this.#joiner = place.joiner;
     this.#layout = place.layout;
     this.#recovery = place.recovery;
     this.#initial = initial;
-    this.#witness = witness;
     this.#isLogApart = place.layout.walDirectory !== `${place.layout.memberDirectory}/wal`;
   }
 
@@ -93,70 +88,91 @@ export class Rejoin {
   }
 
   async bootstrap(): Promise<Partial<Found>> {
+    await this.#readMarker();
     this.#bootstrapped = await bootstrapOf(this.#joiner, this.#initial, this.#layout.walDirectory);
     const isFounding = this.#bootstrapped.state === 'new' && !this.#options.forceNewCluster;
-    return { peers: isFounding ? 'founding' : 'unused', marker: this.#witness ? 'witness' : 'none' };
+    return { peers: isFounding ? 'founding' : 'unused', marker: this.#marker ? 'has-run' : 'none' };
   }
 
   async ask(found: Found): Promise<Partial<Found>> {
-    const marker = this.#recovery.replacing ? 'replacing' : this.#witness ? 'witness' : 'none';
-    this.#report = await this.#ask(isEmpty(found) && marker === 'none');
-    return { peers: this.#report.peers, marker, mount: this.#report.unmounted ? 'unproven' : 'present' };
+    await this.#readMarker();
+    const { replacing } = this.#recovery;
+    this.#report = await this.#ask(isEmpty(found) && !replacing);
+    const { peers, self, unmounted } = this.#report;
+    const isOfAnother = peers === 'added' && (this.#marker?.memberId ?? self?.id) !== self?.id;
+    const marker = replacing ? 'replacing' : this.#marker && !isOfAnother ? 'has-run' : 'none';
+    return { peers, marker, mount: unmounted ? 'unproven' : 'present' };
+  }
+
+  async #readMarker(): Promise<void> {
+    const markers = await Promise.all(this.#layout.roots.map((root) => this.#joiner.mounts.findWitness(root)));
+    this.#marker = markers.find(Boolean);
   }
 
   wait(found: Found, reason: string): Promise<Partial<Found>> {
-    return this.#pause(found, this.#explain(found, reason));
+    return this.#pause(found, this.explain(found, reason));
   }
 
   async replace(found: Found): Promise<Partial<Found>> {
-    if (!isEmpty(found) && (await this.#exists(`${this.#layout.memberDirectory}.damaged-${setAsideMax}`))) {
-      throw failure(found.problem, `its files were set aside ${setAsideMax} times before; check the disk`);
-    }
-    const { view, self = this.#recovery.replacing } = this.#report.view ? this.#report : await this.#ask(false);
-    if (!view || !self) return this.#pause(found, 'no quorum has said which member this is');
-    const { reason, isFinal } = await this.#replace(self, view);
+    const { view, self = this.#recovery.replacing } = this.#report;
+    assert(view !== undefined && self !== undefined, 'a quorum has said which member this is');
+    const isWorn = !isEmpty(found) && (await this.#exists(`${this.#layout.memberDirectory}.damaged-${setAsideMax}`));
+    const { reason, isFinal } = isWorn
+      ? { reason: `its files were set aside ${setAsideMax} times before; check the disk`, isFinal: true }
+      : await this.#replace(self, view);
     this.#report = { peers: 'refused', view, detail: reason };
-    return isFinal ? { peers: 'refused' } : this.#pause(found, reason);
+    if (isFinal) return { peers: 'refused' };
+    // After a request that may have had an effect, the next round shows what has become of it.
+    const nowMs = this.#options.clock.monotonicMs();
+    this.#deferredMs = isFinal === false && found.peers === 'used' ? (this.#deferredMs ?? nowMs) : undefined;
+    return nowMs - (this.#deferredMs ?? nowMs) >= patienceMs ? { peers: 'deferred' } : this.#pause(found, reason);
   }
 
   /** Why the member stops; undefined if that has nothing to do with the other members. */
   refusal(found: Found, reason: string): FatalMemberError | undefined {
-    if (!this.#bootstrapped) return failure(found.problem, this.#explain(found, reason));
+    if (!this.#bootstrapped) return failure(found.problem, this.explain(found, reason));
     return isEmpty(found)
       ? failure(`there is no log in ${this.#layout.walDirectory}`, this.#hint ?? reason)
       : undefined;
   }
 
   get #hint(): string | undefined {
-    const path = this.#witness?.path;
+    const path = this.#marker?.path;
     return path && `it has run here before, and founds a new cluster only if you delete ${path}`;
   }
 
-  #explain(found: Found, reason: string): string {
+  explain(found: Found, reason: string): string {
     const { view, detail, unmounted } = this.#report;
     const noMount = unmounted && `nothing shows that the disk for ${unmounted} is mounted; mount it, if there is one`;
     const wouldFound = !view && isEmpty(found) && this.#initial.founding;
-    return [reason, detail, noMount, wouldFound && this.#hint].filter(Boolean).join('; ');
+    const marker = found.peers === 'added' && this.#marker;
+    const mayJoin = marker && `${marker.path} says that it has run here; delete it if that was before \`member add\``;
+    return [reason, detail, noMount, wouldFound && this.#hint, mayJoin].filter(Boolean).join('; ');
   }
 
   async #pause({ problem }: Found, reason: string): Promise<Partial<Found>> {
     const { clock } = this.#options;
     if (reason !== this.#told.reason || clock.monotonicMs() - this.#told.atMs >= reminderMs) {
       this.#told = { reason, atMs: clock.monotonicMs() };
-      const advice = this.#report.view ? {} : { 'what-to-do': noQuorumAdvice };
+      const advice = this.#report.view && this.#report.peers !== 'added' ? {} : { 'what-to-do': noQuorumAdvice };
       this.#joiner.logger.warn('this member has no usable data, and waits', { reason, error: problem, ...advice });
     }
-    await pause(clock, roundMs);
+    await this.rest();
     return { peers: 'unasked' };
   }
 
-  /** `isBlank`: nothing on its disk says that the member has run before. */
-  async #ask(isBlank: boolean): Promise<Report> {
+  rest(): Promise<void> {
+    return pause(this.#options.clock, roundMs);
+  }
+
+  /** `isUnused`: nothing in its directories says that the member has run before. */
+  async #ask(isUnused: boolean): Promise<Report> {
+    const isBlank = isUnused && !this.#marker;
     const joiner = this.#joiner;
     const { peers } = joiner;
     const { ownUrls: given, otherUrls } = urlsOf(joiner.name, this.#initial);
     // The flags of the first member of a cluster that grew name nobody else.
-    const known = [...otherUrls, ...(this.#witness?.otherUrls ?? [])];
+    const known = [...otherUrls, ...(this.#marker?.otherUrls ?? [])];
     const others = [...new Map(known.map((urls) => [`${urls}`, urls])).values()];
     const mayFound = isBlank && this.#initial.founding !== undefined;
     if (others.length === 0) return { peers: mayFound ? 'founding' : 'unknown' };
@@ -175,18 +191,36 @@ export class Rejoin {
     if (isBlank && isExpected && !answers.includes(undefined) && (views[0] || mayFound)) {
       return { peers: 'founding', view: views[0], self: selves[0] };
     }
+    // After a restore or `--force-new-cluster`, the marker may name members of the old cluster. They have no say.
+    const added = views.find((view) => isUnused && isAdded(selfIn(view), views));
+    const listed = added?.members.flatMap((each) => (each === selfIn(added) ? [] : [each.peerUrls]));
     const confirm = (urls: readonly string[]) =>
       peers.catchUp(urls, quorumTimeoutMs).then(() => viewOf(peers, urls, viewTimeoutMs));
-    const running = others.filter((_, at) => typeof answers[at] === 'object');
-    const view = await Promise.any(running.map(confirm)).catch(() => undefined);
+    const running = listed ?? others.filter((_, at) => typeof answers[at] === 'object');
     const silent = others.filter((_, at) => answers[at] === undefined).join(', ');
-    if (!view) return { peers: 'no-quorum', detail: silent && `no response from ${silent}` };
+    const id = selfIn(added)?.id;
+    const byQuorum = () => Promise.any(running.map(confirm)).catch(() => undefined);
+    const byAll = async () => (added && (await this.#allExpect(id, running)) ? added : undefined);
+    // If it has started here under this id, a quorum knows best whether it has run, and nobody may be missing.
+    const view =
+      this.#marker?.memberId === id
+        ? ((await byQuorum()) ?? (silent ? undefined : await byAll()))
+        : ((await byAll()) ?? (await byQuorum()));
+    const noResponse = silent && `no response from ${silent}`;
+    if (!view) return { peers: added ? 'added' : 'no-quorum', view: added, self: selfIn(added), detail: noResponse };
     const [self, noted] = [selfIn(view), this.#recovery.replacing];
     // Damaged files may be those of the very member that seems not to have run, unless the note rules that out.
     const unused = noted && successorOf(noted).id === self?.id ? 'successor' : 'unused';
     const detail = !self && `the cluster has no member with the peer URLs ${own.join(',')}`;
     const unmounted = await this.#unmounted();
     return { peers: !self ? 'unlisted' : hasRun(self) ? 'used' : unused, view, self, detail, unmounted };
+  }
+
+  /** Whether all of these list the id as unused. */
+  async #allExpect(id: bigint | undefined, others: MarkerFile['otherUrls']): Promise<boolean> {
+    const expects = async (urls: readonly string[]) =>
+      (await viewOf(this.#joiner.peers, urls, viewTimeoutMs)).members.some((each) => each.id === id && !hasRun(each));
+    return (await Promise.all(others.map((urls) => expects(urls).catch(() => false)))).every(Boolean);
   }
 
   /** A directory without a trace of this member may be the mount point of a disk that is missing. */
@@ -224,31 +258,27 @@ export class Rejoin {
           failures.push(problemIn(error));
         }
       }
-      return { reason: [...new Set([...failures, ...refusals])].join('; '), isFinal: failures.length === 0 };
+      const reason = [...new Set([...failures, ...refusals])].join('; ');
+      // A member that is down may be the only one that would agree.
+      return failures.length === 0
+        ? { reason, isFinal: true }
+        : refusals.length > 0
+          ? { reason, isFinal: false }
+          : { reason };
     } finally {
       if (!mayBeUnderWay) await this.#recovery.noteReplacing(undefined);
     }
   }
 
-  /** Renames the log and the database. The log goes first: without it, nothing starts. */
-  async setAside({ problem }: Found): Promise<void> {
-    const { memberDirectory, walDirectory } = this.#layout;
-    const { disk } = this.#options;
-    const paths: string[] = [];
-    for (const directory of this.#isLogApart ? [walDirectory, memberDirectory] : [memberDirectory]) {
-      if (!(await this.#exists(directory))) continue;
-      let number = 1;
-      while (await this.#exists(`${directory}.damaged-${number}`)) number++;
-      await disk.rename(directory, `${directory}.damaged-${number}`);
-      await disk.syncDirectory(parentOf(directory));
-      paths.push(`${directory}.damaged-${number}`);
-    }
-    this.#joiner.logger.warn('set the damaged files aside', { paths, error: problem });
-  }
-
   async #exists(path: string): Promise<boolean> {
     return (await this.#options.disk.kind(path)) !== undefined;
   }
+}
+
+/** Whether `member add` has listed this member, and no view has seen it run. Founders and successors have a name. */
+function isAdded(self: ClusterMember | undefined, views: readonly ClusterView[]): boolean {
+  if (self?.name !== '' || isMarkedForPromotion(self.id)) return false;
+  return !views.some(({ members }) => members.some((each) => each.id === self.id && hasRun(each)));
 }
 
 function isEmpty({ log, database }: Findings): boolean {

@@ -155,8 +155,12 @@ export class Abstention {
     const { name, doubt } = booted.recovery.log;
     const nowMs = clock.monotonicMs();
     this.#untilMs ??= nowMs + patienceElections * electionMs;
-    const listed = (this.#views.of(peerId) ?? []).flatMap(({ id, isLearner }) => (isLearner ? [] : [id]));
-    const ids = new Set([...node.status().confState.voters, ...listed]);
+    const view = this.#views.of(peerId) ?? [];
+    const listed = view.flatMap(({ id, isLearner }) => (isLearner ? [] : [id]));
+    // No id is used twice, so a list with an unknown one is the later list, and those that it lacks were removed.
+    const isListed = (id: bigint) => view.some((each) => each.id === id);
+    const isLater = isListed(node.id) && view.some(({ id }) => !membership.get(id) && !membership.isRemoved(id));
+    const ids = new Set([...node.status().confState.voters.filter((id) => !isLater || isListed(id)), ...listed]);
     const voters = [...ids]
       .filter((id) => id !== node.id && !membership.isRemoved(id))
       .map((id) => {

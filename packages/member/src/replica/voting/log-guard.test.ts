@@ -22,7 +22,7 @@ it.for([
   const random = new SeededRandom(1);
   const node = new RawNode({ id: 1n, storage, random, electionTicks: 10, heartbeatTicks: 1, inflightMessagesMax: 8 });
   node.step(fromLeader({ type: MessageType.MsgSnap, snapshot: snapshotAt(5, 3) }));
-  const recovery = { log: {}, changeLog: async () => {} };
+  const recovery = { log: {}, notes: {}, changeLog: async () => {} };
   const guard = new LogGuard({ storage, recovery, layout: {}, log: { snapshot: {} } } as never, node, () => {});
   expect(guard.admits(fromLeader({ type: MessageType.MsgApp, index, logTerm, commit: 5 }))).toBe(isAdmitted);
 });

@@ -32,8 +32,10 @@ export class LogGuard {
   /** Whether raft may see a message: it agrees with the log, and so did all before it. */
   admits(message: RaftMessage): boolean {
     const node = this.#node;
-    const { layout } = this.#booted;
+    const { layout, recovery, state } = this.#booted;
     if (this.#hasEnded) return false;
+    // The leader of a cluster that the operator has overruled shows nothing about this log.
+    if (recovery.notes.overruled?.includes(hexId(message.from)) && !state.membership.get(message.from)) return false;
     // Only a member on a fork of the log acknowledges more than its leader has.
     if (message.type === MessageType.MsgAppResp && !message.reject && message.index > node.committedIndex) {
       return message.term < overrulingTerms || message.index <= node.basicStatus().lastIndex;
@@ -95,16 +97,16 @@ export class LogGuard {
 
   #endOutdated(evidence: string, commit = 0): void {
     if (this.#hasEnded) return;
-    const { recovery, log } = this.#booted;
+    const { recovery, log, refusal } = this.#booted;
     const [node, onFailure] = [this.#node, this.#onFailure];
     this.#hasEnded = true;
     const acknowledged = Math.max(commit, node.basicStatus().lastIndex + 1);
-    const problem = `${evidence}; ${recoveryAdvice}`;
+    const problem = `${evidence}${refusal ? `. This member cannot replace itself: ${refusal}` : ''}; ${recoveryAdvice}`;
     // A restore must not be undone because a member of the old cluster still runs.
     if (log.snapshot.term === foundingTerm && log.entries.length === 0) onFailure(new FatalMemberError(problem));
     else {
       recovery.changeLog({ kind: 'shown-outdated', acknowledged }).then(
-        () => onFailure(new IncompleteLogError(problem)),
+        () => onFailure(new (refusal ? FatalMemberError : IncompleteLogError)(problem)),
         (cause) => onFailure(new FatalMemberError(problem, { cause })),
       );
     }

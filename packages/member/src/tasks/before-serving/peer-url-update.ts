@@ -20,6 +20,7 @@ export interface PeerUrlUpdateOptions {
     readonly peerUrls: readonly string[];
     readonly initialCluster: InitialCluster;
     readonly electionMs: number;
+    readonly updatesPeerUrls?: boolean | undefined;
   };
   readonly member: Replica;
   readonly clock: Clock;
@@ -38,21 +39,42 @@ export class PeerUrlUpdate {
   readonly #found: readonly ClusterMember[];
   /** The members that `--initial-cluster` has wrong. They store their own URLs. */
   readonly #mistypedIds = new Set<bigint>();
+  /** The entries of the list that this member has applied before. */
+  readonly #applied: InitialCluster['members'];
   #status: 'under way' | 'done' | 'stopped';
 
-  /** Call it before the member starts. Throws a FatalMemberError if the flags do not say where each member is. */
-  constructor(options: PeerUrlUpdateOptions) {
+  /**
+   * Call it before the member starts. Undefined without the flag. Rejects with a FatalMemberError if the flags do not
+   * say where each member is.
+   */
+  static async open(options: PeerUrlUpdateOptions): Promise<PeerUrlUpdate | undefined> {
+    const { databaseNotes } = options.member;
+    const update = options.settings.updatesPeerUrls ? new PeerUrlUpdate(options) : undefined;
+    // A list counts as applied even if there was nothing to do. A start without the flag frees it for another use.
+    const updatedTo = update ? update.#list : undefined;
+    if (!update?.isUnderWay && updatedTo !== databaseNotes.notes.updatedTo) await databaseNotes.note({ updatedTo });
+    return update;
+  }
+
+  private constructor(options: PeerUrlUpdateOptions) {
     this.#options = options;
-    const { member, settings } = options;
+    const { member, settings, logger } = options;
     this.#found = member.state.membership.list();
+    this.#applied = new Map(JSON.parse(member.databaseNotes.notes.updatedTo ?? '[]'));
     // A flag that was left in place must neither stop a member, nor undo a later `member update`.
-    const stored = member.state.membership.get(member.id)?.peerUrls ?? [];
-    const isDone = member.databaseNotes.notes.updatedTo === this.#list;
-    const isNeedless = areSame(stored, settings.peerUrls) && (isDone || this.#outdated(this.#wanted).length === 0);
+    const stored = member.state.membership.get(member.id)?.peerUrls;
+    const isInPlace = this.#isApplied(settings.name) || areSame(stored ?? [], settings.peerUrls);
+    const isJoining = !stored && member.databaseNotes.log.isNew;
+    const isNeedless = isJoining || (isInPlace && this.#outdated(this.#wanted).length === 0);
     this.#status = isNeedless ? 'done' : 'under way';
-    if (isNeedless) return;
-    this.#requireComplete();
-    this.#redirect();
+    if (!isNeedless) {
+      this.#requireComplete();
+      this.#redirect();
+    } else if (this.#outdated(({ name }) => settings.initialCluster.members.get(name)).length > 0) {
+      logger.warn('ignoring --update-peer-urls, because members were updated after its list was applied', {
+        'what-to-do': 'remove the flag; to apply the same list again, first start once without it',
+      });
+    }
   }
 
   get isUnderWay(): boolean {
@@ -72,8 +94,6 @@ export class PeerUrlUpdate {
   /** Call it when the member has caught up. Resolves with false if it stops first. Rejects like the constructor. */
   async store(): Promise<boolean> {
     const { settings, member, clock, logger } = this.#options;
-    // It is noted even if there was nothing to do.
-    if (this.#status === 'done') await member.databaseNotes.note({ updatedTo: this.#list });
     const anyoneMs = clock.monotonicMs() + leaderFirstElections * settings.electionMs;
     while (this.isUnderWay) {
       this.#requireComplete();
@@ -114,9 +134,17 @@ export class PeerUrlUpdate {
     return JSON.stringify([...this.#options.settings.initialCluster.members]);
   }
 
-  readonly #wanted = ({ id, name }: ClusterMember): readonly string[] | undefined => {
+  #isApplied(name: string): boolean {
+    const applied = this.#applied.get(name);
+    return applied !== undefined && areSame(applied, this.#options.settings.initialCluster.members.get(name) ?? []);
+  }
+
+  /** An entry that was applied once does nothing more, even if others in the list have been edited since. */
+  readonly #wanted = (each: ClusterMember): readonly string[] | undefined => {
     const { settings, member } = this.#options;
-    return settings.initialCluster.members.get(id === member.id ? settings.name : name);
+    const name = each.id === member.id ? settings.name : each.name;
+    const isSettled = this.#isApplied(name) && !areSame(each.peerUrls, nowhere(each.id));
+    return isSettled ? each.peerUrls : settings.initialCluster.members.get(name);
   };
 
   /**

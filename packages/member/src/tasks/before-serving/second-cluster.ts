@@ -57,12 +57,13 @@ export class SecondCluster {
   /** Rejects if the member was stopped before, unless the operator now chooses its data with `--force-new-cluster`. */
   async admit(isForced: boolean): Promise<void> {
     const { id, state, databaseNotes } = this.#options.member;
-    const { firstCluster } = databaseNotes.notes;
+    const { firstCluster, isForced: wasForced = false, overruled } = databaseNotes.notes;
     // A leader has reached it before it elected itself. Alone, it would wait for nobody.
     const isOutdated = databaseNotes.log.name === 'outdated' && state.membership.get(id) && this.#isAlone();
     if (isOutdated && !isForced) throw this.#error(firstCluster ?? 'a leader that has more entries');
     if (firstCluster !== undefined && !isForced) throw this.#error(firstCluster);
-    this.#isForced = isForced;
+    // After an earlier release, the first cluster shows only by calling. But a copy may be called by later members.
+    this.#isForced = isForced || (wasForced && !(overruled && this.#files === 'copied'));
     if (isForced) await this.#overrule(firstCluster?.match(/[\da-f]+(?= \()/g) ?? []);
   }
 

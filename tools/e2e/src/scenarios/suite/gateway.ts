@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
 import { request as plain } from 'node:http';
 import { request as secure } from 'node:https';
+import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 
@@ -42,6 +44,16 @@ export function call<T = unknown>({ endpoint }: Target, path: string, body: obje
     });
     request.on('error', reject).end(JSON.stringify(body));
   });
+}
+
+/** Waits until each of the members accepts connections from its peers. */
+export async function listening(members: readonly { readonly host: string; readonly peerPort: number }[]) {
+  for (const { host, peerPort } of members) {
+    await eventually('peer port', () => {
+      const socket = connect(peerPort, host);
+      return once(socket, 'connect').finally(() => socket.destroy());
+    });
+  }
 }
 
 /** One attempt to put a key. */

@@ -9,7 +9,7 @@ const [kind, name] = process.argv.slice(2);
 const scenario = scenarios.find((each) => each.name === name);
 assert.ok(scenario && (kind === 'quorate' || kind === 'etcd'));
 
-const world = new World(kind);
+const world = new World(kind, scenario.setup);
 const failed = await scenario.run(world).then(
   () => ({}),
   (error: unknown) => ({ failure: error instanceof Error ? error.message : String(error), logs: world.logs() }),

@@ -1,3 +1,4 @@
+import type { Setup } from './setups.ts';
 import type { World } from './world.ts';
 
 /** Something that happens to operators, and what they expect of it. It runs on Quorate and on etcd. */
@@ -6,6 +7,10 @@ export interface Scenario {
   readonly name: string;
   /** Throws if the expectation is not met. Whatever it starts, mounts or writes ends with it. */
   run(world: World): Promise<void>;
+  /** How its members are deployed. By default, they have no TLS and no option of ours. */
+  readonly setup?: Setup;
+  /** Whether it repeats another with a change. Tests run it only with `QUORATE_CASES=many`. */
+  readonly isVariation?: boolean;
   /** A shell command that fails on machines which lack something for it. It is left out there. */
   readonly needs?: string;
   /** What etcd does instead, if it does not meet the expectation. */

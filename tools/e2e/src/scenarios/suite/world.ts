@@ -1,8 +1,9 @@
 import { execFile, execFileSync } from 'node:child_process';
-import { mkdtempSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { realEtcdProgram } from '@quorate/real-etcd';
+import { Authority, tlsFlags } from '../../cluster/certificates.ts';
 import type { CommandResult } from '../../etcdctl/etcdctl.ts';
 import { type MemberOptions, MemberProcess } from '../../process/member-process.ts';
 import { bareEnvironment } from '../../programs/bare-environment.ts';
@@ -10,6 +11,7 @@ import { inRepository } from '../../programs/repository.ts';
 import type { ServerKind } from '../../programs/server-program.ts';
 import { writes } from './gateway.ts';
 import { NameServer } from './name-server.ts';
+import type { Setup } from './setups.ts';
 
 /** The scenario's own address, where its DNS server listens too. */
 const ownAddress = '10.0.0.254';
@@ -30,10 +32,15 @@ export class World {
   readonly folder = mkdtempSync(join(tmpdir(), 'world-'));
   readonly timesMs: Record<string, number> = {};
   readonly #members: MemberProcess[] = [];
+  readonly #setup: Setup | undefined;
+  /** The flags that the setup gives to every member. */
+  readonly #flags: readonly string[];
   #machines = 0;
 
-  constructor(kind: ServerKind) {
+  constructor(kind: ServerKind, setup?: Setup) {
     this.kind = kind;
+    this.#setup = setup;
+    this.#flags = setup ? this.#flagsOf(setup) : [];
     this.shell(`mount --bind ${this.file('hosts', '127.0.0.1 localhost\n')} /etc/hosts
       mount --bind ${this.file('resolv.conf', `nameserver ${ownAddress}\n`)} /etc/resolv.conf
       mount --bind ${this.file('nsswitch.conf', 'hosts: files dns\n')} /etc/nsswitch.conf
@@ -41,6 +48,20 @@ export class World {
       ip link set lo up
       ip link add switch address 02:00:00:00:00:fe up type bridge
       ip address add ${ownAddress}/16 dev switch`);
+  }
+
+  #flagsOf(setup: Setup): string[] {
+    const backups = join(this.folder, 'backups');
+    mkdirSync(backups);
+    const { ours, common } = setup.flags(backups);
+    const names = [0, 1, 2].flatMap((net) => [1, 2, 3, 4, 5, 6].map((host) => `IP:10.0.${net}.${host}`));
+    const tls = tlsFlags(new Authority().issue('member', names.join())).filter((flag) => flag.startsWith('--peer-'));
+    return [...tls, ...common, ...(this.kind === 'quorate' ? ours : [])];
+  }
+
+  /** Whether its members replace themselves when they have lost data. */
+  get replacesMembers(): boolean {
+    return this.#flags.includes('--auto-replace');
   }
 
   /** The program under test, its etcdctl or its etcdutl. */
@@ -57,7 +78,10 @@ export class World {
       ip link add ${name} up master switch type veth peer name eth0 netns ${name}
       printf 'link set lo up\nlink set eth0 up\naddress add ${address}/16 dev eth0\n' | ip -n ${name} -batch -`);
     const defaults = { kind: this.kind, program: [this.program('etcd')], host: address, ports: [2379, 2380] } as const;
-    const member = await MemberProcess.prepare({ ...defaults, ...options, name });
+    const deployed =
+      this.#setup && ({ peerScheme: 'https', flags: [...this.#flags, ...(options.flags ?? [])] } as const);
+    const member = await MemberProcess.prepare({ ...defaults, ...options, ...deployed, name });
+    if (this.#setup?.hasVolumes) this.shell(`mkdir volume-${name}; mount --bind volume-${name} ${member.folder}`);
     member.startThrough(this.on(member));
     this.#members.push(member);
     return member;

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { realEtcdProgram } from '@quorate/real-etcd';
 import type { MemberProcess } from '../../process/member-process.ts';
 import { doctor } from '../suite/doctor.ts';
-import { eventually, get, holds, put, writes } from '../suite/gateway.ts';
+import { eventually, get, holds, listening, put, writes } from '../suite/gateway.ts';
 import type { Scenario } from '../suite/scenario.ts';
 import type { World } from '../suite/world.ts';
 
@@ -70,7 +70,8 @@ function runningBackups(
 const replace = (backup: string, dataDir: string) => `rm -r ${dataDir}; cp -r ${backup} ${dataDir}`;
 const overwrite = (backup: string, dataDir: string) => `cp -a ${backup}/. ${dataDir}`;
 
-async function restoreAlone(world: World, first: MemberProcess): Promise<void> {
+/** Restores a snapshot of a running member over its own data, as a cluster of one. */
+export async function restoreAlone(world: World, first: MemberProcess): Promise<void> {
   await world.tool('etcdctl', `--endpoints=${first.endpoint}`, 'snapshot', 'save', 'saved');
   await first.stop();
   await first.wipe();
@@ -237,9 +238,7 @@ export const recovery: readonly Scenario[] = [
         await kill(...members);
         if (accident === 'a move') for (const member of members) move(world, member);
         for (const member of members) member.restart();
-        await Promise.all(
-          members.map(({ peerUrl }) => eventually('peer port', async () => (await fetch(`${peerUrl}/version`)).ok)),
-        );
+        await listening(members);
         await world.timed('the election', () => writes(members, 'after'));
         await holds(members, ['probe']);
       },
@@ -313,6 +312,11 @@ export const recovery: readonly Scenario[] = [
       }
       await writes([b, c], 'after');
       a.restart();
+      if (world.replacesMembers) {
+        await writes([a, b, c]);
+        await holds([a, b, c], ['after']);
+        return assert.ok(existsSync(`${a.dataDir}/member.damaged-1`), 'the writes that only it had are gone');
+      }
       await eventually('end of a member', () => [a, b, c].some(({ isRunning }) => !isRunning));
       assert.equal(a.isRunning, false, 'the others have ended');
       await writes([b, c]);
