@@ -5,7 +5,7 @@ import { memberIdFromPeerUrls } from '@quorate/snapshot';
 import type { Activity } from '../activity/activity.ts';
 import { createAuthBackend } from './auth-backend.ts';
 import { createClusterBackend } from './cluster-backend.ts';
-import { MemberKvBackend } from './kv-backend.ts';
+import { createKvBackend } from './kv-backend.ts';
 import { createLeaseBackend } from './lease-backend.ts';
 import { createMaintenanceBackend, type MaintenanceOptions } from './maintenance-backend.ts';
 import type { Pipeline } from './pipeline.ts';
@@ -25,7 +25,7 @@ export function createEtcdBackend(pipeline: Pipeline, options: EtcdBackendOption
   const { newMemberId = (urls) => memberIdFromPeerUrls(urls, '', Math.floor(clock.wallMs() / 1000)) } = options;
   return {
     member: memberState(pipeline.member),
-    kv: new MemberKvBackend(pipeline, clock, logger),
+    kv: createKvBackend(pipeline, clock, logger),
     watch: createWatchBackend(pipeline, activity),
     lease: createLeaseBackend(pipeline, activity),
     cluster: createClusterBackend(pipeline, newMemberId),

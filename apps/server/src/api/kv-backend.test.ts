@@ -4,7 +4,7 @@ import { silentLogger } from '@quorate/ports';
 import { Compare, PutRequest, RangeRequest, TxnRequest } from '@quorate/protocol';
 import { VirtualClock } from '@quorate/simulated-ports';
 import { expect, it, vi } from 'vitest';
-import { MemberKvBackend } from './kv-backend.ts';
+import { createKvBackend } from './kv-backend.ts';
 import { laterAuthentication, mockPipeline, pass } from './testdata/mock-pipeline.ts';
 
 /** Sends a Range or Txn to a member whose store answers with `read`. Resolves once the response is streamed. */
@@ -15,7 +15,7 @@ function streamRead(name: string, read: () => unknown, { later = laterAuthentica
     authorization: later.authorization,
     state: { auth: later.auth, store: { rangeStreamed: read, readTxnStreamed: read } },
   };
-  const backend = new MemberKvBackend(mockPipeline(member), new VirtualClock(), logger);
+  const backend = createKvBackend(mockPipeline(member), new VirtualClock(), logger);
   const method = { path: `/etcdserverpb.KV/${name}` };
   const call = { method, peer: { address: '127.0.0.1:4000' }, user: 'ada' } as Call;
   return new Promise((stream, fail) => {
@@ -44,7 +44,7 @@ it('an error in a write fails its request, also if the caller is identified late
   };
   const pipeline = mockPipeline({ write });
   pipeline.identity.of = async () => nobody;
-  const backend = new MemberKvBackend(pipeline, new VirtualClock(), silentLogger);
+  const backend = createKvBackend(pipeline, new VirtualClock(), silentLogger);
   const call = { peer: {} } as Call;
   const put = new Promise((respond, fail) =>
     backend.put(PutRequest.create(), new Uint8Array(), call, { respond, fail }),

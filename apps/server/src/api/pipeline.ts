@@ -17,7 +17,12 @@ export const pending: unique symbol = Symbol('pending');
 /** Does the work for a caller that has the right to it. A result that holds resources has a method `close`. */
 export type Handler<Request, Result> = (operation: Operation<Request>) => Result | Promise<Result> | typeof pending;
 
-type Listener<Result> = Pick<WriteListener<Result>, 'applied' | 'failed'>;
+/** A handler, and who learns its outcome. */
+export interface Work<Request, Result> {
+  handle(operation: Operation<Request>): ReturnType<Handler<Request, Result>>;
+  applied(result: Result): void;
+  failed(error: unknown): void;
+}
 
 /** The way of every operation that a client asks of a member: a call, or a watch, renewal or step within one. */
 export class Pipeline {
@@ -34,19 +39,18 @@ export class Pipeline {
 
   /**
    * Catches up with the leader if the row says so, identifies the caller, authorizes, handles, checks a read again if
-   * the rules have changed meanwhile, records the outcome, and only then tells `listener`.
+   * the rules have changed meanwhile, records the outcome, and only then tells `work`.
    */
-  enter<Request, Result>(
+  enter<Request>(
     method: MethodRow<Request>,
     request: Request,
     call: Call,
-    handle: Handler<Request, Result>,
-    listener: Listener<Result>,
+    work: Work<Request, unknown>,
     mayWait = true,
   ): void {
     const row = rowFor(method, request);
     const recording = this.records?.of(call)?.begin(method, row, request);
-    new Operation(this, row, request, call, handle, listener, recording).start(mayWait);
+    new Operation(this, row, request, call, work, recording).start(mayWait);
   }
 
   /**
@@ -64,9 +68,9 @@ export class Pipeline {
         try {
           check?.(request);
         } catch (refusal) {
-          return this.enter(row, request, call, () => Promise.reject(refusal), { applied, failed }, false);
+          return this.enter(row, request, call, { handle: () => Promise.reject(refusal), applied, failed }, false);
         }
-        this.enter(row, request, call, handle, { applied, failed });
+        this.enter(row, request, call, { handle, applied, failed });
       });
   }
 }
@@ -79,8 +83,7 @@ export class Operation<Request> implements WriteListener<unknown> {
   readonly account: Account | undefined;
   caller: Caller = nobody;
   readonly #pipeline: Pipeline;
-  readonly #handle: Handler<Request, unknown>;
-  readonly #listener: Listener<unknown>;
+  readonly #work: Work<Request, unknown>;
   readonly #recording: Recording | undefined;
   #mayCatchUp = false;
   /** The rules under which it was authorized; see `#rulesNow`. */
@@ -92,8 +95,7 @@ export class Operation<Request> implements WriteListener<unknown> {
     row: MethodRow<Request>,
     request: Request,
     call: Call,
-    handle: Handler<Request, unknown>,
-    listener: Listener<unknown>,
+    work: Work<Request, unknown>,
     recording: Recording | undefined,
   ) {
     this.#pipeline = pipeline;
@@ -101,8 +103,7 @@ export class Operation<Request> implements WriteListener<unknown> {
     this.request = request;
     this.call = call;
     this.account = call.peer.account;
-    this.#handle = handle;
-    this.#listener = listener;
+    this.#work = work;
     this.#recording = recording;
   }
 
@@ -144,7 +145,7 @@ export class Operation<Request> implements WriteListener<unknown> {
     this.caller = caller;
     this.#rules = this.#rulesNow();
     this.#runs++;
-    const result = this.#handle(this);
+    const result = this.#work.handle(this);
     if (result === pending) return;
     if (!(result instanceof Promise)) this.applied(result);
     else result.then((later) => this.applied(later)).catch((error) => this.failed(error));
@@ -160,12 +161,12 @@ export class Operation<Request> implements WriteListener<unknown> {
       return;
     }
     this.#recording?.(undefined, result);
-    this.#listener.applied(result);
+    this.#work.applied(result);
   }
 
   failed(error: unknown): void {
     this.#recording?.(error);
-    this.#listener.failed(error);
+    this.#work.failed(error);
   }
 
   #maySeeAll(): boolean {

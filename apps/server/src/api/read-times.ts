@@ -24,20 +24,9 @@ export class ReadTimes {
     return this.#clock.monotonicMs();
   }
 
-  /** Measures the store's part of a range. */
-  timeRange<Result>(read: () => Result): Result {
-    const startedMs = this.start();
-    const observe = (succeeded: boolean) =>
-      this.#member.measures.ranges.observe('', succeeded, (this.#clock.monotonicMs() - startedMs) / 1000);
-    try {
-      const result = read();
-      if (result instanceof Promise) result.then(observe.bind(this, true), observe.bind(this, false));
-      else observe(true);
-      return result;
-    } catch (error) {
-      observe(false);
-      throw error;
-    }
+  /** Called when the store has read a range. */
+  rangeRead(startedMs: number, succeeded: boolean): void {
+    this.#member.measures.ranges.observe('', succeeded, (this.#clock.monotonicMs() - startedMs) / 1000);
   }
 
   /** Called when a request was answered or failed; returns whether it was slow enough to be reported. */
