@@ -34,7 +34,7 @@ interface OtherNotes {
   readonly firstCluster?: string | undefined;
   /** The ids of members of a first cluster that does not count, because the operator has forced this one. */
   readonly overruled?: readonly string[] | undefined;
-  /** What an earlier release noted in place of `overruled`. It does not say who the members of the first cluster are. */
+  /** What an earlier release noted in place of `overruled`. It names no member of the first cluster. */
   readonly isForced?: boolean | undefined;
   /** The list that `--update-peer-urls` has stored, as JSON. */
   readonly updatedTo?: string | undefined;

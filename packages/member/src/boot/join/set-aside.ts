@@ -1,7 +1,7 @@
 import { type Disk, parentOf } from '@quorate/ports';
 import type { DataLayout } from '../data-layout.ts';
 
-/** Renames the log and the database, and resolves with the new paths. The log goes first: without it, nothing starts. */
+/** Renames the log and the database, and returns the new paths. The log goes first: without it, nothing starts. */
 export async function setAside(disk: Disk, { memberDirectory, walDirectory }: DataLayout): Promise<string[]> {
   const paths: string[] = [];
   const isLogApart = walDirectory !== `${memberDirectory}/wal`;
