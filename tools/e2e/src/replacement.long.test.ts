@@ -150,6 +150,27 @@ describe('quoratectl', { timeout: 300_000 }, () => {
     await lost.ready();
   });
 
+  it('the files of a removed member are set aside once a new one has its URL, even without a quorum', async () => {
+    const options = { flags: ['--auto-replace'] };
+    await using cluster = await Cluster.start([options, options]);
+    const [staying, returning] = cluster.members as Three;
+    using view = new ClusterView();
+    const change = (...words: string[]) => vi.waitFor(() => quoratectl(staying, 'member', ...words), patience);
+    const oldId = await idOf(view, returning);
+    await change('remove', `${oldId?.toString(16)}`);
+    expect(await returning.ended()).toMatchObject({ code: 0 });
+    returning.restart();
+    expect(await returning.ended()).toMatchObject({ code: 0 });
+    expect(readdirSync(returning.dataDir)).not.toContain('member.damaged-1');
+
+    await vi.waitFor(() => quoratectl(staying, 'put', 'after', 'removal'), patience);
+    await change('add', returning.name, `--peer-urls=${returning.peerUrl}`);
+    returning.start(cluster.members, 'existing');
+    expect(await votes(view, returning)).not.toBe(oldId);
+    expect(await quoratectl(returning, 'get', 'after')).toBe('after\nremoval\n');
+    expect(readdirSync(returning.dataDir)).toContain('member.damaged-1');
+  });
+
   it('the first member of a cluster that grew does not found another one', async () => {
     await using first = await MemberProcess.single({ flags: ['--auto-replace'] });
     await using second = await MemberProcess.prepare({ name: 'm2' });

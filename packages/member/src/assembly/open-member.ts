@@ -33,7 +33,7 @@ export interface Start {
   readonly network: Network;
   readonly sharing: Sharing;
   /** Why the member is opened again. */
-  readonly damage: Damage | undefined;
+  readonly cause: Damage | 'removed' | undefined;
   /** Cancels the start. */
   readonly signal: AbortSignal;
 }
@@ -81,6 +81,7 @@ export async function openMember(start: Start): Promise<OpenedMember> {
     },
   };
   const joiner: Joiner = {
+    wasRemoved: start.cause === 'removed',
     name: settings.name,
     mounts: machine.mounts,
     peers: network.peers,
@@ -120,11 +121,11 @@ function leaveMarkers({ settings, machine }: Start, { id: ownId, state: { member
   return recorded;
 }
 
-function repairOptions({ settings, machine, network: { peers }, damage }: Start): RepairOptions {
+function repairOptions({ settings, machine, network: { peers }, cause }: Start): RepairOptions {
   const { name, initialCluster, peerUrls, backup, repairsMax } = settings;
   const key = backup?.keyFile ? ` --key-file ${backup.keyFile}` : '';
   return {
-    damage,
+    damage: cause === 'removed' ? undefined : cause,
     ignoresStoredUrls: settings.updatesPeerUrls === true,
     keepsOutvoted: !settings.autoReplace,
     ...(repairsMax === undefined ? {} : { repairsMax }),

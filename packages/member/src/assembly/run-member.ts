@@ -1,9 +1,9 @@
 import type { Clock } from '@quorate/ports';
 import type { MemberEnd } from '../replica/lifecycle.ts';
-import type { Damage } from '../state/database-damage.ts';
 import { IncompleteLogError } from '../state/member-error.ts';
 import type { Machine } from './machine.ts';
 import type { MemberSettings } from './member-settings.ts';
+import type { Start } from './open-member.ts';
 import { type StartedMember, startMember } from './start-member.ts';
 import { stopMsMaxOf } from './stop-member.ts';
 
@@ -37,12 +37,13 @@ export async function runMember(
   const stopMsMax = stopMsMaxOf(settings.electionMs);
   const ready = Promise.withResolvers<void>();
   const restarts = new AbortController();
-  let hasAskedAgain = false;
+  let [hasAskedAgain, hasServed] = [false, false];
+  void ready.promise.then(() => (hasServed = true));
   /** Undefined if a restart has failed or was called off. */
   let current: Promise<StartedMember | undefined> = start(undefined, signal);
 
-  async function start(damage: Damage | undefined, signal: AbortSignal): Promise<StartedMember> {
-    const started = await startMember(settings, machine, damage, signal);
+  async function start(cause: Start['cause'], signal: AbortSignal): Promise<StartedMember> {
+    const started = await startMember(settings, machine, cause, signal);
     void started.ready.then(ready.resolve);
     void started.ended.then((end) => {
       current = afterEnd(started, end);
@@ -53,13 +54,15 @@ export async function runMember(
   async function afterEnd(started: StartedMember, end: MemberEnd): Promise<StartedMember | undefined> {
     const isIncomplete = end.kind === 'failed' && end.error instanceof IncompleteLogError;
     const damage = end.kind === 'damaged' ? end.damage : undefined;
-    // A founder whose peers were slow to respond may have missed that it has a successor.
-    const asksAgain = end.kind === 'removed' && started.isUnused() && !hasAskedAgain;
+    // A founder whose peers were slow to respond may have missed that it has a successor. So may an old volume.
+    const mayHaveSuccessor = () => started.isUnused() || (settings.autoReplace === true && !hasServed);
+    const asksAgain = end.kind === 'removed' && mayHaveSuccessor() && !hasAskedAgain;
     hasAskedAgain ||= asksAgain;
     const isFinal = !damage && !asksAgain && !(isIncomplete && settings.autoReplace && !settings.forceNewCluster);
     if (isFinal) logger.info('the member has ended; stopping', 'error' in end ? { error: end.error } : {});
     else if (damage) logger.warn('restarting the member to replace its damaged database', { error: damage.problem });
-    else if (asksAgain) logger.warn('restarting the member, which was removed before it ran, to find its successor');
+    else if (asksAgain)
+      logger.warn('restarting the member, which was removed before this start, to find its successor');
     else logger.warn('restarting the member to have it replaced, because its log lacks entries that it acknowledged');
     const limitMs = isFinal && end.kind === 'failed' ? failedStopMsMax : Math.max(endedStopMsMin, stopMsMax);
     const hasStopped = await stopsWithin(limitMs, started, machine.clock);
@@ -68,7 +71,7 @@ export async function runMember(
       onEnd({ kind: 'failed', error: new Error('the member with the damaged database does not stop') });
     else if (restarts.signal.aborted) return undefined;
     else {
-      return start(damage, restarts.signal).catch((error: unknown) => {
+      return start(asksAgain ? 'removed' : damage, restarts.signal).catch((error: unknown) => {
         if (!restarts.signal.aborted) onEnd({ kind: 'failed', error });
         return undefined;
       });

@@ -3,7 +3,7 @@ import { Sharing } from '@quorate/sharing';
 import { dataLayout } from '../boot/data-layout.ts';
 import { membersTimeoutMs, viewOf } from '../boot/join/bootstrap.ts';
 import { hashesRanges } from '../replica/version/entry-support.ts';
-import { type Damage, damageIn } from '../state/database-damage.ts';
+import { damageIn } from '../state/database-damage.ts';
 import { PeerUrlUpdate } from '../tasks/before-serving/peer-url-update.ts';
 import { SameOrigin } from '../tasks/before-serving/same-origin.ts';
 import { SecondCluster } from '../tasks/before-serving/second-cluster.ts';
@@ -32,16 +32,16 @@ export interface StartedMember extends Pick<OpenedMember, 'ended'> {
   stop(): Promise<void>;
 }
 
-/** One start of a member. `damage` is why it has ended before. If it rejects, it leaves nothing open. */
+/** One start of a member. `cause` is why it has ended before. If it rejects, it leaves nothing open. */
 export async function startMember(
   settings: MemberSettings,
   machine: Machine,
-  damage: Damage | undefined,
+  cause: Start['cause'],
   signal: AbortSignal,
 ): Promise<StartedMember> {
   const sharing = new Sharing({ clock: machine.clock, processBytes: machine.memoryBytes });
   const network = await machine.openNetwork(sharing);
-  const start = { settings, machine, network, sharing, damage, signal };
+  const start = { settings, machine, network, sharing, cause, signal };
   let opened: OpenedMember | undefined;
   try {
     opened = await openMember(start);
@@ -51,7 +51,7 @@ export async function startMember(
     await (opened ? stopMember(opened.member, network).catch(() => {}) : network.close());
     signal.throwIfAborted();
     // Pages may go bad after they were opened, and the initial corruption check reads them again.
-    const found = opened && !damage && repairs(settings) ? damageIn(error) : undefined;
+    const found = opened && !cause && repairs(settings) ? damageIn(error) : undefined;
     if (found) return startMember(settings, machine, found, signal);
     throw error;
   }

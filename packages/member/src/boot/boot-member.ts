@@ -7,7 +7,7 @@ import type { BootOptions } from './boot-options.ts';
 import { type DataLayout, dataLayout } from './data-layout.ts';
 import { type Action, decide, type Found } from './decide.ts';
 import { inspect, inspectFailure, inspectWithoutLog } from './findings.ts';
-import { successorOfFounder } from './join/bootstrap.ts';
+import { successorOfFounder, successorOfRemoved } from './join/bootstrap.ts';
 import type { InitialCluster, Joiner, MemberBootstrap } from './join/joiner.ts';
 import { Rejoin } from './join/rejoin.ts';
 import { setAside } from './join/set-aside.ts';
@@ -92,8 +92,9 @@ class Boot {
     install: () => this.#install(false),
     'install-with-doubt': () => this.#install(true),
     bootstrap: async () => (await this.#others()).bootstrap(),
-    'find-successor': async () => {
-      this.#successor = await successorOfFounder(this.#joiner, this.#open.log);
+    'find-successor': async ({ marker }) => {
+      const find = marker === 'removed' ? successorOfRemoved : successorOfFounder;
+      this.#successor = await find(this.#joiner, this.#open.log);
       return { peers: this.#successor ? 'successor' : 'unknown' };
     },
     ask: async (found) => {
@@ -123,7 +124,10 @@ class Boot {
       const paths = await setAside(this.#options.disk, this.#directory.layout);
       if (this.#successor) this.#joiner.logger.warn('set the files of the replaced member aside', { paths });
       else this.#joiner.logger.warn('set the damaged files aside', { paths, error: found.problem });
-      return this.actions.join(found, reason);
+      if (found.marker !== 'removed') return this.actions.join(found, reason);
+      // One member has named the new id. Whether that has run is decided as for any empty directory.
+      this.#successor = undefined;
+      return this.#lookAgain();
     },
     join: async () => {
       const bootstrap = this.#successor ?? this.#rejoin?.identity ?? this.#options.bootstrap;

@@ -55,6 +55,7 @@ it('a member gives up its id and its files only with the flag, a quorum of the o
     (found) => found.replace === 'on' && (!hasLog(found) || found.log === 'outdated'),
     // Such a log holds nothing.
     ({ marker }) => marker === 'founded',
+    ({ marker, replace }) => marker === 'removed' && replace === 'on',
   );
   expectOnlyIf(['replace'], ({ replace }) => replace === 'on');
   expectOnlyIf(['replace'], ({ mount }) => mount === 'present');

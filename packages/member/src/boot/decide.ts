@@ -9,8 +9,8 @@
  *   end. `none` if it is missing, but no log needs it. `foreign` if it was restored, or belongs to another log.
  *   `unread` if it may hold data, but there is no log to compare it with.
  * - marker: `fetched` if `db.fetched` exists. `spent` if this start has fetched one already. `founded` if the log has
- *   only what a founder writes by itself. `replacing` if the member has asked to be replaced. `has-run` if the marker
- *   file beside its directory exists, and may be about the id that the others list.
+ *   only what a founder writes by itself. `removed` if its cluster has just turned it away. `replacing` if it has asked
+ *   to be replaced. `has-run` if the marker file beside its directory exists, and may be about the id that others list.
  * - mount: `unproven` if nothing shows that its disk is mounted.
  * - repair, replace: `--auto-repair` and `--auto-replace`. `--force-new-cluster` turns both off.
  * - peers: `unknown` if it knows none. `founding` if all respond, and none has seen it run. A quorum, or all others,
@@ -21,7 +21,7 @@
 export const findings = {
   log: ['intact', 'unchecked', 'outdated', 'short', 'damaged', 'none'],
   database: ['intact', 'damaged', 'unreadable', 'old', 'behind', 'ahead', 'missing', 'foreign', 'unread', 'none'],
-  marker: ['none', 'fetched', 'spent', 'founded', 'replacing', 'has-run'],
+  marker: ['none', 'fetched', 'spent', 'founded', 'removed', 'replacing', 'has-run'],
   mount: ['present', 'unproven'],
   repair: ['on', 'off'],
   replace: ['on', 'off'],
@@ -61,7 +61,8 @@ const lost = { log: ['outdated', 'short', 'damaged', 'none'], replace: ['on'] } 
 /** It can also catch up under its id, once the leader that remembers its longer log is gone. */
 const outdated = { log: ['outdated'], replace: ['on'] } as const;
 const founded = { log: ['intact', 'unchecked', 'outdated'], marker: ['founded'] } as const;
-const unnoted = ['none', 'fetched', 'spent', 'founded', 'has-run'] as const;
+const removed = { log: ['intact', 'unchecked'], marker: ['removed'], replace: ['on'] } as const;
+const unnoted = ['none', 'fetched', 'spent', 'founded', 'removed', 'has-run'] as const;
 const empty = { log: ['none'], database: ['none'] } as const;
 /** These cannot show whether the log has lost its end. */
 const withoutPosition = ['unreadable', 'old', 'missing'] as const;
@@ -89,6 +90,8 @@ export const rules: readonly Decision[] = [
   rule({ ...empty, peers: ['founding', 'unused'] }, 'join', 'nothing on its disk says that it has run before'),
   rule({ ...founded, peers: ['unasked'] }, 'find-successor', 'the others may have been too slow to name one'),
   rule({ ...founded, peers: ['successor'] }, 'set-aside', 'it has founded again after `member replace`'),
+  rule({ ...removed, peers: ['unasked'] }, 'find-successor', 'a new member may have been given its volume'),
+  rule({ ...removed, peers: ['successor'] }, 'set-aside', 'a new member has its peer URLs'),
   rule({ log: ['short', 'damaged', 'none'] }, 'stop', 'it must not vote with what is left of its log'),
   rule({ database: ['foreign', 'unread'] }, 'stop', 'only an operator knows whether the log or the database is right'),
   rule(

@@ -59,11 +59,12 @@ export async function inspect(options: BootOptions, files: MemberFiles): Promise
   const lastIndex = log.snapshot.index + log.entries.length;
   const ends = `the log in ${walDirectory} ends at ${lastIndex}`;
   const isFounded = !options.forceNewCluster && log.snapshot.index === 0 && log.entries.at(-1)?.term === foundingTerm;
+  const marker = isFounded ? 'founded' : options.joiner?.wasRemoved ? 'removed' : 'none';
   const found: Found = {
     ...settingsOf(options),
     log: acknowledged > lastIndex ? 'outdated' : doubt ? 'unchecked' : 'intact',
     database: 'intact',
-    marker: (await disk.kind(layout.fetchedPath)) ? 'fetched' : isFounded && isRestart ? 'founded' : 'none',
+    marker: (await disk.kind(layout.fetchedPath)) ? 'fetched' : isRestart ? marker : 'none',
     problem: `${ends}, and lacks entries that the member has acknowledged: it may be an old copy`,
   };
   // A crash has interrupted the installation, which has already judged the database.

@@ -69,11 +69,9 @@ async function editText(
 /** What the editor has saved. It has a byte order mark only if the value had one. */
 async function savedText(file: string, before: string): Promise<string> {
   const saved = await readFile(file);
+  const mark = before.startsWith('\ufeff') && saved.toString('utf8', 0, 3) === '\ufeff' ? '\ufeff' : '';
   try {
-    return (
-      (before.startsWith('\ufeff') && saved.toString('utf8', 0, 3) === '\ufeff' ? '\ufeff' : '') +
-      decodeText(saved, true)
-    );
+    return mark + decodeText(saved, true);
   } catch (error) {
     throw new CtlError(exitCode.error, `${(error as Error).message}. Nothing was written`);
   }

@@ -77,6 +77,16 @@ export async function successorOfFounder(joiner: Joiner, log: BootedLog): Promis
   return identity === founding ? undefined : identity;
 }
 
+/** The identity that a removed member would get with an empty directory, if that is a new one in its cluster. */
+export async function successorOfRemoved(joiner: Joiner, log: BootedLog): Promise<MemberBootstrap | undefined> {
+  const found = await joiner
+    .initialCluster()
+    .then((initial) => bootstrapOf(joiner, initial, ''))
+    .catch(() => undefined);
+  const isNew = found?.state === 'existing' && found.clusterId === log.clusterId && found.memberId !== log.memberId;
+  return isNew ? found : undefined;
+}
+
 function requireNeverStarted(member: ClusterMember, walDirectory: string): void {
   if (!hasRun(member)) return;
   throw new Error(

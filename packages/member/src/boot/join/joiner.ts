@@ -3,6 +3,8 @@ import type { ClusterMember } from '@quorate/snapshot';
 
 /** What a member without a usable log works with. */
 export interface Joiner {
+  /** Whether the previous start has ended because the member is removed. */
+  readonly wasRemoved?: boolean;
   readonly name: string;
   readonly mounts: Pick<Mounts, 'isMounted' | 'findWitness'>;
   readonly peers: JoinPeers;
