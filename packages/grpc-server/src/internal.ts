@@ -9,6 +9,10 @@ export {
   UpstreamCall,
 } from './client/upstream-call.ts';
 
+// The proxy serves renewals as a member does.
+
+export { keepAliveStreams } from './etcd/lease/keep-alive-stream.ts';
+
 // For `quoratectl doctor`, whose checks read the gateway's JSON.
 
 export { fromJson } from './gateway/json-reader.ts';

@@ -70,9 +70,11 @@ export const limits = {
   logins: places(16_384, 'logins that wait for their password to be checked; further ones are refused'),
   loginsOfAddress: places(256, 'such logins from one address'),
   forwarded: places(64, 'requests passed on to other members, each with a connection of its own'),
-  renewals: places(48, 'leases being renewed at the leader, for all members together: each takes a connection there'),
-  leaseQuestions: places(16, 'the same for questions about leases, so that they do not delay renewals'),
-  leaseKeys: places(2, 'lists of the keys of a lease being fetched from the leader, of up to 128 MiB each'),
+  renewalsAtEtcd: places(192, 'renewals sent to an etcd leader, which takes one on each connection'),
+  renewalsAtEarlier: places(72, 'the same for an earlier release, which closes connections beyond 100'),
+  renewals: places(48, 'what its followers fall back to together when it does'),
+  leaseQuestions: places(64, 'questions about leases sent to the leader, each with a connection of its own'),
+  leaseKeys: places(2, 'long lists of the keys of a lease being fetched from the leader, of up to 128 MiB each'),
 
   proxyAnswers: memory(128, 10, 'responses to serializable reads that a gRPC proxy keeps'),
   proxyLeases: memory(128, 10, 'values of the keys that a gRPC proxy has leased'),
@@ -93,7 +95,8 @@ export const limits = {
   unsent: bytes(64, 'messages that wait for one slow member; beyond it they are dropped, and raft sends them again'),
   snapshotsToMembers: places(16, 'databases being sent to other members, each of which reads the whole file'),
 
-  peerConnections: places(100, 'connections to the peer port; another member has fewer than ten'),
+  peerConnections: places(100, 'connections to the peer port; an idle member has fewer than ten'),
+  peerConnectionsAsClients: places(8192, 'further ones from the addresses of members, which count as clients'),
   strangers: places(16, 'senders at the peer port that get responses although they are not members yet'),
   ownFiles: places(
     350,

@@ -1,3 +1,4 @@
+import type { Socket } from 'node:net';
 import {
   ClientListener,
   type ClientListenerOptions,
@@ -35,6 +36,9 @@ export class ClientListeners {
   /** For the gRPC server that these listeners serve. */
   readonly onDisconnect: NonNullable<GrpcServerOptions['onDisconnect']>;
   readonly onError: NonNullable<GrpcServerOptions['onError']>;
+
+  /** Counts another connection towards the limit; returns false if that is reached. */
+  readonly admit = (socket: Socket): boolean => this.#connections.admit(socket);
 
   /** Throws if the process may not open enough files. */
   constructor(options: ClientListenersOptions) {

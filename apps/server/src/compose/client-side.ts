@@ -39,6 +39,7 @@ export class ClientSide {
   readonly #ready = Promise.withResolvers<void>();
   readonly #listeners: ClientListeners;
   readonly #served: { readonly url: EtcdUrl; readonly traffic: string }[] = [];
+  readonly admit: ClientListeners['admit'] = (socket) => this.#listeners.admit(socket);
   readonly health = new HealthService();
   readonly #main: HttpRouter = new HttpRouter();
   readonly #metricsOnly: HttpRouter = new HttpRouter();

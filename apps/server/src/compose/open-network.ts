@@ -50,7 +50,7 @@ export async function openNetwork(config: ServerConfig, surroundings: Surroundin
   const tracing =
     config.tracing && (await MemberTracing.open(config.tracing, clock, log.named('tracing/member-tracing.ts')));
   const clients = new ClientSide(config, tls.clientListener, sharing, log.named('compose/client-side.ts'), failpoints);
-  const peerSide = new PeerSide(log.named('compose/peer-side.ts'), sharing);
+  const peerSide = new PeerSide(log.named('compose/peer-side.ts'), sharing, clients.admit);
   let state: MemberState | undefined;
   const filesBytes = () => (memoryDisk && state?.sizeBytes) ?? 0;
   const measure = () => calculatedUse(state?.store.keyCount ?? 0, sharing.clients.bytes + filesBytes());
@@ -98,7 +98,7 @@ export async function openNetwork(config: ServerConfig, surroundings: Surroundin
       });
       return tracing?.transport(transport) ?? transport;
     },
-    remote: remoteMembers(http, () => transport.peerCount),
+    remote: remoteMembers(http),
     peers: remotePeers(http, self, tls.clientDialer, patientResolver(logger)),
     async discover(signal) {
       const found = await findFounders(config, logger, signal);

@@ -39,3 +39,20 @@ it('if members have too many connections, the newest is closed', () => {
   connections.add(second);
   expect([first.destroyed, second.destroyed]).toEqual([false, true]);
 });
+
+it('further connections from the address of a member stay open as long as clients could have them', () => {
+  let free = 20;
+  const connections = new PeerConnections(
+    () => {},
+    2,
+    () => free-- > 0,
+  );
+  const sockets = ['10.0.0.1', '10.0.0.9', '10.0.0.9', ...Array(21).fill('10.0.0.1')].map(socketFrom);
+  for (const socket of sockets) {
+    connections.add(socket);
+    connections.recognise(sockets[0] as Socket);
+  }
+  expect(sockets.flatMap(({ destroyed }, at) => (destroyed ? [at] : []))).toEqual([1, 2]);
+  connections.close();
+  expect(sockets.every(({ destroyed }) => destroyed)).toBe(true);
+});

@@ -50,6 +50,10 @@ export function peerRequests(member: Member, version: () => string, failpoints?:
       const ttl = await member.leases.renewHere(id).catch(tooLate);
       return ttl === undefined ? undefined : LeaseKeepAliveResponse.create({ header: header(revision), id, ttl });
     },
+    renewLeases: async (ids) => {
+      await failpoints?.hit('beforeServeHTTPLeaseRenew');
+      return member.leases.renewAllHere(ids);
+    },
     leaseTimeToLive: async ({ leaseTimeToLiveRequest: request }) => {
       if (!request) return undefined;
       const { revision, lease } = await member.leases.timeToLiveHere(request.id, request.keys).catch(tooLate);

@@ -38,7 +38,8 @@ export class PeerSide {
     response.writeHead(503).end(`${this.#startText ?? 'the member is starting'}\n`);
   };
 
-  constructor(logger: Logger, sharing: Sharing) {
+  /** `admitAsClient` lends the files of clients to members that need more connections. */
+  constructor(logger: Logger, sharing: Sharing, admitAsClient?: (socket: Socket) => boolean) {
     this.#logger = logger;
     this.#sharing = sharing;
     const rejections = new RepeatedWarning((count) =>
@@ -48,7 +49,7 @@ export class PeerSide {
         count,
       }),
     );
-    this.#connections = new PeerConnections(() => rejections.add());
+    this.#connections = new PeerConnections(() => rejections.add(), undefined, admitAsClient);
     this.#http = createServer({ keepAliveTimeout: 60_000, headersTimeout: headersTimeoutMs, requestTimeout: 0 });
     answerInOrder(this.#http, (request, response) => this.#answer(request, response));
     // Node starts to enforce connection timeouts on this event.

@@ -8,6 +8,7 @@ import {
   WatchMeasures,
   WatchStream,
 } from '@quorate/grpc-server';
+import { keepAliveStreams } from '@quorate/grpc-server/internal';
 import { methods, services } from '@quorate/protocol';
 import { limits, type Sharing } from '@quorate/sharing';
 import { callerOf, type Upstream } from '../upstream/upstream.ts';
@@ -129,14 +130,12 @@ export class ProxyMethods {
   }
 
   #keepAlive(): AnyMethod {
-    return streaming(LeaseKeepAlive, (call) => ({
-      message: async ({ id }) => {
-        const answer = await this.keepAlives.renew(id, credentialsOf(call));
-        this.#options.view.learn(answer);
-        if (!call.write(answer)) await call.drained();
-      },
-      halfClose: () => call.end(),
-    }));
+    const open = keepAliveStreams(async (id, call) => {
+      const answer = await this.keepAlives.renew(id, credentialsOf(call));
+      this.#options.view.learn(answer);
+      return answer;
+    });
+    return streaming(LeaseKeepAlive, open);
   }
 
   #memberList(): AnyMethod[] {

@@ -15,6 +15,9 @@ import { RpcError } from '../status/rpc-error.ts';
 import { StatusCode } from '../status/status-code.ts';
 import { decodeStatusMessage } from '../status/status-message.ts';
 
+/** How far a stream's window opens for a large message, in bytes: as far as in gRPC for Go. */
+const windowBytesMax = 16 * 1024 * 1024;
+
 /** Receives a member's answer to a call. */
 export interface AnswerHandler {
   message(bytes: Uint8Array): void;
@@ -63,7 +66,7 @@ export class UpstreamCall implements ResponseHandler {
   readonly #limits: MessageLimits;
   readonly #messages: MessageReader;
   #drained: (() => void)[] = [];
-  /** Received bytes that have not been returned to the flow-control window yet. */
+  /** Received bytes that have not been returned to the flow-control window yet; negative if it got more. */
   #unreadBytes = 0;
   #isPaused = false;
   #isOver = false;
@@ -163,10 +166,15 @@ export class UpstreamCall implements ResponseHandler {
     }
     if (this.#isPaused || this.#isOver) return;
     if (this.#outcome !== undefined) this.#finishWith(this.#outcome.error);
-    else if (this.#unreadBytes > 0) {
-      this.#stream.allow(this.#unreadBytes);
-      this.#unreadBytes = 0;
-    }
+    else this.#openWindow();
+  }
+
+  /** A message is held whole anyway, so the rest of a large one need not take a round trip for each window. */
+  #openWindow(): void {
+    const missingBytes = (this.#messages.nextLength() ?? 0) - this.#messages.pendingBytes;
+    const bytes = Math.max(0, this.#unreadBytes, Math.min(missingBytes, windowBytesMax) - this.#stream.receiveWindow);
+    this.#stream.allow(bytes);
+    this.#unreadBytes -= bytes;
   }
 
   #end(error: RpcError | undefined): void {

@@ -62,6 +62,15 @@ it('a slow renewal does not hold up the next ones, and answers keep their order'
   ]);
 });
 
+it('a stream has thousands of renewals under way', async () => {
+  const client = new LocalClient();
+  let asked = 0;
+  client.backend.lease.renew = () => new Promise(() => asked++);
+  const keepAlive = client.open(lease.LeaseKeepAlive);
+  for (let id = 0n; id < 5000n; id++) keepAlive.send({ id });
+  await expect.poll(() => asked).toBe(4096);
+});
+
 it('invalid leases are rejected', async () => {
   const client = new LocalClient();
   await expect(client.call(lease.LeaseGrant, { ttl: 9_000_000_001 })).rejects.toMatchObject({

@@ -34,7 +34,7 @@ export class RaftWork implements RaftLoopDelegate {
   }
 
   gather(node: RawNode): void {
-    this.#parts.reads.flush();
+    for (const reads of this.#parts.readQueues) reads.flush();
     this.#parts.forwarded.flush(node);
     if (!this.#precedence.holdsWrites() || !this.#parts.writes.canWait) this.#parts.writes.flush(node);
     this.#parts.succession.observe();
@@ -47,9 +47,9 @@ export class RaftWork implements RaftLoopDelegate {
   }
 
   applyEntries(entries: readonly Entry[]): boolean {
-    const { applier, reads, snapshots, state } = this.#parts;
+    const { applier, readQueues, snapshots, state } = this.#parts;
     const isDone = applier.apply(entries);
-    for (const listener of [reads, snapshots]) listener.applied(state.consistentIndex.index);
+    for (const listener of [...readQueues, snapshots]) listener.applied(state.consistentIndex.index);
     state.watchHub.flush();
     return isDone;
   }
@@ -59,18 +59,20 @@ export class RaftWork implements RaftLoopDelegate {
   }
 
   readState(context: Uint8Array, index: number): void {
-    this.#parts.reads.confirm(contextOf(context), index);
+    const { reads, leaseReads } = this.#parts;
+    const id = contextOf(context);
+    (leaseReads.awaits(id) ? leaseReads : reads).confirm(id, index);
   }
 
   softStateChanged(softState: SoftState): void {
-    const { leadership, state, reads, loop } = this.#parts;
+    const { leadership, state, readQueues, leases, loop } = this.#parts;
     this.#heartbeats.reset();
     const { hasNewLeader, hasSteppedDown } = leadership.update(softState);
     this.#parts.succession.leadershipChanged();
     if (hasSteppedDown) state.lessor.demote();
     if (!hasNewLeader) return;
     this.#options.onLeaderChanged?.(leadership.leaderId, leadership.isLeader);
-    reads.leaderChanged();
+    for (const listener of [...readQueues, leases]) listener.leaderChanged();
     loop.schedule();
   }
 
@@ -93,13 +95,13 @@ export class RaftWork implements RaftLoopDelegate {
   }
 
   async installSnapshot(snapshot: RaftSnapshot): Promise<void> {
-    const { exchange, snapshots, peers, state, version, reads } = this.#parts;
+    const { exchange, snapshots, peers, state, version, readQueues } = this.#parts;
     const { measures } = this.#options;
     measures.snapshotsBeingInstalled++;
     await exchange.install(snapshot).finally(() => measures.snapshotsBeingInstalled--);
     snapshots.installed(snapshot.metadata.index);
     peers.replace(state.membership.list());
     version.restored();
-    reads.applied(snapshot.metadata.index);
+    for (const reads of readQueues) reads.applied(snapshot.metadata.index);
   }
 }

@@ -29,7 +29,7 @@ import { LogCatchUp } from './snapshots/log-catch-up.ts';
 import { LogSnapshots } from './snapshots/log-snapshots.ts';
 import { SnapshotExchange } from './snapshots/snapshot-exchange.ts';
 import { ClusterVersion } from './version/cluster-version.ts';
-import { EntrySupport } from './version/entry-support.ts';
+import { batchesRenewals, EntrySupport } from './version/entry-support.ts';
 import { Abstention } from './voting/abstention.ts';
 import { AwaitedVoters } from './voting/awaited-voters.ts';
 import { LogGuard } from './voting/log-guard.ts';
@@ -114,19 +114,27 @@ function requestParts(options: MemberOptions, booted: BootedMember, parts: Conse
   const { sharing } = store;
   const random = randomOfStart(options, memberId, log.snapshot.index + log.entries.length);
   const ids = new RequestIds(memberId, random);
-  const reads = new LinearizableReads({
-    ...basics,
-    timeoutMs: requestTimeoutMs,
-    source: {
-      nextContext: () => ids.nextId(),
-      requestReadIndex: (context) => {
-        // A member that cannot write fails its health checks, which are reads, even if it is the only one.
-        if (loop.logStalledMs < electionMs) node.readIndex(contextBytes(context));
+  const readsIf = (mayAsk: () => boolean) => {
+    const requestReadIndex = (context: bigint) => {
+      if (mayAsk()) node.readIndex(contextBytes(context));
+    };
+    const queue = new LinearizableReads({
+      ...basics,
+      timeoutMs: requestTimeoutMs,
+      source: {
+        nextContext: () => ids.nextId(),
+        requestReadIndex,
+        scheduleFlush: schedule,
       },
-      scheduleFlush: schedule,
-    },
-  });
-  reads.applied(consistentIndex.index);
+    });
+    queue.applied(consistentIndex.index);
+    return queue;
+  };
+  // A member that cannot write fails its health checks, which are reads, even if it is the only one.
+  const reads = readsIf(() => loop.logStalledMs < electionMs);
+  // Leases run out meanwhile, so it must still renew them. A quorum confirms a leader without its disks.
+  const leaseReads = readsIf(() => true);
+  const reading = { reads, leaseReads, readQueues: [reads, leaseReads] };
   const barrier = () => reads.barrier();
 
   const permissions = new Permissions(auth, lessor);
@@ -166,7 +174,19 @@ function requestParts(options: MemberOptions, booted: BootedMember, parts: Conse
   const logins = new Logins({ ...basics, auth, tokens, barrier, passwords, passwordChecksMax, propose });
   const authorization = new Authorization(callers, permissions, logins, barrier);
   const forwarded = new ForwardedProposals(basics);
-  return { ids, reads, barrier, permissions, quota, prefixQuotas, pending, support, writes, authorization, forwarded };
+  return {
+    ids,
+    ...reading,
+    barrier,
+    permissions,
+    quota,
+    prefixQuotas,
+    pending,
+    support,
+    writes,
+    authorization,
+    forwarded,
+  };
 }
 
 /** What keeps the log short, and what catches up members that it has left behind. */
@@ -239,7 +259,7 @@ function applyingParts(options: MemberOptions, { state, bootstrap }: BootedMembe
 }
 
 function leaseParts(options: MemberOptions, { state }: BootedMember, parts: Core, version: ClusterVersion) {
-  const { basics, node, loop, leadership, writes, reads, barrier, support } = parts;
+  const { basics, node, loop, leadership, transport, writes, leaseReads, support } = parts;
   const { membership, consistentIndex, auth, lessor, store } = state;
   const log = { node, loop, writes, appliedIndex: () => consistentIndex.index };
   const checkpoints = options.leaseCheckpointSeconds !== undefined;
@@ -249,10 +269,16 @@ function leaseParts(options: MemberOptions, { state }: BootedMember, parts: Core
     remote: options.remote,
     lessor,
     leadership,
-    barrier,
+    barrier: () => leaseReads.barrier(),
     revision: () => store.revision,
     leaderUrls: () => membership.get(leadership.leaderId)?.peerUrls ?? [],
-    confirmLeadership: () => reads.leadership(),
+    leaderKind: () => {
+      const kinds = transport.entryKindsOf?.(leadership.leaderId);
+      if (kinds === 'etcd') return kinds;
+      return kinds?.has(batchesRenewals) && options.remote.renewLeases ? 'batching' : 'earlier';
+    },
+    followers: () => Math.max(1, membership.list().length - 1),
+    confirmLeadership: () => leaseReads.leadership(),
     revoke: (id) => leaseProposals.revoke(id),
   });
   return { leaseProposals, leases };

@@ -324,13 +324,13 @@ export abstract class Replica {
   async #close(): Promise<void> {
     await this.handOver();
     this.lifecycle.advance('stopped');
-    const { leadership, loop, applier, writes, reads, transport, snapshots } = this.#parts;
+    const { leadership, loop, applier, writes, readQueues, transport, snapshots } = this.#parts;
     leadership.stop();
     this.#parts.succession.stop();
     await loop.stop();
     if (!this.hasFailed) applier.finish();
     writes.stop();
-    reads.stop();
+    for (const reads of readQueues) reads.stop();
     await transport.stop();
     await snapshots.idle();
     await this.lifecycle.idle();
@@ -348,6 +348,6 @@ export abstract class Replica {
     this.state.halt();
     this.#parts.succession.stop();
     this.#parts.writes.stop();
-    this.#parts.reads.stop();
+    for (const reads of this.#parts.readQueues) reads.stop();
   }
 }

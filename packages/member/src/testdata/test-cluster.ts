@@ -172,6 +172,7 @@ export class TestCluster {
       remote: {
         serverVersion: async () => '3.7.1',
         renewLease: async (_urls, leaseId) => this.leader.member.leases.renewHere(leaseId),
+        renewLeases: async (_urls, ids) => this.leader.member.leases.renewAllHere(ids),
         leaseTimeToLive: async (_urls, leaseId, keys) =>
           (await this.leader.member.leases.timeToLiveHere(leaseId, keys)).lease,
         promote: async (_urls, learnerId) => this.leader.member.membershipRequests.promoteHere(learnerId),

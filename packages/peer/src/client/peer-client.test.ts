@@ -31,6 +31,15 @@ async function saying(
 }
 
 describe('a client of other members', () => {
+  it.for([
+    [404, '404 page not found'],
+    [200, ''],
+    [200, 'nine bytes'],
+  ] as const)('takes no lease of a batch for lost after the response %i "%s"', async ([status, text]) => {
+    await using other = await saying(text, status);
+    await expect(other.client.renewLeases([other.url], [7n], 2000)).rejects.toThrow();
+  });
+
   it('asks for members, versions, leases and hashes', async () => {
     await using peer = await TestPeer.start(1n);
     const http = new PeerHttp({ clock: new NodeClock() });
@@ -40,6 +49,7 @@ describe('a client of other members', () => {
     expect(await client.serverVersion(urls, 2000)).toBe('3.7.1');
     expect(await client.renewLease(urls, 7n, 2000)).toBe(60);
     expect(await client.renewLease(urls, 8n, 2000)).toBeUndefined();
+    expect(await client.renewLeases(urls, [8n, -7n, 7n], 2000)).toEqual(['not-found', 'undecided', 60]);
     const request = LeaseInternalRequest.create({ leaseTimeToLiveRequest: LeaseTimeToLiveRequest.create({ id: 7n }) });
     expect(await client.leaseTimeToLive(urls, request, 2000)).toBeDefined();
     expect(await client.promote(urls, 5n, 2000)).toBe('[{"id":5}]');

@@ -6,6 +6,7 @@ import {
   LeaseKeepAliveResponse,
   parseHexId,
 } from '@quorate/protocol';
+import { decodeOutcomes, encodeIntegers, type RenewalOutcome } from '../framing/renewal-batch.ts';
 import { ask, type PeerAnswer, textOf } from '../http/peer-answer.ts';
 import type { PeerHttp, PeerRequest } from '../http/peer-request.ts';
 import { announcedFingerprint, fingerprintHeader } from '../identity/peer-identity.ts';
@@ -106,6 +107,12 @@ export class PeerClient {
       if (error instanceof PeerError && error.status === 404) return undefined;
       throw error;
     }
+  }
+
+  /** Renews up to 8,192 leases in one request. etcd and earlier releases respond with status 404. */
+  async renewLeases(urls: readonly string[], ids: readonly bigint[], timeoutMs: number): Promise<RenewalOutcome[]> {
+    const request = { path: '/leases/batch', method: 'POST' as const, headers: {}, body: encodeIntegers(ids) };
+    return decodeOutcomes((await this.#ask(urls, request, timeoutMs)).body, ids.length);
   }
 
   /** Asks the leader about a lease; undefined if the lease does not exist. */

@@ -7,10 +7,11 @@ import {
   LeaseKeepAliveRequest,
   LeaseKeepAliveResponse,
 } from '@quorate/protocol';
+import { decodeIntegers, encodeOutcomes } from '../framing/renewal-batch.ts';
 import { readBody } from '../http/peer-answer.ts';
 import { type HashProvenance, PeerRequestError, type PeerRequests } from './peer-requests.ts';
 
-/** Maximum size of a lease request, in bytes; it contains one or two ids. */
+/** Maximum size of a lease request, in bytes, as in etcd. */
 const leaseRequestBytesMax = 64 * 1024;
 
 /** Maximum size of a member as JSON, in bytes: hundreds of URLs. */
@@ -111,6 +112,13 @@ export class MemberRoutes {
     const body = await leaseBody(request);
     const answer = await this.#requests.renewLease(decoded(() => LeaseKeepAliveRequest.decode(body)));
     sendLease(response, answer && LeaseKeepAliveResponse.encode(answer));
+  }
+
+  async renewLeases(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    if (!this.#requests.renewLeases) throw new PeerRequestError(404, '404 page not found');
+    const body = await leaseBody(request);
+    const outcomes = await this.#requests.renewLeases(decoded(() => decodeIntegers(body)));
+    response.writeHead(200).end(encodeOutcomes(outcomes));
   }
 
   async leaseTimeToLive(request: IncomingMessage, response: ServerResponse): Promise<void> {

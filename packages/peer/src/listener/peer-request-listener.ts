@@ -80,6 +80,8 @@ function findRoute(
       return { method: 'GET', route: (req, res) => member.hashRange(req, res) };
     case '/leases':
       return { method: 'POST', route: (req, res) => member.renewLease(req, res) };
+    case '/leases/batch':
+      return { method: 'POST', route: (req, res) => member.renewLeases(req, res) };
     case '/leases/internal':
       return { method: 'POST', route: (req, res) => member.leaseTimeToLive(req, res) };
     case '/downgrade/enabled':

@@ -8,6 +8,7 @@ import type {
   LeaseKeepAliveResponse,
   SnapshotBody,
 } from '@quorate/protocol';
+import type { RenewalOutcome } from '../framing/renewal-batch.ts';
 
 /** What Quorate members add to a hash. */
 export interface HashProvenance {
@@ -52,6 +53,8 @@ export interface PeerRequests {
   hashRange?(request: HashRangeRequest): Promise<HashKVResponse & HashProvenance>;
   /** Resolves with undefined if there is no such lease. */
   renewLease(request: LeaseKeepAliveRequest): Promise<LeaseKeepAliveResponse | undefined>;
+  /** Renews many leases, and resolves with the outcomes in the same order. Not in etcd. */
+  renewLeases?(ids: readonly bigint[]): Promise<readonly RenewalOutcome[]>;
   /** Resolves with undefined if there is no such lease. */
   leaseTimeToLive(request: LeaseInternalRequest): Promise<LeaseInternalResponse | undefined>;
   /** Whether a downgrade of the cluster is in progress. */

@@ -31,6 +31,7 @@ const requests: PeerRequests = {
     if (id !== 7n) return undefined;
     return LeaseKeepAliveResponse.create({ id, ttl: 60 });
   },
+  renewLeases: async (ids) => ids.map((id) => (id === 7n ? 60 : id < 0n ? 'undecided' : 'not-found')),
   leaseTimeToLive: async () => LeaseInternalResponse.create({}),
   downgradeEnabled: async () => false,
 };

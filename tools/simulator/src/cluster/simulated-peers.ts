@@ -47,9 +47,11 @@ export class SimulatedPeers implements Peers {
 
   readonly remote: RemoteMembers = {
     serverVersion: (urls) => this.#ask(urls, remoteMsMax, async ({ version }) => version.offeredVersion),
-    renewLease: (urls, id) => this.#ask(urls(), remoteMsMax, ({ leases }) => leases.renewHere(id)),
-    leaseTimeToLive: (urls, id, keys) =>
-      this.#ask(urls(), remoteMsMax, async ({ leases }) => (await leases.timeToLiveHere(id, keys)).lease),
+    renewLease: (urls, id, timeoutMs = remoteMsMax) =>
+      this.#ask(urls(), timeoutMs, ({ leases }) => leases.renewHere(id)),
+    renewLeases: (urls, ids, timeoutMs) => this.#ask(urls, timeoutMs, ({ leases }) => leases.renewAllHere(ids)),
+    leaseTimeToLive: (urls, id, keys, timeoutMs = remoteMsMax) =>
+      this.#ask(urls(), timeoutMs, async ({ leases }) => (await leases.timeToLiveHere(id, keys)).lease),
     promote: (urls, id) => this.#ask(urls, remoteMsMax, (member) => member.membershipRequests.promoteHere(id)),
   };
 
@@ -116,7 +118,8 @@ export class SimulatedPeers implements Peers {
     const timer = own.setTimer(to?.life ? Math.min(timeoutMs, silenceMsMax) : 1, () => reject(new Error('no answer')));
     const travel = (a: SimulatedMember, b: SimulatedMember, arrive: () => void) => {
       if (network.isBlocked(a.id, b.id)) return;
-      for (const delayMs of arrivals(network.weather, this.#random, mayRepeat)) clock.setTimer(delayMs, arrive);
+      for (const delayMs of arrivals(network.weather, this.#random, mayRepeat))
+        clock.setTimer(network.distanceMs + delayMs, arrive);
     };
     if (to) {
       travel(from, to, () => {

@@ -23,6 +23,16 @@ it('a renewal is not answered by one that was sent before it, but those that wai
   member?.end(undefined);
 });
 
+it('more streams are opened while the members owe many answers, and a repeated renewal opens none', () => {
+  const runtime = { clock: { setTimer: () => ({ cancel() {} }) } };
+  const keepAlives = new KeepAlives({ stream: () => new Promise(() => {}), runtime } as unknown as Upstream);
+  const streamsFor = (leases: number) => {
+    for (let id = 0n; id < leases; id++) void keepAlives.renew(id, []);
+    return keepAlives.size;
+  };
+  expect([4, 4, 400, 2000].map(streamsFor)).toEqual([1, 1, 100, 256]);
+});
+
 it('a renewal goes to the next member if one is silent', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
   onTestFinished(() => void vi.useRealTimers());

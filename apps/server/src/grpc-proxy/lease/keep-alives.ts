@@ -8,10 +8,10 @@ import type { Upstream } from '../../upstream/upstream.ts';
 const { path } = services['etcdserverpb.Lease'].LeaseKeepAlive;
 
 /**
- * Maximum number of streams for renewals. A member renews the leases of a stream one after another, so many leases need
- * several streams. Callers with a token get their own, because members check who renews a lease.
+ * etcd renews the leases of a stream one after another, at a follower each in a round trip. So another stream is opened
+ * when all owe this many answers, up to a maximum. Callers with a token get their own, because members check who renews.
  */
-const lanesMax = 8;
+const lanes = { owedMax: 4, max: 256 };
 
 /** Idle streams are closed after this many milliseconds. */
 const idleMsMax = 60_000;
@@ -22,10 +22,10 @@ const silenceMsMax = 1_500;
 /** How many members are tried for a renewal, because the connection to the first may just have been lost. */
 const attemptsMax = 3;
 
-/** Renews the leases of all clients over a few streams. Renewals of a lease that wait together share an answer. */
+/** Renews the leases of all clients over shared streams. Renewals of a lease that wait together share an answer. */
 export class KeepAlives {
   readonly #upstream: Upstream;
-  readonly #lanes = new Map<string, Lane>();
+  readonly #lanes = new Map<string, Set<Lane>>();
 
   constructor(upstream: Upstream) {
     this.#upstream = upstream;
@@ -33,15 +33,14 @@ export class KeepAlives {
 
   /** The number of open streams. */
   get size(): number {
-    return this.#lanes.size;
+    return [...this.#lanes.values()].reduce((sum, { size }) => sum + size, 0);
   }
 
   /** Resolves with the member's answer as received. Rejects with the member's error. */
   async renew(id: bigint, headers: readonly HeaderField[]): Promise<Uint8Array> {
-    const name = headers.length > 0 ? JSON.stringify(headers) : String(BigInt.asUintN(64, id) % BigInt(lanesMax));
     for (let attempt = 1; ; attempt++) {
       try {
-        return await this.#laneOf(name, headers, attempt).renew(id);
+        return await this.#laneOf(id, headers, attempt).renew(id);
       } catch (error) {
         const mayPass = isRpcError(error) && error.code === StatusCode.Unavailable;
         if (!mayPass || attempt === attemptsMax) throw error;
@@ -49,14 +48,21 @@ export class KeepAlives {
     }
   }
 
-  #laneOf(name: string, headers: readonly HeaderField[], attempt: number): Lane {
-    const known = this.#lanes.get(name);
-    if (known !== undefined) return known;
+  #laneOf(id: bigint, headers: readonly HeaderField[], attempt: number): Lane {
+    const name = JSON.stringify(headers);
+    const open = this.#lanes.get(name) ?? new Set();
+    let best: Lane | undefined;
+    for (const lane of open) {
+      if (lane.owed.has(id)) return lane;
+      // The first with room is preferred, so that those from a burst become idle.
+      if (!best || (best.owed.size >= lanes.owedMax && lane.owed.size < best.owed.size)) best = lane;
+    }
+    if (best && (best.owed.size < lanes.owedMax || open.size >= lanes.max)) return best;
     // All members may be slow.
     const lane = new Lane(this.#upstream, headers, silenceMsMax * 2 ** (attempt - 1), () => {
-      if (this.#lanes.get(name) === lane) this.#lanes.delete(name);
+      if (open.delete(lane) && open.size === 0) this.#lanes.delete(name);
     });
-    this.#lanes.set(name, lane);
+    this.#lanes.set(name, open.add(lane));
     return lane;
   }
 }
@@ -91,6 +97,11 @@ class Lane {
       },
     );
     this.#stream.catch((error) => this.#ended(error));
+  }
+
+  /** The leases about which the member owes an answer. */
+  get owed(): Pick<ReadonlySet<bigint>, 'has' | 'size'> {
+    return this.#sent;
   }
 
   renew(id: bigint): Promise<Uint8Array> {

@@ -1,54 +1,69 @@
-import { type LeaseKeepAliveRequest, LeaseKeepAliveResponse } from '@quorate/protocol';
+import type { LeaseKeepAliveRequest } from '@quorate/protocol';
+import type { EncodedMessage } from '../../message/framing.ts';
 import type { StreamCall } from '../../rpc/call.ts';
 import type { StreamReceiver } from '../../rpc/method.ts';
-import type { EtcdBackend } from '../backend.ts';
-import { headerAt } from '../response-header.ts';
 
 /**
- * Concurrent renewals per stream. A follower asks the leader for each renewal, which is slow when both are busy. If
- * renewals ran one at a time, a client with twenty leases could lose them despite renewing every second.
+ * Concurrent renewals. At a follower each takes a round trip to the leader, and a client may have thousands of leases.
+ * Once all streams together have reached their limit, each keeps only the guaranteed number.
  */
-const renewalsMax = 16;
+const renewalsMax = { guaranteed: 16, ofStream: 4096, ofAll: 32_768 };
 
-/** Renews leases for one client and answers in the order of its requests. */
-export class KeepAliveStream implements StreamReceiver<LeaseKeepAliveRequest> {
-  readonly #backend: EtcdBackend;
+/** Renews a lease, and resolves with the response. */
+type Renew = (id: bigint, call: StreamCall) => Promise<EncodedMessage>;
+
+/** What the streams of a member or proxy share. */
+interface Renewals {
+  readonly renew: Renew;
+  underWay: number;
+}
+
+/** Returns a function that opens streams, which renew many leases at a time and respond in the order of the requests. */
+export function keepAliveStreams(renew: Renew): (call: StreamCall) => StreamReceiver<LeaseKeepAliveRequest> {
+  const all = { renew, underWay: 0 };
+  return (call) => new KeepAliveStream(all, call);
+}
+
+class KeepAliveStream implements StreamReceiver<LeaseKeepAliveRequest> {
+  readonly #all: Renewals;
   readonly #call: StreamCall;
   #underWay = 0;
   /** Resolves when every request so far has been answered. Never rejects. */
   #answered: Promise<void> = Promise.resolve();
+  /** Whether the client has fallen behind in reading the responses. */
+  #isBehind = false;
 
-  constructor(backend: EtcdBackend, call: StreamCall) {
-    this.#backend = backend;
+  constructor(all: Renewals, call: StreamCall) {
+    this.#all = all;
     this.#call = call;
   }
 
   message({ id }: LeaseKeepAliveRequest): void | Promise<void> {
-    const { lease, member } = this.#backend;
-    const header = headerAt(member, member.revision());
-    const ttl = lease.renew(id, this.#call);
+    const response = this.#all.renew(id, this.#call);
     // `#answer` reports the error when it is this request's turn.
-    ttl.catch(() => {});
-    this.#underWay++;
-    this.#answered = this.#answer(this.#answered, async () => {
-      if (!this.#call.write(LeaseKeepAliveResponse.encode({ header, id, ttl: await ttl }))) await this.#call.drained();
-    });
-    // At the limit, further requests wait in the stream's flow-control window.
-    return this.#underWay < renewalsMax ? undefined : this.#answered;
+    response.catch(() => {});
+    this.#answered = this.#answer(this.#answered, response);
+    // Meanwhile, further requests wait in the stream's flow-control window.
+    if (this.#isBehind) return this.#answered.then(() => this.#call.drained());
+    const max = this.#all.underWay < renewalsMax.ofAll ? renewalsMax.ofStream : renewalsMax.guaranteed;
+    return this.#underWay < max ? undefined : this.#answered;
   }
 
   halfClose(): void {
     void this.#answered.then(() => this.#call.end());
   }
 
-  async #answer(before: Promise<void>, write: () => Promise<void>): Promise<void> {
+  async #answer(before: Promise<void>, response: Promise<EncodedMessage>): Promise<void> {
+    this.#underWay++;
+    this.#all.underWay++;
     await before;
     try {
-      await write();
+      this.#isBehind = !this.#call.write(await response);
     } catch (error) {
       this.#call.fail(error);
     } finally {
       this.#underWay--;
+      this.#all.underWay--;
     }
   }
 }

@@ -1,10 +1,10 @@
-import { services } from '@quorate/protocol';
+import { LeaseKeepAliveResponse, services } from '@quorate/protocol';
 import { streaming, unary } from '../../rpc/define-method.ts';
 import type { AnyMethod } from '../../rpc/method.ts';
 import type { EtcdBackend } from '../backend.ts';
 import { etcdError } from '../etcd-errors.ts';
-import { fillHeader } from '../response-header.ts';
-import { KeepAliveStream } from './keep-alive-stream.ts';
+import { fillHeader, headerAt } from '../response-header.ts';
+import { keepAliveStreams } from './keep-alive-stream.ts';
 
 const lease = services['etcdserverpb.Lease'];
 
@@ -26,6 +26,12 @@ export function leaseMethods(backend: EtcdBackend): AnyMethod[] {
       fillHeader(member, await backend.lease.timeToLive(request, call)),
     ),
     unary(lease.LeaseLeases, async (_request, _raw, call) => fillHeader(member, await backend.lease.leases(call))),
-    streaming(lease.LeaseKeepAlive, (call) => new KeepAliveStream(backend, call)),
+    streaming(
+      lease.LeaseKeepAlive,
+      keepAliveStreams(async (id, call) => {
+        const header = headerAt(member, member.revision());
+        return LeaseKeepAliveResponse.encode({ header, id, ttl: await backend.lease.renew(id, call) });
+      }),
+    ),
   ];
 }

@@ -1,6 +1,6 @@
 import { LeaseError, type Lessor } from '@quorate/lease';
 import { VirtualClock } from '@quorate/simulated-ports';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import type { Leadership } from '../leadership/leadership.ts';
 import { LeaseRequests, type LeaseRequestsOptions } from './lease-requests.ts';
 
@@ -34,6 +34,8 @@ function leader(confirm: (lessor: FakeLessor) => Promise<void> = async () => {})
     revision: () => 1,
     electionMs: 1000,
     leaderUrls: () => [],
+    leaderKind: () => 'batching',
+    followers: () => 2,
     confirmLeadership: ask,
     barrier: ask,
     revoke: async (id) => revoked.push(id),
@@ -78,11 +80,23 @@ it('such a request fails after a second if applying takes too long', async () =>
   await refused;
 });
 
+it('in a batch, a lease that waits for the log is undecided, and the others are answered', async () => {
+  const { clock, lessor, requests } = leader();
+  lessor.renew = async (id) => {
+    if (id === 2n) throw new LeaseError('lease-not-found');
+    return id === 1n ? 10 : new Promise(() => {});
+  };
+  const outcomes = requests.renewAllHere([1n, 2n, 3n]);
+  await clock.advance(500);
+  expect(await outcomes).toEqual([10, 'not-found', 'undecided']);
+});
+
 it('a leader that is deposed in the meantime neither renews nor revokes', async () => {
   const { clock, requests, revoked } = leader(async (lessor) => {
     lessor.isPrimary = false;
   });
   await expect(requests.renewHere(1n)).rejects.toThrow('not a primary lessor');
+  await expect(requests.renewAllHere([1n])).rejects.toThrow('not a primary lessor');
   requests.expired([1n]);
   await clock.runTurns();
   expect(revoked).toEqual([]);
@@ -104,6 +118,31 @@ it('a lease that was given time again while a quorum was asked is not revoked', 
   expect(revoked).toEqual([2n]);
 });
 
+it.for([
+  [40, 16],
+  [2000, 128],
+])('of %i expired leases, %i are revoked at a time', async ([length = 0, count]) => {
+  const { requests, confirmations } = leader(() => new Promise(() => {}));
+  requests.expired(Array.from({ length }, (_, at) => BigInt(at)));
+  expect(confirmations()).toBe(count);
+});
+
+it.for([
+  ['batching', 0, 64],
+  ['earlier', 0, 4],
+  ['etcd', 1001, 2],
+] as const)('a %s leader is asked about a lease with %i keys on %i connections', async ([kind, size, count]) => {
+  const clock = new VirtualClock();
+  const leaseTimeToLive = vi.fn(() => new Promise(() => {}));
+  const leader = { leaderUrls: () => ['url'], leaderKind: () => kind, followers: () => 4 };
+  const own = { clock, leadership: {}, lessor: { lookup: () => ({ keys: { size } }) }, revision: () => 1 };
+  const options = { ...own, ...leader, remote: { leaseTimeToLive }, requestTimeoutMs: 7000 };
+  const requests = new LeaseRequests(options as unknown as LeaseRequestsOptions);
+  for (let asked = 0; asked < 100; asked++) void requests.timeToLive(1n, true);
+  await clock.runTurns();
+  expect(leaseTimeToLive).toHaveBeenCalledTimes(count);
+});
+
 it('a forwarded request that fails after this member was elected ends with a timeout, which clients retry', async () => {
   const clock = new VirtualClock();
   const leadership = { isLeader: false };
@@ -112,7 +151,8 @@ it('a forwarded request that fails after this member was elected ends with a tim
     leadership.isLeader = true;
     throw new Error('no response from the former leader');
   };
-  const options = { clock, leadership, remote: { renewLease }, leaderUrls: () => ['url'], requestTimeoutMs: 5 };
+  const leader = { leaderUrls: () => ['url'], leaderKind: () => 'etcd' };
+  const options = { clock, leadership, remote: { renewLease }, ...leader, requestTimeoutMs: 5 };
   const requests = new LeaseRequests(options as unknown as LeaseRequestsOptions);
   await expect(requests.renew(1n)).rejects.toMatchObject({ code: 'timeout' });
 });

@@ -1,14 +1,29 @@
 import type { Lessor } from '@quorate/lease';
 import { type FailpointName, knob, pause } from '@quorate/ports';
+import { Gate, limits } from '@quorate/sharing';
 import { MemberError, type MemberErrorCode } from '../../state/member-error.ts';
 import type { Leadership } from '../leadership/leadership.ts';
 import type { MemberOptions } from '../member-options.ts';
+import type { RenewalOutcome } from '../peers/peer-transport.ts';
+import { type LeaderKind, RenewalForwarder } from './renewal-forwarder.ts';
 
 /** Pause between two attempts to reach a leader that does not answer, as in etcd. */
 const retryMs = 50;
 
 /** Expired leases that may be in the process of being revoked at the same time, as in etcd. */
 const pendingRevokes = knob('pendingRevokes', 16, 1);
+
+/**
+ * As many more are allowed for each so many that wait, up to a factor. Otherwise distant members would revoke a tenth
+ * of the 1,000 leases a second that can expire.
+ */
+const revokeBacklog = { step: 250, factorMax: 16 };
+
+/** The least time for one attempt to reach the leader, in milliseconds. Slow networks get two election timeouts. */
+const attemptMsMin = 2000;
+
+/** With more keys than this, a lease's list counts as long. The leader sends those one after the other. */
+const shortListKeysMax = 1000;
 
 /** How long a renewal waits for a grant that this leader has not applied yet, in milliseconds; as in etcd. */
 const applyWaitMsMax = 1000;
@@ -21,6 +36,9 @@ export interface LeaseRequestsOptions extends Pick<MemberOptions, 'clock' | 'rem
   readonly revision: () => number;
   /** The peer URLs of the leader; empty when there is none. */
   readonly leaderUrls: () => readonly string[];
+  readonly leaderKind: () => LeaderKind;
+  /** How many members share the leader. */
+  readonly followers: () => number;
   /**
    * Resolves when a quorum has confirmed the leader. Does not wait for entries to be applied, because leases would
    * expire in the meantime.
@@ -59,13 +77,25 @@ export interface LeaseTimeToLive {
  */
 export class LeaseRequests {
   readonly #options: LeaseRequestsOptions;
-  readonly #expired: bigint[] = [];
+  readonly #attemptMs: number;
+  readonly #questions = new Gate({ sizeMax: limits.leaseQuestions.max });
+  readonly #longLists = new Gate({ sizeMax: limits.leaseKeys.max });
+  readonly #expired = new Set<bigint>();
+  /** Created by the first renewal under each leader. */
+  #forwarder: RenewalForwarder | undefined;
   #revoking = 0;
   /** When the last successful confirmation of the leader was requested; monotonic milliseconds. */
   #confirmedMs = Number.NEGATIVE_INFINITY;
 
   constructor(options: LeaseRequestsOptions) {
     this.#options = options;
+    this.#attemptMs = Math.max(attemptMsMin, 2 * options.electionMs);
+  }
+
+  /** Renewals that wait for the former leader go to the new one. */
+  leaderChanged(): void {
+    this.#forwarder?.close();
+    this.#forwarder = undefined;
   }
 
   /**
@@ -73,16 +103,40 @@ export class LeaseRequests {
    * lease does not exist.
    */
   async renew(id: bigint): Promise<number | undefined> {
-    const { remote } = this.#options;
     return this.#atLeader(
       () => this.renewHere(id),
-      (leaderUrls) => remote.renewLease(leaderUrls, id),
+      (deadlineMs) => {
+        this.#forwarder ??= new RenewalForwarder({ ...this.#options, attemptMs: this.#attemptMs });
+        return this.#forwarder.renew(id, deadlineMs);
+      },
     );
   }
 
   /** Renews a lease on this member, which must be the leader. Used for requests forwarded by other members. */
   async renewHere(id: bigint): Promise<number | undefined> {
     await this.#ensureLeadership();
+    return this.#renewAsLeader(id);
+  }
+
+  /**
+   * Like `renewHere` for many leases. A lease that waits for the log, to be revoked for example, delays the others
+   * only briefly, and is then undecided.
+   */
+  async renewAllHere(ids: readonly bigint[]): Promise<RenewalOutcome[]> {
+    const { clock, electionMs } = this.#options;
+    await this.#ensureLeadership();
+    const outcomes = ids.map((): RenewalOutcome => 'undecided');
+    const renewals = ids.map(async (id, at) => {
+      outcomes[at] = (await this.#renewAsLeader(id)) ?? 'not-found';
+    });
+    const { promise: late, resolve } = Promise.withResolvers<void>();
+    const timer = clock.setTimer(Math.min(electionMs / 2, applyWaitMsMax), resolve);
+    await Promise.race([Promise.allSettled(renewals), late]);
+    timer.cancel();
+    return [...outcomes];
+  }
+
+  async #renewAsLeader(id: bigint): Promise<number | undefined> {
     const ttl = await this.#renewIfKnown(id);
     if (ttl !== undefined) return ttl;
     // The member that answered the grant may have applied it earlier than this one, whose disk may be slower.
@@ -109,12 +163,24 @@ export class LeaseRequests {
 
   /** Gets the remaining time of a lease from the leader. The keys are incomplete once `isAbandoned` returns true. */
   async timeToLive(id: bigint, withKeys: boolean, isAbandoned = () => false): Promise<LeaseAnswer> {
-    const { remote, revision } = this.#options;
     return this.#atLeader(
       () => this.#lookUp(id, withKeys, 'beforeLookupWhenLeaseTimeToLive', isAbandoned),
-      // The answer of an etcd leader does not include a revision.
-      async (leaderUrls) => ({ revision: revision(), lease: await remote.leaseTimeToLive(leaderUrls, id, withKeys) }),
+      (deadlineMs) => this.#askLeader(id, withKeys, deadlineMs),
     );
+  }
+
+  async #askLeader(id: bigint, withKeys: boolean, deadlineMs: number): Promise<LeaseAnswer> {
+    const { clock, remote, lessor, leaderUrls, leaderKind, followers, requestTimeoutMs } = this.#options;
+    const ask = async () => {
+      if (clock.monotonicMs() > deadlineMs) throw new MemberError('timeout');
+      // The answer of an etcd leader does not include a revision.
+      const revision = this.#options.revision();
+      const timeoutMs = withKeys ? requestTimeoutMs : this.#attemptMs;
+      return { revision, lease: await remote.leaseTimeToLive(leaderUrls, id, withKeys, timeoutMs) };
+    };
+    if (withKeys && (lessor.lookup(id)?.keys.size ?? 0) > shortListKeysMax) return this.#longLists.run(ask);
+    // An earlier release has connections for a quarter as many, from all its followers together.
+    return this.#questions.run(ask, leaderKind() === 'earlier' ? 4 * followers() : 1);
   }
 
   /** Like `timeToLive`, but on this member, which must be the leader. Used for requests forwarded by other members. */
@@ -142,14 +208,15 @@ export class LeaseRequests {
 
   /** Revokes expired leases through the log, a few at a time. */
   expired(leaseIds: readonly bigint[]): void {
-    this.#expired.push(...leaseIds);
+    for (const id of leaseIds) this.#expired.add(id);
     this.#revokeNext();
   }
 
   #revokeNext(): void {
-    while (this.#revoking < pendingRevokes.max) {
-      const id = this.#expired.shift();
-      if (id === undefined) return;
+    const factor = Math.min(revokeBacklog.factorMax, Math.ceil(this.#expired.size / revokeBacklog.step));
+    for (const id of this.#expired) {
+      if (this.#revoking >= pendingRevokes.max * factor) return;
+      this.#expired.delete(id);
       this.#revoking++;
       // If this fails, the lessor reports the lease again, unless it no longer exists.
       void this.#ensureLeadership()
@@ -184,7 +251,7 @@ export class LeaseRequests {
     this.#confirmedMs = askedMs;
   }
 
-  async #atLeader<T>(here: () => Promise<T>, there: (leaderUrls: () => readonly string[]) => Promise<T>): Promise<T> {
+  async #atLeader<T>(here: () => Promise<T>, there: (deadlineMs: number) => Promise<T>): Promise<T> {
     const { clock, leadership, requestTimeoutMs, leaderUrls } = this.#options;
     const deadlineMs = clock.monotonicMs() + requestTimeoutMs;
     for (;;) {
@@ -192,7 +259,7 @@ export class LeaseRequests {
       const { isLeader } = leadership;
       try {
         if (isLeader) return await here();
-        if (urls.length > 0) return await there(leaderUrls);
+        if (urls.length > 0) return await there(deadlineMs);
       } catch (error) {
         if (error instanceof MemberError && finalErrors.has(error.code)) throw error;
         if (isLeader && leadership.isLeader && clock.monotonicMs() >= deadlineMs) throw error;

@@ -32,6 +32,9 @@ export interface PeerTransport {
   stop(): Promise<void>;
 }
 
+/** A lease's TTL in seconds if it was renewed. After `undecided`, ask again. */
+export type RenewalOutcome = number | 'not-found' | 'undecided';
+
 /**
  * Requests to other members besides raft messages. Each goes to one member, by its peer URLs. For the leader these are
  * determined when a request is sent, because another one may lead by then.
@@ -40,12 +43,15 @@ export interface RemoteMembers {
   /** The member's server version, `3.7.1`. Rejects if it does not answer in time. */
   serverVersion(urls: readonly string[]): Promise<string>;
   /** Asks the leader to renew a lease. Resolves with its TTL in seconds, or undefined if the lease does not exist. */
-  renewLease(leaderUrls: () => readonly string[], id: bigint): Promise<number | undefined>;
+  renewLease(leaderUrls: () => readonly string[], id: bigint, timeoutMs?: number): Promise<number | undefined>;
+  /** Renews many leases in one request, at a leader that has announced it can. The outcomes are in the same order. */
+  renewLeases?(urls: readonly string[], ids: readonly bigint[], timeoutMs: number): Promise<readonly RenewalOutcome[]>;
   /** Asks the leader about a lease; undefined if the lease does not exist. */
   leaseTimeToLive(
     leaderUrls: () => readonly string[],
     id: bigint,
     withKeys: boolean,
+    timeoutMs?: number,
   ): Promise<
     { readonly grantedTtl: number; readonly remainingTtl: number; readonly keys: readonly Uint8Array[] } | undefined
   >;

@@ -94,6 +94,11 @@ export class LinearizableReads {
     this.#ask();
   }
 
+  /** Whether an answer with this context is expected. */
+  awaits(context: bigint): boolean {
+    return this.#asked?.contexts.has(context) ?? false;
+  }
+
   /** Handles raft's answer to a read index request. Unexpected answers are ignored. */
   confirm(context: bigint, index: number): void {
     if (!this.#asked?.contexts.has(context)) {

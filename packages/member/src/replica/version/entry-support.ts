@@ -47,8 +47,16 @@ export const checksSnapshots = 'checksPageReferences';
 /** Announced in the same way by members that hash ranges of revisions for the others. */
 export const hashesRanges = 'hashesRanges';
 
+/** Announced in the same way by members that renew many leases in one request. */
+export const batchesRenewals = 'batchesRenewals';
+
 /** The kinds of entries that this member announces to its peers, besides those that every member can apply. */
-export const announcedEntryKinds: readonly string[] = [...newerKinds.keys(), checksSnapshots, hashesRanges];
+export const announcedEntryKinds: readonly string[] = [
+  ...newerKinds.keys(),
+  checksSnapshots,
+  hashesRanges,
+  batchesRenewals,
+];
 
 /** How long to wait for members that have just started to announce themselves, and how often to look. */
 const announcementMsMax = 1_000;

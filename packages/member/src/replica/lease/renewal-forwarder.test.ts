@@ -1,0 +1,75 @@
+import { VirtualClock } from '@quorate/simulated-ports';
+import { expect, it } from 'vitest';
+import type { RenewalOutcome } from '../peers/peer-transport.ts';
+import { type LeaderKind, RenewalForwarder } from './renewal-forwarder.ts';
+
+/** A follower whose requests wait until the test responds to them. */
+function follower(kind: LeaderKind) {
+  const clock = new VirtualClock();
+  const requests: ({ readonly ids: readonly bigint[] } & PromiseWithResolvers<RenewalOutcome[]>)[] = [];
+  const send = (ids: readonly bigint[]) => {
+    const request = { ids, ...Promise.withResolvers<RenewalOutcome[]>() };
+    requests.push(request);
+    return request.promise;
+  };
+  const forwarder = new RenewalForwarder({
+    clock,
+    remote: { renewLeases: (_, ids) => send(ids), renewLease: async (_, id) => Number((await send([id]))[0]) },
+    leaderUrls: () => ['url'],
+    leaderKind: () => kind,
+    followers: () => 4,
+    attemptMs: 2000,
+  });
+  const renew = (id: number, deadlineMs = 7000) => forwarder.renew(BigInt(id), deadlineMs).catch(({ code }) => code);
+  const renewMany = (count: number) => Array.from({ length: count }, (_, id) => renew(id));
+  return { clock, forwarder, requests, renew, renewMany };
+}
+
+it('a renewal does not share a request that was sent before it, but those that wait share the next', async () => {
+  const { clock, requests, renew } = follower('batching');
+  const renewals = [renew(5), renew(5), renew(5)];
+  for (const [at, ttl] of [10, 20].entries()) {
+    requests[at]?.resolve([ttl]);
+    await clock.runTurns();
+  }
+  expect([await Promise.all(renewals), requests.length]).toEqual([[10, 20, 20], 2]);
+});
+
+it('renewals that wait go in one request, and each gets its own outcome', async () => {
+  const { clock, requests, renewMany } = follower('batching');
+  const renewals = renewMany(11);
+  requests[0]?.resolve([1]);
+  await clock.runTurns();
+  expect(requests[8]?.ids).toEqual([8n, 9n, 10n]);
+  requests[8]?.resolve(['not-found', 'undecided', 30]);
+  expect(await Promise.all(renewals.slice(8))).toEqual([undefined, 'timeout', 30]);
+});
+
+it('a renewal whose callers have all given up is not sent', async () => {
+  const { clock, requests, renew, renewMany } = follower('etcd');
+  renewMany(192);
+  const stale = renew(200, 1000);
+  void Promise.all([renew(201, 1000), renew(201, 3000)]);
+  await clock.advance(2000);
+  requests[0]?.resolve([1]);
+  expect(await stale).toBe('timeout');
+  expect(requests.slice(192).map(({ ids }) => ids)).toEqual([[201n]]);
+});
+
+it('an earlier release that closes connections is left with its share of them', async () => {
+  const { clock, requests, renewMany } = follower('earlier');
+  renewMany(1000);
+  expect(requests).toHaveLength(72);
+  for (const { reject } of requests.splice(0)) reject(new Error('closed'));
+  await clock.runTurns();
+  expect(requests).toHaveLength(12);
+});
+
+it('no renewal waits for a former leader, or takes its late response', async () => {
+  const { forwarder, requests, renew, renewMany } = follower('batching');
+  const renewals = [...renewMany(20), renew(0)];
+  forwarder.close();
+  requests[0]?.resolve([10]);
+  expect(new Set(await Promise.all(renewals))).toEqual(new Set(['not-primary-lessor']));
+  expect(requests).toHaveLength(8);
+});
