@@ -15,6 +15,7 @@ const common = {
   wreck: 0,
   drills: 0,
   recoveryDrill: 0,
+  leaseDrill: 0,
   diskLosses: 0,
   backups: 0,
   repairs: 0,

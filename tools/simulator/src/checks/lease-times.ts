@@ -108,11 +108,12 @@ export class LeaseTimes {
       const [life, left] = [this.#lives.get(id), lessor.lookup(id)?.remainingTtl];
       if (life?.index !== lease.index || left === undefined) continue;
       life.leasesMax = Math.max(life.leasesMax, leases.size);
-      // With knobs turned, leases expire and are revoked one after the other.
-      const queueSeconds = this.#settings.knobPercent > 0 ? life.leasesMax + 1 : 0;
+      // With knobs turned, leases expire and are revoked one after the other. Otherwise hundreds a second do.
+      const queueSeconds = this.#settings.knobPercent > 0 ? life.leasesMax + 1 : Math.floor(life.leasesMax / 500);
       if (life.promisedMs > ms) checkTimeLeft(id, life.promisedMs, left, ms, 1 - this.#settings.driftMax);
       // Checkpoints do not count beside a member that runs etcd, as one does in a drill.
-      const isExact = this.#isRenewed.get(id) === false && this.#settings.recoveryDrill === 0;
+      const isExact =
+        this.#isRenewed.get(id) === false && this.#settings.recoveryDrill + this.#settings.leaseDrill === 0;
       const seconds = (isExact && lease.checkpoint) || lease.ttl;
       const leftMax = Math.max(seconds, lessor.minTtlSeconds) + Math.ceil(this.#settings.electionMs / 1000);
       life.overdueMs = commits && left < 0 ? life.overdueMs + ms - last.ms : isSteady ? life.overdueMs : 0;

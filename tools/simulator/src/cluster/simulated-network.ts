@@ -43,6 +43,8 @@ export class SimulatedNetwork {
   isOrdered = false;
   /** Added to the delay of every message, in milliseconds. */
   distanceMs = 0;
+  /** Replaces what the members announce. */
+  announced: EntryKinds | undefined;
   /** Added to the delay of a message, in milliseconds. Undefined if it is lost. */
   streamDelayMs: (message: RaftMessage) => number | undefined = () => 0;
   /** Returns a message that arrives in the same turn as this one. */
@@ -95,7 +97,7 @@ export class SimulatedNetwork {
   }
 
   entryKindsOf(id: bigint): EntryKinds | undefined {
-    return this.#entryKinds.get(id);
+    return this.announced ?? this.#entryKinds.get(id);
   }
 
   /** Blocks one direction until the returned function is called. */

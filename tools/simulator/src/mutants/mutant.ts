@@ -49,6 +49,7 @@ export const fewClients = {
   diskLosses: 0,
   drills: 0,
   recoveryDrill: 0,
+  leaseDrill: 0,
   backups: 0,
   repairs: 0,
   wreck: 0,

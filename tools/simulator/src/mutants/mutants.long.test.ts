@@ -31,6 +31,7 @@ const quickNames: ReadonlySet<string> = new Set([
   'read-without-quorum',
   'replacement-forgets-its-note',
   'repair-ahead-of-log',
+  'stalled-log-refuses-renewals',
   'txn-reads-what-is-compacted',
   'watch-from-zero-tells-the-past',
   'watch-loses-when-slow',
@@ -39,7 +40,8 @@ const quickNames: ReadonlySet<string> = new Set([
 ]);
 const isNightly = process.env.QUORATE_CASES === 'many';
 const quick = mutants.filter(
-  ({ name, scenario }) => quickNames.has(name) || (isNightly && scenario.settings?.recoveryDrill),
+  ({ name, scenario }) =>
+    quickNames.has(name) || (isNightly && (scenario.settings?.recoveryDrill || scenario.settings?.leaseDrill)),
 );
 const kills = new Map<string, Kill>();
 

@@ -4,6 +4,7 @@ import { clientMutants } from './client-mutants.ts';
 import { durabilityMutants } from './durability-mutants.ts';
 import { etcdMutants } from './etcd-mutants.ts';
 import { failoverMutants } from './failover-mutants.ts';
+import { leaseMutants } from './lease-mutants.ts';
 import type { Mutant } from './mutant.ts';
 import { otherMutants } from './other-mutants.ts';
 import { proxyMutants } from './proxy-mutants.ts';
@@ -20,6 +21,7 @@ export const mutants: readonly Mutant[] = [
   ...durabilityMutants,
   ...stressMutants,
   ...failoverMutants,
+  ...leaseMutants,
   ...sharingMutants,
   ...backupMutants,
   ...repairMutants,

@@ -17,6 +17,14 @@ export const recoveryDrills = [
   'backup of a running member',
 ] as const;
 
+/** The hardships that `LeaseDrill` stages. */
+export const leaseDrills = [
+  'distant leader',
+  'distant leader that runs etcd',
+  'distant leader without batches',
+  'stalled disks',
+] as const;
+
 export const workloadNames = ['default', 'sdk', 'proxy'] as const;
 
 /** Everything about a run except its faults. The seed decides all of it. */
@@ -90,6 +98,8 @@ export interface Settings {
   readonly drills: number;
   /** Which of `recoveryDrills` comes before the faults, counted from 1; 0 for none. It needs three members. */
   readonly recoveryDrill: number;
+  /** Which of `leaseDrills` comes before the faults, counted from 1; 0 for none. */
+  readonly leaseDrill: number;
   /** 1 if the cluster backs itself up continuously, which changes when databases are committed. */
   readonly backups: number;
   /** 1 if pages of databases are damaged, and members must find and repair that by themselves. */
@@ -191,13 +201,14 @@ export function settingsOf(random: SeededRandom, given: Partial<Settings> = {}):
     wreck: random.oneIn(5) ? 1 : 0,
     backupDays: 0,
     recoveryDrill: drillOf(random.fork('recovery drill')),
+    leaseDrill: leaseDrillOf(random.fork('lease drill')),
     ...flagsOf(random.fork('flags')),
     ...(busy > 0 ? busyOf(random.fork('busy settings')) : random.below(100) < extremePercent / 2 ? quiet : {}),
   };
 }
 
 /** What a busy run has no time for. */
-const lengthy = { diskLosses: 0, drills: 0, recoveryDrill: 0, backups: 0, repairs: 0, wreck: 0 };
+const lengthy = { diskLosses: 0, drills: 0, recoveryDrill: 0, leaseDrill: 0, backups: 0, repairs: 0, wreck: 0 };
 
 function busyOf(random: SeededRandom): Partial<Settings> {
   return {
@@ -241,6 +252,11 @@ const quiet = {
 
 function drillOf(random: SeededRandom): number {
   return random.oneIn(5) ? 1 + random.below(recoveryDrills.length) : 0;
+}
+
+/** Those at a distance take seconds. */
+function leaseDrillOf(random: SeededRandom): number {
+  return random.oneIn(12) ? pick(random, [1, 2, 3, 4, 4, 4]) : 0;
 }
 
 function flagsOf(random: SeededRandom) {

@@ -14,6 +14,7 @@
 //   starts from it. It must have the vote and entries that the member promised in its messages, and no quorum of copies
 //   may elect a leader that lacks a committed entry. From a damaged copy it may refuse to start.
 // - Some runs begin with a drill (faults/recovery-drills.ts): an accident that chance would rarely arrange.
+//   Others begin with a hardship that renewed leases must survive (faults/lease-drills.ts).
 // - Then all faults end. In some runs a minority stays down, and the others must commit and expire leases. At last, all
 //   members must be live, up to date and equal within a bounded time. Only under `wreck=1`, where a majority may be
 //   damaged, may the cluster stop instead.
@@ -41,6 +42,7 @@ import { DiskLosses } from '../faults/disk-losses.ts';
 import { FailoverDrills } from '../faults/failover-drills.ts';
 import { FaultInjector } from '../faults/fault-injector.ts';
 import { type FaultKind, type PlannedFault, planFaults } from '../faults/fault-plan.ts';
+import { LeaseDrill } from '../faults/lease-drills.ts';
 import { Operator } from '../faults/operator.ts';
 import { RecoveryDrill } from '../faults/recovery-drills.ts';
 import { Trace } from '../trace/trace.ts';
@@ -93,7 +95,11 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
   // Without pre-vote, a member that lags can spoil any number of elections, and no drill could expect a leader.
   settings.preVote ||= settings.drills > 0;
   // Drills expect the speed that the limits of production allow.
-  if (settings.drills > 0) settings.knobPercent = 0;
+  if (settings.drills > 0 || settings.leaseDrill > 0) settings.knobPercent = 0;
+  // Distant members need a longer timeout, and in production no short lease has checkpoints.
+  if (settings.leaseDrill > 0) {
+    Object.assign(settings, { electionMs: Math.max(1000, settings.electionMs), leaseCheckpointSeconds: 300 });
+  }
   if (settings.backupDays > 0) return simulateBackupDays(random, settings, listener);
   const drawn = planFaults(random.fork('plan'), settings, kinds);
   const plan = drawn.filter(({ number }) => !faults || faults.includes(number));
@@ -154,6 +160,7 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
     for (const client of clients.all) client.start();
     workload?.start();
     if (hasDrills) await new FailoverDrills(cluster).run(settings.drills);
+    await new LeaseDrill(cluster).run();
     await new RecoveryDrill(cluster, operator).run();
     injector.start(plan);
     observed.isRush = true;

@@ -1,0 +1,114 @@
+import { announcedEntryKinds } from '@quorate/member';
+import type { SeededRandom } from '@quorate/simulated-ports';
+import { administer } from '../clients/exchange.ts';
+import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
+import type { SimulatedMember } from '../cluster/simulated-member.ts';
+import type { EntryKinds } from '../cluster/simulated-network.ts';
+import { passTime } from '../run/pass-time.ts';
+import { leaseDrills } from '../run/settings.ts';
+
+const ttlSeconds = 5;
+const distantLeases = 1_000;
+const stalledLeases = 12;
+
+/** Far from the ids that other clients choose. */
+const firstId = 1n << 62n;
+
+/** How often etcd's client for Go sends the renewals that are due, in milliseconds. */
+const roundMs = 500;
+
+/** How long each step may take, in milliseconds. */
+const stepMsMax = 60_000;
+
+/**
+ * Checks that a renewed lease lives. Under random faults any lease may be lost, so a drill stages one hardship that
+ * leases must survive, with the limits of production, while their holders renew them as etcd's client for Go does.
+ */
+export class LeaseDrill {
+  readonly #cluster: SimulatedCluster;
+  readonly #random: SeededRandom;
+  /** For each lease that is held, where it is renewed, and from when. */
+  readonly #held = new Map<bigint, { readonly machine: SimulatedMember; dueMs: number }>();
+
+  constructor(cluster: SimulatedCluster) {
+    this.#cluster = cluster;
+    this.#random = cluster.random.fork('lease drill');
+  }
+
+  async run(): Promise<void> {
+    const cluster = this.#cluster;
+    const drill = leaseDrills[cluster.settings.leaseDrill - 1];
+    if (!drill) return;
+    await this.#until('live again', () => !!cluster.leader && cluster.members.every(({ life }) => life?.isServing));
+    cluster.trace.tell('fault', () => `drill: ${drill}`);
+    const stage = {
+      'distant leader': () => this.#keepAtDistance(undefined),
+      'distant leader that runs etcd': () => this.#keepAtDistance('etcd'),
+      'distant leader without batches': () =>
+        this.#keepAtDistance(new Set(announcedEntryKinds.filter((kind) => kind !== 'batchesRenewals'))),
+      'stalled disks': () => this.#stallDisks(),
+    };
+    await stage[drill]();
+  }
+
+  async #keepAtDistance(announced: EntryKinds | undefined): Promise<void> {
+    const { network, members, leader, model } = this.#cluster;
+    const follower = members.find((machine) => machine !== leader);
+    if (!follower) return;
+    const { isOrdered } = network;
+    Object.assign(network, { announced, isOrdered: true, distanceMs: this.#random.oneIn(3) ? 40 : 75 });
+    await this.#grant(distantLeases, [follower]);
+    await this.#keep(2 * ttlSeconds * 1000);
+    this.#held.clear();
+    await this.#until('every lease ends', () => ![...model.latest.leases.keys()].some((id) => id >= firstId));
+    Object.assign(network, { announced: undefined, isOrdered, distanceMs: 0 });
+  }
+
+  async #stallDisks(): Promise<void> {
+    const { members } = this.#cluster;
+    await this.#grant(stalledLeases, members);
+    await this.#keep(roundMs * this.#random.below(5));
+    const stalled = this.#random.oneIn(3) ? members.filter(() => this.#random.oneIn(2)) : members;
+    const releases = stalled.map(({ trouble }) => trouble.hang(this.#random.oneIn(3) ? 'log' : 'all'));
+    await this.#keep(8_000 + this.#random.below(12_000));
+    for (const release of releases) release();
+    await this.#keep(ttlSeconds * 1000);
+  }
+
+  /** A grant that fails, because of a quota for example, gives no lease to hold. */
+  async #grant(count: number, machines: readonly SimulatedMember[]): Promise<void> {
+    for (let at = 0; at < count; at++) {
+      const [id, machine] = [firstId + BigInt(at), machines[at % machines.length] as SimulatedMember];
+      machine
+        .call((member) => administer(this.#cluster, member, 'LeaseGrant', { ttl: ttlSeconds, id }))
+        .then(() => this.#held.set(id, { machine, dueMs: 0 }))
+        .catch(() => {});
+    }
+    await this.#keep(2 * roundMs);
+  }
+
+  async #keep(ms: number): Promise<void> {
+    const { clock, model, violations } = this.#cluster;
+    for (let leftMs = ms; leftMs > 0 && !violations.first; leftMs -= roundMs) {
+      for (const [id, holder] of this.#held) {
+        if (holder.dueMs > clock.monotonicMs()) continue;
+        holder.machine
+          .call((member) => administer(this.#cluster, member, 'LeaseKeepAlive', { id }))
+          .then(() => Object.assign(holder, { dueMs: clock.monotonicMs() + (ttlSeconds * 1000) / 3 }))
+          .catch(() => {});
+      }
+      await passTime(clock, roundMs, violations);
+      const lost = [...this.#held.keys()].filter((id) => !model.latest.leases.has(id)).length;
+      if (lost > 0) violations.add('a renewed lease lives', `${lost} of ${this.#held.size} have expired`);
+    }
+  }
+
+  async #until(promise: string, isThere: () => boolean): Promise<void> {
+    const { clock, violations } = this.#cluster;
+    const untilMs = clock.monotonicMs() + stepMsMax;
+    while (!isThere() && !violations.first) {
+      if (clock.monotonicMs() > untilMs) violations.add(promise, `not so after ${stepMsMax} ms`);
+      await passTime(clock, 100, violations);
+    }
+  }
+}
