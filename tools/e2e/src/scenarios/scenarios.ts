@@ -2,6 +2,7 @@ import type { Scenario } from './suite/scenario.ts';
 import { chart, kubeadm } from './suite/setups.ts';
 import { disks } from './topics/disks.ts';
 import { filesAndSettings } from './topics/files-and-settings.ts';
+import { leases } from './topics/leases.ts';
 import { names } from './topics/names.ts';
 import { networks } from './topics/networks.ts';
 import { newAddresses } from './topics/new-addresses.ts';
@@ -26,5 +27,6 @@ export const scenarios: readonly Scenario[] = [
   ...filesAndSettings,
   ...networks,
   ...disks,
+  ...leases,
   ...surroundings,
 ];

@@ -14,7 +14,7 @@ import { NameServer } from './name-server.ts';
 import type { Setup } from './setups.ts';
 
 /** The scenario's own address, where its DNS server listens too. */
-const ownAddress = '10.0.0.254';
+export const ownAddress = '10.0.0.254';
 
 /** Makes file permissions count for root as for any other owner. */
 const withoutPrivileges = ['setpriv', '--bounding-set=-dac_override,-dac_read_search,-fowner', '--inh-caps=-all'];
