@@ -59,7 +59,7 @@ it('a renewal whose callers have all given up is not sent', async () => {
 it('an earlier release that closes connections is left with its share of them', async () => {
   const { clock, requests, renewMany } = follower('earlier');
   renewMany(1000);
-  expect(requests).toHaveLength(72);
+  expect(requests).toHaveLength(80);
   for (const { reject } of requests.splice(0)) reject(new Error('closed'));
   await clock.runTurns();
   expect(requests).toHaveLength(12);

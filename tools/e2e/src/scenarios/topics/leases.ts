@@ -92,6 +92,8 @@ export const leases: readonly Scenario[] = [
       await lead(leader, members);
       const holders = followers.map((follower) => new LeaseHolders(follower, 4));
       for (const each of holders) await each.grant(4, ttlSeconds);
+      // etcd renews nothing while it has a committed entry to apply, as it does shortly after its start.
+      await sleep(5_000);
       const release = await hangDisks(members);
       await Promise.all([assert.rejects(put(leader, 'stalled')), sleep(holdMs)]);
       release();
