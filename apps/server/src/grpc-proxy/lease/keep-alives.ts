@@ -9,7 +9,7 @@ const { path } = services['etcdserverpb.Lease'].LeaseKeepAlive;
 
 /**
  * etcd renews the leases of a stream one after another, at a follower each in a round trip. So another stream is opened
- * when all owe this many answers, up to a maximum. Callers with a token get their own, because members check who renews.
+ * when all owe this many answers, up to a maximum. Callers with a token get their own, since members check who renews.
  */
 const lanes = { owedMax: 4, max: 256 };
 

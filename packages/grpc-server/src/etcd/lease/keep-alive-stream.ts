@@ -18,7 +18,7 @@ interface Renewals {
   underWay: number;
 }
 
-/** Returns a function that opens streams, which renew many leases at a time and respond in the order of the requests. */
+/** Returns a function that opens streams. They renew many leases at a time, and respond in order. */
 export function keepAliveStreams(renew: Renew): (call: StreamCall) => StreamReceiver<LeaseKeepAliveRequest> {
   const all = { renew, underWay: 0 };
   return (call) => new KeepAliveStream(all, call);
