@@ -34,7 +34,8 @@ export {
   keyChanges,
   keysOf,
 } from './recover/key-changes.ts';
-export { type PlannedRecovery, type Recovered, Recovery } from './recover/recovery.ts';
+export { type Recovered, Recovery } from './recover/recovery.ts';
+export type { PlannedRecovery } from './recover/recovery-plan.ts';
 export type { GuardedPut, KeyRange, RunningCluster } from './recover/running-cluster.ts';
 
 // Checking that a restore gives back what the cluster has.

@@ -57,10 +57,16 @@ describe.runIf(hasBrowser)('the backups in the console', () => {
     await page.getByRole('dialog').getByText('written again').waitFor();
     await page.getByRole('dialog').getByText('overwritten', { exact: true }).waitFor();
     expect(await accessibilityProblems(page)).toEqual([]);
+    await put(endpoint, '/config/checkout/database', 'created after the preview');
     await page.getByRole('dialog').getByRole('button', { name: 'Recover' }).click();
-    await page.getByText('2 keys were recovered.').waitFor();
+    await page.getByText('1 key was recovered. 1 key was left out').waitFor();
+    await page.getByText('3 keys changed since revision').waitFor();
+    expect(await readValue(endpoint, '/config/checkout/database')).toBe('created after the preview');
+    await page.getByLabel('Recover /config/checkout/limits').check();
+    await page.getByRole('button', { name: 'Recover 1 key…' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Recover' }).click();
     await page.getByText('2 keys changed since revision').waitFor();
-    expect(await readValue(endpoint, '/config/checkout/database')).toContain('checkout-db.internal');
+    expect(await readValue(endpoint, '/config/checkout/limits')).toBe('{"requests":100}');
     expect(await readValue(endpoint, '/config/billing/limits')).toBe('{"requests":100}');
 
     await page.getByRole('button', { name: 'All keys' }).click();

@@ -18,6 +18,7 @@ import { badArguments, type CommandContext, CtlError, exitCode, ProgressBar } fr
 import { NodeClock, NodeDisk } from '@quorate/node-ports';
 import { hex16 } from '@quorate/protocol';
 import { askMember, type MemberBackups } from './ask-member.ts';
+import { interruptible, stopIfInterrupted } from './interruptible.ts';
 import { OwnerKeepingDisk } from './owner-keeping-disk.ts';
 import { parseMoment } from './parse-moment.ts';
 
@@ -87,10 +88,14 @@ export async function withMoment<Result>(
         onDamage: (error) => warnOfDamage(io, error),
         ...moment,
         ...place,
+        target: interruptible(place.target, io),
         disk: new NodeDisk(),
         clock: new NodeClock(),
         dataDirectory: join(folder, 'data'),
-        onProgress: (done, total) => bar.show(done, total),
+        onProgress: (done, total) => {
+          stopIfInterrupted(io);
+          bar.show(done, total);
+        },
       });
     const opened = await onceStored(moment, io, open);
     bar[Symbol.dispose]();
@@ -110,7 +115,7 @@ export async function warnOfOtherCluster(
   opened: OpenMoment,
   client: EtcdClient,
 ): Promise<void> {
-  const clusterId = hex16((await client.maintenance.status()).header?.clusterId ?? 0n);
+  const clusterId = hex16((await client.maintenance.status({ signal: io.interrupted })).header?.clusterId ?? 0n);
   if (opened.clusterId === clusterId) return;
   io.stderr.write(
     `warning: this backup is of cluster ${opened.clusterId}, and the endpoints are those of ${clusterId}\n`,
@@ -153,7 +158,8 @@ export async function onceStored<T>({ atMs }: Moment, io: CommandContext['io'], 
       return await open();
     } catch (error) {
       const isRecent = atMs !== undefined && atMs <= Date.now() && Date.now() < atMs + storedWithinMs;
-      if (!isRecent || !isBackupError(error) || error.code !== 'unreachable' || io.interrupted.aborted) throw error;
+      stopIfInterrupted(io);
+      if (!isRecent || !isBackupError(error) || error.code !== 'unreachable') throw error;
       if (attempt === 1) io.stderr.write('Waiting until this time is stored, which may take half a minute\n');
       await setTimeout(1000);
     }

@@ -1,4 +1,5 @@
-import type { KeyRange, RunningCluster } from '@quorate/backup';
+import type { KeyRange } from '@quorate/backup';
+import type { RecoveringCluster } from '@quorate/backup/internal';
 import { EtcdClient, prefix } from '@quorate/client';
 import { type Connection, createConnection } from '@quorate/client/raw';
 import {
@@ -28,7 +29,11 @@ export async function withClient<Result>(
   } catch (error) {
     const failure = explainError(error, context);
     throw failure !== error && failure instanceof CtlError
-      ? new CtlError(exitCode.error, failure.message, failure.hint)
+      ? new CtlError(
+          failure.exitCode === exitCode.interrupted ? failure.exitCode : exitCode.error,
+          failure.message,
+          failure.hint,
+        )
       : error;
   }
 }
@@ -38,12 +43,16 @@ export function keysBelow(begin: string): KeyRange {
   return prefix(begin);
 }
 
-/** The cluster behind a client, as the functions for backups see it. */
-export function clusterOf({ kv, leases }: EtcdClient, { transport }: Connection): RunningCluster {
+/** The cluster behind a client, as a recovery sees it. The signal ends its calls. */
+export function clusterOf(
+  { kv, leases }: EtcdClient,
+  { transport }: Connection,
+  signal: AbortSignal,
+): RecoveringCluster {
   return {
-    keys: (range) => kv.scan(range),
-    get: (key) => kv.get(key),
-    leases: () => leases.list(),
-    txn: (request) => transport.unary(services['etcdserverpb.KV'].Txn, request, 'write'),
+    keys: (range) => kv.scan(range, { signal }),
+    get: (key) => kv.get(key, { signal }),
+    hasLease: async (id) => (await leases.timeToLive(id, { signal })).grantedTtlSeconds > 0,
+    txn: (request) => transport.unary(services['etcdserverpb.KV'].Txn, request, 'write', { signal }),
   };
 }

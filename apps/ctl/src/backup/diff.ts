@@ -20,7 +20,7 @@ export function diffSince(context: CommandContext): Promise<void> {
       if (context.flags.string('to') === '') {
         await withClient(context, async (...client) => {
           await warnOfOtherCluster(context, opened, client[0]);
-          await collect(clusterOf(...client).keys(range));
+          await collect(clusterOf(...client, context.io.interrupted).keys(range));
         });
       } else {
         await withMoment(context, place, chosenMoment(context, 'to'), (later) => collect(keysOf(later, range)));

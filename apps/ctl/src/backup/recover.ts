@@ -1,9 +1,12 @@
-import { keyChanges, keysOf, Recovery } from '@quorate/backup';
+import { keyChanges, keysOf } from '@quorate/backup';
+import { RecoveryPlan } from '@quorate/backup/internal';
 import { type CommandContext, CtlError, exitCode, isConfirmed, ProgressBar, visibleKey } from '@quorate/ctl/extend';
 import { RecoveryAction } from '@quorate/protocol';
+import { afterGrace, describeUnwritten } from '@quorate/protocol/internal/writing';
 import { backupPlace, chosenMoment, explained, warnOfOtherCluster, withMoment } from './backup-place.ts';
 import { chosenKeys } from './chosen-keys.ts';
 import { clusterOf, keysBelow, withClient } from './cluster-keys.ts';
+import { stopIfInterrupted } from './interruptible.ts';
 
 /** Of the keys whose lease has ended, this many are named. Kubernetes has thousands, for its events. */
 const namedMax = 10;
@@ -25,43 +28,55 @@ export function recoverKeys(context: CommandContext): Promise<void> {
     await withMoment(context, place, chosenMoment(context), (opened) =>
       withClient(context, async (...client) => {
         await warnOfOtherCluster(context, opened, client[0]);
-        const cluster = clusterOf(...client);
-        const recovery = await Recovery.begin(cluster, flags.bool('overwrite'), flags.bool('without-leases'));
+        const cluster = clusterOf(...client, afterGrace(io.interrupted));
+        const choices = { overwrites: flags.bool('overwrite'), withoutLeases: flags.bool('without-leases') };
         const range = keysBelow(prefix);
-        for await (const change of keyChanges(keysOf(opened, range), cluster.keys(range))) {
-          if (includes(change.key)) recovery.add(change);
-        }
-        for (const line of linesOf(recovery)) io.stdout.write(`${line}\n`);
-        for (const warning of await recovery.warnings()) io.stdout.write(`warning: ${visibleKey(warning)}\n`);
-        if (recovery.size === 0) return;
-        if (!flags.bool('yes') && !(await isConfirmed(io, questionOf(context, recovery.size)))) {
+        const plan = await RecoveryPlan.of(
+          cluster,
+          keyChanges(keysOf(opened, range), cluster.keys(range)),
+          choices,
+          includes,
+        );
+        stopIfInterrupted(io);
+        for (const line of linesOf(plan.keys)) io.stdout.write(`${line}\n`);
+        for (const warning of await plan.warnings()) io.stdout.write(`warning: ${visibleKey(warning)}\n`);
+        if (plan.puts.length === 0) return;
+        if (!flags.bool('yes') && !(await isConfirmed(io, questionOf(context, plan.puts.length)))) {
           throw new CtlError(exitCode.error, 'nothing was changed');
         }
-        const { written, revision } = await writeKeys(context, recovery);
-        const changed = recovery.size - written;
-        if (changed > 0) io.stdout.write(`Kept ${changed} keys that were changed in the meantime\n`);
-        io.stdout.write(`Recovered ${written} keys; the cluster is at revision ${revision}\n`);
+        await carryOut(context, plan);
       }),
     );
   });
 }
 
-async function writeKeys({ io }: CommandContext, recovery: Recovery): ReturnType<Recovery['write']> {
+async function carryOut({ io }: CommandContext, plan: RecoveryPlan): Promise<void> {
+  const total = plan.puts.length;
   let done = 0;
   using bar = new ProgressBar(io.stderr, 'recovering', String);
-  const show = (written: number) => {
-    done = written;
-    bar.show(written, recovery.size);
-  };
-  return await recovery.write(show).catch((error) => {
-    bar[Symbol.dispose]();
-    io.stderr.write(`At least ${done} of ${recovery.size} keys are recovered. Run the command again for the others.\n`);
-    throw error;
+  const report = await plan.write({
+    signal: io.interrupted,
+    onWritten: ({ length }) => {
+      done += length;
+      bar.show(done, total);
+    },
   });
+  bar[Symbol.dispose]();
+  const { written, changed, unknown, revision, error } = report;
+  io.stderr.write(describeUnwritten(plan.puts, report, visibleKey, io.stderr.isTerminal));
+  if (written.length + changed.length < total) {
+    const count = `${unknown.length > 0 ? 'At least ' : ''}${written.length} of ${total}`;
+    io.stderr.write(`${count} keys are recovered. Run the command again for the others.\n`);
+    stopIfInterrupted(io);
+    throw error;
+  }
+  if (error instanceof Error) io.stderr.write(`warning: ${error.message}\n`);
+  if (changed.length > 0) io.stdout.write(`Kept ${changed.length} keys that were changed in the meantime\n`);
+  io.stdout.write(`Recovered ${written.length} keys; the cluster is at revision ${revision}\n`);
 }
 
 /** What a recovery will do: a line for each key that exists in the backup, and the number of others. */
-function linesOf({ plan }: Recovery): readonly string[] {
+function linesOf(plan: RecoveryPlan['keys']): readonly string[] {
   if (plan.length === 0) return ['Nothing is different: there are no such keys, or all of them are as they were.'];
   const chosen = (wanted: RecoveryAction) => plan.filter(({ action }) => action === wanted);
   const written = plan.flatMap(({ key, action }) => {

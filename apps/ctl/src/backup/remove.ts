@@ -2,6 +2,7 @@ import { type ListedCatalog, readCatalogs, timeText } from '@quorate/backup';
 import { newestKnown, removeTimeline, shortIdOf, sizeOf, storedWithinMs } from '@quorate/backup/internal';
 import { badArguments, type CommandContext, CtlError, exitCode, isConfirmed } from '@quorate/ctl/extend';
 import { backupPlace, chosenCluster, explained } from './backup-place.ts';
+import { interruptible } from './interruptible.ts';
 
 /** `backup remove`: deletes a timeline that has ended, or all timelines of a cluster that is gone. */
 export function removeBackups(context: CommandContext): Promise<void> {
@@ -12,7 +13,7 @@ export function removeBackups(context: CommandContext): Promise<void> {
     if (timeline === '' && (clusterId === undefined || flags.isGiven('timeline'))) {
       throw badArguments('say what to remove with --timeline or --cluster; "backup list" shows both');
     }
-    const { target } = await backupPlace(context);
+    const target = interruptible((await backupPlace(context)).target, io);
     let all: readonly ListedCatalog[] = [];
     const read = async () => {
       all = await readCatalogs(target, clusterId);
@@ -34,7 +35,15 @@ export function removeBackups(context: CommandContext): Promise<void> {
       // Its cluster may have started while the question was open.
       catalogs = (await read()).filter(({ history }) => shown.includes(history.id));
     }
-    for (const catalog of catalogs) await removeTimeline(target, catalog);
+    for (const [index, catalog] of catalogs.entries()) {
+      await removeTimeline(target, catalog).catch((error) => {
+        for (const [at, each] of catalogs.entries()) {
+          const state = at < index ? 'removed' : at === index ? 'may be partly removed' : 'not removed';
+          io.stderr.write(`${state}: ${describe(each)}\n`);
+        }
+        throw error;
+      });
+    }
     io.stdout.write(`Removed ${megabytes(catalogs.reduce((sum, each) => sum + sizeOf(each), 0))} from ${target.url}\n`);
   });
 }

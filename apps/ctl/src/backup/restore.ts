@@ -4,8 +4,8 @@ import { type CommandContext, fileFailure, ProgressBar, resolvedMemberOptions } 
 import { NodeClock } from '@quorate/node-ports';
 import { AlarmType, hex16, type ResponseHeader } from '@quorate/protocol';
 import { backupPlace, chosenMoment, explained, onceStored, warnOfDamage, warnOfDoubts } from './backup-place.ts';
-
 import { withClient } from './cluster-keys.ts';
+import { interruptible, stopIfInterrupted } from './interruptible.ts';
 
 /** Time for a member to tell its revision, in milliseconds. */
 const statusMsMax = 2000;
@@ -24,15 +24,21 @@ export function restoreFromBackup(context: CommandContext): Promise<void> {
     const restore = () =>
       restoreBackup({
         ...place,
+        target: interruptible(place.target, io),
         ...moment,
         ...member,
         bumpRevision,
         clock: new NodeClock(),
         markCompacted: bumpRevision > 0,
-        onProgress: (done, total) => bar.show(done, total),
+        onProgress: (done, total) => {
+          stopIfInterrupted(io);
+          bar.show(done, total);
+        },
         onDamage: (error) => warnOfDamage(io, error),
       });
     const restored = await onceStored(moment, io, restore).catch((error) => {
+      bar[Symbol.dispose]();
+      if (io.interrupted.aborted) io.stderr.write('Nothing was restored\n');
       throw fileFailure(error);
     });
     bar[Symbol.dispose]();

@@ -1,17 +1,11 @@
-import { comparedKeys, keyChanges, keysOf, type Moment, type ReadableMoment, Recovery } from '@quorate/backup';
+import { comparedKeys, keysOf, type Moment, type ReadableMoment } from '@quorate/backup';
 import { type AnyMethod, etcdError, RpcError, StatusCode } from '@quorate/grpc-server';
 import type { MemberBackups } from '@quorate/member/internal';
-import { keyText } from '@quorate/mvcc-store/internal';
-import {
-  type BackupKeys,
-  type BackupMoment,
-  type BackupRecoverRequest,
-  type KeyValue,
-  services,
-} from '@quorate/protocol';
+import { type BackupKeys, type BackupMoment, type KeyValue, services } from '@quorate/protocol';
 import { callingCluster } from './calling-cluster.ts';
 import { type Api, ownMethod } from './own-method.ts';
 import { collectPage } from './page.ts';
+import { recoverKeys } from './recover-keys.ts';
 
 const service = services['quoratepb.Backup'];
 const unconfirmed =
@@ -50,7 +44,7 @@ export function backupMethods(api: Api, backups: MemberBackups): AnyMethod[] {
       return readMoment(backups, moment, [range], read);
     }),
     ownMethod(api, service.Recover, ({ request, call }) => {
-      const read = (opened: ReadableMoment) => recover(opened, request, callingCluster(backend, call));
+      const read = (opened: ReadableMoment) => recoverKeys(opened, request, backend, call);
       return readMoment(backups, request.moment, request.keys, read);
     }),
   ];
@@ -78,27 +72,6 @@ async function readMoment<Result extends object>(
     if (!(error instanceof Error) || error.name !== 'BackupError') throw error;
     throw new RpcError(StatusCode.FailedPrecondition, error.message, { cause: error });
   }
-}
-
-async function recover(
-  opened: ReadableMoment,
-  { keys, overwrite, dryRun }: BackupRecoverRequest,
-  cluster: ReturnType<typeof callingCluster>,
-) {
-  const recovery = await Recovery.begin(cluster, overwrite);
-  // Ranges may overlap, but a transaction can write a key only once.
-  const seen = new Set<string>();
-  for (const range of keys) {
-    for await (const change of keyChanges(keysOf(opened, range), cluster.keys(range))) {
-      const name = keyText(change.key);
-      if (!seen.has(name)) recovery.add(change);
-      seen.add(name);
-    }
-  }
-  const plan = { revision: opened.revision, keys: recovery.plan };
-  if (dryRun) return { ...plan, warnings: [...(await recovery.warnings())] };
-  const { revision } = await recovery.write();
-  return { ...plan, header: { clusterId: 0n, memberId: 0n, raftTerm: 0, revision } };
 }
 
 function withoutValue(kv: KeyValue): KeyValue {

@@ -1,14 +1,14 @@
-import { inPages, type RunningCluster } from '@quorate/backup';
+import { inPages, type KeyRange } from '@quorate/backup';
+import type { RecoveringCluster } from '@quorate/backup/internal';
 import type { Call, EncodedMessage, EtcdBackend, Responder } from '@quorate/grpc-server';
 import { type KeyValue, RangeRequest, RangeResponse, TxnRequest, TxnResponse } from '@quorate/protocol';
 
-/** The member's own cluster, read and written with the permissions of a caller. */
-export function callingCluster(backend: EtcdBackend, call: Call): RunningCluster {
-  const range = async (request: RangeRequest): Promise<RangeResponse> =>
-    RangeResponse.decode(joined(await backend.kv.range(request, RangeRequest.encode(request), call)));
+/** The member's own cluster, read and written with the permissions of a caller. `keys` reads at `keysRevision`. */
+export function callingCluster(backend: EtcdBackend, call: Call, keysRevision = 0): RecoveringCluster {
+  const range = (request: RangeRequest) => readRange(backend, call, request);
   return {
     async *keys(wanted): AsyncGenerator<KeyValue> {
-      let revision = 0;
+      let revision = keysRevision;
       yield* inPages(wanted, async (request) => {
         const page = await range({ ...request, revision });
         revision ||= page.header?.revision ?? 0;
@@ -16,7 +16,7 @@ export function callingCluster(backend: EtcdBackend, call: Call): RunningCluster
       });
     },
     get: async (key) => (await range(RangeRequest.create({ key }))).kvs[0],
-    leases: async () => (await backend.lease.leases(call)).leases.map(({ id }) => id),
+    hasLease: async (id) => (await backend.lease.timeToLive({ id, keys: false }, call)).grantedTtl > 0,
     async txn(request) {
       const answer = await answerOf((responder) => {
         void backend.kv.txn(request, TxnRequest.encode(request), call, responder);
@@ -24,6 +24,17 @@ export function callingCluster(backend: EtcdBackend, call: Call): RunningCluster
       return TxnResponse.decode(answer);
     },
   };
+}
+
+/** The cluster's revision, which this member may not have reached yet. `readable` are keys that the caller may read. */
+export async function currentRevision(backend: EtcdBackend, call: Call, readable?: KeyRange): Promise<number> {
+  if (readable === undefined) return 0;
+  const request = RangeRequest.create({ key: readable.key, keysOnly: true });
+  return (await readRange(backend, call, request)).header?.revision ?? 0;
+}
+
+async function readRange(backend: EtcdBackend, call: Call, request: RangeRequest): Promise<RangeResponse> {
+  return RangeResponse.decode(joined(await backend.kv.range(request, RangeRequest.encode(request), call)));
 }
 
 async function answerOf(ask: (responder: Responder) => void): Promise<Uint8Array> {

@@ -7,7 +7,7 @@ import type { GuardedPut, RunningCluster } from './running-cluster.ts';
  */
 export async function missingOwners(
   objects: readonly GuardedPut[],
-  cluster: RunningCluster,
+  cluster: Pick<RunningCluster, 'get'>,
 ): Promise<readonly string[]> {
   const recovered = new Set(objects.map(({ value }) => metadataOf(value)?.uid));
   const wanted = new Map<string, { readonly owner: Owner; readonly key: string }>();
@@ -18,14 +18,20 @@ export async function missingOwners(
   }
   const lines: string[] = [];
   for (const { owner, key } of wanted.values()) {
-    if (await exists(cluster, owner, key)) continue;
     const what = `${owner.kind} ${owner.name}`;
+    try {
+      if (await exists(cluster, owner, key)) continue;
+    } catch (error) {
+      if (!String(error).includes('permission denied')) throw error;
+      lines.push(`${key} belongs to ${what}, which you may not read. Without it, Kubernetes will delete the key again`);
+      continue;
+    }
     lines.push(`${key} belongs to ${what}, which does not exist, so Kubernetes will delete it again`);
   }
   return lines;
 }
 
-async function exists(cluster: RunningCluster, owner: Owner, ownedKey: string): Promise<boolean> {
+async function exists(cluster: Pick<RunningCluster, 'get'>, owner: Owner, ownedKey: string): Promise<boolean> {
   for (const key of possibleKeys(owner, ownedKey)) {
     const found = await cluster.get(Buffer.from(key));
     if (found !== undefined && metadataOf(found.value)?.uid === owner.uid) return true;

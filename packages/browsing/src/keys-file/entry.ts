@@ -4,6 +4,8 @@ import { type Bytes, fromBase64 } from '../base64.ts';
 export interface FileEntry {
   readonly key: Bytes;
   readonly value: Bytes;
+  /** Set if the file says that the key had a lease. */
+  readonly hadLease?: true;
 }
 
 /** An entry, and where it is in the text of its file. */

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { fileStart, linesOf } from './export-lines.ts';
+import { fileStart, hasLease, linesOf } from './export-lines.ts';
 import { readEntries } from './read-entries.ts';
 
 const special = [...'"\',;|= \t\r\n\0#{-\ufeff\u2028é\u{1f600}', 'key', 'value'];
@@ -9,7 +9,8 @@ const bytes = fc.oneof(
   text.map((each) => new TextEncoder().encode(each)),
   fc.uint8Array({ maxLength: 4 }),
 );
-const entries = fc.uniqueArray(fc.record({ key: bytes.filter(({ length }) => length > 0), value: bytes }), {
+const lease = fc.constantFrom(0n, 0n, 0n, 7n, -(2n ** 63n));
+const entries = fc.uniqueArray(fc.record({ key: bytes.filter(({ length }) => length > 0), value: bytes, lease }), {
   minLength: 1,
   selector: ({ key }) => key.join(),
 });
@@ -17,8 +18,11 @@ const entries = fc.uniqueArray(fc.record({ key: bytes.filter(({ length }) => len
 it.each(['json', 'csv'] as const)('what is exported as %s is imported as it was', (format) => {
   fc.assert(
     fc.property(entries, (all) => {
-      const file = fileStart[format] + linesOf(all.slice(0, 2), format) + linesOf(all.slice(2), format);
-      expect(readEntries(Buffer.from(file))).toEqual(all);
+      const hasLeases = all.some(hasLease);
+      const parts = [all.slice(0, 2), all.slice(2)].map((part) => linesOf(part, format, hasLeases));
+      expect(readEntries(Buffer.from(fileStart(format, hasLeases) + parts.join('')))).toEqual(
+        all.map(({ key, value, lease }) => ({ key, value, ...(lease !== 0n && { hadLease: true }) })),
+      );
     }),
     { numRuns: process.env.QUORATE_CASES === 'many' ? 5000 : 100 },
   );

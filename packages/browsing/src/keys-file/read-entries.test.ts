@@ -186,13 +186,11 @@ describe('JSON from etcdctl that was cut down or converted', () => {
 
   it.each(['json', 'csv'] as const)('is not mistaken for our own %s', (format) => {
     const pairs = [{ key: Buffer.from('L2Fi'), value: Buffer.from('') }];
-    expect(read(fileStart[format] + linesOf(pairs, format))).toEqual(['L2Fi=']);
+    expect(read(fileStart(format) + linesOf(pairs, format))).toEqual(['L2Fi=']);
   });
 });
 
 it.each([
-  [json({ key: 'YQ==', value: '', lease: 7 }, { key: 'Yg==', value: '', lease: 0 }), ['a key that had one']],
-  ['key,value,lease\n/a,1,7\n/b,1,8\n/c,1,', ['2 keys that had one']],
   ['{"kvs":[{"key":"YQ==","value":""}],"more":true}', ['only the first keys']],
   ['{"kvs":[{"key":"YQ==","value":""}],"more":false}', []],
   ['[{"key":"/app/db","value":"aG9zdD0x"}]', ['All values look like base64']],
@@ -228,6 +226,6 @@ it('no exported cell is a formula', () => {
     key: Buffer.from(text),
     value: Buffer.from(text),
   }));
-  const cells = (fileStart.csv + linesOf(pairs, 'csv')).split(/\r\n|,/);
+  const cells = (fileStart('csv') + linesOf(pairs, 'csv')).split(/\r\n|,/);
   expect(cells.filter((cell) => /^"?[=+\-@\t]/.test(cell))).toEqual([]);
 });

@@ -18,13 +18,7 @@ export function readEntries(file: Uint8Array, options: ReadOptions = {}): FileEn
     const entries = entriesIn(text, options);
     refuseHiddenBase64(entries);
     warnOfBase64Values(entries, options);
-    const leased = entries.filter(({ hasLease }) => hasLease).length;
-    if (leased > 0) {
-      options.warn?.(
-        `Leases are not imported: ${leased === 1 ? 'a key' : `${leased} keys`} that had one will not expire.`,
-      );
-    }
-    return entries.map(({ key, value, offset }) => {
+    return entries.map(({ key, value, offset, hasLease }) => {
       if (key.length === 0) throw new Mistake(offset, 'the key is empty');
       const name = key.join();
       const first = offsets.get(name);
@@ -32,7 +26,7 @@ export function readEntries(file: Uint8Array, options: ReadOptions = {}): FileEn
         throw new Mistake(offset, `the key ${quoted(new TextDecoder().decode(key))} is in line ${lineAt(first)} too`);
       }
       offsets.set(name, offset);
-      return { key, value };
+      return { key, value, ...(hasLease && { hadLease: true }) };
     });
   } catch (error) {
     if (!(error instanceof Mistake)) throw error;

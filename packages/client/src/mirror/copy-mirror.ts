@@ -1,3 +1,6 @@
+import { isTransient } from '@quorate/client-core';
+import { batchesOf, type Change, Overwriter, type RepeatingStore, txnOpsMax } from '@quorate/protocol/internal/writing';
+import type { CallOptions } from '../connection/call-options.ts';
 import { keyId, toBytes } from '../kv/bytes.ts';
 import type { Kv } from '../kv/kv.ts';
 import { op } from '../kv/op.ts';
@@ -6,21 +9,7 @@ import type { Store } from '../store.ts';
 import { createMirror } from './create-mirror.ts';
 import type { CopyOptions } from './mirror.ts';
 
-/** etcd's default limit for the number of operations in a transaction. */
-const operationsMaxDefault = 128;
-
-/**
- * Maximum bytes of keys and values in a transaction, unless a single operation is larger. etcd accepts requests of up
- * to 1.5 MiB by default.
- */
-const transactionBytesMax = 1024 * 1024;
-
-/** A write to the destination. */
-interface Change {
-  readonly id: string;
-  readonly step: Op;
-  readonly bytes: number;
-}
+const kinds: Readonly<Record<string, Op['kind']>> = { requestPut: 'put', requestDeleteRange: 'delete' };
 
 /**
  * Copies a range to another cluster, then applies its changes as they happen, until the signal fires. Resolves with the
@@ -31,56 +20,61 @@ interface Change {
  *   source, or `history-changed` if the source was started empty or restored
  */
 export async function copyMirror(source: Store, destination: Kv, options: CopyOptions = {}): Promise<number> {
-  const { signal, callOptions = {}, operationsMax = operationsMaxDefault } = options;
+  const { signal, callOptions, operationsMax: keysMax = txnOpsMax } = options;
   const from = toBytes(options.prefix ?? '', 'a prefix');
   const to = toBytes(options.destinationPrefix ?? from, 'a prefix');
   const mirror = createMirror(source, options);
+  const target = new Overwriter(storeOf(destination, { signal, ...callOptions }));
   let total = 0;
-  const steps = new Map<string, Op>();
-  let bytes = 0;
-  const commit = async () => {
-    if (steps.size === 0) return;
-    await destination
-      .txn()
-      .do(...steps.values())
-      .commit({ signal, idempotent: true, ...callOptions });
-    total += steps.size;
-    options.onProgress?.(steps.size);
-    steps.clear();
-    bytes = 0;
-  };
-  const change = (sourceKey: Uint8Array, value?: Uint8Array): Change => {
-    const key = Buffer.concat([to, sourceKey.subarray(from.length)]);
-    const step = value === undefined ? op.delete(key) : op.put(key, value);
-    return { id: keyId(key), step, bytes: key.length + (value?.length ?? 0) };
-  };
-  /** A transaction may write each key only once. */
-  const hasRoomFor = (changes: readonly Change[]) =>
-    !changes.some(({ id }) => steps.has(id)) &&
-    steps.size + changes.length <= operationsMax &&
-    changes.reduce((sum, each) => sum + each.bytes, bytes) <= transactionBytesMax;
-  /** Adds changes that belong together. They are split only if they are too many for one transaction. */
-  const add = async (changes: readonly Change[]) => {
-    if (!hasRoomFor(changes)) await commit();
-    for (const each of changes) {
-      if (!hasRoomFor([each])) await commit();
-      steps.set(each.id, each.step);
-      bytes += each.bytes;
+  const change = (key: Uint8Array, value?: Uint8Array) => ({
+    key: Buffer.concat([to, key.subarray(from.length)]),
+    value,
+  });
+  const write = async (units: readonly (readonly Change[])[]) => {
+    // A transaction may write each key only once.
+    for (const batch of batchesOf(units, { keysMax, kindOf: ({ key }) => keyId(key) })) {
+      signal?.throwIfAborted();
+      await target.write(batch);
+      total += batch.length;
+      options.onProgress?.(batch.length);
     }
   };
   try {
-    for await (const { kvs } of mirror.base()) {
-      await add(kvs.map(({ key, value }) => change(key, value)));
-      await commit();
-    }
+    for await (const { kvs } of mirror.base()) await write([kvs.map(({ key, value }) => change(key, value))]);
+    options.onCopied?.();
     for await (const { events } of mirror.updates()) {
-      for (const together of Map.groupBy(events, ({ revision }) => revision).values()) {
-        await add(together.map((event) => change(event.key, event.type === 'put' ? event.kv.value : undefined)));
-      }
-      await commit();
+      const revisions = [...Map.groupBy(events, ({ revision }) => revision).values()];
+      await write(
+        revisions.map((all) => all.map((one) => change(one.key, one.type === 'put' ? one.kv.value : undefined))),
+      );
     }
   } catch (error) {
     if (!signal?.aborted) throw error;
+  } finally {
+    target.close();
   }
   return total;
+}
+
+/** Only a guarded transaction is repeated when its outcome is unknown, unless the caller has decided otherwise. */
+function storeOf(kv: Kv, options: CallOptions): RepeatingStore {
+  const txn = kv.txn();
+  return {
+    async read(keys, keysOnly = false) {
+      const { responses } = await txn.do(...keys.map((key) => op.range(key, { keysOnly }))).commit(options);
+      return responses.map(({ kvs }) => kvs[0]);
+    },
+    async txn({ compare, success }, onRepeat) {
+      const steps = success.map(({ request }) => ({ kind: kinds[`${request?.case}`], request: request?.value }) as Op);
+      const guarded = txn.if(...compare).do(...steps);
+      const commit = (idempotent: boolean) => guarded.commit({ ...options, idempotent });
+      const { header, succeeded } = await commit(false).catch((error) => {
+        const { idempotent = compare.length > 0 } = options;
+        if (!idempotent || !error.mayHaveExecuted || !isTransient(error.code)) throw error;
+        onRepeat();
+        return commit(true).catch((last) => Promise.reject(last.possiblyExecuted?.() ?? last));
+      });
+      return { header, succeeded };
+    },
+  };
 }

@@ -46,5 +46,7 @@ export interface CopyOptions extends MirrorOptions {
   readonly operationsMax?: number | undefined;
   /** Called after each transaction with the number of keys written or deleted in it. */
   readonly onProgress?: ((keys: number) => void) | undefined;
+  /** Called once the first copy is complete. A mirror that is stopped earlier lacks keys. */
+  readonly onCopied?: (() => void) | undefined;
   readonly callOptions?: CallOptions | undefined;
 }

@@ -4,7 +4,6 @@ import {
   type CallOptions,
   type ClientOptions,
   type Connection,
-  isEtcdError,
   readMessages,
 } from '@quorate/client/raw';
 import { MemberListRequest, type MethodDescriptor, services } from '@quorate/protocol';
@@ -102,7 +101,7 @@ export class Cluster implements Disposable {
     request: Request,
     options?: CallOptions,
   ): Promise<Response> {
-    return this.#call(method, request, 'read', options);
+    return this.call(method, request, 'read', options).catch(this.#explain);
   }
 
   /** Makes a call that may change something. It is not retried if it may have been executed. */
@@ -112,7 +111,7 @@ export class Cluster implements Disposable {
     options?: CallOptions,
   ): Promise<Response> {
     if (destructive.test(method.name)) this.#sayWhere();
-    return this.#call(method, request, 'write', options);
+    return this.call(method, request, 'write', options).catch(this.#explain);
   }
 
   /** Yields the messages that the server streams back. */
@@ -147,7 +146,10 @@ export class Cluster implements Disposable {
     return this.#connection;
   }
 
-  async #call<Request, Response>(
+  readonly #explain = (error: unknown) => Promise.reject(explainError(error, this.#context));
+
+  /** Makes a call, and rejects with the client's own error. */
+  async call<Request, Response>(
     method: MethodDescriptor<Request, Response>,
     request: Request,
     kind: CallKind,
@@ -155,13 +157,9 @@ export class Cluster implements Disposable {
   ): Promise<Response> {
     const signal = options.signal ?? this.#context.io.interrupted;
     const all = { ...options, signal };
-    try {
-      const isShort = this.#connection === undefined;
-      const answer = isShort ? await this.#shortCalls.call(method, request, kind, all) : undefined;
-      return answer ?? (await (await this.#open()).transport.unary(method, request, kind, all));
-    } catch (error) {
-      throw isEtcdError(error) ? explainError(error, this.#context) : error;
-    }
+    const isShort = this.#connection === undefined;
+    const answer = isShort ? await this.#shortCalls.call(method, request, kind, all) : undefined;
+    return answer ?? (await (await this.#open()).transport.unary(method, request, kind, all));
   }
 }
 

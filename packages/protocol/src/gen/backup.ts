@@ -1187,10 +1187,15 @@ export interface BackupRecoverRequest {
   overwrite: boolean;
   /** Only say what would happen. */
   dryRun: boolean;
+  /**
+   * The revision in the header of a dry run's response. The keys are compared as the cluster had them then, so nothing
+   * is written that the dry run has not shown, and keys that were changed since stay. Fails if it has been compacted.
+   */
+  previewRevision?: number;
 }
 
 export function readBackupRecoverRequest(bytes: Uint8Array, start: number, end: number): BackupRecoverRequest {
-  const message: BackupRecoverRequest = { moment: undefined, keys: [], overwrite: false, dryRun: false };
+  const message: BackupRecoverRequest = { moment: undefined, keys: [], overwrite: false, dryRun: false, previewRevision: 0 };
   let position = start;
   let tag = 0;
   try {
@@ -1225,6 +1230,10 @@ export function readBackupRecoverRequest(bytes: Uint8Array, start: number, end: 
           message.dryRun = readBool(bytes, position, end);
           position = cursor.position;
           break;
+        case 40:
+          message.previewRevision = readInt64(bytes, position, end);
+          position = cursor.position;
+          break;
         default:
           position = skipUnknown(BackupRecoverRequest, bytes, position, end, tag);
       }
@@ -1249,6 +1258,9 @@ export function sizeBackupRecoverRequest(message: BackupRecoverRequest): number 
   if (message.dryRun) {
     size += 2;
   }
+  if ((message.previewRevision ?? 0) !== 0) {
+    size += 1 + varintSize((message.previewRevision ?? 0));
+  }
   return size;
 }
 
@@ -1266,6 +1278,9 @@ export function writeBackupRecoverRequest(message: BackupRecoverRequest, out: Ui
   if (message.dryRun) {
     out[at++] = 32; out[at++] = message.dryRun ? 1 : 0;
   }
+  if ((message.previewRevision ?? 0) !== 0) {
+    out[at++] = 40; at = writeVarint(out, at, (message.previewRevision ?? 0));
+  }
   return at;
 }
 
@@ -1279,10 +1294,11 @@ export const BackupRecoverRequest: MessageCodec<BackupRecoverRequest> = {
     describeField(2, 'keys', 'keys', 'keys', 'message', { repeated: true, message: BackupKeys }),
     describeField(3, 'overwrite', 'overwrite', 'overwrite', 'bool'),
     describeField(4, 'dry_run', 'dryRun', 'dryRun', 'bool'),
+    describeField(5, 'preview_revision', 'previewRevision', 'previewRevision', 'int64', { integer: 'counter' }),
     ];
     return fieldsOfBackupRecoverRequest;
   },
-  create: (init = {}) => ({ moment: init.moment, keys: init.keys ?? [], overwrite: init.overwrite ?? false, dryRun: init.dryRun ?? false }),
+  create: (init = {}) => ({ moment: init.moment, keys: init.keys ?? [], overwrite: init.overwrite ?? false, dryRun: init.dryRun ?? false, previewRevision: init.previewRevision ?? 0 }),
   decode(bytes, start = 0, end = bytes.length) {
     checkPart(bytes, start, end);
     return readBackupRecoverRequest(bytes, start, end);
@@ -1387,7 +1403,7 @@ export const BackupKeys: MessageCodec<BackupKeys> = {
 };
 
 export interface BackupRecoverResponse {
-  /** Its revision is that of the last write. */
+  /** Its revision is that of the last write. In a dry run, it is the one at which the keys were compared. */
   header: ResponseHeader | undefined;
   opening: BackupOpening | undefined;
   revision: number;

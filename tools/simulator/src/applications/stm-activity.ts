@@ -56,8 +56,7 @@ export const copyAccounts: Activity = async (application) => {
     while (reached <= history.lastRevision && balances(folder, reached) !== copy) reached++;
     if (reached > history.lastRevision) application.broke('a copy has states of its source', copy);
   };
-  // An attempt whose outcome is unknown can take effect after the writes that follow its retry.
-  const options = { prefix: folder, destinationPrefix, onProgress, callOptions: { idempotent: false } };
+  const options = { prefix: folder, destinationPrefix, onProgress };
   await copyMirror(client, client.kv, { ...options, operationsMax: 3, signal: stop.signal }).catch((error) =>
     application.expect('the copy', error, ['compacted']),
   );

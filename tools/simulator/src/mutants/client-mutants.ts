@@ -100,8 +100,8 @@ export const clientMutants: readonly Mutant[] = [
   ),
   inClient('client-copy-splits-revision', 'A copy shows half of a transaction.', ['a copy has states of its source'], {
     file: `${client}/mirror/copy-mirror.ts`,
-    find: 'if (!hasRoomFor(changes)) await commit();',
-    replace: '',
+    find: 'batchesOf(units, {',
+    replace: 'batchesOf(units.flat().map((one) => [one]), {',
   }),
   inClient(
     'client-asks-progress-once',

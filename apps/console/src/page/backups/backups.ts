@@ -60,10 +60,15 @@ export const opening = signal<{ readonly doneBytes: number; readonly totalBytes:
 const openingAskMs = 1_000;
 
 /** A moment is restored in pieces of up to three seconds, so this is a member that hangs. In milliseconds. */
-const timeoutMs = 30_000;
+const timeoutMsDefault = 30_000;
 
 /** Asks about a moment, and waits while the member restores it. */
-async function ask<Answer>(method: string, request: object, signal?: AbortSignal): Promise<Answer> {
+async function ask<Answer>(
+  method: string,
+  request: object,
+  signal?: AbortSignal,
+  timeoutMs = timeoutMsDefault,
+): Promise<Answer> {
   // Each member restores for itself, so all requests go to the same one.
   const id = memberList.value?.header.member_id;
   const member = id === undefined ? undefined : hexId(id);
@@ -174,6 +179,8 @@ export type RecoveryAction = 'PUT_BACK' | 'OVERWRITE' | 'KEEP' | 'KEEP_CREATED' 
 export interface Recovery {
   readonly keys: readonly { readonly key: Bytes; readonly action: RecoveryAction }[];
   readonly warnings: readonly string[];
+  /** For a preview, the cluster's revision that it shows. */
+  readonly revision: string;
 }
 
 export interface RecoveryRequest {
@@ -182,13 +189,18 @@ export interface RecoveryRequest {
   readonly keys: readonly { readonly key: Bytes; readonly end?: Bytes }[];
   /** Whether to overwrite keys that have been changed since. */
   readonly overwrite: boolean;
-  /** Whether to say only what would happen. */
-  readonly isPreview: boolean;
+  /** The preview to carry out. Without it, nothing is written, and the result is a preview. */
+  readonly preview?: Recovery;
 }
 
 /** Puts keys back as they were at a moment. */
 export async function recover(request: RecoveryRequest, signal?: AbortSignal): Promise<Recovery> {
-  const { keys = [], warnings = [] } = await ask<{
+  const {
+    header,
+    keys = [],
+    warnings = [],
+  } = await ask<{
+    header: { revision: string };
     keys?: readonly { key?: string; action?: RecoveryAction }[];
     warnings?: readonly string[];
   }>(
@@ -200,9 +212,15 @@ export async function recover(request: RecoveryRequest, signal?: AbortSignal): P
         ...(end && { range_end: toBase64(end) }),
       })),
       overwrite: request.overwrite,
-      dry_run: request.isPreview,
+      ...(request.preview ? { preview_revision: request.preview.revision } : { dry_run: true }),
     },
     signal,
+    // A time limit would end the writing half-way.
+    request.preview ? 0 : timeoutMsDefault,
   );
-  return { warnings, keys: keys.map(({ key = '', action = 'PUT_BACK' }) => ({ key: fromBase64(key), action })) };
+  return {
+    warnings,
+    revision: header.revision,
+    keys: keys.map(({ key = '', action = 'PUT_BACK' }) => ({ key: fromBase64(key), action })),
+  };
 }

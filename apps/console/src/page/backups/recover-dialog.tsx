@@ -1,4 +1,4 @@
-import { useState } from 'preact/hooks';
+import { useRef, useState } from 'preact/hooks';
 import type { Bytes } from '../gateway/bytes.ts';
 import { keyText } from '../gateway/visible-text.ts';
 import { formatCount, plural } from '../parts/format.ts';
@@ -33,31 +33,54 @@ interface RecoverDialogProps {
 export function RecoverDialog({ moment, keys, overwrites, onClose, onDone }: RecoverDialogProps) {
   const [overwrite, setOverwrite] = useState(overwrites);
   const request = { moment, keys, overwrite };
-  const preview = useAnswer((signal) => recover({ ...request, isPreview: true }, signal), [overwrite]);
+  const preview = useAnswer((signal) => recover(request, signal), [overwrite]);
+  const writing = useRef<AbortController>(undefined);
+  const [isPartial, setPartial] = useState(false);
+  const partial = isPartial && (
+    <p class="finding warning">Some keys may have been recovered. The preview shows those that are still different.</p>
+  );
   if (preview.value === undefined) {
     return (
       <Dialog title="Recover keys" onClose={onClose}>
+        {partial}
         {preview.error ? <Problem error={preview.error} onRetry={preview.reload} /> : <Loading what="the preview" />}
       </Dialog>
     );
   }
-  const { keys: affected, warnings } = preview.value;
+  const shown = preview.value;
+  const { keys: affected, warnings } = shown;
   const written = affected.filter(({ action }) => isWritten(action)).length;
   const confirm = async () => {
     if (preview.isLoading) throw new Error('The preview is still being made.');
-    const done = await recover({ ...request, isPreview: false });
-    const count = done.keys.filter(({ action }) => isWritten(action)).length;
-    onDone(`${plural(count, 'key')} ${count === 1 ? 'was' : 'were'} recovered.`);
+    const stop = new AbortController();
+    writing.current = stop;
+    try {
+      const done = await recover({ ...request, preview: shown }, stop.signal);
+      const count = done.keys.filter(({ action }) => isWritten(action)).length;
+      const left = written - count;
+      const kept =
+        left > 0 ? ` ${plural(left, 'key was', 'keys were')} left out, because of changes after the preview.` : '';
+      onDone(`${plural(count, 'key was', 'keys were')} recovered.${kept}`);
+    } catch (error) {
+      preview.reload();
+      setPartial(true);
+      throw stop.signal.aborted ? new Error('Stopped.') : error;
+    } finally {
+      writing.current = undefined;
+    }
   };
+  // While keys are written, closing stops that, and leaves the dialog to say how far it came.
+  const close = () => (writing.current ? writing.current.abort() : onClose());
   const hasChanged = overwrite || affected.some(({ action }) => action === 'KEEP');
   return (
     <Confirm
       title={written === 0 ? 'There is nothing to write' : `Write ${plural(written, 'key')}?`}
       action={written === 0 ? 'Close' : 'Recover'}
       isDangerous={overwrite}
-      onClose={onClose}
+      onClose={close}
       onConfirm={written === 0 ? async () => {} : confirm}
     >
+      {partial}
       {warnings.map((text) => (
         <p key={text} class="finding warning">
           {text}

@@ -139,7 +139,7 @@ export function Confirm({ title, action, isDangerous = false, children, onClose,
     }
   };
   return (
-    <Dialog title={title} onClose={onClose}>
+    <Dialog title={title} onClose={onClose} onEscape={onClose}>
       <form onSubmit={submit}>
         {children}
         {error && <Problem error={error} />}

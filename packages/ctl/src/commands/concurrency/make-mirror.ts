@@ -1,10 +1,12 @@
 import { type ClientOptions, copyMirror } from '@quorate/client';
+import { afterGrace } from '@quorate/protocol/internal/writing';
 import type { CommandContext } from '../../command-spec.ts';
 import { credentialsFrom, tlsOf } from '../../connection/client-settings.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { explainError } from '../../connection/explain-error.ts';
-import { badArguments } from '../../ctl-error.ts';
+import { badArguments, CtlError, exitCode } from '../../ctl-error.ts';
 import { ProgressBar } from '../../progress/progress-bar.ts';
+import { keyCount } from '../../text/key-count.ts';
 
 /** How often to print the number of keys copied so far. */
 const reportIntervalMs = 30_000;
@@ -30,7 +32,8 @@ export async function makeMirror(context: CommandContext): Promise<void> {
   const timeoutMs = flags.milliseconds('command-timeout');
   await Promise.all([source.dial(timeoutMs), target.dial(timeoutMs)]);
   const [from, to] = await Promise.all([source.client(), target.client()]);
-  let copied = 0;
+  let [copied, isComplete] = [0, false];
+  const signal = afterGrace(io.interrupted);
   using bar = new ProgressBar(io.stderr, 'mirrored', (keys) => `${keys} keys`);
   const showing = setInterval(() => bar.show(copied, undefined), showIntervalMs);
   const report = setInterval(() => {
@@ -40,17 +43,23 @@ export async function makeMirror(context: CommandContext): Promise<void> {
   try {
     await copyMirror(from, to.kv, {
       prefix,
-      ...(flags.bool('no-dest-prefix') ? { destinationPrefix: '' } : {}),
-      ...(destinationPrefix === '' ? {} : { destinationPrefix }),
-      ...(flags.isGiven('rev') && flags.number('rev') > 0 ? { revision: flags.number('rev') } : {}),
+      destinationPrefix: flags.bool('no-dest-prefix') ? '' : destinationPrefix || undefined,
+      revision: flags.number('rev') > 0 ? flags.number('rev') : undefined,
       operationsMax: flags.number('max-txn-ops'),
       signal: io.interrupted,
-      callOptions: { timeoutMs: Number.POSITIVE_INFINITY },
+      callOptions: { signal, timeoutMs: Number.POSITIVE_INFINITY },
       onProgress: (keys) => {
         copied += keys;
       },
+      onCopied: () => {
+        isComplete = true;
+      },
     });
+    if (!isComplete) throw new CtlError(exitCode.interrupted, 'context canceled');
   } catch (error) {
+    bar[Symbol.dispose]();
+    const count = `${Object(error).mayHaveExecuted || signal.aborted ? 'At least ' : ''}${keyCount(copied)}`;
+    io.stderr.write(`${count} written, but not ${isComplete ? 'the later changes' : 'the rest of the first copy'}\n`);
     throw explainError(error, context);
   } finally {
     clearInterval(showing);

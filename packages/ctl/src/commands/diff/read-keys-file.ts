@@ -1,7 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { buffer } from 'node:stream/consumers';
-import { readEntries } from '@quorate/browsing/internal';
-import type { KeyValue } from '@quorate/protocol';
+import { type FileEntry, readEntries } from '@quorate/browsing/internal';
 import { badArguments } from '../../ctl-error.ts';
 import type { CtlIo } from '../../ctl-io.ts';
 import { systemReason } from '../../text/system-reason.ts';
@@ -16,7 +15,7 @@ export async function readKeysFile(
   { stdin }: Pick<CtlIo, 'stdin'>,
   encoding = '',
   warn?: (text: string) => void,
-): Promise<readonly Pick<KeyValue, 'key' | 'value'>[]> {
+): Promise<readonly FileEntry[]> {
   if (encoding !== '' && encoding !== 'text' && encoding !== 'base64')
     throw badArguments('--encoding must be text or base64');
   const file = await (path === '-' ? buffer(stdin) : readFile(path)).catch((error: unknown) => {
@@ -25,7 +24,7 @@ export async function readKeysFile(
   try {
     const encodingAdvice = 'Say how the file is written with --encoding base64 or --encoding text';
     const entries = readEntries(file, { encoding: encoding || undefined, encodingAdvice, warn });
-    return entries.map(({ key, value }) => ({ key: Buffer.from(key), value: Buffer.from(value) }));
+    return entries.map(({ key, value, ...rest }) => ({ ...rest, key: Buffer.from(key), value: Buffer.from(value) }));
   } catch (error) {
     throw badArguments(`${path === '-' ? 'standard input' : path}, ${(error as Error).message}`);
   }

@@ -1,7 +1,6 @@
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { RangeRequest, services } from '@quorate/protocol';
 import { decodeText } from '@quorate/protocol/internal';
 import { runChild } from '../../child/run-child.ts';
 import type { CommandContext } from '../../command-spec.ts';
@@ -11,7 +10,7 @@ import type { CtlIo } from '../../ctl-io.ts';
 import { acceptBrokenJson } from './accept-broken-json.ts';
 import { acceptNewKey } from './accept-new-key.ts';
 import { type EditableValue, editableValue } from './editable-value.ts';
-import { replaceValue } from './replace-value.ts';
+import { readKey, writePlan } from './write-plan.ts';
 
 /** `edit <key>` */
 export async function edit(context: CommandContext): Promise<void> {
@@ -19,8 +18,7 @@ export async function edit(context: CommandContext): Promise<void> {
   const [key] = args;
   if (key === undefined || args.length > 1) throw badArguments('edit takes one key');
   using cluster = await Cluster.connect(context);
-  const { kvs } = await cluster.read(services['etcdserverpb.KV'].Range, RangeRequest.create({ key: Buffer.from(key) }));
-  const [before] = kvs;
+  const before = await readKey(cluster, Buffer.from(key));
   if (before === undefined) await acceptNewKey(context, cluster, key);
   const { text, extension, encode } = await editableValue(key, before?.value ?? Buffer.alloc(0));
   const folder = await mkdtemp(join(tmpdir(), 'quoratectl-'));
@@ -28,7 +26,8 @@ export async function edit(context: CommandContext): Promise<void> {
   try {
     const edited = await editText(io, file, text, encode);
     if (edited !== undefined) await acceptBrokenJson(io, key, text, Buffer.from(edited).toString());
-    if (edited !== undefined) await replaceValue(cluster, Buffer.from(key), before, edited);
+    const write = { key: Buffer.from(key), value: edited, modRevision: before?.modRevision ?? 0 };
+    if (edited !== undefined) await writePlan(context, cluster, [write]);
     io.stdout.write(edited === undefined ? 'Nothing changed\n' : 'OK\n');
   } catch (error) {
     const isKept = error instanceof CtlError && (await readFile(file, 'utf8')) !== text;

@@ -46,9 +46,10 @@ async function printRange(context: CommandContext, response: RangeResponse, valu
   const values = () => response.kvs.map(({ value }) => value);
   const out = new TextWriter();
   if (exported !== undefined) {
-    const { fileStart, linesOf } = await import('@quorate/browsing/internal');
-    out.put(fileStart[exported]);
-    for (const pair of response.kvs) out.put(() => linesOf([pair], exported));
+    const { fileStart, hasLease, linesOf } = await import('@quorate/browsing/internal');
+    const hasLeases = response.kvs.some(hasLease);
+    out.put(fileStart(exported, hasLeases));
+    for (const pair of response.kvs) out.put(() => linesOf([pair], exported, hasLeases));
   } else if (valueOnly && format === 'yaml') {
     const { valueDocuments } = await import('../../format/value-documents.ts');
     out.put(() => valueDocuments(values()));

@@ -44,7 +44,7 @@ export function CopyDialog({ ranges, onClose, onChange }: ManyDialogProps) {
               autocapitalize="none"
             />
           </label>
-          <p class="muted">The copies belong to no lease.</p>
+          <p class="muted">New keys belong to no lease.</p>
           <DialogActions onClose={onClose} action="Compare" />
         </form>
       )}

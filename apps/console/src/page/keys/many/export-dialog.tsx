@@ -31,14 +31,20 @@ export function ExportDialog({ ranges, revision, onClose }: ExportDialogProps) {
     event.preventDefault();
     if (overview === undefined) return;
     await job.start(async (signal, report) => {
-      const { fileStart, linesOf } = await import('@quorate/browsing/internal');
-      const parts = [new Blob([fileStart[format]])];
-      let done = 0;
-      for await (const { keyValues } of readPages(ranges, overview.revision, signal)) {
-        parts.push(new Blob([linesOf(keyValues, format)]));
-        done += keyValues.length;
-        report(done);
-      }
+      const { fileStart, hasLease, linesOf } = await import('@quorate/browsing/internal');
+      const read = async (hasLeases: boolean): Promise<Blob[]> => {
+        const parts = [new Blob([fileStart(format, hasLeases)])];
+        let done = 0;
+        for await (const { keyValues } of readPages(ranges, overview.revision, signal)) {
+          // All rows of a CSV file have the same columns.
+          if (format === 'csv' && !hasLeases && keyValues.some(hasLease)) return read(true);
+          parts.push(new Blob([linesOf(keyValues, format, hasLeases)]));
+          done += keyValues.length;
+          report(done);
+        }
+        return parts;
+      };
+      const parts = await read(false);
       saveFile(
         new Blob(parts, { type: formats[format].type }),
         `keys-${overview.revision}.${format === 'json' ? 'jsonl' : 'csv'}`,

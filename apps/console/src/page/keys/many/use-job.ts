@@ -13,6 +13,9 @@ export interface Job {
 
 export type JobTask = (signal: AbortSignal, report: (done: number) => void) => Promise<void>;
 
+/** Says that something may have been done without being counted. It is shown even if the job was stopped. */
+export class UnknownOutcome extends Error {}
+
 const atFirst = { state: 'waiting', done: 0, error: undefined } as const;
 
 /** Runs one task at a time. It stops when the component disappears. */
@@ -31,7 +34,8 @@ export function useJob(): Job {
       signal.throwIfAborted();
       setProgress((last) => ({ ...last, state: 'done' }));
     } catch (reason) {
-      const error = signal.aborted ? undefined : (reason as Error);
+      const isAskedFor = signal.aborted && !(reason instanceof UnknownOutcome);
+      const error = isAskedFor ? undefined : (reason as Error);
       if (running.current === current) setProgress((last) => ({ ...last, state: 'stopped', error }));
     }
   };

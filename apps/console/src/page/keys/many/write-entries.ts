@@ -1,75 +1,47 @@
-import type { FileEntry } from '@quorate/browsing/internal';
-import { compareBytes, toBase64 } from '../../gateway/bytes.ts';
-import { call } from '../../gateway/call.ts';
-import { type HeaderJson, type KeyValue, type KeyValueJson, keyValueOf } from '../../gateway/key-value.ts';
+import type { Comparison, FileEntry } from '@quorate/browsing/internal';
+import { batchesOf, type WriteStep, writeKeys } from '@quorate/protocol/internal/writing';
 import { keyText } from '../../gateway/visible-text.ts';
+import { gatewayStore } from './gateway-store.ts';
+import { UnknownOutcome } from './use-job.ts';
 
-/** An entry with what the store has in its place. */
-export interface PlannedWrite extends FileEntry {
-  readonly existing: KeyValue | undefined;
-}
-
-/** etcd accepts 128 operations in a transaction, and 1.5 MiB in a request. */
-const batchMax = { entries: 100, bytes: 512 * 1024 };
-
-/** Divides entries into batches that fit into a transaction. */
-export async function* inBatches(entries: AsyncIterable<readonly FileEntry[]>): AsyncGenerator<readonly FileEntry[]> {
-  let batch: FileEntry[] = [];
-  let bytes = 0;
-  for await (const part of entries) {
-    for (const entry of part) {
-      const size = entry.key.length + entry.value.length;
-      if (batch.length > 0 && (batch.length >= batchMax.entries || bytes + size > batchMax.bytes)) {
-        yield batch;
-        batch = [];
-        bytes = 0;
-      }
-      batch.push(entry);
-      bytes += size;
-    }
-  }
-  if (batch.length > 0) yield batch;
-}
-
-/** Reads what the store has in place of the entries of a batch. */
-export async function planWrites(
-  batch: readonly FileEntry[],
-  signal: AbortSignal,
-): Promise<{ readonly writes: readonly PlannedWrite[]; readonly revision: number }> {
-  const answer = await call<{
-    header: HeaderJson;
-    responses?: readonly { response_range?: { kvs?: readonly KeyValueJson[] } }[];
-  }>('kv/txn', { success: batch.map(({ key }) => ({ request_range: { key: toBase64(key) } })) }, { signal });
-  const writes = batch.map((entry, index) => {
-    const [found] = answer.responses?.[index]?.response_range?.kvs ?? [];
-    return { ...entry, existing: found && keyValueOf(found) };
-  });
-  return { writes, revision: Number(answer.header.revision) };
-}
-
-export function isEqual({ value, existing }: PlannedWrite): boolean {
-  return existing !== undefined && compareBytes(value, existing.value) === 0;
-}
+/** In JSON, a request is a third larger. */
+export const batchLimits = { keysMax: 100, bytesMax: 512 * 1024 };
 
 /**
- * Writes entries in one transaction, provided that none of their keys has changed since they were planned. Keys keep
- * their leases.
+ * Writes entries, provided that their keys are as in the preview. Keys keep their leases. Rejects with an `Error` that
+ * says where it has ended, unless all were written or the signal has fired between two transactions.
+ *
+ * @param preview for each entry in their order; `undefined` for those that are left out
+ * @param report gets the number of keys written so far
  */
-export async function writeEntries(writes: readonly PlannedWrite[]): Promise<void> {
-  const [first] = writes;
-  if (first === undefined) return;
-  const { succeeded } = await call<{ succeeded?: boolean }>('kv/txn', {
-    compare: writes.map(({ key, existing }) => ({
-      key: toBase64(key),
-      target: 'MOD',
-      result: 'EQUAL',
-      mod_revision: String(existing?.modRevision ?? 0),
-    })),
-    success: writes.map(({ key, value, existing }) => ({
-      request_put: { key: toBase64(key), value: toBase64(value), ...(existing && { ignore_lease: true }) },
-    })),
-  });
-  if (succeeded !== true) {
-    throw new Error(`Somebody has changed ${keyText(first.key)} or one of the keys after it. Look at them again.`);
+export async function writeEntries(
+  entries: AsyncIterable<readonly FileEntry[]>,
+  preview: readonly (Comparison | undefined)[],
+  signal: AbortSignal,
+  report: (done: number) => void,
+): Promise<void> {
+  async function* steps(): AsyncGenerator<WriteStep> {
+    let index = 0;
+    for await (const part of entries) {
+      const writes = part.flatMap(({ key, value }) => {
+        const seen = preview[index++];
+        return seen === undefined ? [] : [{ key, value, modRevision: seen.modRevision }];
+      });
+      for (const batch of batchesOf([writes], batchLimits)) yield [batch];
+    }
   }
+  let done = 0;
+  const onWritten = ({ length }: readonly unknown[]) => {
+    done += length;
+    report(done);
+  };
+  // Calls do not get the signal, so that the outcome of the last one is known.
+  const { changed, unknown, error } = await writeKeys(gatewayStore(), steps(), { signal, onWritten });
+  const [doubtful] = unknown;
+  if (doubtful !== undefined) {
+    const keys = `${keyText(doubtful)}${unknown.length > 1 ? ` and the next ${unknown.length - 1}` : ''}`;
+    throw new UnknownOutcome(`${(error as Error).message}. ${keys} may have been written too, or may still be.`);
+  }
+  if (changed[0] !== undefined) throw new Error(`Somebody has changed ${keyText(changed[0])}. Look at the keys again.`);
+  if (error !== undefined) throw error;
 }

@@ -1,15 +1,19 @@
-import type { FileEntry } from '@quorate/browsing/internal';
+import type { Comparison, FileEntry } from '@quorate/browsing/internal';
+import { batchesOf } from '@quorate/protocol/internal/writing';
 import { useEffect, useState } from 'preact/hooks';
 import { keyText } from '../../gateway/visible-text.ts';
 import { DialogActions } from '../../parts/dialog-actions.tsx';
 import { plural } from '../../parts/format.ts';
 import { writeRefusal } from '../../users/write-refusal.ts';
+import { gatewayStore } from './gateway-store.ts';
 import { JobProgress } from './job-progress.tsx';
 import { useJob } from './use-job.ts';
-import { inBatches, isEqual, planWrites, writeEntries } from './write-entries.ts';
+import { batchLimits, writeEntries } from './write-entries.ts';
 
 /** Number of keys whose names are shown. */
 const shownMax = 100;
+
+const marks = { added: '+', replaced: '~', equal: '=' };
 
 /** What writing some entries would do. */
 interface Plan {
@@ -18,14 +22,15 @@ interface Plan {
   readonly equal: number;
   /** The first names, each with a mark for what happens to it. */
   readonly lines: readonly string[];
-  /** The latest revision that the plan has seen. */
-  readonly revision: number;
+  /** For each entry, once all are compared. Values are not kept, because they may be too many. */
+  readonly preview: readonly Comparison[];
+  readonly warnings: readonly string[];
 }
 
-const nothing: Plan = { added: 0, replaced: 0, equal: 0, lines: [], revision: 0 };
+const nothing: Plan = { added: 0, replaced: 0, equal: 0, lines: [], preview: [], warnings: [] };
 
 interface WriteStepProps {
-  /** Reads the entries. Called once to show what would happen, and again to write. */
+  /** Reads the entries. Called once to show what would happen, and again to write. Both times must yield the same. */
   readonly entries: (signal: AbortSignal) => AsyncIterable<readonly FileEntry[]>;
   readonly onClose: () => void;
   readonly onChange: () => void;
@@ -39,51 +44,46 @@ export function WriteStep({ entries, onClose, onChange }: WriteStepProps) {
   const writing = useJob();
   useEffect(() => {
     void planning.start(async (signal, report) => {
-      let next = nothing;
-      for await (const batch of inBatches(entries(signal))) {
-        const refusal = await writeRefusal(
-          batch.map(({ key }) => key),
-          signal,
-        );
-        if (refusal !== undefined) throw new Error(refusal);
-        const { writes, revision } = await planWrites(batch, signal);
-        const lines = [...next.lines];
-        let { added, replaced, equal } = next;
-        for (const write of writes) {
-          if (isEqual(write)) equal++;
-          else if (write.existing) replaced++;
-          else added++;
-          const mark = isEqual(write) ? '=' : write.existing ? '~' : '+';
-          if (lines.length < shownMax) lines.push(`${mark} ${keyText(write.key)}`);
+      const { leaseWarnings, planImport } = await import('@quorate/browsing/internal');
+      const [preview, lines]: [Comparison[], string[]] = [[], []];
+      const counts = { added: 0, replaced: 0, equal: 0 };
+      for await (const part of entries(signal)) {
+        for (const batch of batchesOf([part], batchLimits)) {
+          const refusal = await writeRefusal(
+            batch.map(({ key }) => key),
+            signal,
+          );
+          if (refusal !== undefined) throw new Error(refusal);
+          for (const { key, value: _, ...comparison } of await planImport(gatewayStore(signal), batch)) {
+            const kind = comparison.isSame ? 'equal' : comparison.modRevision > 0 ? 'replaced' : 'added';
+            counts[kind]++;
+            preview.push(comparison);
+            if (lines.length < shownMax) lines.push(`${marks[kind]} ${keyText(key)}`);
+          }
+          setPlan({ ...nothing, ...counts, lines });
+          report(preview.length);
         }
-        next = { added, replaced, equal, lines, revision: next.revision || revision };
-        setPlan(next);
-        report(added + replaced + equal);
       }
+      setPlan({ ...counts, lines, preview, warnings: leaseWarnings(preview) });
     });
   }, []);
-  const { added, replaced, equal, lines, revision } = plan;
+  const { added, replaced, equal, lines, preview, warnings } = plan;
   const total = added + (replaces ? replaced : 0);
   const write = async (event: Event) => {
     event.preventDefault();
-    await writing.start(async (signal, report) => {
-      let done = 0;
-      for await (const batch of inBatches(entries(signal))) {
-        const { writes } = await planWrites(batch, signal);
-        const changed = writes.find(({ existing }) => existing !== undefined && existing.modRevision > revision);
-        if (changed) throw new Error(`Somebody has changed ${keyText(changed.key)}. Look at the keys again.`);
-        const wanted = writes.filter((each) => !isEqual(each) && (replaces || each.existing === undefined));
-        await writeEntries(wanted);
-        done += wanted.length;
-        report(done);
-      }
-    });
+    const wanted = preview.map((seen) => (!seen.isSame && (replaces || seen.modRevision === 0) ? seen : undefined));
+    await writing.start((signal, report) => writeEntries(entries(signal), wanted, signal, report));
     onChange();
   };
   const isPlanned = planning.state === 'done';
   return (
     <form onSubmit={write}>
       {!isPlanned && <JobProgress job={planning} verb="Compared" total={undefined} />}
+      {warnings.map((text) => (
+        <p key={text} class="finding warning">
+          {text}
+        </p>
+      ))}
       {writing.state === 'waiting' && lines.length > 0 && (
         <>
           <p>
