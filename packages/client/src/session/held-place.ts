@@ -57,14 +57,11 @@ export function holdPlace(
   const isPatient = !onlyIfFree || options.timeoutMs !== undefined;
   const limitsConnecting = Number(connectTimeoutMs) < Infinity;
   // Otherwise the time limit of one call could cut the wait for a connection short.
-  const route = {
-    connectTimeoutMs,
-    endpoint,
-    requireLeader,
-    ...(isPatient && limitsConnecting && { timeoutMs: Infinity }),
-  };
+  const timeoutMs = isPatient && limitsConnecting ? Infinity : undefined;
+  const route = { connectTimeoutMs, endpoint, requireLeader, timeoutMs };
   const ownsSession = options.session === undefined;
   const isCurable = (error: unknown) => {
+    if (!isPatient || options.signal?.aborted) return false;
     if (error instanceof LeaseLostError) return ownsSession && isOutage(error.cause);
     return isEtcdError(error) && error.code === 'unreachable' ? !limitsConnecting : isOutage(error);
   };
@@ -77,13 +74,7 @@ export function holdPlace(
     const stop = signal === undefined ? session.signal : AbortSignal.any([signal, session.signal]);
     return await holdIn({ store, name, session, route, ownsSession }, value, onlyIfFree, stop);
   };
-  const hold = ({ signal }: HoldOptions) =>
-    untilAnswered(
-      context,
-      signal,
-      () => attempt(signal),
-      (error) => isPatient && !signal?.aborted && isCurable(error),
-    );
+  const hold = ({ signal }: HoldOptions) => untilAnswered(context, signal, () => attempt(signal), isCurable);
   return withinTimeLimit(context.clock, `waiting for ${text(name)}`, options, hold, 0);
 }
 
@@ -104,11 +95,8 @@ async function holdIn(
   signal: AbortSignal,
 ): Promise<HeldPlace | undefined> {
   const { store, name, session, ownsSession } = candidate;
-  if (signal.aborted) {
-    const { reason } = signal;
-    if (ownsSession) await giveUp(candidate, undefined);
-    throw reason;
-  }
+  if (signal.aborted && ownsSession) await giveUp(candidate, undefined);
+  signal.throwIfAborted();
   const key = SessionKey.of(store, name, session);
   if (!onlyIfFree) await key.turns.enter(signal);
   else if (!key.turns.tryEnter()) return undefined;

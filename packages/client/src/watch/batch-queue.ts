@@ -3,15 +3,11 @@ import type { WatchBatch } from './watch-options.ts';
 /** Batches waiting for a reader that takes them one at a time. */
 export class BatchQueue {
   readonly #batches: WatchBatch[] = [];
-  #events = 0;
+  /** Number of events waiting. */
+  events = 0;
   #isEnded = false;
   #failure: Error | undefined;
   #waiting: PromiseWithResolvers<void> | undefined;
-
-  /** Number of events waiting. */
-  get events(): number {
-    return this.#events;
-  }
 
   get isEmpty(): boolean {
     return this.#batches.length === 0;
@@ -19,13 +15,12 @@ export class BatchQueue {
 
   push(batch: WatchBatch): void {
     this.#batches.push(batch);
-    this.#events += batch.events.length;
+    this.events += batch.events.length;
     this.#wake();
   }
 
   /** Marks the end of the queue. Once a reader has taken all batches, it gets `failure`, if given. */
   end(failure?: Error): void {
-    if (this.#isEnded) return;
     this.#isEnded = true;
     this.#failure = failure;
     this.#wake();
@@ -34,7 +29,7 @@ export class BatchQueue {
   /** The next batch, or `undefined` if none is waiting. */
   shift(): WatchBatch | undefined {
     const batch = this.#batches.shift();
-    this.#events -= batch?.events.length ?? 0;
+    this.events -= batch?.events.length ?? 0;
     return batch;
   }
 

@@ -43,6 +43,7 @@ export async function runMember(
   let current: Promise<StartedMember | undefined> = start(undefined, signal);
 
   async function start(cause: Start['cause'], signal: AbortSignal): Promise<StartedMember> {
+    signal.throwIfAborted();
     const started = await startMember(settings, machine, cause, signal);
     void started.ready.then(ready.resolve);
     void started.ended.then((end) => {
@@ -66,16 +67,10 @@ export async function runMember(
     else logger.warn('restarting the member to have it replaced, because its log lacks entries that it acknowledged');
     const limitMs = isFinal && end.kind === 'failed' ? failedStopMsMax : Math.max(endedStopMsMin, stopMsMax);
     const hasStopped = await stopsWithin(limitMs, started, machine.clock);
+    const fail = (error: unknown) => void (restarts.signal.aborted || onEnd({ kind: 'failed', error }));
     if (isFinal) onEnd(end);
-    else if (!hasStopped)
-      onEnd({ kind: 'failed', error: new Error('the member with the damaged database does not stop') });
-    else if (restarts.signal.aborted) return undefined;
-    else {
-      return start(asksAgain ? 'removed' : damage, restarts.signal).catch((error: unknown) => {
-        if (!restarts.signal.aborted) onEnd({ kind: 'failed', error });
-        return undefined;
-      });
-    }
+    else if (hasStopped) return start(asksAgain ? 'removed' : damage, restarts.signal).catch(fail);
+    else fail(new Error('the member with the damaged database does not stop'));
     return started;
   }
 
@@ -95,7 +90,6 @@ export async function runMember(
 function stopsWithin(limitMs: number, started: StartedMember, clock: Clock): Promise<boolean> {
   const { promise, resolve } = Promise.withResolvers<boolean>();
   const timer = clock.setTimer(limitMs, () => resolve(false));
-  const stopped = () => resolve(true);
-  started.stop().then(stopped, stopped);
+  void Promise.allSettled([started.stop()]).then(() => resolve(true));
   return promise.finally(() => timer.cancel());
 }

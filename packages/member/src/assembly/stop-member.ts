@@ -26,9 +26,5 @@ export async function stopMember(member: Member, network: Network, flush?: () =>
   await network.drainClients(canAnswer ? requestTimeoutMs : shortGraceMs);
   // A member that has failed may be in the middle of an entry.
   if (!member.hasFailed) await flush?.();
-  try {
-    await member.stop();
-  } finally {
-    await network.close();
-  }
+  await member.stop().finally(() => network.close());
 }

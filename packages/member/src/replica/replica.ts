@@ -89,10 +89,8 @@ export abstract class Replica {
     this.agreement = new Agreement(parts.state, options.clock, recovery);
     lifecycle.halt = () => this.#halt();
     lifecycle.run('started', parts.version);
-    lifecycle.run('published', { start: () => parts.roles.start(this.#isStopped) });
+    lifecycle.run('published', { start: () => parts.roles.start(() => lifecycle.isAt('stopped')) });
   }
-
-  readonly #isStopped = () => this.lifecycle.isAt('stopped');
 
   /** Starts to take part in the cluster. */
   start(): void {
@@ -124,7 +122,7 @@ export abstract class Replica {
 
   /** Publishes name and client URLs, retrying until it succeeds. Resolves with false if the member stops first. */
   async publish(): Promise<boolean> {
-    const isStopped = this.#isStopped;
+    const isStopped = () => this.lifecycle.isAt('stopped');
     const { abstention, guard, leadership, reads } = this.#parts;
     const { name, clientUrls } = this.#options;
     const catchUp = async () => {
