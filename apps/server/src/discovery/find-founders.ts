@@ -1,6 +1,6 @@
 import { setTimeout } from 'node:timers/promises';
 import { addressesOf, awaitAddresses } from '@quorate/discovery/internal';
-import type { Logger } from '@quorate/ports';
+import { hostTimerMsMax, type Logger } from '@quorate/ports';
 import { memberIdFromPeerUrls } from '@quorate/snapshot';
 import { ConfigError } from '../config/config-error.ts';
 import type { DiscoveryService } from '../config/discovery-settings.ts';
@@ -50,7 +50,7 @@ async function withDiscoveryService(
   const memberId = memberIdFromPeerUrls(urlTexts(initialAdvertisePeerUrls), token);
   try {
     using connection = new ServiceConnection(service, logger, signal);
-    const pause = (ms: number) => setTimeout(ms, undefined, { signal });
+    const pause = (ms: number) => setTimeout(Math.min(ms, hostTimerMsMax), undefined, { signal });
     const initialCluster = await joinRegistry(new Registry(connection, token, memberId), self, logger, pause);
     logger.info('discovery joined cluster successfully', { ...place, cluster: formatInitialCluster(initialCluster) });
     return { ...config, initialCluster, initialClusterToken: token };

@@ -7,7 +7,7 @@ export type MemberEnd =
   /** Only with the option `repair`. Stop the member, and open it again with this `damage` in that option. */
   | { readonly kind: 'damaged'; readonly error: unknown; readonly damage: Damage };
 
-/** A member goes through these in order, and may skip some. It can fail at any time, even while its files are closed. */
+/** A member goes through these in order, and may skip some. It can fail at any time, even as it closes. */
 const statuses = ['opened', 'started', 'published', 'serving', 'stopping', 'stopped', 'failed'] as const;
 type Status = (typeof statuses)[number];
 
