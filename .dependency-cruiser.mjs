@@ -23,7 +23,7 @@ export const layers = {
   snapshot: ['ports', 'sharing', 'crc32c', 'bbolt', 'wal', 'protocol'],
   'mvcc-store': ['ports', 'sharing', 'crc32c', 'bbolt', 'protocol'],
   backup: ['ports', 'sharing', 'kubernetes-objects', 'protocol', 'bbolt', 'snapshot', 'mvcc-store'],
-  'backup-s3': ['backup'],
+  'backup-s3': ['backup', 'certificates'],
   lease: ['ports', 'sharing', 'mvcc-store', 'bbolt', 'protocol'],
   auth: ['ports', 'sharing', 'mvcc-store', 'bbolt', 'protocol'],
   http2: [],

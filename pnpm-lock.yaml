@@ -305,6 +305,9 @@ importers:
       '@quorate/backup':
         specifier: workspace:^
         version: link:../backup
+      '@quorate/certificates':
+        specifier: workspace:*
+        version: link:../certificates
       '@smithy/core':
         specifier: 3.43.3
         version: 3.43.3
@@ -371,7 +374,7 @@ importers:
         specifier: 1.14.7
         version: 1.14.7
       '@quorate/certificates':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../certificates
       '@quorate/client-core':
         specifier: workspace:^

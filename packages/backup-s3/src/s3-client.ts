@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
-import { Agent } from 'node:https';
 import { homedir } from 'node:os';
 import { S3Client, type S3ClientConfig } from '@aws-sdk/client-s3';
 import { getProfileName, loadSharedConfigFiles } from '@smithy/core/config';
+import { S3Agent } from './s3-agent.ts';
 import type { S3Location } from './s3-url.ts';
 
 /** Time limits for a connection and for silence on it, in milliseconds. */
@@ -25,19 +25,21 @@ export async function createS3Client(location: S3Location): Promise<S3Client> {
   const region = location.region || AWS_REGION || AWS_DEFAULT_REGION || profile.region || (isElsewhere && 'us-east-1');
   const style = profile['s3.addressing_style'];
   const bundle = AWS_CA_BUNDLE || profile.ca_bundle;
-  const settings: S3ClientConfig & { readonly ignoreCache: boolean } = {
+  const requestHandler = {
+    connectionTimeout: connectMsMax,
+    socketTimeout: silenceMsMax,
+    httpsAgent: new S3Agent(bundle ? await authoritiesIn(bundle) : undefined, connectMsMax),
+  };
+  const settings: S3ClientConfig & { readonly ignoreCache: boolean; readonly clientConfig: object } = {
     ...(endpoint ? { endpoint } : {}),
     ...(region ? { region } : {}),
     forcePathStyle: location.pathStyle ?? (style === 'path' || (style !== 'virtual' && isElsewhere)),
     // Segments have checksums of their own, and not every service knows those of AWS.
     requestChecksumCalculation: 'WHEN_REQUIRED',
     responseChecksumValidation: 'WHEN_REQUIRED',
-    requestHandler: {
-      connectionTimeout: connectMsMax,
-      socketTimeout: silenceMsMax,
-      // Given only options for an agent, the client would drop them for large uploads.
-      ...(bundle ? { httpsAgent: new Agent({ keepAlive: true, ca: await authoritiesIn(bundle) }) } : {}),
-    },
+    requestHandler,
+    // For the services that hand out credentials.
+    clientConfig: { requestHandler },
     // Files with credentials are read again by each client.
     ignoreCache: true,
   };

@@ -1,8 +1,13 @@
 import dns from 'node:dns';
+import { once } from 'node:events';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { createServer } from 'node:http';
+import { type AddressInfo, connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { pipeline } from 'node:stream';
+import { createCertificate } from '@quorate/certificates';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { openS3Target } from './s3-target.ts';
 import { MockService, refuse } from './testdata/mock-service.ts';
 
@@ -13,7 +18,7 @@ let folder: string;
 /** Nothing leaves this machine: no settings of its user, no metadata service, and no name but the mock's resolves. */
 beforeEach(async () => {
   folder = await mkdtemp(join(tmpdir(), 'quorate-s3-'));
-  for (const name of Object.keys(process.env)) if (name.startsWith('AWS_')) vi.stubEnv(name, undefined);
+  for (const name of Object.keys(process.env)) if (/^AWS_|_PROXY$/i.test(name)) vi.stubEnv(name, undefined);
   vi.stubEnv('AWS_EC2_METADATA_DISABLED', 'true');
   vi.stubEnv('AWS_CONFIG_FILE', join(folder, 'config'));
   vi.stubEnv('AWS_SHARED_CREDENTIALS_FILE', join(folder, 'credentials'));
@@ -230,4 +235,54 @@ it('a private authority is trusted if the environment or the profile names it', 
   await configure('');
   vi.stubEnv('AWS_CA_BUNDLE', MockService.authority);
   expect(await target.has('large')).toBe(true);
+});
+
+it('NODE_TLS_REJECT_UNAUTHORIZED does not turn off the checks, nor those of the service for credentials', async () => {
+  service.close();
+  service = await MockService.start({ tls: true });
+  vi.spyOn(process, 'emitWarning').mockReturnValue();
+  vi.stubEnv('NODE_TLS_REJECT_UNAUTHORIZED', '0');
+  const endpoint = `https://127.0.0.1:${service.port}`;
+  await expect(openS3Target(`s3://bucket?endpoint=${endpoint}`).has('a')).rejects.toThrow('certificate');
+  await writeFile(join(folder, 'token'), 'secret');
+  vi.stubEnv('AWS_ACCESS_KEY_ID', undefined);
+  vi.stubEnv('AWS_WEB_IDENTITY_TOKEN_FILE', join(folder, 'token'));
+  vi.stubEnv('AWS_ROLE_ARN', 'arn:aws:iam::1:role/backups');
+  vi.stubEnv('AWS_ENDPOINT_URL_STS', endpoint);
+  await expect(openS3Target(`s3://bucket?endpoint=${endpoint}`).has('a')).rejects.toThrow('certificate');
+  expect(service.requests).toEqual([]);
+});
+
+it('HTTPS_PROXY is used unless NO_PROXY says otherwise, and the service behind it is verified', async () => {
+  const dates = { notBefore: new Date(0), notAfter: new Date(Date.now() + 3_600_000) };
+  const { certificate, key } = createCertificate({ commonName: 'store', hosts: ['store.test'], ...dates });
+  service.close();
+  service = await MockService.start({ tls: { cert: certificate, key } });
+  await writeFile(join(folder, 'ca.pem'), certificate.replaceAll('\n', ' \n\n'));
+  vi.stubEnv('AWS_CA_BUNDLE', join(folder, 'ca.pem'));
+  const tunnels: string[] = [];
+  const proxy = createServer().on('connect', ({ url, headers }, socket) => {
+    if (headers['proxy-authorization'] !== `Basic ${btoa('ann:p@ss')}`)
+      return void socket.end('HTTP/1.1 404 Not Found\r\n\r\n');
+    tunnels.push(url ?? '');
+    socket.write('HTTP/1.1 200 OK\r\n\r\n');
+    pipeline(socket, connect(service.port, '127.0.0.1'), socket, () => {});
+  });
+  await once(proxy.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => void proxy.close());
+  const address = `127.0.0.1:${(proxy.address() as AddressInfo).port}`;
+  const open = (host = 'store.test') => openS3Target(`s3://bucket?endpoint=https://${host}:${service.port}`);
+
+  vi.stubEnv('HTTPS_PROXY', `http://ann:p%40ss@${address}`);
+  const target = open();
+  await target.put('large', new Uint8Array(3_000_000));
+  expect(await target.has('large')).toBe(true);
+  expect(tunnels).toEqual([`store.test:${service.port}`]);
+  await expect(open('bucket.store.test').has('large')).rejects.toThrow('does not match');
+
+  // The proxy's 404 does not mean that the object is missing.
+  vi.stubEnv('HTTPS_PROXY', address);
+  await expect(open().has('large')).rejects.toThrow(`the proxy ${address} (HTTPS_PROXY): 404 Not Found`);
+  vi.stubEnv('NO_PROXY', '.test');
+  expect(await open().has('large')).toBe(true);
 });

@@ -1,5 +1,5 @@
 import { createPrivateKey, createPublicKey, createSecretKey, type KeyObject } from 'node:crypto';
-import { pemFileProblem } from '../tls/pem-file-problem.ts';
+import { pemFileProblem, tidyPem } from '@quorate/certificates/internal';
 
 /** etcd's signing methods, with the type of key that each one needs; `oct` is a shared secret. */
 const keyKinds = {
@@ -74,7 +74,7 @@ function missingKey(...files: KeyFile[]): Error {
 
 function readKey({ path, contents }: KeyFile, create: (pem: Buffer) => KeyObject): KeyObject | undefined {
   try {
-    return contents.length > 0 ? create(contents) : undefined;
+    return contents.length > 0 ? create(tidyPem(contents)) : undefined;
   } catch (cause) {
     const problem = pemFileProblem(path, contents) ?? `${path} has no usable key: ${(cause as Error).message}`;
     throw new Error(`auth: ${problem}`, { cause });

@@ -1,5 +1,4 @@
 import { X509Certificate } from 'node:crypto';
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Logger } from '@quorate/ports';
 import { ConfigError } from '../config/config-error.ts';
@@ -27,7 +26,7 @@ export function memberTls(values: ProxyValues, log: Logger): ClientTls | undefin
     maxVersion: newest,
   };
   const tls = new ClientTls({ sources, trustAnyServer }, log);
-  if (cert !== '') refuseCommonName(cert);
+  if (cert !== '') refuseCommonName(tls, cert);
   return tls;
 }
 
@@ -35,8 +34,8 @@ export function memberTls(values: ProxyValues, log: Logger): ClientTls | undefin
  * Refuses a certificate with a common name, because a member would treat all clients without a token as the user of
  * that name.
  */
-function refuseCommonName(file: string): void {
-  const name = /^CN=(.+)$/m.exec(new X509Certificate(readFileSync(file)).subject ?? '')?.[1];
+function refuseCommonName(tls: ClientTls, file: string): void {
+  const name = /^CN=(.+)$/m.exec(new X509Certificate(String(tls.options().cert)).subject ?? '')?.[1];
   if (name === undefined) return;
   throw new ConfigError('invalid', `cert has non empty Common Name (${name}): ${file}`);
 }

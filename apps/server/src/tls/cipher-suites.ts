@@ -1,5 +1,5 @@
-import { DEFAULT_CIPHERS } from 'node:tls';
 import { allowShortKeys } from '@quorate/certificates';
+import { tls13Suites } from '@quorate/certificates/internal';
 import { TlsSetupError } from './tls-error.ts';
 
 /** OpenSSL's names for the TLS 1.2 suites that Go supports. */
@@ -40,16 +40,13 @@ export function skippedSuitesWarning(suites: readonly string[]): string | undefi
   return skipped.length === 0 ? undefined : `skipping cipher suites that are not supported: ${skipped.join(', ')}`;
 }
 
-/** The suites of TLS 1.3. As in Go, they are always enabled, and the fastest is preferred. */
-const tls13Suites = ['TLS_AES_128_GCM_SHA256', 'TLS_AES_256_GCM_SHA384', 'TLS_CHACHA20_POLY1305_SHA256'];
-
 /**
- * Returns the cipher list for OpenSSL, by default with the TLS 1.2 suites of Node.js. Throws a `TlsSetupError` for an
- * unknown suite, or if none of them is supported.
+ * Returns the cipher list for OpenSSL; undefined for the default. Throws a `TlsSetupError` for an unknown suite, or if
+ * none of them is supported.
  */
-export function opensslCiphers(suites: readonly string[]): string {
-  const defaults = DEFAULT_CIPHERS.split(':').filter((name) => !tls13Suites.includes(name));
-  if (suites.length > 0 && suites.every((suite) => droppedSuites.includes(suite))) {
+export function opensslCiphers(suites: readonly string[]): string | undefined {
+  if (suites.length === 0) return undefined;
+  if (suites.every((suite) => droppedSuites.includes(suite))) {
     throw new TlsSetupError(
       'cipher',
       'RC4 and triple DES are not supported, and no other suite is left; add one with AES',
@@ -61,5 +58,7 @@ export function opensslCiphers(suites: readonly string[]): string {
     if (name === undefined) throw new TlsSetupError('cipher', `unexpected TLS cipher suite "${suite}"`);
     return [name];
   });
-  return allowShortKeys([...tls13Suites, ...(suites.length === 0 ? defaults : chosen)].join(':'));
+  const list = [...tls13Suites, ...chosen].join(':');
+  // Without a suite for TLS 1.2, OpenSSL takes no other setting in the list either.
+  return chosen.length === 0 ? list : allowShortKeys(list);
 }

@@ -1,12 +1,19 @@
-import { constants, createHash, createPrivateKey, X509Certificate } from 'node:crypto';
+import { X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { createSecureContext, type SecureContextOptions } from 'node:tls';
+import type { SecureContextOptions } from 'node:tls';
 import { type Authorities, authoritiesIn } from '@quorate/certificates';
-import { type Expiry, expiriesIn } from '@quorate/certificates/internal';
+import {
+  checkKeyPair,
+  type Expiry,
+  expiriesIn,
+  pemFileProblem,
+  type RevokedSerials,
+  readRevocationLists,
+  usableAuthoritiesIn,
+  withChosenOptions,
+} from '@quorate/certificates/internal';
 import type { TlsVersion } from '../config/server-config.ts';
 import { opensslCiphers } from './cipher-suites.ts';
-import { pemFileProblem } from './pem-file-problem.ts';
-import { parseRevocationList, type RevokedSerials } from './revocation-list.ts';
 import type { KeyPairFiles } from './self-signed.ts';
 import { TlsSetupError } from './tls-error.ts';
 
@@ -33,61 +40,54 @@ export interface TlsMaterial {
   /** Who may vouch for the other side: the given CA, or else the authorities that this machine trusts. */
   readonly authorities: () => Authorities;
   readonly revoked: RevokedSerials;
-  /** From when the certificate is valid; undefined without one. */
-  readonly validFrom: Date | undefined;
-  /** When the certificate expires; undefined without one. */
-  readonly validTo: Date | undefined;
+  /** Our own certificate, if there is one. */
+  readonly own: X509Certificate | undefined;
   /** Those that the operator must renew, as `server` and `ca`. */
   readonly certificates: readonly UsedCertificate[];
-  /** Changes whenever one of the files changes. */
-  readonly fingerprint: string;
+  /** What it is made of. Each part is replaced by itself, and is undefined if its files are not given. */
+  readonly parts: {
+    readonly pair: Record<'cert' | 'key', Buffer> | undefined;
+    readonly ca: { readonly file: Buffer; readonly authorities: Authorities } | undefined;
+    readonly revoked: RevokedSerials | undefined;
+  };
 }
 
 const versions = { 'TLS1.2': 'TLSv1.2', 'TLS1.3': 'TLSv1.3' } as const;
 
-/** Reads and checks the files. Throws a `TlsSetupError` that names the file. */
-export function loadTlsMaterial(sources: TlsSources): TlsMaterial {
-  const fingerprint = createHash('sha256');
-  const read = (path: string): Buffer | undefined => {
-    if (path === '') return undefined;
-    const bytes = readOrExplain(path);
-    fingerprint.update(path).update(bytes);
-    return bytes;
-  };
-  const cert = read(sources.certFile);
-  const key = read(sources.keyFile);
-  if ((cert === undefined) !== (key === undefined)) {
-    throw new TlsSetupError(
-      'files',
-      `KeyFile and CertFile must both be present[key: ${sources.keyFile}, cert: ${sources.certFile}]`,
-    );
-  }
-  const ca = read(sources.trustedCaFile);
-  const crl = read(sources.crlFile);
-  const given = ca && authoritiesOf(ca, sources.trustedCaFile);
-  const context: SecureContextOptions = {
+/**
+ * Reads and checks the files. Throws a `TlsSetupError` that names the file. If there is `earlier` material, a part that
+ * is unusable is taken from that instead, and the error is added to `problems`.
+ */
+export function loadTlsMaterial(sources: TlsSources, earlier?: TlsMaterial, problems: unknown[] = []): TlsMaterial {
+  const { certFile, keyFile, trustedCaFile, crlFile } = sources;
+  const limits = {
     minVersion: versions[sources.minVersion],
     maxVersion: versions[sources.maxVersion],
-    ...(cert !== undefined && key !== undefined && { cert, key }),
-    // Only what could be read: OpenSSL refuses the file for a blank line.
-    ...(given !== undefined && { ca: given.pem }),
     ciphers: opensslCiphers(sources.cipherSuites),
-    honorCipherOrder: sources.cipherSuites.length > 0,
-    secureOptions: constants.SSL_OP_NO_RENEGOTIATION,
   };
-  checkContext(context, sources, { cert, key });
-  const revoked = crl === undefined ? new Set<string>() : parseRevocationList(crl, sources.crlFile);
+  const part = <Part>(paths: string, read: () => Part, old: Part | undefined): Part | undefined => {
+    try {
+      return paths === '' ? undefined : read();
+    } catch (error) {
+      if (earlier === undefined) throw error;
+      problems.push(error);
+      return old;
+    }
+  };
+  const pair = part(certFile + keyFile, () => readPair(sources, limits), earlier?.parts.pair);
+  const ca = part(trustedCaFile, () => readAuthorities(trustedCaFile), earlier?.parts.ca);
+  const revoked = part(crlFile, () => readRevoked(crlFile), earlier?.parts.revoked);
+  const context = withChosenOptions({ ...limits, ...pair, ca: ca?.authorities.pem ?? [] });
   return {
     context,
-    authorities: () => given ?? authoritiesIn(undefined),
-    revoked,
-    validFrom: cert && new Date(new X509Certificate(cert).validFrom),
-    validTo: cert && new Date(new X509Certificate(cert).validTo),
+    authorities: () => ca?.authorities ?? authoritiesIn(undefined),
+    revoked: revoked ?? new Set(),
+    own: context.cert && new X509Certificate(context.cert),
     certificates: [
-      ...usedIn(sources.renew === undefined ? cert : undefined, 'server', sources.certFile),
-      ...usedIn(ca, 'ca', sources.trustedCaFile),
+      ...usedIn(sources.renew === undefined ? pair?.cert : undefined, 'server', certFile),
+      ...usedIn(ca?.file, 'ca', trustedCaFile),
     ],
-    fingerprint: fingerprint.digest('hex'),
+    parts: { pair, ca, revoked },
   };
 }
 
@@ -95,14 +95,34 @@ function usedIn(pem: Buffer | undefined, use: UsedCertificate['use'], source: st
   return pem === undefined ? [] : expiriesIn(pem).map((expiry) => ({ ...expiry, use, source }));
 }
 
-function authoritiesOf(ca: Buffer, path: string): Authorities {
-  try {
-    const authorities = authoritiesIn(ca);
-    if (authorities.size > 0) return authorities;
-  } catch (error) {
-    throw new TlsSetupError('files', `cannot use ${path}: ${String(error)}`, { cause: error });
+function readPair({ certFile, keyFile }: TlsSources, limits: SecureContextOptions): TlsMaterial['parts']['pair'] {
+  if (certFile === '' || keyFile === '') {
+    throw new TlsSetupError('files', `KeyFile and CertFile must both be present[key: ${keyFile}, cert: ${certFile}]`);
   }
-  throw new TlsSetupError('files', `there are no certificates in ${path}`);
+  const pair = { cert: readOrExplain(certFile), key: readOrExplain(keyFile) };
+  const mistake = () => pemFileProblem(certFile, pair.cert) ?? pemFileProblem(keyFile, pair.key);
+  explained(`cannot use ${certFile}, ${keyFile}`, () => checkKeyPair({ ...limits, ...pair }), mistake);
+  return pair;
+}
+
+function readAuthorities(path: string): TlsMaterial['parts']['ca'] {
+  const file = readOrExplain(path);
+  const authorities = explained(`cannot use ${path}`, () => usableAuthoritiesIn(file));
+  if (authorities.size === 0) throw new TlsSetupError('files', `there are no certificates in ${path}`);
+  return { file, authorities };
+}
+
+function readRevoked(path: string): RevokedSerials {
+  const file = readOrExplain(path);
+  return explained(`${path} is not a certificate revocation list`, () => readRevocationLists(file));
+}
+
+function explained<Result>(what: string, work: () => Result, reason?: () => string | undefined): Result {
+  try {
+    return work();
+  } catch (cause) {
+    throw new TlsSetupError('files', `${what}: ${reason?.() ?? (cause as Error).message}`, { cause });
+  }
 }
 
 function readOrExplain(path: string): Buffer {
@@ -113,24 +133,5 @@ function readOrExplain(path: string): Buffer {
     throw new TlsSetupError('files', `open ${path}: ${missing ? 'no such file or directory' : String(error)}`, {
       cause: error,
     });
-  }
-}
-
-/** Detects a key that does not match its certificate when the files are read, and not only at the first handshake. */
-function checkContext(
-  context: SecureContextOptions,
-  sources: TlsSources,
-  { cert, key }: Record<'cert' | 'key', Buffer | undefined>,
-): void {
-  try {
-    createSecureContext(context);
-    // OpenSSL compares only keys of the same type.
-    const isPair = !cert || !key || new X509Certificate(String(cert)).checkPrivateKey(createPrivateKey(String(key)));
-    if (!isPair) throw new Error('tls: private key does not match public key');
-  } catch (error) {
-    const mistake = cert && key && (pemFileProblem(sources.certFile, cert) ?? pemFileProblem(sources.keyFile, key));
-    const reason = mistake ?? (error instanceof Error ? error.message : String(error));
-    const files = [sources.certFile, sources.keyFile, sources.trustedCaFile].filter((path) => path !== '').join(', ');
-    throw new TlsSetupError('files', `cannot use ${files}: ${reason}`, { cause: error });
   }
 }

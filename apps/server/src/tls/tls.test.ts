@@ -204,6 +204,16 @@ describe('a listener with certificates', () => {
     expect((await dial({ ca, maxVersion: 'TLSv1.2' })).said).toMatch(/PROTOCOL_VERSION|ECONNRESET/);
   });
 
+  it('serves TLS 1.3 if only its suites are listed', async () => {
+    const authority = new Authority();
+    const files = pairFiles(authority.issue('server', ['127.0.0.1']));
+    await listen(
+      clientListenerTls(configOf(files, { cipherSuites: ['TLS_AES_128_GCM_SHA256'] }), silentLogger) as ServerTls,
+    );
+    expect((await dial({ ca: authority.certificate, ALPNProtocols: ['h2'] })).said).toBe('hello over h2');
+    expect((await dial({ ca: authority.certificate, maxVersion: 'TLSv1.2' })).said).not.toContain('hello');
+  });
+
   it('rejects unusable files by name', () => {
     const authority = new Authority();
     const one = pairFiles(authority.issue('one', []), 'one');
@@ -386,6 +396,15 @@ describe('client certificates', () => {
     tls.refresh();
     expect(await call(worse)).toBe(badCertificate);
     await expect.poll(() => failures).toHaveLength(1);
+
+    const [worst, good] = [authority.issue('worst', []), authority.issue('good', [])];
+    const lists = [bad, worst].map((pair) => toPem('X509 CRL', authority.revoke(pair))).join('');
+    write('crl.der', lists);
+    tls.refresh();
+    expect([await call(bad), await call(worst), await call(good)]).toEqual([badCertificate, badCertificate, greeting]);
+    write('crl.der', lists.slice(0, -40));
+    tls.refresh();
+    expect(await call(worst)).toBe(badCertificate);
   });
 });
 

@@ -1,5 +1,6 @@
 import { type Stats, statSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
+import { isDeepStrictEqual } from 'node:util';
 import { hostTimerMsMax, type Logger } from '@quorate/ports';
 import { needsRenewal } from './self-signed.ts';
 import { loadTlsMaterial, type TlsMaterial, type TlsSources } from './tls-material.ts';
@@ -32,8 +33,8 @@ function stampOf(found: Stats | NodeJS.ErrnoException): string {
 
 /**
  * TLS files that are reloaded when they change, so that certificates, keys, CAs and revocation lists can be replaced
- * without a restart. If the files are unusable, for example half written or mismatched, the last valid ones remain in
- * use until the files change again.
+ * without a restart. If a file is unusable, for example half written or mismatched, its last valid contents remain in
+ * use, and the other files still take effect.
  */
 export class WatchedMaterial {
   readonly #sources: TlsSources;
@@ -93,25 +94,26 @@ export class WatchedMaterial {
   #reload(): void {
     const stamp = this.#stampNow();
     if (stamp === this.#stamp) return;
-    try {
-      const next = loadTlsMaterial(this.#sources);
-      this.#stamp = stamp;
-      this.#complained = '';
-      if (next.fingerprint === this.#current.fingerprint) return;
-      this.#current = next;
-      this.#log.info('TLS files changed; new connections use them', { 'cert-file': this.#sources.certFile });
-      for (const listener of this.#listeners) listener(next);
-    } catch (error) {
-      if (this.#complained === stamp) return;
-      this.#complained = stamp;
+    const problems: unknown[] = [];
+    const next = loadTlsMaterial(this.#sources, this.#current, problems);
+    // Otherwise the files are read again: a change of permissions does not show in the stamp.
+    if (problems.length === 0) this.#stamp = stamp;
+    for (const error of this.#complained === stamp ? [] : problems) {
       this.#log.warn('cannot use the changed TLS files; continuing with the old ones', { error });
     }
+    this.#complained = problems.length === 0 ? '' : stamp;
+    const contents = ({ context, revoked }: TlsMaterial) => [context, revoked];
+    if (isDeepStrictEqual(contents(next), contents(this.#current))) return;
+    this.#current = next;
+    this.#log.info('TLS files changed; new connections use them', { 'cert-file': this.#sources.certFile });
+    for (const listener of this.#listeners) listener(next);
   }
 
   /** Renews the certificate if it is the member's own and is not valid. Otherwise warns, once for each certificate. */
   #checkExpiry(): void {
-    const { validFrom, validTo } = this.#current;
-    if (validFrom === undefined || validTo === undefined) return;
+    const { own } = this.#current;
+    if (own === undefined) return;
+    const [validFrom, validTo] = [new Date(own.validFrom), new Date(own.validTo)];
     const { certFile, renew } = this.#sources;
     const wasInvalid = this.#isInvalid;
     this.#isInvalid = renew ? needsRenewal(validFrom, validTo, new Date()) : new Date() > validTo;

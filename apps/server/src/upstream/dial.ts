@@ -1,5 +1,5 @@
 import { connect as connectPlain } from 'node:net';
-import { connectTls, type TlsConnectOptions } from '@quorate/certificates';
+import { authoritiesIn, connectTls, type TlsConnectOptions } from '@quorate/certificates';
 import { type EndpointAddress, placeOf } from '@quorate/client-core';
 import { keepAlive } from '@quorate/grpc-server';
 import { handshake } from '@quorate/grpc-server/internal';
@@ -24,7 +24,12 @@ export async function dial(
   // Host names from DNS records end with a dot, but names in certificates do not.
   const servername = address.ip === undefined ? address.host.replace(/\.$/, '') || 'localhost' : '';
   const socket = address.secure
-    ? connectTls({ servername, ...place, ...tls, ALPNProtocols: ['h2'] })
+    ? connectTls({
+        servername,
+        ...place,
+        ...(tls ?? { authorities: () => authoritiesIn(undefined) }),
+        ALPNProtocols: ['h2'],
+      })
     : connectPlain(place);
   keepAlive(socket);
   const timeout = setTimeout(() => socket.destroy(new Error(`no connection within ${dialMsMax / 1_000} s`)), dialMsMax);

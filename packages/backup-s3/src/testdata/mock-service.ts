@@ -30,9 +30,10 @@ export class MockService {
     this.#server = server.on('request', (request, response) => void this.#respond(request, response));
   }
 
-  static async start({ tls = false }: { readonly tls?: boolean } = {}): Promise<MockService> {
+  static async start({ tls = false }: { readonly tls?: boolean | https.ServerOptions } = {}): Promise<MockService> {
     const read = (name: string) => readFileSync(join(import.meta.dirname, name));
-    const server = tls ? https.createServer({ cert: read('one.pem'), key: read('one-key.pem') }) : http.createServer();
+    const pair = tls === true ? { cert: read('one.pem'), key: read('one-key.pem') } : tls;
+    const server = pair ? https.createServer(pair) : http.createServer();
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
     return new MockService(server);
   }

@@ -1,11 +1,12 @@
 import type { X509Certificate } from 'node:crypto';
 import { type DerElement, readCount, readDer, readObjectId, readSequence } from '../der/read-der.ts';
 
-/** RSA, ECDSA with SHA-256, -384 and -512, and Ed25519. MD5 and SHA-1 can be forged. */
+/** RSA, ECDSA with SHA-256, -384 and -512, Ed25519 and ML-DSA. MD5 and SHA-1 can be forged. */
 const trusted: ReadonlySet<string> = new Set([
   ...['1.2.840.113549.1.1.11', '1.2.840.113549.1.1.12', '1.2.840.113549.1.1.13'],
   ...['1.2.840.10045.4.3.2', '1.2.840.10045.4.3.3', '1.2.840.10045.4.3.4'],
   '1.3.101.112',
+  ...['2.16.840.1.101.3.4.3.17', '2.16.840.1.101.3.4.3.18', '2.16.840.1.101.3.4.3.19'],
 ]);
 
 const rsaPss = '1.2.840.113549.1.1.10';
@@ -17,7 +18,7 @@ const hashBytes: Readonly<Record<string, number>> = {
   '2.16.840.1.101.3.4.2.3': 64,
 };
 
-/** Whether Go accepts certificates with a signature of this algorithm. Throws a `DerError` if it is malformed. */
+/** Whether certificates with a signature of this algorithm are accepted. Throws a `DerError` if it is malformed. */
 export function isTrustedAlgorithm([type, parameters]: readonly DerElement[]): boolean {
   const id = readObjectId(type);
   return id === rsaPss ? isTrustedPss(parameters) : trusted.has(id);
@@ -37,13 +38,16 @@ const curves: ReadonlySet<string> = new Set(['secp224r1', 'prime256v1', 'secp384
 /** Shorter RSA keys can be factored. */
 const rsaBitsMin = 1024;
 
-/** Whether Go can verify signatures made with the key of this certificate. */
+/** For messages. */
+export const usableKeys = 'RSA, ECDSA with P-256, P-384 or P-521, Ed25519, or ML-DSA with Node.js 24.6 or newer';
+
+/** Whether Go can verify signatures made with the key of this certificate, or it is for ML-DSA and Node.js can. */
 export function isTrustedKey(certificate: X509Certificate): boolean {
   try {
     const { asymmetricKeyType, asymmetricKeyDetails } = certificate.publicKey;
     if (asymmetricKeyType === 'rsa') return (asymmetricKeyDetails?.modulusLength ?? 0) >= rsaBitsMin;
     if (asymmetricKeyType === 'ec') return curves.has(asymmetricKeyDetails?.namedCurve ?? '');
-    return asymmetricKeyType === 'ed25519';
+    return /^(ed25519|ml-dsa-\d+)$/.test(asymmetricKeyType ?? '');
   } catch {
     // OpenSSL does not know the algorithm.
     return false;

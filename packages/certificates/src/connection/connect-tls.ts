@@ -2,7 +2,7 @@ import { type ConnectionOptions, connect, type TLSSocket } from 'node:tls';
 import type { Authorities } from '../authorities/authorities.ts';
 import { checkServerName } from '../chain/check-server-name.ts';
 import { verifyChain } from '../chain/verify-chain.ts';
-import { allowShortKeys } from './allow-short-keys.ts';
+import { withChosenOptions } from './chosen-options.ts';
 import { presentedCertificates } from './presented-certificates.ts';
 
 /** Options for `tls.connect`, and who may vouch for the server. */
@@ -16,14 +16,16 @@ export interface TlsConnectOptions extends ConnectionOptions {
 
 /**
  * Connects like `tls.connect`: `secureConnect` means that the server is verified. One that is refused destroys the
- * socket with a `CertificateError`. Data that is written to the socket waits for the verdict.
+ * socket with a `CertificateError`. Data that is written to the socket waits for the verdict. Versions, suites and
+ * curves are Go's by default, whatever `NODE_OPTIONS` says, and `NODE_TLS_REJECT_UNAUTHORIZED` has no effect.
  */
-export function connectTls({ authorities, ...options }: TlsConnectOptions): TLSSocket {
-  if (authorities === undefined || options.rejectUnauthorized === false) return connect(options);
+export function connectTls({ authorities, ...rest }: TlsConnectOptions): TLSSocket {
+  const options = withChosenOptions({ ...rest, rejectUnauthorized: rest.rejectUnauthorized !== false });
+  if (authorities === undefined || !options.rejectUnauthorized) return connect(options);
   // A resumed session would not show the certificates again.
-  const { session: _, ciphers = allowShortKeys(), ...fresh } = options;
+  const { session: _, ...fresh } = options;
   const unverified = { rejectUnauthorized: false, checkServerIdentity: () => undefined };
-  const socket = connect({ ...fresh, ciphers, ...unverified });
+  const socket = connect({ ...fresh, ...unverified });
   socket.cork();
   const emit: (event: string | symbol, ...values: unknown[]) => boolean = socket.emit.bind(socket);
   // Node has no other place for a verdict between the handshake and this event.

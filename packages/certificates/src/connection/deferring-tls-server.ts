@@ -1,6 +1,6 @@
-import { constants } from 'node:crypto';
 import type { Socket } from 'node:net';
 import { createSecureContext, type SecureContext, Server, TLSSocket, type TlsOptions } from 'node:tls';
+import { withChosenOptions } from './chosen-options.ts';
 import { watchSecret } from './refuse-client.ts';
 
 /** Time for a handshake in milliseconds, unless the options allow less. This is also the default of Node.js. */
@@ -8,24 +8,25 @@ const handshakeMsMax = 120_000;
 
 /**
  * A TLS server that demands a certificate from each client, but leaves it to the listener of `secureConnection` to
- * verify it. Node's own server would let OpenSSL decide, or accept clients without a certificate.
+ * verify it. Node's own server would let OpenSSL decide, or accept clients without a certificate. No session is
+ * resumed or renegotiated.
  */
 export class DeferringTlsServer extends Server {
   readonly #options: TlsOptions;
   #context: SecureContext;
 
   constructor(options: TlsOptions) {
-    super(options);
+    super(withChosenOptions(options));
     this.#options = options;
-    this.#context = withoutTickets(options);
+    this.#context = createSecureContext(withChosenOptions(options));
     this.removeAllListeners('connection');
     this.on('connection', (socket: Socket) => this.#shakeHands(socket));
   }
 
   override setSecureContext(options: TlsOptions): void {
-    super.setSecureContext(options);
+    super.setSecureContext(withChosenOptions(options));
     // Node's constructor calls this before the fields exist.
-    if (#context in this) this.#context = withoutTickets(options);
+    if (#context in this) this.#context = createSecureContext(withChosenOptions(options));
   }
 
   #shakeHands(raw: Socket): void {
@@ -55,13 +56,9 @@ export class DeferringTlsServer extends Server {
     socket.once('secure', () => {
       isOver = true;
       clearTimeout(timeout);
+      // On a socket that its own server did not make, Node reports later errors of TLS in no other way.
+      socket.on('_tlsError', (error: Error) => socket.destroy(error));
       this.emit('secureConnection', socket);
     });
   }
-}
-
-/** A client that resumes a session does not present its certificate again, so no session can be resumed. */
-function withoutTickets(options: TlsOptions): SecureContext {
-  const secureOptions = (options.secureOptions ?? 0) | constants.SSL_OP_NO_TICKET;
-  return createSecureContext({ ...options, secureOptions });
 }

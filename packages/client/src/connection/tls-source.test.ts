@@ -1,9 +1,12 @@
 import { once } from 'node:events';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createSecureServer } from 'node:http2';
 import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { Channel, connectivityState } from '@grpc/grpc-js';
 import { createCertificate, type Issuer } from '@quorate/certificates';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import type { TlsOptions } from './client-options.ts';
 import { parseEndpoint } from './endpoint-address.ts';
 import { nameOfAddress, TlsSource } from './tls-source.ts';
@@ -64,4 +67,26 @@ it('a server is refused if nobody who is trusted vouches for it, or if it is ano
 
 it('any server is accepted if verification is off', async () => {
   expect(await outcome({ insecureSkipVerify: true })).toBe('READY');
+});
+
+it('a new CA file does not wait for a certificate that lacks its key, nor a new pair for a missing CA file', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'quorate-tls-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const files = { caFile: join(folder, 'ca'), certFile: join(folder, 'cert'), keyFile: join(folder, 'key') };
+  writeFileSync(files.caFile, root.certificate);
+  writeFileSync(files.certFile, leaf.certificate.replaceAll('\n', ' \n\n'));
+  writeFileSync(files.keyFile, leaf.key.replaceAll('\n', ' \n\n'));
+  const onChange = vi.fn();
+  const tls = new TlsSource(files, onChange);
+  tls.close();
+  writeFileSync(files.certFile, middle.certificate);
+  await tls.reload();
+  expect(onChange).toHaveBeenCalledTimes(0);
+  writeFileSync(files.caFile, middle.certificate);
+  await tls.reload();
+  expect(onChange).toHaveBeenCalledTimes(1);
+  rmSync(files.caFile);
+  writeFileSync(files.keyFile, middle.key);
+  await tls.reload();
+  expect(onChange).toHaveBeenCalledTimes(2);
 });

@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { createSecureContext } from 'node:tls';
 import { type ChannelCredentials, credentials } from '@grpc/grpc-js';
 import { allowShortKeys, authoritiesIn, serverProblem } from '@quorate/certificates';
+import { withChosenOptions } from '@quorate/certificates/internal';
 import { type EndpointAddress, repeat, type Timer } from '@quorate/client-core';
 import { invalidArgument } from '../errors/local-errors.ts';
 import { notice } from './call-events.ts';
@@ -68,24 +69,31 @@ export class TlsSource {
 
   /**
    * Reloads the files. If one is missing or certificate and key do not match, they are probably being replaced, and the
-   * next check tries again.
+   * next check tries again. The authorities and the pair do not wait for each other.
    */
   async reload(): Promise<void> {
     const { ca, key, cert, caFile, keyFile, certFile } = this.#options;
+    const before = this.#material;
+    await this.#adopt(async () => [pem(ca) ?? (await file(caFile)), before[1], before[2]]);
+    await this.#adopt(async () => [
+      this.#material[0],
+      pem(key) ?? (await file(keyFile)),
+      pem(cert) ?? (await file(certFile)),
+    ]);
+    if (this.#material === before) return;
+    notice({ type: 'certificates-reloaded' });
+    this.#onChange();
+  }
+
+  async #adopt(read: () => Promise<Material>): Promise<void> {
     try {
-      const material: Material = [
-        pem(ca) ?? (await file(caFile)),
-        pem(key) ?? (await file(keyFile)),
-        pem(cert) ?? (await file(certFile)),
-      ];
+      const material = await read();
       if (material.every((bytes, index) => sameBytes(bytes, this.#material[index] ?? null))) return;
       build(material, this.#options, '');
       this.#material = material;
     } catch {
-      return;
+      // The old files stay in use.
     }
-    notice({ type: 'certificates-reloaded' });
-    this.#onChange();
   }
 
   close(): void {
@@ -97,7 +105,8 @@ function build([ca, key, cert]: Material, options: TlsOptions, host: string): Ch
   const given = ca && authoritiesIn(ca);
   // An empty list keeps OpenSSL from reading the authorities of Node.js, which takes 15 ms.
   const material = { ca: ca ?? [], key: key ?? undefined, cert: cert ?? undefined };
-  const context = createSecureContext({ ...material, ciphers: allowShortKeys(ciphers) });
+  const suites = ciphers ? allowShortKeys(ciphers) : undefined;
+  const context = createSecureContext(withChosenOptions({ ...material, ciphers: suites, ALPNProtocols: ['h2'] }));
   const unverified = credentials.createFromSecureContext(context, {
     rejectUnauthorized: false,
     checkServerIdentity: () => undefined,

@@ -1,11 +1,9 @@
 import { createPrivateKey, createPublicKey, type KeyObject, X509Certificate } from 'node:crypto';
+import { toPem } from '@quorate/certificates';
+import { bytesOf, type PemBlock, pemBlocks } from '@quorate/certificates/internal';
 import { badArguments } from '../ctl-error.ts';
 
-/** A block in a PEM file. */
-interface PemBlock {
-  readonly type: string;
-  readonly text: string;
-}
+export { tidyPem } from '@quorate/certificates/internal';
 
 /**
  * Detects unusable certificates and keys before connecting. The error messages are those of Go's TLS library, because
@@ -14,8 +12,8 @@ interface PemBlock {
  * @throws {CtlError}
  */
 export function checkClientCertificate(cert: Uint8Array, key: Uint8Array): void {
-  const certificate = parsed(certificateBlock(blocksOf(cert)));
-  const privateKey = keyOf(blocksOf(key));
+  const certificate = parsed(certificateBlock(pemBlocks(cert)));
+  const privateKey = keyOf(pemBlocks(key));
   if (certificate.checkPrivateKey(privateKey)) return;
   const isOtherKind = createPublicKey(privateKey).asymmetricKeyType !== certificate.publicKey.asymmetricKeyType;
   throw badArguments(
@@ -30,7 +28,7 @@ export function checkClientCertificate(cert: Uint8Array, key: Uint8Array): void 
  * @throws {CtlError}
  */
 export function checkAuthorities(bytes: Uint8Array, path: string): void {
-  const blocks = blocksOf(bytes);
+  const blocks = pemBlocks(bytes);
   if (blocks.length === 0) {
     throw badArguments(`no certificates in ${path}`, 'Give --cacert a file with certificates in PEM.');
   }
@@ -69,17 +67,17 @@ function keyOf(blocks: readonly PemBlock[]): KeyObject {
     );
   }
   try {
-    return createPrivateKey(block.text);
+    return createPrivateKey(toPem(block.type, bytesOf(block)));
   } catch {
     throw badArguments('tls: failed to parse private key', 'Is it encrypted? Keys with a passphrase cannot be used.');
   }
 }
 
-function parsed({ type, text }: PemBlock): X509Certificate {
+function parsed(block: PemBlock): X509Certificate {
   // Go reads a block as a certificate whatever its label says, and fails on the body if it is a key.
-  if (isPrivateKey(type)) throw badArguments('x509: malformed tbs certificate', 'This file holds a key.');
+  if (isPrivateKey(block.type)) throw badArguments('x509: malformed tbs certificate', 'This file holds a key.');
   try {
-    return new X509Certificate(text);
+    return new X509Certificate(bytesOf(block));
   } catch {
     throw badArguments('x509: malformed certificate');
   }
@@ -87,12 +85,4 @@ function parsed({ type, text }: PemBlock): X509Certificate {
 
 function isPrivateKey(type: string | undefined): boolean {
   return type === 'PRIVATE KEY' || type?.endsWith(' PRIVATE KEY') === true;
-}
-
-function blocksOf(bytes: Uint8Array): PemBlock[] {
-  const found = Buffer.from(bytes)
-    .toString('latin1')
-    // A byte order mark may precede each of the files that were joined into this one.
-    .matchAll(/(?<=^|^\xef\xbb\xbf)-----BEGIN ([A-Z0-9 ]+)-----\r?\n[\s\S]*?^-----END \1-----/gm);
-  return Array.from(found, ([text, type = '']) => ({ type, text }));
 }

@@ -79,10 +79,10 @@ export async function tlsOf(
   if (!isRequired && cert === '' && cacert === '') return undefined;
   const material = { ca: contentOf(cacert), cert: contentOf(cert), key: contentOf(key) };
   // Loaded on demand, because OpenSSL takes as long as a short command.
-  const { checkAuthorities, checkClientCertificate } = await import('./check-certificates.ts');
+  const { checkAuthorities, checkClientCertificate, tidyPem } = await import('./check-certificates.ts');
   if (material.cert !== undefined && material.key !== undefined) checkClientCertificate(material.cert, material.key);
   if (material.ca !== undefined) checkAuthorities(material.ca, cacert);
-  return { ...material, insecureSkipVerify: skipVerify };
+  return { ...material, cert: material.cert && tidyPem(material.cert), insecureSkipVerify: skipVerify };
 }
 
 function contentOf(path: string): Uint8Array | undefined {

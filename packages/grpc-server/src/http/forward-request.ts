@@ -1,6 +1,6 @@
 import { type ClientRequest, type IncomingMessage, request as requestPlain } from 'node:http';
 import { request as requestEncrypted } from 'node:https';
-import { TlsAgent, type TlsConnectOptions } from '@quorate/certificates';
+import { authoritiesIn, TlsAgent, type TlsConnectOptions } from '@quorate/certificates';
 import { parseUrl } from '@quorate/ports';
 import { Gate, limits } from '@quorate/sharing';
 import { bytesOfStream } from './bytes-of-stream.ts';
@@ -54,7 +54,11 @@ export async function forwardRequest(
   };
   const sent = sendInTurn(gate, request.peer.address.replace(/:\d+$/, ''), () =>
     url.protocol === 'https:'
-      ? requestEncrypted({ ...options, ...origin.tls, agent: new TlsAgent() })
+      ? requestEncrypted({
+          ...options,
+          ...(origin.tls ?? { authorities: () => authoritiesIn(undefined) }),
+          agent: new TlsAgent(),
+        })
       : requestPlain(options),
   );
   const answered = new Promise<IncomingMessage>((resolve, reject) => {

@@ -2,7 +2,7 @@ import http, { type IncomingMessage } from 'node:http';
 import https from 'node:https';
 import { isIP, type LookupFunction } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { TlsAgent, type TlsConnectOptions, tlsErrorText } from '@quorate/certificates';
+import { authoritiesIn, TlsAgent, type TlsConnectOptions, tlsErrorText } from '@quorate/certificates';
 import { type Clock, parseUrl } from '@quorate/ports';
 import { PeerError } from '../peer-error.ts';
 import { type BodyStream, writeBody } from './request-body.ts';
@@ -63,7 +63,8 @@ class RenewingAgent extends TlsAgent {
   }
 
   override createConnection(options: https.RequestOptions & TlsConnectOptions): Duplex {
-    return super.createConnection({ ...options, ALPNProtocols: ['http/1.1'], ...this.#tls?.() });
+    const tls = this.#tls?.() ?? { authorities: () => authoritiesIn(undefined) };
+    return super.createConnection({ ...options, ALPNProtocols: ['http/1.1'], ...tls });
   }
 }
 

@@ -1,7 +1,6 @@
 import { once } from 'node:events';
-import { connect } from 'node:tls';
 import type { Certificate } from '@quorate/browsing/internal/checks';
-import { allowShortKeys, presentedCertificates } from '@quorate/certificates';
+import { connectTls, presentedCertificates } from '@quorate/certificates';
 import { expiriesIn, expiryOf } from '@quorate/certificates/internal';
 import { parseEndpoint, type TlsOptions } from '@quorate/client/raw';
 import { placeOf } from '@quorate/client-core';
@@ -32,10 +31,9 @@ async function presentedAt(
 ): Promise<Certificate[]> {
   const address = parseEndpoint(url, tls !== undefined);
   if (!address.secure || url.startsWith('http:')) return [];
-  const socket = connect({
+  const socket = connectTls({
     ...placeOf(address),
     servername: address.ip === undefined ? address.host : '',
-    ciphers: allowShortKeys(),
     cert: tls?.cert && Buffer.from(tls.cert),
     key: tls?.key && Buffer.from(tls.key),
     // Nothing is sent, and an expired certificate is what we are looking for.
