@@ -20,6 +20,8 @@ export interface ProxyOptions {
   readonly port?: number;
   /** A command that starts the program, to change its view of the machine. */
   readonly through?: readonly string[];
+  /** The program to use in place of ours, such as etcd. */
+  readonly program?: string;
 }
 
 /** Runs `quorate gateway` or `quorate grpc-proxy` in its own process, on a loopback port. */
@@ -29,10 +31,11 @@ export class ProxyProcess implements AsyncDisposable {
   readonly log = new LogCollector();
   readonly #child: ChildProcess;
 
-  private constructor(port: number, words: readonly string[], { scheme = 'http', through = [] }: ProxyOptions) {
+  private constructor(port: number, words: readonly string[], options: ProxyOptions) {
+    const { scheme = 'http', through = [] } = options;
     this.port = port;
     this.endpoint = `${scheme}://127.0.0.1:${port}`;
-    const [program = '', ...args] = [...through, inRepository('bin/quorate'), ...words];
+    const [program = '', ...args] = [...through, options.program ?? inRepository('bin/quorate'), ...words];
     const child = spawn(program, args, { env: bareEnvironment(), stdio: ['ignore', 'ignore', 'pipe'] });
     child.stderr.setEncoding('utf8').on('data', (text) => this.log.append(text));
     running.add(child);
