@@ -9,18 +9,27 @@ import { withChosenOptions } from './chosen-options.ts';
  */
 export function checkKeyPair(given: SecureContextOptions & Record<'cert' | 'key', Buffer>): void {
   const options = withChosenOptions({ ...given, ca: [] });
-  createSecureContext(options);
   const certificate = new X509Certificate(options.cert);
+  const kind = kindOfKey(certificate);
+  if (!isTrustedKey(certificate) || kind === 'secp224r1') {
+    throw new Error(`tls: keys of type ${kind} are not supported; use ${usableKeys}`);
+  }
+  if (options.maxVersion === 'TLSv1.2' && kind.startsWith('ml-dsa')) {
+    throw new Error('tls: ML-DSA needs TLS 1.3; raise --tls-max-version');
+  }
+  createSecureContext(options);
   // OpenSSL compares only keys of the same type.
   if (!certificate.checkPrivateKey(createPrivateKey(options.key))) {
     throw new Error('tls: private key does not match public key');
   }
-  const { asymmetricKeyType: type = 'unknown', asymmetricKeyDetails } = certificate.publicKey;
-  const kind = asymmetricKeyDetails?.namedCurve ?? type;
-  if (!isTrustedKey(certificate) || kind === 'secp224r1') {
-    throw new Error(`tls: keys of type ${kind} are not supported; use ${usableKeys}`);
-  }
-  if (options.maxVersion === 'TLSv1.2' && type.startsWith('ml-dsa')) {
-    throw new Error('tls: ML-DSA needs TLS 1.3; raise --tls-max-version');
+}
+
+function kindOfKey(certificate: X509Certificate): string {
+  try {
+    const { asymmetricKeyType = 'unknown', asymmetricKeyDetails: details } = certificate.publicKey;
+    return details?.namedCurve ?? `${asymmetricKeyType}${details?.modulusLength ? `-${details.modulusLength}` : ''}`;
+  } catch {
+    // OpenSSL does not know the algorithm.
+    return 'unknown';
   }
 }
