@@ -5,7 +5,7 @@ import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { SimulatedMember } from '../cluster/simulated-member.ts';
 import type { EntryKinds } from '../cluster/simulated-network.ts';
 import { passTime } from '../run/pass-time.ts';
-import { leaseDrills } from '../run/settings.ts';
+import { leaseDrills, type Settings } from '../run/settings.ts';
 
 const ttlSeconds = 5;
 const distantLeases = 1_000;
@@ -19,6 +19,18 @@ const roundMs = 500;
 
 /** How long each step may take, in milliseconds. */
 const stepMsMax = 60_000;
+
+/** The settings that a drill needs in place of those that were drawn. */
+export function settingsOfLeaseDrill({ leaseDrill }: Settings): Partial<Settings> {
+  const drill = leaseDrills[leaseDrill - 1];
+  if (!drill) return {};
+  const asInProduction = { electionMs: 1000, leaseCheckpointSeconds: 300 };
+  if (drill === 'stalled disks') return asInProduction;
+  // With a snapshot or a copy of the disk for every few entries, so many leases would take minutes.
+  const log = { snapshotEntries: 10_000, walSegmentBytes: 512 * 1024, batchOperationsMax: 10_000, recoveryOdds: 400 };
+  // The election timeout is the manual's for this distance.
+  return { ...asInProduction, ...log, batchIntervalMs: 500, electionMs: 1500 };
+}
 
 /**
  * Checks that a renewed lease lives. Under random faults any lease may be lost, so a drill stages one hardship that

@@ -6,8 +6,7 @@ const parts = 'packages/member/src/replica/replica-parts.ts';
 const known = 'our release 0.2.3';
 
 function drill(name: (typeof leaseDrills)[number]): Scenario {
-  const log = { snapshotEntries: 10_000, walSegmentBytes: 512 * 1024, batchOperationsMax: 10_000 };
-  const settings = { ...fewClients, ...log, faultsMs: 0, leaseDrill: leaseDrills.indexOf(name) + 1 };
+  const settings = { ...fewClients, faultsMs: 0, leaseDrill: leaseDrills.indexOf(name) + 1 };
   return { seed: 1, kinds: undefined, settings, promises: ['a renewed lease lives'] };
 }
 

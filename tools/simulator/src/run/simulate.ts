@@ -42,7 +42,7 @@ import { DiskLosses } from '../faults/disk-losses.ts';
 import { FailoverDrills } from '../faults/failover-drills.ts';
 import { FaultInjector } from '../faults/fault-injector.ts';
 import { type FaultKind, type PlannedFault, planFaults } from '../faults/fault-plan.ts';
-import { LeaseDrill } from '../faults/lease-drills.ts';
+import { LeaseDrill, settingsOfLeaseDrill } from '../faults/lease-drills.ts';
 import { Operator } from '../faults/operator.ts';
 import { RecoveryDrill } from '../faults/recovery-drills.ts';
 import { Trace } from '../trace/trace.ts';
@@ -96,10 +96,7 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
   settings.preVote ||= settings.drills > 0;
   // Drills expect the speed that the limits of production allow.
   if (settings.drills > 0 || settings.leaseDrill > 0) settings.knobPercent = 0;
-  // Distant members need a longer timeout, and in production no short lease has checkpoints.
-  if (settings.leaseDrill > 0) {
-    Object.assign(settings, { electionMs: Math.max(1000, settings.electionMs), leaseCheckpointSeconds: 300 });
-  }
+  Object.assign(settings, settingsOfLeaseDrill(settings));
   if (settings.backupDays > 0) return simulateBackupDays(random, settings, listener);
   const drawn = planFaults(random.fork('plan'), settings, kinds);
   const plan = drawn.filter(({ number }) => !faults || faults.includes(number));

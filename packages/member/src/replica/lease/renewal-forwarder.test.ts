@@ -56,13 +56,16 @@ it('a renewal whose callers have all given up is not sent', async () => {
   expect(requests.slice(192).map(({ ids }) => ids)).toEqual([[201n]]);
 });
 
-it('an earlier release that closes connections is left with its share of them', async () => {
+it.for([
+  ['unreachable', 12],
+  ['status', 80],
+] as const)('after requests to an earlier release fail with %s, %i are in flight', async ([code, count]) => {
   const { clock, requests, renewMany } = follower('earlier');
   renewMany(1000);
   expect(requests).toHaveLength(80);
-  for (const { reject } of requests.splice(0)) reject(new Error('closed'));
+  for (const { reject } of requests.splice(0)) reject({ code });
   await clock.runTurns();
-  expect(requests).toHaveLength(12);
+  expect(requests).toHaveLength(count);
 });
 
 it('no renewal waits for a former leader, or takes its late response', async () => {

@@ -9,6 +9,9 @@ const renewalBatches = knob('renewalBatches', 8, 1);
 /** Leases in a batch: half of what a leader reads, and a few milliseconds of its time. */
 const leasesPerBatch = knob('leasesPerBatch', 4096, 2);
 
+/** What each response adds to a window that has shrunk. It is whole again after about 16 round trips. */
+const windowGrowth = 1 / 8;
+
 /** How the leader takes renewals: many in a request, or one. `earlier` is a release of Quorate without batches. */
 export type LeaderKind = 'batching' | 'etcd' | 'earlier';
 
@@ -95,9 +98,13 @@ export class RenewalForwarder {
   async #send(ids: readonly bigint[], kind: LeaderKind): Promise<void> {
     if (ids.length > 1) mark('renewals share a request');
     this.#requests++;
-    const outcomes = await this.#ask(ids, kind).catch(() => undefined);
+    let isCutOff = false;
+    const outcomes = await this.#ask(ids, kind).catch((error: { code?: string }) => {
+      isCutOff = error.code === 'unreachable';
+      return undefined;
+    });
     this.#requests--;
-    if (kind === 'earlier') this.#adaptWindow(outcomes !== undefined);
+    if (kind === 'earlier') this.#adaptWindow(isCutOff);
     let undecided: MemberError | undefined;
     for (const [at, id] of ids.entries()) {
       const [renewal, next] = [this.#sent.get(id), this.#held.get(id)];
@@ -119,10 +126,10 @@ export class RenewalForwarder {
     return Promise.all(ids.map(async (id) => (await remote.renewLease(leaderUrls, id, attemptMs)) ?? 'not-found'));
   }
 
-  /** A failure takes one request off, down to this member's share. A full window of successes adds one. */
-  #adaptWindow(hasSucceeded: boolean): void {
+  /** A lost connection takes one request off, down to this member's share. A refusal does not. */
+  #adaptWindow(isCutOff: boolean): void {
     const share = Math.ceil(limits.renewals.max / this.#options.followers());
-    const window = this.#window + (hasSucceeded ? 1 / this.#window : -1);
+    const window = this.#window + (isCutOff ? -1 : windowGrowth);
     this.#window = Math.min(limits.renewalsAtEarlier.max, Math.max(share, window));
   }
 }
