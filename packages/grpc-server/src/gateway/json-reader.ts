@@ -141,7 +141,8 @@ function valueFromJson(field: FieldDescriptor, value: unknown, depth: number): u
 }
 
 function bytesFromJson(field: FieldDescriptor, value: unknown): Uint8Array {
-  const bytes = typeof value === 'string' ? fromBase64(value) : undefined;
+  // The program `base64` breaks its lines after 76 characters.
+  const bytes = typeof value === 'string' ? (fromBase64(value) ?? fromBase64(value.replace(/[\r\n]/g, ''))) : undefined;
   if (bytes === undefined) throw invalid(field, value, 'base64 text');
   return new Uint8Array(bytes);
 }

@@ -2,6 +2,7 @@ import type { Socket } from 'node:net';
 import { Duplex } from 'node:stream';
 import type { Server as TlsServer } from 'node:tls';
 import { Account, type Task, type Turns } from '@quorate/sharing';
+import { LineEnds } from './line-ends.ts';
 
 /**
  * Bytes passed on per turn. In a body with one-byte chunks, this is 700 chunks, which take Node's parser a few
@@ -31,7 +32,8 @@ export class PacedSocket extends Duplex {
     super({ allowHalfOpen: true });
     this.socket = socket;
     this.account = account;
-    this.#input = new SocketInput(socket, turns, account, (bytes) => this.push(bytes));
+    const lineEnds = new LineEnds();
+    this.#input = new SocketInput(socket, turns, account, (bytes) => this.push(bytes && lineEnds.complete(bytes)));
     // The server decides whether to answer a client that has closed its sending half.
     socket.allowHalfOpen = true;
     socket.on('timeout', () => this.emit('timeout'));

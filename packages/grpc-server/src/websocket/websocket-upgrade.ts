@@ -33,7 +33,7 @@ export function websocketUpgrade(handler: HttpHandler): UpgradeHandler {
       `HTTP/1.1 101 Switching Protocols\r\nupgrade: websocket\r\nconnection: Upgrade\r\nsec-websocket-accept: ${accept}\r\n${subprotocol}\r\n`,
     );
     if (head.length > 0) socket.unshift(head);
-    void serve(handler, request, token, socket);
+    void serve(handler, request, token ?? cookieTokenOf(request), socket);
     return true;
   };
 }
@@ -44,6 +44,12 @@ export function websocketUpgrade(handler: HttpHandler): UpgradeHandler {
  */
 function tokenOf(request: HttpRequest): string | undefined {
   return /^Bearer,\s*(\S+)\s*$/.exec(request.header('sec-websocket-protocol') ?? '')?.[1];
+}
+
+/** The cookie `token`. Any application on the same host may have set it, so a token that is sent on purpose wins. */
+function cookieTokenOf(request: HttpRequest): string | undefined {
+  if (request.header('authorization') !== undefined) return undefined;
+  return /(?:^|;)\s*token="?([^\s";]+)/.exec(request.header('cookie') ?? '')?.[1];
 }
 
 async function serve(
