@@ -1,5 +1,5 @@
 import { silentLogger } from '@quorate/ports';
-import { readCompactMarks } from '@quorate/protocol/internal';
+import { readCompactMarks, startRevisionMax } from '@quorate/protocol/internal';
 import type { Pace, Turns } from '@quorate/sharing';
 import { Compactor } from '../compaction/compactor.ts';
 import type { RestoredKeys } from '../restore/restored-keys.ts';
@@ -17,6 +17,7 @@ import {
 
 /** Builds the index of a database whose records have been read, with the meters that `options` asks for. */
 export async function loadIndex(options: StoreOptions, restored: RestoredKeys, pace: Pace): Promise<TreeIndex> {
+  checkRevision(restored.revision);
   const index = await restored.buildIndex(options.clock, pace);
   if (options.meteredPrefixes?.length) await pace.run(PrefixMeters.attach(index, options.meteredPrefixes));
   return index;
@@ -40,6 +41,7 @@ export function loadState(
   state.recordCounts.forgetBefore(finished);
   // The revision must not go backwards, even if a compaction removed the newest record because it was a tombstone.
   state.revision = Math.max(restored.revision, finished, scheduled);
+  checkRevision(state.revision);
   for (const [key, lease] of restored.leases) {
     if (leases.has(lease)) leases.attach(lease, key);
     else logger.error('a key belongs to a lease that does not exist', { key, lease });
@@ -52,4 +54,13 @@ export function loadState(
     compactor.schedule(scheduled).catch(() => {});
   }
   return [state, compactor];
+}
+
+/** This is no damage, so the error must not lead to a repair. */
+function checkRevision(revision: number): void {
+  if (revision <= startRevisionMax) return;
+  throw new RangeError(
+    `the database has a revision of about ${revision}, and Quorate supports at most ${startRevisionMax}. ` +
+      'Keep running etcd on it, or restore an older snapshot with a smaller --bump-revision, such as 1000000000',
+  );
 }

@@ -1,7 +1,7 @@
 import { Database, type WriteTransaction } from '@quorate/bbolt';
 import { parentOf } from '@quorate/ports';
 import { ConfState, hexId, mainOf, revisionKey } from '@quorate/protocol';
-import { scheduledCompactionKey } from '@quorate/protocol/internal';
+import { readCompactMarks, restoredRevisionMax, scheduledCompactionKey } from '@quorate/protocol/internal';
 import { encodeConfState } from '../cluster/conf-state-json.ts';
 import { encodeMember } from '../cluster/member-json.ts';
 import { writeAside } from '../database/files.ts';
@@ -38,6 +38,7 @@ export async function restoreDatabase(
     using transaction = database.beginWrite();
     replaceMembership(transaction, plan);
     setLogPosition(transaction, plan);
+    checkRevision(transaction, plan, origin);
     if (plan.bumpRevision > 0) bumpRevision(transaction, plan.bumpRevision);
     await transaction.commit();
     using result = database.beginRead();
@@ -68,6 +69,19 @@ function setLogPosition(transaction: WriteTransaction, { members }: RestorePlan)
   meta.put(text('term'), bigEndian64(1));
   const confState = ConfState.create({ voters: members.map(({ id }) => id) });
   meta.put(text('confState'), text(encodeConfState(confState)));
+}
+
+function checkRevision(transaction: WriteTransaction, plan: RestorePlan, origin: DatabaseOrigin): void {
+  const cursor = transaction.bucket('key')?.cursor();
+  const { scheduled = 0, finished = 0 } = readCompactMarks({ get: (name, key) => transaction.bucket(name)?.get(key) });
+  const revision = Math.max(cursor?.last() ? mainOf(cursor.key) : 0, scheduled, finished);
+  if (revision + plan.bumpRevision <= restoredRevisionMax) return;
+  throw new SnapshotError(
+    'invalid-option',
+    revision > restoredRevisionMax
+      ? `${origin.name} has a revision of about ${revision}, and Quorate restores at most ${restoredRevisionMax}`
+      : `--bump-revision must not raise the revision above ${restoredRevisionMax}: choose a smaller one, such as 1000000000`,
+  );
 }
 
 /** Adds an empty record at a much higher revision and schedules a compaction of everything before it. */

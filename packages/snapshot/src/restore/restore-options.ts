@@ -84,7 +84,7 @@ export function directoriesOf({ name = 'default', dataDirectory = `${name}.etcd`
  */
 export function planRestore(options: NewMemberOptions): RestorePlan {
   const { name = 'default', bumpRevision = 0, markCompacted = false } = options;
-  if (!Number.isSafeInteger(bumpRevision) || bumpRevision < 0) {
+  if (!Number.isInteger(bumpRevision) || bumpRevision < 0) {
     throw new SnapshotError('invalid-option', `--bump-revision must be a whole number, 0 or more, got ${bumpRevision}`);
   }
   if (markCompacted !== bumpRevision > 0) {
