@@ -382,6 +382,9 @@ importers:
       '@quorate/discovery':
         specifier: workspace:*
         version: link:../discovery
+      '@quorate/ports':
+        specifier: workspace:*
+        version: link:../ports
       '@quorate/protocol':
         specifier: workspace:*
         version: link:../protocol
@@ -404,6 +407,9 @@ importers:
 
   packages/client-core:
     dependencies:
+      '@quorate/ports':
+        specifier: workspace:*
+        version: link:../ports
       '@quorate/protocol':
         specifier: workspace:*
         version: link:../protocol
@@ -467,6 +473,13 @@ importers:
       '@quorate/certificates':
         specifier: workspace:^
         version: link:../certificates
+      '@quorate/ports':
+        specifier: workspace:*
+        version: link:../ports
+    devDependencies:
+      fast-check:
+        specifier: 4.10.2
+        version: 4.10.2
 
   packages/failpoints:
     dependencies:
@@ -499,7 +512,7 @@ importers:
         specifier: workspace:^
         version: link:../http2
       '@quorate/ports':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../ports
       '@quorate/protocol':
         specifier: workspace:*
@@ -669,7 +682,7 @@ importers:
         specifier: workspace:*
         version: link:../http2
       '@quorate/ports':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../ports
       '@quorate/protocol':
         specifier: workspace:^
@@ -688,7 +701,11 @@ importers:
         specifier: 4.10.2
         version: 4.10.2
 
-  packages/ports: {}
+  packages/ports:
+    devDependencies:
+      fast-check:
+        specifier: 4.10.2
+        version: 4.10.2
 
   packages/protocol:
     devDependencies:
@@ -737,7 +754,7 @@ importers:
         specifier: workspace:^
         version: link:../crc32c
       '@quorate/ports':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../ports
       '@quorate/protocol':
         specifier: workspace:*

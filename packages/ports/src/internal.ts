@@ -1,2 +1,3 @@
 export { parseSize } from './parse-size.ts';
+export { checkUrl, type MemberUrl, portMax, readUrl, serverNameOf, withValidBrackets } from './read-url.ts';
 export { keyText, losslessText, visibleText } from './visible-text.ts';

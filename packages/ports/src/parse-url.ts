@@ -9,7 +9,11 @@ export interface UrlParts {
   readonly pathname: string;
 }
 
-/** Parses a URL; undefined if it is invalid. Unlike `URL`, it knows zones (RFC 6874), as in `[fe80::1%25eth0]`. */
+/**
+ * Parses a URL; undefined if it is invalid. Unlike `URL`, it knows zones (RFC 6874), as in `[fe80::1%25eth0]`.
+ *
+ * @deprecated It follows a browser's rules, and refuses hosts that etcd accepts, such as `etcd.1`.
+ */
 export function parseUrl(text: string): UrlParts | undefined {
   const [, start, zone, end] = /^([^/]*\/\/\[[\da-f:.]+)%25([^\]/]+)(\].*)$/i.exec(text) ?? [];
   const url = URL.parse(zone === undefined ? text : `${start}${end}`);

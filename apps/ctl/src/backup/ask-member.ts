@@ -3,6 +3,7 @@ import { request as requestEncrypted } from 'node:https';
 import { authoritiesIn, TlsAgent } from '@quorate/certificates';
 import type { ClientOptions } from '@quorate/client/raw';
 import { type CommandContext, CtlError, connectionSettings, exitCode } from '@quorate/ctl/extend';
+import { readUrl } from '@quorate/ports/internal';
 
 /** Time for a member to answer, in milliseconds. */
 const answerMsMax = 5_000;
@@ -35,18 +36,22 @@ export async function askMember(context: CommandContext): Promise<MemberBackups>
 
 function variablesOf(endpoint: string, { tls }: ClientOptions): Promise<string> {
   const base = /^[a-z]+:\/\//.test(endpoint) ? endpoint : `${tls === undefined ? 'http' : 'https'}://${endpoint}`;
-  const url = new URL('/debug/vars', base);
+  const url = readUrl(base);
+  if (typeof url === 'string') throw new Error(url);
   const options = {
+    ...(url.socketPath === undefined ? { host: url.host, port: url.port } : { socketPath: url.socketPath }),
+    path: '/debug/vars',
+    servername: url.serverName,
     ...(tls?.ca !== undefined && { ca: Buffer.from(tls.ca) }),
     ...(tls?.cert !== undefined && { cert: Buffer.from(tls.cert) }),
     ...(tls?.key !== undefined && { key: Buffer.from(tls.key) }),
     rejectUnauthorized: tls?.insecureSkipVerify !== true,
     timeout: answerMsMax,
     authorities: () => authoritiesIn(tls?.ca),
-    agent: url.protocol === 'https:' && new TlsAgent(),
+    agent: url.isSecure && new TlsAgent(),
   };
   return new Promise((resolve, reject) => {
-    const request = (url.protocol === 'https:' ? requestEncrypted : requestPlain)(url, options, async (response) => {
+    const request = (url.isSecure ? requestEncrypted : requestPlain)(options, async (response) => {
       try {
         const chunks: Buffer[] = [];
         for await (const chunk of response) chunks.push(chunk);

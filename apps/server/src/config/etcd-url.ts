@@ -1,9 +1,10 @@
 import { isIP } from 'node:net';
 import { splitList } from '@quorate/ports';
+import { checkUrl, portMax, withValidBrackets } from '@quorate/ports/internal';
 
 /** A parsed URL of the kind that etcd accepts, to listen on or to connect to. */
 export interface EtcdUrl {
-  /** The URL as given. Identities are derived from it, so it is not normalised. */
+  /** The URL as etcd spells it. Identities are derived from it. */
   readonly text: string;
   readonly scheme: 'http' | 'https' | 'unix' | 'unixs';
   /** Host name, or IP address without brackets; the socket's path for `unix` and `unixs`. */
@@ -17,50 +18,15 @@ export class EtcdUrlError extends Error {
   override readonly name = 'EtcdUrlError';
 }
 
-/** The highest TCP port. */
-export const portMax = 65_535;
-
-const schemes = ['http', 'https', 'unix', 'unixs'] as const;
-
-function splitAuthority(text: string, authority: string): { host: string; port: string | undefined } {
-  if (/:.*@/.test(authority)) throw new EtcdUrlError(`URL must not contain a password: ${text}`);
-  const bracketed = /^\[([^\]]*)\](?::(.*))?$/.exec(authority);
-  const plain = /^([^:]*)(?::(.*))?$/.exec(authority);
-  const parts = bracketed ?? plain;
-  if (parts === null) {
-    const colon = authority.indexOf(':');
-    throw new EtcdUrlError(`parse "${text}": invalid port "${authority.slice(colon)}" after host`);
-  }
-  const port = parts[2];
-  if (port !== undefined && !/^\d*$/.test(port)) {
-    throw new EtcdUrlError(`parse "${text}": invalid port ":${port}" after host`);
-  }
-  return { host: parts[1]?.replace('%25', '%') ?? '', port };
-}
-
 /** Parses one URL. Throws `EtcdUrlError`. */
 export function parseEtcdUrl(given: string): EtcdUrl {
-  const text = given.trim();
-  const match = /^([a-zA-Z][a-zA-Z0-9+.-]*):\/\/([^/?#]*)(.*)$/s.exec(text);
-  if (match === null) {
-    const advice = /^[^/]+:\d+$/.test(text) ? `; write http://${text}` : '';
-    if (/^[^/]*:/.test(text) && !/^[a-zA-Z][a-zA-Z0-9+.-]*:/.test(text)) {
-      throw new EtcdUrlError(`parse "${text}": first path segment in URL cannot contain colon${advice}`);
-    }
-    throw new EtcdUrlError(`URL scheme must be http, https, unix, or unixs: ${text}${advice}`);
-  }
-  const authority = match[2] ?? '';
-  const path = match[3] ?? '';
-  const scheme = schemes.find((known) => known === match[1]?.toLowerCase());
-  const space = /[\s<>"]/.exec(authority);
-  if (space !== null) throw new EtcdUrlError(`parse "${text}": invalid character "${space[0]}" in host name`);
-  if (scheme === undefined) throw new EtcdUrlError(`URL scheme must be http, https, unix, or unixs: ${text}`);
-  if (scheme === 'unix' || scheme === 'unixs') return { text, scheme, host: `${authority}${path}`, port: 0 };
-  const { host, port } = splitAuthority(text, authority);
-  if (port === undefined) throw new EtcdUrlError(`URL address does not have the form "host:port": ${text}`);
-  if (path !== '') throw new EtcdUrlError(`URL must not contain a path: ${text}`);
-  if (Number(port) > portMax) throw new EtcdUrlError(`URL must not have a port above ${portMax}: ${text}`);
-  return { text, scheme, host, port: Number(port) };
+  const typed = given.trim();
+  if (/\/\/[^/]*:[^/]*@/.test(typed)) throw new EtcdUrlError(`URL must not contain a password: ${typed}`);
+  const advice = /^[^/]+:\d+$/.test(typed) ? `; write http://${typed}` : '';
+  const errorOf = (problem: string) => new EtcdUrlError(problem + advice);
+  const { text, scheme, host, port, socketPath } = checkUrl(withValidBrackets(typed), errorOf);
+  if (port > portMax) throw new EtcdUrlError(`URL must not have a port above ${portMax}: ${text}`);
+  return { text, scheme, host: socketPath ?? host, port };
 }
 
 /**

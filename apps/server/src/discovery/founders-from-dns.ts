@@ -92,8 +92,7 @@ function requireSelf({ name, initialAdvertisePeerUrls }: DnsSearch, founders: re
         `of --initial-advertise-peer-urls=${advertised}`,
     );
   }
-  const schemes = new Set(initialAdvertisePeerUrls.map(({ scheme }) => `${scheme}:`));
-  const other = own.find(({ url }) => !schemes.has(new URL(url).protocol));
+  const other = own.find(({ url }) => !initialAdvertisePeerUrls.some(({ scheme }) => url.startsWith(`${scheme}:`)));
   if (other === undefined) return;
   throw new ConfigError(
     'invalid',

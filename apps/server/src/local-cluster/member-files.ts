@@ -104,9 +104,8 @@ async function writeFiles(folder: string, paths: readonly string[], firstPort: n
 /** Refuses before anything is written, because the files and logs may be those of a running cluster. */
 async function requireFreePorts(path: string): Promise<void> {
   const config = await configOf(decodeText(readFileSync(path)), invalidFile(path));
-  for (const { text } of [...config.listenClientUrls, ...config.listenPeerUrls]) {
-    const url = URL.canParse(text) ? new URL(text) : undefined;
-    const port = url?.hostname === host ? Number(url.port) : 0;
+  for (const url of [...config.listenClientUrls, ...config.listenPeerUrls]) {
+    const port = url.host === host ? url.port : 0;
     if (port === 0 || (await freePorts([port]))[0] === port) continue;
     throw new ConfigError(
       'invalid',

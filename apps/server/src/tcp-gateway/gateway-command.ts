@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { addressesOf, isUnanswered } from '@quorate/discovery/internal';
 import { RepeatedWarning } from '@quorate/ports';
+import { portMax, readUrl, withValidBrackets } from '@quorate/ports/internal';
 import { ConnectionBudget, clientConnectionsMax } from '../compose/connection-limits.ts';
 import { listenHostsOf } from '../compose/listen-addresses.ts';
 import { ConfigError } from '../config/config-error.ts';
-import { portMax } from '../config/etcd-url.ts';
 import { flag } from '../config/flag-kind.ts';
 import { readProcessFacts } from '../metrics/proc-file.ts';
 import { discoverEndpoints, discoveryFlags } from '../sub-command/discover-endpoints.ts';
@@ -56,14 +56,14 @@ const namesMsMax = 2_000;
 
 /** Splits `host:port`. An empty host means every address of the machine. */
 function splitAddress(text: string): { host: string; port: number } | undefined {
-  const match = /^(?:\[([^\]]*)\]|([^:]*)):(\d+)$/.exec(text.trim());
-  const port = Number(match?.[3]);
-  return match === null || port > portMax ? undefined : { host: match[1] ?? match[2] ?? '', port };
+  const url = readUrl(withValidBrackets(`http://${text.trim()}`));
+  if (typeof url === 'string' || url.refusal || url.port > portMax || /:\s*$|@/.test(text)) return undefined;
+  return { host: url.host, port: url.port };
 }
 
 /** A TCP gateway only needs the address, so a scheme is dropped. */
 function toBackendAddress(endpoint: string): BackendAddress {
-  const address = splitAddress(endpoint.replace(/^https?:\/\//, ''));
+  const address = splitAddress(endpoint.replace(/^https?:\/\//i, ''));
   if (address === undefined) throw new ConfigError('invalid', `error parsing endpoint "${endpoint}"`);
   return { ...address, priority: 0, weight: 0 };
 }

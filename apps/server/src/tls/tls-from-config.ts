@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import type { Logger } from '@quorate/ports';
+import { serverNameOf } from '@quorate/ports/internal';
 import type { EtcdUrl } from '../config/etcd-url.ts';
 import type { ServerConfig, TransportSecurity } from '../config/server-config.ts';
 import { ClientCertificates } from './client-certificates.ts';
@@ -62,7 +63,9 @@ export function dialerTls(config: TlsConfig, side: 'client' | 'peer', log: Logge
  * have their own CA.
  */
 function expectedName({ discovery, peerTls }: TlsConfig, side: 'client' | 'peer'): string | undefined {
-  return side === 'peer' && peerTls.trustedCaFile === '' && discovery?.by === 'dns' ? discovery.domain : undefined;
+  return side === 'peer' && peerTls.trustedCaFile === '' && discovery?.by === 'dns'
+    ? serverNameOf(discovery.domain)
+    : undefined;
 }
 
 /**

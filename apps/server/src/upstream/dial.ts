@@ -4,6 +4,7 @@ import { type EndpointAddress, placeOf } from '@quorate/client-core';
 import { keepAlive } from '@quorate/grpc-server';
 import { handshake } from '@quorate/grpc-server/internal';
 import type { ClientHandler, Http2ClientConnection } from '@quorate/http2';
+import { serverNameOf } from '@quorate/ports/internal';
 
 /** Time limit for connecting to an endpoint, including the TLS handshake, in milliseconds. */
 const dialMsMax = 5_000;
@@ -21,8 +22,7 @@ export async function dial(
   handler: Omit<ClientHandler, 'onReady'>,
 ): Promise<Http2ClientConnection> {
   const place = placeOf(address);
-  // Host names from DNS records end with a dot, but names in certificates do not.
-  const servername = address.ip === undefined ? address.host.replace(/\.$/, '') || 'localhost' : '';
+  const servername = serverNameOf(address.host || 'localhost');
   const socket = address.secure
     ? connectTls({
         servername,

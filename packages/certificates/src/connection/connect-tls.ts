@@ -52,7 +52,9 @@ export function serverProblem(
   try {
     const [{ certificate } = {}] = verifyChain(presentedCertificates(socket), authorities, 'server');
     if (certificate === undefined) throw new Error('the chain is empty');
-    return checkServerIdentity(servername || host || 'localhost', certificate.toLegacyObject());
+    // The name in a handshake has no dot at its end, but that in a certificate may have the host's.
+    const name = host === `${servername}.` ? host : servername || host;
+    return checkServerIdentity(name || 'localhost', certificate.toLegacyObject());
   } catch (error) {
     return error instanceof Error ? error : new Error(String(error));
   }

@@ -1,4 +1,5 @@
 import { isIP } from 'node:net';
+import { portMax, readUrl, withValidBrackets } from '@quorate/ports/internal';
 
 /** A parsed endpoint. */
 export interface EndpointAddress {
@@ -13,15 +14,6 @@ export interface EndpointAddress {
   readonly ip: string | undefined;
 }
 
-const portMax = 65_535;
-
-const schemes: Readonly<Record<string, { readonly secure: boolean; readonly unix: boolean }>> = {
-  http: { secure: false, unix: false },
-  https: { secure: true, unix: false },
-  unix: { secure: false, unix: true },
-  unixs: { secure: true, unix: true },
-};
-
 /** An endpoint without the spaces, line breaks and quotes around it. */
 export function tidyEndpoint(name: string): string {
   return name.replace(/^[\s"']+|[\s"']+$/g, '');
@@ -33,30 +25,24 @@ export function tidyEndpoint(name: string): string {
  */
 export function readEndpoint(given: string, tlsConfigured: boolean): EndpointAddress | string {
   const name = tidyEndpoint(given);
-  const withScheme = /^([a-z]+):\/\/(.+)$/i.exec(name);
-  const [scheme, rest] = withScheme
-    ? [withScheme[1]?.toLowerCase(), withScheme[2]]
-    : [tlsConfigured ? 'https' : 'http', name];
-  const kind = scheme === undefined ? undefined : schemes[scheme];
-  const place = rest?.replace(/\/+$/, '');
-  if (kind === undefined || !place || (!kind.unix && (place.includes('/') || !/:\d+$/.test(place)))) {
-    return 'write http://host:port, https://host:port or unix:///path';
+  const advice = 'write http://host:port, https://host:port or unix:///path';
+  // Outside a URL, `dns:` is gRPC's prefix for a name.
+  const bare = name.replace(/^dns:(?=[^/]+:)/, '');
+  const hasScheme = /^([a-z]+:\/\/|unixs?:)/i.test(name);
+  const text = (hasScheme ? name : `${tlsConfigured ? 'https' : 'http'}://${bare}`).replace(/\/+$/, '');
+  const [, unix, path] = /^(unixs?):(?:\/\/)?(.+)$/i.exec(text) ?? [];
+  const url = readUrl(withValidBrackets(text));
+  if (unix) {
+    // A path that is not valid in a URL is taken as it is.
+    const target = `unix:${typeof url === 'string' || /[?#@]/.test(text) ? path : url.socketPath}`;
+    return { name, target, secure: /s/i.test(unix), host: '', ip: undefined };
   }
-  if (!kind.unix && place.includes('@')) return 'it must not contain a user or a password';
-  if (!kind.unix && Number(/\d+$/.exec(place)?.[0]) > portMax) return `its port must not be above ${portMax}`;
-  const host = kind.unix
-    ? ''
-    : place
-        .replace(/:\d+$/, '')
-        .replace(/^\[(.*)\]$/, '$1')
-        .replace('%25', '%');
-  return {
-    name,
-    target: kind.unix ? `unix:${place}` : place,
-    secure: kind.secure,
-    host,
-    ip: isIP(host) === 0 ? undefined : host,
-  };
+  if (/\/\/[^/]*@/.test(text)) return 'it must not contain a user or a password';
+  if (typeof url === 'string' || url.refusal !== undefined || !/^[^?#]*:\d+$/.test(text)) return advice;
+  if (url.port > portMax) return `its port must not be above ${portMax}`;
+  const host = url.host || 'localhost';
+  const target = `${host.includes(':') ? `[${host.replace('%', '%25')}]` : host}:${url.port}`;
+  return { name, target, secure: url.isSecure, host, ip: isIP(host) === 0 ? undefined : host };
 }
 
 /** Where an endpoint listens, as Node.js wants it. */

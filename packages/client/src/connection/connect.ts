@@ -1,4 +1,5 @@
-import { delayMsMax, repeat, type Timer, urlsOfVoters } from '@quorate/client-core';
+import { delayMsMax, type EndpointAddress, repeat, type Timer, urlsOfVoters } from '@quorate/client-core';
+import { serverNameOf } from '@quorate/ports/internal';
 import { services } from '@quorate/protocol';
 import { notice } from './call-events.ts';
 import { checkOptions } from './check-options.ts';
@@ -49,8 +50,7 @@ export function createConnectionOn(machine: ClientMachine, options: ClientOption
     options.tls !== undefined,
     {
       credentials: (address) => tls.credentials(address),
-      options: ({ secure, ip }) =>
-        channelOptions(options, options.tls?.serverName ?? (secure && ip !== undefined ? nameOfAddress : undefined)),
+      options: (address) => channelOptions(options, address),
     },
     machine,
   );
@@ -99,7 +99,8 @@ function keepInSync(transport: Transport, intervalMs: number): Timer {
   return repeat(intervalMs, sync, transport.runtime.clock);
 }
 
-function channelOptions(options: ClientOptions, serverName: string | undefined): Record<string, string | number> {
+function channelOptions(options: ClientOptions, { host, target }: EndpointAddress): Record<string, string | number> {
+  const given = options.tls?.serverName;
   return {
     'grpc.keepalive_time_ms': options.keepaliveIntervalMs ?? keepaliveIntervalMsDefault,
     'grpc.keepalive_timeout_ms': Math.min(options.keepaliveTimeoutMs ?? keepaliveTimeoutMsDefault, delayMsMax),
@@ -115,8 +116,8 @@ function channelOptions(options: ClientOptions, serverName: string | undefined):
     'grpc.dns_min_time_between_resolutions_ms': reconnectMsMin,
     // Its rules differ from those of etcd's tools: see proxy.ts.
     'grpc.enable_http_proxy': 0,
-    ...(serverName === undefined
-      ? {}
-      : { 'grpc.ssl_target_name_override': serverName, 'grpc.default_authority': serverName }),
+    'grpc.ssl_target_name_override': serverNameOf(given || host || 'localhost') || nameOfAddress,
+    // The zone of an IPv6 address means nothing to the server.
+    'grpc.default_authority': given || (host ? target.replace(/%.*\]/, ']') : 'localhost'),
   };
 }

@@ -159,8 +159,7 @@ export class Endpoint extends MemberHealth implements RotatedMember {
 /** What makes grpc-js ask the proxy that it connects to for a tunnel to the endpoint. */
 function tunnelOptions({ target }: EndpointAddress, { credentials }: HttpProxy): Record<string, string> {
   return {
-    'grpc.http_connect_target': `dns:${target}`,
-    'grpc.default_authority': target,
+    'grpc.http_connect_target': withNameResolver(target),
     ...(credentials === undefined ? {} : { 'grpc.http_connect_creds': credentials }),
   };
 }

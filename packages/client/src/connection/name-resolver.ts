@@ -23,9 +23,9 @@ class NameResolver implements experimental.Resolver {
     });
   }
 
-  /** The zone of an IPv6 address means nothing to the server. */
+  /** grpc-js makes a `URL` of it, which refuses zones and names such as `etcd.1`. Channels set their own authority. */
   static getDefaultAuthority({ path }: experimental.GrpcUri): string {
-    return path.replace(/%.*\]/, ']');
+    return URL.canParse(`http://${path}`) ? path : 'localhost';
   }
 
   updateResolution(): void {

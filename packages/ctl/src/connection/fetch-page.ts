@@ -3,6 +3,7 @@ import { request as requestSecure } from 'node:https';
 import { authoritiesIn, TlsAgent } from '@quorate/certificates';
 import { parseEndpoint, type TlsOptions } from '@quorate/client/raw';
 import { placeOf } from '@quorate/client-core';
+import { serverNameOf } from '@quorate/ports/internal';
 
 /** Fetches a page such as `/metrics` from an endpoint. Rejects unless its status is 200. */
 export async function fetchPage(
@@ -20,7 +21,7 @@ export async function fetchPage(
     cert: bufferOf(tls?.cert),
     key: bufferOf(tls?.key),
     rejectUnauthorized: tls?.insecureSkipVerify !== true,
-    ...(tls?.serverName !== undefined && { servername: tls.serverName }),
+    servername: serverNameOf(tls?.serverName ?? address.host),
   };
   const response = await new Promise<IncomingMessage>((resolve, reject) => {
     const call = address.secure

@@ -10,6 +10,7 @@ import {
 import { type CallStatus, placeOf, setTimer } from '@quorate/client-core';
 import { callHeaders, handshake, NoAnswerError, UpstreamCall } from '@quorate/grpc-server/internal';
 import type { Http2ClientConnection } from '@quorate/http2';
+import { serverNameOf } from '@quorate/ports/internal';
 import type { MethodDescriptor } from '@quorate/protocol';
 
 /** How long connecting may take, in milliseconds. After that, the client takes over, which tries again and again. */
@@ -159,7 +160,7 @@ async function tlsSocket(
   const { authoritiesIn, connectTls } = await import('@quorate/certificates');
   return connectTls({
     ...placeOf(address),
-    servername: serverName ?? (address.ip === undefined ? address.host : ''),
+    servername: serverNameOf(serverName ?? address.host),
     ALPNProtocols: ['h2'],
     // An empty list keeps OpenSSL from reading the authorities of Node.js.
     ca: [],

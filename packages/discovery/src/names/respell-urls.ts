@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { type MemberUrl, readUrl } from '@quorate/ports/internal';
 import { addressesOf } from './addresses-of.ts';
 
 /** How long a name may take to appear in DNS, in milliseconds; etcd's. That of a new pod appears after its start. */
@@ -33,8 +34,10 @@ export async function respellUrls(
 ): Promise<string[]> {
   const candidates = [...new Set(known)].filter((url) => !urls.includes(url));
   const isSame = async (url: string, candidate: string) => {
-    const [one, other] = [partsOf(url), partsOf(candidate)];
-    if (!one || !other || one.rest !== other.rest) return false;
+    const [one, other] = [readUrl(url), readUrl(candidate)];
+    if (typeof one === 'string' || typeof other === 'string') return false;
+    if (one.text === other.text) return true;
+    if (one.scheme !== other.scheme || one.port !== other.port || [one, other].some(isLocal)) return false;
     const [left, right] = await Promise.all([one, other].map(({ host }) => resolve(host).catch(() => [])));
     return left?.some((address) => right?.some((each) => each === address));
   };
@@ -49,10 +52,7 @@ export async function respellUrls(
   return urls.map((url) => unique.find((match) => match.url === url)?.candidate ?? url);
 }
 
-/** Undefined for unix sockets, and for `localhost`, which is another machine for each member. */
-function partsOf(url: string): { host: string; rest: string } | undefined {
-  const [, scheme, bracketed, plain, port] = /^(https?):\/\/(?:\[(.+)\]|([^:/]+)):(\d+)\/?$/i.exec(url) ?? [];
-  const host = bracketed?.replace('%25', '%') ?? plain;
-  if (host === undefined || host === 'localhost') return undefined;
-  return { host, rest: `${scheme?.toLowerCase()} ${Number(port)}` };
+/** Unix sockets and `localhost` are on another machine for each member. */
+function isLocal({ socketPath, host }: MemberUrl): boolean {
+  return socketPath !== undefined || host === '' || host === 'localhost';
 }

@@ -209,3 +209,12 @@ it('errors are recognised by text, and aborted work has the text of a context er
     message: 'page 7 is damaged',
   });
 });
+
+it('an update cannot store a peer URL that would stop etcd', async () => {
+  const client = new LocalClient();
+  for (const peerUrls of [[], ['x:1'], ['http://x:1/']]) {
+    await expect(client.call(cluster.MemberUpdate, { id: 0xabcn, peerUrls })).rejects.toMatchObject({
+      code: StatusCode.InvalidArgument,
+    });
+  }
+});

@@ -1,7 +1,7 @@
 import { type ClientRequest, type IncomingMessage, request as requestPlain } from 'node:http';
 import { request as requestEncrypted } from 'node:https';
 import { authoritiesIn, TlsAgent, type TlsConnectOptions } from '@quorate/certificates';
-import { parseUrl } from '@quorate/ports';
+import { readUrl } from '@quorate/ports/internal';
 import { Gate, limits } from '@quorate/sharing';
 import { bytesOfStream } from './bytes-of-stream.ts';
 import type { HttpRequest, HttpResponse } from './http-message.ts';
@@ -39,23 +39,25 @@ export async function forwardRequest(
   extraHeaders: Readonly<Record<string, string>> = {},
   gate: Gate = forwardedByProcess,
 ): Promise<HttpResponse> {
-  const url = parseUrl(origin.url);
-  if (url === undefined) throw new ForwardError(`${origin.url} is not a valid URL`);
+  const url = readUrl(origin.url);
+  if (typeof url === 'string' || url.socketPath !== undefined)
+    throw new ForwardError(`${origin.url} is not a valid URL`);
   const query = request.query.size > 0 ? `?${request.query}` : '';
   const options = {
     method: request.method,
     host: url.host,
     port: url.port,
-    path: `${url.pathname.replace(/\/$/, '')}${encodeURI(request.path)}${query}`,
+    path: `${url.path.replace(/\/$/, '')}${encodeURI(request.path)}${query}`,
     headers: { accept: '*/*', ...forwardedHeaders(request), ...extraHeaders },
     signal: request.signal,
     // Clients with different permissions never share a connection, and none stays open without a request.
     agent: false,
   };
   const sent = sendInTurn(gate, request.peer.address.replace(/:\d+$/, ''), () =>
-    url.protocol === 'https:'
+    url.isSecure
       ? requestEncrypted({
           ...options,
+          servername: url.serverName,
           ...(origin.tls ?? { authorities: () => authoritiesIn(undefined) }),
           agent: new TlsAgent(),
         })

@@ -3,7 +3,8 @@ import https from 'node:https';
 import { isIP, type LookupFunction } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { authoritiesIn, TlsAgent, type TlsConnectOptions, tlsErrorText } from '@quorate/certificates';
-import { type Clock, parseUrl } from '@quorate/ports';
+import type { Clock } from '@quorate/ports';
+import { type MemberUrl, portMax, readUrl } from '@quorate/ports/internal';
 import { PeerError } from '../peer-error.ts';
 import { type BodyStream, writeBody } from './request-body.ts';
 
@@ -87,9 +88,13 @@ export class PeerHttp {
   /** Resolves when the headers of the answer have arrived. Rejects with a PeerError `unreachable` or `timeout`. */
   send(request: PeerRequest): Promise<IncomingMessage> {
     const { promise, resolve, reject } = Promise.withResolvers<IncomingMessage>();
-    const outgoing = this.#open(request);
+    const url = readUrl(request.baseUrl);
+    if (typeof url === 'string' || url.port > portMax) {
+      return Promise.reject(new PeerError('unreachable', `${request.baseUrl} is not a valid URL`));
+    }
+    const outgoing = this.#open(url, request);
     this.#requests.add(outgoing);
-    this.#limitTime(outgoing, request);
+    this.#limitTime(outgoing, url, request);
     outgoing.once('response', (response) => {
       // The reader gets this error from the stream itself. Without a listener, the error of an abandoned answer would
       // end the process.
@@ -116,12 +121,12 @@ export class PeerHttp {
     this.#encrypted.destroy();
   }
 
-  #open({ baseUrl, path, method, headers, body, signal }: PeerRequest): http.ClientRequest {
+  #open(url: MemberUrl, { path, method, headers, body, signal }: PeerRequest): http.ClientRequest {
     const sizeBytes = body instanceof Uint8Array ? body.length : body?.sizeBytes;
-    const { isEncrypted, ...target } = targetOf(baseUrl);
     const { localAddress, lookup } = this.#options;
     const options: https.RequestOptions = {
-      ...target,
+      host: url.host || 'localhost',
+      ...(url.socketPath === undefined ? { port: url.port } : { socketPath: url.socketPath }),
       ...(localAddress === undefined ? {} : { localAddress, family: isIP(localAddress) }),
       lookup,
       path,
@@ -129,14 +134,17 @@ export class PeerHttp {
       headers: { ...headers, ...(sizeBytes === undefined ? {} : { 'Content-Length': sizeBytes }) },
       ...(signal ? { signal } : {}),
     };
-    return isEncrypted
-      ? https.request({ ...options, agent: this.#encrypted })
+    return url.isSecure
+      ? https.request({ ...options, servername: url.serverName, agent: this.#encrypted })
       : http.request({ ...options, agent: this.#plain });
   }
 
-  #limitTime(request: http.ClientRequest, { baseUrl, answerTimeoutMs }: PeerRequest): void {
+  #limitTime(
+    request: http.ClientRequest,
+    { host, socketPath }: MemberUrl,
+    { baseUrl, answerTimeoutMs }: PeerRequest,
+  ): void {
     const { clock, connectTimeoutMs = connectTimeoutMsDefault } = this.#options;
-    const { host, socketPath } = targetOf(baseUrl);
     let cause = socketPath === undefined && isIP(host) === 0 ? `: DNS has not responded for ${host}` : '';
     const limit = (ms: number, what: string) =>
       clock.setTimer(ms, () => request.destroy(new PeerError('timeout', `${what} ${baseUrl} within ${ms} ms${cause}`)));
@@ -169,19 +177,4 @@ function reasonOf(error: Error): string {
     return 'it closed the connection during the TLS handshake. It probably refuses our certificate, and its own log says why';
   }
   return tlsErrorText(error) ?? error.message.replace(nodeAdvice, '');
-}
-
-/**
- * Returns the address to connect to. On a unix socket, the certificate must be valid for the host in the socket's name,
- * or for `localhost` if it has none.
- */
-function targetOf(baseUrl: string): { isEncrypted: boolean; host: string; port?: string; socketPath?: string } {
-  const unix = /^unix(s?):\/\/(([^/:]*).*)$/i.exec(baseUrl);
-  if (unix) {
-    const [, secure, socketPath, host] = unix as unknown as [string, string, string, string];
-    return { isEncrypted: secure !== '', host: host || 'localhost', socketPath };
-  }
-  const url = parseUrl(baseUrl);
-  if (url === undefined) throw new PeerError('unreachable', `${baseUrl} is not a valid URL`);
-  return { isEncrypted: url.protocol === 'https:', host: url.host, port: url.port };
 }

@@ -17,7 +17,7 @@ it.each([
   ['default=http://localhost:2380,x=foo', 'URL scheme must be http, https, unix, or unixs: foo'],
   ['default', 'URL scheme must be http, https, unix, or unixs: '],
   ['a=http://localhost', 'URL address does not have the form "host:port": http://localhost'],
-  ['a=http://localhost:1/path', 'URL address does not have the form "host:port": http://localhost:1/path'],
+  ['a=http://localhost:1/path', 'URL must not contain a path: http://localhost:1/path'],
   [
     'default=http://localhost:2380,a=http://localhost:2380',
     'initial cluster a=http://localhost:2380,default=http://localhost:2380 has duplicate url',

@@ -1,8 +1,7 @@
-import { parseUrl, splitList, splitNamedList } from '@quorate/ports';
+import { splitList, splitNamedList } from '@quorate/ports';
+import { checkUrl, portMax } from '@quorate/ports/internal';
 import { SnapshotError } from '../snapshot-error.ts';
 import { type ClusterMember, clusterMember, memberIdFromPeerUrls } from './cluster-member.ts';
-
-const schemes = new Set(['http:', 'https:', 'unix:', 'unixs:']);
 
 /**
  * Parses the members in `--initial-cluster` (`name=url,name=url,…`, with a name repeated for each of its URLs). Returns
@@ -47,16 +46,10 @@ export function findLocalMember(
 }
 
 function checkedUrl(text: string): string {
-  const url = parseUrl(text);
-  if (url === undefined || !schemes.has(url.protocol)) {
-    throw invalid(`URL scheme must be http, https, unix, or unixs: ${text}`);
-  }
-  if (url.protocol.startsWith('http')) {
-    if (!/:\d+$/.test(text.replace(/\/$/, '')))
-      throw invalid(`URL address does not have the form "host:port": ${text}`);
-    if (url.pathname !== '/') throw invalid(`URL must not contain a path: ${text}`);
-  }
-  return text;
+  // A slash at the end is no path, but etcd would stop at it.
+  const url = checkUrl(text.replace(/(?<=^https?:\/\/[^/]+)\/$/i, ''), invalid);
+  if (url.port > portMax) throw invalid(`URL must not have a port above ${portMax}: ${text}`);
+  return url.text;
 }
 
 function checkDistinct(members: readonly ClusterMember[]): void {

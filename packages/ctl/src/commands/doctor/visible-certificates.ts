@@ -4,6 +4,7 @@ import { connectTls, presentedCertificates } from '@quorate/certificates';
 import { expiriesIn, expiryOf } from '@quorate/certificates/internal';
 import { parseEndpoint, type TlsOptions } from '@quorate/client/raw';
 import { placeOf } from '@quorate/client-core';
+import { serverNameOf } from '@quorate/ports/internal';
 
 /**
  * The certificates that can be seen from outside a member: those that it presents at its URLs, and those that this
@@ -33,7 +34,7 @@ async function presentedAt(
   if (!address.secure || url.startsWith('http:')) return [];
   const socket = connectTls({
     ...placeOf(address),
-    servername: address.ip === undefined ? address.host : '',
+    servername: serverNameOf(address.host),
     cert: tls?.cert && Buffer.from(tls.cert),
     key: tls?.key && Buffer.from(tls.key),
     // Nothing is sent, and an expired certificate is what we are looking for.

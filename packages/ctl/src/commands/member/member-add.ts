@@ -20,11 +20,6 @@ export async function memberAdd(context: CommandContext): Promise<void> {
     throw badArguments(args.length > 1 ? `too many arguments: ${args.join(' ')}` : 'member name not provided');
   }
   const peerUrls = peerUrlsOf(flags.string('peer-urls'));
-  for (const url of peerUrls) {
-    if (!/^[a-z][a-z0-9+.-]*:\/\/./i.test(url)) {
-      throw new CtlError(exitCode.error, `parse ${JSON.stringify(url)}: missing protocol scheme`);
-    }
-  }
   const isLearner = flags.bool('learner');
   const promotes = flags.has('promote') && flags.bool('promote');
   if (promotes && !isLearner) throw badArguments('--promote needs --learner');

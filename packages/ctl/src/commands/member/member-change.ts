@@ -1,3 +1,5 @@
+import { splitList } from '@quorate/ports';
+import { checkUrl } from '@quorate/ports/internal';
 import {
   hexId,
   MemberPromoteRequest,
@@ -11,7 +13,7 @@ import {
 } from '@quorate/protocol';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
-import { badArguments } from '../../ctl-error.ts';
+import { badArguments, CtlError, exitCode } from '../../ctl-error.ts';
 import { messageAnswer } from '../../printing/message-answer.ts';
 import { print } from '../../printing/print.ts';
 import { parseHexId } from '../../text/parse-hex-id.ts';
@@ -68,8 +70,8 @@ function memberArgument(args: readonly string[]): bigint {
   return parseHexId(text, 'member ID arg', 'uint64');
 }
 
-/** Splits the value of `--peer-urls`. */
+/** The URLs in `--peer-urls`, as members spell them. etcd would store those of an update unchecked. */
 export function peerUrlsOf(text: string): string[] {
   if (text === '') throw badArguments('member peer urls not provided');
-  return text.split(',');
+  return splitList(text).map((url) => checkUrl(url, (problem) => new CtlError(exitCode.error, problem)).text);
 }

@@ -21,7 +21,7 @@ export async function memberReplace(context: CommandContext): Promise<void> {
   const { args, flags } = context;
   const [name] = args;
   if (!name || args.length > 1) throw badArguments('name exactly one member');
-  const givenUrls = flags.string('peer-urls') === '' ? undefined : peerUrlsOf(flags.string('peer-urls'));
+  const givenUrls = flags.string('peer-urls') === '' ? undefined : peerUrlsOf(flags.string('peer-urls')).sort();
   using cluster = await Cluster.connect(context);
   const { header, members } = await cluster.read(MemberList, { linearizable: true });
   const listed = findMember(members, name, givenUrls);
