@@ -1,4 +1,3 @@
-import { readFile } from 'node:fs/promises';
 import { hostname } from 'node:os';
 
 /** How the machine completes names, as `/etc/resolv.conf` says. */
@@ -9,11 +8,6 @@ export interface SearchDomains {
 }
 
 const none: SearchDomains = { domains: [], dotsMin: 1 };
-
-/** Reads the machine's search domains. There are none if the file is missing, as on Windows. */
-export async function systemSearchDomains(path = '/etc/resolv.conf'): Promise<SearchDomains> {
-  return parseSearchDomains(ownDomainLine() + (await readFile(path, 'utf8').catch(() => '')));
-}
 
 /** What resolv.conf begins with implicitly: without other search domains, that of the host's own name counts. */
 export function ownDomainLine(): string {

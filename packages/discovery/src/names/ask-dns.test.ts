@@ -24,6 +24,8 @@ async function settings(timeoutMs: number) {
     dotsMin: 1,
     timeoutMs,
     attempts: 1,
+    rotates: false,
+    usesTcp: false,
   };
 }
 

@@ -9,7 +9,7 @@ async function lookUp(host: string, options: LookupOptions | number = {}): Promi
   const found = (await addressesOf(host))
     .map((address) => ({ address, family: isIP(address) }))
     .filter((each) => wanted === 0 || each.family === wanted);
-  if (found[0] === undefined) throw new LookupError(host, 'ENOTFOUND');
+  if (found[0] === undefined) throw new LookupError(host);
   return all ? found : found[0];
 }
 

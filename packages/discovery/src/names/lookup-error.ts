@@ -2,18 +2,13 @@
 export class LookupError extends Error {
   readonly code: 'ENOTFOUND' | 'EAI_AGAIN';
   readonly hostname: string;
-  /** Whether the time ran out. Otherwise a server has said that the name does not exist, or has refused the query. */
-  readonly isTimeout: boolean;
 
-  /** @param reason the code of an error of `dns.Resolver` */
-  constructor(hostname: string, reason: string) {
-    const isMissing = ['ENOTFOUND', 'ENODATA', 'EBADNAME'].includes(reason);
-    const isTimeout = reason === 'ETIMEOUT';
-    const failure = isTimeout ? `DNS has not responded for ${hostname}` : `DNS has failed for ${hostname} (${reason})`;
-    super(isMissing ? `lookup ${hostname}: no such host` : failure);
-    this.code = isMissing ? 'ENOTFOUND' : 'EAI_AGAIN';
+  /** @param failure why DNS could not tell; undefined if it has said that the name does not exist */
+  constructor(hostname: string, failure?: string) {
+    const what = failure === 'i/o timeout' ? `not responded for ${hostname}` : `failed for ${hostname} (${failure})`;
+    super(failure === undefined ? `lookup ${hostname}: no such host` : `DNS has ${what}`);
+    this.code = failure === undefined ? 'ENOTFOUND' : 'EAI_AGAIN';
     this.hostname = hostname;
-    this.isTimeout = isTimeout;
   }
 }
 

@@ -23,3 +23,15 @@ it('reads the sources of host names without their actions', () => {
   ]);
   expect(parseSources('')).toEqual(['files', 'dns']);
 });
+
+it('reads the servers and how to ask them', () => {
+  const text =
+    '\uFEFFnameserver 10.0.0.1\r\n#nameserver 10.0.0.2\nnameserver dns.test\n nameserver\tfe80::1%eth0 # near\n';
+  expect(parseDnsSettings(`${text}options rotate use-vc\n`)).toMatchObject({
+    servers: ['10.0.0.1:53', '[fe80::1%eth0]:53'],
+    timeoutMs: 5_000,
+    rotates: true,
+    usesTcp: true,
+  });
+  expect(parseDnsSettings('')).toMatchObject({ servers: ['127.0.0.1:53', '[::1]:53'], rotates: false, usesTcp: false });
+});

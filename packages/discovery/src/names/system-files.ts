@@ -1,5 +1,7 @@
+import { Resolver } from 'node:dns';
 import { readFileSync, statSync } from 'node:fs';
 import { isIP, SocketAddress } from 'node:net';
+import { portMax, readUrl, withValidBrackets } from '@quorate/ports/internal';
 import { ownDomainLine, parseSearchDomains, type SearchDomains } from '../search-domains.ts';
 
 /** What the hosts file says. Names are in lower case, without a dot at the end. */
@@ -8,10 +10,17 @@ export interface Hosts {
   readonly names: ReadonlyMap<string, readonly string[]>;
 }
 
-/** What resolv.conf says, apart from the servers. */
+/** What resolv.conf says. */
 export interface DnsSettings extends SearchDomains {
+  /** With their ports: `10.0.0.1:53`, `[fd00::1]:53`. */
+  readonly servers: readonly string[];
+  /** How long to wait for one server, in milliseconds. */
   readonly timeoutMs: number;
+  /** How often to go through the servers. */
   readonly attempts: number;
+  /** Whether each question begins at another server. */
+  readonly rotates: boolean;
+  readonly usesTcp: boolean;
 }
 
 /** One spelling for each IP address. An IPv4 address that is mapped to IPv6 becomes itself again. */
@@ -44,18 +53,31 @@ export function parseHosts(text: string): Hosts {
   return hosts;
 }
 
+/** The servers among the texts, with their ports. */
+export function nameServers(texts: readonly string[]): readonly string[] {
+  return texts.flatMap((text) => {
+    const url = readUrl(withValidBrackets(`http://${isIP(text) === 6 ? `[${text}]` : text}`));
+    if (typeof url === 'string' || isIP(url.host) === 0 || url.port === 0 || url.port > portMax) return [];
+    return `${isIP(url.host) === 6 ? `[${url.host}]` : url.host}:${url.refusal === undefined ? url.port : 53}`;
+  });
+}
+
 /** Reads resolv.conf(5), with its defaults and limits. */
-export function parseDnsSettings(text: string): DnsSettings {
+export function parseDnsSettings(file: string): DnsSettings {
+  const text = file.replaceAll(/^[ \t\uFEFF]+/gm, '');
   const option = (name: string, byDefault: number, max: number) => {
     const found = [...text.matchAll(new RegExp(`^options[^#;\\n]*\\s${name}:(\\d+)`, 'gm'))].at(-1);
     return Math.max(1, Math.min(Number(found?.[1] ?? byDefault), max));
   };
-  const [timeoutMs, attempts] = [1000 * option('timeout', 5, 30), option('attempts', 2, 5)];
-  // A dead first server must not use up the time for a connection. Each round waits twice as long as the one before.
-  const hasSeveral = (text.match(/^nameserver\s/gm)?.length ?? 0) > 1;
+  const has = (names: string) => new RegExp(`^options[^#;\\n]*\\s(${names})(\\s|$)`, 'm').test(text);
+  const servers = nameServers(text.match(/(?<=^nameserver[ \t]+)[^\s#;]+/gm) ?? []);
   return {
     ...parseSearchDomains(text),
-    ...(hasSeveral ? { timeoutMs: 1000, attempts: attempts + 2 } : { timeoutMs, attempts }),
+    servers: servers.length > 0 ? servers : ['127.0.0.1:53', '[::1]:53'],
+    timeoutMs: 1000 * option('timeout', 5, 30),
+    attempts: option('attempts', 2, 5),
+    rotates: has('rotate'),
+    usesTcp: has('use-vc|usevc|tcp'),
   };
 }
 
@@ -86,9 +108,15 @@ function follow<T>(path: string, parse: (text: string) => T): () => T {
 }
 
 export const systemHosts: () => Hosts = follow('/etc/hosts', parseHosts);
-export const systemDnsSettings: () => DnsSettings = follow('/etc/resolv.conf', (text) => {
+const inResolvConf: () => DnsSettings = follow('/etc/resolv.conf', (text) => {
   // The C library lets these variables override the file.
   const { LOCALDOMAIN: domains, RES_OPTIONS: options = '' } = process.env;
   return parseDnsSettings(`${ownDomainLine()}${text}\n${domains ? `search ${domains}` : ''}\noptions ${options}`);
 });
 export const systemSources: () => readonly string[] = follow('/etc/nsswitch.conf', parseSources);
+
+/** macOS and Windows keep their servers elsewhere. */
+export function systemDnsSettings(): DnsSettings {
+  if (process.platform === 'linux') return inResolvConf();
+  return { ...inResolvConf(), servers: nameServers(new Resolver().getServers()) };
+}

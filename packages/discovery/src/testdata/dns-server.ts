@@ -42,7 +42,7 @@ export class DnsServer implements AsyncDisposable {
 
 const headerBytes = 12;
 
-function questionName(query: Buffer): string {
+export function questionName(query: Buffer): string {
   const labels: string[] = [];
   for (let at = headerBytes; query[at]; at += 1 + (query[at] ?? 0)) {
     labels.push(query.toString('latin1', at + 1, at + 1 + (query[at] ?? 0)));
