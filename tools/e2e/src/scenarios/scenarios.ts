@@ -3,11 +3,13 @@ import { chart, kubeadm } from './suite/setups.ts';
 import { disks } from './topics/disks.ts';
 import { filesAndSettings } from './topics/files-and-settings.ts';
 import { leases } from './topics/leases.ts';
+import { nameServers } from './topics/name-servers.ts';
 import { names } from './topics/names.ts';
 import { networks } from './topics/networks.ts';
 import { newAddresses } from './topics/new-addresses.ts';
 import { options } from './topics/options.ts';
 import { recovery } from './topics/recovery.ts';
+import { spellings } from './topics/spellings.ts';
 import { surroundings } from './topics/surroundings.ts';
 
 /** No option of ours may spoil a recovery, so each runs again as we deploy members. */
@@ -20,6 +22,8 @@ const deployed = [chart, kubeadm].flatMap((setup) =>
 /** All scenarios. */
 export const scenarios: readonly Scenario[] = [
   ...names,
+  ...nameServers,
+  ...spellings,
   ...recovery,
   ...options,
   ...deployed,

@@ -8,7 +8,11 @@ import type { Scenario } from '../suite/scenario.ts';
 import type { World } from '../suite/world.ts';
 
 /** Starts a member of a cluster whose peer URLs have the names m1.test, m2.test and so on. */
-function startByName(member: MemberProcess, members: readonly MemberProcess[], flags: readonly string[] = []): void {
+export function startByName(
+  member: MemberProcess,
+  members: readonly MemberProcess[],
+  flags: readonly string[] = [],
+): void {
   const [scheme] = member.peerUrl.split(':');
   member.startWith([
     `--initial-cluster=${members.map(({ name }) => `${name}=${scheme}://${name}.test:2380`)}`,
@@ -18,7 +22,7 @@ function startByName(member: MemberProcess, members: readonly MemberProcess[], f
 }
 
 /** Starts a DNS server that knows the members. A query without a response takes as long as the system allows. */
-async function serveNames(world: World, members: readonly MemberProcess[]): Promise<NameServer> {
+export async function serveNames(world: World, members: readonly MemberProcess[]): Promise<NameServer> {
   const dns = await world.nameServer();
   world.file('resolv.conf', 'nameserver 10.0.0.254\nsearch test\noptions timeout:30 attempts:5\n');
   for (const { name, host } of members) dns.addresses.set(`${name}.test`, host);
@@ -26,7 +30,7 @@ async function serveNames(world: World, members: readonly MemberProcess[]): Prom
 }
 
 /** Flags for members that check each other's certificates, which have these alternative names. */
-async function peerCertificate(names: string): Promise<string[]> {
+export async function peerCertificate(names: string): Promise<string[]> {
   const { Authority, tlsFlags } = await import('../../cluster/certificates.ts');
   return tlsFlags(new Authority().issue('peer', names)).filter((flag) => flag.startsWith('--peer-'));
 }
