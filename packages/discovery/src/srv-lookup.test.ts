@@ -70,3 +70,9 @@ it('completes the name with the search domains', async () => {
 it('gives up on a server that never answers', async () => {
   await expect(lookUp(undefined, 100)).rejects.toThrow(`lookup ${name} on SERVER: i/o timeout`);
 });
+
+it('asks the next server if one fails', async () => {
+  await using failing = await DnsServer.start(() => ({ code: serverFailure }));
+  await using knowing = await DnsServer.start(() => ({ code: noError, records: [record('m1')] }));
+  expect(await srvLookup({ servers: [failing.address, knowing.address] })(name)).toMatchObject([{ name: 'm1' }]);
+});

@@ -16,9 +16,6 @@ const otherFamilyMsMin = 200;
 
 const missing = { kind: 'missing' } as const;
 
-/** Counts the questions under `options rotate`. */
-let rotation = 0;
-
 /** The addresses of the first completion of a name that has any, IPv4 first. Rejects with a `LookupError`. */
 export async function addressesInDns(host: string, settings: DnsSettings): Promise<readonly string[]> {
   const ascii = /^[ -~]*$/.test(host) ? host : domainToASCII(host);
@@ -91,7 +88,7 @@ async function askAll<T extends RecordType>(
   { servers, attempts, rotates, timeoutMs, usesTcp }: DnsSettings,
   signal: AbortSignal,
 ): Promise<Reply<RecordData[T]>> {
-  const start = rotates ? rotation++ % servers.length : 0;
+  const start = rotates ? Math.floor(Math.random() * servers.length) : 0;
   const order = [...servers.slice(start), ...servers.slice(0, start)];
   const ask = (server: string, signal: AbortSignal) => askServer(question, { server, timeoutMs, usesTcp, signal });
   for (let attempt = 1; ; attempt++) {

@@ -18,7 +18,7 @@ export interface DnsSettings extends SearchDomains {
   readonly timeoutMs: number;
   /** How often to go through the servers. */
   readonly attempts: number;
-  /** Whether each question begins at another server. */
+  /** Whether each question begins at a random server. */
   readonly rotates: boolean;
   readonly usesTcp: boolean;
 }
