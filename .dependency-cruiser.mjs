@@ -89,17 +89,38 @@ const layerRules = Object.entries(layers).flatMap(([name, below]) => [
 
 /** The layers within a package: its folders, lowest first. Each may use only those before it. */
 const innerLayers = {
-  member: ['state', 'boot', 'replica', 'tasks', 'assembly'],
-  backup: ['target', 'catalog', 'object', 'source', 'format-1', 'ancestry', 'restore', 'recover', 'verify', 'writer'],
+  'packages/member': ['state', 'boot', 'replica', 'tasks', 'assembly'],
+  'packages/backup': [
+    'target',
+    'catalog',
+    'object',
+    'source',
+    'format-1',
+    'ancestry',
+    'restore',
+    'recover',
+    'verify',
+    'writer',
+  ],
+  'apps/server': [
+    'config',
+    'logging|identity|auth|tracing|upstream|activity|usage',
+    'tls|audit|backup|terminal',
+    'process|discovery|repair|replacement',
+    'api|metrics|profiling|sub-command',
+    'compose',
+    'embed|grpc-proxy|tcp-gateway',
+    'local-cluster',
+  ],
 };
 
 const innerRules = Object.entries(innerLayers).flatMap(([name, folders]) =>
   folders.slice(0, -1).map((layer, index) => ({
     name: `${name}-layer-${layer}`,
-    comment: `packages/${name}/src/${layer} may only use the folders below it`,
+    comment: `${name}/src/${layer} may only use the folders below it`,
     severity: 'error',
-    from: { path: `^packages/${name}/src/${layer}/`, pathNot: '\\.test\\.ts$' },
-    to: { path: `^packages/${name}/src/(${folders.slice(index + 1).join('|')})/` },
+    from: { path: `^${name}/src/(${layer})/`, pathNot: '\\.test\\.ts$' },
+    to: { path: `^${name}/src/(${folders.slice(index + 1).join('|')})/` },
   })),
 );
 

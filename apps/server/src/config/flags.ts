@@ -1,6 +1,11 @@
-import { memoryBytesMin } from '../process/process-memory.ts';
 import { parseGatePairs } from './feature-gates.ts';
 import { type FlagDefinition, type FlagKind, flag, parseMemberIds } from './flag-kind.ts';
+
+/**
+ * The least memory that a member works with, in bytes. An almost empty one takes up to 150 MiB while it stores large
+ * values, and it refuses writes before its memory is full.
+ */
+export const memoryBytesMin = 200 * 1024 ** 2;
 
 const member = {
   name: flag.string('default', 'Name of this member, as used in --initial-cluster.'),

@@ -1,6 +1,5 @@
-import { withoutSecrets } from '../logging/without-secrets.ts';
-import { skippedSuitesWarning } from '../tls/cipher-suites.ts';
 import { buildConfig } from './build-config.ts';
+import { skippedSuitesWarning } from './cipher-suites.ts';
 import { type CommandLine, parseCommandLine } from './command-line.ts';
 import { ConfigError, type ConfigNotice } from './config-error.ts';
 import { type Environment, environmentName, readEnvironment, unquoted } from './environment.ts';
@@ -10,6 +9,7 @@ import { type FormerSetting, formerFlags, refuseRemovedBootstrap, withFormerSett
 import type { ServerConfig, TransportSecurity } from './server-config.ts';
 import { flagsText, usageText } from './usage.ts';
 import { validateFlags } from './validate.ts';
+import { withoutSecrets } from './without-secrets.ts';
 
 /** The inputs of a program when it starts. */
 export interface ProgramInput {

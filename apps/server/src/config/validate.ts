@@ -1,9 +1,9 @@
-import { opensslCiphers } from '../tls/cipher-suites.ts';
-import { TlsSetupError } from '../tls/tls-error.ts';
+import { opensslCiphers } from './cipher-suites.ts';
 import { ConfigError } from './config-error.ts';
 import { type EtcdUrl, isBindable, isSecure } from './etcd-url.ts';
 import type { FlagName, FlagValues } from './flags.ts';
 import { parseLogLevel } from './log-level.ts';
+import { TlsSetupError } from './tls-setup-error.ts';
 
 /** etcd refuses longer timeouts, because the cluster could be without a leader for minutes. */
 const electionTimeoutMsMax = 50_000;

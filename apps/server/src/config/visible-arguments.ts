@@ -1,4 +1,4 @@
-import { withoutSecrets } from '../logging/without-secrets.ts';
+import { withoutSecrets } from './without-secrets.ts';
 
 /** Whether a flag's value must not appear in the log. Flags that we do not have count too. */
 export function isSecret(flagName: string): boolean {

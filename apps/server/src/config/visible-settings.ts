@@ -1,5 +1,5 @@
-import { withoutSecrets } from '../logging/without-secrets.ts';
 import type { ServerConfig } from './server-config.ts';
+import { withoutSecrets } from './without-secrets.ts';
 
 /** The settings whose text is a secret. `authToken` is not: it is the kind of token, and the names of files. */
 const secretSetting = /password|secret|^(token|initialClusterToken|username)$/i;

@@ -1,9 +1,9 @@
 import { X509Certificate } from 'node:crypto';
 import { join } from 'node:path';
 import type { Logger } from '@quorate/ports';
+import { skippedSuitesWarning } from '../config/cipher-suites.ts';
 import { ConfigError } from '../config/config-error.ts';
 import type { TlsVersion } from '../config/server-config.ts';
-import { skippedSuitesWarning } from '../tls/cipher-suites.ts';
 import { ClientTls } from '../tls/client-tls.ts';
 import { selfSignedFiles } from '../tls/self-signed.ts';
 import { ServerTls } from '../tls/server-tls.ts';

@@ -1,5 +1,5 @@
+import { withoutSecrets } from '../config/without-secrets.ts';
 import { formatJson, type LogEntry } from './log-line.ts';
-import { withoutSecrets } from './without-secrets.ts';
 
 /** How many lines of information are kept, and how many warnings. Neither kind can push out the other. */
 const linesMax = 300;

@@ -1,11 +1,11 @@
 import type { LogFields, Logger } from '@quorate/ports';
 import type { LogSettings } from '../config/server-config.ts';
+import { withoutSecrets } from '../config/without-secrets.ts';
 import { GapRecorder } from './gap-recorder.ts';
 import type { LogOutput } from './line-writer.ts';
 import { formatConsole, formatJson, type Level, type LogEntry, levelOrder } from './log-line.ts';
 import { openLogOutput } from './open-log-output.ts';
 import { RecentLines } from './recent-lines.ts';
-import { withoutSecrets } from './without-secrets.ts';
 
 /** The log of the process. Every part of the server gets its own `Logger` from it. */
 export interface RootLogger {

@@ -1,12 +1,7 @@
 import { totalmem } from 'node:os';
 import { getHeapStatistics } from 'node:v8';
 import type { Logger } from '@quorate/ports';
-
-/**
- * The least memory that a member works with, in bytes. An almost empty one takes up to 150 MiB while it stores large
- * values, and it refuses writes before its memory is full.
- */
-export const memoryBytesMin = 200 * 1024 ** 2;
+import { memoryBytesMin } from '../config/flags.ts';
 
 /**
  * Returns the memory that a member shares out, in bytes: `limitBytes`, or else what the process may use. With less than

@@ -1,8 +1,8 @@
 import { endProgram } from '@quorate/node-ports';
 import { ConfigError } from '../config/config-error.ts';
 import { visibleArguments } from '../config/visible-arguments.ts';
+import { withoutSecrets } from '../config/without-secrets.ts';
 import { openLog, type RootLogger } from '../logging/root-logger.ts';
-import { withoutSecrets } from '../logging/without-secrets.ts';
 import { crashStatus, guardProcess } from '../process/guard-process.ts';
 import { type RunningServer, serveUntilSignal } from '../process/serve-until-signal.ts';
 import { type AddressFlags, isListenError, listenFailure } from '../terminal/listen-failure.ts';

@@ -3,11 +3,11 @@ import type { Logger } from '@quorate/ports';
 import { serverNameOf } from '@quorate/ports/internal';
 import type { EtcdUrl } from '../config/etcd-url.ts';
 import type { ServerConfig, TransportSecurity } from '../config/server-config.ts';
+import { TlsSetupError } from '../config/tls-setup-error.ts';
 import { ClientCertificates } from './client-certificates.ts';
 import { ClientTls } from './client-tls.ts';
 import { type KeyPairFiles, selfSignedFiles } from './self-signed.ts';
 import { ServerTls } from './server-tls.ts';
-import { TlsSetupError } from './tls-error.ts';
 import type { TlsSources } from './tls-material.ts';
 
 type TlsConfig = Pick<

@@ -12,10 +12,10 @@ import {
   usableAuthoritiesIn,
   withChosenOptions,
 } from '@quorate/certificates/internal';
+import { opensslCiphers } from '../config/cipher-suites.ts';
 import type { TlsVersion } from '../config/server-config.ts';
-import { opensslCiphers } from './cipher-suites.ts';
+import { TlsSetupError } from '../config/tls-setup-error.ts';
 import type { KeyPairFiles } from './self-signed.ts';
-import { TlsSetupError } from './tls-error.ts';
 
 /** The files and limits for TLS. Empty paths mean "not given". */
 export interface TlsSources extends KeyPairFiles {

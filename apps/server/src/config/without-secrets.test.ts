@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { startFields } from '../compose/report-start.ts';
-import { readConfig } from '../config/read-config.ts';
-import { visibleArguments } from '../config/visible-arguments.ts';
-import { visibleSettings } from '../config/visible-settings.ts';
-import { createLog } from './root-logger.ts';
+import { createLog } from '../logging/root-logger.ts';
+import { readConfig } from './read-config.ts';
+import { visibleArguments } from './visible-arguments.ts';
+import { visibleSettings } from './visible-settings.ts';
 import { withoutSecrets } from './without-secrets.ts';
 
 const key = '-----BEGIN EC PRIVATE KEY-----\nhunter2+/\nhunter2=\n-----END EC PRIVATE KEY-----\n';

@@ -1,6 +1,6 @@
 import { allowShortKeys } from '@quorate/certificates';
 import { tls13Suites } from '@quorate/certificates/internal';
-import { TlsSetupError } from './tls-error.ts';
+import { TlsSetupError } from './tls-setup-error.ts';
 
 /** OpenSSL's names for the TLS 1.2 suites that Go supports. */
 const opensslNames: Readonly<Record<string, string>> = {
