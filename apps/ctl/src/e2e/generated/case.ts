@@ -22,13 +22,15 @@ export interface Running {
   exited(): Promise<unknown>;
   /** Creates the file `go`, for which jobs wait. */
   go(): void;
+  /** Resolves once it has called the server that never responds. */
+  calledSilent(): Promise<void>;
   /** Resolves once the server has this many keys with the prefix. */
   hasKeys(prefix: Bytes, count: number): Promise<void>;
 }
 
 /** Something to do with both tools. */
 export interface Case {
-  /** `$REVISION` stands for that of the stored keys. */
+  /** `$REVISION` stands for that of the stored keys, and `$SILENT` for a server that never responds. */
   readonly args: readonly Bytes[];
   /** Standard input, in the parts in which it arrives. */
   readonly input?: readonly Bytes[];

@@ -18,7 +18,7 @@ const asProcess = (kind: Kind) => (choose: Chooser) => ({ ...kind(choose), shell
 
 /** How many of a hundred cases are of each kind. Those that start our program take ten times as long. */
 const shares: readonly (readonly [number, Kind])[] = [
-  [50, input.transaction],
+  [49, input.transaction],
   [26, input.commandLine],
   [6, input.leaseCommand],
   [3, input.pipedPassword],
@@ -32,6 +32,7 @@ const shares: readonly (readonly [number, Kind])[] = [
   [1, processes.interruptedJob],
   [1, processes.interruptedWatchCommand],
   [1, processes.hangup],
+  [1, processes.interruptedMirror],
 ];
 const kinds = shares.flatMap(([count, kind]) => Array.from({ length: count }, () => kind));
 

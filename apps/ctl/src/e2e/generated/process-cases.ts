@@ -127,3 +127,14 @@ export function hangup(choose: Chooser): Case {
     },
   };
 }
+
+/** A signal to `make-mirror` in its first copy. */
+export function interruptedMirror(choose: Chooser): Case {
+  const signal = anySignal(choose);
+  return {
+    args: ['make-mirror', '$SILENT', '--prefix=k'],
+    shell,
+    meanwhile: (tool) => tool.calledSilent().then(() => tool.signal(signal)),
+    ours: { stderr: 'At least 0 keys written, but not the rest of the first copy\nError: context canceled\n' },
+  };
+}

@@ -2,6 +2,8 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { request } from 'node:http';
+import { createServer } from 'node:http2';
+import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
@@ -43,6 +45,14 @@ export class Twin {
   readonly #whose: Whose;
   readonly #etcdctl = realEtcdProgram('etcdctl', '3.7');
   #missingLeases = leaseIds;
+  #isSilentCalled = false;
+  readonly #silent = createServer()
+    .on('stream', (stream) => {
+      stream.on('error', () => {});
+      this.#isSilentCalled = true;
+    })
+    .listen(0, '127.0.0.1')
+    .unref();
 
   private constructor(whose: Whose, member: MemberProcess) {
     this.#whose = whose;
@@ -78,8 +88,12 @@ export class Twin {
   }
 
   async run(given: Case, revision: number): Promise<Outcome> {
-    const fill = (text: Bytes) => text.replace('$REVISION', String(revision));
+    const fill = (text: Bytes) =>
+      text
+        .replace('$REVISION', String(revision))
+        .replace('$SILENT', `127.0.0.1:${(this.#silent.address() as AddressInfo).port}`);
     const args = [`--endpoints=${this.member.endpoint}`, '--command-timeout=60s', ...given.args].map(fill);
+    this.#isSilentCalled = false;
     const isInside = this.#whose === 'ours' && given.shell === undefined;
     const printed = await (isInside ? this.#runInside(args, given) : this.#runProcess(args, given, fill));
     const [{ header, kvs }, { leases = [] }] = await Promise.all([
@@ -89,7 +103,9 @@ export class Twin {
     this.revision = Number(header?.revision);
     this.#missingLeases = leaseIds.filter((id) => !leases.some(({ ID }) => ID === String(id)));
     // etcdctl leaves the leases of its locks to expire.
-    for (const { ID } of leases) if (!leaseIds.includes(BigInt(ID))) await this.#call('lease/revoke', { ID });
+    for (const lease of leases.filter(({ ID }) => !leaseIds.includes(BigInt(ID)))) {
+      this.revision = Number((await this.#call('lease/revoke', lease)).header?.revision);
+    }
     this.isUntouched = this.revision === revision && this.#missingLeases.length === 0;
     const hasPassword = given.password !== undefined && (await this.#accepts(given.password));
     return { ...printed, stored: { kvs, missingLeases: this.#missingLeases, hasPassword } };
@@ -160,6 +176,7 @@ export class Twin {
       exited: () => exited,
       go: () => writeFileSync(join(cwd, 'go'), ''),
       printed: (text) => until(() => (printed.stdout + printed.stderr).includes(text)),
+      calledSilent: () => until(() => this.#isSilentCalled),
       hasKeys: async (prefix, count) => {
         const range = { key: base64(prefix), range_end: base64(`${prefix}\xff`) };
         await until(async () => (await this.#call('kv/range', range)).kvs?.length === count);
