@@ -17,7 +17,7 @@ export interface MethodRow<Request = never> {
    * Who may call it while authentication is on.
    *
    * - `anyone`: credentials are not looked at.
-   * - `user`: every identified caller, with the rights on its `lease`, if it has one.
+   * - `user`: every identified caller, with the rights on its `lease` and `keys`, if it has any.
    * - `entitled`: whoever has the rights that its `entry` needs, or may read its `keys`.
    * - `steps`: it consists of other operations, each of which is authorized.
    * - `root`: administrators.
@@ -244,8 +244,8 @@ const table: Table = {
     Status: { ...status, namespace: 'refuse', gateway: ['backup/status'] },
     Range: { ...ofBackup, keys: readOf, onlyReads: true, gateway: ['backup/range'] },
     Diff: { ...ofBackup, keys: readOf, onlyReads: true, gateway: ['backup/diff'] },
-    // Its writes are transactions, which are authorized like any other.
-    Recover: { ...ofBackup, keys: ({ keys }) => keys.flatMap(readOf), gateway: ['backup/recover'] },
+    // Its writes are transactions, which are authorized like any other. Its list of keys may be empty.
+    Recover: { ...ofBackup, who: 'user', keys: ({ keys }) => keys.flatMap(readOf), gateway: ['backup/recover'] },
   },
   'quoratepb.Build': { Status: { ...open, learners: 'ours', gateway: ['build/status'] } },
   'quoratepb.Members': { Replace: { ...clusterChange, gateway: ['cluster/member/replace'] } },

@@ -155,13 +155,14 @@ it('streams that began before authentication was enabled end then, so that their
 function rankNeeded({ title, row }: SampleCall): number {
   if (row.who === 'anyone' || title === 'Auth.AuthStatus') return 0;
   // The list of leases has one with a key.
-  if (row.who === 'user') return row.lease || title === 'Lease.LeaseLeases' ? 2 : 1;
+  if (row.who === 'user') return row.lease || row.keys || title === 'Lease.LeaseLeases' ? 2 : 1;
   return row.who === 'root' ? 3 : 2;
 }
 
 async function leader(): Promise<Server> {
   const { response } = await first.ask(sampleOf('Maintenance.Status'), { certificate: 'root' });
-  return response?.leader === (response?.header as { memberId: bigint }).memberId ? first : second;
+  const { leader, header } = response ?? expect.fail();
+  return leader === (header as { memberId: bigint }).memberId ? first : second;
 }
 
 /** The line is there when the response is, unless the stream has been cancelled before it did anything. */

@@ -36,3 +36,12 @@ it.for([
   const request = BackupRangeRequest.create({ key: Buffer.from('secret') });
   await expect(method.handle(request, new Uint8Array(0), call as never)).rejects.toBe(refusal);
 });
+
+it('an anonymous caller cannot have a backup opened by naming no keys', async () => {
+  const { auth, authorization, enable, refusal } = laterAuthentication();
+  enable();
+  const api = { backend: {} as EtcdBackend, pipeline: mockPipeline({ authorization, state: { auth } }) };
+  const method = backupMethods(api, { moments: { read: () => expect.fail() } } as unknown as MemberBackups).at(-1);
+  if (method?.kind !== 'unary') expect.fail();
+  await expect(method.handle(BackupRecoverRequest.create({}), new Uint8Array(0), call as never)).rejects.toBe(refusal);
+});

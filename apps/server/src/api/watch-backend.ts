@@ -43,6 +43,8 @@ export function createWatchBackend(pipeline: Pipeline, activity: Activity | unde
 /** Watchers that end when an entry takes their right away, before any later entry is applied. */
 function openGuarded({ member, records }: Pipeline, sink: WatchSink, stream?: StreamCall, call?: Call): WatchSource {
   const watchers = new Map<bigint, { options: WatcherOptions; user: string; endSpan: (() => void) | undefined }>();
+  /** False until the watchers have first been checked with authentication on. */
+  let wasEnabled = member.state.auth.isEnabled;
   const record = stream && records?.of(stream);
   const forget = (watchId: bigint) => {
     watchers.get(watchId)?.endSpan?.();
@@ -56,9 +58,10 @@ function openGuarded({ member, records }: Pipeline, sink: WatchSink, stream?: St
     const watcher = watchers.get(watchId);
     if (watcher === undefined || mayRead(member, watcher.user, watcher.options)) return;
     remove(watchId);
-    const refusal = new AuthError(watcher.user === '' ? 'user-empty' : 'permission-denied');
-    // It began before authentication was enabled. A client with a password logs in when it opens its stream again.
-    if (stream && watcher.user === '') return stream.fail(new RpcError(StatusCode.Unavailable, refusal.message));
+    // A client with a password logs in when it opens its stream again, whatever name its certificate has.
+    const mayLogIn = watcher.user === '' || (stream && !wasEnabled);
+    const refusal = new AuthError(mayLogIn ? 'user-empty' : 'permission-denied');
+    if (stream && mayLogIn) return stream.fail(new RpcError(StatusCode.Unavailable, refusal.message));
     record?.tell(refusal, { row: rowOf(Watch), request: creationOf(watcher.options) });
     sink.failed(watchId, refusal);
   };
@@ -75,7 +78,10 @@ function openGuarded({ member, records }: Pipeline, sink: WatchSink, stream?: St
       sink.failed(watchId, error);
     },
   });
-  const stopChecking = member.state.auth.onChange(() => [...watchers.keys()].forEach(check));
+  const stopChecking = member.state.auth.onChange(() => {
+    [...watchers.keys()].forEach(check);
+    wasEnabled = true;
+  });
   return {
     add(options) {
       const user = call?.user ?? '';

@@ -6,19 +6,21 @@ import { WatchClient } from '../testdata/watch-client.ts';
 import { clientWatches } from './client-watches.ts';
 import { SharedWatches } from './shared-watches.ts';
 
+const range = { key: Buffer.from('k'), rangeEnd: new Uint8Array(0) };
+const all = { startRevision: 1, withoutPuts: false, withoutDeletes: false, prevKv: false };
+
 /** What a client is told when a member refuses to continue its watch: the error of the stream, or of the watch. */
-async function toldAfter(cancelReason: string): Promise<unknown[]> {
+async function toldAfter(cancelReason: string, hasToken = true): Promise<unknown[]> {
   const member = new FakeMember();
   const hub = new SharedWatches(member.upstream, new ClusterView(), undefined);
   const told: unknown[] = [];
-  const call = { header: () => 'a token', fail: (error: unknown) => told.push(error) } as unknown as StreamCall;
+  const header = () => (hasToken ? 'a token' : undefined);
+  const call = { header, fail: (error: unknown) => told.push(error) } as unknown as StreamCall;
   const sink = { failed: (_id: bigint, { message }: Error) => told.push(message) } as unknown as WatchSink;
   const watches = clientWatches(hub, call).open(sink);
-  const range = { key: Buffer.from('k'), rangeEnd: new Uint8Array(0) };
-  const all = { startRevision: 1, withoutPuts: false, withoutDeletes: false, prevKv: false };
   watches.add({ watchId: 1n, ...range, ...all });
   // The watch, and its guard.
-  await expect.poll(() => member.streams.size).toBe(2);
+  await expect.poll(() => member.streams.size).toBe(hasToken ? 2 : 1);
   for (const stream of member.streams) member.answer(stream, { canceled: true, cancelReason });
   watches.close();
   hub.close();
@@ -32,6 +34,23 @@ it('a client whose token has expired has to open its stream again, which makes i
   expect(await toldAfter(reason('InvalidArgument', 'revision of auth store is old'))).toEqual(unavailable);
   const denied = reason('PermissionDenied', 'permission denied');
   expect(await toldAfter(denied)).toEqual([denied]);
+  // Authentication has been enabled. The second is the reason if the proxy has a certificate.
+  expect(await toldAfter(reason('InvalidArgument', 'user name is empty'), false)).toEqual(unavailable);
+  expect(await toldAfter(denied, false)).toEqual(unavailable);
+});
+
+it('a client without a token never gets its events from the watch of one with a token', async () => {
+  const member = new FakeMember();
+  const hub = new SharedWatches(member.upstream, new ClusterView(), undefined);
+  const sources = ['a token', undefined].map((token) =>
+    clientWatches(hub, { header: () => token } as unknown as StreamCall).open({} as WatchSink),
+  );
+  for (const source of sources) source.add({ watchId: 1n, ...range, ...all });
+  // One for each, and a guard.
+  await expect.poll(() => member.streams.size).toBe(3);
+  expect(hub.sharedFollowers).toBe(0);
+  for (const source of sources) source.close();
+  hub.close();
 });
 
 it.each([

@@ -1,4 +1,4 @@
-import { codeOfReason, type EtcdErrorCode, wantsToken } from '@quorate/client-core';
+import { codeOfReason, wantsToken } from '@quorate/client-core';
 import {
   type Call,
   isRpcError,
@@ -16,12 +16,6 @@ import { callerOf, headersOf, meaningOf } from '../../upstream/upstream.ts';
 import type { FollowedWatch, Follower, WatchedRange } from './follower.ts';
 import type { SharedWatches } from './shared-watches.ts';
 import { StreamProgress } from './stream-progress.ts';
-
-/**
- * Refusals after which a client only has to log in again. Its token has expired, or the member that issued it has
- * restarted.
- */
-const staleTokens: ReadonlySet<EtcdErrorCode> = new Set<EtcdErrorCode>(['invalid-auth-token', 'auth-revision-old']);
 
 /** The backend of a client's watch stream; its events come from the watches shared in the hub. */
 export function clientWatches(hub: SharedWatches, call: StreamCall): WatchBackend {
@@ -101,7 +95,8 @@ class ClientWatches implements WatchSource {
 
   add(options: WatcherOptions): void {
     const startRevision = options.startRevision || this.#hub.view.revision() + 1;
-    const range = this.#hub.enter(options);
+    // A watcher without a token has no guard, so it must not live on the watch of one with a token.
+    const range = { ...this.#hub.enter(options), owner: this.#credentials.length > 0 ? 'users' : '' };
     const watcher = new ClientWatcher(this, options.watchId, range, this.#credentials, startRevision);
     this.#watchers.set(options.watchId, watcher);
     this.progress.added(watcher);
@@ -185,11 +180,13 @@ class ClientWatches implements WatchSource {
 
   /**
    * A watch that a member has accepted survives the end of its token. If the member is lost, the client has to open its
-   * stream again, as if it had been connected to the member. It then logs in and continues where it was.
+   * stream again, as if it had been connected to the member. It then logs in and continues where it was. So does a
+   * client that began without a token, once authentication is enabled.
    */
   refused(watchId: bigint, reason: string): void {
     this.remove(watchId);
-    if (staleTokens.has(codeOfReason(reason))) {
+    const code = codeOfReason(reason);
+    if (wantsToken(code) || (code === 'permission-denied' && this.#credentials.length === 0)) {
       this.#call.fail(new RpcError(StatusCode.Unavailable, reason));
     } else {
       this.#sink.failed(watchId, new Error(reason));
