@@ -1,6 +1,7 @@
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { expect, it, onTestFinished } from 'vitest';
+import { DnsServer, noSuchName } from '../testdata/dns-server.ts';
 import { addressesInDns, namesInDns } from './ask-dns.ts';
 
 /** A server that responds only to queries for the IPv4 address of db.test. */
@@ -31,6 +32,14 @@ async function settings(timeoutMs: number) {
 
 it('does not wait for a server that ignores IPv6 queries', async () => {
   expect(await addressesInDns('db', { ...(await settings(5_000)), attempts: 1_000 })).toEqual(['10.0.0.1']);
+});
+
+it('does not wait for a dead server again to learn that a name is missing', async () => {
+  const dead = await settings(1);
+  await using live = await DnsServer.start(() => ({ code: noSuchName }));
+  await expect(addressesInDns('other.', dead)).rejects.toThrow('DNS has not responded');
+  const both = { ...dead, servers: [...dead.servers, live.address], timeoutMs: 600_000 };
+  await expect(addressesInDns('other.', both)).rejects.toMatchObject({ code: 'ENOTFOUND' });
 });
 
 it('asks for the names of an IPv6 address, and says that there is no response', async () => {

@@ -16,6 +16,9 @@ const otherFamilyMsMin = 200;
 
 const missing = { kind: 'missing' } as const;
 
+/** The servers that have let a query time out, and have not responded since. */
+const silentServers = new Set<string>();
+
 /** The addresses of the first completion of a name that has any, IPv4 first. Rejects with a `LookupError`. */
 export async function addressesInDns(host: string, settings: DnsSettings): Promise<readonly string[]> {
   const ascii = /^[ -~]*$/.test(host) ? host : domainToASCII(host);
@@ -81,7 +84,8 @@ async function askForAddresses(name: string, settings: DnsSettings, signal: Abor
 
 /**
  * Asks the servers until one knows. Records count as soon as they arrive. That a name is missing counts only when the
- * servers before have failed: a public server does not know the names of a slow private one.
+ * servers before have failed: a public server does not know the names of a slow private one. A server that
+ * is known to be silent gets only `patienceMs`, or each search domain would make a connection wait for its timeout.
  */
 async function askAll<T extends RecordType>(
   question: Question<T>,
@@ -90,13 +94,25 @@ async function askAll<T extends RecordType>(
 ): Promise<Reply<RecordData[T]>> {
   const start = rotates ? Math.floor(Math.random() * servers.length) : 0;
   const order = [...servers.slice(start), ...servers.slice(0, start)];
-  const ask = (server: string, signal: AbortSignal) => askServer(question, { server, timeoutMs, usesTcp, signal });
+  const ask = async (server: string, signal: AbortSignal) => {
+    const reply = await askServer(question, { server, timeoutMs, usesTcp, signal });
+    if (reply.kind !== 'failed' || reply.reason !== 'i/o timeout') silentServers.delete(server);
+    else if (!signal.aborted) silentServers.add(server);
+    return reply;
+  };
+  const isAwaited = order.map((server) => !silentServers.has(server));
   for (let attempt = 1; ; attempt++) {
     const reply = await inTurn(order, ask, signal, (replies) => {
       const first = replies.find((each) => each !== undefined && each.kind !== 'failed');
       if (first === undefined) return replies.includes(undefined) ? undefined : worstOf(replies);
-      return first.kind === 'found' ? first : replies.find((each) => each?.kind !== 'failed');
+      return first.kind === 'found'
+        ? first
+        : replies.find((each, at) => (each ? each.kind !== 'failed' : isAwaited[at]));
     });
+    // One that was passed over may be back, but slow. This query outlasts the lookup to find that out.
+    for (const server of reply.kind === 'missing' ? order.slice(0, order.indexOf(reply.server ?? '')) : []) {
+      if (!isAwaited[order.indexOf(server)]) ask(server, new AbortController().signal).catch(() => {});
+    }
     if (reply.kind !== 'failed' || attempt >= attempts || signal.aborted) return reply;
   }
 }

@@ -21,6 +21,12 @@ it('a joining member asks the next one if a member has no data yet', async () =>
   await expect(joined).rejects.toThrow('no member of the running cluster has the URLs of "m1"');
 });
 
+it('a joining member asks again if the first round has brought nothing', async () => {
+  const responses = [[], ['m0', 'own']];
+  const others = Object.defineProperty({}, 'm0', { enumerable: true, get: () => responses.shift() });
+  expect(await join(others)).toMatchObject({ state: 'existing', memberId: 2n });
+});
+
 it('a member that cannot reach a running cluster learns how to create one', async () => {
   await expect(join({})).rejects.toThrow('to create a cluster, set --initial-cluster-state to new');
 });

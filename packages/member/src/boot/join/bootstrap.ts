@@ -125,7 +125,8 @@ async function joining(joiner: Joiner, initial: InitialCluster, walDirectory: st
 }
 
 async function existingCluster(urlLists: MarkerFile['otherUrls'], { peers, logger }: Joiner): Promise<ClusterView> {
-  for (const urls of urlLists) {
+  // The first lookup of a name takes the whole time if a DNS server is dead.
+  for (const urls of [...urlLists, ...urlLists]) {
     try {
       const view = await viewOf(peers, urls, membersTimeoutMs);
       if (view.members.length > 0) return view;
