@@ -40,6 +40,12 @@ describe('a client of other members', () => {
     await expect(other.client.renewLeases([other.url], [7n], 2000)).rejects.toThrow();
   });
 
+  it('reaches a member whose stored URL has an IPv4 address in brackets', async () => {
+    await using other = await saying('{"etcdserver":"3.5.0"}', 200);
+    const url = `http://[127.0.0.1]:${new URL(other.url).port}`;
+    expect(await other.client.serverVersion([url], 2000)).toBe('3.5.0');
+  });
+
   it('asks for members, versions, leases and hashes', async () => {
     await using peer = await TestPeer.start(1n);
     const http = new PeerHttp({ clock: new NodeClock() });

@@ -4,7 +4,7 @@ import { isIP, type LookupFunction } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { authoritiesIn, TlsAgent, type TlsConnectOptions, tlsErrorText } from '@quorate/certificates';
 import type { Clock } from '@quorate/ports';
-import { type MemberUrl, portMax, readUrl } from '@quorate/ports/internal';
+import { type MemberUrl, portMax, readUrl, withValidBrackets } from '@quorate/ports/internal';
 import { PeerError } from '../peer-error.ts';
 import { type BodyStream, writeBody } from './request-body.ts';
 
@@ -88,7 +88,8 @@ export class PeerHttp {
   /** Resolves when the headers of the answer have arrived. Rejects with a PeerError `unreachable` or `timeout`. */
   send(request: PeerRequest): Promise<IncomingMessage> {
     const { promise, resolve, reject } = Promise.withResolvers<IncomingMessage>();
-    const url = readUrl(request.baseUrl);
+    // etcd that was built with an older Go has stored URLs such as `http://[10.0.0.1]:2380`.
+    const url = readUrl(withValidBrackets(request.baseUrl));
     if (typeof url === 'string' || url.port > portMax) {
       return Promise.reject(new PeerError('unreachable', `${request.baseUrl} is not a valid URL`));
     }
