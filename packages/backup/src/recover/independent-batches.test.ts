@@ -15,3 +15,8 @@ it('objects are not written beside their namespace or owner, and otherwise many 
   expect(groups.slice(0, 2)).toEqual([['/registry/Namespace/shop'], ['/registry/ReplicaSet/set']]);
   expect(groups.slice(2).map(({ length }) => length)).toEqual([16, 4]);
 });
+
+it('large batches are written one by one, so that an interruption spares the later ones', () => {
+  const batch = Array.from({ length: 100 }, (_, at) => ({ ...put('', `${at}`), value: Buffer.from('plain') }));
+  expect([...independentBatches([batch, batch, batch])]).toEqual([[batch], [batch], [batch]]);
+});

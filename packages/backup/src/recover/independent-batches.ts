@@ -3,6 +3,8 @@ import type { GuardedPut } from './running-cluster.ts';
 
 /** Batches that are written at once. Each has at most 1 MiB. */
 const batchesMax = 16;
+/** No batch joins a group with this many keys, because an interruption takes effect only between groups. */
+const enoughKeys = 64;
 
 type Batch = readonly GuardedPut[];
 
@@ -17,7 +19,7 @@ export function* independentBatches(batches: Iterable<Batch>): Generator<readonl
   for (const batch of batches) {
     const objects = batch.flatMap(({ value }) => metadataOf(value) ?? []);
     const waits = hasNamespace || objects.some(({ owners }) => owners.some(({ uid }) => uids.has(uid)));
-    if (waits || group.length === batchesMax) {
+    if (waits || group.length === batchesMax || group.flat().length >= enoughKeys) {
       yield group;
       group = [];
       uids = new Set();
