@@ -23,6 +23,7 @@ it.each<[FlagName, string, unknown]>([
   ['auto-compaction-retention', '1', '1'],
   ['initial-cluster-token', 'yes', 'yes'],
   ['initial-cluster-token', 'a: #b "c"', 'a: #b "c"'],
+  ['initial-cluster-token', `${'a'.repeat(40)}\n \nb`, `${'a'.repeat(40)}\n \nb`],
   ['quota-backend-bytes', '0x100', 256],
   ['corrupt-check-time', '10000h', 36e9],
   ['cors', 'a,b', ['a', 'b']],

@@ -32,7 +32,9 @@ export function withFlags(text: string, flags: MemberFlags): string {
     if (path.length > 1 && !isMap(file.get(path[0]))) file.delete(path[0]);
     file.setIn(path, file.createNode(valueInFile(name, value)));
   }
-  return file.toString({ defaultStringType: 'QUOTE_DOUBLE', defaultKeyType: 'PLAIN', lineWidth: 0 });
+  // If the library breaks quoted text into lines, it turns a line of one space into a backslash.
+  const oneLine = { lineWidth: 0, doubleQuotedMinMultiLineLength: Number.POSITIVE_INFINITY };
+  return file.toString({ defaultStringType: 'QUOTE_DOUBLE', defaultKeyType: 'PLAIN', ...oneLine });
 }
 
 function valueInFile(name: FlagName, text: string): unknown {
