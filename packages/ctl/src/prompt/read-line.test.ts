@@ -32,7 +32,7 @@ it('leaves what follows a password for the next reader', async () => {
   expect([await readPassword(io), await text(io.stdin)]).toEqual(['pass word', 'the\nrest']);
 });
 
-it.each(['wrong\x15right\r', 'righé\x7ft\r', 'righx\bt\n', 'wrong \x17right\x04'])(
+it.each(['wrong\x15right\r', 'righé\x7ft\r', 'righx\bt\n', 'wrong \x17right\x04', '\x16ri\x13\x11ght\r'])(
   'edits %j as a terminal does',
   async (keys) => {
     const terminal = Object.assign(new PassThrough().end(keys), { setRawMode() {} });

@@ -5,6 +5,8 @@ import { readLine, trimmed } from './read-line.ts';
 /** In raw mode, the only one in which Node hides the input, these arrive as characters: Ctrl-C, Ctrl-Z and Ctrl-\. */
 const interrupts = '\x03\x1a\x1c';
 const ends = `\r\n\x04${interrupts}`;
+/** A terminal also keeps Ctrl-Q and Ctrl-S for itself. */
+const unseen = `${ends}\x11\x13`;
 
 /** What Backspace in its two forms, Ctrl-W and Ctrl-U erase. */
 const erased: Readonly<Record<string, RegExp>> = {
@@ -30,10 +32,11 @@ export async function readPassword(io: CtlIo, prompt = ''): Promise<string> {
   }
 }
 
-/** The line that a terminal would make of these keys. */
+/** The line that a terminal would make of these keys. After Ctrl-V, a key stands for itself. */
 function edited(keys: string): string {
-  return [...keys].reduce((line, key) => {
+  return [...keys].reduce((line, key, at, all) => {
+    if (all[at - 1] === '\x16') return line.slice(0, -1) + key;
     if (interrupts.includes(key)) throw new CtlError(exitCode.interrupted, 'interrupted');
-    return erased[key] ? line.replace(erased[key], '') : ends.includes(key) ? line : line + key;
+    return erased[key] ? line.replace(erased[key], '') : unseen.includes(key) ? line : line + key;
   }, '');
 }

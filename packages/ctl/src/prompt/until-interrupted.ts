@@ -13,11 +13,7 @@ export async function untilInterrupted<T>({ interrupted }: CtlIo, waiting: Promi
   const stop = () => reject(new CtlError(exitCode.interrupted, ''));
   if (interrupted.aborted) stop();
   interrupted.addEventListener('abort', stop, { once: true });
-  try {
-    return await Promise.race([waiting, stopped]);
-  } finally {
-    interrupted.removeEventListener('abort', stop);
-  }
+  return await Promise.race([waiting, stopped]).finally(() => interrupted.removeEventListener('abort', stop));
 }
 
 /** Waits for some time. Throws a {@link CtlError} if the process is asked to stop first. */

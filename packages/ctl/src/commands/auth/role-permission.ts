@@ -67,9 +67,6 @@ export async function roleRevokePermission(context: CommandContext): Promise<voi
   });
 }
 
-/** Replaces the empty key, for which no permission can be granted. */
-const firstKey = Buffer.from([0]);
-
 function permissionRange(key: string, end: string | undefined, flags: Flags): KeyRange {
   const isPrefix = flags.bool('prefix');
   const isFromKey = flags.bool('from-key');
@@ -81,5 +78,6 @@ function permissionRange(key: string, end: string | undefined, flags: Flags): Ke
   if (isPrefix && isFromKey) throw badArguments('--from-key and --prefix flags are mutually exclusive');
   if (isPrefix) return prefix(losslessBytes(key));
   if (isFromKey) return fromKey(losslessBytes(key));
-  return { key: key === '' ? firstKey : losslessBytes(key), rangeEnd: new Uint8Array() };
+  // No permission can be granted for the empty key.
+  return { key: losslessBytes(key || '\0'), rangeEnd: new Uint8Array() };
 }

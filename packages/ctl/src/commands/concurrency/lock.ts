@@ -46,29 +46,24 @@ export async function lock(context: CommandContext): Promise<void> {
 }
 
 /**
- * Runs the command, and resolves with its error if it fails. An interrupt is passed on to the command, and then all
+ * Runs the command, and resolves with its error if it fails. An interrupt is passed on to it. After any signal, all
  * that it has started must end before the lock is released. If the lock is lost, all of them are told to stop.
  */
-async function runJob(io: CtlIo, command: readonly string[], held: HeldLock, revision: number): Promise<unknown> {
+export async function runJob(io: CtlIo, command: readonly string[], held: HeldLock, revision: number) {
   const variables = { ETCD_LOCK_KEY: losslessText(held.key), ETCD_LOCK_REV: String(revision) };
   let child: ChildProcess | undefined;
   let job: number[] = [];
+  const first = () => (child?.pid !== undefined && (child.exitCode ?? child.signalCode) === null ? [child.pid] : []);
   const look = () => {
-    const first = child?.pid !== undefined && (child.exitCode ?? child.signalCode) === null ? [child.pid] : [];
-    job = jobProcesses([...first, ...job], `ETCD_LOCK_KEY=${variables.ETCD_LOCK_KEY}`);
+    job = jobProcesses([...first(), ...job], `ETCD_LOCK_KEY=${variables.ETCD_LOCK_KEY}`);
     return job;
   };
-  const stop = () => {
-    look();
-    child?.kill();
-  };
-  const stopAll = () => {
-    stop();
-    for (const id of job) if (id !== child?.pid) terminate(id);
+  // Where processes cannot be found, stopping a script would leave its child running without the lock.
+  using _interrupt = addAbortListener(io.interrupted, () => terminate(look().filter((id) => id === child?.pid)));
+  using _loss = addAbortListener(held.signal, () => {
+    terminate(new Set([...first(), ...look()]));
     io.stderr.write(`Error: ${lostMessage}\n`);
-  };
-  using _interrupt = addAbortListener(io.interrupted, stop);
-  using _loss = addAbortListener(held.signal, stopAll);
+  });
   // If a second signal ended this process, the lock would expire while the job runs.
   const [signals, stay] = [['SIGINT', 'SIGTERM', 'SIGHUP'], () => {}];
   for (const signal of signals) process.on(signal, stay);
@@ -76,15 +71,18 @@ async function runJob(io: CtlIo, command: readonly string[], held: HeldLock, rev
     child = started;
   };
   const failure = await runChild(io, command, { variables, onStart }).catch((error: unknown) => error);
-  while ((io.interrupted.aborted || held.signal.aborted) && look().length > 0) await setTimeout(pollMs);
+  const isCutShort = io.interrupted.aborted || held.signal.aborted || child?.signalCode;
+  while (isCutShort && look().length > 0) await setTimeout(pollMs);
   for (const signal of signals) process.off(signal, stay);
   return failure;
 }
 
-function terminate(id: number): void {
-  try {
-    process.kill(id);
-  } catch {
-    // It has just ended, or belongs to another user.
+function terminate(ids: Iterable<number>): void {
+  for (const id of ids) {
+    try {
+      process.kill(id);
+    } catch {
+      // It has just ended, or belongs to another user.
+    }
   }
 }

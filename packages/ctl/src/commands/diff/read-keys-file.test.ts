@@ -1,11 +1,14 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Readable } from 'node:stream';
+import { PassThrough, Readable } from 'node:stream';
 import { expect, it, onTestFinished } from 'vitest';
+import { exitCode } from '../../ctl-error.ts';
+import { noOutput } from '../../ctl-io.ts';
 import { readKeysFile } from './read-keys-file.ts';
 
-const io = { stdin: Readable.from([]) };
+const { signal } = new AbortController();
+const io = { stdin: Readable.from([]), stdout: noOutput, stderr: noOutput, env: {}, interrupted: signal };
 
 function fileWith(text: string): string {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-diff-'));
@@ -24,7 +27,12 @@ it.each([
 
 it('reads standard input', async () => {
   const stdin = Readable.from(['{"header":{},"kvs":[{"key"', ':"YQ==","value":"Yg=="}]}']);
-  expect(await readKeysFile('-', { stdin })).toEqual([{ key: Buffer.from('a'), value: Buffer.from('b') }]);
+  expect(await readKeysFile('-', { ...io, stdin })).toEqual([{ key: Buffer.from('a'), value: Buffer.from('b') }]);
+});
+
+it('stops waiting for standard input at an interrupt', async () => {
+  const reading = readKeysFile('-', { ...io, stdin: new PassThrough(), interrupted: AbortSignal.abort() });
+  await expect(reading).rejects.toMatchObject({ exitCode: exitCode.interrupted });
 });
 
 it('refuses other files', async () => {

@@ -3,6 +3,7 @@ import { buffer } from 'node:stream/consumers';
 import { type FileEntry, readEntries } from '@quorate/browsing/internal';
 import { badArguments } from '../../ctl-error.ts';
 import type { CtlIo } from '../../ctl-io.ts';
+import { untilInterrupted } from '../../prompt/until-interrupted.ts';
 import { systemReason } from '../../text/system-reason.ts';
 
 /**
@@ -12,15 +13,16 @@ import { systemReason } from '../../text/system-reason.ts';
  */
 export async function readKeysFile(
   path: string,
-  { stdin }: Pick<CtlIo, 'stdin'>,
+  io: CtlIo,
   encoding = '',
   warn?: (text: string) => void,
 ): Promise<readonly FileEntry[]> {
   if (encoding !== '' && encoding !== 'text' && encoding !== 'base64')
     throw badArguments('--encoding must be text or base64');
-  const file = await (path === '-' ? buffer(stdin) : readFile(path)).catch((error: unknown) => {
+  const reading = (path === '-' ? buffer(io.stdin) : readFile(path)).catch((error: unknown) => {
     throw badArguments(`open ${path}: ${systemReason(error)}`);
   });
+  const file = await untilInterrupted(io, reading);
   try {
     const encodingAdvice = 'Say how the file is written with --encoding base64 or --encoding text';
     const entries = readEntries(file, { encoding: encoding || undefined, encodingAdvice, warn });

@@ -35,6 +35,10 @@ describe('keys', () => {
     expect(parseCompare('lease("k") = "1d"').targetUnion).toEqual({ case: 'lease', value: 0x1dn });
   });
 
+  it('does not compare with the first of several words', () => {
+    expect(() => parseCompare('value(k) = hello world')).toThrow('malformed comparison');
+  });
+
   it('says that lease ids are hexadecimal', () => {
     expect(() => parseCompare('lease("k") = "zz"')).toThrow(/^invalid txn compare request: .*expecting ID in Hex/);
   });

@@ -11,9 +11,9 @@ const results = new Map([
   ['<', CompareResult.Less],
 ]);
 
-/** Unlike etcdctl, this allows spaces around the parentheses, and operands without quotes. */
-const operand = (bare: string) => `(${doubleQuoted}|\`[^\`]*\`|(?!["'\`])${bare}+)`;
-const [space, first, last] = [String.raw`\p{White_Space}`, operand('[^ \t")]'), operand('[^ \t]')];
+/** Unlike etcdctl, this allows spaces around the parentheses, and operands of one word without quotes. */
+const operand = (bare: string) => `(${doubleQuoted}|\`[^\`]*\`|(?!["'\`])${bare})`;
+const [space, first, last] = [String.raw`\p{White_Space}`, operand('[^ \t")]+'), operand('[^ \t]+$')];
 const comparison = new RegExp(
   String.raw`^([^(]*?)${space}*\(${space}*${first}${space}*\)${space}*([^ \t]+?)${space}+${last}`,
   'u',
