@@ -51,3 +51,14 @@ it('a read error does not affect the regular version check, but a failure to sto
   expect(only.end).toMatchObject({ kind: 'failed', error: { message: 'd/db: page 7 is damaged' } });
   await only.stop();
 });
+
+it('a member that has failed outside its raft loop does not campaign while it waits to be stopped', async () => {
+  const cluster = new TestCluster(3, { preVote: false });
+  await cluster.start();
+  const [follower] = cluster.followers;
+  if (!follower) throw new Error('no follower');
+  const { term } = follower.member.status();
+  follower.member.lifecycle.fail(new Error('the log was deleted'));
+  await cluster.clock.advance(5000);
+  expect(follower.member.status().term).toBe(term);
+});

@@ -344,6 +344,7 @@ export abstract class Replica {
    */
   #halt(): void {
     this.state.halt();
+    this.#parts.loop.stop().catch(() => {});
     this.#parts.succession.stop();
     this.#parts.writes.stop();
     for (const reads of this.#parts.readQueues) reads.stop();
