@@ -1,7 +1,8 @@
 import { silentLogger } from '@quorate/ports';
-import { clusterMember } from '@quorate/snapshot';
+import { type ClusterMember, clusterMember } from '@quorate/snapshot';
 import { expect, it } from 'vitest';
-import { bootstrapOf } from './bootstrap.ts';
+import type { BootedLog } from '../boot-log.ts';
+import { bootstrapOf, successorOfRemoved } from './bootstrap.ts';
 import type { Joiner } from './joiner.ts';
 
 /** Joins as `own`. Each other member, by its URL, responds with the URLs of the members of its cluster. */
@@ -35,4 +36,25 @@ it('a member that was not added first learns what to do', async () => {
   await expect(join({ m0: ['m0'] })).rejects.toThrow(
     'run "member add" first, and set --initial-cluster to what it prints',
   );
+});
+
+it.each([
+  ['say to found a cluster', ['m0', 'own'], { memberId: 7n, clusterId: 0xc2n }],
+  ['name a member that is not added yet', ['m0', 'own', 'later'], undefined],
+])('a removed member finds its successor although its flags %s', async (_what, names, ids) => {
+  const listed = (url: string, id: bigint) => clusterMember({ id, peerUrls: [url] });
+  const initial = {
+    members: new Map(names.map((name) => [name, [name]])),
+    founding: ids && { ...ids, state: 'new', members: [listed('m0', 6n), listed('own', 7n)] },
+  };
+  const find = (own: ClusterMember, clusterId = 0xc1n) => {
+    const peers = { view: async () => ({ clusterId, members: [listed('m0', 1n), own] }) };
+    const joiner = { name: 'own', peers, logger: silentLogger, initialCluster: async () => initial };
+    return successorOfRemoved(joiner as unknown as Joiner, { clusterId: 0xc1n, memberId: 2n } as BootedLog);
+  };
+  expect(await find(listed('own', 4n))).toMatchObject({ state: 'existing', memberId: 4n });
+  expect(await find(listed('own', 4n), 0xc3n)).toBeUndefined();
+  expect(await find(listed('own', 2n))).toBeUndefined();
+  expect(await find(listed('other', 4n))).toBeUndefined();
+  expect(await find({ ...listed('own', 4n), name: 'own', clientUrls: ['client'] })).toBeUndefined();
 });

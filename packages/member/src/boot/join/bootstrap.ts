@@ -77,14 +77,11 @@ export async function successorOfFounder(joiner: Joiner, log: BootedLog): Promis
   return identity === founding ? undefined : identity;
 }
 
-/** The identity that a removed member would get with an empty directory, if that is a new one in its cluster. */
+/** The new member that has the URLs of a removed one in its cluster, whatever else the flags say. */
 export async function successorOfRemoved(joiner: Joiner, log: BootedLog): Promise<MemberBootstrap | undefined> {
-  const found = await joiner
-    .initialCluster()
-    .then((initial) => bootstrapOf(joiner, initial, ''))
-    .catch(() => undefined);
-  const isNew = found?.state === 'existing' && found.clusterId === log.clusterId && found.memberId !== log.memberId;
-  return isNew ? found : undefined;
+  const find = async () => joining(joiner, await joiner.initialCluster(), '', true);
+  const found = await find().catch(() => undefined);
+  return found?.clusterId === log.clusterId && found.memberId !== log.memberId ? found : undefined;
 }
 
 function requireNeverStarted(member: ClusterMember, walDirectory: string): void {
@@ -107,21 +104,21 @@ export async function ownUrlsIn(
   return (await peers.respell([...own, ...others.flat()], known)).slice(0, own.length);
 }
 
-async function joining(joiner: Joiner, initial: InitialCluster, walDirectory: string): Promise<MemberBootstrap> {
+async function joining(joiner: Joiner, initial: InitialCluster, walDirectory: string, isSuccessor = false) {
   const { peers } = joiner;
   const { ownUrls, otherUrls } = urlsOf(joiner.name, initial);
   const view = await existingCluster(otherUrls, joiner);
   const own = await ownUrlsIn([view], ownUrls, otherUrls, peers);
   const self = view.members.find((member) => member.peerUrls.some((url) => own.includes(url)));
   // A successor starts with the flags of the member that it replaces, and the cluster may have changed since.
-  if (!self || !isMarkedForPromotion(self.id)) await requireSameMembers(initial, view.members, peers);
+  if (!self || !(isSuccessor || isMarkedForPromotion(self.id))) await requireSameMembers(initial, view.members, peers);
   if (!self) {
     throw new Error(
       `the running cluster has no member with the peer URLs ${own.join(',')}; add this one first with "member add"`,
     );
   }
   requireNeverStarted(self, walDirectory);
-  return { ...view, state: 'existing', memberId: self.id };
+  return { ...view, state: 'existing' as const, memberId: self.id };
 }
 
 async function existingCluster(urlLists: MarkerFile['otherUrls'], { peers, logger }: Joiner): Promise<ClusterView> {
