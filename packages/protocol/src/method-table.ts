@@ -32,7 +32,7 @@ export interface MethodRow<Request = never> {
   readonly onlyReads: boolean;
   /**
    * When a member catches up with the leader before it looks at the caller. `with-auth`: while authentication is on.
-   * `if-led`: the same, but it goes on without a quorum. An entry with its caller needs neither.
+   * `if-led`: the same, but it goes on if that fails. An entry with its caller needs neither.
    */
   readonly catchesUp: 'always' | 'with-auth' | 'if-led' | 'never';
   /** Which learners serve it: also those that run etcd, or only ours. */
@@ -202,7 +202,8 @@ const table: Table = {
     Hash: { ...ofMember, onlyReads: true, gateway: ['maintenance/hash'] },
     HashKV: { ...ofMember, onlyReads: true, gateway: ['maintenance/hashkv'] },
     Snapshot: { ...ofMember, onlyReads: true, learners: 'all', gateway: ['maintenance/snapshot'], isShort: true },
-    MoveLeader: { ...clusterChange, gateway: ['maintenance/transfer-leadership'] },
+    // Only the leader serves it, and one whose database hangs must be able to.
+    MoveLeader: { ...ofMember, gateway: ['maintenance/transfer-leadership'] },
     Downgrade: { ...clusterChange, gateway: ['maintenance/downgrade'] },
   },
   'etcdserverpb.Auth': {

@@ -121,4 +121,5 @@ it('the audit log tells grants apart, and has invalid requests and locks that we
   expect(lines.slice(1, 3).map(({ permission }) => permission)).toEqual(['read', 'readwrite']);
   expect(lines[3]).toMatchObject({ request: 'KV.Put', outcome: 'InvalidArgument' });
   expect(lines.slice(6)).toMatchObject([{ outcome: 'OK' }, { name: 'job', outcome: 'DeadlineExceeded' }]);
+  expect(lines.at(-1)?.ranges).toContainEqual({ does: 'deleterange', key: 'job/2' });
 });

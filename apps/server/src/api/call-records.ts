@@ -1,4 +1,4 @@
-import { type AnyMethod, type Call, StatusCode, toEtcdError } from '@quorate/grpc-server';
+import { type AnyMethod, BackgroundCall, type Call, StatusCode, toEtcdError } from '@quorate/grpc-server';
 import { methods as descriptors } from '@quorate/protocol';
 import { type MethodRow, methodRows } from '@quorate/protocol/internal';
 import type { AuditLog } from '../audit/audit-log.ts';
@@ -27,7 +27,7 @@ export class CallRecords {
   }
 
   of(call: Call): CallRecord | undefined {
-    return this.#records.get(call);
+    return this.#records.get(call instanceof BackgroundCall ? call.origin : call);
   }
 
   gate(gate: Gate): Gate {

@@ -3,28 +3,29 @@ import type { Call, MethodName, Peer } from './call.ts';
 
 /** Work on behalf of a call that continues after it ends. Same caller, but no deadline, and never cancelled. */
 export class BackgroundCall implements Call {
-  readonly #call: Call;
+  /** The call that it continues. */
+  readonly origin: Call;
   readonly cancelled = false;
   readonly signal: AbortSignal = new AbortController().signal;
 
   constructor(call: Call) {
-    this.#call = call;
+    this.origin = call;
   }
 
   get method(): MethodName {
-    return this.#call.method;
+    return this.origin.method;
   }
 
   get peer(): Peer {
-    return this.#call.peer;
+    return this.origin.peer;
   }
 
   get metadata(): Metadata {
-    return this.#call.metadata;
+    return this.origin.metadata;
   }
 
   header(name: string): string | undefined {
-    return this.#call.header(name);
+    return this.origin.header(name);
   }
 
   remainingMs(): undefined {

@@ -54,7 +54,7 @@ export function isLinearizableRead(exchange: Exchange): boolean {
 
 /** Whether the caller needs its right in a state that has everything that was committed when the call arrived. */
 export function changesCluster({ name, request }: Exchange): boolean {
-  return /^(Compact|MoveLeader|Member[ARUP].*|Replace)$/.test(name) || (name === 'Alarm' && request.action !== 0);
+  return /^(Compact|Member[ARUP].*|Replace)$/.test(name) || (name === 'Alarm' && request.action !== 0);
 }
 
 /** The request as it goes into the log, if it does. */
