@@ -5,7 +5,9 @@ import { gatewayStore } from './gateway-store.ts';
 import { UnknownOutcome } from './use-job.ts';
 
 /** In JSON, a request is a third larger. */
-export const batchLimits = { keysMax: 100, bytesMax: 512 * 1024 };
+const batchLimits = { keysMax: 100, bytesMax: 512 * 1024 };
+
+export const inBatches = (entries: readonly FileEntry[]) => batchesOf([entries], batchLimits);
 
 /**
  * Writes entries, provided that their keys are as in the preview. Keys keep their leases. Rejects with an `Error` that

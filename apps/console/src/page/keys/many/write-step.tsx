@@ -1,5 +1,4 @@
 import type { Comparison, FileEntry } from '@quorate/browsing/internal';
-import { batchesOf } from '@quorate/protocol/internal/writing';
 import { useEffect, useState } from 'preact/hooks';
 import { keyText } from '../../gateway/visible-text.ts';
 import { DialogActions } from '../../parts/dialog-actions.tsx';
@@ -8,7 +7,6 @@ import { writeRefusal } from '../../users/write-refusal.ts';
 import { gatewayStore } from './gateway-store.ts';
 import { JobProgress } from './job-progress.tsx';
 import { useJob } from './use-job.ts';
-import { batchLimits, writeEntries } from './write-entries.ts';
 
 /** Number of keys whose names are shown. */
 const shownMax = 100;
@@ -45,10 +43,11 @@ export function WriteStep({ entries, onClose, onChange }: WriteStepProps) {
   useEffect(() => {
     void planning.start(async (signal, report) => {
       const { leaseWarnings, planImport } = await import('@quorate/browsing/internal');
+      const { inBatches } = await import('./write-entries.ts');
       const [preview, lines]: [Comparison[], string[]] = [[], []];
       const counts = { added: 0, replaced: 0, equal: 0 };
       for await (const part of entries(signal)) {
-        for (const batch of batchesOf([part], batchLimits)) {
+        for (const batch of inBatches(part)) {
           const refusal = await writeRefusal(
             batch.map(({ key }) => key),
             signal,
@@ -72,7 +71,10 @@ export function WriteStep({ entries, onClose, onChange }: WriteStepProps) {
   const write = async (event: Event) => {
     event.preventDefault();
     const wanted = preview.map((seen) => (!seen.isSame && (replaces || seen.modRevision === 0) ? seen : undefined));
-    await writing.start((signal, report) => writeEntries(entries(signal), wanted, signal, report));
+    await writing.start(async (signal, report) => {
+      const { writeEntries } = await import('./write-entries.ts');
+      await writeEntries(entries(signal), wanted, signal, report);
+    });
     onChange();
   };
   const isPlanned = planning.state === 'done';
