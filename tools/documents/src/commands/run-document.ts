@@ -45,13 +45,15 @@ export async function runDocument(path: string, place: Place): Promise<void> {
 /** Resolves with what the step's commands have printed. */
 async function runStep(step: Step, terminal: Terminal, folder: string): Promise<string> {
   if (step.afterCtrlC === true) await terminal.pressCtrlC();
+  // The output that the document shows is not that of these commands, so they may not fail.
+  const { output: _, ...unseen } = step;
   for (const preparation of step.before) {
     if (preparation.kind === 'file') {
       const file = join(folder, preparation.name);
       mkdirSync(dirname(file), { recursive: true });
       writeFileSync(file, preparation.text);
     } else {
-      for (const command of splitCommands(preparation.commands)) await runCommand(command, step, terminal);
+      for (const command of splitCommands(preparation.commands)) await runCommand(command, unseen, terminal);
     }
   }
   for (const [name, expression] of step.placeholders) await runCommand(`${name}=${expression}`, step, terminal);
