@@ -220,8 +220,14 @@ export const recovery: readonly Scenario[] = [
     name: 'a moved member does not wait for a founder that has never run',
     async run(world) {
       const members = await world.three();
-      const [a, b] = members;
+      const [a, b, c] = members;
       for (const member of [a, b]) member.start(members);
+      if (world.replacesMembers) {
+        // The two could have lost their disks, so there is no cluster without the third.
+        await a.log.waitFor('this member has no usable data, and waits', 60_000);
+        c.start(members);
+        return writes(members);
+      }
       await writes([a, b], 'before');
       await b.stop();
       move(world, b);
