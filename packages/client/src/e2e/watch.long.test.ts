@@ -178,11 +178,15 @@ describe.each(serversUnderTest(true))('watches on %s', (kind) => {
       return revisions;
     }
 
-    it.each([
+    const arrivals: [string, boolean, number][] = [
       ['as they happen', false, 100],
       ['from the past', true, 100],
       ['beyond the buffer', false, 2],
-    ])('stops before the first unread event, of those that arrive %s', async (_how, isPast, bufferedEventsMax) => {
+    ];
+    // etcd 3.4.23 reports its own revision as the progress of a watcher that is still catching up.
+    const tried = kind === 'etcd-3.4' ? arrivals.slice(0, 1) : arrivals;
+
+    it.each(tried)('stops before the first unread event, of those that arrive %s', async (_how, isPast, bufferedEventsMax) => {
       const past = isPast ? await write(1, 3, 1, 2, 1) : undefined;
       await using watcher = client.watch(prefix(range), { startRevision: past?.[0], bufferedEventsMax });
       await watcher.created;
