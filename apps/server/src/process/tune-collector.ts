@@ -34,9 +34,10 @@ export function heapGrowingPercent(heapBytes: number, processBytes: number, isBu
 export function tuneCollector(processBytes: number = processMemoryBytes()): void {
   let percent = 0;
   let loop = performance.eventLoopUtilization();
-  let isBusy = false;
+  let [isBusy, isCollecting] = [false, false];
   const returnMemory = memoryReturner();
   const look = () => {
+    if (isCollecting) return;
     const [before, loopBefore] = [percent, loop];
     loop = performance.eventLoopUtilization();
     isBusy = isInBurst(performance.eventLoopUtilization(loop, loopBefore).utilization, isBusy);
@@ -45,7 +46,13 @@ export function tuneCollector(processBytes: number = processMemoryBytes()): void
     if (isBusy) return;
     returnMemory(false);
     // The heap's limit from the burst holds until the next collection.
-    if (before > percent) void collect().then(() => returnSoon(returnMemory));
+    if (before <= percent) return;
+    isCollecting = true;
+    void collect().then(() => {
+      // Where processors are scarce, the collection itself would look like the next burst, for ever.
+      [loop, isCollecting] = [performance.eventLoopUtilization(), false];
+      returnSoon(returnMemory);
+    });
   };
   look();
   setInterval(look, periodMs).unref();
