@@ -186,21 +186,24 @@ describe.each(serversUnderTest(true))('watches on %s', (kind) => {
     // etcd 3.4.23 reports its own revision as the progress of a watcher that is still catching up.
     const tried = kind === 'etcd-3.4' ? arrivals.slice(0, 1) : arrivals;
 
-    it.each(tried)('stops before the first unread event, of those that arrive %s', async (_how, isPast, bufferedEventsMax) => {
-      const past = isPast ? await write(1, 3, 1, 2, 1) : undefined;
-      await using watcher = client.watch(prefix(range), { startRevision: past?.[0], bufferedEventsMax });
-      await watcher.created;
-      const unread = past ?? (await write(1, 3, 1, 2, 1));
-      expect(await watcher.progress()).toBe((unread[0] ?? 0) - 1);
-      for await (const event of watcher) {
-        expect(event.revision).toBe(unread.shift());
-        if (unread[0] === undefined) {
-          expect(await watcher.progress()).toBeGreaterThanOrEqual(event.revision);
-          break;
+    it.each(tried)(
+      'stops before the first unread event, of those that arrive %s',
+      async (_how, isPast, bufferedEventsMax) => {
+        const past = isPast ? await write(1, 3, 1, 2, 1) : undefined;
+        await using watcher = client.watch(prefix(range), { startRevision: past?.[0], bufferedEventsMax });
+        await watcher.created;
+        const unread = past ?? (await write(1, 3, 1, 2, 1));
+        expect(await watcher.progress()).toBe((unread[0] ?? 0) - 1);
+        for await (const event of watcher) {
+          expect(event.revision).toBe(unread.shift());
+          if (unread[0] === undefined) {
+            expect(await watcher.progress()).toBeGreaterThanOrEqual(event.revision);
+            break;
+          }
+          expect([watcher.revision, await watcher.progress()]).toEqual([unread[0] - 1, unread[0] - 1]);
         }
-        expect([watcher.revision, await watcher.progress()]).toEqual([unread[0] - 1, unread[0] - 1]);
-      }
-    });
+      },
+    );
 
     it('stays behind the batches that a reader has left', async () => {
       const watcher = client.watch(prefix(range));
