@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import { isatty } from 'node:tty';
-import type { MemberEnd } from '@quorate/member';
 import { endProgram } from '@quorate/node-ports';
 import { decodeText } from '@quorate/protocol/internal';
 import { type ProgramPlan, readConfig } from '../config/read-config.ts';
@@ -53,6 +52,9 @@ export async function runProgram(start: StartServer): Promise<void> {
     process.exit(failedStatus);
   }
 }
+
+/** Not the member's own type: programs that embed a server would have to compile all of that package's. */
+type MemberEnd = { readonly kind: 'removed' } | { readonly kind: 'failed' | 'damaged'; readonly error: unknown };
 
 /** Logs why the member has stopped on its own, and ends the process. */
 export function endProcess(end: MemberEnd, log: RootLogger): never {
