@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 import { WatchCreateRequest, WatchRequest } from '@quorate/protocol';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { accessibilityProblems, hasBrowser, openConsole, startBrowser } from './browser/browser.ts';
-import { base64, gateway, put } from './browser/gateway.ts';
+import { base64, gateway } from './browser/gateway.ts';
 import { MemberProcess } from './process/member-process.ts';
 import { inRepository } from './programs/repository.ts';
 
@@ -22,7 +22,7 @@ const top = async (user: string, ...more: string[]) =>
   (await promisify(execFile)(inRepository('bin/quoratectl'), words(user, ...more))).stdout;
 
 /** Watches over gRPC, and never reads. */
-async function watchWithoutReading(): Promise<void> {
+async function watchWithoutReading(token: string): Promise<void> {
   const session = connect(member.endpoint).on('error', () => {});
   culprits.defer(() => session.destroy());
   const value = WatchCreateRequest.create({ key: Buffer.from('jobs/'), rangeEnd: Buffer.from('jobs0') });
@@ -31,6 +31,7 @@ async function watchWithoutReading(): Promise<void> {
     ':method': 'POST',
     ':path': '/etcdserverpb.Watch/Watch',
     'content-type': 'application/grpc',
+    token,
   });
   stream.on('error', () => {}).write(Buffer.concat([Uint8Array.of(0, 0, 0, 0, request.length), request]));
   await once(stream, 'response');
@@ -57,8 +58,6 @@ async function listGreedily(): Promise<void> {
 
 beforeAll(async () => {
   member = await MemberProcess.single({ kind: 'quorate', flags: ['--metrics-names', '--bcrypt-cost=4'] });
-  await watchWithoutReading();
-  for (let i = 0; i < 40; i++) await put(member.endpoint, `jobs/${i}`, 'x'.repeat(50_000));
   const perm = { permType: 'READ', key: base64('jobs/'), range_end: base64('jobs0') };
   for (const [path, request] of [
     ['user/add', { name: 'root', password: 'r' }],
@@ -71,6 +70,14 @@ beforeAll(async () => {
   ] as const) {
     await gateway(member.endpoint, `auth/${path}`, request);
   }
+  const token = String((await gateway(member.endpoint, 'auth/authenticate', { name: 'root', password: 'r' })).token);
+  await watchWithoutReading(token);
+  for (let i = 0; i < 40; i++) {
+    const body = JSON.stringify({ key: base64(`jobs/${i}`), value: base64('x'.repeat(50_000)) });
+    await (
+      await fetch(`${member.endpoint}/v3/kv/put`, { method: 'POST', headers: { authorization: token }, body })
+    ).text();
+  }
   await listGreedily();
 });
 
@@ -82,7 +89,7 @@ afterAll(async () => {
 it('names the greedy lister and the lagging watcher, but only to root', async () => {
   const text = await top('root:r');
   expect(text.split('\n').find((line) => line.startsWith(shownLister))).toMatch(/127\.0\.0\.1.* list jobs\/$/);
-  expect(text).toMatch(/Lagging watches\n.*\n127\.0\.0\.1:\d+ +[1-9]\d .* jobs\/\n/);
+  expect(text).toMatch(/Lagging watches\n.*\nroot +127\.0\.0\.1:\d+ +[1-9]\d .* jobs\/\n/);
   expect(text).not.toContain('\x1b');
   const [{ clients }] = JSON.parse(await top('root:r', '-w', 'json'));
   expect(clients).toContainEqual(
