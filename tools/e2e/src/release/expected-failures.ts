@@ -45,6 +45,10 @@ export const expectedFailures: readonly ExpectedFailure[] = [
     reason: 'a read that fails only once is repeated, and succeeds',
   },
   { names: /: a snapshot restored by us \(/, reason: 'changes of membership are encoded as by etcd 3.7' },
+  {
+    names: /audited-backend\.test\.ts: the audit log names the keys that a lock takes/,
+    reason: 'the audit log lists only the branch of a transaction that ran',
+  },
 
   // Complete lists that have grown.
   { names: /: completion in bash quoratectl snapshot $/, reason: 'there is also `snapshot salvage`' },
