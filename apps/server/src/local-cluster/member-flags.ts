@@ -34,7 +34,15 @@ export function withFlags(text: string, flags: MemberFlags): string {
   }
   // If the library breaks quoted text into lines, it turns a line of one space into a backslash.
   const oneLine = { lineWidth: 0, doubleQuotedMinMultiLineLength: Number.POSITIVE_INFINITY };
-  return file.toString({ defaultStringType: 'QUOTE_DOUBLE', defaultKeyType: 'PLAIN', ...oneLine });
+  const written = file.toString({ defaultStringType: 'QUOTE_DOUBLE', defaultKeyType: 'PLAIN', ...oneLine });
+  const readBack = parseDocument(written);
+  for (const [name, value] of flags) {
+    const wanted = valueInFile(name, value);
+    if (typeof wanted === 'string' && readBack.getIn(pathInFile(name) ?? []) !== wanted) {
+      refuseUsage(`--${name} cannot be passed on: its value changes when it is written as YAML`);
+    }
+  }
+  return written;
 }
 
 function valueInFile(name: FlagName, text: string): unknown {
