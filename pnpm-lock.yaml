@@ -685,7 +685,7 @@ importers:
         specifier: workspace:*
         version: link:../ports
       '@quorate/protocol':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../protocol
       '@quorate/sharing':
         specifier: workspace:^

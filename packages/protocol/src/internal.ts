@@ -1,5 +1,6 @@
 export { finishedCompactionKey, readCompactMarks, scheduledCompactionKey } from './compaction-marks.ts';
 export { databaseDamagedPrefix, repairsMaxDefault } from './errors/damage-status.ts';
+export { wantedEtcd } from './etcd-patches.ts';
 export { exponentialBackoffMs } from './exponential-backoff.ts';
 export type {
   ActivityCaller,

@@ -73,6 +73,9 @@ export interface MemberStatus {
   readonly version: string;
   /** Quorate's version and commit, such as `0.1.0 (1a2b3c4d)`; `undefined` for etcd. */
   readonly build?: string | undefined;
+  /** The version of its files; empty for those of etcd 3.5. */
+  readonly storageVersion?: string;
+  readonly isDowngrading?: boolean;
   /** In hexadecimal; `0` if the member knows of no leader. */
   readonly leaderId: string;
   /** Whether it takes itself for a learner. */

@@ -129,7 +129,7 @@ it('different builds of one version are worth a note', () => {
 it('alarms come first, with the commands that resolve them', () => {
   const alarms = [{ memberId: '2', kind: 'NOSPACE' }];
   const members = [
-    member(1, { version: '3.6.0' }),
+    member(1, { version: '3.6.14' }),
     member(2, { sizeBytes: 2048 * MiB, usedBytes: 2048 * MiB }),
     member(3),
   ];
@@ -143,7 +143,7 @@ it('alarms come first, with the commands that resolve them', () => {
       'quoratectl --endpoints http://m1:2379 alarm disarm',
     ].join('; '),
   );
-  expect(second?.text).toContain('different versions (3.6.0, 3.7.1)');
+  expect(second?.text).toContain('different versions of etcd: 3.6.14, 3.7.1');
 });
 
 it('low space, lag and slow disks are reported', () => {

@@ -13,6 +13,7 @@ import { membershipFindings } from './membership-findings.ts';
 import { quorumFindings } from './quorum-findings.ts';
 import { recoveryFindings } from './recovery-findings.ts';
 import { spaceFindings } from './space-findings.ts';
+import { versionFindings } from './version-findings.ts';
 
 /**
  * How many entries a member may lag behind. Smaller differences can result from asking the members at different times.
@@ -65,25 +66,6 @@ function memoryFindings(view: ClusterView): Finding[] {
   if (short.length === 0) return [];
   const text = `Writes are rejected at ${namesOf(short)}, where the data takes almost all memory. Delete keys and then compact, or add memory and raise --memory-limit.`;
   return [{ level: 'critical', text, command: quoratectl(view, 'usage') }];
-}
-
-function versionFindings(view: ClusterView): Finding[] {
-  const findings: Finding[] = [];
-  const versions = new Set(view.members.flatMap(({ status }) => status?.version ?? []));
-  if (versions.size > 1) {
-    findings.push({
-      level: 'note',
-      text: `The members run different versions (${[...versions].sort().join(', ')}). That is fine during an upgrade; finish it soon.`,
-    });
-  }
-  const builds = new Set(view.members.flatMap(({ status }) => status?.build ?? []));
-  if (builds.size > 1) {
-    findings.push({
-      level: 'note',
-      text: `The members run different builds of Quorate: ${[...builds].sort().join(', ')}.`,
-    });
-  }
-  return findings;
 }
 
 function lagFindings({ members }: ClusterView): Finding[] {

@@ -72,11 +72,3 @@ it('differences that the members have found are reported', async () => {
   const metrics = 'quorate_differing_state{part="users"} 1\nquorate_differing_state{part="leases"} 0\n';
   expect(await findings({ metrics })).toEqual([expect.stringMatching(/^critical: .* different users or roles/)]);
 });
-
-it.each([
-  ['3.4.23', [expect.stringMatching(/^note: Before a migration to Quorate, upgrade m1, m2 and m3/)]],
-  ['3.5.16', [expect.stringMatching(/^note: .* keeps promotions .* Upgrade it/)]],
-  ['3.5.30', []],
-])('etcd %s is told what to do before a migration', async (version, expected) => {
-  expect(await findings({ status: () => ({ version }) })).toEqual(expected);
-});

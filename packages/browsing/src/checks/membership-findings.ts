@@ -3,18 +3,10 @@ import { quoratectl } from './commands.ts';
 import type { Finding } from './finding.ts';
 import { readMetrics } from './metrics-text.ts';
 
-/** From this release of 3.5 on, etcd stores promotions and changed peer URLs in its database. */
-const storingPatchMin = 20;
-
-/** Members that disagree about who the members are, or about users and leases, and what precedes a migration. */
+/** Members that disagree about who the members are, or about users and leases. */
 export function membershipFindings(view: ClusterView): Finding[] {
   const differences = listFindings(view);
-  return [
-    ...differences,
-    ...comparedFindings(view, differences.length > 0),
-    ...learnerFindings(view),
-    ...etcdFindings(view),
-  ];
+  return [...differences, ...comparedFindings(view, differences.length > 0), ...learnerFindings(view)];
 }
 
 function listFindings(view: ClusterView): Finding[] {
@@ -79,24 +71,4 @@ function learnerFindings(view: ClusterView): Finding[] {
     text: `${nameOf(learner)} is a learner: it does not vote, and refuses most requests. If it should be a voter, or once was, promote it.`,
     command: quoratectl(view, `member promote ${learner.id}`),
   }));
-}
-
-function etcdFindings({ members }: ClusterView): Finding[] {
-  const running = (test: (minor: number, patch: number) => boolean) =>
-    members.filter(({ status }) => {
-      const [, minor, patch] = /^3\.(\d+)\.(\d+)/.exec(status?.version ?? '') ?? [];
-      return minor !== undefined && status?.build === undefined && test(Number(minor), Number(patch));
-    });
-  const tooOld = running((minor) => minor < 5);
-  const forgetful = running((minor, patch) => minor === 5 && patch < storingPatchMin);
-  const findings: Finding[] = [];
-  if (tooOld.length > 0) {
-    const text = `Before a migration to Quorate, upgrade ${namesOf(tooOld)} to the latest etcd 3.5.`;
-    findings.push({ level: 'note', text });
-  }
-  if (forgetful.length > 0) {
-    const text = `The etcd of ${namesOf(forgetful)} keeps promotions and changed peer URLs only in its log and its .snap files. Upgrade it to the latest 3.5 before you go to etcd 3.6 or to Quorate. If you cannot, migrate the whole data directory, and run doctor again after each member.`;
-    findings.push({ level: 'note', text });
-  }
-  return findings;
 }

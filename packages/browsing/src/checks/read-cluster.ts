@@ -35,6 +35,8 @@ interface ListJson {
 interface StatusJson {
   readonly header: HeaderJson;
   readonly version?: string;
+  readonly storageVersion?: string;
+  readonly downgradeInfo?: { readonly enabled?: boolean };
   readonly dbSize?: string;
   readonly dbSizeInUse?: string;
   readonly dbSizeQuota?: string;
@@ -179,6 +181,8 @@ async function statusOf(source: ClusterSource, id: string, gaps: Gap[]): Promise
   const number = (text: string | undefined) => Number(text ?? 0);
   return {
     version: answer.version ?? '',
+    storageVersion: answer.storageVersion ?? '',
+    isDowngrading: answer.downgradeInfo?.enabled === true,
     leaderId: hexId(answer.leader ?? '0'),
     isLearner: answer.isLearner === true,
     term: number(answer.raftTerm),

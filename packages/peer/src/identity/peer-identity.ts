@@ -1,5 +1,6 @@
 import type { IncomingHttpHeaders } from 'node:http';
-import { clusterVersionOf, compareVersions, formatVersion, hexId, parseHexId, parseVersion } from '@quorate/protocol';
+import { clusterVersionOf, compareVersions, hexId, parseHexId, parseVersion } from '@quorate/protocol';
+import { wantedEtcd } from '@quorate/protocol/internal';
 import { PeerError } from '../peer-error.ts';
 
 /** No fingerprint has more characters. A sender must not be able to fill the log. */
@@ -65,20 +66,13 @@ export function announcedKinds(headers: IncomingHttpHeaders): ReadonlySet<string
   return new Set((announced ?? '').split(',').filter((kind) => kind.length > 0));
 }
 
-/**
- * By minor version of etcd 3, the first patch release that checks a log entry's permissions and alarms in full. Earlier
- * ones apply some writes that later ones and Quorate refuse.
- */
-const fullChecksSince: Readonly<Record<number, number>> = { 5: 36, 6: 14, 7: 1 };
-
-/** If a sender runs a release of etcd with such gaps: its version, and the first without them. */
+/** If a sender runs an etcd that applies writes which we refuse: its version, and the first that does not. */
 export function outdatedEtcd(
   headers: IncomingHttpHeaders,
 ): { readonly version: string; readonly wanted: string } | undefined {
-  const version = parseVersion(headerOf(headers, 'x-server-version') ?? '');
-  const patch = version && fullChecksSince[version.minor];
-  if (!version || !patch || version.patch >= patch || announcedKinds(headers) !== 'etcd') return undefined;
-  return { version: formatVersion(version), wanted: formatVersion({ ...version, patch }) };
+  const version = headerOf(headers, 'x-server-version') ?? '';
+  const wanted = wantedEtcd(version);
+  return wanted === undefined || announcedKinds(headers) !== 'etcd' ? undefined : { version, wanted };
 }
 
 function headerOf(headers: IncomingHttpHeaders, name: string): string | undefined {

@@ -1,4 +1,4 @@
-import { agreementOf, findingsOf, formatShare, isInCluster } from '@quorate/browsing/internal/checks';
+import { agreementOf, findingsOf, formatShare, isInCluster, wayBackOf } from '@quorate/browsing/internal/checks';
 import { useState } from 'preact/hooks';
 import { lostSinceMs } from '../gateway/connection.ts';
 import { visibleText } from '../gateway/visible-text.ts';
@@ -96,6 +96,7 @@ function Members({ view }: { readonly view: ClusterView }) {
   const [asked, setAsked] = useState<'add' | 'compact'>();
   const leader = leaderOf(view.members);
   const agreement = agreementOf(view);
+  const wayBack = wayBackOf(view);
   const close = () => setAsked(undefined);
   return (
     <section>
@@ -117,6 +118,7 @@ function Members({ view }: { readonly view: ClusterView }) {
       {error && <Problem error={error} />}
       <SnapshotProgressBar />
       {agreement && <p class="muted">{visibleText(agreement.text)}</p>}
+      {wayBack && <p class="muted">{wayBack.text}</p>}
       <CardTable
         headings={
           <>

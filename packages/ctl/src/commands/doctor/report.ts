@@ -6,6 +6,7 @@ import {
   type MemberView,
   nameOf,
   plural,
+  wayBackOf,
 } from '@quorate/browsing/internal/checks';
 import { visibleText } from '@quorate/ports/internal';
 import type { GoJson } from '../../format/go-json.ts';
@@ -22,10 +23,12 @@ export function reportText(examination: Examination): string {
   const { view, findings } = examination;
   const members = view?.members ?? [];
   const agreement = view && agreementOf(view);
+  const wayBack = view && wayBackOf(view);
   const paragraphs = [
     [
       ...members.map((member) => `${nameOf(member)}: ${stateOf(member, members)}`),
       ...(agreement ? [agreement.text] : []),
+      ...(wayBack ? [wayBack.text] : []),
     ],
     ...findings.map(({ level, text, command }) => [
       `${level.toUpperCase()}: ${text}`,
@@ -44,9 +47,12 @@ export function reportText(examination: Examination): string {
 export function reportJson(examination: Examination): GoJson {
   const members = examination.view?.members ?? [];
   const agreement = examination.view && agreementOf(examination.view);
+  const wayBack = examination.view && wayBackOf(examination.view);
   return {
     status: verdictOf(examination),
     ...(agreement && { agreedRevision: agreement.revision }),
+    ...(wayBack && { clusterVersion: wayBack.clusterVersion }),
+    ...(wayBack?.isOpen !== undefined && { wayBackOpen: wayBack.isOpen }),
     findings: examination.findings.map(({ level, text, command }) => ({ level, text, ...(command && { command }) })),
     members: members.map((member) => ({
       id: member.id,
