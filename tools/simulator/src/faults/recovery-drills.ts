@@ -163,10 +163,8 @@ export class RecoveryDrill {
     this.#damage(victim, 'log');
     victim.hasOlderLog = true;
     rollBack(victim.disk, older, '/data');
-    if (this.#cluster.settingsOf(victim).autoReplace) return;
-    // It exits at every start, and tells the operator to replace it.
+    // Unless it replaces itself, it exits and asks for that. `FaultInjector` then has the operator do it.
     await this.#pass(settledMs);
-    void this.#operator.replace(victim);
   }
 
   /** The gRPC layer, which is not simulated, asks `hasEtcdPeer` whether to refuse txns that etcd applies wrongly. */
