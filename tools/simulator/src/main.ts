@@ -7,9 +7,8 @@ const surroundings = { nowMs: () => performance.now(), print: (line: string) => 
 const fallbackSeed = Date.now() % 2 ** 32;
 
 try {
-  const words = process.argv.slice(2);
-  const asked = parseArguments(words, fallbackSeed);
-  const runner = asked.jobs > 1 ? startWorkers(asked.jobs, words) : runHere(asked, surroundings.print);
+  const asked = parseArguments(process.argv.slice(2), fallbackSeed);
+  const runner = asked.jobs > 1 ? startWorkers(asked.jobs) : runHere(asked, surroundings.print);
   process.exitCode = (await runSeeds(asked, surroundings, runner)) ? 0 : 1;
 } catch (error) {
   console.error(error instanceof Error ? error.message : error);

@@ -41,6 +41,9 @@ it.each(['--kinds storm', '--with colour=3', '--with members=many', '--jobs 0', 
   },
 );
 
-it.each(['--seed x', '--seeds -1', '--budget soon', '--faults a', '--what'])('refuses %s', (line) => {
-  expect(() => parse(line)).toThrow();
-});
+it.each(['--seed x', '--seed fixed --seeds 2', '--seeds -1', '--budget soon', '--faults a', '--what'])(
+  'refuses %s',
+  (line) => {
+    expect(() => parse(line)).toThrow();
+  },
+);

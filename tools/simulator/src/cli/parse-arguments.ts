@@ -1,10 +1,13 @@
 import { type FaultKind, faultKinds } from '../faults/fault-plan.ts';
 import { parseSettings, type Settings } from '../run/settings.ts';
+import { fixedSeeds } from './fixed-seeds.ts';
 
 /** The command line options. */
 export interface Arguments {
   /** The first seed, from 0 to 2³² − 1. */
   readonly seed: number;
+  /** Runs `fixedSeeds` instead. */
+  readonly isFixed: boolean;
   /** How many seeds to run. No limit if undefined. */
   readonly seeds: number | undefined;
   /** How long to run, in milliseconds of real time. No limit if undefined. */
@@ -35,6 +38,7 @@ export const usage = `usage: npm run simulate -- [--seeds N] [--budget 60s] [--s
   --seeds N     run so many seeds
   --budget T    run for so long: 90s, 10m, 2h (default 60s, unless --seeds or --seed is given)
   --seed X      begin with this seed; alone: run only this one (default: taken from the clock, and printed)
+  --seed fixed  run the fixed seeds of all workloads, with --marks; takes only --jobs and --no-shrink
   --faults A,B  of the seed's faults only those with these numbers; "none" for none
   --kinds A,B   faults of these kinds only: ${faultKinds.join(', ')}
   --with A=1,…  settings in place of the seed's own, such as members=5,preVote=false;
@@ -66,13 +70,19 @@ export function parseArguments(words: readonly string[], fallbackSeed: number): 
     if (!/^\d{1,10}$/.test(text) || Number(text) >= 2 ** 32) throw new Error(`${name} takes a whole number below 2^32`);
     return Number(text);
   };
-  const seed = number('--seed');
+  const isFixed = given.get('--seed') === 'fixed';
+  const needless = [...given.keys()].find((name) => !['--seed', '--jobs', '--no-shrink', '--marks'].includes(name));
+  if (isFixed && needless) throw new Error(`--seed fixed does not go with ${needless}`);
+  const seed = isFixed ? 0 : number('--seed');
   const budget = given.get('--budget');
-  const seeds = number('--seeds') ?? (seed !== undefined && budget === undefined ? 1 : undefined);
+  const seeds = isFixed
+    ? fixedSeeds.length
+    : (number('--seeds') ?? (seed !== undefined && budget === undefined ? 1 : undefined));
   const budgetMs = budget !== undefined ? duration(budget) : seeds === undefined ? 60_000 : undefined;
   const isLong = (seeds ?? longSeeds) >= longSeeds && (budgetMs ?? longMs) >= longMs;
   return {
     seed: seed ?? fallbackSeed,
+    isFixed,
     seeds,
     budgetMs,
     faults: faultNumbers(given.get('--faults')),
@@ -81,7 +91,7 @@ export function parseArguments(words: readonly string[], fallbackSeed: number): 
     jobs: jobsIn(number('--jobs'), given),
     trace: given.has('--trace'),
     keepPlan: given.has('--no-shrink'),
-    needsMarks: given.has('--marks') || (isLong && !given.has('--kinds') && !given.has('--with')),
+    needsMarks: isFixed || given.has('--marks') || (isLong && !given.has('--kinds') && !given.has('--with')),
   };
 }
 

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { fixedSeeds } from './fixed-seeds.ts';
 import { parseArguments } from './parse-arguments.ts';
 import { type Runner, runSeeds } from './run-seeds.ts';
 import type { RunSummary } from './run-summary.ts';
@@ -16,7 +17,7 @@ function runnerOf(broken: ReadonlySet<number>): Runner & { readonly asked: numbe
     jobs: 2,
     asked,
     closed: () => isClosed,
-    async run(seed) {
+    async run({ seed }) {
       asked.push(seed);
       for (let turns = seed % 2 === 0 ? 3 : 0; turns > 0; turns--) await Promise.resolve();
       return summary(seed, broken.has(seed));
@@ -37,9 +38,13 @@ it('every seed is run once, and the workers exit', async () => {
   expect(lines.join('\n')).toContain('7 seeds, 0.00 simulated hours');
 });
 
-it('with --marks, a search fails and names the marks that it has not reached', async () => {
+it.for([
+  ['--seeds 2 --marks', [0, 1]],
+  ['--seed fixed', fixedSeeds.map(({ seed }) => seed)],
+] as const)('%s fails and names the marks that it has not reached', async ([words, seeds]) => {
   const lines: string[] = [];
-  const asked = parseArguments(['--seeds', '2', '--marks'], 0);
-  expect(await runSeeds(asked, { nowMs: () => 0, print: (line) => lines.push(line) }, runnerOf(new Set()))).toBe(false);
+  const [asked, runner] = [parseArguments(words.split(' '), 0), runnerOf(new Set())];
+  expect(await runSeeds(asked, { nowMs: () => 0, print: (line) => lines.push(line) }, runner)).toBe(false);
+  expect(runner.asked).toEqual(seeds);
   expect(lines).toContain('no seed reached the mark "a vote is granted"');
 });

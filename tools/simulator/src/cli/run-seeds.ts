@@ -1,7 +1,8 @@
 import { describeFault } from '../faults/fault-plan.ts';
 import { shrinkPlan } from '../run/shrink-plan.ts';
-import { simulate } from '../run/simulate.ts';
+import { type RunOptions, simulate } from '../run/simulate.ts';
 import { Figures } from './figures.ts';
+import { fixedSeeds } from './fixed-seeds.ts';
 import { marksInSource } from './marks-in-source.ts';
 import type { Arguments } from './parse-arguments.ts';
 import { type RunSummary, summaryOf } from './run-summary.ts';
@@ -21,21 +22,13 @@ export interface Surroundings {
 export interface Runner {
   /** How many seeds it runs at a time. */
   readonly jobs: number;
-  run(seed: number): Promise<RunSummary>;
+  run(options: RunOptions): Promise<RunSummary>;
   close(): void;
 }
 
 /** Runs seeds in this process. */
-export function runHere(asked: Arguments, print: (line: string) => void): Runner {
-  const { faults, kinds, settings, trace } = asked;
-  return {
-    jobs: 1,
-    run: async (seed) =>
-      summaryOf(
-        await simulate({ seed, kinds, settings, ...(faults ? { faults } : {}), ...(trace ? { trace: print } : {}) }),
-      ),
-    close() {},
-  };
+export function runHere({ trace }: Arguments, print: (line: string) => void): Runner {
+  return { jobs: 1, run: async (run) => summaryOf(await simulate(trace ? { ...run, trace: print } : run)), close() {} };
 }
 
 /**
@@ -55,11 +48,12 @@ export async function runSeeds(asked: Arguments, { nowMs, print }: Surroundings,
   };
   const runOneAfterTheOther = async () => {
     while (!isOver()) {
-      const run = await runner.run((asked.seed + begun++) % 2 ** 32);
+      const at = begun++;
+      const run = await runner.run(runAt(asked, at));
       figures.add(run);
-      // If several fail at about the same time, the lowest seed counts, so that the result does not depend on which
+      // If several fail at about the same time, the first one counts, so that the result does not depend on which
       // process was faster.
-      if (run.isBroken) failed = Math.min(failed ?? run.seed, run.seed);
+      if (run.isBroken) failed = Math.min(failed ?? at, at);
       if (nowMs() - toldMs < progressMs) continue;
       toldMs = nowMs();
       print(`${figures.runs} seeds after ${Math.round((toldMs - startedMs) / 1000)} s`);
@@ -70,8 +64,8 @@ export async function runSeeds(asked: Arguments, { nowMs, print }: Surroundings,
   } finally {
     runner.close();
   }
-  if (failed !== undefined) await report(failed, asked, { nowMs, print });
-  print(`first seed ${asked.seed}`);
+  if (failed !== undefined) await report(runAt(asked, failed), asked, { nowMs, print });
+  if (!asked.isFixed) print(`first seed ${asked.seed}`);
   print(figures.describe(nowMs() - startedMs));
   const missed =
     asked.needsMarks && failed === undefined ? marksInSource().filter((mark) => !figures.marks.has(mark)) : [];
@@ -79,29 +73,33 @@ export async function runSeeds(asked: Arguments, { nowMs, print }: Surroundings,
   return failed === undefined && missed.length === 0;
 }
 
+function runAt({ isFixed, seed, kinds, settings, faults }: Arguments, at: number): RunOptions {
+  return (isFixed && fixedSeeds[at]) || { seed: (seed + at) % 2 ** 32, kinds, settings, ...(faults && { faults }) };
+}
+
 /**
  * Runs the failing seed again, because other processes only return a summary. Then looks for the smallest plan that
  * still fails.
  */
-async function report(seed: number, asked: Arguments, { nowMs, print }: Surroundings): Promise<void> {
-  const { kinds, settings, faults } = asked;
-  const failed = await simulate({ seed, kinds, settings, ...(faults ? { faults } : {}) });
+async function report(run: RunOptions, asked: Arguments, { nowMs, print }: Surroundings): Promise<void> {
+  const { seed } = run;
+  const failed = await simulate(run);
   print(`seed ${seed} broke a promise: ${failed.violation?.message}`);
   if (failed.settings.backupDays > 0) {
-    return print(`to see it again: npm run simulate -- --seed ${seed}${scenarioOf(asked)} --trace`);
+    return print(`to see it again: npm run simulate -- --seed ${seed}${scenarioOf(run)} --trace`);
   }
   const shrinkUntilMs = nowMs() + shrinkMsMax;
-  const runWith = (chosen: readonly number[]) => simulate({ seed, kinds, settings, faults: chosen });
+  const runWith = (chosen: readonly number[]) => simulate({ ...run, faults: chosen });
   const shrunk = asked.keepPlan ? undefined : await shrinkPlan(failed, () => nowMs() > shrinkUntilMs, runWith);
   const { plan } = shrunk?.run ?? failed;
   print(plan.length > 0 ? 'with these faults:' : 'without any fault');
   for (const fault of plan) print(`  ${describeFault(fault)}`);
   const numbers = plan.map(({ number }) => number).join(',') || 'none';
-  print(`to see it again: npm run simulate -- --seed ${seed}${scenarioOf(asked)} --faults ${numbers} --trace`);
+  print(`to see it again: npm run simulate -- --seed ${seed}${scenarioOf(run)} --faults ${numbers} --trace`);
 }
 
 /** The command line arguments that select the same scenario. */
-function scenarioOf({ kinds, settings }: Arguments): string {
+function scenarioOf({ kinds, settings }: RunOptions): string {
   const ofKinds = kinds ? ` --kinds ${kinds.join(',')}` : '';
   const given = Object.entries(settings ?? {}).map(([name, value]) => `${name}=${value}`);
   return ofKinds + (given.length > 0 ? ` --with ${given.join(',')}` : '');
