@@ -4,7 +4,7 @@ export async function getReleaseLine({ summary }) {
   return `${summary}\n`;
 }
 
-export async function getDependencyReleaseLine(_changesets, dependencies) {
-  const names = dependencies.map(({ name }) => `\`${name}\``).sort();
-  return names.length === 0 ? '' : `Uses the new ${new Intl.ListFormat('en').format(names)}.`;
+/** The versions of other packages are in `package.json`, and tell a reader nothing. */
+export async function getDependencyReleaseLine() {
+  return '';
 }
