@@ -62,11 +62,11 @@ export function flagLines(flags: readonly FlagSpec[]): string[] {
   return sorted.map((flag, index) => `${(cells[index] ?? '').padEnd(width)}   ${flag.usage}${defaultOf(flag)}`);
 }
 
-function usageLine(words: string, command: CommandSpec): string {
+export function usageLine(words: string, command: CommandSpec): string {
   return [words, command.parameters, command.hidesFlags === true ? undefined : '[flags]'].filter(Boolean).join(' ');
 }
 
-function groupsOf({ subcommands = [] }: CommandSpec): ReadonlyMap<string, readonly CommandSpec[]> {
+export function groupsOf({ subcommands = [] }: CommandSpec): ReadonlyMap<string, readonly CommandSpec[]> {
   const isGrouped = subcommands.some(({ group }) => group !== undefined);
   const headingOf = ({ group }: CommandSpec) => (isGrouped ? (group ?? otherCommands) : 'Available Commands:');
   const visible = subcommands.filter(({ hidden }) => hidden !== true);
@@ -81,7 +81,7 @@ function commandLines(words: string, commands: readonly CommandSpec[]): string[]
   });
 }
 
-function byName<T extends { readonly name: string; readonly hidden?: boolean }>(items: readonly T[]): T[] {
+export function byName<T extends { readonly name: string; readonly hidden?: boolean }>(items: readonly T[]): T[] {
   const visible = items.filter(({ hidden }) => hidden !== true);
   return visible.sort((one, other) => (one.name < other.name ? -1 : 1));
 }
@@ -91,8 +91,14 @@ function flagCell({ name, shorthand, kind }: FlagSpec): string {
   return `  ${shorthand ? `-${shorthand}, ` : '    '}--${name}${type}`;
 }
 
-function defaultOf(flag: FlagSpec): string {
+/** A flag's default, unless it is the zero of its type. */
+export function shownDefault(flag: FlagSpec): string | undefined {
   const value = formatFlagValue(flag.kind, flag.value);
-  if (value === '' || value === 'false' || value === '0' || value === '[]') return '';
+  return ['', 'false', '0', '[]'].includes(value) ? undefined : value;
+}
+
+function defaultOf(flag: FlagSpec): string {
+  const value = shownDefault(flag);
+  if (value === undefined) return '';
   return ` (default ${flag.kind === 'string' ? JSON.stringify(value) : value})`;
 }

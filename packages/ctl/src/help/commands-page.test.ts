@@ -1,0 +1,91 @@
+import { fileURLToPath } from 'node:url';
+import { expect, it } from 'vitest';
+import type { FlagSpec } from '../arguments/flag-spec.ts';
+import { type CommandSpec, localFlags } from '../command-spec.ts';
+import { type ProgramWorks, quoratectl } from '../tools/quoratectl.ts';
+import { byName, groupsOf, shownDefault, usageLine } from './help-text.ts';
+
+const renewal = 'To renew it, run in packages/ctl: vitest run commands-page -u';
+
+const introduction = `# Commands of quoratectl
+
+<!-- Generated. ${renewal} -->
+
+[\`quoratectl\`](../apps/ctl/README.md) has the commands of \`etcdctl\` and \`etcdutl\`, and its own.
+\`quoratectl COMMAND --help\` prints what this page says.`;
+
+/** The pages that explain a command. */
+const pages: Partial<Record<string, string>> = {
+  auth: '[Users, teams and TLS](access.md)',
+  backup: '[Backups](backup.md)',
+  cluster: '[Several clusters](../apps/ctl/README.md#several-clusters)',
+  console: '[The web console](console.md)',
+  doctor: '[Diagnosing](diagnosing.md)',
+  import: '[the formats](../apps/ctl/README.md#import)',
+  member: '[Members](operating.md#members)',
+  snapshot: '[Backup and restore](operating.md#backup-and-restore)',
+  top: '[Diagnosing](diagnosing.md#clients)',
+  usage: '[Diagnosing](diagnosing.md#space)',
+};
+
+/** Stands for a program that provides every optional command. None of them is run. */
+const everyWork = new Proxy({}, { get: (_, name, self) => (name === 'version' ? undefined : self) }) as ProgramWorks;
+
+function escaped(text: string): string {
+  return text.replaceAll(/(`[^`]*`)|[<*|[]/g, (found, code) => code ?? `\\${found}`);
+}
+
+function table(head: readonly string[], rows: readonly (readonly string[])[]): readonly string[] {
+  const lines = [head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`);
+  return rows.length === 0 ? [] : [lines.join('\n')];
+}
+
+function flagTable(flags: readonly FlagSpec[]): readonly string[] {
+  const rows = byName(flags).map((flag) => {
+    const { name, shorthand, kind, required, usage } = flag;
+    const value = shownDefault(flag);
+    const typed = `${shorthand ? `-${shorthand}, ` : ''}--${name}${kind === 'bool' ? '' : ` ${kind}`}`;
+    return [`\`${typed}\``, required ? 'required' : value ? `\`${value}\`` : '', escaped(usage)];
+  });
+  return table(['flag', 'default', 'meaning'], rows);
+}
+
+/** The long help text is laid out for a terminal. Its examples and lists keep that layout. */
+function paragraphs(long: string): readonly string[] {
+  const isLaidOut = (text: string) => /^[$\s]/m.test(text);
+  const parts = long.trim().split(/\n{2,}/);
+  return parts.map((text) => (isLaidOut(text) ? `\`\`\`\n${text}\n\`\`\`` : escaped(text)));
+}
+
+function sections(command: CommandSpec, parents: readonly string[] = []): readonly string[] {
+  const { name, short, long = '', formats, subcommands } = command;
+  const words = [...parents, name].join(' ');
+  return [
+    `${parents.length === 0 ? '##' : '###'} ${words}`,
+    ...(subcommands ? [] : [`\`${usageLine(`quoratectl ${words}`, command)}\``]),
+    ...(long.startsWith(short) ? [] : [escaped(short.replace(/\.?$/, '.'))]),
+    ...(long === '' ? [] : paragraphs(long)),
+    ...(pages[words] ? [`See ${pages[words]}.`] : []),
+    ...flagTable(localFlags([command])),
+    ...(formats ? [`Formats of \`-w\`: ${formats.map((format) => `\`${format}\``).join(', ')}.`] : []),
+    ...byName(subcommands ?? []).flatMap((child) => sections(child, [...parents, name])),
+  ];
+}
+
+it('the page of all commands says what --help says', async () => {
+  const { root } = quoratectl(everyWork);
+  const groups = [...groupsOf(root)].map(([heading, commands]) => {
+    const links = byName(commands).map(({ name }) => `[\`${name}\`](#${name})`);
+    return `- ${heading}: ${links.join(', ')}`;
+  });
+  const page = [
+    introduction,
+    groups.join('\n'),
+    '## Flags of every command',
+    'Each has a variable, such as `ETCDCTL_DIAL_TIMEOUT` for `--dial-timeout`.',
+    ...flagTable(localFlags([root])),
+    ...byName(root.subcommands ?? []).flatMap((command) => sections(command)),
+  ];
+  const path = fileURLToPath(new URL('../../../../docs/quoratectl.md', import.meta.url));
+  await expect(`${page.join('\n\n')}\n`).toMatchFileSnapshot(path, `docs/quoratectl.md is stale. ${renewal}`);
+});
