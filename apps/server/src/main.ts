@@ -37,10 +37,11 @@ if (subCommand === 'gateway') {
   const { runDevCommand } = await import('./local-cluster/dev-command.ts');
   await runDevCommand(words);
 } else {
-  const { endProcess, runProgram } = await import('./process/run-program.ts');
+  const { runProgram } = await import('./process/run-program.ts');
   (await import('./process/exit-despite-hung-files.ts')).exitDespiteHungFiles();
   await runProgram(async (config, log) => {
     const { serveMember } = await import('./compose/start-member.ts');
+    const { endProcess } = await import('./process/end-process.ts');
     const { openFailpoints } = await import('./process/open-failpoints.ts');
     const { tuneCompiler } = await import('./process/tune-compiler.ts');
     const failpoints = await openFailpoints(process.env, log);

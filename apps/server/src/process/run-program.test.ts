@@ -7,6 +7,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { DatagramReceiver } from '../testdata/datagram-receiver.ts';
 
 const runProgramPath = fileURLToPath(new URL('./run-program.ts', import.meta.url));
+const endProcessPath = fileURLToPath(new URL('./end-process.ts', import.meta.url));
 
 let folder = '';
 beforeEach(() => {
@@ -66,6 +67,20 @@ const ordinary = `async (config, log) => {
 }`;
 
 describe('the server process', () => {
+  it.each([
+    [`{ kind: 'removed' }`, 0, { level: 'warn', msg: expect.stringContaining('permanently removed') }],
+    [
+      `{ kind: 'failed', error: new Error('no disk') }`,
+      1,
+      { level: 'fatal', error: expect.stringContaining('no disk') },
+    ],
+  ])('says why it exits after its member has ended with %s', async (end, status, line) => {
+    const start = `async (_, log) => (await import(${JSON.stringify(endProcessPath)})).endProcess(${end}, log)`;
+    const { code, lines } = await program(start).ended;
+    expect(code).toBe(status);
+    expect(lines.at(-1)).toMatchObject(line);
+  });
+
   it.each(['SIGTERM', 'SIGINT'] as const)('stops in order and dies by %s', async (signal) => {
     const { child, ended, said } = program(ordinary, ['--name=x']);
     await said('started');

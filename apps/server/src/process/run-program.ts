@@ -10,14 +10,14 @@ import { openLog, type RootLogger } from '../logging/root-logger.ts';
 import { findProgram } from '../terminal/find-program.ts';
 import { createTerminalLog } from '../terminal/terminal-log.ts';
 import { versionText } from '../version.ts';
-import { errorFields, guardProcess } from './guard-process.ts';
+import { guardProcess } from './guard-process.ts';
 import { type RunningServer, serveUntilSignal } from './serve-until-signal.ts';
 
 /** Starts a member. Resolves as soon as the member can be stopped, which may be before it is ready. */
 export type StartServer = (config: ServerConfig, log: RootLogger) => Promise<RunningServer>;
 
 /** Exit status after a failure; the same as after etcd's fatal log lines. */
-const failedStatus = 1;
+export const failedStatus = 1;
 
 const defaultLog: LogSettings = { level: 'info', format: 'json', outputs: ['stderr'], rotation: undefined };
 
@@ -51,22 +51,6 @@ export async function runProgram(start: StartServer): Promise<void> {
     log.fatal('process/run-program.ts', 'failed to start', { error });
     process.exit(failedStatus);
   }
-}
-
-/** Not the member's own type: programs that embed a server would have to compile all of that package's. */
-type MemberEnd = { readonly kind: 'removed' } | { readonly kind: 'failed' | 'damaged'; readonly error: unknown };
-
-/** Logs why the member has stopped on its own, and ends the process. */
-export function endProcess(end: MemberEnd, log: RootLogger): never {
-  if (end.kind === 'removed') {
-    log.named('process/run-program.ts').warn('the member has been permanently removed from the cluster; stopping', {
-      'what-to-do':
-        'to let it join again, run "member add", then start it with an empty data directory and --initial-cluster-state=existing',
-    });
-    process.exit(0);
-  }
-  log.fatal('process/run-program.ts', 'the member stopped because of an error', errorFields(end.error));
-  process.exit(failedStatus);
 }
 
 /** The log for a person at a terminal who has not chosen a log format; undefined in all other cases. */
