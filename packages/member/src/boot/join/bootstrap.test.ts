@@ -1,8 +1,9 @@
 import { silentLogger } from '@quorate/ports';
-import { type ClusterMember, clusterMember } from '@quorate/snapshot';
-import { expect, it } from 'vitest';
+import { ConfChange, ConfChangeType } from '@quorate/protocol';
+import { type ClusterMember, clusterMember, encodeMember } from '@quorate/snapshot';
+import { expect, it, vi } from 'vitest';
 import type { BootedLog } from '../boot-log.ts';
-import { bootstrapOf, successorOfRemoved } from './bootstrap.ts';
+import { bootstrapOf, successorOfFounder, successorOfRemoved } from './bootstrap.ts';
 import type { Joiner } from './joiner.ts';
 
 /** Joins as `own`. Each other member, by its URL, responds with the URLs of the members of its cluster. */
@@ -57,4 +58,34 @@ it.each([
   expect(await find(listed('own', 2n))).toBeUndefined();
   expect(await find(listed('other', 4n))).toBeUndefined();
   expect(await find({ ...listed('own', 4n), name: 'own', clientUrls: ['client'] })).toBeUndefined();
+});
+
+it.each([
+  ['founder', successorOfFounder],
+  ['removed member', successorOfRemoved],
+])('a %s logs why it has found no successor', async (_what, find) => {
+  const [other, own] = ['m0', 'own'].map((name, at) => clusterMember({ id: BigInt(at + 1), name, peerUrls: [name] }));
+  const founders = [other, own].filter((member) => member !== undefined);
+  const entries = founders.map((member) => ({
+    data: ConfChange.encode(
+      ConfChange.create({
+        type: ConfChangeType.ConfChangeAddNode,
+        nodeId: member.id,
+        context: Buffer.from(encodeMember(member)),
+      }),
+    ),
+  }));
+  const used = clusterMember({ id: 4n, name: 'own', peerUrls: ['own'], clientUrls: ['client'] });
+  const warn = vi.fn();
+  const joiner = {
+    name: 'own',
+    peers: { view: async () => ({ clusterId: 0xc1n, members: [other, used] }) },
+    logger: { warn },
+    initialCluster: async () => ({ members: new Map(founders.map(({ name }) => [name, [name]])) }),
+  };
+  const log = { clusterId: 0xc1n, memberId: 2n, entries };
+  expect(await find(joiner as unknown as Joiner, log as unknown as BootedLog)).toBeUndefined();
+  expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('found no new member'), {
+    error: 'Error: member 4 has already been bootstrapped',
+  });
 });

@@ -73,21 +73,31 @@ export async function successorOfFounder(joiner: Joiner, log: BootedLog): Promis
   const members = changes.flatMap((change) => (change.kind === 'add' ? [change.member] : []));
   const founding = { state: 'new', memberId: log.memberId, clusterId: log.clusterId, members } as const;
   // Whatever else is wrong, the running member finds it out.
-  const identity = await foundingUnlessRunning(joiner, founding, '', membersTimeoutMs).catch(() => founding);
+  const identity = await foundingUnlessRunning(joiner, founding, '', membersTimeoutMs).catch(noSuccessor(joiner));
   return identity === founding ? undefined : identity;
 }
 
 /** The new member that has the URLs of a removed one in its cluster, whatever else the flags say. */
 export async function successorOfRemoved(joiner: Joiner, log: BootedLog): Promise<MemberBootstrap | undefined> {
   const find = async () => joining(joiner, await joiner.initialCluster(), '', true);
-  const found = await find().catch(() => undefined);
+  const found = await find().catch(noSuccessor(joiner));
   return found?.clusterId === log.clusterId && found.memberId !== log.memberId ? found : undefined;
 }
 
+/** The member goes on with its own files, so only this line says why it has not joined under a new id. */
+function noSuccessor({ logger }: Joiner) {
+  return (error: unknown): undefined => {
+    logger.warn('found no new member with the peer URLs of this one; keeping its id', { error: String(error) });
+  };
+}
+
+/** `walDirectory` is empty if this member has a log, and only looks for a successor. */
 function requireNeverStarted(member: ClusterMember, walDirectory: string): void {
   if (!hasRun(member)) return;
+  const problem = `member ${hexId(member.id)} has already been bootstrapped`;
+  if (walDirectory === '') throw new Error(problem);
   throw new Error(
-    `member ${hexId(member.id)} has already been bootstrapped, but there is no log in ${walDirectory}; use the right ` +
+    `${problem}, but there is no log in ${walDirectory}; use the right ` +
       `directory, or run "quoratectl member replace ${member.name}" and start it with an empty one`,
   );
 }
