@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import { loadTool, processIo, runCtl } from '@quorate/ctl';
 import { replaceNodeLookups } from '@quorate/discovery/internal';
-import { endBySignal, ignoreSignalsLikeGo } from '@quorate/node-ports';
+import { endBySignal, endProgram, ignoreSignalsLikeGo } from '@quorate/node-ports';
 import { exactArguments, exactEnvironment, inheritedDescriptors } from './inheritance.ts';
 import { programWorks } from './program-works.ts';
 
@@ -18,8 +18,8 @@ export async function start(): Promise<never> {
   const io = Object.assign(processIo(), { descriptors, env: exactEnvironment() });
   const args = exactArguments();
   if (args === undefined) {
-    process.stderr.write('Error: an argument is not valid UTF-8, or contains U+FFFD. Use txn or standard input\n');
-    process.exit(badArgumentsStatus);
+    const stderr = 'Error: an argument is not valid UTF-8, or contains U+FFFD. Use txn or standard input\n';
+    return await endProgram(badArgumentsStatus, { stderr });
   }
   const status = await runCtl(await loadTool(name, programWorks), args, io);
   if (status === interruptedStatus && io.interrupted.aborted) endBySignal(io.interrupted.reason, status);
