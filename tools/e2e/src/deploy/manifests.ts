@@ -22,7 +22,10 @@ export function parseManifests(text: string): Manifest[] {
   });
 }
 
-/** The ready-made manifests for users who have kubectl but not Helm. The chart renders them with these values. */
+/**
+ * The ready-made manifests for users who have kubectl but not Helm. To renew them, write the output of
+ * `helm template quorate deploy/helm/quorate --namespace default` to the file, with a `--set` for each of these values.
+ */
 const plainManifests = inRepository('deploy/kubernetes/quorate.yaml');
 export const plainValues = ['tls.mode=certManager', 'backup.bindClaim=false'];
 
@@ -30,7 +33,7 @@ export function readPlainManifests(): Manifest[] {
   return parseManifests(readFileSync(plainManifests, 'utf8'));
 }
 
-/** Finds Helm in PATH, or where deploy/README.md says to build it. */
+/** Finds Helm in PATH, or after `GOBIN=~/.cache/quorate/helm go install helm.sh/helm/v4/cmd/helm@v4.3.2`. */
 export function findHelm(): string | undefined {
   const cache = join(process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache'), 'quorate/helm');
   return [...(process.env.PATH ?? '').split(delimiter), cache]
