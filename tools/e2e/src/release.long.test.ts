@@ -202,7 +202,7 @@ it('a key comes back', async () => {
     project.write(`greet-${format}.ts`, greet);
     const name = format === 'cjs' ? 'bundle.cjs' : 'bundle.mjs';
     const args = ['--bundle', '--platform=node', `--format=${format}`, '--loader:.node=copy', `--outfile=${name}`];
-    // CommonJS packages need this in an ES module. See docs/start.md.
+    // CommonJS packages need this in an ES module. See the client's README.
     if (format === 'esm') {
       args.push(
         "--banner:js=import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);",

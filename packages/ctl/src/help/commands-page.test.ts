@@ -12,7 +12,7 @@ const introduction = `# Commands of quoratectl
 <!-- Generated. ${renewal} -->
 
 [\`quoratectl\`](../apps/ctl/README.md) has the commands of \`etcdctl\` and \`etcdutl\`, and its own.
-\`quoratectl COMMAND --help\` prints what this page says.`;
+\`quoratectl COMMAND --help\` prints what this page says. Most examples leave out the word \`quoratectl\`.`;
 
 /** The pages that explain a command. */
 const pages: Partial<Record<string, string>> = {
@@ -50,11 +50,14 @@ function flagTable(flags: readonly FlagSpec[]): readonly string[] {
   return table(['flag', 'default', 'meaning'], rows);
 }
 
-/** The long help text is laid out for a terminal. Its examples and lists keep that layout. */
+/** In a long help text, the lines that begin with a prompt or are indented are examples. */
 function paragraphs(long: string): readonly string[] {
-  const isLaidOut = (text: string) => /^[$\s]/m.test(text);
-  const parts = long.trim().split(/\n{2,}/);
-  return parts.map((text) => (isLaidOut(text) ? `\`\`\`\n${text}\n\`\`\`` : escaped(text)));
+  const parts = long.split(/((?:^[$\t ].*\n?)+)/m).map((text, index) => {
+    if (index % 2 === 0) return escaped(text.trim());
+    const commands = text.replaceAll(/^\$? *\t?/gm, '').trim();
+    return `<!-- not run: examples from a help text -->\n\n\`\`\`sh\n${commands}\n\`\`\``;
+  });
+  return parts.filter((text) => text !== '');
 }
 
 function sections(command: CommandSpec, parents: readonly string[] = []): readonly string[] {
