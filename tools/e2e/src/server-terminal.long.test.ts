@@ -1,5 +1,5 @@
 import { execFile, spawn } from 'node:child_process';
-import { chmodSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { chmodSync, mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify, stripVTControlCharacters } from 'node:util';
@@ -113,6 +113,22 @@ it('prints where the member runs and a working command to try next', async () =>
   terminal.type(ctrlC);
   expect(await terminal.status).toBe(130);
   expect(terminal.text).toContain('stopping; press Ctrl-C again to exit immediately');
+});
+
+it.each([
+  ['the launcher', [], quorate],
+  ['the program that npm installs', [process.execPath], inRepository('apps/server/dist/program/main.js')],
+])('under the name etcd, %s logs as etcd does', async (_what, through, program) => {
+  const etcd = join(mkdtempSync(join(folder, 'bin-')), 'etcd');
+  symlinkSync(program, etcd);
+  const terminal = new Terminal([...through, etcd, ...urls, `--data-dir=${etcd}.data`]);
+  await terminal.shows('"msg":"ready to serve client requests"');
+  const refused = await refusal([...through, etcd, '--initial-cluster-state=existing', 'stray']);
+  expect(refused).toEqual({ status: 1, text: expect.stringMatching(/"msg":"failed to verify flags".*stray/) });
+  terminal.type(ctrlC);
+  await terminal.status;
+  const lines = terminal.text.replace('^C', '').trimEnd().split('\n');
+  expect(lines.map((line) => JSON.parse(line).msg)).toContain('received signal; shutting down');
 });
 
 it('rejects data of a newer release with advice', async () => {

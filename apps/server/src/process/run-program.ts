@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { basename } from 'node:path';
 import { isatty } from 'node:tty';
 import { endProgram } from '@quorate/node-ports';
 import { decodeText } from '@quorate/protocol/internal';
@@ -53,13 +54,18 @@ export async function runProgram(start: StartServer): Promise<void> {
   }
 }
 
-/** The log for a person at a terminal who has not chosen a log format; undefined in all other cases. */
+/** Programs that start `etcd` may give it a terminal, and wait for lines of its log. */
+function isCalledEtcd(): boolean {
+  return (process.env.QUORATE_CALLED_AS ?? basename(process.argv[1] ?? '')).startsWith('etcd');
+}
+
+/** The log for a person who runs `quorate` at a terminal and has not chosen a log format; otherwise undefined. */
 function terminalLog(plan: Exclude<ProgramPlan, { action: 'print' }>): RootLogger | undefined {
   const config = plan.action === 'serve' ? plan.config : undefined;
   const [output, ...others] = (config?.log ?? defaultLog).outputs;
   const descriptor = output === 'stdout' ? 1 : 2;
   const isStandard = (output === 'stdout' || output === 'stderr') && others.length === 0;
-  if (plan.isLogChosen || !isStandard || !isatty(descriptor)) return undefined;
+  if (plan.isLogChosen || isCalledEtcd() || !isStandard || !isatty(descriptor)) return undefined;
   const { NO_COLOR: noColour = '', TERM: kind } = process.env;
   const writer = new LineWriter(descriptor);
   return createTerminalLog({
