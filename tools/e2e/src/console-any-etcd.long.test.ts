@@ -69,6 +69,33 @@ describe.runIf(hasBrowser)('quoratectl console', () => {
     expect(complaints).toEqual([]);
   });
 
+  it('draws the latency of requests if etcd measures it, and a hidden tab unlike an outage', async () => {
+    await using member = await MemberProcess.single({ kind: 'etcd' });
+    await using served = await ConsoleProcess.start([member.endpoint]);
+    await using window = await openConsole(browser, served.endpoint, 'cluster');
+    const { page } = window;
+    const chart = (title: string) => page.getByRole('figure').filter({ hasText: title });
+    const hint = page.getByText('The latency of requests is not measured at m1.');
+    await hint.waitFor();
+    // A page that is shown again measures at once.
+    await page.evaluate("setInterval(() => document.dispatchEvent(new Event('visibilitychange')), 500)");
+    await page.getByText('The cluster version is 3.5.').waitFor();
+    await chart('Memory').getByText(/m1 \d/).waitFor();
+    await member.stop();
+    member.restart('etcd', ['--metrics=extensive']);
+    await member.ready();
+    const latency = () => put(member.endpoint, 'k', 'v').then(() => chart('Write latency').textContent());
+    await expect.poll(latency, { timeout: 60_000, interval: 500 }).toMatch(/m1 [\d.]+ m?s/);
+    expect(await hint.count()).toBe(0);
+    expect(await chart('Memory').locator('.line').getAttribute('d')).toMatch(/^M[^M]+M[^M]+$/);
+    expect(await page.locator('.paused').count()).toBe(0);
+
+    // For the page, five minutes pass without a measurement.
+    await page.evaluate('{ const { now } = Date; Date.now = () => now() + 300_000; }');
+    await page.getByText('when this page was not in view').waitFor();
+    expect(await chart('Memory').locator('.paused').count()).toBe(1);
+  });
+
   it.each(['quorate', 'etcd'] as const)('sets up users and roles of %s, and lets them log in', async (kind) => {
     await using member = await MemberProcess.single({ kind });
     // Our server serves the page itself.

@@ -3,7 +3,7 @@ import { chartNames, measurementBetween, type Reading, readingOf } from './measu
 /** Time between two measurements in milliseconds. */
 export const historyIntervalMs = 15_000;
 
-/** Six hours. With eight numbers of eight bytes each, they take 92 kB. */
+/** Six hours. With ten numbers of eight bytes each, they take 115 kB. */
 const measurementsMax = (6 * 3_600_000) / historyIntervalMs;
 
 /** The measurements as `/metrics/history` answers them. */

@@ -86,7 +86,10 @@ describe('the metrics of a member', () => {
 
   it('are measured regularly for the charts of the console', async () => {
     const answer = await (await fetch(`${member.clientUrl}/metrics/history`)).json();
-    expect(answer).toEqual({ names: ['writes', 'reads', 'logSync', 'commit', 'peer', 'memory', 'database'], rows: [] });
+    expect(answer).toEqual({
+      names: ['writes', 'reads', 'logSync', 'commit', 'peer', 'memory', 'database', 'writeLatency', 'readLatency'],
+      rows: [],
+    });
   });
 
   it('include call durations if they are extensive', () => {

@@ -1,8 +1,8 @@
 import { useState } from 'preact/hooks';
 import type { ChartName } from '../../measurements/measurement.ts';
-import { historyIntervalMs } from '../../measurements/measurement-history.ts';
 import { formatTime } from '../parts/format.ts';
 import { axisTop } from './axis-top.ts';
+import { linePaths } from './line-paths.ts';
 import type { Moment } from './moments.ts';
 
 export interface ChartProps {
@@ -32,6 +32,8 @@ export function Chart({ title, name, moments, members, format, unit }: ChartProp
   const values = moments.flatMap(({ points }) => members.map(({ id }) => points.get(id)?.[name] ?? 0));
   const top = axisTop(Math.max(0, ...values), unit);
   const x = (timeMs: number) => width - ((lastMs - timeMs) / spanMs) * width;
+  const placeOf = (timeMs: number, value: number) =>
+    `${x(timeMs).toFixed(1)} ${(height - (value / top) * height).toFixed(1)}`;
   const shown = pointedAt === undefined ? moments.at(-1) : moments[pointedAt];
   const pointAt = (event: PointerEvent) => {
     const box = (event.currentTarget as Element).getBoundingClientRect();
@@ -59,13 +61,15 @@ export function Chart({ title, name, moments, members, format, unit }: ChartProp
           onPointerLeave={() => setPointedAt(undefined)}
         >
           <path class="grid" d={`M0 0H${width}M0 ${height / 2}H${width}`} />
-          {members.map(({ id }, index) => (
-            <path
-              key={id}
-              class={`line line-${index % 5}`}
-              d={pathOf(moments, id, name, x, (value) => height - (value / top) * height)}
-            />
-          ))}
+          {members.map(({ id }, index) => {
+            const { solid, dashed } = linePaths(moments, id, name, placeOf);
+            return (
+              <g key={id} class={`line-${index % 5}`}>
+                <path class="line" d={solid} />
+                {dashed && <path class="paused" d={dashed} />}
+              </g>
+            );
+          })}
           {pointedAt !== undefined && shown && <path class="cursor" d={`M${x(shown.timeMs)} 0V${height}`} />}
         </svg>
         <div class="axis times">
@@ -91,26 +95,4 @@ export function Chart({ title, name, moments, members, format, unit }: ChartProp
 /** Seconds matter only while the chart is short. */
 function timeText(timeMs: number, spanMs: number): string {
   return formatTime(new Date(timeMs)).slice(0, spanMs < 5 * spanMsMin ? 8 : 5);
-}
-
-/** Members measure at their own times, so a single missing value is no gap yet. In milliseconds. */
-const gapMsMin = 2 * historyIntervalMs;
-
-/** The path of a line, with gaps where the member did not answer. */
-function pathOf(
-  moments: readonly Moment[],
-  id: string,
-  name: ChartName,
-  x: (timeMs: number) => number,
-  y: (value: number) => number,
-): string {
-  let path = '';
-  let drawnMs = Number.NEGATIVE_INFINITY;
-  for (const { timeMs, points } of moments) {
-    const value = points.get(id)?.[name];
-    if (value === undefined) continue;
-    path += `${timeMs - drawnMs > gapMsMin ? 'M' : 'L'}${x(timeMs).toFixed(1)} ${y(value).toFixed(1)}`;
-    drawnMs = timeMs;
-  }
-  return path;
 }

@@ -1,5 +1,6 @@
 import { agreementOf, findingsOf, formatShare, isInCluster, wayBackOf } from '@quorate/browsing/internal/checks';
 import { useState } from 'preact/hooks';
+import { hasRequestTimes } from '../../measurements/measurement.ts';
 import { lostSinceMs } from '../gateway/connection.ts';
 import { visibleText } from '../gateway/visible-text.ts';
 import { formatBytes, formatCount, formatMs, formatTime } from '../parts/format.ts';
@@ -30,7 +31,7 @@ const measureMs = 4_000;
 export function ClusterPage() {
   const view = cluster.value;
   useInterval((signal) => refreshCluster(signal), refreshMs);
-  useInterval((signal) => cluster.value && measure(cluster.value, signal), measureMs);
+  useInterval(measure, measureMs);
   // The shell already says so, and what to do.
   const isLost = lostSinceMs.value !== undefined;
   if (view === undefined) {
@@ -245,6 +246,8 @@ const perSecond = (value: number) => `${value < 10 ? value.toFixed(1) : formatCo
 const charts = [
   { name: 'writes', title: 'Writes', format: perSecond },
   { name: 'reads', title: 'Reads', format: perSecond },
+  { name: 'writeLatency', title: 'Write latency, 99th percentile', format: formatMs },
+  { name: 'readLatency', title: 'Read latency, 99th percentile', format: formatMs },
   { name: 'logSync', title: 'Log sync, 99th percentile', format: formatMs },
   { name: 'commit', title: 'Database commit, 99th percentile', format: formatMs },
   { name: 'peer', title: 'Between members, 99th percentile', format: formatMs },
@@ -263,6 +266,8 @@ function Charts({ view }: { readonly view: ClusterView }) {
   const lastMs = moments.value.at(-1)?.timeMs ?? 0;
   const shown = moments.value.filter(({ timeMs }) => lastMs - timeMs <= spanMs);
   const started = view.members.filter(({ name }) => name !== '');
+  const untimed = started.filter(({ metrics }) => metrics !== undefined && !hasRequestTimes(metrics));
+  const hasPause = shown.some(({ points }) => [...points.values()].some(({ after }) => after === 'pause'));
   return (
     <section>
       <div class="heading">
@@ -282,6 +287,13 @@ function Charts({ view }: { readonly view: ClusterView }) {
             <Chart key={chart.name} {...chart} moments={shown} members={started} />
           ))}
       </div>
+      {untimed.length > 0 && (
+        <p class="muted">
+          The latency of requests is not measured at {visibleText(untimed.map(({ name }) => name).join(', '))}. Before
+          3.7, etcd needs <code>--metrics=extensive</code> for that.
+        </p>
+      )}
+      {hasPause && <p class="muted">Dashed lines span a time when this page was not in view.</p>}
     </section>
   );
 }

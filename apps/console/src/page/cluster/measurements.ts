@@ -1,48 +1,28 @@
 import { signal } from '@preact/signals';
-import {
-  type ChartName,
-  chartNames,
-  type Measurement,
-  measurementBetween,
-  type Reading,
-  readingOf,
-} from '../../measurements/measurement.ts';
+import { type ChartName, chartNames, type Measurement } from '../../measurements/measurement.ts';
 import type { HistoryAnswer } from '../../measurements/measurement-history.ts';
 import { fetchText } from '../gateway/call.ts';
-import type { ClusterView, MemberView } from './cluster-state.ts';
-import { type Moment, thinned, withPast } from './moments.ts';
+import { cluster, clusterError, type MemberView } from './cluster-state.ts';
+import type { Moment } from './moments.ts';
+import { Recorder } from './recorder.ts';
 
 /** The measurements of the last hours, oldest first. */
 export const moments = signal<readonly Moment[]>([]);
 
-const readings = new Map<string, Reading>();
-
-/** After this long without a measurement, in milliseconds, the members are asked for what was missed. */
-const missedMsMin = 60_000;
-
-let measuredMs = 0;
+const recorder = new Recorder();
 
 /** Records how the metrics of all reachable members have changed since the last time. */
-export async function measure({ members, timeMs }: ClusterView, signal: AbortSignal): Promise<void> {
-  const reachable = members.filter(({ status }) => status !== undefined);
-  if (reachable.length === 0) return;
-  const points = new Map<string, Measurement>();
-  const hasMissed = Date.now() - measuredMs > missedMsMin;
-  if (hasMissed) readings.clear();
-  const past = hasMissed ? await readPast(reachable, signal) : [];
-  for (const { id, metrics } of reachable) {
-    const last = readings.get(id);
-    readings.delete(id);
-    if (metrics === undefined) continue;
-    const reading = readingOf(metrics, timeMs);
-    readings.set(id, reading);
-    if (last !== undefined && timeMs > last.timeMs) points.set(id, measurementBetween(last, reading));
+export async function measure(signal: AbortSignal): Promise<void> {
+  const view = cluster.value;
+  if (clusterError.value !== undefined) recorder.addFailure();
+  // When the tab is shown again, the view is still the old one.
+  else if (view !== undefined && view.timeMs > recorder.recordedMs) {
+    const reachable = view.members.filter(({ metrics }) => metrics !== undefined);
+    const past = recorder.hasMissed(view.timeMs) ? await readPast(reachable, signal) : [];
+    if (signal.aborted) return;
+    recorder.add(view.timeMs, new Map(reachable.map(({ id, metrics = '' }) => [id, metrics])), past);
   }
-  if (signal.aborted) return;
-  measuredMs = Date.now();
-  // The first reading of a member says nothing yet.
-  const latest = points.size > 0 ? [{ timeMs: Date.now(), points }] : [];
-  moments.value = thinned([...withPast(moments.value, past), ...latest]);
+  moments.value = recorder.moments;
 }
 
 /** What the members have measured themselves. etcd's members do not do that. */
