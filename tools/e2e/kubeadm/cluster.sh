@@ -144,8 +144,6 @@ switch_to() {
   [ "$1" = quorate ] || image=localhost/kubernetes/etcd:3.5.21-0 version=3.5
   say "to $1: ${*:2}"
   for n in "${@:2}"; do
-    on "$n" grep -q ETCD_HOLD $manifest ||
-      edit_manifest "$n" 's|^    image: .*|&\n    env: [{ name: ETCD_HOLD_CLUSTER_VERSION, value: "true" }]|'
     edit_manifest "$n" "s|^    image: .*|    image: $image|"
     eventually serves "$n" $version 3.5
     eventually on "$n" etcdctl "${tls[@]}" endpoint health --cluster

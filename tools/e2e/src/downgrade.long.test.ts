@@ -2,13 +2,16 @@ import { findRealEtcd } from '@quorate/real-etcd';
 import { expect, it } from 'vitest';
 import { Etcdctl } from './etcdctl/etcdctl.ts';
 import { Cluster } from './process/cluster.ts';
+import type { MemberProcess } from './process/member-process.ts';
 
 const etcd = findRealEtcd('etcd', '3.6');
 const remark = 'missing' in etcd ? ` (not tried: ${etcd.missing})` : '';
 
 it.each([1, 3])(`%i of our members are downgraded, replaced by etcd 3.6 and restored${remark}`, async (size) => {
   if ('missing' in etcd) return;
-  await using cluster = await Cluster.start(Array.from({ length: size }, () => ({})));
+  await using cluster = await Cluster.start(
+    Array.from({ length: size }, () => ({ flags: ['--downgrade-check-time=1s'] })),
+  );
   const etcdctl = new Etcdctl('3.5', cluster.endpoints);
   await etcdctl.output(['put', 'written by', 'ours']);
   const body = JSON.stringify({ action: 'ENABLE', version: '3.6' });
@@ -26,11 +29,13 @@ it.each([1, 3])(`%i of our members are downgraded, replaced by etcd 3.6 and rest
   }
   expect(await etcdctl.output(['get', 'written by'])).toBe('written by\nours\n');
   await etcdctl.output(['put', 'written by', 'etcd 3.6']);
+  const isDowngrading = async ({ peerUrl }: MemberProcess) => (await fetch(`${peerUrl}/downgrade/enabled`)).json();
+  for (const member of cluster.members) await expect.poll(() => isDowngrading(member), { timeout: 60_000 }).toBe(false);
   for (const member of cluster.members) {
     await member.stop('SIGTERM');
     member.restart('quorate');
     await member.ready();
   }
   expect(await etcdctl.output(['get', 'written by'])).toBe('written by\netcd 3.6\n');
-  for (const member of cluster.members) await member.log.waitFor('"new-storage-version":"3.7.0"', 20_000);
+  for (const member of cluster.members) await member.log.waitFor('holding the cluster version', 20_000);
 });

@@ -1,4 +1,5 @@
-import { execFileSync } from 'node:child_process';
+import { execFile, execFileSync } from 'node:child_process';
+import { appendFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findRealEtcd } from '@quorate/real-etcd';
 import { describe, expect, it, vi } from 'vitest';
@@ -18,7 +19,6 @@ const flags = [
   '--experimental-snapshot-catchup-entries=5',
   '--bcrypt-cost=4',
 ];
-const environment = { ETCD_HOLD_CLUSTER_VERSION: 'true' };
 const patience = { timeout: 60_000 };
 /** A trial starts twenty processes. That takes seconds, or minutes on a busy machine. */
 const trialMsMax = 400_000;
@@ -43,6 +43,29 @@ async function switchTo(kind: ServerKind, members: readonly MemberProcess[], sig
     member.restart(kind);
     await member.ready();
   }
+}
+
+/** Starts etcd with a configuration file and nothing else. */
+function startFromFile(member: MemberProcess, members: readonly MemberProcess[]): void {
+  const settings = {
+    name: member.name,
+    'data-dir': member.dataDir,
+    'listen-client-urls': member.endpoint,
+    'advertise-client-urls': member.endpoint,
+    'listen-peer-urls': member.peerUrl,
+    'initial-advertise-peer-urls': member.peerUrl,
+    'initial-cluster': members.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join(','),
+  };
+  const lines = Object.entries(settings).map(([key, value]) => `${key}: ${value}\n`);
+  writeFileSync(fileOf(member), lines.join(''));
+  member.startWithOnly([`--config-file=${fileOf(member)}`]);
+}
+
+const fileOf = ({ folder }: MemberProcess) => join(folder, 'etcd.yml');
+
+function doctor({ endpoint }: MemberProcess): Promise<string> {
+  const words = ['doctor', `--endpoints=${endpoint}`, '--command-timeout=30s'];
+  return new Promise((resolve) => execFile(inRepository('bin/quoratectl'), words, (_, stdout) => resolve(stdout)));
 }
 
 async function versionsOf({ endpoint }: MemberProcess): Promise<unknown> {
@@ -90,7 +113,7 @@ async function enableAuth(members: readonly MemberProcess[]): Promise<void> {
 for (const release of ['3.5', '3.6'] as const) {
   const etcd = findRealEtcd('etcd', release);
   const program = ['path' in etcd ? etcd.path : ''];
-  const options: MemberOptions = { kind: 'etcd', program, flags, environment };
+  const options: MemberOptions = { kind: 'etcd', program, flags };
   const held = { etcdserver: '3.7.1', etcdcluster: `${release}.0`, storage: release === '3.5' ? 'unknown' : '3.6.0' };
 
   /** The leader checks the versions when its term begins, so a write later the hold has been put to the test. */
@@ -103,23 +126,27 @@ for (const release of ['3.5', '3.6'] as const) {
 
   async function startEtcd(size: number): Promise<Cluster> {
     const cluster = await Cluster.start(Array.from({ length: size }, () => options));
-    for (const member of cluster.members) {
+    await versionDecided(cluster.members);
+    return cluster;
+  }
+
+  async function versionDecided(members: readonly MemberProcess[]): Promise<void> {
+    for (const member of members) {
       await vi.waitFor(
         async () => expect(await versionsOf(member)).toMatchObject({ etcdcluster: held.etcdcluster }),
         patience,
       );
     }
-    return cluster;
   }
 
-  describe.runIf('path' in etcd).concurrent(`under the hold, etcd ${release} takes over again`, () => {
+  describe.runIf('path' in etcd).concurrent(`without any setting, etcd ${release} takes over again`, () => {
     it.each([1, 3])(
       'from %i members that did everything, and from their restored snapshot',
       { timeout: trialMsMax },
       async (size) => {
         await using cluster = await startEtcd(size);
-        await using joiner = await MemberProcess.prepare({ name: 'joiner', flags, environment });
-        await using restored = await MemberProcess.prepare({ name: 'restored', flags, environment });
+        await using joiner = await MemberProcess.prepare({ name: 'joiner', flags });
+        await using restored = await MemberProcess.prepare({ name: 'restored', flags });
         for (const member of [joiner, restored]) member.runAs('etcd', program);
         let { members } = cluster;
         await write(members, 'etcd', 15);
@@ -166,27 +193,55 @@ for (const release of ['3.5', '3.6'] as const) {
         expect(await contentOf(restored)).toEqual(content);
       },
     );
+
+    const isWanted = release === '3.5' || process.env.QUORATE_CASES === 'many';
+    it.runIf(isWanted)(
+      'from members with a configuration file, until the trial is ended',
+      { timeout: trialMsMax },
+      async () => {
+        await using first = await MemberProcess.prepare({ ...options, name: 'm1' });
+        await using second = await MemberProcess.prepare({ ...options, name: 'm2' });
+        await using third = await MemberProcess.prepare({ ...options, name: 'm3' });
+        const members = [first, second, third];
+        for (const member of members) startFromFile(member, members);
+        await versionDecided(members);
+        await switchTo('quorate', members);
+        await third.stop();
+        rmSync(join(third.dataDir, 'member/snap/db'));
+        await switchTo('quorate', [third]);
+        using view = new ClusterView();
+        for (const leader of [first, third]) await view.moveLeader(members, leader);
+        await expectHeld(members);
+        expect(await doctor(first)).toContain(`version is ${release}. The way back to etcd ${release} is open.`);
+        await switchTo('etcd', members);
+        expect(await etcdctl([third], 'get', 'check2')).toBe('check2\nvalue 2\n');
+
+        for (const member of members) appendFileSync(fileOf(member), 'hold-cluster-version: false\n');
+        await switchTo('quorate', [first]);
+        await vi.waitFor(async () => expect(await doctor(first)).toContain('WARNING: No member holds'), patience);
+        await switchTo('quorate', [second, third]);
+        await first.log.waitFor('"new-storage-version":"3.7.0"', patience.timeout);
+        expect(await doctor(first)).toContain('The way back to an etcd older than 3.7 is closed.');
+      },
+    );
   });
 
   if (release !== '3.5') continue;
-  it.runIf('path' in etcd)(
-    `one member holds ${release} against the leader, until it is restarted without`,
-    async () => {
-      await using cluster = await startEtcd(3);
-      using view = new ClusterView();
-      const { members } = cluster;
-      const [holder, leader, other] = members as [MemberProcess, MemberProcess, MemberProcess];
-      for (const member of [leader, other]) member.setEnvironment('ETCD_HOLD_CLUSTER_VERSION', 'false');
-      await switchTo('quorate', members);
-      await view.moveLeader(members, other);
-      await view.moveLeader(members, leader);
-      await expectHeld(members);
-      holder.setEnvironment('ETCD_HOLD_CLUSTER_VERSION', 'false');
-      await switchTo('quorate', [holder]);
-      await holder.log.waitFor('"new-storage-version":"3.7.0"', 60_000);
-      holder.setEnvironment('ETCD_HOLD_CLUSTER_VERSION', 'true');
-      await switchTo('quorate', [holder]);
-      await holder.log.waitFor('an older etcd cannot start on this data', 60_000);
-    },
-  );
+  it.runIf('path' in etcd)(`one member holds ${release} against the leader, until it is told not to`, async () => {
+    await using cluster = await startEtcd(3);
+    using view = new ClusterView();
+    const { members } = cluster;
+    const [holder, leader, other] = members as [MemberProcess, MemberProcess, MemberProcess];
+    for (const member of [leader, other]) member.setEnvironment('ETCD_HOLD_CLUSTER_VERSION', 'false');
+    await switchTo('quorate', members);
+    await view.moveLeader(members, other);
+    await view.moveLeader(members, leader);
+    await expectHeld(members);
+    holder.setEnvironment('ETCD_HOLD_CLUSTER_VERSION', 'false');
+    await switchTo('quorate', [holder]);
+    await holder.log.waitFor('"new-storage-version":"3.7.0"', 60_000);
+    holder.setEnvironment('ETCD_HOLD_CLUSTER_VERSION', 'true');
+    await switchTo('quorate', [holder]);
+    await holder.log.waitFor('an older etcd cannot start on this data', 60_000);
+  });
 }

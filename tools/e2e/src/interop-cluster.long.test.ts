@@ -152,7 +152,7 @@ describe('three members of etcd 3.5', () => {
     }
     await load.stop();
     await view.expectNothingLost(load, members);
-    expect(await clusterVersion(members, '3.7.0')).toBe('3.7.0');
+    expect(await clusterVersion(members, '3.5.0')).toBe('3.5.0');
     assertCleanLogs(members);
   });
 });
@@ -182,6 +182,7 @@ describe.each(releases)('three members of etcd $name', (release) => {
     await become(first, 'etcd');
     await become(second, 'etcd');
     await view.expectSame(members);
+    for (const member of members) member.setEnvironment('ETCD_HOLD_CLUSTER_VERSION', 'false');
     for (const member of members) await become(member, 'quorate');
     expect(await clusterVersion(members, '3.7.0')).toBe('3.7.0');
     await load.stop();

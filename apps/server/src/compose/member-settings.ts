@@ -42,7 +42,7 @@ export async function memberSettings(config: ServerConfig, log: RootLogger): Pro
     batchOperationsMax: config.backendBatchLimit,
     unsafeNoFsync: config.unsafeNoFsync,
     downgradeCheckMs: config.downgradeCheckTimeMs,
-    holdsClusterVersion: config.holdClusterVersion === true,
+    holdsClusterVersion: config.holdClusterVersion,
     prioritisesLeaseRevoke: featureGates.PriorityRequest,
     ...(featureGates.LeaseCheckpoint && { leaseCheckpointSeconds }),
     autoRepair: config.autoRepair,

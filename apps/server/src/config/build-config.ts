@@ -95,7 +95,7 @@ function clustering(values: FlagValues, given: ReadonlySet<FlagName>) {
     trustMounts: values['trust-mounts'],
     updatePeerUrls: values['update-peer-urls'],
     lostMemberIds: parseMemberIds(values['lost-members']),
-    holdClusterVersion: values['hold-cluster-version'],
+    ...(values['hold-cluster-version'] !== undefined && { holdClusterVersion: values['hold-cluster-version'] }),
     strictReconfigCheck: values['strict-reconfig-check'],
     learnersMax: values['max-learners'],
   };

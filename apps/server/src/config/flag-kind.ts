@@ -37,6 +37,11 @@ const booleanKind: FlagKind<boolean> = {
   },
 };
 
+const optionalBooleanKind: FlagKind<boolean | undefined> = {
+  ...booleanKind,
+  parse: (text) => (text === '' ? undefined : booleanKind.parse(text)),
+};
+
 /** Go's integer literals: decimal, 0x, 0o, 0b, or a leading 0 for octal; underscores between digits. */
 function parseGoInteger(text: string): number | undefined {
   const match = /^([+-]?)(0[xX][\da-fA-F_]+|0[bB][01_]+|0[oO][0-7_]+|\d[\d_]*)$/.exec(text);
@@ -137,6 +142,8 @@ const urlsKind: FlagKind<ReturnType<typeof parseEtcdUrls>> = {
 /** Functions that define flags, one for each kind; `value` is the default. */
 export const flag = {
   boolean: (value: boolean, help: string) => ({ kind: booleanKind, default: String(value), help }),
+  /** Undefined unless it is set. */
+  optionalBoolean: (help: string) => ({ kind: optionalBooleanKind, default: '', help }),
   /** An integer that may be negative. */
   signed: (value: number, help: string) => ({ kind: signedKind, default: String(value), help }),
   /** An integer of 0 or more. */

@@ -92,9 +92,8 @@ const clustering = {
     false,
     'Give the members of an existing cluster the peer URLs in --initial-cluster. Not in etcd.',
   ),
-  'hold-cluster-version': flag.boolean(
-    false,
-    'Keep the cluster and storage version where etcd left them, so that the same etcd can take over again. Not in etcd.',
+  'hold-cluster-version': flag.optionalBoolean(
+    'Keep the cluster version from rising, so that an older etcd can take over. If unset, only if that etcd ran the cluster before. Not in etcd.',
   ),
   'leader-priority': flag.bounded(
     0,

@@ -111,6 +111,7 @@ export interface ServerConfig {
   readonly lostMemberIds?: readonly bigint[];
   /** `--update-peer-urls` */
   readonly updatePeerUrls?: boolean;
+  /** If missing, only a version that an older etcd has left is held. */
   readonly holdClusterVersion?: boolean;
   readonly strictReconfigCheck: boolean;
   readonly learnersMax: number;

@@ -32,6 +32,9 @@ export function memberMetrics(member: Member, { quotaBytes, featureGates }: Memb
       ]),
       gauges('etcd_server_go_version', 'What the server runs on.', () => [[{ server_go_version: runtimeName() }, 1]]),
       gauges('etcd_cluster_version', 'The version that the members agreed on.', clusterVersions(member)),
+      gauge('quorate_holds_cluster_version', 'Whether this member keeps the cluster version from rising.', () =>
+        Number(member.version.isHolding),
+      ),
       gauges('etcd_server_feature_enabled', 'Whether a feature gate is enabled.', () =>
         featureStages().map(({ name, stage }) => [{ name, stage }, Number(featureGates[name])]),
       ),

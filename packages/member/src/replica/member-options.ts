@@ -60,7 +60,10 @@ export interface MemberOptions extends BootOptions {
    * 5000 by default.
    */
   readonly downgradeCheckMs?: number | undefined;
-  /** `--hold-cluster-version`: keeps the cluster version, and with it the storage version, from rising. */
+  /**
+   * `--hold-cluster-version`: whether to keep the cluster version, and with it the storage version, from rising. By
+   * default, only a version that an older etcd has left is kept.
+   */
   readonly holdsClusterVersion?: boolean | undefined;
   /** The gate `PriorityRequest`: an overloaded member keeps revoking leases, because that reduces the load. */
   readonly prioritisesLeaseRevoke?: boolean;

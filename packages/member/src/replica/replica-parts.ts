@@ -211,6 +211,7 @@ function applyingParts(options: MemberOptions, { state, bootstrap }: BootedMembe
   const { clock, logger, measures, electionMs, remote, downgradeCheckMs, holdsClusterVersion } = options;
   const { basics, node, loop, peers, leadership, schedule, writes, pending, permissions, quota, snapshots } = parts;
   const { membership, clusterStore, lessor } = state;
+  let begunTerm = 0;
   const version = new ClusterVersion({
     ...basics,
     remote,
@@ -220,7 +221,7 @@ function applyingParts(options: MemberOptions, { state, bootstrap }: BootedMembe
     clusterStore,
     urlsOf: (member) => peers.urlsOf(member),
     onFailure: lifecycle.fail,
-    isLeader: () => leadership.isLeader,
+    isLeader: () => leadership.isLeader && begunTerm === loop.term,
     propose: (...request) => writes.propose(...request),
     proposeAsLeader: (...request) => writes.proposeAsLeader(loop.term, ...request),
     forceSnapshot: () => (loop.isStopped ? Promise.resolve(false) : snapshots.force()),
@@ -244,6 +245,7 @@ function applyingParts(options: MemberOptions, { state, bootstrap }: BootedMembe
       // The next turn proposes again what the earlier leader has lost.
       schedule();
       if (!leadership.isLeader || term !== loop.term) return;
+      begunTerm = term;
       lessor.promote(electionMs);
       version.check();
     },

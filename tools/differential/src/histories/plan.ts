@@ -65,7 +65,8 @@ export function planOf(seed: number): Plan {
   const wayBack = !holdsVersion && releaseBack === '3.6' && wanted === 'joining' ? 'directories' : wanted;
   const settings = {
     ...commonSettings,
-    ETCD_HOLD_CLUSTER_VERSION: String(holdsVersion),
+    // An empty variable counts as unset, which holds the version too.
+    ETCD_HOLD_CLUSTER_VERSION: holdsVersion && seed % 2 === 1 ? '' : String(holdsVersion),
     // A repair would hide that a member cannot use its files.
     ETCD_AUTO_REPAIR: String(choose.percent(30)),
     ETCD_SNAPSHOT_COUNT: choose.oneOf(['3', '20', '20', '100', '100000']),

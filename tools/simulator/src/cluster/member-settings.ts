@@ -50,7 +50,7 @@ export function memberSettings(
     ...(settings.repairs > 0 ? { scrubBytesPerSecond: 10 * 2 ** 20 } : {}),
     repairsMax: Number.POSITIVE_INFINITY,
     prefixQuotas: limitBytes > 0 ? limitedPrefixes.map((prefix) => ({ prefix: Buffer.from(prefix), limitBytes })) : [],
-    holdsClusterVersion: settings.versionHold > 0,
+    holdsClusterVersion: settings.versionHold > 0 || undefined,
     autoReplace: settings.autoReplace > 0 || settings.diskLosses > 0,
     updatesPeerUrls: settings.updatePeerUrls > 0,
     initialCorruptCheck: settings.initialCorruptCheck > 0,

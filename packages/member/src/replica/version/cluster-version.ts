@@ -1,8 +1,10 @@
 import { Periodic } from '@quorate/ports';
 import {
   ClusterVersionSetRequest,
+  clusterVersionMin,
   compareVersions,
   DowngradeInfoSetRequest,
+  etcdApiVersion,
   etcdVersion,
   formatMinorVersion,
   parseVersion,
@@ -29,12 +31,16 @@ const versionedStorage = { major: 3, minor: 6, patch: 0 };
 /** The oldest etcd that can take over our files. A cluster that starts under the hold gets this version. */
 const heldVersionMin = '3.5.0';
 
+/** The cluster version of a cluster in which all members are as new as this one. */
+const newestVersion = `${etcdApiVersion}.0`;
+
 export interface ClusterVersionOptions
   extends Pick<MemberOptions, 'clock' | 'logger' | 'remote' | 'downgradeCheckMs' | 'holdsClusterVersion'> {
   readonly memberId: bigint;
   readonly membership: Membership;
   readonly clusterStore: ClusterStore;
   readonly urlsOf: UrlsOf;
+  /** Whether this member leads and has applied the entries of earlier terms, which may set the cluster version. */
   readonly isLeader: () => boolean;
   readonly propose: Propose;
   /** For the leader's own decisions, which may be out of date under the next leader. */
@@ -56,6 +62,8 @@ export class ClusterVersion {
   readonly #decided = Promise.withResolvers<void>();
   #isLoweringStorage = false;
   #isDeciding = false;
+  /** Whether the cluster is known to have been at the newest version. Calling off a downgrade then raises it again. */
+  #hasRisen = false;
 
   constructor(options: ClusterVersionOptions) {
     this.#options = options;
@@ -70,11 +78,24 @@ export class ClusterVersion {
     };
     this.#periodic.every(intervalMs, look, onFailure);
     if (downgradeCheckMs > 0) this.#periodic.every(downgradeCheckMs, () => this.#endDowngrade(), this.#notDecided);
-    this.#reportHold();
+    this.#noteVersion();
   }
 
   stop(): void {
     this.#periodic.stop();
+  }
+
+  /** Whether this member keeps the cluster version from rising. Without a setting, it keeps that of an older etcd. */
+  get isHolding(): boolean {
+    const stored = this.#storedVersion;
+    // A new cluster has no version, or the lowest one until all its members have responded.
+    const isFromEtcd = stored !== undefined && stored !== clusterVersionMin && !this.#hasRisen;
+    return this.#options.holdsClusterVersion ?? (isFromEtcd && isOlder(stored, newestVersion));
+  }
+
+  get #storedVersion(): string | undefined {
+    const { clusterVersion, storageVersion } = this.#options.clusterStore;
+    return clusterVersion ?? storageVersion;
   }
 
   /**
@@ -82,9 +103,8 @@ export class ClusterVersion {
    * its oldest member, so one member holds the cluster version by offering no more than that.
    */
   get offeredVersion(): string {
-    const { holdsClusterVersion, clusterStore } = this.#options;
-    if (!holdsClusterVersion) return etcdVersion;
-    const stored = clusterStore.clusterVersion ?? clusterStore.storageVersion;
+    if (!this.isHolding) return etcdVersion;
+    const stored = this.#storedVersion;
     return stored === undefined || isOlder(stored, heldVersionMin) ? heldVersionMin : stored;
   }
 
@@ -115,13 +135,13 @@ export class ClusterVersion {
     this.#options.logger.info('updated cluster version', { 'cluster-version': version });
     this.#decided.resolve();
     this.#keepStorageVersion();
-    this.#reportHold();
+    this.#noteVersion();
   }
 
   /** Called when a leader's snapshot was installed, which may have brought the cluster version. */
   restored(): void {
     if (this.#options.clusterStore.clusterVersion !== undefined) this.#decided.resolve();
-    this.#reportHold();
+    this.#noteVersion();
   }
 
   /** Keeps the cluster version at what the oldest member supports. */
@@ -164,13 +184,23 @@ export class ClusterVersion {
   readonly #notDecided = (error: unknown) =>
     this.#options.logger.debug('cluster version not decided', { error: String(error) });
 
-  #reportHold(): void {
-    const { holdsClusterVersion, clusterStore, logger } = this.#options;
-    const [held, own] = [parseVersion(clusterStore.clusterVersion ?? ''), parseVersion(etcdVersion)];
-    if (!holdsClusterVersion || !held || !own) return;
-    const fields = { 'cluster-version': formatMinorVersion(held) };
-    if (formatMinorVersion(held) !== formatMinorVersion(own)) logger.info('holding the cluster version', fields);
-    else logger.warn('the held cluster version is the newest one, so an older etcd cannot start on this data', fields);
+  #noteVersion(): void {
+    const { clusterStore, logger } = this.#options;
+    const { clusterVersion, downgrade } = clusterStore;
+    const current = parseVersion(clusterVersion ?? '');
+    if (!current) return;
+    // A downgrade goes down by one minor version.
+    const target = parseVersion(downgrade.enabled ? downgrade.targetVersion : '');
+    const highest = formatMinorVersion(target ? { ...target, minor: target.minor + 1 } : current);
+    this.#hasRisen ||= highest === etcdApiVersion;
+    if (!this.isHolding) return;
+    const fields = { 'cluster-version': formatMinorVersion(current) };
+    if (clusterVersion === newestVersion) {
+      logger.warn('the held cluster version is the newest one, so an older etcd cannot start on this data', fields);
+    } else {
+      const advice = 'to give up the way back to that etcd, restart every member with hold-cluster-version=false';
+      logger.info('holding the cluster version', { ...fields, 'what-to-do': advice });
+    }
   }
 
   /** Makes the version recorded in the database follow the cluster version. */
