@@ -17,7 +17,12 @@ const quorate = (cluster: string, holds?: 0 | 1, status: Running = {}): Running 
 
 function viewOf(running: readonly (Running | undefined)[]): ClusterView {
   const members = running.map((each, index) => ({
-    ...{ id: `${index + 1}`, name: `m${index + 1}`, clientUrls: [], peerUrls: [], isLearner: false, error: undefined },
+    id: `${index + 1}`,
+    name: `m${index + 1}`,
+    clientUrls: [],
+    peerUrls: [],
+    isLearner: false,
+    error: undefined,
     status: each as MemberStatus | undefined,
     metrics: each?.metrics,
   }));

@@ -19,7 +19,7 @@ function outdatedEtcdFindings({ members }: ClusterView): Finding[] {
     if (wanted === undefined) return [];
     const upgrade = `upgrade ${namesOf(running)} from etcd ${version} to ${wanted} or a later patch release`;
     const advice = isMixed
-      ? `etcd ${version} applies some writes that Quorate refuses, so the members can come to differ. Let clients use only the Quorate members, or ${upgrade}.`
+      ? `etcd ${version} applies some writes that Quorate refuses, so the members can diverge: ${upgrade}. Until then, let clients use only the Quorate members.`
       : `Before a migration to Quorate, ${upgrade}.`;
     const forgets = forgetfulEtcd.test(version)
       ? ' It keeps promotions and changed peer URLs only in its log and its .snap files, so upgrade it before you go to etcd 3.6 too. If you cannot, migrate the whole data directory, and run doctor again after each member.'
