@@ -38,14 +38,9 @@ export class Reader implements ReadTransaction {
     return this.root.bucket(bucket)?.get(key);
   }
 
-  async *scan(
-    bucket: BucketName,
-    from?: Uint8Array | 'end',
-    endsSoon?: boolean,
-    owner?: object,
-  ): AsyncGenerator<readonly Leaf[]> {
+  async *scan(bucket: BucketName, from?: Uint8Array | 'end', endsSoon?: boolean): AsyncGenerator<readonly Leaf[]> {
     const tree = this.root.bucket(bucket)?.tree;
-    if (tree !== undefined) yield* scanLeaves(this.store, this.meta.highWater, tree.rootPage(), from, endsSoon, owner);
+    if (tree !== undefined) yield* scanLeaves(this.store, this.meta.highWater, tree.rootPage(), from, endsSoon);
   }
 
   bucketNames(): Uint8Array[] {
