@@ -11,6 +11,7 @@ it('etcd announces no kinds of entries, but is recognised; an old member has non
 it('an etcd is outdated by its patch release, and a Quorate member never is', () => {
   const of = (version: string) => outdatedEtcd({ 'user-agent': 'Go-http-client/1.1', 'x-server-version': version });
   expect(of('3.6.4')).toEqual({ version: '3.6.4', wanted: '3.6.14' });
+  expect(of(`3.6.4-${'x'.repeat(1000)}`)).toEqual(of('3.6.4'));
   expect(['3.5.35', '3.6.13', '3.7.0'].map((version) => of(version)?.wanted)).toEqual(['3.5.36', '3.6.14', '3.7.1']);
   expect(['3.5.36', '3.6.14', '3.7.1', '3.8.0', ''].filter(of)).toEqual([]);
   expect(outdatedEtcd({ 'x-quorate-entries': '', 'x-server-version': '3.5.0' })).toBeUndefined();

@@ -1,5 +1,5 @@
 import type { IncomingHttpHeaders } from 'node:http';
-import { clusterVersionOf, compareVersions, hexId, parseHexId, parseVersion } from '@quorate/protocol';
+import { clusterVersionOf, compareVersions, formatVersion, hexId, parseHexId, parseVersion } from '@quorate/protocol';
 import { wantedEtcd } from '@quorate/protocol/internal';
 import { PeerError } from '../peer-error.ts';
 
@@ -70,9 +70,11 @@ export function announcedKinds(headers: IncomingHttpHeaders): ReadonlySet<string
 export function outdatedEtcd(
   headers: IncomingHttpHeaders,
 ): { readonly version: string; readonly wanted: string } | undefined {
-  const version = headerOf(headers, 'x-server-version') ?? '';
+  const parsed = parseVersion(headerOf(headers, 'x-server-version') ?? '');
+  if (!parsed || announcedKinds(headers) !== 'etcd') return undefined;
+  const version = formatVersion(parsed);
   const wanted = wantedEtcd(version);
-  return wanted === undefined || announcedKinds(headers) !== 'etcd' ? undefined : { version, wanted };
+  return wanted === undefined ? undefined : { version, wanted };
 }
 
 function headerOf(headers: IncomingHttpHeaders, name: string): string | undefined {
