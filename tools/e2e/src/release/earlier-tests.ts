@@ -1,36 +1,42 @@
-import { execFile, execFileSync, spawnSync } from 'node:child_process';
-import { createHash } from 'node:crypto';
+import { execFile, execFileSync } from 'node:child_process';
+import { hash } from 'node:crypto';
 import * as fs from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { inspect, promisify } from 'node:util';
 import { inRepository } from '../programs/repository.ts';
-import { skippedTests } from './expected-failures.ts';
+import { expectedFailures } from './expected-failures.ts';
 import { PublicNames } from './public-names.ts';
 
 /** Failures by name, with the start of the reason. */
 export type Failures = ReadonlyMap<string, string>;
 
+/** The pieces of a test or document: its cases, functions and tables, or their hashes. */
+export type Version = readonly string[];
+
+/** What marks a test of how the work is done, which no user could have written. */
+const signsOfInternals = [
+  // It replaces the machine, or a part of the product.
+  /@quorate\/simulated-ports|\bvi\.(mock|spyOn|useFakeTimers)/,
+  // It starts or reads a source, or another file that is neither its data nor a README.
+  /[(,] ?'[^']*\.(ts|proto)'[,)]|readFileSync\(new URL\((?![^)]*(testdata|README))/,
+];
+
+const sourceFlag = "'--conditions=@quorate/source', ";
+
 /** Tests and documents of an earlier commit, with everything they need to run on today's build. */
 export class EarlierTests implements Disposable {
-  readonly #commit: string;
   readonly #folder: string;
   readonly #files: readonly string[];
   readonly #names: PublicNames;
 
-  /** Returns `undefined` if the commit is missing, e.g. from a shallow clone. */
-  static checkOut(commit: string): EarlierTests | undefined {
-    const isThere = spawnSync('git', ['cat-file', '-e', `${commit}^{commit}`], { cwd: inRepository('.') }).status === 0;
-    return isThere ? new EarlierTests(commit) : undefined;
-  }
-
-  private constructor(commit: string) {
+  /** Throws if the commit is missing, as it is from a shallow clone. */
+  constructor(commit: string) {
     // Inside the repository, so that its dependencies are found.
     fs.mkdirSync(inRepository('build'), { recursive: true });
     const folder = fs.mkdtempSync(inRepository('build/earlier-tests-'));
     const git = (...words: string[]) => execFileSync('git', words, { cwd: inRepository('.'), encoding: 'utf8' });
     git('archive', '--output', join(folder, 'archive.tar'), commit);
     execFileSync('tar', ['-xf', 'archive.tar'], { cwd: folder });
-    this.#commit = commit;
     this.#folder = folder;
     this.#files = git('ls-tree', '-r', '-z', '--name-only', commit).split('\0');
     this.#names = new PublicNames(folder);
@@ -43,29 +49,34 @@ export class EarlierTests implements Disposable {
   }
 
   /**
-   * The tests of packages, programs and examples that use only public names. Leaves out those that today's tree has
-   * unchanged, with their helpers and data, and those in `seen`, to which it adds.
+   * The tests that a user could have written: they import only public names, and have no sign of internals. Leaves
+   * out those whose cases and data are all in today's tree or in one of `seen`, to which it adds.
    */
-  tests(seen: Set<string>): readonly string[] {
+  tests(seen: Version[]): readonly string[] {
     const data = this.#files.filter((file) => !/\.tsx?$/.test(file));
     return this.#files.filter((test) => {
-      const files = /^((packages|apps)\/.*|examples\/examples.*)\.test\.ts$/.test(test) && this.#names.filesOf(test);
+      const isTest = /^((packages|apps)\/.*|examples\/examples.*)\.test\.ts$/.test(test);
+      const files = isTest && this.#names.filesOf(test)?.filter((file) => !file.startsWith('tools/'));
+      if (!files || files.some((file) => signsOfInternals.some((sign) => sign.test(this.text(file))))) return false;
       const sources = test.replace(/^((?:packages|apps)\/[^/]+\/src\/|examples\/).*/, '$1');
       const others = (sources === 'examples/' ? this.#files : data).filter((file) => file.startsWith(sources));
-      return files && this.#isNew([...files, ...others], seen, (content) => content);
+      const stating = files.filter((file) => !isLauncher(this.text(file)));
+      return this.#isNew([...stating, ...others], seen, (content) =>
+        content.split(/^(?= *it[.(]|\S)/m).filter((piece) => !/^(import |\} from |\/\*\*|\/\/)/.test(piece)),
+      );
     });
   }
 
   /** The same for the users' documents, of which only commands, their output and their markers count. */
-  documents(seen: Set<string>): readonly string[] {
-    const steps = (content: string) => content.match(/^```.*?^```$|^<!--.*?-->/gms)?.join() ?? '';
+  documents(seen: Version[]): readonly string[] {
+    const steps = (content: string) => [content.match(/^```.*?^```$|^<!--.*?-->/gms)?.join() ?? ''];
     return this.#files
       .filter((file) => /^(docs\/.*|((packages|apps)\/[^/]+\/|deploy\/|examples\/)?README)\.md$/.test(file))
       .filter((file) => this.text(file).includes('```sh') && this.#isNew([file], seen, steps));
   }
 
   /** Runs tests. A failure is named `FILE: TEST`, or `FILE` if that cannot be loaded. */
-  async failuresOfTests(files: readonly string[], env: NodeJS.ProcessEnv, ...flags: string[]): Promise<Failures> {
+  async failuresOfTests(files: readonly string[], env: NodeJS.ProcessEnv): Promise<Failures> {
     const failures = new Map<string, string>();
     if (files.length === 0) return failures;
     const report = join(this.#folder, 'report.json');
@@ -73,7 +84,7 @@ export class EarlierTests implements Disposable {
       join(this.#folder, 'earlier.config.mjs'),
       `export default ${inspect(configOf(files), { depth: null, maxArrayLength: null })};`,
     );
-    const vitest = [inRepository('node_modules/vitest/vitest.mjs'), 'run', '--config=earlier.config.mjs', ...flags];
+    const vitest = [inRepository('node_modules/vitest/vitest.mjs'), 'run', '--config=earlier.config.mjs'];
     const output = await this.#run([...vitest, '--reporter=json', `--outputFile=${report}`], env);
     if (!fs.existsSync(report)) throw new Error(`the tests did not run:\n${output}`);
     const { testResults }: Report = JSON.parse(fs.readFileSync(report, 'utf8'));
@@ -83,11 +94,6 @@ export class EarlierTests implements Disposable {
       for (const { fullName, failureMessages } of failed)
         failures.set(`${file}: ${fullName}`, failureMessages[0] ?? '');
       if (result?.status !== 'passed' && failed.length === 0) failures.set(file, result?.message ?? output);
-      for (const { fullName, status, failureMessages } of result?.assertionResults ?? []) {
-        if (status !== 'passed' || failureMessages.length === 0) continue;
-        // `npm run test:all` prints this file at its end.
-        fs.appendFileSync(inRepository('build/retried.log'), `RETRIED: ${file} of ${this.#commit}: ${fullName}\n`);
-      }
     }
     return failures;
   }
@@ -125,21 +131,24 @@ export class EarlierTests implements Disposable {
     fs.rmSync(this.#folder, { recursive: true, force: true });
   }
 
-  #isNew(files: readonly string[], seen: Set<string>, relevant: (content: string) => string): boolean {
-    const [earlier = '', today = ''] = [this.#folder, inRepository('.')].map((root) => {
-      const paths = files.map((file) => join(root, file));
-      const contents = paths.map((path) => (fs.existsSync(path) ? relevant(fs.readFileSync(path, 'latin1')) : ''));
-      return createHash('sha256').update(contents.join('\0')).digest('hex');
-    });
-    const isNew = !seen.add(today).has(earlier);
-    seen.add(earlier);
+  #isNew(files: readonly string[], seen: Version[], split: (content: string) => Version): boolean {
+    const [earlier = [], today = []] = [this.#folder, inRepository('.')].map((root) =>
+      files
+        .map((file) => join(root, file))
+        .flatMap((path) =>
+          fs.existsSync(path) ? split(fs.readFileSync(path, 'latin1').replaceAll(sourceFlag, '')) : [],
+        )
+        .map((piece) => hash('sha256', piece.trim())),
+    );
+    const isNew = ![today, ...seen].some((other) => earlier.every((piece) => other.includes(piece)));
+    if (isNew) seen.push(earlier);
     return isNew;
   }
 
   /** Resolves with the output, whatever the exit status. */
   async #run(words: readonly string[], env: NodeJS.ProcessEnv): Promise<string> {
-    // Earlier tests get few random cases, also with many cases, and must not look for this machine's credentials.
-    const own = { QUORATE_CASES: undefined, AWS_EC2_METADATA_DISABLED: 'true' };
+    // Earlier tests get few cases and a fixed seed, and must not look for this machine's credentials.
+    const own = { QUORATE_CASES: undefined, QUORATE_CLIENT_SEED: '1', AWS_EC2_METADATA_DISABLED: 'true' };
     const options = { cwd: this.#folder, env: { ...process.env, ...own, ...env }, maxBuffer: 2 ** 28 };
     const { stdout, stderr } = await promisify(execFile)(process.execPath, words, options).catch((error) => error);
     return stdout + stderr;
@@ -155,6 +164,10 @@ export class EarlierTests implements Disposable {
     };
     for (const file of this.#files) {
       if (this.#names.isSource(file)) fs.writeFileSync(join(this.#folder, file), this.#names.replacementOf(file));
+      else if (file.endsWith('.test.ts')) {
+        // Programs that a test starts must get the build too.
+        fs.writeFileSync(join(this.#folder, file), this.text(file).replaceAll(sourceFlag, ''));
+      }
       // The start scripts look for the build next to the file that a link leads to.
       if (file.startsWith('bin/')) link(file);
     }
@@ -168,6 +181,11 @@ export class EarlierTests implements Disposable {
   }
 }
 
+/** Whether a helper only starts programs, and expects nothing of them. */
+function isLauncher(code: string): boolean {
+  return code.includes("'node:child_process'") && !/\b(expect|assert)\b/.test(code);
+}
+
 /** Node.js loads the build itself, as it does for users. Timeouts are generous, because earlier ones were not. */
 function configOf(include: readonly string[]): object {
   const namesTools = include.some((file) => file.startsWith('apps/ctl/'));
@@ -175,12 +193,11 @@ function configOf(include: readonly string[]): object {
     resolve: { alias: { '@quorate/real-etcd': inRepository('tools/real-etcd/src/index.ts') } },
     test: {
       include,
-      testNamePattern: `^${skippedTests.map(({ name }) => `(?!${name})`).join('')}`,
+      testNamePattern: `^${expectedFailures.map(({ skips }) => (skips ? `(?!${skips})` : '')).join('')}`,
       setupFiles: [inRepository('vitest.seed.ts')],
       globalSetup: namesTools ? ['apps/ctl/src/e2e/tool-names.ts'] : [],
       server: { deps: { external: [/\/dist\//] } },
-      maxWorkers: 3,
-      retry: 2,
+      maxWorkers: 2,
       testTimeout: 120_000,
       hookTimeout: 120_000,
       expect: { poll: { timeout: 30_000 } },
