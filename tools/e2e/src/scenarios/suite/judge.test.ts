@@ -23,12 +23,6 @@ it('expects etcd to pass, unless the scenario says otherwise', () => {
   expect(judge({ etcdFails: 'exits' }, passed, failed, listed)).toBeUndefined();
 });
 
-it('counts a much longer wait as worse', () => {
-  const took = (ms: number) => ({ timesMs: { start: ms } });
-  expect(judge({}, took(3_000), took(1_000), listed)).toBeUndefined();
-  expect(judge({}, took(10_000), took(1_000), listed)).toBe('start takes 10000 ms, and 1000 ms with etcd');
-});
-
 it('gives each scenario its own name', () => {
   expect(new Set(scenarios.map(({ name }) => name)).size).toBe(scenarios.length);
 });

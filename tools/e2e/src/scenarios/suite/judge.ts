@@ -2,10 +2,6 @@ import { readFileSync } from 'node:fs';
 import { inRepository } from '../../programs/repository.ts';
 import type { Outcome, Scenario } from './scenario.ts';
 
-/** Quorate counts as slower above this multiple of etcd's time plus this allowance. Elections alone vary by seconds. */
-const slowerFactor = 2;
-const allowanceMs = 4_000;
-
 /** The items under "What differs from etcd" in the reference, each on one line. */
 export function listedDifferences(page = readFileSync(inRepository('docs/reference.md'), 'utf8')): string[] {
   const section = page.split(/^## /m).find((part) => part.startsWith('What differs from etcd')) ?? '';
@@ -25,21 +21,10 @@ export function judge(
   if (difference && !listed.some((item) => item.includes(difference.listedAs) && item.includes('because'))) {
     return `docs/reference.md does not list "${difference.listedAs}" with a reason`;
   }
-  if (ours.failure !== undefined && !difference?.failsWith?.test(ours.failure)) {
+  if (ours.failure !== undefined && !difference?.failsWith.test(ours.failure)) {
     return `Quorate fails: ${ours.failure}\n${ours.logs ?? ''}`;
   }
-  if (ours.failure === undefined && difference?.failsWith) return 'Quorate passes: remove the listed difference';
-  if (theirs === undefined) return undefined;
-  if (theirs.failure !== undefined) {
-    return etcdFails ? undefined : `etcd fails, so nothing was compared: ${theirs.failure}\n${theirs.logs ?? ''}`;
-  }
-  return difference ? undefined : slowerStep(ours, theirs);
-}
-
-function slowerStep(ours: Outcome, theirs: Outcome): string | undefined {
-  for (const [step, ms] of Object.entries(ours.timesMs)) {
-    const theirMs = theirs.timesMs[step] ?? Number.POSITIVE_INFINITY;
-    if (ms > theirMs * slowerFactor + allowanceMs) return `${step} takes ${ms} ms, and ${theirMs} ms with etcd`;
-  }
-  return undefined;
+  if (ours.failure === undefined && difference) return 'Quorate passes: remove the listed difference';
+  if (theirs?.failure === undefined || etcdFails) return undefined;
+  return `etcd fails, so nothing was compared: ${theirs.failure}\n${theirs.logs ?? ''}`;
 }

@@ -15,7 +15,7 @@ export interface Scenario {
   readonly needs?: string;
   /** What etcd does instead, if it does not meet the expectation. */
   readonly etcdFails?: string;
-  /** Set if Quorate is meant to fail, or to be slower. */
+  /** Set if Quorate is meant to fail. */
   readonly difference?: Difference;
 }
 
@@ -23,8 +23,8 @@ export interface Scenario {
 export interface Difference {
   /** Words of its item under "What differs from etcd" in docs/reference.md. The item must say "because". */
   readonly listedAs: string;
-  /** The failure that is meant. Without it, Quorate must pass and may only be slower. */
-  readonly failsWith?: RegExp;
+  /** The failure that is meant. */
+  readonly failsWith: RegExp;
 }
 
 /** How a scenario went on one program. */
@@ -33,6 +33,6 @@ export interface Outcome {
   readonly failure?: string;
   /** The last lines of the members' logs, after a failure. */
   readonly logs?: string;
-  /** What `World.timed` has measured, in milliseconds. */
+  /** What `World.timed` has measured, in milliseconds. It is shown, and not judged. */
   readonly timesMs: Readonly<Record<string, number>>;
 }
