@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { root, start } from './workspace.mjs';
 
@@ -6,11 +6,12 @@ import { root, start } from './workspace.mjs';
 process.env.NODE_COMPILE_CACHE ??= join(root, 'build/compiled');
 
 /** Some tests say in their name that they could not run, and pass. */
-const isSkipped = ({ status, title }) => status === 'skipped' || /\(not run: |not run here: /.test(title);
+const isSkipped = ({ status, fullName }) =>
+  status === 'skipped' || /\((not run|not tried|SKIPPED): |not run here: /.test(fullName);
 
 /**
- * Runs vitest in the root folder, and leaves its report in `test-results-NAME.json`. Counts the tests that passed and
- * failed, and names those that passed only when retried and the files with skipped tests.
+ * Runs vitest in the root folder. Leaves its report in `test-results-NAME.json`, and the seconds of each file in
+ * `build/durations/NAME.tsv`. Counts the tests that passed and failed, and names the files with skipped tests.
  */
 export async function runVitest(name, args) {
   const path = join(root, `test-results-${name}.json`);
@@ -22,24 +23,23 @@ export async function runVitest(name, args) {
     `--outputFile.json=${path}`,
     ...args,
   ]);
-  if (!existsSync(path)) return { status: status || 1, passed: 0, failed: 1, retried: [], skipped: [] };
+  if (!existsSync(path)) return { status: status || 1, passed: 0, failed: 1, skipped: [] };
   const { numPassedTests, numFailedTests, numFailedTestSuites, testResults } = JSON.parse(readFileSync(path, 'utf8'));
-  const files = testResults.map(({ name, assertionResults }) => ({
+  const files = testResults.map(({ name, assertionResults, startTime, endTime }) => ({
     file: relative(root, name),
-    tests: assertionResults,
+    seconds: (endTime - startTime) / 1000,
+    count: assertionResults.filter(isSkipped).length,
   }));
+  const lines = files
+    .sort((a, b) => b.seconds - a.seconds)
+    .map(({ file, seconds }) => `${seconds.toFixed(1)}\t${file}\n`);
+  mkdirSync(join(root, 'build/durations'), { recursive: true });
+  writeFileSync(join(root, `build/durations/${name}.tsv`), lines.join(''));
   return {
     status,
     passed: numPassedTests,
     // A file that cannot be loaded has no tests that could fail.
     failed: numFailedTests || Math.min(numFailedTestSuites, 1),
-    retried: files.flatMap(({ file, tests }) =>
-      tests
-        .filter(({ status, failureMessages }) => status === 'passed' && failureMessages.length > 0)
-        .map(({ fullName, failureMessages }) => `${file}: ${fullName}: ${failureMessages[0].split('\n')[0]}`),
-    ),
-    skipped: files
-      .map(({ file, tests }) => ({ file, count: tests.filter(isSkipped).length }))
-      .filter(({ count }) => count > 0),
+    skipped: files.filter(({ count }) => count > 0),
   };
 }

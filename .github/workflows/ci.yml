@@ -40,5 +40,8 @@ jobs:
         with:
           go-version: stable
           cache: false
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: ${{ runner.temp }}/programs/micromamba
       # Tests make network and mount namespaces, and install what they compare with.
       - run: sudo env "PATH=$PATH" .ci/run

@@ -47,7 +47,7 @@ jobs:
     if: needs.prepare.outputs.anything == 'true'
     permissions:
       contents: read
-    uses: ./.github/workflows/nightly.yml
+    uses: ./.github/workflows/qualify.yml
 
   build:
     needs: prepare

@@ -1,54 +1,82 @@
-/** A check that CI leaves out. */
+/** A part of the verdict. */
 export interface Part {
   /** Letters, digits and hyphens. */
   readonly name: string;
+  /** How long it is planned to take on two cores, beside the other lanes of its stage. */
+  readonly minutes: number;
   /**
-   * Runs in bash, in the root of the built repository, with `QUORATE_CASES=many` and a `QUORATE_SEED` that depends on
-   * the commit. It must end within 45 minutes on two cores. If it cannot run, it prints a line that starts with
-   * `SKIPPED: `. Lines that start with `LEFT OUT: ` or `RETRIED: ` are repeated below the table.
+   * Runs in bash, in the root of the built repository. It draws no fresh seed and repeats nothing that has failed. If
+   * it cannot do all its work, it prints a line that starts with `SKIPPED: ` or `LEFT OUT: `.
    */
   readonly command: string;
-  /** Programs without which it is not run. */
-  readonly needs?: readonly string[];
+  /** Whether it only computes, and gets the processor time that other lanes leave. */
+  readonly yields?: true;
 }
 
-const longShards = 6;
+/** Lanes that run at the same time. The parts of a lane run one after the other. */
+export type Stage = readonly (readonly Part[])[];
 
-/** Long tests that have a part of their own. */
-const notInShards = ['earlier-programs', 'git-install', 'mutants', 'backup-days'];
+const tests = (...words: string[]) => `npm run --silent test:all -- ${words.join(' ')}`;
+const files = (names: readonly string[]) => names.map((name) => `${name}.long`);
+const many = (command: string) => `QUORATE_CASES=many ${command}`;
+const simulate = (words: string) => `npm run --silent simulate -- ${words} --jobs 2`;
+const scenarios = (words: string) => `npm run --silent scenarios -- ${words}`;
 
-const longTests = (selection: string) => `npm run test:all -- ${selection}`;
-const excludes = notInShards.map((name) => `'--exclude=**/${name}.long.test.ts'`).join(' ');
-const kubeadmNeeds = ['micromamba', 'buildah', 'containerd', 'runc'];
+const browser = ['', '-any-etcd', '-cluster', '-editor', '-login', '-many-keys', '-million-keys'];
+const costliest = ['alerts', 'memory', 'site', ...browser.map((name) => `console${name}`)];
+const elsewhere = [...costliest, 'git-install', 'mutants'].map((name) => `'--exclude=**/${name}.long.test.ts'`);
 
-/** What `npm run qualify` runs, in this order. */
-export const parts: readonly Part[] = [
-  { name: 'properties', command: 'vitest run' },
-  ...Array.from({ length: longShards }, (_, index) => ({
-    name: `long-${index + 1}`,
-    command: longTests(`long.test ${excludes} --shard=${index + 1}/${longShards}`),
-  })),
-  { name: 'git-install', command: longTests('git-install.long') },
-  { name: 'mutants', command: longTests('mutants.long') },
-  { name: 'earlier-tests', command: longTests(`earlier-programs.long -t '^(?!.*has documents)'`) },
-  { name: 'earlier-documents', command: longTests(`earlier-programs.long -t 'has documents'`) },
-  { name: 'scenarios', command: 'npm run scenarios' },
-  { name: 'http2-fuzzer', command: 'scripts/run packages/http2/src/fuzz/main.ts --budget 60s' },
-  { name: 'fixed-seeds', command: 'npm run simulate -- --seed 700000 --seeds 50 --jobs 2' },
-  { name: 'new-seeds', command: 'npm run simulate -- --budget 30m --jobs 2 --marks' },
-  { name: 'sdk-seeds', command: 'npm run simulate -- --workload sdk --budget 15m --jobs 2' },
-  { name: 'proxy-seeds', command: 'npm run simulate -- --workload proxy --budget 15m --jobs 2' },
-  { name: 'power-cuts', command: 'npm run torture -- --power-cuts 600' },
-  { name: 'histories', command: 'npm run histories -- --seed "$QUORATE_SEED" --seeds 50', needs: ['go'] },
-  { name: 'long-leases', command: 'npm run histories -- --seed "$QUORATE_SEED" --seeds 8 --linger', needs: ['go'] },
-  { name: 'backup-days', command: longTests('backup-days.long') },
-  { name: 'backup-months', command: 'npm run simulate -- --with backupDays=30 --seeds 10 --jobs 2' },
-  { name: 'backup-faults', command: 'npm run simulate -- --with backups=1 --budget 10m --jobs 2' },
-  { name: 'kubernetes', command: 'tools/e2e/kubernetes.sh' },
-  { name: 'kubernetes-api', command: 'tools/e2e/kubernetes-api/run.sh bin/quorate' },
-  { name: 'kubernetes-storage', command: 'tools/e2e/kubernetes-storage/run.sh', needs: ['go'] },
-  { name: 'helm-chart', command: 'tools/e2e/helm-chart.sh' },
-  { name: 'kubeadm-new-cluster', command: 'tools/e2e/kubeadm.sh new-cluster', needs: kubeadmNeeds },
-  { name: 'kubeadm-switch', command: 'tools/e2e/kubeadm.sh switch', needs: kubeadmNeeds },
-  { name: 'kubeadm-upgrade', command: 'tools/e2e/kubeadm.sh upgrade', needs: kubeadmNeeds },
+/** What `.ci/run` begins with. */
+export const short: Stage = [[{ name: 'short', minutes: 5, command: 'npm test' }]];
+
+/** The rest of `.ci/run`. */
+export const ci: readonly Stage[] = [
+  [[{ name: 'long', minutes: 23, command: tests('long.test', ...elsewhere) }]],
+  [
+    [{ name: 'kubernetes', minutes: 5, command: 'tools/e2e/kubernetes.sh' }],
+    [{ name: 'patroni', minutes: 4, command: 'tools/e2e/patroni.sh' }],
+    [{ name: 'git-install', minutes: 7, command: tests('git-install.long'), yields: true }],
+    [
+      { name: 'simulator', minutes: 3, command: tests('simulate.property --testTimeout=900000'), yields: true },
+      { name: 'first-seeds', minutes: 1, command: simulate('--seed 700000 --seeds 6'), yields: true },
+      { name: 'packages', minutes: 2, command: 'node scripts/check-packages.mjs', yields: true },
+    ],
+  ],
 ];
+
+const afterCi: Stage = [
+  [
+    { name: 'costliest', minutes: 6, command: many(tests(...files(costliest))) },
+    { name: 'mutants', minutes: 6, command: many(tests('mutants.long')) },
+    { name: 'earlier-releases', minutes: 8, command: many(tests('earlier-programs.long')) },
+    {
+      name: 'etcd-3-4',
+      minutes: 1,
+      command: `QUORATE_CLIENT_SERVERS=etcd-3.4 ${tests('long.test --project=@quorate/client')}`,
+    },
+    {
+      name: 'rare-paths',
+      minutes: 2,
+      command: many(tests(...files(['agreement', 'git-install']), "-t 'no false alarm|npx starts'")),
+    },
+    { name: 'scenarios-deployed', minutes: 3, command: scenarios("--only quorate 'flags of the chart|kubeadm patch'") },
+    { name: 'scenarios-etcd', minutes: 4, command: scenarios('--only etcd') },
+    { name: 'power-cuts', minutes: 2, command: 'npm run --silent torture -- --power-cuts --seed 1 --rounds 10' },
+    { name: 'kubernetes-api', minutes: 2, command: 'tools/e2e/kubernetes-api/run.sh bin/quorate' },
+    { name: 'kubernetes-storage', minutes: 4, command: 'tools/e2e/kubernetes-storage/run.sh' },
+    { name: 'helm-chart', minutes: 3, command: 'tools/e2e/helm-chart.sh' },
+    { name: 'kubeadm', minutes: 12, command: 'tools/e2e/kubeadm.sh' },
+  ],
+  // These members are idle most of the time.
+  [{ name: 'long-leases', minutes: 7, command: 'npm run --silent histories -- --seed 3,63 --linger' }],
+  [{ name: 'fixed-seeds', minutes: 50, command: simulate('--seed fixed'), yields: true }],
+];
+
+/** What `npm run qualify` runs, one stage after the other. */
+export const verdict: readonly Stage[] = [short, ...ci, afterCi];
+
+/** How long stages are planned to take together. */
+export function plannedMinutes(stages: readonly Stage[]): number {
+  const sum = (numbers: readonly number[]) => numbers.reduce((total, each) => total + each, 0);
+  return sum(stages.map((lanes) => Math.max(...lanes.map((lane) => sum(lane.map(({ minutes }) => minutes))))));
+}

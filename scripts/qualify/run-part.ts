@@ -1,68 +1,99 @@
-import { spawn, spawnSync } from 'node:child_process';
-import { closeSync, openSync, readFileSync } from 'node:fs';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import type { Part } from './parts.ts';
 
 /** How long a part gets to clean up after SIGTERM, in milliseconds. */
 const cleanUpMs = 20_000;
 
+/** Linux shares the processors between sessions first, and each part is a session, so that has a priority too. */
+const lowerPriority = 'renice -n 10 -p $$ >/dev/null; { echo 10 >/proc/$$/autogroup; } 2>/dev/null || true';
+
 /** How a part ended. */
 export interface Result {
-  readonly outcome: 'passed' | 'failed' | 'not run';
+  readonly outcome: 'passed' | 'FAILED' | 'INCOMPLETE';
   readonly seconds: number;
-  /** Why it failed or did not run, and what it left out or retried. */
+  /** Why it failed, and what it left out. */
   readonly notes: readonly string[];
 }
 
 /** Where and for how long parts run. */
 export interface Setting {
-  readonly cwd: string;
-  readonly env: NodeJS.ProcessEnv;
-  readonly partMsMax: number;
-  /** Stops the running part. */
+  readonly root: string;
+  /** Gets the output of each part, as `NAME.log`. */
+  readonly folder: string;
+  /** Gets the output too. */
+  print(text: string | Buffer): void;
+  /** After how many milliseconds a part counts as hung. */
+  msMax(part: Part): number;
+  /** Stops the running parts. */
   readonly signal: AbortSignal;
 }
 
-/** Runs a part, with its output in a file. */
-export async function runPart({ command, needs = [] }: Part, logPath: string, setting: Setting): Promise<Result> {
-  const { cwd, env, partMsMax, signal } = setting;
-  const missing = needs.filter((name) => spawnSync('sh', ['-c', 'command -v "$0"', name], { env }).status !== 0);
-  if (missing.length > 0) return { outcome: 'not run', seconds: 0, notes: [`there is no ${missing.join(', ')}`] };
+/** A setting for a command, which ends its parts when it is interrupted. */
+export function settingFor(folder: string): Setting {
+  const root = join(import.meta.dirname, '../..');
+  const interrupt = new AbortController();
+  for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(name, () => interrupt.abort());
+  return {
+    root,
+    folder: join(root, folder),
+    print: (text) => process.stdout.write(text),
+    // The first run on a machine also fetches and compiles other programs.
+    msMax: ({ minutes }) => (2 * minutes + 20) * 60_000,
+    signal: interrupt.signal,
+  };
+}
 
+/** Runs a part once. */
+export async function runPart(part: Part, { root, folder, print, msMax, signal }: Setting): Promise<Result> {
+  const logPath = join(folder, `${part.name}.log`);
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(logPath, '');
   const startMs = performance.now();
-  const log = openSync(logPath, 'w');
+  const path = [join(root, 'node_modules/.bin'), process.env.PATH].join(delimiter);
   // In a process group of its own, so that the servers it starts end with it.
-  const child = spawn('bash', ['-eo', 'pipefail', '-c', command], {
-    cwd,
-    env,
-    stdio: ['ignore', log, log],
+  const child = spawn('bash', ['-eo', 'pipefail', '-c', `${part.yields ? lowerPriority : ''}\n${part.command}`], {
+    cwd: root,
+    env: { ...process.env, PATH: path, QUORATE_PART: part.name, QUORATE_SEED: undefined, QUORATE_CASES: undefined },
+    stdio: ['ignore', 'pipe', 'pipe'],
     detached: true,
   });
-  closeSync(log);
-  const timeout = AbortSignal.timeout(partMsMax);
+  const outputs = [child.stdout, child.stderr];
+  for (const output of outputs) {
+    output.on('data', (chunk: Buffer) => {
+      appendFileSync(logPath, chunk);
+      print(chunk);
+    });
+  }
+  const closed = once(child, 'close');
+  const timeout = AbortSignal.timeout(msMax(part));
   const stopped = AbortSignal.any([signal, timeout]);
   let killer: NodeJS.Timeout | undefined;
   const stop = () => {
     signalGroup(child.pid, 'SIGTERM');
-    killer = setTimeout(() => signalGroup(child.pid, 'SIGKILL'), cleanUpMs);
+    killer ??= setTimeout(() => {
+      signalGroup(child.pid, 'SIGKILL');
+      // A process that has left the group may hold them open.
+      for (const output of outputs) output.destroy();
+    }, cleanUpMs);
   };
   stopped.addEventListener('abort', stop);
-  const status = await new Promise((resolve, reject) => {
-    child.once('error', reject).once('exit', (code, name) => resolve(code ?? name));
-  });
-  const isLate = timeout.aborted;
+  const [code, name] = await once(child, 'exit');
+  const seconds = (performance.now() - startMs) / 1000;
+  const wasStopped = stopped.aborted;
   stopped.removeEventListener('abort', stop);
+  stop();
+  await closed;
   clearTimeout(killer);
-  signalGroup(child.pid, 'SIGTERM');
 
-  const seconds = Math.round((performance.now() - startMs) / 1000);
-  const output = stripVTControlCharacters(readFileSync(logPath, 'utf8'));
-  const notes = [...new Set(output.match(/^(SKIPPED|LEFT OUT|RETRIED): .*/gm))];
-  if (isLate || status !== 0) {
-    const reason = isLate ? `stopped after ${partMsMax / 60_000} minutes` : `exit status ${status}`;
-    return { outcome: 'failed', seconds, notes: [reason, ...notes] };
-  }
-  return { outcome: notes.some((note) => note.startsWith('SKIPPED')) ? 'not run' : 'passed', seconds, notes };
+  const text = stripVTControlCharacters(readFileSync(logPath, 'utf8'));
+  const notes = [...new Set(text.match(/^(SKIPPED|LEFT OUT): .*/gm))];
+  if (!wasStopped && code === 0) return { outcome: notes.length > 0 ? 'INCOMPLETE' : 'passed', seconds, notes };
+  const stopReason = timeout.aborted ? `stopped after ${msMax(part) / 60_000} minutes` : 'interrupted';
+  return { outcome: 'FAILED', seconds, notes: [wasStopped ? stopReason : `exit status ${code ?? name}`, ...notes] };
 }
 
 function signalGroup(leader: number | undefined, name: NodeJS.Signals): void {

@@ -13,7 +13,7 @@ import { runHistory } from './histories/run-history.ts';
 
 /**
  * One for each way. Seed 5 has members that etcd 3.5.16 promoted, and 63 moves a learner in a mixed cluster. None needs
- * etcd 3.5.1, which would have to be compiled. `npm run qualify` runs many more.
+ * etcd 3.5.1, which would have to be compiled. `npm run search` runs many more.
  */
 const seeds = [3, 5, 63];
 

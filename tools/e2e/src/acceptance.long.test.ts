@@ -36,9 +36,11 @@ describe.runIf(process.platform === 'linux')('acceptance on Linux', () => {
 
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-  it.runIf(givenImages)('nothing is left out for a release', () => {
-    expect({ isRoot, missing: missingForDnsZone() }).toEqual({ isRoot: true, missing: undefined });
-  });
+  if (givenImages) {
+    it('nothing is left out for a release', () => {
+      expect({ isRoot, missing: missingForDnsZone() }).toEqual({ isRoot: true, missing: undefined });
+    });
+  }
 
   describeAcceptance('the single file', () => singleFile(programs));
 

@@ -50,51 +50,53 @@ it.concurrent('without any flag, a member that differs is unready until it may r
   expect(await etcdctl(odd, 'get', 'k', '--print-value-only')).toBe('value\n');
 });
 
-it.runIf(hasManyCases)('compactions, a restore and a member of etcd cause no false alarm', async ({ expect }) => {
-  await using cluster = await Cluster.start([{}, {}, {}]);
-  const [first, second, third] = cluster.members as Three;
-  const saved = join(first.folder, 'saved');
-  const founders = cluster.members.map(({ name, peerUrl }) => `${name}=${peerUrl}`);
-  const compact = async () => {
-    await etcdctl(first, 'put', 'k', 'value');
-    const { header } = JSON.parse(await etcdctl(first, 'del', 'k', '--write-out=json'));
-    await etcdctl(first, 'compact', `${header.revision}`);
-    return header.revision as number;
-  };
-  const compactUntilAgreed = async () => {
-    const revision = await compact();
-    const agreed = () => compact().then(() => gaugeOf(first, 'quorate_agreed_revision'));
-    await expect.poll(agreed, patience).toBeGreaterThanOrEqual(revision);
-  };
-  await etcdctl(first, 'put', 'kept', 'value');
-  await compactUntilAgreed();
-  await etcdctl(first, 'snapshot', 'save', saved);
-  await Promise.all(cluster.members.map((member) => member.stop()));
-  for (const member of cluster.members) {
-    await member.wipe();
-    const identity = [`--initial-cluster=${founders}`, `--initial-advertise-peer-urls=${member.peerUrl}`];
-    await etcdctl(
-      member,
-      'snapshot',
-      'restore',
-      saved,
-      `--name=${member.name}`,
-      `--data-dir=${member.dataDir}`,
-      ...identity,
-    );
-  }
-  third.restart('etcd');
-  await Promise.all([restart(first), restart(second)]);
-  // Members of Quorate compare every five seconds.
-  for (const end = Date.now() + 12_000; Date.now() < end; ) await compact();
-  await third.stop();
-  third.restart('quorate');
-  await compactUntilAgreed();
-  for (const member of cluster.members) {
-    expect(await readiness(member)).toBe(200);
-    expect(member.log.raw.join('\n')).not.toMatch(/have different keys|its keys differ/);
-  }
-});
+if (hasManyCases) {
+  it('compactions, a restore and a member of etcd cause no false alarm', async ({ expect }) => {
+    await using cluster = await Cluster.start([{}, {}, {}]);
+    const [first, second, third] = cluster.members as Three;
+    const saved = join(first.folder, 'saved');
+    const founders = cluster.members.map(({ name, peerUrl }) => `${name}=${peerUrl}`);
+    const compact = async () => {
+      await etcdctl(first, 'put', 'k', 'value');
+      const { header } = JSON.parse(await etcdctl(first, 'del', 'k', '--write-out=json'));
+      await etcdctl(first, 'compact', `${header.revision}`);
+      return header.revision as number;
+    };
+    const compactUntilAgreed = async () => {
+      const revision = await compact();
+      const agreed = () => compact().then(() => gaugeOf(first, 'quorate_agreed_revision'));
+      await expect.poll(agreed, patience).toBeGreaterThanOrEqual(revision);
+    };
+    await etcdctl(first, 'put', 'kept', 'value');
+    await compactUntilAgreed();
+    await etcdctl(first, 'snapshot', 'save', saved);
+    await Promise.all(cluster.members.map((member) => member.stop()));
+    for (const member of cluster.members) {
+      await member.wipe();
+      const identity = [`--initial-cluster=${founders}`, `--initial-advertise-peer-urls=${member.peerUrl}`];
+      await etcdctl(
+        member,
+        'snapshot',
+        'restore',
+        saved,
+        `--name=${member.name}`,
+        `--data-dir=${member.dataDir}`,
+        ...identity,
+      );
+    }
+    third.restart('etcd');
+    await Promise.all([restart(first), restart(second)]);
+    // Members of Quorate compare every five seconds.
+    for (const end = Date.now() + 12_000; Date.now() < end; ) await compact();
+    await third.stop();
+    third.restart('quorate');
+    await compactUntilAgreed();
+    for (const member of cluster.members) {
+      expect(await readiness(member)).toBe(200);
+      expect(member.log.raw.join('\n')).not.toMatch(/have different keys|its keys differ/);
+    }
+  });
+}
 
 it.concurrent('a wrong member and its copy do not turn the right one away', async ({ expect }) => {
   await using cluster = await Cluster.start([{}, {}, {}]);

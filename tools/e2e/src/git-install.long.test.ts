@@ -84,31 +84,33 @@ describe('installed from git with npm', () => {
 });
 
 // npx builds the clone with the same code of npm as the installation above.
-it.runIf(hasManyCases)(
-  'npx starts a member from git',
-  async () => {
-    const [clients, peers] = [await freePort(), await freePort()].map((port) => `http://127.0.0.1:${port}`);
-    const urls = [
-      `--listen-client-urls=${clients}`,
-      `--advertise-client-urls=${clients}`,
-      `--listen-peer-urls=${peers}`,
-    ];
-    const args = ['--yes', allowGit, url, '--data-dir', 'd', ...urls, `--initial-advertise-peer-urls=${peers}`];
-    const initial = `--initial-cluster=default=${peers}`;
-    const member = spawn('npx', [...args, initial], { cwd: folder, stdio: 'ignore', detached: true });
-    const ended = once(member, 'exit');
-    try {
-      const health = async () => (await fetch(`${clients}/health`).catch(() => undefined))?.status;
-      await expect.poll(health, { timeout: installMsMax, interval: 500 }).toBe(200);
-      expect(readdirSync(join(folder, 'd'))).toContain('member');
-    } finally {
-      // npx starts the member through a shell, so only the whole group can be stopped. Group 0 would be this one.
-      if (member.pid !== undefined) process.kill(-member.pid, 'SIGTERM');
-      await ended;
-    }
-  },
-  installMsMax + minutes,
-);
+if (hasManyCases) {
+  it(
+    'npx starts a member from git',
+    async () => {
+      const [clients, peers] = [await freePort(), await freePort()].map((port) => `http://127.0.0.1:${port}`);
+      const urls = [
+        `--listen-client-urls=${clients}`,
+        `--advertise-client-urls=${clients}`,
+        `--listen-peer-urls=${peers}`,
+      ];
+      const args = ['--yes', allowGit, url, '--data-dir', 'd', ...urls, `--initial-advertise-peer-urls=${peers}`];
+      const initial = `--initial-cluster=default=${peers}`;
+      const member = spawn('npx', [...args, initial], { cwd: folder, stdio: 'ignore', detached: true });
+      const ended = once(member, 'exit');
+      try {
+        const health = async () => (await fetch(`${clients}/health`).catch(() => undefined))?.status;
+        await expect.poll(health, { timeout: installMsMax, interval: 500 }).toBe(200);
+        expect(readdirSync(join(folder, 'd'))).toContain('member');
+      } finally {
+        // npx starts the member through a shell, so only the whole group can be stopped. Group 0 would be this one.
+        if (member.pid !== undefined) process.kill(-member.pid, 'SIGTERM');
+        await ended;
+      }
+    },
+    installMsMax + minutes,
+  );
+}
 
 it(
   'npm install --global gives both programs',

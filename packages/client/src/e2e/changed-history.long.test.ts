@@ -123,9 +123,8 @@ describe.each(servers)('after %s has repeated the last write at the same revisio
   }, 120_000);
 });
 
-it.runIf(servers.includes('etcd'))(
-  "a watch that etcd's proxy has joined to another resumes on an idle cluster",
-  async () => {
+if (servers.includes('etcd')) {
+  it("a watch that etcd's proxy has joined to another resumes on an idle cluster", async () => {
     await using server = await ServerProcess.start('etcd');
     const port = await freePort();
     const args = ['grpc-proxy', 'start', `--endpoints=${server.endpoint}`, `--listen-addr=127.0.0.1:${port}`];
@@ -143,6 +142,5 @@ it.runIf(servers.includes('etcd'))(
     proxy.refuse(false);
 
     expect(await resumed).toEqual([revision + 1]);
-  },
-  120_000,
-);
+  }, 120_000);
+}

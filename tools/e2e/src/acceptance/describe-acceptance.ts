@@ -20,8 +20,8 @@ const base64 = (text: string) => Buffer.from(text).toString('base64');
  * @param artifact called when the tests begin, so that an earlier hook can build it
  */
 export function describeAcceptance(title: string, artifact: () => Artifact): void {
-  // The tests share a member and change it, so none of them can be repeated alone.
-  describe(`acceptance of ${title}`, { retry: 0, timeout: 300_000 }, () => {
+  // The tests share a member and change it, so none of them can run alone.
+  describe(`acceptance of ${title}`, { timeout: 300_000 }, () => {
     let installed: Installation;
 
     beforeAll(async () => {

@@ -9,14 +9,9 @@ export function randomOf(seed: number): () => number {
   };
 }
 
-/**
- * The seed for a test, either from `QUORATE_E2E_SEED` (an integer) or a new one. It is printed, so that a failure can
- * be tried again. How clients and faults overlap still depends on the machine.
- */
+/** `QUORATE_SEED`, or 1. It is printed, although how calls and faults overlap also depends on the machine. */
 export function seedFor(test: string): number {
-  const wanted = process.env.QUORATE_E2E_SEED;
-  const seed = wanted === undefined ? Math.floor(Math.random() * 2 ** 31) : Number(wanted);
-  if (!Number.isSafeInteger(seed)) throw new Error(`QUORATE_E2E_SEED is ${wanted}; it has to be a whole number`);
-  console.info(`${test}: QUORATE_E2E_SEED=${seed}`);
+  const seed = Number(process.env.QUORATE_SEED || 1);
+  console.info(`${test}: QUORATE_SEED=${seed}`);
   return seed;
 }

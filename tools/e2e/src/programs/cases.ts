@@ -1,4 +1,4 @@
-/** Whether to repeat checks with more rounds and more releases, as `npm run qualify` does. */
+/** Whether to repeat checks with more rounds and more releases, as `npm run search` does. */
 export const hasManyCases = process.env.QUORATE_CASES === 'many';
 
 /** The releases of etcdctl that run each story. `keys.long.test.ts` always runs both. */

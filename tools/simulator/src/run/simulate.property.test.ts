@@ -5,7 +5,7 @@ import { simulate } from './simulate.ts';
 
 const cases = process.env.QUORATE_CASES;
 
-/** Each takes seconds. `npm run test:all` searches further ones. */
+/** Each takes seconds. `npm run qualify` runs further ones. */
 const seeds = Array.from({ length: cases === undefined ? 0 : cases === 'many' ? 10 : 3 }, (_, at) => at + 1);
 
 /** Keeps `npm test` short. */

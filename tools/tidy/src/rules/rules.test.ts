@@ -204,7 +204,7 @@ it('paths of a machine and registries are found', () => {
 it('tests that are silenced, unfinished work, long files and loose imports are found', () => {
   const looseImport = ['import { e } from', "'./e';"].join(' ');
   const repository = inventRepository({
-    'packages/a/src/a.test.ts': ['it', 'skip("x");\n'].join('.'),
+    'packages/a/src/a.test.ts': ['it', 'skip("x");\nit', 'runIf(hasManyCases)("y");\n'].join('.'),
     'packages/a/src/b.ts': `// ${['TO', 'DO'].join('')}: later\nexport * from './c.ts';\nimport './d.ts';\n${looseImport}\n`,
     'packages/a/src/long.ts': 'x;\n'.repeat(451),
     'packages/a/src/long.test.ts': 'x;\n'.repeat(451),
@@ -212,6 +212,7 @@ it('tests that are silenced, unfinished work, long files and loose imports are f
   });
   expect(places(sourceStyle(repository))).toEqual([
     'packages/a/src/a.test.ts:1',
+    'packages/a/src/a.test.ts:2',
     'packages/a/src/b.ts:1',
     'packages/a/src/b.ts:2',
     'packages/a/src/b.ts:4',

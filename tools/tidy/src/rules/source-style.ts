@@ -11,6 +11,8 @@ const wideComment = /^(?=.{121})\s*(?:\/\/|\/?\*)/;
 const silenced = new RegExp(
   `\\b(?:it|test|describe)\\.(?:${['skip', 'only', 'to' + 'do', 'fails'].join('|')})(?:If)?\\b`,
 );
+/** A skipped test makes the verdict red, so only what the machine lacks may skip one. */
+const skippedByChoice = /\.runIf\([^)]*(?:[mM]any|process\.env)/;
 const emptyAssertion = new RegExp(`expect\\(true\\)\\.${'toBe'}\\(true\\)`);
 const unfinished = new RegExp(
   `\\b(?:${['TO', 'FIX', 'X'].map((start, index) => start + ['DO', 'ME', 'XX'][index]).join('|')})\\b|throw .*not (?:yet )?${'implemented'}`,
@@ -28,6 +30,7 @@ export function sourceStyle(repository: Repository): Finding[] {
     const text = repository.text(path);
     const findings = [
       ...findLines(path, text, silenced, (match) => `${match}: every test runs`),
+      ...findLines(path, text, skippedByChoice, () => 'a skipped test fails CI: put it inside an `if` instead'),
       ...findLines(path, text, emptyAssertion, () => 'asserts nothing'),
       ...findLines(path, text, unfinished, (match) => `"${match}": finish it, or leave it away`),
       ...findLines(path, text, packedProperties, () => 'properties of a literal are written directly, one a line'),

@@ -193,11 +193,9 @@ function random(seed: number): () => number {
   };
 }
 
-const seeds = process.env.QUORATE_PROXY_SEED
-  ? [Number(process.env.QUORATE_PROXY_SEED)]
-  : Array.from({ length: 5 }, () => Math.floor(Math.random() * 2 ** 31));
+const seeds = Array.from({ length: 5 }, (_, at) => Number(process.env.QUORATE_SEED || 1) + at);
 
-it.each(seeds)('every watcher gets each event once and in order: QUORATE_PROXY_SEED=%i', async (seed) => {
+it.each(seeds)('every watcher gets each event once and in order: QUORATE_SEED=%i', async (seed) => {
   const choose = random(seed);
   const { member, hub, join, settle } = setUp();
   member.valueBytes = 100;

@@ -1,0 +1,73 @@
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { ci, type Part, plannedMinutes, type Stage, short, verdict } from './parts.ts';
+import type { Setting } from './run-part.ts';
+import { runStages } from './run-stages.ts';
+
+let folder: string;
+
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'quorate-qualify-'));
+});
+afterEach(() => rmSync(folder, { recursive: true }));
+
+/** A part that leaves its name in the file `ran`. */
+const part = (name: string, command = 'true'): Part => ({
+  name,
+  minutes: 1,
+  command: `printf ${name} >> ran; ${command}`,
+});
+const read = (name: string) => readFileSync(join(folder, name), 'utf8');
+
+function qualify(stages: readonly Stage[], changes: Partial<Setting> = {}) {
+  const { signal } = new AbortController();
+  return runStages(stages, { root: folder, folder, print() {}, msMax: () => 60_000, signal, ...changes });
+}
+
+it('runs the lanes of a stage together and the stages in turn, and records their output and results', async () => {
+  const waits = part('a', 'until [ -e there ]; do sleep 0.01; done; echo said >&2');
+  const { isGreen, table } = await qualify([
+    [[waits, part('b')], [part('a', 'touch there')]],
+    [[part('c', 'echo it')]],
+  ]);
+  expect([isGreen, read('ran'), read('c.log'), read('table.md')]).toEqual([true, 'aabc', 'it\n', table]);
+});
+
+it.each([
+  ['exit 3', 'FAILED'],
+  ['false | cat', 'FAILED'],
+  ['kill -9 $$', 'FAILED'],
+  ['echo "SKIPPED: no root"', 'INCOMPLETE'],
+  ['echo "LEFT OUT: a test" >&2', 'INCOMPLETE'],
+])('is red after `%s`, which gets no second attempt', async (command, outcome) => {
+  const table = expect.stringMatching(new RegExp(`\\| a .* ${outcome} \\|\n\\| b .* passed \\|\n\n- a: `));
+  expect(await qualify([[[part('a', command), part('b')]]])).toEqual({ isGreen: false, table });
+  expect(read('ran')).toBe('ab');
+});
+
+it('is red if it is interrupted', async () => {
+  const interrupt = new AbortController();
+  const running = qualify([[[part('a', 'exec sleep 60'), part('b')]]], { signal: interrupt.signal });
+  await expect.poll(() => read('ran')).toBe('a');
+  interrupt.abort();
+  expect(await running).toEqual({ isGreen: false, table: expect.stringContaining('NOT RUN |\n\n- a: interrupted') });
+});
+
+it('fails a part that takes too long, even if it then exits with 0', async () => {
+  const result = await qualify([[[part('a', 'trap "exit 0" TERM; sleep 60 & wait')]]], { msMax: () => 120 });
+  expect(result).toEqual({ isGreen: false, table: expect.stringContaining('- a: stopped after 0.002 minutes') });
+});
+
+it('lowers the priority of a part that yields', async () => {
+  await qualify([[[{ ...part('a', 'nice'), yields: true }]]]);
+  expect(Number(read('a.log'))).toBeGreaterThanOrEqual(10);
+});
+
+it('has parts whose names differ and can name files, and a plan within its limits', () => {
+  const names = verdict.flat(2).map(({ name }) => name);
+  expect(names.filter((name, index) => !/^\w[\w-]*$/.test(name) || names.indexOf(name) !== index)).toEqual([]);
+  expect(plannedMinutes([short, ...ci])).toBeLessThanOrEqual(35);
+  expect(plannedMinutes(verdict)).toBeLessThanOrEqual(100);
+});

@@ -1,0 +1,45 @@
+// `npm run search`: looks for new faults with fresh seeds, by the searches in `searches.ts`.
+import { randomInt } from 'node:crypto';
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
+import { runPart, settingFor } from './run-part.ts';
+import { searches } from './searches.ts';
+
+const { values, positionals } = parseArgs({
+  options: { minutes: { type: 'string', default: '60' } },
+  allowPositionals: true,
+});
+const chosen = searches.filter(({ name }) => positionals.length === 0 || positionals.includes(name));
+const budgetMs = Math.round(Number(values.minutes) * 60_000);
+if (!(budgetMs > 0 && budgetMs < 2 ** 31) || chosen.length < new Set(positionals).size) {
+  console.error('usage: npm run search -- [--minutes 60] [SEARCH...]');
+  console.error(`Searches: ${searches.map(({ name }) => name).join(' ')}`);
+  process.exit(2);
+}
+
+const usual = settingFor('build/search');
+const signal = AbortSignal.any([usual.signal, AbortSignal.timeout(budgetMs)]);
+const setting = { ...usual, signal, print() {} };
+const finished = new Set<string>();
+const finds: string[] = [];
+let hasFault = false;
+// A budget may not last for all of them, so each run begins with another.
+for (let turn = randomInt(chosen.length); !signal.aborted; turn++) {
+  const search = chosen[turn % chosen.length];
+  if (search === undefined) break;
+  const seed = randomInt(2 ** 30);
+  const part = { name: `${search.name}-${seed}`, command: search.command(seed), minutes: 10 };
+  const { outcome, notes, seconds } = await runPart(part, setting);
+  if (notes.includes('interrupted')) break;
+  finished.add(search.name);
+  console.log([`${part.name}: ${outcome} in ${Math.round(seconds)} s`, ...notes].join('\n  '));
+  if (outcome !== 'FAILED') continue;
+  hasFault ||= !search.onlyHints;
+  const log = join(setting.folder, `${part.name}.log`);
+  finds.push(`${search.onlyHints ? 'HINT' : 'FOUND'}: see ${log}, and repeat it with\n  ${part.command}`);
+}
+
+const missed = chosen.filter(({ name }) => !finished.has(name)).map(({ name }) => name);
+if (missed.length > 0) console.log(`The time did not last for: ${missed.join(' ')}`);
+console.log(finds.join('\n') || 'Nothing was found.');
+process.exitCode = hasFault ? 1 : 0;
