@@ -19,6 +19,12 @@ const mutantPlugin: Plugin = {
   },
 };
 
+/** For tests that mock no modules: Node.js loads the sources itself, which takes a fifth less processor time. */
+export const withoutVite = {
+  execArgv: ['--conditions=@quorate/source'],
+  experimental: { viteModuleRunner: false, nodeLoader: false },
+};
+
 /** Every package's tests run on the sources of its neighbours, so that no build is needed before them. */
 export default defineConfig({
   plugins: mutant ? [mutantPlugin] : [],

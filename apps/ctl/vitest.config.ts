@@ -1,4 +1,4 @@
 import { mergeConfig } from 'vitest/config';
-import shared from '../../vitest.shared.ts';
+import shared, { withoutVite } from '../../vitest.shared.ts';
 
-export default mergeConfig(shared, { test: { globalSetup: ['src/e2e/tool-names.ts'] } });
+export default mergeConfig(shared, { test: { ...withoutVite, globalSetup: ['src/e2e/tool-names.ts'] } });

@@ -1,4 +1,4 @@
 import { mergeConfig } from 'vitest/config';
-import shared from '../../vitest.shared.ts';
+import shared, { withoutVite } from '../../vitest.shared.ts';
 
-export default mergeConfig(shared, { test: { testTimeout: 300_000, hookTimeout: 60_000 } });
+export default mergeConfig(shared, { test: { ...withoutVite, testTimeout: 300_000, hookTimeout: 60_000 } });

@@ -1,1 +1,4 @@
-export { default } from '../../vitest.shared.ts';
+import { mergeConfig } from 'vitest/config';
+import shared, { withoutVite } from '../../vitest.shared.ts';
+
+export default mergeConfig(shared, { test: withoutVite });
