@@ -1,14 +1,12 @@
-import { type ChildProcess, execFile, spawn } from 'node:child_process';
-import { once } from 'node:events';
+import { execFile } from 'node:child_process';
 import fs from 'node:fs/promises';
-import { type AddressInfo, createServer } from 'node:net';
-import os from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { NodeClock, NodeDisk } from '@quorate/node-ports';
 import { findRealEtcd, realEtcdProgram } from '@quorate/real-etcd';
 import { SeededRandom } from '@quorate/simulated-ports';
 import { expect, it } from 'vitest';
+import { MemberProcess } from '../../../tools/e2e/src/process/member-process.ts';
 import { Database } from './database.ts';
 import { hashOf } from './testdata/hash-of.ts';
 import { toKey } from './testdata/model.ts';
@@ -16,16 +14,6 @@ import { problemsOf } from './testdata/problems-of.ts';
 
 const run = promisify(execFile);
 const etcdProgram = findRealEtcd('etcd', '3.5');
-const [clientUrl = '', peerUrl = ''] = await freeUrls(2);
-
-/** Loopback URLs with ports that are free. */
-async function freeUrls(count: number): Promise<string[]> {
-  const servers = Array.from({ length: count }, () => createServer().listen(0, '127.0.0.1'));
-  await Promise.all(servers.map((server) => once(server, 'listening')));
-  const urls = servers.map((server) => `http://127.0.0.1:${(server.address() as AddressInfo).port}`);
-  for (const server of servers) server.close();
-  return urls;
-}
 
 interface SnapshotStatus {
   readonly hash: number;
@@ -37,47 +25,19 @@ async function statusOf(tools: string, file: string): Promise<SnapshotStatus> {
   return JSON.parse(stdout) as SnapshotStatus;
 }
 
-async function startEtcd(tools: string, dataDir: string): Promise<ChildProcess> {
-  const flags = {
-    'data-dir': dataDir,
-    'listen-client-urls': clientUrl,
-    'advertise-client-urls': clientUrl,
-    'listen-peer-urls': peerUrl,
-    'initial-advertise-peer-urls': peerUrl,
-    'initial-cluster': `default=${peerUrl}`,
-  };
-  const args = Object.entries(flags).flatMap(([flag, value]) => [`--${flag}`, value]);
-  const etcd = spawn(path.join(tools, 'etcd'), args, { stdio: 'ignore' });
-  for (let attempt = 0; attempt < 300; attempt++) {
-    const health = await fetch(`${clientUrl}/health`).catch(() => undefined);
-    if (health?.ok) {
-      return etcd;
-    }
-    await new Promise((resolve) => setTimeout(resolve, 100));
-  }
-  etcd.kill();
-  throw new Error('etcd did not start within 30 seconds');
-}
-
-async function stopEtcd(etcd: ChildProcess): Promise<void> {
-  const ended = new Promise((resolve) => etcd.once('exit', resolve));
-  etcd.kill('SIGTERM');
-  await ended;
-}
-
-async function call(method: string, body: Record<string, unknown>): Promise<void> {
-  const answer = await fetch(`${clientUrl}/v3/${method}`, { method: 'POST', body: JSON.stringify(body) });
+async function call(etcd: MemberProcess, method: string, body: Record<string, unknown>): Promise<void> {
+  const answer = await fetch(`${etcd.endpoint}/v3/${method}`, { method: 'POST', body: JSON.stringify(body) });
   expect(answer.status).toBe(200);
 }
 
 const base64 = (text: string) => Buffer.from(text).toString('base64');
 
-async function putMany(count: number, prefix: string): Promise<void> {
+async function putMany(etcd: MemberProcess, count: number, prefix: string): Promise<void> {
   for (let from = 0; from < count; from += 50) {
     const success = Array.from({ length: 50 }, (_, index) => ({
       requestPut: { key: base64(`${prefix}${from + index}`), value: base64('v'.repeat((from + index) % 700)) },
     }));
-    await call('kv/txn', { success });
+    await call(etcd, 'kv/txn', { success });
   }
 }
 
@@ -111,15 +71,15 @@ async function scribble(db: Database): Promise<void> {
   await tx.commit();
 }
 
-async function exchange(tools: string, directory: string): Promise<void> {
-  const dataDir = path.join(directory, 'data');
-  const file = path.join(dataDir, 'member/snap/db');
-  let etcd = await startEtcd(tools, dataDir);
-  await putMany(1500, 'a');
-  await call('kv/deleterange', { key: base64('a1'), range_end: base64('a5') });
-  await call('kv/compaction', { revision: '20', physical: true });
-  await putMany(300, 'b');
-  await stopEtcd(etcd);
+it.runIf('path' in etcdProgram)('etcd and its tools read what we wrote, and we read what they wrote', async () => {
+  const tools = path.dirname(realEtcdProgram('etcd', '3.5'));
+  await using etcd = await MemberProcess.single({ kind: 'etcd' });
+  const file = path.join(etcd.dataDir, 'member/snap/db');
+  await putMany(etcd, 1500, 'a');
+  await call(etcd, 'kv/deleterange', { key: base64('a1'), range_end: base64('a5') });
+  await call(etcd, 'kv/compaction', { revision: '20', physical: true });
+  await putMany(etcd, 300, 'b');
+  await etcd.stop();
 
   const byEtcd = await statusOf(tools, file);
   const disk = new NodeDisk();
@@ -136,7 +96,7 @@ async function exchange(tools: string, directory: string): Promise<void> {
   }
   await db.close();
   expect((await statusOf(tools, file)).hash).toBe(hashScribbled);
-  const copy = path.join(directory, 'copy.db');
+  const copy = path.join(etcd.folder, 'copy.db');
   await fs.writeFile(copy, chunks);
   expect((await statusOf(tools, copy)).hash).toBe(hashScribbled);
 
@@ -150,22 +110,14 @@ async function exchange(tools: string, directory: string): Promise<void> {
   expect(defragmented.hash).toBe(byEtcd.hash);
   expect(defragmented.totalSize).toBeLessThan(sizeScribbled / 2);
 
-  etcd = await startEtcd(tools, dataDir);
-  await putMany(1000, 'c');
-  await call('kv/deleterange', { key: base64('b'), range_end: base64('b2') });
-  await stopEtcd(etcd);
+  etcd.restart();
+  await etcd.ready();
+  await putMany(etcd, 1000, 'c');
+  await call(etcd, 'kv/deleterange', { key: base64('b'), range_end: base64('b2') });
+  await etcd.stop();
   db = await Database.open({ disk, path: file });
   expect(await problemsOf(db)).toEqual([]);
   const hash = hashOf(db);
   await db.close();
   expect((await statusOf(tools, file)).hash).toBe(hash);
-}
-
-it.runIf('path' in etcdProgram)('etcd and its tools read what we wrote, and we read what they wrote', async () => {
-  const directory = await fs.mkdtemp(path.join(os.tmpdir(), 'quorate-bbolt-'));
-  try {
-    await exchange(path.dirname(realEtcdProgram('etcd', '3.5')), directory);
-  } finally {
-    await fs.rm(directory, { recursive: true, force: true });
-  }
 });

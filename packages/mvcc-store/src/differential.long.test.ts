@@ -1,5 +1,5 @@
 import { Event } from '@quorate/protocol';
-import { findRealEtcd, realEtcdProgram } from '@quorate/real-etcd';
+import { findRealEtcd } from '@quorate/real-etcd';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { applyRequest } from './testdata/apply-request.ts';
 import { askEtcd, type ComparableResponse } from './testdata/ask-etcd.ts';
@@ -26,8 +26,7 @@ const apiErrors: readonly string[] = ['etcdserver: duplicate key given in txn re
 describe.runIf('path' in etcdProgram)('beside the real etcd', () => {
   let etcd: RealEtcd;
   beforeAll(async () => {
-    etcd = new RealEtcd(realEtcdProgram('etcd', '3.5'), 27210);
-    await etcd.start();
+    etcd = await RealEtcd.start();
   }, 30_000);
   afterAll(() => etcd.stop());
 

@@ -28,13 +28,13 @@ let keys: unknown[];
 /** Puts an etcd member through puts, deletes, a lease, a compaction, snapshots, and a restart that changes the term. */
 beforeAll(async () => {
   if (folder === '') return;
-  const options = { dataDirectory: written, port: 27_140, more: ['--snapshot-count', '40'] };
-  const first = await RealEtcd.start(folder, options);
+  const options = { dataDirectory: written, more: ['--snapshot-count', '40'] };
+  const first = await RealEtcd.start(options);
   for (let i = 0; i < 150; i++) await first.put(`key${i % 40}`, `value${i}`);
   await first.call('kv/deleterange', { key: base64('key3') });
   await first.call('kv/compaction', { revision: 100, physical: true });
   await first.stop();
-  const second = await RealEtcd.start(folder, options);
+  const second = await RealEtcd.start(options);
   const lease = await second.call('lease/grant', { TTL: 5_000, ID: 77 });
   await second.call('kv/put', { key: base64('leased'), value: base64('v'), lease: lease.ID });
   await second.put('key5', 'again');
@@ -66,7 +66,7 @@ function hashKvOf({ endpoint }: RealEtcd): unknown {
 }
 
 async function served(dataDirectory: string): Promise<{ everything: unknown[]; hash: unknown }> {
-  const etcd = await RealEtcd.start(folder, { dataDirectory, port: 27_150, name: 'm1' });
+  const etcd = await RealEtcd.start({ dataDirectory, name: 'm1' });
   const everything = await etcd.everything();
   const hash = hashKvOf(etcd);
   await etcd.stop();
@@ -76,9 +76,8 @@ async function served(dataDirectory: string): Promise<{ everything: unknown[]; h
 testBesideEtcd('a log that etcd wrote over several segments is read whole', async () => {
   const dataDirectory = join(scratch, 'large.etcd');
   const largePuts = 110;
-  const etcd = await RealEtcd.start(folder, {
+  const etcd = await RealEtcd.start({
     dataDirectory,
-    port: 27_140,
     more: ['--quota-backend-bytes', '1000000000'],
   });
   const value = 'x'.repeat(1_200_000);
@@ -127,14 +126,14 @@ testBesideEtcd('a log that we opened and closed is opened by etcd with all its d
   const opened = await Wal.open({ disk, directory, from: { index, term } });
   expect(opened.repaired).toBeUndefined();
   await opened.wal.close();
-  const etcd = await RealEtcd.start(folder, { dataDirectory, port: 27_140 });
+  const etcd = await RealEtcd.start({ dataDirectory });
   expect(await etcd.everything()).toEqual(keys);
   await etcd.stop();
 });
 
 testBesideEtcd('a database that etcd has open is locked for us', async () => {
   const dataDirectory = join(scratch, 'running.etcd');
-  const etcd = await RealEtcd.start(folder, { dataDirectory, port: 27_140 });
+  const etcd = await RealEtcd.start({ dataDirectory });
   const opening = Database.open({ disk, path: join(dataDirectory, 'member/snap/db') });
   await expect(opening).rejects.toMatchObject({ code: 'locked' });
   await etcd.stop();

@@ -1,9 +1,10 @@
-import { type ChildProcess, execFile, spawn } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { findRealEtcd, freePort } from '@quorate/real-etcd';
+import { findRealEtcd } from '@quorate/real-etcd';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { MemberProcess } from '../../../../tools/e2e/src/process/member-process.ts';
 import { type Chain, chains } from '../testdata/chains.ts';
 
 const etcd = findRealEtcd('etcd', '3.7');
@@ -14,7 +15,7 @@ if (programs === undefined) console.warn('etcd 3.7 is missing, so its verdicts o
 describe.runIf(programs !== undefined)('etcd judges the chains as the table says', () => {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-chains-'));
   const file = (name: string) => join(folder, name);
-  const members: ChildProcess[] = [];
+  const members: MemberProcess[] = [];
   const all = chains();
 
   function write({ presented, trusted }: Chain, name: string): void {
@@ -27,23 +28,9 @@ describe.runIf(programs !== undefined)('etcd judges the chains as the table says
 
   /** Starts a member and returns its endpoint once it serves clients. */
   async function start(name: string, ...flags: readonly string[]): Promise<string> {
-    const endpoint = `https://127.0.0.1:${await freePort()}`;
-    const peers = `http://127.0.0.1:${await freePort()}`;
-    const member = spawn(programs?.etcd ?? '', [
-      ...['--name', name, '--data-dir', file(name), '--initial-cluster', `${name}=${peers}`],
-      ...['--listen-client-urls', endpoint, '--advertise-client-urls', endpoint],
-      ...['--listen-peer-urls', peers, '--initial-advertise-peer-urls', peers, ...flags],
-    ]);
+    const member = await MemberProcess.single({ kind: 'etcd', program: [programs?.etcd ?? ''], name, scheme: 'https', flags });
     members.push(member);
-    await new Promise<void>((resolve, reject) => {
-      let log = '';
-      member.stderr.on('data', (chunk) => {
-        log += chunk;
-        if (log.includes('serving client traffic securely')) resolve();
-      });
-      member.once('exit', () => reject(new Error(log)));
-    });
-    return endpoint;
+    return member.endpoint;
   }
 
   /** Whether etcdctl gets an answer. */
@@ -69,8 +56,8 @@ describe.runIf(programs !== undefined)('etcd judges the chains as the table says
     changing = await start('changing', '--cert-file', file('changing.pem'), '--key-file', file('changing.key'));
   });
 
-  afterAll(() => {
-    for (const member of members) member.kill('SIGKILL');
+  afterAll(async () => {
+    for (const member of members) await member[Symbol.asyncDispose]();
     rmSync(folder, { recursive: true, force: true });
   });
 

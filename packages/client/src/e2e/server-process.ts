@@ -1,31 +1,16 @@
-import { type ChildProcess, spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { freePort } from '@quorate/real-etcd';
+import { MemberProcess } from '../../../../tools/e2e/src/process/member-process.ts';
 import { EtcdClient } from '../client.ts';
 import type { ClientOptions } from '../connection/client-options.ts';
 import { isEtcdError } from '../errors/etcd-error.ts';
-import { type ServerKind, serverProgram } from './server-program.ts';
+import { isQuorate, type ServerKind, serverProgram } from './server-program.ts';
 
 /** A server that does not answer within this time has failed to start. */
 const startMsMax = 120_000;
 
-/** The running servers. If a test fails halfway, its servers are killed when the test process exits. */
-const running = new Set<ChildProcess>();
-process.on('exit', () => {
-  for (const child of running) child.kill('SIGKILL');
-});
-
 /** Options for starting a server. */
 export interface ServerOptions {
   readonly name?: string;
-  readonly clientPort?: number;
-  readonly peerPort?: number;
-  /** The members of the cluster, as `name=url,…`. Defaults to this server alone. */
-  readonly initialCluster?: string;
   /** `https` if `args` configure TLS. */
   readonly scheme?: 'http' | 'https';
   readonly args?: readonly string[];
@@ -33,85 +18,67 @@ export interface ServerOptions {
   readonly client?: Omit<ClientOptions, 'endpoints'>;
 }
 
-/** A server in its own process. Its data directory is kept when it is killed. */
+/** A member, and the proxy in front of it if it has one. Its data directory is kept when it is killed. */
 export class ServerProcess implements AsyncDisposable {
   readonly endpoint: string;
   readonly port: number;
-  readonly #kind: ServerKind;
-  /** The command lines of the member and of the proxy in front of it, if there is one. */
-  readonly #programs: readonly (readonly string[])[];
-  readonly #folder: string;
-  readonly #client: Omit<ClientOptions, 'endpoints'>;
-  #children: readonly ChildProcess[] = [];
-  #output = '';
+  readonly #member: MemberProcess;
+  readonly #processes: readonly MemberProcess[];
+  readonly #client: ServerOptions['client'];
 
-  private constructor(
-    kind: ServerKind,
-    port: number,
-    endpoint: string,
-    folder: string,
-    programs: readonly (readonly string[])[],
-    client: Omit<ClientOptions, 'endpoints'>,
-  ) {
-    this.#kind = kind;
-    this.port = port;
-    this.endpoint = endpoint;
-    this.#folder = folder;
-    this.#programs = programs;
+  private constructor(member: MemberProcess, proxy: MemberProcess | undefined, client: ServerOptions['client']) {
+    this.endpoint = (proxy ?? member).endpoint;
+    this.port = (proxy ?? member).clientPort;
+    this.#member = member;
+    this.#processes = proxy ? [member, proxy] : [member];
     this.#client = client;
-  }
-
-  /** Creates a server without starting it. */
-  static async prepare(kind: ServerKind, options: ServerOptions = {}): Promise<ServerProcess> {
-    const { name = 'default', scheme = 'http' } = options;
-    const port = options.clientPort ?? (await freePort());
-    const peerUrl = `http://127.0.0.1:${options.peerPort ?? (await freePort())}`;
-    const endpoint = `${scheme}://127.0.0.1:${port}`;
-    const folder = mkdtempSync(join(tmpdir(), 'quorate-client-'));
-    const hasProxy = kind === 'quorate-proxy';
-    const memberUrl = hasProxy ? `http://127.0.0.1:${await freePort()}` : endpoint;
-    const args = [
-      ['--name', name],
-      ['--data-dir', join(folder, 'data')],
-      ['--listen-client-urls', memberUrl],
-      ['--advertise-client-urls', endpoint],
-      ['--listen-peer-urls', peerUrl],
-      ['--initial-advertise-peer-urls', peerUrl],
-      ['--initial-cluster', options.initialCluster ?? `${name}=${peerUrl}`],
-      ['--heartbeat-interval', '50'],
-      ['--election-timeout', '500'],
-      ...(hasProxy ? [] : [options.args ?? []]),
-    ].flat();
-    const programs = hasProxy ? behindProxy(args, options.args ?? [], memberUrl, port) : [args];
-    return new ServerProcess(kind, port, endpoint, folder, programs, options.client ?? {});
   }
 
   /** Starts a server and waits until it answers. */
   static async start(kind: ServerKind, options: ServerOptions = {}): Promise<ServerProcess> {
-    const server = await ServerProcess.prepare(kind, options);
-    server.spawn();
-    try {
-      await server.ready();
-    } catch (error) {
-      await server[Symbol.asyncDispose]();
-      throw error;
-    }
-    return server;
+    const [server] = await ServerProcess.cluster(kind, [options]);
+    return server as ServerProcess;
   }
 
+  /** Starts a member for each of the options, and waits until all answer. */
+  static async cluster(kind: ServerKind, all: readonly ServerOptions[]): Promise<readonly ServerProcess[]> {
+    const servers = await Promise.all(all.map((options) => ServerProcess.#prepare(kind, options)));
+    for (const server of servers) server.#member.start(servers.map((each) => each.#member));
+    try {
+      await Promise.all(servers.map((server) => server.ready()));
+    } catch (error) {
+      await Promise.all(servers.map((server) => server[Symbol.asyncDispose]()));
+      throw error;
+    }
+    return servers;
+  }
+
+  static async #prepare(kind: ServerKind, options: ServerOptions): Promise<ServerProcess> {
+    const { name = 'default', scheme = 'http', args = [], client } = options;
+    const common = { kind: isQuorate(kind) ? 'quorate' : 'etcd', program: [serverProgram(kind)], name } as const;
+    const quick = ['--heartbeat-interval=50', '--election-timeout=500'];
+    if (kind !== 'quorate-proxy') {
+      const member = await MemberProcess.prepare({ ...common, scheme, flags: [...quick, ...args] });
+      return new ServerProcess(member, undefined, client);
+    }
+    // Clients connect to the proxy, so the proxy gets the certificates, and the member advertises the proxy's address.
+    const proxy = await MemberProcess.prepare({ ...common, scheme });
+    const isTls = args.some((arg) => arg.startsWith('--cert-file'));
+    const flags = [...quick, `--advertise-client-urls=${proxy.endpoint}`, ...(isTls ? [] : args)];
+    const member = await MemberProcess.prepare({ ...common, flags });
+    proxy.startWithOnly([
+      ...['grpc-proxy', 'start', `--endpoints=${member.endpoint}`, `--listen-addr=127.0.0.1:${proxy.clientPort}`],
+      // Without an address of its own, it passes on the member list unchanged.
+      '--advertise-client-url=',
+      // A proxy with a CA for client certificates always requires them, so it does not need this flag.
+      ...(isTls ? args.filter((arg) => arg !== '--client-cert-auth') : []),
+    ]);
+    return new ServerProcess(member, proxy, client);
+  }
+
+  /** Starts it again after `kill`. */
   spawn(): void {
-    this.#output = '';
-    this.#children = this.#programs.map((args) => {
-      const child = spawn(serverProgram(this.#kind), args, { stdio: ['ignore', 'pipe', 'pipe'] });
-      for (const stream of [child.stdout, child.stderr]) {
-        stream.on('data', (chunk: Buffer) => {
-          this.#output = (this.#output + chunk.toString()).slice(-8192);
-        });
-      }
-      running.add(child);
-      child.once('exit', () => running.delete(child));
-      return child;
-    });
+    for (const each of this.#processes) each.restart();
   }
 
   /** Resolves once a linearizable read succeeds. */
@@ -121,24 +88,22 @@ export class ServerProcess implements AsyncDisposable {
       await client.kv.get('is-ready', { timeoutMs: startMsMax, connectTimeoutMs: Number.POSITIVE_INFINITY });
     } catch (error) {
       if (isEtcdError(error) && (error.code === 'permission-denied' || error.code === 'user-empty')) return;
-      throw new Error(`${this.#kind} did not start; the end of its output:\n${this.#output}`, { cause: error });
+      const logs = this.#processes.map(({ log }) => log.tail()).join('\n');
+      throw new Error(`the server did not start; the end of its output:\n${logs}`, { cause: error });
     }
   }
 
-  async kill(signal: NodeJS.Signals = 'SIGKILL'): Promise<void> {
-    const alive = this.#children.filter(({ exitCode, signalCode }) => exitCode === null && signalCode === null);
-    const exited = alive.map((child) => once(child, 'exit'));
-    for (const child of alive) child.kill(signal);
-    await Promise.all(exited);
+  async kill(): Promise<void> {
+    await Promise.all(this.#processes.map((each) => each.stop('SIGKILL')));
   }
 
   /** Suspends the process. Its connections stay open, but it does not answer. */
   freeze(): void {
-    for (const child of this.#children) child.kill('SIGSTOP');
+    for (const each of this.#processes) each.signal('SIGSTOP');
   }
 
   thaw(): void {
-    for (const child of this.#children) child.kill('SIGCONT');
+    for (const each of this.#processes) each.signal('SIGCONT');
   }
 
   async restart(downMs = 0): Promise<void> {
@@ -151,57 +116,16 @@ export class ServerProcess implements AsyncDisposable {
   /** Kills the server and starts it with the same cluster id, but without its data. */
   async restartEmpty(): Promise<void> {
     await this.kill();
-    rmSync(join(this.#folder, 'data'), { recursive: true });
+    await this.#member.wipe();
     await this.restart();
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    this.thaw();
-    await this.kill();
-    rmSync(this.#folder, { recursive: true, force: true });
+    await Promise.all(this.#processes.map((each) => each[Symbol.asyncDispose]()));
   }
-}
-
-/**
- * Clients connect to the proxy, so the proxy gets the certificates, and the member advertises the proxy's address. The
- * proxy has no advertised address of its own, so that it passes on the member list unchanged.
- */
-function behindProxy(
-  memberArgs: readonly string[],
-  args: readonly string[],
-  memberUrl: string,
-  port: number,
-): readonly (readonly string[])[] {
-  const isTls = args.some((arg) => arg.startsWith('--cert-file'));
-  const proxyArgs = [
-    ['grpc-proxy', 'start'],
-    ['--endpoints', memberUrl],
-    ['--listen-addr', `127.0.0.1:${port}`],
-    ['--advertise-client-url', ''],
-  ].flat();
-  if (!isTls) return [[...memberArgs, ...args], proxyArgs];
-  // A proxy with a CA for client certificates always requires them, so it does not need this flag.
-  return [memberArgs, [...proxyArgs, ...args.filter((arg) => arg !== '--client-cert-auth')]];
 }
 
 /** Starts a cluster of three members. */
-export async function startCluster(kind: ServerKind): Promise<readonly ServerProcess[]> {
-  const names = ['one', 'two', 'three'];
-  const ports: number[] = [];
-  for (const _name of names) {
-    // The ports are only bound when the servers start, so check that none is used twice.
-    let port = await freePort();
-    while (ports.includes(port)) port = await freePort();
-    ports.push(port);
-  }
-  const initialCluster = names.map((name, index) => `${name}=http://127.0.0.1:${ports[index]}`).join(',');
-  const members = await Promise.all(
-    names.map((name, index) => {
-      const peerPort = ports[index];
-      return ServerProcess.prepare(kind, { name, initialCluster, ...(peerPort === undefined ? {} : { peerPort }) });
-    }),
-  );
-  for (const member of members) member.spawn();
-  await Promise.all(members.map((member) => member.ready()));
-  return members;
+export function startCluster(kind: ServerKind): Promise<readonly ServerProcess[]> {
+  return ServerProcess.cluster(kind, [{ name: 'one' }, { name: 'two' }, { name: 'three' }]);
 }

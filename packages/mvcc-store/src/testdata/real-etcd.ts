@@ -1,8 +1,4 @@
-import { type ChildProcess, spawn } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
 import { type ClientHttp2Session, connect } from 'node:http2';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import {
   type Event,
   type MethodDescriptor,
@@ -11,62 +7,38 @@ import {
   WatchRequest,
   WatchResponse,
 } from '@quorate/protocol';
+import { MemberProcess } from '../../../../tools/e2e/src/process/member-process.ts';
 
 /** etcd's response, or the error. */
 export type EtcdAnswer<T> = { readonly value: T } | { readonly error: string };
 
-/** A single etcd member on its own port, for one test. */
+/** A single member of etcd 3.5, for one test. */
 export class RealEtcd {
-  readonly #program: string;
-  readonly #port: number;
-  readonly #directory = mkdtempSync(join(tmpdir(), 'real-etcd-'));
-  #process: ChildProcess | undefined;
-  #session: ClientHttp2Session | undefined;
+  readonly #member: MemberProcess;
+  #session: ClientHttp2Session;
 
-  constructor(program: string, port: number) {
-    this.#program = program;
-    this.#port = port;
+  private constructor(member: MemberProcess) {
+    this.#member = member;
+    this.#session = connect(member.endpoint);
   }
 
-  async start(): Promise<void> {
-    const client = `http://127.0.0.1:${this.#port}`;
-    const peer = `http://127.0.0.1:${this.#port + 1}`;
-    this.#process = spawn(
-      this.#program,
-      [
-        ...['--name', 'm', '--data-dir', this.#directory, '--log-level', 'error', '--unsafe-no-fsync'],
-        ...['--listen-client-urls', client, '--advertise-client-urls', client],
-        ...['--listen-peer-urls', peer, '--initial-advertise-peer-urls', peer, '--initial-cluster', `m=${peer}`],
-      ],
-      { stdio: 'ignore' },
-    );
-    for (let attempt = 0; ; attempt++) {
-      const answer = await fetch(`${client}/health`).catch(() => undefined);
-      if (answer?.ok === true) break;
-      if (attempt > 200) throw new Error(`etcd does not answer on port ${this.#port}`);
-      await new Promise((resolve) => setTimeout(resolve, 50));
-    }
-    this.#session = connect(client);
+  static async start(): Promise<RealEtcd> {
+    return new RealEtcd(await MemberProcess.single({ kind: 'etcd', flags: ['--unsafe-no-fsync'] }));
   }
 
   /** Stops the process and starts it again with the same data. */
   async restart(): Promise<void> {
-    await this.#end();
-    await this.start();
+    this.#session.destroy();
+    await this.#member.stop();
+    this.#member.restart();
+    await this.#member.ready();
+    this.#session = connect(this.#member.endpoint);
   }
 
   /** Stops the process and deletes its data. */
   async stop(): Promise<void> {
-    await this.#end();
-    rmSync(this.#directory, { recursive: true, force: true });
-  }
-
-  async #end(): Promise<void> {
-    this.#session?.destroy();
-    const { promise, resolve } = Promise.withResolvers<void>();
-    this.#process?.once('exit', () => resolve());
-    this.#process?.kill('SIGTERM');
-    await promise;
+    this.#session.destroy();
+    await this.#member[Symbol.asyncDispose]();
   }
 
   /** Makes a unary call. */
@@ -79,7 +51,7 @@ export class RealEtcd {
     message.writeUInt32BE(body.length, 1);
     message.set(body, 5);
     return new Promise((resolve, reject) => {
-      const stream = (this.#session as ClientHttp2Session).request({
+      const stream = this.#session.request({
         ':method': 'POST',
         ':path': method.path,
         'content-type': 'application/grpc',
@@ -111,7 +83,7 @@ export class RealEtcd {
     const message = Buffer.alloc(5 + body.length);
     message.writeUInt32BE(body.length, 1);
     message.set(body, 5);
-    const stream = (this.#session as ClientHttp2Session).request({
+    const stream = this.#session.request({
       ':method': 'POST',
       ':path': services['etcdserverpb.Watch'].Watch.path,
       'content-type': 'application/grpc',

@@ -1,6 +1,5 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { realEtcdProgram } from '@quorate/real-etcd';
 import { applyRequest } from './apply-request.ts';
 import { askEtcd } from './ask-etcd.ts';
 import { RealEtcd } from './real-etcd.ts';
@@ -10,8 +9,7 @@ import { openTestStore } from './test-store.ts';
 // Records the responses of the real etcd, with which `recorded-answers.test.ts` compares our store's. Requests are
 // skipped (`-`) if etcd's API layer rejects them, or if etcd 3.5 reports their errors in a different order than 3.7.
 // Our store handles the requests too, because the generator needs its revision.
-const etcd = new RealEtcd(realEtcdProgram('etcd', '3.5'), 27230);
-await etcd.start();
+const etcd = await RealEtcd.start();
 const ours = await openTestStore();
 const requests = recordedRequests();
 const digests: string[] = [];

@@ -1,4 +1,6 @@
-import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
+import { MemberProcess } from '../../../../tools/e2e/src/process/member-process.ts';
+
 /** Runs etcdutl or etcdctl. Throws an error with its output if it fails. */
 export function runTool(folder: string, tool: 'etcdutl' | 'etcdctl', args: readonly string[]): string {
   return execFileSync(`${folder}/${tool}`, args, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'] });
@@ -12,7 +14,6 @@ export interface GatewayAnswer {
 
 export interface EtcdOptions {
   readonly dataDirectory: string;
-  readonly port: number;
   readonly name?: string;
   readonly more?: readonly string[];
 }
@@ -20,30 +21,17 @@ export interface EtcdOptions {
 /** A running etcd with one member. Tests access it through its JSON gateway. */
 export class RealEtcd {
   readonly endpoint: string;
-  readonly #process: ChildProcess;
-  readonly #output: string[] = [];
+  readonly #member: MemberProcess;
 
-  private constructor(process: ChildProcess, endpoint: string) {
-    this.#process = process;
-    this.endpoint = endpoint;
-    const keep = (chunk: Buffer): void => {
-      this.#output.push(chunk.toString());
-    };
-    process.stderr?.on('data', keep);
-    process.stdout?.on('data', keep);
+  private constructor(member: MemberProcess) {
+    this.#member = member;
+    this.endpoint = member.endpoint;
   }
 
-  static async start(folder: string, options: EtcdOptions): Promise<RealEtcd> {
-    const { dataDirectory, port, name = 'default', more = [] } = options;
-    const client = `http://127.0.0.1:${port}`;
-    const peer = `http://127.0.0.1:${port + 1}`;
-    const flags = ['--name', name, '--data-dir', dataDirectory, '--initial-cluster', `${name}=${peer}`];
-    flags.push('--listen-client-urls', client, '--advertise-client-urls', client);
-    flags.push('--listen-peer-urls', peer, '--initial-advertise-peer-urls', peer);
-    flags.push('--heartbeat-interval', '10', '--election-timeout', '100', '--unsafe-no-fsync');
-    const etcd = new RealEtcd(spawn(`${folder}/etcd`, [...flags, ...more], { stdio: 'pipe' }), client);
-    await etcd.#ready();
-    return etcd;
+  static async start({ dataDirectory, name = 'default', more = [] }: EtcdOptions): Promise<RealEtcd> {
+    const quick = ['--heartbeat-interval=10', '--election-timeout=100', '--unsafe-no-fsync'];
+    const flags = [`--data-dir=${dataDirectory}`, ...quick, ...more];
+    return new RealEtcd(await MemberProcess.single({ kind: 'etcd', name, flags }));
   }
 
   /** Calls a method of the gateway, such as `kv/put`. */
@@ -65,25 +53,8 @@ export class RealEtcd {
   }
 
   async stop(): Promise<void> {
-    const ended = new Promise((resolve) => {
-      this.#process.once('exit', resolve);
-    });
-    this.#process.kill('SIGTERM');
-    await ended;
-  }
-
-  async #ready(): Promise<void> {
-    for (let attempt = 0; attempt < 400; attempt++) {
-      if (this.#process.exitCode !== null) throw new Error(`etcd ended:\n${this.#output.join('')}`);
-      const healthy = await fetch(`${this.endpoint}/health`).then(
-        ({ ok }) => ok,
-        () => false,
-      );
-      if (healthy) return;
-      await new Promise((resolve) => setTimeout(resolve, 25));
-    }
-    await this.stop();
-    throw new Error(`etcd did not become healthy:\n${this.#output.join('')}`);
+    await this.#member.stop();
+    await this.#member[Symbol.asyncDispose]();
   }
 }
 

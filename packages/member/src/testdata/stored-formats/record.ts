@@ -1,9 +1,8 @@
-import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { execFileSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { freePort } from '@quorate/real-etcd';
+import { Cluster } from '../../../../../tools/e2e/src/process/cluster.ts';
 import { packDirectory } from './packed-directory.ts';
 import type { StoredCluster } from './stored-cluster.ts';
 
@@ -18,23 +17,14 @@ const [format, clone] = process.argv.slice(2);
 if (format === undefined || clone === undefined) throw new Error('usage: node record.ts FORMAT CLONE');
 const commit = execFileSync('git', ['-C', clone, 'rev-parse', '--short=8', 'HEAD'], { encoding: 'utf8' }).trim();
 
-const folder = mkdtempSync(join(tmpdir(), 'stored-format-'));
-const ports = await Promise.all(Array.from({ length: 6 }, () => freePort()));
-const names = ['m1', 'm2', 'm3'];
-const clientUrls = ports.slice(0, 3).map((port) => `http://127.0.0.1:${port}`);
-const peerUrls = ports.slice(3).map((port) => `http://127.0.0.1:${port}`);
-const members = names.map(start);
-const ended = members.map((member) => new Promise((resolve) => member.once('exit', resolve)));
+const flags = ['--snapshot-count=100', '--snapshot-catchup-entries=20'];
+const options = { kind: 'quorate', program: [resolve(clone, 'bin/quorate')], flags } as const;
+await using cluster = await Cluster.start([options, options, options]);
+const { members } = cluster;
 
-try {
-  writeFileSync(join(import.meta.dirname, `${format}.json`), `${JSON.stringify(await record(), undefined, 2)}\n`);
-  for (const name of names) {
-    writeFileSync(join(import.meta.dirname, `${format}-${name}.br`), packDirectory(join(folder, name)));
-  }
-} finally {
-  for (const member of members) member.kill('SIGKILL');
-  await Promise.all(ended);
-  rmSync(folder, { recursive: true });
+writeFileSync(join(import.meta.dirname, `${format}.json`), `${JSON.stringify(await record(), undefined, 2)}\n`);
+for (const { name, dataDir } of members) {
+  writeFileSync(join(import.meta.dirname, `${format}-${name}.br`), packDirectory(dataDir));
 }
 
 async function record(): Promise<StoredCluster> {
@@ -49,8 +39,7 @@ async function record(): Promise<StoredCluster> {
   await ask('auth/user/add', { name: 'alice', options: { no_password: true } });
   await ask('auth/user/grant', { user: 'alice', role: 'reader' });
   await putMany(0, 60);
-  members[2]?.kill('SIGKILL');
-  await ended[2];
+  await members[2]?.stop('SIGKILL');
   // It may have been the leader.
   await untilDone('kv/deleterange', { key: text('k3'), range_end: text('k5') });
   const { header } = await putMany(20, 400);
@@ -64,8 +53,7 @@ async function record(): Promise<StoredCluster> {
   const { members: listed } = await ask('cluster/member/list', {});
   const memberID = listed[0].ID;
   await ask('maintenance/alarm', { action: 'ACTIVATE', memberID, alarm: 'NOSPACE' });
-  for (const member of members) member.kill('SIGKILL');
-  await Promise.all(ended);
+  await Promise.all(members.map((member) => member.stop('SIGKILL')));
   return {
     commit,
     revision: Number(revision),
@@ -78,7 +66,7 @@ async function record(): Promise<StoredCluster> {
     users: { alice: ['reader'], root: [] },
     roles: { reader: 'READ a b' },
     alarms: [`NOSPACE ${memberID}`],
-    members: names.map((name) => {
+    members: members.map(({ name }) => {
       const { ID: id, peerURLs, clientURLs } = listed.find((member: { name: string }) => member.name === name);
       return { id, name, peerUrls: peerURLs, clientUrls: clientURLs };
     }),
@@ -100,27 +88,11 @@ async function untilDone(path: string, body: object): Promise<void> {
 /** Calls the first member through the JSON gateway. */
 // biome-ignore lint/suspicious/noExplicitAny: the answers are read by hand
 async function ask(path: string, body: object): Promise<any> {
-  const answer = await fetch(`${clientUrls[0]}/v3/${path}`, { method: 'POST', body: JSON.stringify(body) });
+  const answer = await fetch(`${cluster.endpoints[0]}/v3/${path}`, { method: 'POST', body: JSON.stringify(body) });
   if (!answer.ok) throw new Error(`${path}: ${await answer.text()}`);
   return answer.json();
 }
 
 function text(value: string): string {
   return Buffer.from(value).toString('base64');
-}
-
-function start(name: string, index: number): ChildProcess {
-  const flags = {
-    name,
-    'data-dir': join(folder, name),
-    'listen-client-urls': clientUrls[index],
-    'advertise-client-urls': clientUrls[index],
-    'listen-peer-urls': peerUrls[index],
-    'initial-advertise-peer-urls': peerUrls[index],
-    'initial-cluster': names.map((other, at) => `${other}=${peerUrls[at]}`).join(','),
-    'snapshot-count': 100,
-    'snapshot-catchup-entries': 20,
-  };
-  const words = Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`);
-  return spawn(join(clone as string, 'bin/quorate'), words, { stdio: 'ignore' });
 }
