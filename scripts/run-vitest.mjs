@@ -7,7 +7,7 @@ process.env.NODE_COMPILE_CACHE ??= join(root, 'build/compiled');
 
 /** Some tests say in their name that they could not run, and pass. */
 const isSkipped = ({ status, fullName }) =>
-  status === 'skipped' || /\((not run|not tried|SKIPPED): |not run here: /.test(fullName);
+  status === 'skipped' || /\((not (run|tried|compared)|SKIPPED): |not run here: /.test(fullName);
 
 /**
  * Runs vitest in the root folder. Leaves its report in `test-results-NAME.json`, and the seconds of each file in

@@ -1,12 +1,14 @@
+import assert from 'node:assert/strict';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { ClusterView } from '../cluster/cluster-view.ts';
 import { memberRow } from '../cluster/membership.ts';
 import { Etcdctl } from '../etcdctl/etcdctl.ts';
 import type { Cluster } from '../process/cluster.ts';
 import { type MemberOptions, MemberProcess } from '../process/member-process.ts';
+import { eventually } from '../scenarios/suite/gateway.ts';
 import type { MetricsWatch } from './scrape.ts';
 
 const base64 = (text: string) => Buffer.from(text).toString('base64');
-const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** How many entries separate two snapshots. A member that falls too far behind one gets the whole database. */
 const snapshotEntries = 60;
@@ -34,7 +36,10 @@ export async function everyKindOfTraffic(cluster: Cluster, metrics: MetricsWatch
   const [first] = cluster.members as [MemberProcess];
   const watch = etcdctl.start(['watch', '--interactive']);
   watch.send('watch --progress-notify --prefix k');
-  await sleep(500);
+  await eventually('watcher', async () => {
+    const texts = await Promise.all(cluster.endpoints.map(async (url) => (await fetch(`${url}/metrics`)).text()));
+    assert.match(texts.join('\n'), /^etcd_debugging_mvcc_watcher_total [1-9]/m);
+  });
   for (const member of cluster.members) {
     const ask = new Etcdctl('3.5', [member.endpoint]);
     for (const key of ['k1', 'k2', 'k3']) await ask.output(['put', key, 'value']);
@@ -72,7 +77,7 @@ async function leases(etcdctl: Etcdctl): Promise<void> {
   await etcdctl.output(['lease', 'keep-alive', '--once', kept]);
   await etcdctl.output(['lease', 'revoke', kept]);
   await etcdctl.output(['put', 'short', 'v', '--lease', await grant(2)]);
-  await sleep(4000);
+  await eventually('expiry', async () => assert.equal(await etcdctl.output(['get', 'short']), ''));
 }
 
 /**
@@ -97,10 +102,9 @@ export async function everyKindOfFault(cluster: Cluster, options: MemberOptions,
   await learner(cluster, options);
   await watch.look(members);
 
-  // Long enough for the others to elect a new leader.
   leader.signal('SIGSTOP');
   await post(other, 'kv/range', { key: base64('f') });
-  await sleep(3000);
+  await view.leader([follower, other]);
   leader.signal('SIGCONT');
   await view.leader(members);
   await watch.look(members);
@@ -122,13 +126,7 @@ export async function everyKindOfFault(cluster: Cluster, options: MemberOptions,
 async function learner(cluster: Cluster, options: MemberOptions): Promise<void> {
   const etcdctl = new Etcdctl('3.5', cluster.endpoints);
   await using added = await MemberProcess.prepare({ ...options, name: 'm4' });
-  const until = async (words: readonly string[]) => {
-    for (let attempt = 0; attempt < 60; attempt++) {
-      if ((await etcdctl.run(words)).status === 0) return;
-      await sleep(500);
-    }
-    throw new Error(`etcdctl ${words.join(' ')} did not succeed in 30 s`);
-  };
+  const until = (words: readonly string[]) => eventually(words.join(' '), () => etcdctl.output(words));
   await until(['member', 'add', 'm4', '--learner', `--peer-urls=${added.peerUrl}`]);
   const [id = ''] = await memberRow(cluster.members, added);
   await etcdctl.run(['member', 'promote', id]);

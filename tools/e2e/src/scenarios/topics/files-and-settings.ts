@@ -88,9 +88,8 @@ export const filesAndSettings: readonly Scenario[] = [
         flags: [...files.memberFlags('server', 90), ...files.memberFlags('peer', 90)],
       });
       hang(world, dirname(files.ca));
-      await sleep(5_000);
-      await writes([member]);
       if (world.kind === 'quorate') await member.log.waitFor('a file system does not respond', 60_000);
+      await writes([member]);
     },
   },
   {

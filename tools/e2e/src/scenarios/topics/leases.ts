@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { realEtcdProgram } from '@quorate/real-etcd';
@@ -57,10 +57,10 @@ async function hangDisks(members: readonly MemberProcess[]): Promise<() => void>
   const calls = 'fsync,fdatasync,pwrite64,pwritev';
   const words = ['-f', `--trace=${calls}`, `--inject=${calls}:delay_enter=200s`];
   const tracer = spawn('strace', [...words, ...members.map(({ pid }) => `--attach=${pid}`)], { stdio: 'ignore' });
-  const isTraced = ({ pid }: MemberProcess) => !readFileSync(`/proc/${pid}/status`, 'utf8').includes('TracerPid:\t0\n');
-  await eventually('tracer', () => members.every(isTraced));
   // Each thread is attached separately.
-  await sleep(500);
+  const isTraced = ({ pid }: MemberProcess) =>
+    globSync(`/proc/${pid}/task/*/status`).every((path) => !readFileSync(path, 'utf8').includes('TracerPid:\t0\n'));
+  await eventually('tracer', () => members.every(isTraced));
   return () => tracer.kill('SIGKILL');
 }
 
