@@ -3,7 +3,6 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } f
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { KvClient } from './client/kv-client.ts';
-import { Authority, tlsFlags } from './cluster/certificates.ts';
 import { damageColdValue, putColdValue } from './damage/cold-value.ts';
 import { Cluster } from './process/cluster.ts';
 import { MemberProcess } from './process/member-process.ts';
@@ -45,30 +44,21 @@ function zero(path: string, startOf: (bytes: Buffer) => number, length: number):
 }
 
 describe('a member that may have lost what it acknowledged', { timeout: 300_000 }, () => {
-  it.each([
-    ['has a hole', 'has no header'],
-    ['is an older copy', 'has no header'],
-    ['is an older copy', 'is as old'],
-  ])('does not vote if its log %s, and its database %s', async (fault, database) => {
+  it('does not vote if its log has a hole, and its database has no header', async () => {
     await using cluster = await Cluster.start([{}, {}, {}]);
     const [complete, victim, lagging] = cluster.members as Three;
-    await Promise.all([lagging.stop(), victim.stop()]);
-    const rollBack = keep(victim, database === 'is as old' ? 'member' : 'member/wal');
-    victim.restart();
+    await lagging.stop();
     await write(complete, 100);
     await Promise.all([complete.stop('SIGKILL'), victim.stop('SIGKILL')]);
     const wal = join(victim.dataDir, 'member/wal');
     const segment = join(wal, readdirSync(wal).find((name) => name.endsWith('.wal')) ?? '');
-    if (fault === 'has a hole') zero(segment, (bytes) => bytes.indexOf('k/30') & ~4095, 4096);
-    else rollBack();
-    if (database === 'has no header') zero(join(victim.dataDir, 'member/snap/db'), () => 0, 8192);
+    zero(segment, (bytes) => bytes.indexOf('k/30') & ~4095, 4096);
+    zero(join(victim.dataDir, 'member/snap/db'), () => 0, 8192);
     lagging.restart();
     await vi.waitFor(() => fetch(`${lagging.peerUrl}/version`), patience);
     victim.restart();
-    if (fault === 'has a hole') {
-      expect(await victim.ended()).toMatchObject({ code: 1 });
-      expect(victim.log.tail()).toMatch(/the log is damaged.*quoratectl member replace/);
-    } else await victim.log.waitFor('waits for all voters before it votes', patience.timeout);
+    expect(await victim.ended()).toMatchObject({ code: 1 });
+    expect(victim.log.tail()).toMatch(/the log is damaged.*quoratectl member replace/);
     complete.restart();
     for (const member of cluster.members.filter(({ isRunning }) => isRunning)) expect(await keysOf(member)).toBe(100);
   });
@@ -99,20 +89,6 @@ describe('a member that may have lost what it acknowledged', { timeout: 300_000 
     expect(await keysOf(lagging)).toBe(10);
   });
 
-  it('on a moved directory, waits for a dead member until the operator gives that up', async () => {
-    await using cluster = await Cluster.start([{}, {}, {}]);
-    const [dead, moved] = cluster.members as Three;
-    await write(moved, 10);
-    await Promise.all([dead.stop('SIGKILL'), moved.stop('SIGKILL')]);
-    keep(moved, 'member')();
-    moved.restart();
-    await moved.log.waitFor('waits for all voters before it votes', patience.timeout);
-    const advice = moved.log.raw.findLast((line) => line.includes('--lost-members'))?.match(/--lost-members=\w+/) ?? [];
-    await moved.stop();
-    moved.restart(moved.kind, [...advice]);
-    expect(await keysOf(moved)).toBe(10);
-  });
-
   it.each(hasManyCases ? [49, 0] : [0])(
     'does not take a flipped bit beside a sector of zeros for a torn write, with %i writes after it',
     async (later) => {
@@ -133,29 +109,6 @@ describe('a member that may have lost what it acknowledged', { timeout: 300_000 
       expect(readFileSync(segment).equals(bytes)).toBe(true);
     },
   );
-
-  it('stops on an older copy of its directory, and with --auto-replace has itself replaced', async () => {
-    using authority = new Authority();
-    const flags = tlsFlags(authority.issue('member')).filter((flag) => flag.startsWith('--peer-'));
-    const options = { peerScheme: 'https', flags: [...flags, '--auto-replace'] } as const;
-    await using cluster = await Cluster.start([options, options, options]);
-    const [victim, other] = cluster.members as Three;
-    // The leader that the others elect meanwhile stays.
-    await victim.stop();
-    const rollBack = keep(victim, 'member');
-    victim.restart();
-    await write(other, 20);
-    expect(await keysOf(victim)).toBe(20);
-    await victim.stop();
-    rollBack();
-    victim.restart(victim.kind, ['--auto-replace=false']);
-    expect(await victim.ended()).toMatchObject({ code: 1 });
-    expect(victim.log.tail()).toMatch(/may be an old copy.*quoratectl member replace/);
-    rollBack();
-    victim.restart();
-    await victim.log.waitFor('set the damaged files aside', patience.timeout);
-    expect(await keysOf(victim)).toBe(20);
-  });
 });
 
 describe('a member with its log', { timeout: 300_000 }, () => {

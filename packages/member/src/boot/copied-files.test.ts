@@ -84,20 +84,6 @@ it('a copy of a database is not adopted by the log of a cluster that it does not
   await expect(member.start()).rejects.toThrow('they do not belong together');
 });
 
-it('a moved member does not wait for a voter that has never run', async () => {
-  const cluster = new RepairingCluster(3);
-  const [moved, other] = cluster.members as Three;
-  for (const member of [moved, other]) await member.start();
-  await cluster.clock.runUntil(() => isReady(cluster), 10_000);
-  await other.put('kept', 'v');
-  await moved.stop();
-  await move(moved);
-  await cluster.clock.advance(5000);
-  await moved.start();
-  await cluster.clock.runUntil(() => isReady(cluster), 8000);
-  expect(await moved.get('kept')).toBe('v');
-});
-
 it.each([
   ['a move', move],
   ['a power cut', async () => {}],

@@ -7,6 +7,7 @@ import { nameServers } from './topics/name-servers.ts';
 import { names } from './topics/names.ts';
 import { networks } from './topics/networks.ts';
 import { newAddresses } from './topics/new-addresses.ts';
+import { olderCopies } from './topics/older-copies.ts';
 import { options } from './topics/options.ts';
 import { recovery } from './topics/recovery.ts';
 import { spellings } from './topics/spellings.ts';
@@ -25,6 +26,7 @@ export const scenarios: readonly Scenario[] = [
   ...nameServers,
   ...spellings,
   ...recovery,
+  ...olderCopies,
   ...options,
   ...deployed,
   ...newAddresses,

@@ -155,7 +155,7 @@ export class World {
     return NameServer.listen(ownAddress);
   }
 
-  /** Measures a step, such as an outage. The comparison with etcd fails if it takes much longer than there. */
+  /** Measures a step, such as an outage. The time is shown beside etcd's, and not judged. */
   async timed(step: string, action: () => Promise<unknown>): Promise<void> {
     const beganMs = performance.now();
     await action();
