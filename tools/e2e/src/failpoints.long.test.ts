@@ -95,10 +95,12 @@ function underLoad({ member, post }: Awaited<ReturnType<typeof prepare>>, load: 
     await member.ready();
     expect(await revision(), point).toBeGreaterThanOrEqual(before);
     await load.more(20);
-    // Puts continue while the member is being read, so it only has to have those acknowledged before.
+    // Puts that are under way may end while the member is read, so it only has to have those acknowledged before.
+    load.target([]);
     const acknowledged = new Set(load.acknowledged.keys());
     const lost = (await load.lostAt(member.endpoint)).filter(({ key }) => acknowledged.has(key));
     expect(lost, `lost by a crash at ${point}`).toEqual([]);
+    load.target([member.endpoint]);
   };
   return { revision, comesBack };
 }

@@ -10,7 +10,7 @@ import { sampleProcess } from './proc-sample.ts';
 const sampleIntervalMs = 50;
 
 /** What a member needs to store backups in S3. */
-const credentials = Object.fromEntries(Object.entries(process.env).filter(([name]) => name.startsWith('AWS_')));
+export const credentials = Object.fromEntries(Object.entries(process.env).filter(([name]) => name.startsWith('AWS_')));
 
 /** Starts a child process that is killed when this process ends. */
 export function startProcess(program: string, args: readonly string[], options: ProcessOptions = {}): ChildProcess {
