@@ -20,6 +20,7 @@ const drivenByEtcd = ['quoratectl', 'differential', 'documents', 'e2e'];
 
 const selection = process.argv.slice(2);
 process.env.QUORATE_CASES ??= 'some';
+process.env.QUORATE_CLIENT_SEED ??= process.env.QUORATE_SEED || '1';
 
 const runSource = (...args) => start('node', ['--conditions=@quorate/source', ...args]);
 const leaveOut = (what, reason) => console.log(`LEFT OUT: ${what}: ${reason}`);

@@ -28,7 +28,13 @@ describe.runIf(programs !== undefined)('etcd judges the chains as the table says
 
   /** Starts a member and returns its endpoint once it serves clients. */
   async function start(name: string, ...flags: readonly string[]): Promise<string> {
-    const member = await MemberProcess.single({ kind: 'etcd', program: [programs?.etcd ?? ''], name, scheme: 'https', flags });
+    const member = await MemberProcess.single({
+      kind: 'etcd',
+      program: [programs?.etcd ?? ''],
+      name,
+      scheme: 'https',
+      flags,
+    });
     members.push(member);
     return member.endpoint;
   }

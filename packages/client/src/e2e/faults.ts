@@ -20,10 +20,15 @@ export function randomOf(seed: number): (below: number) => number {
   };
 }
 
-/** `QUORATE_SEED`, or 1. It is printed, although how calls and faults overlap also depends on the machine. */
+/**
+ * The seed for a test's faults: `QUORATE_CLIENT_SEED` (an integer) if set, otherwise a new one. It is printed so that a
+ * failure can be reproduced, although the timing of calls and faults still depends on the machine.
+ */
 export function seedFor(test: string): number {
-  const seed = Number(process.env.QUORATE_SEED || 1);
-  console.info(`${test}: QUORATE_SEED=${seed}`);
+  const wanted = process.env.QUORATE_CLIENT_SEED;
+  const seed = wanted === undefined ? Math.floor(Math.random() * 2 ** 31) : Number(wanted);
+  if (!Number.isSafeInteger(seed)) throw new Error(`QUORATE_CLIENT_SEED is ${wanted}; it has to be a whole number`);
+  console.info(`${test}: QUORATE_CLIENT_SEED=${seed}`);
   return seed;
 }
 

@@ -124,7 +124,11 @@ export function statusOf(endpoint: ClientUrl): Promise<StatusResponse> {
 /** Both programs take the same flags. */
 function prepareMember({ program }: ServerProgram, directory: string, options: ClusterOptions, index: number) {
   const { cpus, tls, firstPort } = options;
-  const flags = [`--data-dir=${join(directory, `m${index}`)}`, `--quota-backend-bytes=${quotaBytes}`, '--log-level=error'];
+  const flags = [
+    `--data-dir=${join(directory, `m${index}`)}`,
+    `--quota-backend-bytes=${quotaBytes}`,
+    '--log-level=error',
+  ];
   return MemberProcess.prepare({
     name: `m${index}`,
     program: cpus === undefined ? [program] : ['taskset', '-c', cpus, program],
