@@ -928,6 +928,9 @@ importers:
       '@quorate/bbolt':
         specifier: workspace:*
         version: link:../../packages/bbolt
+      '@quorate/browsing':
+        specifier: workspace:*
+        version: link:../../packages/browsing
       '@quorate/certificates':
         specifier: workspace:*
         version: link:../../packages/certificates

@@ -10,7 +10,7 @@ const programs = [
   { names: ['dnsmasq'], purpose: 'discovery through DNS' },
   { names: ['go'], purpose: 'the traces of the reference Raft, and the checks of certificates' },
   { names: ['micromamba'], purpose: 'the manifests of kubeadm' },
-  { names: ['promtool'], purpose: 'the alerts for Prometheus' },
+  { names: ['prometheus'], purpose: 'the alerts for Prometheus' },
   { names: ['systemd-analyze'], purpose: 'the unit for systemd' },
   { names: ['unshare'], purpose: 'documents, disks and networks that need namespaces' },
 ];

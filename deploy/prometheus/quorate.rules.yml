@@ -1,206 +1,341 @@
-# Alerts for Quorate. They use the metrics it shares with etcd wherever etcd has them. tools/e2e/src/alerts.long.test.ts
-# causes each of these faults in a cluster and has promtool check that the alert fires, and that no alert fires
-# beforehand.
+# Alerts for Quorate. Scrape each cluster in a job of its own, with quorate or etcd in its name.
+# Generated from packages/browsing/src/conditions. To update it, run `vitest run -u conditions` there.
 groups:
   - name: quorate
     rules:
       - alert: QuorateMemberDown
-        expr: up{job=~".*(quorate|etcd).*"} == 0
+        expr: 'up{job=~".*(quorate|etcd).*"} == 0'
         for: 3m
-        labels: { severity: warning }
+        labels: { severity: warning, condition: member-down }
         annotations:
           summary: "{{ $labels.instance }} does not answer"
-          description: The cluster goes on as long as more than half of its members do. Start this one again, or replace it.
+          description: "Writes need more than half of the voters. Start it, and check its client URL. If its data is lost, replace it. If it is not wanted, remove it. `quoratectl doctor` has the details."
+
+      - alert: QuorateMemberMissing
+        expr: 'group by (job, Remote) (etcd_network_known_peers == 1) unless on (job, Remote) label_replace(etcd_server_id, "Remote", "$1", "server_id", "(.*)") unless on (job) up == 0'
+        for: 3m
+        labels: { severity: warning, condition: member-down }
+        annotations:
+          summary: "Member {{ $labels.Remote }} of {{ $labels.job }} has no scrape target"
+          description: "Writes need more than half of the voters. Start it, and check its client URL. If its data is lost, replace it. If it is not wanted, remove it. `quoratectl doctor` has the details."
+
+      - alert: QuorateClusterMissing
+        expr: 'group by (job, namespace) (max_over_time(etcd_server_id[6h])) unless on (job, namespace) up or absent(up{job=~".*(quorate|etcd).*"}) and absent(max_over_time(etcd_server_id[6h]))'
+        for: 3m
+        labels: { severity: critical, condition: member-down }
+        annotations:
+          summary: "The cluster {{ $labels.job }} has no scrape target"
+          description: "Writes need more than half of the voters. Start it, and check its client URL. If its data is lost, replace it. If it is not wanted, remove it. `quoratectl doctor` has the details."
+
+      - alert: QuorateMemberRestarts
+        expr: "changes(process_start_time_seconds[15m]) >= 4 and on (job, instance) max_over_time(etcd_server_id[15m])"
+        labels: { severity: warning, condition: member-down }
+        annotations:
+          summary: "{{ $labels.instance }} has started {{ $value }} times in 15 minutes"
+          description: "Writes need more than half of the voters. Start it, and check its client URL. If its data is lost, replace it. If it is not wanted, remove it. `quoratectl doctor` has the details."
 
       - alert: QuorateNoLeader
-        expr: etcd_server_has_leader == 0
+        expr: "etcd_server_has_leader == 0"
         for: 1m
-        labels: { severity: critical }
+        labels: { severity: critical, condition: no-leader }
         annotations:
           summary: "{{ $labels.instance }} knows of no leader"
-          description: Nothing can be written or read linearizably through this member. Look whether more than half of the members run and reach each other.
+          description: "Writes and linearizable reads fail there. Start the missing members, and check that they can reach each other at their peer URLs. `quoratectl doctor` has the details."
 
-      - alert: QuorateManyLeaderChanges
-        expr: increase(etcd_server_leader_changes_seen_total[15m]) >= 4
-        labels: { severity: warning }
+      - alert: QuorateWritesStall
+        expr: "max by (job) (quorate_commit_stalled_seconds) > 2"
+        for: 1m
+        labels: { severity: critical, condition: writes-fail }
         annotations:
-          summary: "{{ $labels.instance }} saw {{ $value | humanize }} changes of leader in 15 minutes"
-          description: Disk, network or processor are too slow for the timeouts. Each change stops writes for about a second.
+          summary: "{{ $labels.job }} has committed nothing for {{ $value | humanizeDuration }}"
+          description: "Writes that have timed out may still take effect. Check the disks of the members, and the network between them. `quoratectl doctor` has the details."
 
       - alert: QuorateProposalsFail
-        expr: increase(etcd_server_proposals_failed_total[15m]) > 5
-        labels: { severity: warning }
+        expr: "increase(etcd_server_proposals_failed_total[15m]) > 5"
+        labels: { severity: warning, condition: writes-fail }
         annotations:
           summary: "{{ $labels.instance }} could not get {{ $value | humanize }} writes through in 15 minutes"
-          description: There is no quorum, or the members are overloaded. The writes may have happened or not.
+          description: "Writes that have timed out may still take effect. Check the disks of the members, and the network between them. `quoratectl doctor` has the details."
 
       - alert: QuorateRequestsFail
-        expr: >-
-          sum by (job, instance) (rate(grpc_server_handled_total{grpc_code=~"Unavailable|DeadlineExceeded|Internal|Unknown|DataLoss"}[5m]))
-          / sum by (job, instance) (rate(grpc_server_handled_total[5m])) > 0.05
+        expr: 'sum by (job, instance) (rate(grpc_server_handled_total{grpc_code=~"Unavailable|DeadlineExceeded|Internal|Unknown|DataLoss"}[5m])) / sum by (job, instance) (rate(grpc_server_handled_total[5m])) > 0.05'
         for: 5m
-        labels: { severity: warning }
+        labels: { severity: warning, condition: writes-fail }
         annotations:
           summary: "{{ $value | humanizePercentage }} of the requests to {{ $labels.instance }} fail"
-          description: The log of the member says why; look for `request stats` and for changes of leader.
+          description: "Writes that have timed out may still take effect. Check the disks of the members, and the network between them. `quoratectl doctor` has the details."
 
-      - alert: QuorateSlowLog
-        expr: >-
-          histogram_quantile(0.99, sum by (job, instance, le) (rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m]))) > 0.5
-        for: 5m
-        labels: { severity: warning }
+      - alert: QuorateLinkBroken
+        expr: 'group by (job, instance, Remote) (etcd_network_active_peers == 0 or quorate_peer_probe_seconds == +Inf) and on (job, Remote) label_replace(etcd_server_id, "Remote", "$1", "server_id", "(.*)")'
+        for: 3m
+        labels: { severity: warning, condition: link-broken }
         annotations:
-          summary: "{{ $labels.instance }} takes {{ $value | humanizeDuration }} to make its log durable"
-          description: Every write waits for it. Give the log (--wal-dir) a disk that it shares with nobody.
+          summary: "{{ $labels.instance }} cannot reach member {{ $labels.Remote }}"
+          description: "They are no quorum together once another member stops. Check their peer URLs and certificates, firewalls, and the MTU between them. `quoratectl doctor` has the details."
 
-      - alert: QuorateSlowDatabase
-        expr: >-
-          histogram_quantile(0.99, sum by (job, instance, le) (rate(etcd_disk_backend_commit_duration_seconds_bucket[5m]))) > 0.5
-        for: 5m
-        labels: { severity: warning }
+      - alert: QuorateMemberBehind
+        expr: 'quorate_follower_lag_seconds > 5 and on (job, Remote) label_replace(etcd_server_id, "Remote", "$1", "server_id", "(.*)")'
+        for: 3m
+        labels: { severity: warning, condition: member-behind }
         annotations:
-          summary: "{{ $labels.instance }} takes {{ $value | humanizeDuration }} to commit to its database"
-          description: The disk of --data-dir is too slow for the load.
+          summary: "Member {{ $labels.Remote }} is {{ $value | humanizeDuration }} behind its leader {{ $labels.instance }}"
+          description: "It cannot stand in for another member. Unless it is catching up, check its disk, and whether large packets reach it (the MTU). `quoratectl doctor` has the details."
 
-      - alert: QuorateSlowNetwork
-        expr: >-
-          histogram_quantile(0.99, sum by (job, instance, To, le) (rate(etcd_network_peer_round_trip_time_seconds_bucket[15m]))) > 0.15
-        for: 5m
-        labels: { severity: warning }
+      - alert: QuorateDiskHangs
+        expr: "max by (job, instance) (quorate_disk_stalled_seconds) > 2"
+        for: 1m
+        labels: { severity: critical, condition: disk-hangs }
         annotations:
-          summary: "{{ $labels.instance }} waits {{ $value | humanizeDuration }} for answers of member {{ $labels.To }}"
-          description: Every write takes at least one round trip. Members that are far apart need longer timeouts, see --election-timeout.
+          summary: "The disk of {{ $labels.instance }} has finished no write for {{ $value | humanizeDuration }}"
+          description: "The member stores nothing, and cannot stand in for another. Repair its disk or volume, or replace the member. `quoratectl doctor` has the details."
+
+      - alert: QuorateManyLeaderChanges
+        expr: '(quorate_recent_events{event="failover"} or increase(etcd_server_leader_changes_seen_total[15m]) unless on (job) max_over_time(quorate_recent_events[15m])) >= 4'
+        labels: { severity: warning, condition: leader-unstable }
+        annotations:
+          summary: "{{ $labels.instance }} saw {{ $value | humanize }} changes of leader in 15 minutes"
+          description: "Each election stops writes for a second or more. Look for pauses of processor, disk or network, or raise --election-timeout on every member. `quoratectl doctor` has the details."
+
+      - alert: QuorateVotersMissing
+        expr: "count by (job) (etcd_server_is_learner == 1) > 1 or count by (job) (etcd_server_is_learner == 0) == 2 and count by (job) (etcd_server_id) == count by (job) (group by (job, Remote) (etcd_network_known_peers == 1))"
+        for: 1h
+        labels: { severity: warning, condition: voters-missing }
+        annotations:
+          summary: "{{ $labels.job }} has only two voters, or learners that wait"
+          description: "The cluster tolerates fewer failures than it seems to. Promote the learners, or add a member. `quoratectl doctor` has the details."
+
+      - alert: QuoratePeerUrlsDiffer
+        expr: "quorate_peer_urls_differ == 1"
+        for: 15m
+        labels: { severity: warning, condition: peer-urls-differ }
+        annotations:
+          summary: "{{ $labels.instance }} advertises {{ $labels.advertised }}, and is known as {{ $labels.stored }}"
+          description: "The others look for it at the stored ones. Correct its --initial-advertise-peer-urls, or run `member update`. `quoratectl doctor` has the details."
+
+      - alert: QuorateTwoLeaders
+        expr: "count by (job) (count by (job, Remote) (etcd_network_known_peers and on (job, instance) etcd_server_is_leader == 1) > 1)"
+        for: 1m
+        labels: { severity: critical, condition: two-clusters }
+        annotations:
+          summary: "{{ $labels.job }} has more than one leader"
+          description: "They take different writes. Compare their revisions, and stop the side whose data you do not want. `quoratectl doctor` has the details."
+
+      - alert: QuorateDiskFull
+        expr: "min by (job, instance) (quorate_disk_free_bytes) < 268435456"
+        for: 1m
+        labels: { severity: critical, condition: disk-full }
+        annotations:
+          summary: "The disk of {{ $labels.instance }} has {{ $value | humanize1024 }}B free"
+          description: "On a full disk, a member exits. It needs the copy to defragment, and to catch up after a long absence. Free space on that disk, or enlarge it. `quoratectl doctor` has the details."
+
+      - alert: QuorateDiskLow
+        expr: 'quorate_disk_free_bytes{file="database"} < ignoring (file) etcd_mvcc_db_total_size_in_use_in_bytes'
+        for: 15m
+        labels: { severity: warning, condition: disk-full }
+        annotations:
+          summary: "The disk of {{ $labels.instance }} has no room for a copy of the database"
+          description: "On a full disk, a member exits. It needs the copy to defragment, and to catch up after a long absence. Free space on that disk, or enlarge it. `quoratectl doctor` has the details."
+
+      - alert: QuorateMemoryShort
+        expr: "quorate_memory_is_short == 1"
+        for: 1m
+        labels: { severity: critical, condition: memory-short }
+        annotations:
+          summary: "{{ $labels.instance }} rejects writes for lack of memory"
+          description: "The member rejects writes. Delete keys and then compact, or add memory and raise --memory-limit. `quoratectl doctor` has the details."
 
       - alert: QuorateSpaceLow
-        expr: etcd_mvcc_db_total_size_in_bytes / (etcd_server_quota_backend_bytes > 0) > 0.8
-        labels: { severity: warning }
+        expr: "etcd_mvcc_db_total_size_in_bytes / (etcd_server_quota_backend_bytes > 0) > 0.8"
+        labels: { severity: warning, condition: database-full }
         annotations:
-          summary: The database of {{ $labels.instance }} has reached {{ $value | humanizePercentage }} of its quota
-          description: At 100 % nothing can be written. "quoratectl doctor" says what fills it, and what helps.
-
-      - alert: QuorateSpaceRunningOut
-        expr: quorate_space_remaining_seconds < 86400
-        for: 1h
-        labels: { severity: warning }
-        annotations:
-          summary: The {{ $labels.resource }} of {{ $labels.instance }} will be used up in {{ $value | humanizeDuration }}
-          description: It has been shrinking for an hour. "quoratectl usage" shows what grows. Compact, delete keys, or raise the limit.
-
-      - alert: QuoratePrefixQuotaLow
-        expr: quorate_prefix_quota_used_bytes / quorate_prefix_quota_bytes >= 0.8
-        labels: { severity: warning }
-        annotations:
-          summary: A prefix on {{ $labels.instance }} has reached {{ $value | humanizePercentage }} of its quota
-          description: At 100 % its writes are rejected. "quoratectl doctor" names it. Compact, delete keys, or raise --quota-prefix.
-
-      - alert: QuoratePrefixQuotaRefusing
-        expr: increase(quorate_prefix_quota_refusals_total[10m]) > 0
-        labels: { severity: warning }
-        annotations:
-          summary: The quota of a prefix on {{ $labels.instance }} has refused writes
-          description: Large values are refused before it is full. "quoratectl doctor" names it. Compact, delete keys, or raise --quota-prefix.
-
-      - alert: QuorateCertificateExpiring
-        expr: quorate_certificate_remaining_seconds < 28 * 86400 >= 2 * 86400
-        labels: { severity: warning }
-        annotations:
-          summary: A {{ $labels.use }} certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}
-          description: '"quoratectl doctor" and the log of the member name it. Members reload replaced files without a restart.'
-
-      - alert: QuorateCertificateRunningOut
-        expr: quorate_certificate_remaining_seconds < 2 * 86400
-        labels: { severity: critical }
-        annotations:
-          summary: A {{ $labels.use }} certificate of {{ $labels.instance }} has expired, or will within two days
-          description: Connections that depend on it are then refused. "quoratectl doctor" and the log of the member name it.
+          summary: "The database of {{ $labels.instance }} has reached {{ $value | humanizePercentage }} of its quota"
+          description: "At 100 %, the alarm NOSPACE stops all writes. Delete keys or raise --quota-backend-bytes. Compact, defragment, and disarm the alarm. `quoratectl doctor` has the details."
 
       - alert: QuorateAlarm
-        expr: max by (job, server_id, alarm_type) (etcd_debugging_server_alarms) == 1
-        labels: { severity: critical }
+        expr: 'max by (job, server_id, alarm_type) (etcd_debugging_server_alarms{alarm_type="NOSPACE"}) == 1'
+        labels: { severity: critical, condition: database-full }
         annotations:
-          summary: Alarm {{ $labels.alarm_type }} for member {{ $labels.server_id }}
-          description: 'NOSPACE: make room, then "etcdctl alarm disarm". CORRUPT: the data of this member differ from the others’; replace it.'
+          summary: "Alarm NOSPACE for member {{ $labels.server_id }}"
+          description: "At 100 %, the alarm NOSPACE stops all writes. Delete keys or raise --quota-backend-bytes. Compact, defragment, and disarm the alarm. `quoratectl doctor` has the details."
 
-      - alert: QuorateDatabaseDamaged
-        expr: quorate_database_damaged == 1
+      - alert: QuorateSpaceRunningOut
+        expr: "quorate_space_remaining_seconds < 86400"
+        for: 1h
+        labels: { severity: warning, condition: space-running-out }
+        annotations:
+          summary: "The {{ $labels.resource }} of {{ $labels.instance }} will be used up in {{ $value | humanizeDuration }}"
+          description: "Writes stop when it is used up. See what grows with `quoratectl usage`. Compact, delete keys, or raise the limit. `quoratectl doctor` has the details."
+
+      - alert: QuoratePrefixQuotaLow
+        expr: "quorate_prefix_quota_used_bytes / quorate_prefix_quota_bytes >= 0.8"
+        labels: { severity: warning, condition: prefix-full }
+        annotations:
+          summary: "A prefix on {{ $labels.instance }} has reached {{ $value | humanizePercentage }} of its quota"
+          description: "Writes that do not fit are rejected. Delete keys and compact, or raise --quota-prefix. `quoratectl doctor` has the details."
+
+      - alert: QuoratePrefixQuotaRefusing
+        expr: "increase(quorate_prefix_quota_refusals_total[10m]) > 0"
+        labels: { severity: warning, condition: prefix-full }
+        annotations:
+          summary: "The quota of a prefix on {{ $labels.instance }} has refused writes"
+          description: "Writes that do not fit are rejected. Delete keys and compact, or raise --quota-prefix. `quoratectl doctor` has the details."
+
+      - alert: QuorateFilesShort
+        expr: "process_open_fds / (process_max_fds > 0) > 0.6 and on (job, instance) etcd_server_id"
+        for: 3m
+        labels: { severity: warning, condition: files-short }
+        annotations:
+          summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its file descriptors"
+          description: "Near the limit, it refuses new clients. Stop the client that leaks connections, or raise the limit (ulimit -n). `quoratectl doctor` has the details."
+
+      - alert: QuorateSlowLog
+        expr: "histogram_quantile(0.99, sum by (job, instance, le) (rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m]))) > 0.5"
         for: 5m
-        labels: { severity: critical }
+        labels: { severity: warning, condition: disk-slow }
         annotations:
-          summary: The database of {{ $labels.instance }} is damaged
-          description: The member has not repaired itself, and may not survive a restart. Its log says why.
+          summary: "{{ $labels.instance }} takes {{ $value | humanizeDuration }} to make its log durable"
+          description: "Every write waits for the disks of a quorum. Put the members' data, or at least the log (--wal-dir), on dedicated disks. `quoratectl doctor` has the details."
 
-      - alert: QuorateMembersDiffer
-        expr: max by (job) (quorate_differing_members or quorate_differing_state) > 0
-        for: 1m
-        labels: { severity: critical }
+      - alert: QuorateSlowDatabase
+        expr: "histogram_quantile(0.99, sum by (job, instance, le) (rate(etcd_disk_backend_commit_duration_seconds_bucket[5m]))) > 0.5"
+        for: 5m
+        labels: { severity: warning, condition: disk-slow }
         annotations:
-          summary: The members have different keys, members, users or leases
-          description: '"quoratectl doctor" says which one a majority has outvoted. Delete no data before that is known.'
+          summary: "{{ $labels.instance }} takes {{ $value | humanizeDuration }} to commit to its database"
+          description: "Every write waits for the disks of a quorum. Put the members' data, or at least the log (--wal-dir), on dedicated disks. `quoratectl doctor` has the details."
 
-      - alert: QuorateDatabaseRepaired
-        expr: quorate_database_repairs > 0
-        labels: { severity: warning }
+      - alert: QuorateSlowNetwork
+        expr: "histogram_quantile(0.9, sum by (job, instance, To, le) (rate(etcd_network_peer_round_trip_time_seconds_bucket[15m]))) > 0.15"
+        for: 5m
+        labels: { severity: warning, condition: network-slow }
         annotations:
-          summary: "{{ $labels.instance }} has replaced its damaged database within the last 24 hours"
-          description: Check its disk and memory, then delete member/snap/db.damaged.
-
-      - alert: QuorateBackupBehind
-        expr: quorate_backup_missing_seconds > 30
-        for: 2m
-        labels: { severity: warning }
-        annotations:
-          summary: The backups of {{ $labels.instance }} lack the last {{ $value | humanizeDuration }}
-          description: The backup target does not respond, is too slow, full or not mounted, no intact base backup leads to the newest changes, or a restore needs --point because of another timeline. The log of this member says why. Nothing is lost while the cluster runs.
-
-      - alert: QuorateBackupBeganAnew
-        expr: increase(quorate_backup_restarts_total[3h]) > 0
-        labels: { severity: warning }
-        annotations:
-          summary: "{{ $labels.instance }} could not continue the earlier backups"
-          description: They were deleted or damaged, the cluster was restored or has lost its data, a clone writes to the same target, a member's data differed, or changes were compacted before they were stored. The log says which. "quoratectl backup list" shows the gap.
-
-      - alert: QuorateBackupFailing
-        expr: quorate_backup_failing == 1
-        for: 10m
-        labels: { severity: warning }
-        annotations:
-          summary: Some work on the backups of {{ $labels.instance }} keeps failing
-          description: The log of this member names the job. Without base backups, restores get slower. Without expiry, the target fills up.
-
-      - alert: QuorateBackupWindowShortened
-        expr: increase(quorate_backup_evictions_total[1d]) > 0
-        labels: { severity: warning }
-        annotations:
-          summary: The backups of {{ $labels.instance }} reach less far back than --backup-keep
-          description: They have reached --backup-size-limit. "quoratectl backup list" shows how far they reach and how fast they grow.
-
-      - alert: QuorateBackupNotRestorable
-        expr: increase(quorate_backup_verification_failures_total[3h]) > 0
-        labels: { severity: critical }
-        annotations:
-          summary: "{{ $labels.instance }} could not restore the newest backup, or it differs from the cluster"
-          description: The log of this member says why. Run "quoratectl backup verify" after the next base backup, which is taken by itself.
-
-      - alert: QuorateBackupUnverified
-        expr: >-
-          min by (job) (quorate_backup_unverified_seconds) > 3 * max by (job) (quorate_backup_verify_interval_seconds)
-        for: 10m
-        labels: { severity: warning }
-        annotations:
-          summary: No backup of {{ $labels.job }} has been restored and compared for {{ $value | humanizeDuration }}
-          description: Look for "the backup could not be verified" in the logs of the members.
-
-      - alert: QuorateLogLinesLost
-        expr: increase(quorate_log_lines_lost_total[1h]) > 0
-        labels: { severity: warning }
-        annotations:
-          summary: "{{ $labels.instance }} has lost lines of its {{ $labels.log }} log"
-          description: The disk of the log is full, or its reader is stuck. Requests are still served. The log records the gap once it can be written again.
+          summary: "{{ $labels.instance }} waits {{ $value | humanizeDuration }} for answers of member {{ $labels.To }}"
+          description: "Every write takes at least one. Check the network. Members that are far apart need a longer --election-timeout. `quoratectl doctor` has the details."
 
       - alert: QuorateBusy
-        expr: quorate_event_loop_utilization > 0.9
+        expr: "quorate_event_loop_utilization > 0.9"
         for: 5m
-        labels: { severity: warning }
+        labels: { severity: warning, condition: busy }
         annotations:
           summary: "{{ $labels.instance }} is at the limit of what one thread can do"
-          description: Look for clients that read large ranges or watch too much; spread reads over the members.
+          description: "Requests queue up, and writes may be rejected. Slow down the clients that `quoratectl top` names, or spread their reads over the members. `quoratectl doctor` has the details."
+
+      - alert: QuorateCertificateExpiring
+        expr: "quorate_certificate_remaining_seconds < 28 * 86400 >= 2 * 86400"
+        labels: { severity: warning, condition: certificate-expires }
+        annotations:
+          summary: "A {{ $labels.use }} certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
+          description: "Connections that depend on it are then refused. Replace it. Members reload the files without a restart. `quoratectl doctor` has the details."
+
+      - alert: QuorateCertificateRunningOut
+        expr: "quorate_certificate_remaining_seconds < 2 * 86400"
+        labels: { severity: critical, condition: certificate-expires }
+        annotations:
+          summary: "A {{ $labels.use }} certificate of {{ $labels.instance }} has expired, or will within two days"
+          description: "Connections that depend on it are then refused. Replace it. Members reload the files without a restart. `quoratectl doctor` has the details."
+
+      - alert: QuorateLogLinesLost
+        expr: "quorate_log_failing == 1 or increase(quorate_log_lines_lost_total[5m]) > 0"
+        labels: { severity: warning, condition: log-failing }
+        annotations:
+          summary: "{{ $labels.instance }} loses lines of its {{ $labels.log }} log"
+          description: "Requests are served, but not recorded. Free its disk, or restart its reader. `quoratectl doctor` has the details."
+
+      - alert: QuorateDatabaseDamaged
+        expr: "quorate_database_damaged == 1"
+        for: 5m
+        labels: { severity: critical, condition: database-damaged }
+        annotations:
+          summary: "The database of {{ $labels.instance }} is damaged"
+          description: "The member may not survive a restart. Its log says why it has not repaired itself. Restore a single member from a backup. `quoratectl doctor` has the details."
+
+      - alert: QuorateDatabaseRepaired
+        expr: "quorate_database_repairs > 0"
+        labels: { severity: warning, condition: database-repaired }
+        annotations:
+          summary: "{{ $labels.instance }} has replaced its damaged database within the last 24 hours"
+          description: "The damage may return. Check its disk and memory. Then delete member/snap/db.damaged and member/repairs, and restart it. `quoratectl doctor` has the details."
+
+      - alert: QuorateMembersDiffer
+        expr: "max by (job) (quorate_differing_members or quorate_differing_state) > 0"
+        for: 1m
+        labels: { severity: critical, condition: members-differ }
+        annotations:
+          summary: "The members have different keys, members, users or leases"
+          description: "Answers depend on the member that is asked. Start the missing members, and delete no data. Replace the member that differs from the others. `quoratectl doctor` has the details."
+
+      - alert: QuorateAlarm
+        expr: 'max by (job, server_id, alarm_type) (etcd_debugging_server_alarms{alarm_type="CORRUPT"}) == 1'
+        labels: { severity: critical, condition: corrupt-alarm }
+        annotations:
+          summary: "Alarm CORRUPT for member {{ $labels.server_id }}"
+          description: "All writes are rejected. Replace the member that it names, and disarm it. If it names none, restore the cluster. `quoratectl doctor` has the details."
+
+      - alert: QuorateEtcdOutdated
+        expr: 'etcd_server_version{server_version=~"3[.]5[.](0|1|2|3|4|5|6|7|8|9|10|11|12|13|14|15|16|17|18|19|20|21|22|23|24|25|26|27|28|29|30|31|32|33|34|35)|3[.]6[.](0|1|2|3|4|5|6|7|8|9|10|11|12|13)|3[.]7[.](0)"} and on (job) quorate_build_info'
+        for: 1h
+        labels: { severity: warning, condition: etcd-outdated }
+        annotations:
+          summary: "{{ $labels.instance }} runs etcd {{ $labels.server_version }} beside Quorate"
+          description: "It applies some writes that Quorate refuses. Upgrade it, or switch it too. `quoratectl doctor` has the details."
+
+      - alert: QuorateWayBackClosing
+        expr: 'max by (job) (quorate_holds_cluster_version) == 0 and on (job) etcd_server_version{server_version=~"3[.][56][.].*"}'
+        for: 1m
+        labels: { severity: warning, condition: way-back-closing }
+        annotations:
+          summary: "The way back to etcd closes when the last member of {{ $labels.job }} is switched"
+          description: "Once it is switched too, etcd can no longer start. Restart the Quorate members without hold-cluster-version=false. `quoratectl doctor` has the details."
+
+      - alert: QuorateBackupBehind
+        expr: "quorate_backup_missing_seconds > 30"
+        for: 2m
+        labels: { severity: warning, condition: backup-failing }
+        annotations:
+          summary: "The backups of {{ $labels.instance }} lack the last {{ $value | humanizeDuration }}"
+          description: "A restore would lack the latest writes. Backups catch up afterwards. Check that the backup target can be reached and has space. The members' logs name the cause. `quoratectl doctor` has the details."
+
+      - alert: QuorateBackupFailing
+        expr: "quorate_backup_failing == 1"
+        for: 10m
+        labels: { severity: warning, condition: backup-failing }
+        annotations:
+          summary: "Some work on the backups of {{ $labels.instance }} keeps failing"
+          description: "A restore would lack the latest writes. Backups catch up afterwards. Check that the backup target can be reached and has space. The members' logs name the cause. `quoratectl doctor` has the details."
+
+      - alert: QuorateBackupNotRestorable
+        expr: "quorate_backup_verification_failing == 1"
+        labels: { severity: critical, condition: backup-unverified }
+        annotations:
+          summary: "{{ $labels.instance }} could not restore the newest backup, or it differs from the cluster"
+          description: "A restore may fail. Run `quoratectl backup verify`, which marks what is damaged, and then `quoratectl backup base`. `quoratectl doctor` has the details."
+
+      - alert: QuorateBackupUnverified
+        expr: "min by (job) (quorate_backup_unverified_seconds) > 3 * max by (job) (quorate_backup_verify_interval_seconds)"
+        for: 10m
+        labels: { severity: warning, condition: backup-unverified }
+        annotations:
+          summary: "No backup of {{ $labels.job }} has been restored and compared for {{ $value | humanizeDuration }}"
+          description: "A restore may fail. Run `quoratectl backup verify`, which marks what is damaged, and then `quoratectl backup base`. `quoratectl doctor` has the details."
+
+      - alert: QuorateBackupRivals
+        expr: "quorate_backup_rival_timelines > 0"
+        for: 2m
+        labels: { severity: warning, condition: backup-rivals }
+        annotations:
+          summary: "The backup target of {{ $labels.instance }} has a timeline of another cluster"
+          description: "A restore must choose with --point. After a loss, restore the earlier timeline. Otherwise stop the clone, and run `backup base --make-default`. `quoratectl doctor` has the details."
+
+      - alert: QuorateBackupBeganAnew
+        expr: 'quorate_recent_events{event="backup-restart"} > 0'
+        labels: { severity: warning, condition: backup-gap }
+        annotations:
+          summary: "{{ $labels.instance }} could not continue the earlier backups"
+          description: "Some moments cannot be restored. The log says why, and `backup list` shows the gap. The member's restart ends this warning. `quoratectl doctor` has the details."
+
+      - alert: QuorateBackupWindowShortened
+        expr: 'quorate_recent_events{event="backup-eviction"} > 0'
+        labels: { severity: warning, condition: backup-shortened }
+        annotations:
+          summary: "The backups of {{ $labels.instance }} reach less far back than --backup-keep"
+          description: "They reach less far back than --backup-keep. Raise --backup-size-limit, or lower --backup-keep. `quoratectl doctor` has the details."

@@ -36,6 +36,8 @@ export {
 export { type Histogram, histogramOf, quantileBetween, readMetrics, type Sample } from './checks/metrics-text.ts';
 export { readCluster } from './checks/read-cluster.ts';
 export { recoveryFindingsIn } from './checks/recovery-findings.ts';
+export { stopAnswersOf } from './checks/stop-answers.ts';
 export { wayBackOf } from './checks/way-back.ts';
+export { type ConditionName, conditions } from './conditions/conditions.ts';
 export { doubtOfLocalTime } from './local-time.ts';
 export { type UsageRow, type UsageView, usageView } from './usage-view.ts';

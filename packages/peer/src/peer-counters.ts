@@ -14,6 +14,11 @@ export class PeerCounters {
   disconnections = 0;
   /** Round trips of probes, in seconds. */
   readonly roundTrips = new Histogram(roundTripBounds);
+  /**
+   * The shorter round trip of the last two probes, in seconds; infinite if both have failed. Undefined until the peer
+   * has been connected for two of them.
+   */
+  probeSeconds: number | undefined;
   snapshotsSent = 0;
   snapshotSendFailures = 0;
   snapshotSendsInFlight = 0;

@@ -61,6 +61,7 @@ export class RemotePeer {
     const onRemoved = () => handler.removedFromCluster(peerId);
     const shared = { ...options, urls: this.urls, activity: this.activity, counters: this.counters, onRemoved };
     const onDetached = (error: unknown) => {
+      this.counters.sentFailures++;
       this.activity.failed('write stream', error);
       // The last messages may not have arrived, so raft must ask how far the peer is before it continues.
       handler.reportUnreachable(peerId);

@@ -28,6 +28,7 @@ export {
   standingIn,
 } from './piggybacks.ts';
 export { prefixLength, startsWith } from './prefix-length.ts';
+export { type RecentEvent, recentEventMinutes } from './recent-events.ts';
 export { restoredRevisionMax, startRevisionMax } from './revision-limit.ts';
 export { type SpaceAdvice, type SpaceUsage, spaceAdvice } from './space-advice.ts';
 export { weightOf } from './traffic-weight.ts';

@@ -26,13 +26,13 @@ function metricsShown(): string[] {
   );
   const names = texts.join().match(/\b(?:etcd|grpc_server|quorate|process)_\w+/g) ?? [];
   return [...new Set(names.map((name) => name.replace(/_bucket$/, '')))].filter(
-    (name) => !/^quorate_(backup|certificate|prefix|space|user)_/.test(name),
+    (name) => !/^quorate_(backup|certificate|peer_urls|prefix|space|user)_/.test(name),
   );
 }
 
 /** Apart from the momentary gauges, only this limit may stay constant, and what needs a full or a damaged disk. */
 const mayStandStill = new RegExp(
-  `${momentary.source}|_quota_backend_bytes$|_log_lines_lost_total$|_database_(damaged|repairs)$|_differing_(members|state)$`,
+  `${momentary.source}|_quota_backend_bytes$|_log_lines_lost_total$|_database_(damaged|repairs)$|_differing_(members|state)$|_(stalled|lag)_seconds$|_log_failing$|_memory_is_short$|_max_fds$|_(build_info|recent_events|holds_cluster_version|server_version|server_id|start_time_seconds)$`,
 );
 
 /** Puts a cluster through every kind of request and fault, and reports which families it has and which changed. */

@@ -14,7 +14,7 @@ export interface SupportSources {
   readonly config: ServerConfig;
   readonly tls: MemberTls;
   readonly log: RootLogger;
-  readonly metricsText: () => string;
+  readonly metricsText: () => Promise<string>;
 }
 
 /** The services `quoratepb.Build` and `quoratepb.Support`. */
@@ -28,7 +28,7 @@ export function supportMethods(api: Api, { config, tls, log, metricsText }: Supp
         .map((each) => (isRoot || each.use !== 'client' ? each : { ...each, subject: '', source: '' }));
       return { certificates };
     }),
-    ownMethod(api, Metrics, () => ({ text: metricsText() })),
+    ownMethod(api, Metrics, async () => ({ text: await metricsText() })),
     ownMethod(api, Report, () => ({ settings: visibleSettings(config), log: log.recentLines?.() ?? '' })),
   ];
 }

@@ -25,6 +25,10 @@ export class AuditLog {
     return this.#output.lostLines;
   }
 
+  get isLosing(): boolean {
+    return this.#output.isLosing;
+  }
+
   /** `about` has the keys, leases, users or roles that the request concerned. Never values, passwords or tokens. */
   write(call: Call, user: string, error: unknown, about: object): void {
     const { service, method } = call.method;

@@ -20,14 +20,18 @@ export function versionsOf(member: Member): { etcdserver: string; etcdcluster: s
 export function endpointsBackend(
   member: Member,
   health: HealthCounts,
-  metricsText: () => string,
+  metricsText: () => Promise<string>,
   backups: MemberBackups | undefined,
 ): EndpointsBackend {
   const probe = RangeRequest.create({ key: Uint8Array.of(0), limit: 1, keysOnly: true });
   return {
     version: () => versionsOf(member),
     probeRead: async (serializable) => {
-      if (!serializable) await member.linearizableBarrier();
+      if (!serializable) {
+        // A quorum confirms reads without its disks. etcd's members do not, and so fail this check.
+        if (member.progress.isStalled) throw new Error('no write is committed: the quorum does not store entries');
+        await member.linearizableBarrier();
+      }
       await member.state.store.rangeSliced(probe);
     },
     damage: () => member.state.damage.found?.problem,

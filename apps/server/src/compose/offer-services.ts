@@ -21,6 +21,7 @@ import { absentMetrics } from '../metrics/absent-metrics.ts';
 import { backupMetrics } from '../metrics/backup-metrics.ts';
 import { certificateMetrics } from '../metrics/certificate-metrics.ts';
 import { clientMetrics } from '../metrics/client-metrics.ts';
+import { FreeSpace } from '../metrics/free-space.ts';
 import { HealthCounts, healthMetrics } from '../metrics/health-metrics.ts';
 import { logMetrics } from '../metrics/log-metrics.ts';
 import { memberMetrics } from '../metrics/member-metrics.ts';
@@ -28,6 +29,8 @@ import { MetricsHistory } from '../metrics/metrics-history.ts';
 import { nameMetrics } from '../metrics/name-metrics.ts';
 import { peerMetrics } from '../metrics/peer-metrics.ts';
 import { prefixQuotaMetrics } from '../metrics/prefix-quota-metrics.ts';
+import { progressMetrics } from '../metrics/progress-metrics.ts';
+import { RecentEvents } from '../metrics/recent-events.ts';
 import { recoveryMetrics } from '../metrics/recovery-metrics.ts';
 import { runtimeMetrics } from '../metrics/runtime-metrics.ts';
 import { scrapeMetrics } from '../metrics/scrape-metrics.ts';
@@ -88,9 +91,19 @@ export async function offerServices(
     memory: () => memory.leftBytes,
     disk: () => freeBytesIn(config.dataDir),
   });
+  const freeSpace = new FreeSpace(clock, {
+    database: () => freeBytesIn(`${config.dataDir}/member/snap`),
+    log: () => freeBytesIn(config.walDir),
+  });
+  const events = new RecentEvents(clock, {
+    failover: () => member.leadership.failoversSeen,
+    'backup-restart': () => backups?.status.restarts ?? 0,
+    'backup-eviction': () => backups?.status.evictions ?? 0,
+  });
   const metrics = [
     memberMetrics(member, { quotaBytes, featureGates: config.featureGates }),
     storageMetrics(member),
+    progressMetrics(member),
     recoveryMetrics(member, transport.identity.peerUrls),
     peerMetrics(transport),
     clientMetrics(services, config.metrics === 'extensive'),
@@ -98,6 +111,8 @@ export async function offerServices(
     certificateMetrics(() => tls.certificates(), config.metricsNames === true),
     sharingMetrics(sharing),
     forecast,
+    freeSpace,
+    events,
     prefixQuotaMetrics(member.prefixQuotas, config.metricsNames === true),
     ...(config.metricsNames ? [nameMetrics(activity, () => usage.topPrefixes())] : []),
     logMetrics(log, auditLog),
@@ -105,7 +120,8 @@ export async function offerServices(
     ...runtime.groups,
     absentMetrics(),
   ];
-  const scrape: () => string = scrapeMetrics(metrics);
+  const metricsText = scrapeMetrics(metrics);
+  const scrape: () => Promise<string> = () => freeSpace.measure().then(metricsText);
   const endpoints = endpointsBackend(member, health, scrape, backups);
   const history = new MetricsHistory(metrics, clock, log.named('metrics/metrics-history.ts'));
   const others = otherMembers(member, tls.clientDialer, gatewayFinder(config, transport.http, clock));
@@ -113,11 +129,13 @@ export async function offerServices(
   if (config.console !== 'off') history.start();
   usage.start();
   forecast.start();
+  events.start();
   activity.start();
   return () => {
     history.stop();
     usage.stop();
     forecast.stop();
+    events.stop();
     activity.stop();
     runtime.stop();
     auditLog?.close();

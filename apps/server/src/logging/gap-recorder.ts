@@ -38,6 +38,11 @@ export class GapRecorder {
     return this.#lostLines;
   }
 
+  /** Whether the output has taken nothing since it lost a line. */
+  get isLosing(): boolean {
+    return this.#gap !== undefined;
+  }
+
   /** Writes whole lines. After `close`, the descriptor may belong to another file, so they are dropped. */
   write(lines: string): void {
     if (this.#isClosed) return;

@@ -20,6 +20,8 @@ export interface RootLogger {
   enabled(level: Level): boolean;
   /** The number of lines that the outputs have not taken, for example because a disk is full. */
   lostLines?(): number;
+  /** Whether an output has taken nothing since it lost a line. */
+  isLosing?(): boolean;
   /** The last lines as JSON, oldest first, without secrets and the names of keys. */
   recentLines?(): string;
   /** Closes the log files. Later lines are lost. */
@@ -85,7 +87,11 @@ export function createLog(
       for (const recorder of recorders) recorder.close();
     },
   });
-  return { ...log, lostLines: () => recorders.reduce((sum, { lostLines }) => sum + lostLines, 0) };
+  return {
+    ...log,
+    lostLines: () => recorders.reduce((sum, { lostLines }) => sum + lostLines, 0),
+    isLosing: () => recorders.some(({ isLosing }) => isLosing),
+  };
 }
 
 /** Formats and writes log entries. */

@@ -63,6 +63,9 @@ export function backupMetrics(backups: MemberBackups): MetricGroup {
         'How often backups are verified (--backup-verify); 0 for never.',
         () => backups.verifyEverySeconds,
       ),
+      gauge('quorate_backup_verification_failing', '1 if the last verification that this member knows of failed.', () =>
+        Number(backups.verification.problem !== undefined),
+      ),
       counter(
         'quorate_backup_verification_failures_total',
         'Backups that this member could not restore, or that differed from the cluster.',

@@ -209,17 +209,19 @@ function eventLoopMetrics(): { readonly group: MetricGroup; stop(): void } {
   const delay = monitorEventLoopDelay({ resolution: samplePeriodMs });
   const secondsLate = (quantile: number) => Math.max(0, delay.percentile(quantile * 100) / 1e6 - samplePeriodMs) / 1e3;
   delay.enable();
-  let before = performance.eventLoopUtilization();
+  // Between two scrapes that follow closely, the loop does little else than serve them.
+  const busyMsMin = 2_000;
+  let [before, share] = [performance.eventLoopUtilization(), 0];
   const families: MetricFamily[] = [
     gauges('quorate_event_loop_delay_seconds', 'Event loop delay since the last scrape, at 10 Hz.', () => {
       const series = [0.5, 0.99, 1].map((quantile) => [{ quantile: String(quantile) }, secondsLate(quantile)] as const);
       delay.reset();
       return series;
     }),
-    gauge('quorate_event_loop_utilization', 'Busy share of the event loop, 0 to 1, since the last scrape.', () => {
+    gauge('quorate_event_loop_utilization', 'Busy share of the event loop, 0 to 1, since an earlier scrape.', () => {
       const current = performance.eventLoopUtilization();
-      const share = performance.eventLoopUtilization(current, before).utilization;
-      before = current;
+      const { idle, active, utilization } = performance.eventLoopUtilization(current, before);
+      if (idle + active >= busyMsMin) [before, share] = [current, utilization];
       return share;
     }),
   ];

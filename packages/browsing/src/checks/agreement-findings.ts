@@ -38,6 +38,7 @@ export function agreementFindings(view: ClusterView): Finding[] {
   if (differing.length > 0 && !members.some(damageOf)) {
     findings.push({
       level: 'critical',
+      condition: 'members-differ',
       text: `The members have different keys, as ${namesOf(differing)} found, and it is not decided which are right. Start the members that are missing, and delete no data.`,
       command: quoratectl(view, 'endpoint hashkv --cluster'),
     });
@@ -54,6 +55,7 @@ export function agreementFindings(view: ClusterView): Finding[] {
           : 'Check the endpoints, and whether a member was started with an empty data directory. Either side may be the wrong one: compare their sizes and revisions before you delete anything.';
       findings.push({
         level: 'critical',
+        condition: 'two-clusters',
         text: `${url} does not belong to the cluster of ${namesOf(members)}: it is the member ${answer.memberId} of a cluster with the id ${answer.clusterId}. ${cause}`,
         command: quoratectl(view, 'endpoint status -w table'),
       });

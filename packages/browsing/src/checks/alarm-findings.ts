@@ -12,6 +12,7 @@ export function alarmFindings(view: ClusterView): Finding[] {
     if (kind === 'CORRUPT' && memberId === '0') {
       return {
         level: 'critical',
+        condition: 'corrupt-alarm',
         text: 'No majority of the members has the same data. Compare them, then restore the cluster from the snapshot of a member that you trust.',
         command: quoratectl(view, 'endpoint hashkv --cluster'),
         alarm,
@@ -20,13 +21,15 @@ export function alarmFindings(view: ClusterView): Finding[] {
     if (kind === 'CORRUPT') {
       return {
         level: 'critical',
-        text: `The data of ${name} differs from that of the others. Stop it, remove it from the cluster and add it again with an empty data directory.`,
+        condition: 'corrupt-alarm',
+        text: `The data of ${name} differs from that of the others. Stop it, remove it from the cluster and add it again with an empty data directory. Then disarm the alarm.`,
         command: quoratectl(view, `member remove ${memberId}`),
         alarm,
       };
     }
     return {
       level: 'critical',
+      condition: 'corrupt-alarm',
       text: `${name} has raised the alarm ${kind}.`,
       command: quoratectl(view, 'alarm list'),
       alarm,

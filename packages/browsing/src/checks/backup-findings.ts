@@ -1,10 +1,9 @@
+import { thresholds } from '../conditions/condition.ts';
+import { conditions } from '../conditions/conditions.ts';
 import { type ClusterView, metricOf, namesOf } from './cluster-view.ts';
 import { quoratectl } from './commands.ts';
-import type { Finding } from './finding.ts';
+import { type Finding, found } from './finding.ts';
 import { formatBytes, formatDuration } from './format.ts';
-
-/** Changes may wait this long for their backup, in seconds, as in the alert. */
-const missingSecondsMax = 30;
 
 /** Whether members with `--backup-to` keep up, and what else takes room in their target. */
 export function backupFindings(view: ClusterView): Finding[] {
@@ -17,9 +16,11 @@ export function backupFindings(view: ClusterView): Finding[] {
   const hasRivals = most('quorate_backup_rival_timelines') > 0;
   const problems = [
     ...(failing.length > 0 ? [`Backups fail at ${namesOf(failing)}.`] : []),
-    ...(seconds > missingSecondsMax && !hasRivals ? [`The last ${formatDuration(seconds)} are not backed up.`] : []),
+    ...(seconds > thresholds.backupMissingSeconds && !hasRivals
+      ? [`The last ${formatDuration(seconds)} are not backed up.`]
+      : []),
   ];
-  const advice = "Check that the backup target can be reached and has space. The members' logs name the cause.";
+  const { advice } = conditions['backup-failing'];
   const rivals =
     "The backup target may have a timeline of another cluster with this id, such as a clone or this one before it lost its data, or later writes of the cluster that it was restored from. So a restore needs --point or --cluster, and that timeline does not expire. After a loss, restore the earlier timeline. Give a clone a target of its own. If this cluster has the right data, run backup base --make-default with the timeline that the leader's log names.";
   const notes = [
@@ -31,8 +32,35 @@ export function backupFindings(view: ClusterView): Finding[] {
   ].filter((note) => note !== false);
   const command = quoratectl(view, 'backup list');
   return [
-    ...(problems.length > 0 ? [{ level: 'warning', text: `${problems.join(' ')} ${advice}`, command } as const] : []),
-    ...(hasRivals ? [{ level: 'warning', text: rivals, command } as const] : []),
+    ...(problems.length > 0
+      ? [{ level: 'warning', condition: 'backup-failing', text: `${problems.join(' ')} ${advice}`, command } as const]
+      : []),
+    ...(hasRivals ? [{ level: 'warning', condition: 'backup-rivals', text: rivals, command } as const] : []),
+    ...verificationFindings(view),
+    ...eventFindings(view, command),
     ...notes.map((note) => ({ level: 'note', text: `${note} The list says how to remove them.`, command }) as const),
   ];
+}
+
+function verificationFindings(view: ClusterView): Finding[] {
+  const values = (name: string) => view.members.flatMap((member) => metricOf(member, name) ?? []);
+  const failing = view.members.filter((member) => metricOf(member, 'quorate_backup_verification_failing') === 1);
+  if (failing.length > 0) {
+    const seen = `${namesOf(failing)} could not restore the newest backup, or it differs from the cluster. The log says why.`;
+    return [found('critical', 'backup-unverified', seen)];
+  }
+  const intervals = values('quorate_backup_verify_interval_seconds');
+  const seconds = Math.min(...values('quorate_backup_unverified_seconds'));
+  if (intervals.length === 0 || seconds <= thresholds.unverifiedIntervals * Math.max(...intervals)) return [];
+  const seen = `No backup has been restored and compared for ${formatDuration(seconds)}.`;
+  return [found('warning', 'backup-unverified', seen)];
+}
+
+function eventFindings({ members }: ClusterView, command: string): Finding[] {
+  const events = { 'backup-restart': 'backup-gap', 'backup-eviction': 'backup-shortened' } as const;
+  return Object.entries(events).flatMap(([event, condition]) => {
+    const seeing = members.filter((member) => (metricOf(member, 'quorate_recent_events', { event }) ?? 0) > 0);
+    const seen = conditions[condition].evidence.replace(/\.$/, ` (${namesOf(seeing)}).`);
+    return seeing.length > 0 ? [found('warning', condition, seen, command)] : [];
+  });
 }

@@ -1,12 +1,10 @@
+import { thresholds } from '../conditions/condition.ts';
 import { type Certificate, type ClusterView, type MemberView, namesOf } from './cluster-view.ts';
 import type { Finding } from './finding.ts';
 import { formatDuration, plural } from './format.ts';
 
-/**
- * How long before its end a certificate is reported, in milliseconds. Tools that renew certificates usually do so 30
- * days before.
- */
-const warningMs = 28 * 86_400_000;
+/** How long before its end a certificate is reported, in milliseconds. */
+const warningMs = thresholds.certificateDays * 86_400_000;
 
 /** More certificates of clients than this are only counted. */
 const clientsMax = 5;
@@ -32,7 +30,7 @@ export function certificateFindings({ members, timeMs }: ClusterView): Finding[]
   }
   if (clients <= clientsMax) return findings;
   const text = `${plural(clients - clientsMax, 'more client certificate expires', 'more client certificates expire')} within ${formatDuration(warningMs / 1000)}.`;
-  return [...findings, { level: 'warning', text }];
+  return [...findings, { level: 'warning', condition: 'certificate-expires', text }];
 }
 
 function ownFinding(sightings: readonly Sighting[], nowMs: number): Finding {
@@ -46,6 +44,7 @@ function ownFinding(sightings: readonly Sighting[], nowMs: number): Finding {
     : 'Replace it: connections that depend on an expired certificate are refused.';
   return {
     level: nowMs > notAfterMs && !mayBeUnused ? 'critical' : 'warning',
+    condition: 'certificate-expires',
     text: `The ${uses} certificate "${subject}" of ${members} (${sources}) ${whenText(notAfterMs, nowMs)}. ${advice}`,
   };
 }
@@ -61,6 +60,7 @@ function clientFinding(sightings: readonly Sighting[], nowMs: number): Finding {
   const which = source === '' ? 'of a client, whose name only root may see,' : `"${subject}" of a client (${source})`;
   return {
     level: nowMs > notAfterMs ? 'critical' : 'warning',
+    condition: 'certificate-expires',
     text: `The certificate ${which} ${whenText(notAfterMs, nowMs)}. Give the client a new one: it cannot connect with an expired certificate.`,
   };
 }

@@ -8,6 +8,8 @@ export interface ClusterSource {
   fetchText(path: string, memberId: string): Promise<string>;
   /** Turns a key into text that shows every byte. */
   keyText(key: Uint8Array): string;
+  /** Waits, if time is not the real one. */
+  pause?(ms: number): Promise<void>;
   /** The certificates that a member presents to connections. etcd has no other way to tell. */
   presentedCertificates?(member: MemberView): Promise<readonly Certificate[]>;
 }

@@ -1,5 +1,5 @@
 import type { ActivityHolder } from '@quorate/protocol/internal';
-import { readMetrics } from './metrics-text.ts';
+import { readMetrics, type Sample } from './metrics-text.ts';
 
 /** A member from the cluster's member list, with its last status. */
 export interface MemberView {
@@ -17,6 +17,8 @@ export interface MemberView {
   readonly error: string | undefined;
   /** Its page of metrics, which `readMetrics` parses; `undefined` if it could not be read. */
   readonly metrics?: string | undefined;
+  /** Whether it has stored and applied an entry that was proposed during the check; `undefined` if not known. */
+  readonly keepsUp?: boolean | undefined;
   /** Whether it responds, but does not show its status to this user. */
   readonly isRefusing?: boolean;
   readonly certificates?: readonly Certificate[] | undefined;
@@ -144,9 +146,8 @@ export function leaderOf(members: readonly MemberView[]): MemberView | undefined
 
 /** Whether a member takes part in Raft, as far as the others tell: it leads them, or is connected to one of them. */
 export function isInCluster({ id }: MemberView, { members }: ClusterView): boolean {
-  const name = 'etcd_network_active_peers';
   const links = members
-    .flatMap(({ metrics = '' }) => readMetrics(metrics, new Set([name])).get(name) ?? [])
+    .flatMap((member) => samplesOf(member, 'etcd_network_active_peers'))
     .filter(({ labels }) => labels.Remote === id);
   return links.length > 0 ? links.some(({ value }) => value > 0) : leaderOf(members)?.id === id;
 }
@@ -176,7 +177,13 @@ export function namesOf(members: readonly MemberView[]): string {
   return new Intl.ListFormat('en-GB').format(members.map(nameOf));
 }
 
-/** The value of a metric without labels; `undefined` if it is not known. */
-export function metricOf({ metrics = '' }: MemberView, name: string): number | undefined {
-  return readMetrics(metrics, new Set([name])).get(name)?.[0]?.value;
+/** The series of a metric; none if it is not known. */
+export function samplesOf({ metrics = '' }: MemberView, name: string): readonly Sample[] {
+  return readMetrics(metrics, new Set([name])).get(name) ?? [];
+}
+
+/** The value of a metric's first series with these labels; `undefined` if it is not known. */
+export function metricOf(member: MemberView, name: string, wanted: Sample['labels'] = {}): number | undefined {
+  const fits = ({ labels }: Sample) => Object.entries(wanted).every(([label, value]) => labels[label] === value);
+  return samplesOf(member, name).find(fits)?.value;
 }

@@ -14,8 +14,8 @@ export function damageFindings({ members }: ClusterView): Finding[] {
     const repairs = metricOf(member, 'quorate_database_repairs') ?? 0;
     const often = `${plural(repairs, 'time')} within 24 hours`;
     if (damage === undefined) {
-      const text = `${nameOf(member)} has repaired its damaged database ${often}. Check its disk, then delete member/snap/db.damaged in its data directory, if it is there. This warning ends after those 24 hours.`;
-      return repairs > 0 ? [{ level: 'warning', text }] : [];
+      const text = `${nameOf(member)} has repaired its damaged database ${often}. Check its disk, then delete member/snap/db.damaged in its data directory, if it is there. This warning ends after those 24 hours, or if you delete member/repairs too and restart it.`;
+      return repairs > 0 ? [{ level: 'warning', condition: 'database-repaired', text }] : [];
     }
     const outlook =
       repairs >= repairsMaxDefault
@@ -24,6 +24,12 @@ export function damageFindings({ members }: ClusterView): Finding[] {
           ? 'Restart it with --auto-replace, and it takes the data of the majority. If it has that flag, its log says why it waits.'
           : 'If it does not repair itself within minutes, its log says why.';
     const advice = members.length > 1 ? outlook : 'It may not survive a restart. Restore it from a backup.';
-    return [{ level: 'critical', text: `The database of ${nameOf(member)} is damaged (${damage}). ${advice}` }];
+    return [
+      {
+        level: 'critical',
+        condition: 'database-damaged',
+        text: `The database of ${nameOf(member)} is damaged (${damage}). ${advice}`,
+      },
+    ];
   });
 }

@@ -25,17 +25,36 @@ function listFindings(view: ClusterView): Finding[] {
     const start = `The members disagree about ${subject.name || 'a member'} (${subject.id}): it is ${sides}.`;
     if (isUrl) {
       const text = `${start} Set its peer URLs again, to those at which it listens.`;
-      return [{ level: 'warning', text, command: quoratectl(view, `member update ${subject.id} --peer-urls URLS`) }];
+      return [
+        {
+          level: 'warning',
+          condition: 'members-differ',
+          text,
+          command: quoratectl(view, `member update ${subject.id} --peer-urls URLS`),
+        },
+      ];
     }
     const danger = 'They count quorums differently, so writes can be lost. Do not migrate or upgrade further.';
     if (entries.includes(undefined)) {
       const text = `${start} ${danger} Remove it if no such member runs. Otherwise replace the members that lack it, one at a time.`;
-      return [{ level: 'critical', text, command: quoratectl(view, `member remove ${subject.id}`) }];
+      return [
+        {
+          level: 'critical',
+          condition: 'members-differ',
+          text,
+          command: quoratectl(view, `member remove ${subject.id}`),
+        },
+      ];
     }
     const text = `${start} ${danger} If it was promoted once, run "member promote" again, which corrects the lists even if the command fails, and compare the members' hashes. If it never was, etcd 3.5 or 3.6 has changed its role in a "member update": repeat that update through a Quorate member. If the lists still differ, remove the learner and add it again.`;
     const mayBeMisfiled = asked.some(({ status }) => /^3\.[56]\./.test(status?.version ?? ''));
     return [
-      { level: 'critical', text, ...(!mayBeMisfiled && { command: quoratectl(view, `member promote ${subject.id}`) }) },
+      {
+        level: 'critical',
+        condition: 'members-differ',
+        text,
+        ...(!mayBeMisfiled && { command: quoratectl(view, `member promote ${subject.id}`) }),
+      },
     ];
   });
 }
@@ -58,7 +77,7 @@ function comparedFindings(view: ClusterView, knowsLists: boolean): Finding[] {
   return Object.entries(parts).flatMap(([part, what]): Finding[] => {
     if (finders(part).length === 0) return [];
     const text = `The members have different ${what}, as ${namesOf(finders(part))} found. Their logs say who differs from whom. Replace the member that differs from the others.`;
-    return [{ level: 'critical', text }];
+    return [{ level: 'critical', condition: 'members-differ', text }];
   });
 }
 
@@ -68,6 +87,7 @@ function learnerFindings(view: ClusterView): Finding[] {
   if (learners.length < 2) return [];
   return learners.map((learner) => ({
     level: 'warning',
+    condition: 'voters-missing',
     text: `${nameOf(learner)} is a learner: it does not vote, and refuses most requests. If it should be a voter, or once was, promote it.`,
     command: quoratectl(view, `member promote ${learner.id}`),
   }));

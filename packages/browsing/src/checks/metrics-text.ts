@@ -7,16 +7,16 @@ export interface Sample {
 /** Extracts the given metrics from a page of metrics. The names of histograms end in `_bucket`, `_sum` or `_count`. */
 export function readMetrics(text: string, names: ReadonlySet<string>): ReadonlyMap<string, readonly Sample[]> {
   const found = new Map<string, Sample[]>();
-  for (const line of text.split('\n')) {
-    const name = /^[a-zA-Z_:][\w:]*/.exec(line)?.[0];
-    if (name === undefined || !names.has(name)) continue;
+  // A page has thousands of lines, and the checks ask it for one name after the other.
+  const lines = new RegExp(`^(${[...names].join('|')})[{ ].*`, 'gm');
+  for (const [line, name = ''] of text.matchAll(lines)) {
     const match = /^[\w:]+(?:\{(.*)\})? (\S+)/.exec(line);
     if (match === null) continue;
     const labels: Record<string, string> = {};
     for (const [, label = '', value = ''] of (match[1] ?? '').matchAll(/(\w+)="((?:[^"\\]|\\.)*)"/g))
       labels[label] = value;
     const samples = found.get(name) ?? [];
-    samples.push({ labels, value: Number(match[2]) });
+    samples.push({ labels, value: Number(match[2]?.replace('Inf', 'Infinity')) });
     found.set(name, samples);
   }
   return found;

@@ -27,17 +27,20 @@ export function quorumFindings(view: ClusterView): Finding[] {
     const reason = hidden[0]?.error?.replace(/\.$/, '');
     findings.push({
       level: 'warning',
+      condition: 'member-down',
       text: `${namesOf(hidden)} ${hidden.length === 1 ? 'is' : 'are'} connected to the other members, but cannot be asked from here${reason ? `: ${reason}` : ''}. Check the advertised client URLs and their certificates. After a start, a member serves only once it has a leader.`,
     });
   }
   if (spare < 0 && view.hasCommitted) {
     findings.push({
       level: 'warning',
+      condition: 'member-down',
       text: `${names} cannot be reached from here, although the cluster has a quorum. Check the client URLs that the members advertise, and the network.`,
     });
   } else if (spare < 0) {
     findings.push({
       level: 'critical',
+      condition: 'member-down',
       text: `${names} ${silent.length === 1 ? 'is' : 'are'} not responding, and ${quorum} of ${voters.length} members are needed for writes. Start the missing members.`,
     });
   } else if (silent.length > 0 && silent.some(({ name }) => name !== '')) {
@@ -46,17 +49,19 @@ export function quorumFindings(view: ClusterView): Finding[] {
     const outlook = isLeaderless ? 'The others have no leader, and may need its vote.' : margin;
     const text = `${names} ${silent.length === 1 ? 'is' : 'are'} not responding. ${outlook}`;
     const advice = ' Start it again. If its data is lost, replace it.';
-    findings.push({ level: 'warning', text: text + advice });
+    findings.push({ level: 'warning', condition: 'member-down', text: text + advice });
   }
   if (isLeaderless && spare >= 0) {
     findings.push({
       level: 'critical',
+      condition: 'no-leader',
       text: 'There is no leader, so nothing can be written. An election usually takes a few seconds. If this persists, check that the members can reach each other at their peer URLs. A member that waits for others before it votes says so in its log.',
       command: quoratectl(view, 'endpoint status --cluster -w table'),
     });
   } else if (leaderOf(members) !== undefined && leaderless.length > 0) {
     findings.push({
       level: 'warning',
+      condition: 'no-leader',
       text: `${namesOf(leaderless)} ${leaderless.length === 1 ? 'responds, but knows' : 'respond, but know'} of no leader, so requests there fail. Check that the members can reach each other at their peer URLs.`,
     });
   }
@@ -64,6 +69,7 @@ export function quorumFindings(view: ClusterView): Finding[] {
   if (leading.length > 1) {
     findings.push({
       level: 'critical',
+      condition: 'two-clusters',
       text: `${namesOf(leading)} each claim to be the leader. During an election, that passes within seconds. Otherwise they have become separate clusters, as after --force-new-cluster, and take different writes: stop the one whose data you do not want.`,
       command: quoratectl(view, 'endpoint status --cluster -w table'),
     });
@@ -79,6 +85,7 @@ export function quorumFindings(view: ClusterView): Finding[] {
       learners.length > 0 ? `, until a learner is promoted: ${namesOf(learners)}.` : '. Use an odd number.';
     findings.push({
       level: 'note',
+      ...(voters.length === 2 && { condition: 'voters-missing' }),
       text: `${voters.length} voting members tolerate no more failures than ${voters.length - 1} would${outlook}`,
     });
   }
@@ -103,6 +110,7 @@ function memberFindings(member: MemberView, view: ClusterView, hasQuorum: boolea
     return [
       {
         level: 'warning',
+        condition: 'member-down',
         text: `The ${isLearner ? 'learner' : 'member'} for ${member.peerUrls.join(', ')} was added, but never started.${isLearner ? '' : ' It counts as a failed member.'}${marker} ${hasQuorum ? 'Remove it, or' : wayBack} start it with an empty data directory. Beside its usual flags (name, listen URLs, TLS), set these, with its name for NAME: ${joinFlags(member.peerUrls, view.members)}`,
       },
     ];
@@ -111,7 +119,13 @@ function memberFindings(member: MemberView, view: ClusterView, hasQuorum: boolea
   if (member.clientUrls.length > 0 && isInCluster(member, view)) return [];
   if (member.clientUrls.length === 0) {
     const text = `${member.name} was replaced, and waits to be started with its usual flags and an empty data directory.`;
-    return [{ level: 'warning', text }];
+    return [{ level: 'warning', condition: 'member-down', text }];
   }
-  return [{ level: 'warning', text: `The learner ${member.name} is not responding. Start it again, or remove it.` }];
+  return [
+    {
+      level: 'warning',
+      condition: 'member-down',
+      text: `The learner ${member.name} is not responding. Start it again, or remove it.`,
+    },
+  ];
 }

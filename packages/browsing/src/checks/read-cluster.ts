@@ -6,11 +6,13 @@ import {
   type ClusterView,
   type Gap,
   type ListedMember,
+  leaderOf,
   type MemberStatus,
   type MemberView,
   metricOf,
 } from './cluster-view.ts';
 import { hexId } from './format.ts';
+import { type Expectation, withProgress } from './read-progress.ts';
 import { readPrefixQuotas, readSpace } from './read-space.ts';
 
 interface HeaderJson {
@@ -56,12 +58,14 @@ interface StatusJson {
 export async function readCluster(source: ClusterSource, earlier?: ClusterView): Promise<ClusterView> {
   const gaps: Gap[] = [];
   const list = await source.call<ListJson>('cluster/member/list', {});
-  const [alarms, read] = await Promise.all([
-    alarmsOf(source).catch(noteGap(gaps, 'the alarms')),
-    Promise.all((list.members ?? []).map((member) => viewOf(source, listedMember(member), gaps))).then((members) =>
-      withLists(source, members, gaps),
-    ),
+  const asked = await Promise.all((list.members ?? []).map((member) => withStatus(source, listedMember(member), gaps)));
+  const probe = commitEntry(source, asked, gaps);
+  const [{ alarms }, lists, detailed] = await Promise.all([
+    probe,
+    listsOf(source, asked, gaps),
+    Promise.all(asked.map((member) => withDetails(source, member, probe, gaps))),
   ]);
+  const read = detailed.map((member, at) => ({ ...member, listed: lists[at] }));
   // Clients lead only to notes, so a user who may not see them must not get another exit status.
   const members = await Promise.all(
     read.map(async (member) => ({ ...member, ...(await readClients(source, member, read).catch(() => undefined)) })),
@@ -73,8 +77,7 @@ export async function readCluster(source: ClusterSource, earlier?: ClusterView):
     // Members that were never started have no name, and come last.
     members: members.sort((a, b) => Number(a.name === '') - Number(b.name === '') || a.name.localeCompare(b.name)),
     alarms: alarms ?? alarmsInStatus(members),
-    // Alarms are listed through the log.
-    hasCommitted: alarms !== undefined,
+    hasCommitted: alarms !== undefined || members.some(({ keepsUp }) => keepsUp),
     gaps,
   };
   return { ...view, space: await readSpace(source, view, earlier?.space) };
@@ -85,10 +88,35 @@ function noteGap(gaps: Gap[], what: string, memberId?: string): (error: Error) =
   return ({ message }) => void gaps.push({ what, reason: message, ...(memberId !== undefined && { memberId }) });
 }
 
-async function alarmsOf(source: ClusterSource): Promise<Alarm[]> {
-  type AlarmsJson = { alarms?: readonly { memberID?: string; alarm?: string }[] };
-  const { alarms = [] } = await source.call<AlarmsJson>('maintenance/alarm', {});
-  return alarms.map(({ memberID = '0', alarm = 'NONE' }) => ({ memberId: hexId(memberID), kind: alarm }));
+/** Lists the alarms. That goes through the log without changing anything, and so shows who stores new entries. */
+async function commitEntry(
+  source: ClusterSource,
+  members: readonly MemberView[],
+  gaps: Gap[],
+): Promise<Expectation & { readonly alarms: Alarm[] | undefined }> {
+  const peers = members.filter(({ status }) => status !== undefined);
+  const leader = leaderOf(members);
+  const led = peers.filter(({ status }) => status?.leaderId === leader?.id);
+  const index = led.length === 0 ? undefined : Math.max(...led.map(({ status }) => status?.index ?? 0)) + 1;
+  const through = led.find((member) => member === leader) ?? led.find(({ isLearner }) => !isLearner);
+  try {
+    if (peers.length > 0 && peers.every(({ status }) => status?.leaderId === '0'))
+      throw new Error('there is no leader');
+    type AlarmsJson = { alarms?: readonly { memberID?: string; alarm?: string }[] };
+    const listed = await source.call<AlarmsJson>('maintenance/alarm', {}, through?.id);
+    const alarms = (listed.alarms ?? []).map(({ memberID = '0', alarm = 'NONE' }) => ({
+      memberId: hexId(memberID),
+      kind: alarm,
+    }));
+    return { alarms, index, peers, isDue: true };
+  } catch (error) {
+    noteGap(gaps, 'the alarms')(error as Error);
+    return { alarms: undefined, index: isRefusal(error as Error) ? undefined : index, peers, isDue: false };
+  }
+}
+
+function isRefusal({ message }: Error): boolean {
+  return /permission denied|user name is empty/.test(message);
 }
 
 /** Members know the alarms without a quorum too. */
@@ -105,8 +133,8 @@ function listedMember(member: MemberJson): ListedMember {
   return { id: hexId(member.ID ?? '0'), name, clientUrls, peerUrls, isLearner };
 }
 
-/** Adds each member's own list. Lists that differ are read again, since a member may just have been changed. */
-async function withLists(source: ClusterSource, members: readonly MemberView[], gaps: Gap[]): Promise<MemberView[]> {
+/** Each member's own list. Lists that differ are read again, since a member may just have been changed. */
+async function listsOf(source: ClusterSource, members: readonly MemberView[], gaps: Gap[]) {
   const listOf = async ({ id, status }: MemberView) => {
     // A learner refuses the request, and a member without a leader may be behind.
     if (members.length < 2 || !status || status.isLearner || status.leaderId === '0') return undefined;
@@ -121,32 +149,40 @@ async function withLists(source: ClusterSource, members: readonly MemberView[], 
   return members.map((member, at) => {
     const list = lists[at];
     if (list?.status === 'rejected') noteGap(gaps, 'the list of members', member.id)(list.reason);
-    return list?.status === 'fulfilled' ? { ...member, listed: list.value } : member;
+    return list?.status === 'fulfilled' ? list.value : undefined;
   });
 }
 
-async function viewOf(source: ClusterSource, listed: ListedMember, gaps: Gap[]): Promise<MemberView> {
-  const { id } = listed;
-  const status = await statusOf(source, id, gaps).catch((error: Error) => error);
-  if (status instanceof Error) {
-    const isRefusing = /permission denied|user name is empty/.test(status.message);
-    if (isRefusing) noteGap(gaps, 'the status', id)(status);
-    return { ...listed, status: undefined, error: status.message, isRefusing };
-  }
-  const responding = { ...listed, status, error: undefined };
-  const [metrics, certificates, prefixQuotas] = await Promise.all([
-    source.fetchText('metrics', id).catch(noteGap(gaps, 'the metrics', id)),
-    certificatesOf(source, responding).catch(noteGap(gaps, 'the certificates', id)),
-    readPrefixQuotas(source, responding).catch(noteGap(gaps, 'the quotas of prefixes', id)),
+async function withStatus(source: ClusterSource, listed: ListedMember, gaps: Gap[]): Promise<MemberView> {
+  const status = await statusOf(source, listed.id, gaps).catch((error: Error) => error);
+  if (!(status instanceof Error)) return { ...listed, status, error: undefined };
+  const isRefusing = isRefusal(status);
+  if (isRefusing) noteGap(gaps, 'the status', listed.id)(status);
+  return { ...listed, status: undefined, error: status.message, isRefusing };
+}
+
+async function withDetails(
+  source: ClusterSource,
+  member: MemberView,
+  probe: Promise<Expectation>,
+  gaps: Gap[],
+): Promise<MemberView> {
+  const { id, status } = member;
+  if (status === undefined) return member;
+  const [responding = member, certificates, prefixQuotas] = await Promise.all([
+    probe.then((expected) => withProgress(source, member, expected)).catch(noteGap(gaps, 'the metrics', id)),
+    certificatesOf(source, member).catch(noteGap(gaps, 'the certificates', id)),
+    readPrefixQuotas(source, member).catch(noteGap(gaps, 'the quotas of prefixes', id)),
   ]);
+  const { metrics } = responding;
   // A member tells only of prefixes that the user may read, but its metrics count them all.
   const quotaCount = metrics?.match(/^quorate_prefix_quota_bytes\{/gm)?.length ?? 0;
   if (status.build !== undefined && prefixQuotas !== undefined && prefixQuotas.length < quotaCount) {
     gaps.push({ what: 'the quotas of prefixes', reason: 'permission denied', memberId: id });
   }
   // Before 3.6, the status lacks the quota.
-  const quotaBytes = status.quotaBytes || metricOf({ ...responding, metrics }, 'etcd_server_quota_backend_bytes');
-  return { ...responding, status: { ...status, quotaBytes }, metrics, certificates, prefixQuotas };
+  const quotaBytes = status.quotaBytes || metricOf(responding, 'etcd_server_quota_backend_bytes');
+  return { ...responding, status: { ...status, quotaBytes }, certificates, prefixQuotas };
 }
 
 async function certificatesOf(source: ClusterSource, member: MemberView): Promise<readonly Certificate[]> {

@@ -25,6 +25,7 @@ export function recoveryFindingsIn(metrics: string, who: string, view?: ClusterV
     const cause = causes[awaited[0]?.reason ?? ''] ?? 'it has lost files, and may lack writes';
     findings.push({
       level: 'critical',
+      condition: 'vote-withheld',
       text: `${who} does not vote until it has heard from ${names}, because ${cause}. Start ${names}. Or, if ${who} has not run since its files were copied, say so: create the file member/up-to-date in its data directory while it runs. If it has, that gives up the writes that only ${names} had.`,
     });
   }
@@ -33,6 +34,7 @@ export function recoveryFindingsIn(metrics: string, who: string, view?: ClusterV
   if (second !== undefined && !view) {
     findings.push({
       level: 'critical',
+      condition: 'member-down',
       text: `The member for ${second} was added, but never started, and there is no quorum without it. Start it, or, if it was a mistake, restart ${who} once with --force-new-cluster, which keeps all data.`,
     });
   }
@@ -42,9 +44,12 @@ export function recoveryFindingsIn(metrics: string, who: string, view?: ClusterV
   const id = samples.get('etcd_server_id')?.[0]?.labels.server_id;
   if (view && leaderOf(view.members)) {
     const command = quoratectl(view, `member update ${quoted(id ?? 'ID')} --peer-urls ${quoted(advertised)}`);
-    return [...findings, { level: 'warning', text: `${problem} Otherwise update the member.`, command }];
+    return [
+      ...findings,
+      { level: 'warning', condition: 'peer-urls-differ', text: `${problem} Otherwise update the member.`, command },
+    ];
   }
   const advice =
     'If the addresses have changed, restart every member once with --update-peer-urls, and all new URLs in --initial-cluster.';
-  return [...findings, { level: 'warning', text: `${problem} ${advice}` }];
+  return [...findings, { level: 'warning', condition: 'peer-urls-differ', text: `${problem} ${advice}` }];
 }

@@ -1,11 +1,11 @@
+import { thresholds } from '../conditions/condition.ts';
 import { type ClusterView, type MemberView, metricOf, nameOf, namesOf, type SpaceReport } from './cluster-view.ts';
 import { quoratectl, quoted } from './commands.ts';
 import type { Finding } from './finding.ts';
 import { formatBytes, formatDuration, formatShare, plural } from './format.ts';
 import { readMetrics } from './metrics-text.ts';
 
-/** Above this share of a quota, writes will soon be rejected. */
-const quotaShareMax = 0.8;
+const quotaShareMax = thresholds.quotaShare;
 
 /** Defragmenting is worthwhile if at least half of the database, and at least this many bytes, are free. */
 const freeBytesWorthwhile = 100 * 1024 * 1024;
@@ -47,7 +47,7 @@ function growthFindings(view: ClusterView): Finding[] {
     const first = forecasts.find(({ labels }) => labels.resource === resource);
     if (first === undefined) return [];
     const text = `At the current growth, ${nameOf(first.member)} ${outcome} in ${formatDuration(first.value)}.`;
-    return [{ level: 'note', text, command: quoratectl(view, 'usage') }];
+    return [{ level: 'note', condition: 'space-running-out', text, command: quoratectl(view, 'usage') }];
   });
 }
 
@@ -75,7 +75,7 @@ function shortFinding(view: ClusterView, fullest: MemberView): Finding {
   const share = shareOf(fullest);
   if (alarm !== undefined && share > 0 && share <= quotaShareMax) {
     const text = `All writes are rejected, because a database had reached its quota. The fullest has only ${formatShare(share)} of it now, so disarm the alarm.`;
-    return { level: 'critical', text, command: quoratectl(view, 'alarm disarm'), alarm };
+    return { level: 'critical', condition: 'database-full', text, command: quoratectl(view, 'alarm disarm'), alarm };
   }
   const isFull = alarm !== undefined || view.members.some(hasNoRoom);
   const { cause, advice, steps } = view.space ?? guessedReport(fullest, view.timeMs);
@@ -94,7 +94,7 @@ function shortFinding(view: ClusterView, fullest: MemberView): Finding {
     ? `The database of ${names} has reached its ${quota}, so all writes are rejected.`
     : `The database of ${names} has reached ${formatShare(share)} of its ${quota}. ${outlook}`;
   const text = [state, cause, advice, isFull ? 'Then disarm the alarm.' : ''].filter((each) => each !== '').join(' ');
-  return { level: isFull ? 'critical' : 'warning', text, command, ...(alarm && { alarm }) };
+  return { level: isFull ? 'critical' : 'warning', condition: 'database-full', text, command, ...(alarm && { alarm }) };
 }
 
 /** Advice for a member that does not say what fills it. */
@@ -150,12 +150,13 @@ function prefixFindings(view: ClusterView): Finding[] {
     if (share < 0.5) {
       // Most of the quota is free, so there is little to gain by making room.
       const text = `Writes below ${prefix} are too large for its quota of ${formatBytes(limitBytes)}, of which ${formatShare(share)} is in use. Rejected in the last ten minutes: ${plural(refusals, 'write')}. Write smaller values, or raise --quota-prefix.`;
-      return [{ level: 'warning', text }];
+      return [{ level: 'warning', condition: 'prefix-full', text }];
     }
     const lately = refusals > 0 ? `: ${plural(refusals, 'write')} in the last ten minutes` : '';
     return [
       {
         level: share >= 1 ? 'critical' : 'warning',
+        condition: 'prefix-full',
         text: `The keys below ${prefix} and their history take ${formatShare(share)} of their quota of ${formatBytes(limitBytes)}. Writes that would exceed it are rejected${lately}. See what fills it: history needs a compaction, and other keys a deletion first. Or raise --quota-prefix.`,
         command: quoratectl(view, `usage ${prefix.startsWith('-') ? '-- ' : ''}${quoted(prefix)}`),
       },

@@ -24,7 +24,7 @@ function outdatedEtcdFindings({ members }: ClusterView): Finding[] {
     const forgets = forgetfulEtcd.test(version)
       ? ' It keeps promotions and changed peer URLs only in its log and its .snap files, so upgrade it before you go to etcd 3.6 too. If you cannot, migrate the whole data directory, and run doctor again after each member.'
       : '';
-    return [{ level: isMixed ? 'warning' : 'note', text: advice + forgets }];
+    return [{ level: isMixed ? 'warning' : 'note', condition: 'etcd-outdated', text: advice + forgets }];
   });
 }
 
@@ -32,7 +32,7 @@ function closingFindings(view: ClusterView): Finding[] {
   const wayBack = wayBackOf(view);
   if (!wayBack?.isClosing) return [];
   const text = `No member holds the cluster version. It rises as soon as no member runs etcd ${wayBack.clusterVersion}, which can then no longer start. To keep the way back open, restart the Quorate members without hold-cluster-version=false.`;
-  return [{ level: 'warning', text }];
+  return [{ level: 'warning', condition: 'way-back-closing', text }];
 }
 
 function mixtureFindings({ members }: ClusterView): Finding[] {

@@ -38,6 +38,7 @@ export class RaftWork implements RaftLoopDelegate {
     this.#parts.forwarded.flush(node);
     if (!this.#precedence.holdsWrites() || !this.#parts.writes.canWait) this.#parts.writes.flush(node);
     this.#parts.succession.observe();
+    this.#parts.progress.observe();
   }
 
   send(messages: readonly RaftMessage[]): void {

@@ -23,6 +23,7 @@ import { type MemberOptions, requestTimeoutMsOf } from './member-options.ts';
 import { MembershipRequests, type MembershipRequestsOptions } from './membership/membership-requests.ts';
 import { RoleCorrections } from './membership/role-corrections.ts';
 import { PeerDirectory } from './peers/peer-directory.ts';
+import { ProgressWatch } from './progress-watch.ts';
 import { contextBytes, LinearizableReads } from './read/linearizable-reads.ts';
 import { LaggingMembers } from './snapshots/lagging-members.ts';
 import { LogCatchUp } from './snapshots/log-catch-up.ts';
@@ -96,12 +97,13 @@ function consensusParts(options: MemberOptions, booted: BootedMember, lifecycle:
     transfer,
     unappliedEntries,
   });
+  const progress = new ProgressWatch({ clock, electionMs, node });
   const guard = new LogGuard(booted, node, lifecycle.fail);
   const awaited = new AwaitedVoters({ clock, disk, logger, lostMemberIds: options.lostMemberIds }, booted);
   const voting = { booted, node, loop, transport, guard, awaited };
   const abstention = new Abstention({ ...basics, ...voting, membersOf: options.membersOf });
   const running = { basics, transport, peers, isReachable, node, loop, schedule, unappliedEntries };
-  return { ...running, leadership, successors, transfer, succession, guard, awaited, abstention };
+  return { ...running, leadership, successors, transfer, succession, progress, guard, awaited, abstention };
 }
 
 /** The way of reads and writes, from their authorization to their response. */

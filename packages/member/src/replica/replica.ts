@@ -63,6 +63,8 @@ export abstract class Replica {
   readonly agreement: Agreement;
   /** @internal */
   readonly lifecycle: Lifecycle;
+  /** @internal */
+  readonly progress: ReplicaParts['progress'];
   readonly #options: MemberOptions;
   readonly #booted: BootedMember;
   readonly #parts: ReplicaParts;
@@ -79,6 +81,7 @@ export abstract class Replica {
     this.leadership = parts.leadership;
     this.authorization = parts.authorization;
     this.prefixQuotas = parts.prefixQuotas;
+    this.progress = parts.progress;
     this.leases = parts.leases;
     this.membershipRequests = parts.membershipRequests;
     this.version = parts.version;
@@ -188,6 +191,24 @@ export abstract class Replica {
   /** The index of the last entry that was applied to the store. */
   get appliedIndex(): number {
     return this.state.storeIndex;
+  }
+
+  /**
+   * The index of the last entry that is on disk.
+   *
+   * @internal
+   */
+  get syncedIndex(): number {
+    return this.#booted.storage.lastIndex();
+  }
+
+  /**
+   * For how long the log has had something to write and finished nothing, in milliseconds.
+   *
+   * @internal
+   */
+  get logStalledMs(): number {
+    return this.#parts.loop.logStalledMs;
   }
 
   /** The fingerprint of the data that the cluster was restored from; undefined if it has none. */

@@ -93,6 +93,9 @@ export class Backend {
   #unfinished: PromiseWithResolvers<void> | undefined;
   /** Resolves at the next commit. Set while a caller waits for room. */
   #room: PromiseWithResolvers<void> | undefined;
+  #commitsUnderWay = 0;
+  /** When a commit last became durable, or began after none was under way. */
+  #progressMs = 0;
   #isClosed = false;
   #isHalted = false;
 
@@ -115,6 +118,15 @@ export class Backend {
   /** Puts and deletes that no commit includes yet. After a crash they would be replayed from the log. */
   get pendingOperations(): number {
     return this.#operations;
+  }
+
+  /**
+   * For how long commits have been under way without one becoming durable, in milliseconds.
+   *
+   * @internal
+   */
+  get stalledMs(): number {
+    return this.#commitsUnderWay === 0 ? 0 : this.#clock.monotonicMs() - this.#progressMs;
   }
 
   /**
@@ -312,6 +324,7 @@ export class Backend {
     const startedMs = this.#clock.monotonicMs();
     const hadChanges = this.#operations > 0;
     const { preCommit, failpoints } = this.#options;
+    if (this.#commitsUnderWay++ === 0) this.#progressMs = startedMs;
     try {
       failpoints?.passes?.('commitBeforePreCommitHook');
       // Inside the `try`, because it can run into a damaged page, as the commit can.
@@ -335,7 +348,10 @@ export class Backend {
     } catch (error) {
       this.#options.onFailure(error);
       throw error;
+    } finally {
+      this.#commitsUnderWay--;
+      this.#progressMs = this.#clock.monotonicMs();
     }
-    if (hadChanges) this.#options.onCommit?.(this.#clock.monotonicMs() - startedMs);
+    if (hadChanges) this.#options.onCommit?.(this.#progressMs - startedMs);
   }
 }

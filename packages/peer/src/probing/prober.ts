@@ -4,6 +4,7 @@ import { hexId } from '@quorate/protocol';
 import { ask, textOf } from '../http/peer-answer.ts';
 import type { PeerHttp } from '../http/peer-request.ts';
 import { type PeerIdentity, requestHeaders } from '../identity/peer-identity.ts';
+import type { PeerActivity } from '../peer-activity.ts';
 import type { PeerCounters } from '../peer-counters.ts';
 import type { PeerUrls } from '../peer-urls.ts';
 
@@ -11,6 +12,9 @@ const intervalMs = 4000;
 
 /** Clock difference in milliseconds above which operators are warned, because it disturbs leases and certificates. */
 const driftMsMax = 1000;
+
+/** Makes a probe larger than a packet, so that it fails on a link that passes only small ones. Proxies allow 8 KB. */
+const padding = { 'X-Padding': '0'.repeat(4000) };
 
 const answerLimits = { bytesMax: 4096, timeoutMs: 5000 };
 
@@ -24,6 +28,7 @@ export interface ProberOptions {
   readonly http: PeerHttp;
   readonly clock: Clock;
   readonly logger: Logger;
+  readonly activity: PeerActivity;
   readonly counters: PeerCounters;
 }
 
@@ -33,6 +38,7 @@ export class Prober {
   #timer: Timer | undefined;
   #stopped = false;
   #roundTripMs = 0;
+  #earlierSeconds: number | undefined;
 
   constructor(options: ProberOptions) {
     this.#options = options;
@@ -63,12 +69,22 @@ export class Prober {
       const peerMs = await this.#askTime();
       this.#roundTripMs = clock.monotonicMs() - startedMs;
       counters.roundTrips.observe(this.#roundTripMs / 1000);
+      this.#note(this.#roundTripMs / 1000);
       const driftMs = clock.wallMs() - peerMs - this.#roundTripMs / 2;
       if (Math.abs(driftMs) <= driftMsMax) return;
       logger.warn('prober found high clock drift', { ...fields(), 'clock-drift': formatGoDuration(driftMs) });
     } catch (error) {
+      this.#note(Number.POSITIVE_INFINITY);
       if (!this.#stopped) logger.warn('prober detected unhealthy status', { ...fields(), error });
     }
+  }
+
+  #note(seconds: number): void {
+    const { activity, counters } = this.#options;
+    const latest = activity.sinceMs === undefined ? undefined : seconds;
+    const earlier = this.#earlierSeconds;
+    counters.probeSeconds = latest === undefined || earlier === undefined ? undefined : Math.min(latest, earlier);
+    this.#earlierSeconds = latest;
   }
 
   /** Resolves with the peer's time, in milliseconds since the epoch. */
@@ -76,7 +92,7 @@ export class Prober {
     const { urls, http, identity } = this.#options;
     const baseUrl = urls.current;
     if (baseUrl === undefined) throw new Error('the peer has no URL');
-    const headers = requestHeaders(identity);
+    const headers = { ...requestHeaders(identity), ...padding };
     const answer = await ask(http, { baseUrl, path: '/raft/probing', method: 'GET', headers }, answerLimits);
     if (answer.status !== 200) throw new Error(`got unexpected HTTP status code ${answer.status} from ${baseUrl}`);
     const { Now: now = '' } = JSON.parse(textOf(answer)) as { Now?: string };

@@ -4,6 +4,9 @@
 // Files in FOLDER steer it:
 //   hang    while it exists, no call about a segment returns; `hung` is created for the first
 //   during  a script that runs once, after a folder of segments has been read
+//   stall   while it exists, no sync returns
+//   slow    while it exists, a sync takes 0.7 s
+//   roomy   while it exists, the free space is that of FOLDER, and not 4 MB
 
 #define FUSE_USE_VERSION 31
 #include <dirent.h>
@@ -40,6 +43,7 @@ static int list(const char *path, void *out, fuse_fill_dir_t add, off_t at, stru
 }
 
 static int space(const char *path, struct statvfs *out) {
+  if (access("roomy", F_OK) == 0) return outcome(statvfs(".", out));
   *out = (struct statvfs){.f_bsize = 1 << 20, .f_frsize = 4096, .f_blocks = 2000, .f_bfree = 1000, .f_bavail = 1000};
   return 0;
 }
@@ -69,10 +73,15 @@ static int put(const char *path, const char *bytes, size_t size, off_t at, struc
   return outcome(pwrite(file->fh, bytes, size, at));
 }
 
+static int flush_to_disk(const char *path, int only_data, struct fuse_file_info *file) {
+  while (access("stall", F_OK) == 0) usleep(100000);
+  return access("slow", F_OK) == 0 ? usleep(700000) : 0;
+}
+
 static struct fuse_operations operations = {
     .init = start,     .readdir = list,    .statfs = space,      .create = create,      .open = open_file,
     .release = release, .mkdir = make_folder, .unlink = remove_name, .rmdir = remove_name, .rename = move,
-    .truncate = resize, .getattr = look,    .read = get,          .write = put};
+    .truncate = resize, .getattr = look,    .read = get,          .write = put,         .fsync = flush_to_disk};
 
 int main(int count, char **words) {
   struct fuse_args arguments = FUSE_ARGS_INIT(1, words);

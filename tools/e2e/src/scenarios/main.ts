@@ -26,7 +26,7 @@ function summary(program: string, outcome: Outcome | undefined): string {
 
 async function compare(scenario: Scenario): Promise<boolean> {
   const ours = values.only === 'etcd' ? undefined : await runScenario(scenario, 'quorate');
-  const theirs = values.only === 'quorate' ? undefined : await runScenario(scenario, 'etcd');
+  const theirs = values.only === 'quorate' || scenario.isOnlyOurs ? undefined : await runScenario(scenario, 'etcd');
   const alone = theirs?.failure && !scenario.etcdFails ? `${theirs.failure}\n${theirs.logs}` : undefined;
   const problem = ours ? judge(scenario, ours, theirs) : alone;
   console.log(`${problem ? 'FAILED' : 'ok    '} ${scenario.name}${summary('Quorate', ours)}${summary('etcd', theirs)}`);

@@ -1,3 +1,6 @@
+import { scenarioOf } from './signals/fault.ts';
+import { faults } from './signals/faults.ts';
+import { healthy } from './signals/healthy.ts';
 import type { Scenario } from './suite/scenario.ts';
 import { chart, kubeadm } from './suite/setups.ts';
 import { disks } from './topics/disks.ts';
@@ -35,4 +38,6 @@ export const scenarios: readonly Scenario[] = [
   ...disks,
   ...leases,
   ...surroundings,
+  ...faults.map(scenarioOf),
+  healthy,
 ];

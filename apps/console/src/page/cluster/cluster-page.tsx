@@ -1,4 +1,11 @@
-import { agreementOf, findingsOf, formatShare, isInCluster, wayBackOf } from '@quorate/browsing/internal/checks';
+import {
+  agreementOf,
+  findingsOf,
+  formatShare,
+  isInCluster,
+  stopAnswersOf,
+  wayBackOf,
+} from '@quorate/browsing/internal/checks';
 import { useState } from 'preact/hooks';
 import { hasRequestTimes } from '../../measurements/measurement.ts';
 import { lostSinceMs } from '../gateway/connection.ts';
@@ -67,6 +74,9 @@ function Findings({ view }: { readonly view: ClusterView }) {
   const summary = `${responding}, and there are no alarms.`;
   return (
     <section aria-label="Status" class="findings">
+      <p class="finding note">
+        <span>{visibleText(stopAnswersOf(view).text)}</span>
+      </p>
       {isWell && (
         <p class="finding well">
           <span>

@@ -5,7 +5,8 @@ export const doctorCommand: CommandSpec = {
   name: 'doctor',
   short: 'Checks every member, and says how to fix what is wrong',
   long: [
-    'Runs the checks of the web console: quorum, alarms, space, certificates, backups, lag, disks and versions.',
+    'Says which member can be stopped now, and runs the checks of the web console: quorum, links, disks, space,',
+    'alarms, certificates, backups and versions.',
     'The exit status is 1 if something is wrong, otherwise 2 if a check could not run, otherwise 0.',
     '',
   ].join('\n'),
@@ -14,6 +15,11 @@ export const doctorCommand: CommandSpec = {
       'bundle',
       '',
       'also write the findings and the status, metrics, settings and recent log of every member to this .tar.gz file, without values and secrets',
+    ),
+    stringFlag(
+      'can-stop',
+      '',
+      'only say whether the others go on serving if the member with this name or id stops now: exit status 0 for yes, 1 for no, 2 if not known',
     ),
     stringsFlag('metrics-endpoints', [], 'where members that run etcd serve /metrics, if not at their client URLs'),
   ],

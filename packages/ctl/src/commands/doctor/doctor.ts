@@ -8,6 +8,7 @@ import { outputFormat, print } from '../../printing/print.ts';
 import { tell } from '../../printing/tell.ts';
 import { systemReason } from '../../text/system-reason.ts';
 import { type Files, memberFiles, tarGzip, writePrivately } from './bundle.ts';
+import { canStop } from './can-stop.ts';
 import { type Examination, examine } from './examine.ts';
 import { MemberSource } from './member-source.ts';
 import { reportJson, reportText, verdictOf } from './report.ts';
@@ -25,10 +26,15 @@ export async function doctor(context: CommandContext): Promise<number> {
   if (context.args.length > 0) throw badArguments('doctor takes no arguments', 'Name a bundle with --bundle FILE.');
   if (/\.(zip|json|tar|txt)$/i.test(path))
     throw badArguments('a bundle is a .tar.gz file', 'Choose a name that says so.');
+  // A playbook whose variable is empty must not get the verdict on the whole cluster instead.
+  const stopping = context.flags.isGiven('can-stop') ? context.flags.string('can-stop') : undefined;
+  if (stopping === '') throw badArguments('--can-stop needs a member', 'Give its name or its id.');
+  if (stopping && path) throw badArguments('--can-stop writes no bundle', 'Run doctor --bundle on its own.');
   const settings = await connectionSettings(context);
   outputFormat(context);
   using cluster = new Cluster(context, settings);
   const source = new MemberSource(context, cluster, settings);
+  if (stopping !== undefined) return canStop(context, source, stopping);
   const examined = await examine(source, commandFlags(context, settings));
   const { examination, files } = path === '' ? { examination: examined, files: [] } : await collect(source, examined);
   if (context.io.interrupted.aborted) throw new CtlError(exitCode.interrupted, 'context canceled');

@@ -72,6 +72,7 @@ async function withoutMembers(source: MemberSource, error: Error): Promise<Exami
     leaderless.length > 0
       ? {
           level: 'critical',
+          condition: 'no-leader',
           text: `There is no leader at ${leaderless.map(({ endpoint }) => endpoint).join(', ')}, so nothing can be written there, and nobody can log in with a password. Start the missing members, and check that they can reach each other at their peer URLs. A member that waits for others before it votes says so in its log. Nothing else could be checked.`,
         }
       : { level: 'unchecked', text: `Nothing could be checked: ${error.message}${hint}` };
@@ -81,8 +82,9 @@ async function withoutMembers(source: MemberSource, error: Error): Promise<Exami
 /** How long each member takes to sync its log, in milliseconds. An idle cluster needs entries for that. */
 async function timeDisks(source: ClusterSource, view: ClusterView): Promise<ReadonlyMap<string, number | undefined>> {
   if (!view.hasCommitted) return new Map();
+  const through = view.members.find(({ keepsUp, isLearner }) => keepsUp && !isLearner)?.id;
   // Listing the alarms goes through the log, but changes nothing.
-  for (let n = 0; n < timedEntries; n++) await source.call('maintenance/alarm', {}).catch(() => undefined);
+  for (let n = 0; n < timedEntries; n++) await source.call('maintenance/alarm', {}, through).catch(() => undefined);
   const syncsIn = (metrics: string) => histogramOf(readMetrics(metrics, new Set([logSync])).get(logSync));
   const times = view.members.map(async ({ id, metrics }) => {
     if (metrics === undefined) return [id, undefined] as const;

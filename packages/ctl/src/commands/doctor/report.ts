@@ -6,6 +6,7 @@ import {
   type MemberView,
   nameOf,
   plural,
+  stopAnswersOf,
   wayBackOf,
 } from '@quorate/browsing/internal/checks';
 import { visibleText } from '@quorate/ports/internal';
@@ -25,6 +26,7 @@ export function reportText(examination: Examination): string {
   const agreement = view && agreementOf(view);
   const wayBack = view && wayBackOf(view);
   const paragraphs = [
+    view ? [stopAnswersOf(view).text] : [],
     [
       ...members.map((member) => `${nameOf(member)}: ${stateOf(member, members)}`),
       ...(agreement ? [agreement.text] : []),
@@ -36,29 +38,38 @@ export function reportText(examination: Examination): string {
     ]),
     [summaryOf(findings)],
   ];
-  // Names can contain line breaks, and must not pose as findings.
-  const shown = (line: string) => `${visibleText(line.replaceAll('\n', ' '))}\n`;
   return paragraphs
     .filter((lines) => lines.length > 0)
-    .map((lines) => lines.map(shown).join(''))
+    .map((lines) => lines.map(shownLine).join(''))
     .join('\n');
 }
 
+/** Names can contain line breaks, and must not pose as findings. */
+export function shownLine(line: string): string {
+  return `${visibleText(line.replaceAll('\n', ' '))}\n`;
+}
+
 export function reportJson(examination: Examination): GoJson {
-  const members = examination.view?.members ?? [];
   const agreement = examination.view && agreementOf(examination.view);
   const wayBack = examination.view && wayBackOf(examination.view);
+  const answers = examination.view ? stopAnswersOf(examination.view).answers : [];
   return {
     status: verdictOf(examination),
     ...(agreement && { agreedRevision: agreement.revision }),
     ...(wayBack && { clusterVersion: wayBack.clusterVersion }),
     ...(wayBack?.isOpen !== undefined && { wayBackOpen: wayBack.isOpen }),
-    findings: examination.findings.map(({ level, text, command }) => ({ level, text, ...(command && { command }) })),
-    members: members.map((member) => ({
+    findings: examination.findings.map(({ level, condition, text, command }) => ({
+      level,
+      ...(condition && { condition }),
+      text,
+      ...(command && { command }),
+    })),
+    members: answers.map(({ member, canStop }) => ({
       id: member.id,
       name: member.name,
+      ...(canStop !== undefined && { canStop }),
       ...(member.status
-        ? { role: roleOf(member, members), version: member.status.version }
+        ? { role: roleOf(member, examination.view?.members ?? []), version: member.status.version }
         : { error: member.error ?? '' }),
     })),
   };

@@ -1,5 +1,5 @@
 import type { Timer } from '@quorate/ports';
-import { hexId } from '@quorate/protocol';
+import { hexId, MessageType, type RaftMessage } from '@quorate/protocol';
 import { none, type Role, type SoftState } from '@quorate/raft';
 import type { MemberOptions } from '../member-options.ts';
 
@@ -29,6 +29,9 @@ export class Leadership {
   #electedMs = 0;
   #lost: Timer | undefined;
   #changes = 0;
+  #failovers = 0;
+  /** The latest term that a leader has asked another member to begin. */
+  #handoverTerm = 0;
   /** The term of the last known leader, and when it was lost. */
   #leaderTerm = 0;
   #lostMs = Number.NEGATIVE_INFINITY;
@@ -85,6 +88,26 @@ export class Leadership {
   }
 
   /**
+   * How often a leader was replaced without having handed over.
+   *
+   * @internal
+   */
+  get failoversSeen(): number {
+    return this.#failovers;
+  }
+
+  /**
+   * Call it with each message from another member.
+   *
+   * @internal
+   */
+  received({ type, term, context }: RaftMessage): void {
+    if (type === MessageType.MsgTimeoutNow) this.#handoverTerm = term + 1;
+    // Only the campaign after a handover has a context.
+    else if (type === MessageType.MsgVote && context?.length) this.#handoverTerm = term;
+  }
+
+  /**
    * Calls `listener` each time there has been no leader for three election timeouts. Returns a function that removes
    * it.
    */
@@ -100,7 +123,10 @@ export class Leadership {
     if (state.role !== this.#role) this.#tell(`became ${state.role}`);
     this.#leaderId = state.leaderId;
     this.#role = state.role;
-    if (this.hasLeader) this.#leaderTerm = this.#options.term();
+    const term = this.#options.term();
+    const isSuccessor = this.hasLeader && this.#changes > 0 && term > this.#leaderTerm;
+    if (isSuccessor && term !== this.#handoverTerm) this.#failovers++;
+    if (this.hasLeader) this.#leaderTerm = term;
     else if (before !== none) this.#lostMs = this.#options.clock.monotonicMs();
     if (state.leaderId !== before) {
       this.#tellLeader(before);

@@ -9,7 +9,7 @@ import type { ReplicaParts } from '../replica-parts.ts';
 const termLeapMax = 2 ** 52;
 const termStepMax = 1_000;
 
-type Receivers = 'abstention' | 'forwarded' | 'successors' | 'catchUp' | 'exchange' | 'roles';
+type Receivers = 'abstention' | 'forwarded' | 'successors' | 'catchUp' | 'exchange' | 'roles' | 'leadership';
 
 export interface PeerReceiverOptions extends Pick<ReplicaParts, 'state' | 'node' | 'loop' | 'peers' | Receivers> {
   readonly lifecycle: Lifecycle;
@@ -38,6 +38,7 @@ export class PeerReceiver implements PeerHandler {
     }
     this.#options.catchUp.received(message);
     this.#options.roles.received(message);
+    this.#options.leadership.received(message);
     loop.receive(message);
   }
 

@@ -13,6 +13,8 @@ export interface Scenario {
   readonly isVariation?: boolean;
   /** A shell command that fails on machines which lack something for it. It is left out there. */
   readonly needs?: string;
+  /** Whether it is about something that etcd lacks, and so does not run there. */
+  readonly isOnlyOurs?: boolean;
   /** What etcd does instead, if it does not meet the expectation. */
   readonly etcdFails?: string;
   /** Set if Quorate is meant to fail. */

@@ -1,0 +1,39 @@
+import type { Clock } from '@quorate/ports';
+import { gauges } from './metric-family.ts';
+import type { MetricGroup } from './metric-registry.ts';
+
+/** A scrape waits this long for the file systems, in milliseconds, and then reports what they said last. */
+const patienceMs = 200;
+
+/** The free space of the file systems that hold a member's files. */
+export class FreeSpace implements MetricGroup {
+  readonly families: MetricGroup['families'] = [
+    gauges('quorate_disk_free_bytes', 'Free space on the disk of the database and of the log.', () =>
+      Array.from(this.#bytes, ([file, bytes]) => [{ file }, bytes]),
+    ),
+  ];
+  readonly #clock: Pick<Clock, 'setTimer'>;
+  readonly #measures: Readonly<Record<string, () => Promise<number>>>;
+  readonly #bytes = new Map<string, number>();
+  /** Only one for each file at a time, because each that hangs takes a thread. */
+  readonly #measuring = new Set<string>();
+
+  constructor(clock: Pick<Clock, 'setTimer'>, measures: Readonly<Record<string, () => Promise<number>>>) {
+    this.#clock = clock;
+    this.#measures = measures;
+  }
+
+  /** Call it before a scrape. Never rejects, and resolves soon even if a disk hangs. */
+  measure(): Promise<void> {
+    const measurements = Object.entries(this.#measures)
+      .filter(([file]) => !this.#measuring.has(file))
+      .map(async ([file, measure]) => {
+        this.#measuring.add(file);
+        this.#bytes.set(file, await measure().finally(() => this.#measuring.delete(file)));
+      });
+    const { promise, resolve } = Promise.withResolvers<void>();
+    const timer = this.#clock.setTimer(patienceMs, resolve);
+    void Promise.allSettled(measurements).then(() => resolve());
+    return promise.finally(() => timer.cancel());
+  }
+}

@@ -1,0 +1,90 @@
+import { expect, it } from 'vitest';
+import type { ClusterSource } from './cluster-source.ts';
+import { findingsOf } from './findings.ts';
+import { readCluster } from './read-cluster.ts';
+import { stopAnswersOf } from './stop-answers.ts';
+
+interface Trouble {
+  readonly isDown?: boolean;
+  readonly isLearner?: boolean;
+  /** How many readings of its metrics lack the entry that the check commits. */
+  readonly lateFor?: number;
+  readonly unreached?: readonly number[];
+  /** Lines of its metrics, or why they cannot be read. */
+  readonly metrics?: string | Error;
+}
+
+/** Checks members 1, 2 and so on, of which the first leads. */
+async function check(...troubles: Trouble[]) {
+  const members = troubles.map(({ isLearner }, at) => ({ ID: `${at + 1}`, name: `m${at + 1}`, isLearner }));
+  const readings: string[] = [];
+  const commits = troubles.filter(({ lateFor, isDown }) => !lateFor && !isDown).length > troubles.length / 2;
+  const source: ClusterSource = {
+    async call<Answer>(path: string, _request: object, id = '1') {
+      if (troubles[Number(id) - 1]?.isDown) throw new Error('connection refused');
+      if (path === 'maintenance/alarm' && !commits) throw new Error('timed out');
+      const status = { version: '3.5.36', leader: '1', raftIndex: '10', raftAppliedIndex: '10' };
+      return { header: { member_id: id }, members, ...status } as Answer;
+    },
+    async fetchText(_path, id) {
+      const at = Number(id) - 1;
+      const { lateFor = 0, unreached = [], metrics = '' } = troubles[at] ?? {};
+      if (metrics instanceof Error) throw metrics;
+      const links = troubles.map(({ isDown }, other) => {
+        return `etcd_network_active_peers{Remote="${other + 1}"} ${Number(!isDown && !unreached.includes(other + 1))}`;
+      });
+      readings.push(id);
+      const applied = commits && readings.filter((each) => each === id).length > lateFor ? 11 : 10;
+      return ['etcd_server_id 1', `etcd_server_proposals_applied_total ${applied}`, ...links, metrics].join('\n');
+    },
+    keyText: String,
+    pause: async () => {},
+  };
+  const view = await readCluster(source);
+  const { answers, text } = stopAnswersOf(view);
+  const problems = findingsOf(view, () => 1).filter(({ level }) => level !== 'note');
+  return {
+    answers: answers.map(({ canStop }) => (canStop === undefined ? '?' : canStop ? 'y' : 'n')).join(''),
+    conditions: problems.map(({ condition = 'unchecked' }) => condition),
+    text,
+  };
+}
+
+const never = { lateFor: Number.POSITIVE_INFINITY };
+const third = (metrics: string | Error) => [{}, {}, { metrics }];
+
+it.each<[string, Trouble[], string, string[]]>([
+  ['all is well', [{}, {}, {}], 'yyy', []],
+  ['a member is late for a moment', [{}, {}, { lateFor: 3 }], 'yyy', []],
+  ['there is one member', [{}], 'n', []],
+  ['the third is a learner', [{}, {}, { isLearner: true }], 'nny', []],
+  ['one is down', [{}, {}, { isDown: true }], 'nny', ['member-down']],
+  ['one of five is down', [{}, {}, {}, {}, { isDown: true }], 'yyyyy', ['member-down']],
+  ['one stores nothing', [{}, {}, never], 'nny', ['member-behind']],
+  ['two store nothing', [{}, never, never], 'nnn', ['writes-fail']],
+  ['one has applied the entry, and not synced it', third('quorate_log_synced_index 10'), 'nny', ['member-behind']],
+  ['a database hangs', third('quorate_disk_stalled_seconds{file="database"} 9'), 'nny', ['disk-hangs']],
+  ['a disk is full', third('quorate_disk_free_bytes{file="log"} 500000'), 'nny', ['disk-full']],
+  ['a disk will be full', third('quorate_disk_free_bytes{file="log"} 200000000'), 'yyy', ['disk-full']],
+  ['one is in doubt', third('quorate_log_in_doubt 1'), 'nny', []],
+  ['one cannot be checked', third(new Error('404')), '??y', ['unchecked']],
+  ['a follower does not reach the other', [{}, { unreached: [3] }, {}], 'nyy', ['link-broken']],
+  ['probes between the followers fail', third('quorate_peer_probe_seconds{Remote="2"} +Inf'), 'nyy', ['link-broken']],
+  [
+    'the followers reach each other only in pairs',
+    [{}, { unreached: [4, 5] }, { unreached: [4, 5] }, {}, {}],
+    'nyyyy',
+    Array(4).fill('link-broken'),
+  ],
+])('if %s', async (_, troubles, answers, conditions) => {
+  expect(await check(...troubles)).toMatchObject({ answers, conditions });
+});
+
+it('the answer for all members names the reasons', async () => {
+  const textFor = async (...troubles: Trouble[]) => (await check(...troubles)).text;
+  expect(await textFor({}, {}, {})).toBe('Any one member can be stopped now.');
+  expect(await textFor({}, { unreached: [3] }, {})).toBe(
+    'Only m2 or m3 can be stopped now: m2 and m3 cannot reach each other.',
+  );
+  expect(await textFor({})).toBe('No member can be stopped without an outage: writes need the only voter.');
+});

@@ -1,0 +1,189 @@
+import { recentEventMinutes } from '@quorate/protocol/internal';
+import { type Condition, instance, thresholds } from './condition.ts';
+
+const targets = 'up{job=~".*(quorate|etcd).*"}';
+
+/** The members that Prometheus scrapes, with their ids in the label that their peers use. */
+const scraped = 'label_replace(etcd_server_id, "Remote", "$1", "server_id", "(.*)")';
+
+/** Whether enough members run, reach each other and store entries. */
+export const ofQuorum = {
+  'member-down': {
+    evidence: 'A member does not respond, keeps restarting, or has never started.',
+    consequence: 'Writes need more than half of the voters.',
+    advice: 'Start it, and check its client URL. If its data is lost, replace it. If it is not wanted, remove it.',
+    alerts: [
+      {
+        name: 'QuorateMemberDown',
+        expr: `${targets} == 0`,
+        for: '3m',
+        severity: 'warning',
+        summary: `${instance} does not answer`,
+      },
+      {
+        name: 'QuorateMemberMissing',
+        expr: `group by (job, Remote) (etcd_network_known_peers == 1) unless on (job, Remote) ${scraped} unless on (job) up == 0`,
+        for: '3m',
+        severity: 'warning',
+        summary: 'Member {{ $labels.Remote }} of {{ $labels.job }} has no scrape target',
+      },
+      {
+        name: 'QuorateClusterMissing',
+        expr: `group by (job, namespace) (max_over_time(etcd_server_id[6h])) unless on (job, namespace) up or absent(${targets}) and absent(max_over_time(etcd_server_id[6h]))`,
+        for: '3m',
+        severity: 'critical',
+        summary: 'The cluster {{ $labels.job }} has no scrape target',
+      },
+      {
+        name: 'QuorateMemberRestarts',
+        expr: 'changes(process_start_time_seconds[15m]) >= 4 and on (job, instance) max_over_time(etcd_server_id[15m])',
+        severity: 'warning',
+        summary: `${instance} has started {{ $value }} times in 15 minutes`,
+      },
+    ],
+  },
+  'no-leader': {
+    evidence: 'A member knows of no leader.',
+    consequence: 'Writes and linearizable reads fail there.',
+    advice: 'Start the missing members, and check that they can reach each other at their peer URLs.',
+    alerts: [
+      {
+        name: 'QuorateNoLeader',
+        expr: 'etcd_server_has_leader == 0',
+        for: '1m',
+        severity: 'critical',
+        summary: `${instance} knows of no leader`,
+      },
+    ],
+  },
+  'vote-withheld': {
+    evidence: 'A member on copied or incomplete files waits for another.',
+    consequence: 'Without its vote there is no leader.',
+    advice: 'Start the member that it waits for.',
+    alerts: 'member-down',
+  },
+  'writes-fail': {
+    evidence: 'There is a leader, but writes fail.',
+    consequence: 'Writes that have timed out may still take effect.',
+    advice: 'Check the disks of the members, and the network between them.',
+    alerts: [
+      {
+        name: 'QuorateWritesStall',
+        expr: `max by (job) (quorate_commit_stalled_seconds) > ${thresholds.stalledSeconds}`,
+        for: '1m',
+        severity: 'critical',
+        summary: '{{ $labels.job }} has committed nothing for {{ $value | humanizeDuration }}',
+      },
+      {
+        name: 'QuorateProposalsFail',
+        expr: 'increase(etcd_server_proposals_failed_total[15m]) > 5',
+        severity: 'warning',
+        summary: `${instance} could not get {{ $value | humanize }} writes through in 15 minutes`,
+      },
+      {
+        name: 'QuorateRequestsFail',
+        expr: 'sum by (job, instance) (rate(grpc_server_handled_total{grpc_code=~"Unavailable|DeadlineExceeded|Internal|Unknown|DataLoss"}[5m])) / sum by (job, instance) (rate(grpc_server_handled_total[5m])) > 0.05',
+        for: '5m',
+        severity: 'warning',
+        summary: `{{ $value | humanizePercentage }} of the requests to ${instance} fail`,
+      },
+    ],
+  },
+  'link-broken': {
+    evidence: 'Two running members cannot reach each other.',
+    consequence: 'They are no quorum together once another member stops.',
+    advice: 'Check their peer URLs and certificates, firewalls, and the MTU between them.',
+    alerts: [
+      {
+        name: 'QuorateLinkBroken',
+        expr: `group by (job, instance, Remote) (etcd_network_active_peers == 0 or quorate_peer_probe_seconds == +Inf) and on (job, Remote) ${scraped}`,
+        for: '3m',
+        severity: 'warning',
+        summary: `${instance} cannot reach member {{ $labels.Remote }}`,
+      },
+    ],
+  },
+  'member-behind': {
+    evidence: 'A running member does not keep up with the log.',
+    consequence: 'It cannot stand in for another member.',
+    advice: 'Unless it is catching up, check its disk, and whether large packets reach it (the MTU).',
+    alerts: [
+      {
+        name: 'QuorateMemberBehind',
+        expr: `quorate_follower_lag_seconds > ${thresholds.laggingSeconds} and on (job, Remote) ${scraped}`,
+        for: '3m',
+        severity: 'warning',
+        summary: `Member {{ $labels.Remote }} is {{ $value | humanizeDuration }} behind its leader ${instance}`,
+      },
+    ],
+  },
+  'disk-hangs': {
+    evidence: 'A disk has writes to do, and finishes none.',
+    consequence: 'The member stores nothing, and cannot stand in for another.',
+    advice: 'Repair its disk or volume, or replace the member.',
+    alerts: [
+      {
+        name: 'QuorateDiskHangs',
+        expr: `max by (job, instance) (quorate_disk_stalled_seconds) > ${thresholds.stalledSeconds}`,
+        for: '1m',
+        severity: 'critical',
+        summary: `The disk of ${instance} has finished no write for {{ $value | humanizeDuration }}`,
+      },
+    ],
+  },
+  'leader-unstable': {
+    evidence: `The leader has failed ${thresholds.failovers} times in ${recentEventMinutes.failover} minutes.`,
+    consequence: 'Each election stops writes for a second or more.',
+    advice: 'Look for pauses of processor, disk or network, or raise --election-timeout on every member.',
+    alerts: [
+      {
+        name: 'QuorateManyLeaderChanges',
+        expr: `(quorate_recent_events{event="failover"} or increase(etcd_server_leader_changes_seen_total[15m]) unless on (job) max_over_time(quorate_recent_events[15m])) >= ${thresholds.failovers}`,
+        severity: 'warning',
+        summary: `${instance} saw {{ $value | humanize }} changes of leader in ${recentEventMinutes.failover} minutes`,
+      },
+    ],
+  },
+  'voters-missing': {
+    evidence: 'There are two voters, or several learners.',
+    consequence: 'The cluster tolerates fewer failures than it seems to.',
+    advice: 'Promote the learners, or add a member.',
+    alerts: [
+      {
+        name: 'QuorateVotersMissing',
+        expr: 'count by (job) (etcd_server_is_learner == 1) > 1 or count by (job) (etcd_server_is_learner == 0) == 2 and count by (job) (etcd_server_id) == count by (job) (group by (job, Remote) (etcd_network_known_peers == 1))',
+        for: '1h',
+        severity: 'warning',
+        summary: '{{ $labels.job }} has only two voters, or learners that wait',
+      },
+    ],
+  },
+  'peer-urls-differ': {
+    evidence: 'A member advertises other peer URLs than the cluster has stored.',
+    consequence: 'The others look for it at the stored ones.',
+    advice: 'Correct its --initial-advertise-peer-urls, or run `member update`.',
+    alerts: [
+      {
+        name: 'QuoratePeerUrlsDiffer',
+        expr: 'quorate_peer_urls_differ == 1',
+        for: '15m',
+        severity: 'warning',
+        summary: `${instance} advertises {{ $labels.advertised }}, and is known as {{ $labels.stored }}`,
+      },
+    ],
+  },
+  'two-clusters': {
+    evidence: 'Members that belong together have different leaders.',
+    consequence: 'They take different writes.',
+    advice: 'Compare their revisions, and stop the side whose data you do not want.',
+    alerts: [
+      {
+        name: 'QuorateTwoLeaders',
+        expr: 'count by (job) (count by (job, Remote) (etcd_network_known_peers and on (job, instance) etcd_server_is_leader == 1) > 1)',
+        for: '1m',
+        severity: 'critical',
+        summary: '{{ $labels.job }} has more than one leader',
+      },
+    ],
+  },
+} as const satisfies Record<string, Condition>;

@@ -1,0 +1,4 @@
+/** For how many minutes `quorate_recent_events` counts each kind of event. */
+export const recentEventMinutes = { failover: 15, 'backup-restart': 180, 'backup-eviction': 1440 } as const;
+
+export type RecentEvent = keyof typeof recentEventMinutes;

@@ -1,0 +1,133 @@
+import assert from 'node:assert/strict';
+import { type ConditionName, conditions } from '@quorate/browsing/internal/checks';
+import type { CommandResult } from '../../etcdctl/etcdctl.ts';
+import type { MemberProcess } from '../../process/member-process.ts';
+import { inRepository } from '../../programs/repository.ts';
+import { eventually } from '../suite/gateway.ts';
+import type { World } from '../suite/world.ts';
+import { Prometheus } from './prometheus.ts';
+
+/** Backups pause for up to a minute after a failure. */
+const patienceMs = 150_000;
+
+interface Finding {
+  readonly level: string;
+  readonly condition?: string;
+  readonly text: string;
+  readonly command?: string;
+}
+
+/** What is expected of a fault. */
+export interface Expected {
+  readonly condition: ConditionName;
+  readonly alerts: readonly string[];
+  /** How many seconds a minute of the rules takes. Default: 2. */
+  readonly minuteSeconds?: number;
+}
+
+/** The two things that an operator looks at: `doctor`, and the alerts. For etcd, only `doctor` counts. */
+export class Signals {
+  /** The members whose endpoints `doctor` gets. */
+  members: readonly MemberProcess[] = [];
+  /** More flags of `quoratectl`. */
+  flags: readonly string[] = [];
+  /** Whether `doctor` has named the fault. */
+  wasNamed = false;
+  /** Whether its alerts have fired. */
+  hasFired = false;
+  readonly #world: World;
+  readonly #expected: Expected;
+  #prometheus: Prometheus | undefined;
+
+  constructor(world: World, expected: Expected) {
+    this.#world = world;
+    this.#expected = expected;
+  }
+
+  /** Undefined for etcd. */
+  get prometheus(): Prometheus | undefined {
+    return this.#prometheus;
+  }
+
+  /** Begins to watch healthy members, and waits until both signals are quiet. */
+  async watch<const Members extends readonly MemberProcess[]>(members: Members): Promise<Members> {
+    this.members = members;
+    if (this.#world.kind === 'quorate') {
+      this.#prometheus = await Prometheus.start(this.#world, members, this.#expected.minuteSeconds ?? 2);
+    }
+    await this.quiet();
+    return members;
+  }
+
+  /** Runs `quoratectl`, also against etcd. */
+  ctl(...words: string[]): Promise<CommandResult> {
+    const endpoints = `--endpoints=${this.members.map(({ endpoint }) => endpoint)}`;
+    return this.#world.run([inRepository('bin/quoratectl'), endpoints, ...this.flags, ...words]);
+  }
+
+  /** Runs the commands that a finding suggests, as they are. Each must succeed. */
+  async follow({ command = '' }: Finding): Promise<void> {
+    assert.notEqual(command, '', 'the finding has a command');
+    const { status, stderr } = await this.#world.run(['sh', '-ec', `PATH=${inRepository('bin')}:$PATH; ${command}`]);
+    assert.equal(status, 0, `${command}: ${stderr}`);
+  }
+
+  /** Waits until the alerts fire, and `doctor` names the condition with this text. Returns that finding. */
+  async raised(text: RegExp): Promise<Finding> {
+    await this.fired();
+    return this.named(text);
+  }
+
+  /** The half of `raised` that concerns the alerts. */
+  async fired(): Promise<void> {
+    const { condition, alerts } = this.#expected;
+    const own = conditions[condition].alerts;
+    const missing = new Set(alerts.map((name) => `${typeof own === 'string' ? own : condition}/${name}`));
+    const look = async () => {
+      for (const alert of (await this.#prometheus?.firing()) ?? missing) missing.delete(alert);
+      assert.deepEqual([...missing], []);
+    };
+    await eventually('alert', look, patienceMs);
+    this.hasFired = true;
+  }
+
+  /** The half of `raised` that concerns `doctor`. */
+  async named(text: RegExp): Promise<Finding> {
+    const look = async () => {
+      const { status, findings } = await this.#doctor();
+      const finding = findings.find((each) => each.condition === this.#expected.condition && text.test(each.text));
+      assert.ok(finding, JSON.stringify(findings));
+      if (finding.level !== 'note') assert.equal(status, 1);
+      return finding;
+    };
+    const finding = await eventually(`finding ${text}`, look, patienceMs);
+    this.wasNamed = true;
+    return finding;
+  }
+
+  /** Waits until no alert fires, and `doctor` has found no problems. */
+  async quiet(): Promise<void> {
+    const noAlert = async () => assert.deepEqual((await this.#prometheus?.firing()) ?? [], []);
+    await eventually('end of the alerts', noAlert, patienceMs);
+    const isWell = async () => {
+      const { status, findings } = await this.#doctor();
+      const isNamed = findings.some(({ condition }) => condition === this.#expected.condition);
+      assert.ok(status === 0 && !isNamed, JSON.stringify(findings));
+    };
+    await eventually('clean bill from doctor', isWell, patienceMs);
+  }
+
+  /** Expects `doctor --can-stop` to say yes for these members, and no for the other watched ones. */
+  async canStopOnly(...allowed: readonly MemberProcess[]): Promise<void> {
+    const ask = async (member: MemberProcess) => {
+      const { status, stdout, stderr } = await this.ctl('doctor', `--can-stop=${member.name}`);
+      assert.equal(status, allowed.includes(member) ? 0 : 1, stdout + stderr);
+    };
+    await Promise.all(this.members.map(ask));
+  }
+
+  async #doctor(): Promise<{ status: number | null; findings: Finding[] }> {
+    const { status, stdout } = await this.ctl('doctor', '-w', 'json');
+    return { status, findings: JSON.parse(stdout).findings };
+  }
+}
