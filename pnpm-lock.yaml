@@ -990,6 +990,9 @@ importers:
       '@quorate/bbolt':
         specifier: workspace:*
         version: link:../../packages/bbolt
+      '@quorate/browsing':
+        specifier: workspace:*
+        version: link:../../packages/browsing
       '@quorate/client':
         specifier: workspace:*
         version: link:../../packages/client

@@ -6,4 +6,6 @@ export { Pipeline } from './api/pipeline.ts';
 export { ClusterView } from './grpc-proxy/cluster-view.ts';
 export { keySpace } from './grpc-proxy/namespace/key-space.ts';
 export { ProxyMethods } from './grpc-proxy/proxy-methods.ts';
+export { MetricRegistry } from './metrics/metric-registry.ts';
+export { progressMetrics } from './metrics/progress-metrics.ts';
 export { timeoutSignal, Upstream } from './upstream/upstream.ts';

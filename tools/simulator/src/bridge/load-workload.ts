@@ -16,6 +16,7 @@ const common = {
   drills: 0,
   recoveryDrill: 0,
   leaseDrill: 0,
+  stopDrills: 0,
   diskLosses: 0,
   backups: 0,
   repairs: 0,

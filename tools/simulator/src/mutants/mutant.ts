@@ -50,6 +50,7 @@ export const fewClients = {
   drills: 0,
   recoveryDrill: 0,
   leaseDrill: 0,
+  stopDrills: 0,
   backups: 0,
   repairs: 0,
   wreck: 0,

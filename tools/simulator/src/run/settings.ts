@@ -100,6 +100,8 @@ export interface Settings {
   readonly recoveryDrill: number;
   /** Which of `leaseDrills` comes before the faults, counted from 1; 0 for none. */
   readonly leaseDrill: number;
+  /** How many rounds of `StopDrills` come before the faults. They need three members. */
+  readonly stopDrills: number;
   /** 1 if the cluster backs itself up continuously, which changes when databases are committed. */
   readonly backups: number;
   /** 1 if pages of databases are damaged, and members must find and repair that by themselves. */
@@ -202,13 +204,14 @@ export function settingsOf(random: SeededRandom, given: Partial<Settings> = {}):
     backupDays: 0,
     recoveryDrill: drillOf(random.fork('recovery drill')),
     leaseDrill: leaseDrillOf(random.fork('lease drill')),
+    stopDrills: random.fork('stop drills').oneIn(6) ? 3 : 0,
     ...flagsOf(random.fork('flags')),
     ...(busy > 0 ? busyOf(random.fork('busy settings')) : random.below(100) < extremePercent / 2 ? quiet : {}),
   };
 }
 
 /** What a busy run has no time for. */
-const lengthy = { diskLosses: 0, drills: 0, recoveryDrill: 0, leaseDrill: 0, backups: 0, repairs: 0, wreck: 0 };
+const lengthy = { diskLosses: 0, drills: 0, recoveryDrill: 0, leaseDrill: 0, stopDrills: 0, backups: 0, repairs: 0, wreck: 0 };
 
 function busyOf(random: SeededRandom): Partial<Settings> {
   return {

@@ -45,6 +45,7 @@ import { type FaultKind, type PlannedFault, planFaults } from '../faults/fault-p
 import { LeaseDrill, settingsOfLeaseDrill } from '../faults/lease-drills.ts';
 import { Operator } from '../faults/operator.ts';
 import { RecoveryDrill } from '../faults/recovery-drills.ts';
+import { StopDrills } from '../faults/stop-drills.ts';
 import { Trace } from '../trace/trace.ts';
 import { checkHealed } from './check-healed.ts';
 import { passTime } from './pass-time.ts';
@@ -92,10 +93,11 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
     ...workloadKind?.settings(random.fork('workload')),
     ...options.settings,
   };
+  if (settings.members < 3) settings.stopDrills = 0;
   // Without pre-vote, a member that lags can spoil any number of elections, and no drill could expect a leader.
-  settings.preVote ||= settings.drills > 0;
+  settings.preVote ||= settings.drills + settings.stopDrills > 0;
   // Drills expect the speed that the limits of production allow.
-  if (settings.drills > 0 || settings.leaseDrill > 0) settings.knobPercent = 0;
+  if (settings.drills + settings.leaseDrill + settings.stopDrills > 0) settings.knobPercent = 0;
   Object.assign(settings, settingsOfLeaseDrill(settings));
   if (settings.backupDays > 0) return simulateBackupDays(random, settings, listener);
   const drawn = planFaults(random.fork('plan'), settings, kinds);
@@ -159,6 +161,7 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
     if (hasDrills) await new FailoverDrills(cluster).run(settings.drills);
     await new LeaseDrill(cluster).run();
     await new RecoveryDrill(cluster, operator).run();
+    await new StopDrills(cluster, operator).run();
     injector.start(plan);
     observed.isRush = true;
     losses?.start();
