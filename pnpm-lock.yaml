@@ -74,7 +74,7 @@ importers:
         specifier: workspace:*
         version: link:../../packages/backup
       '@quorate/bbolt':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/bbolt
       '@quorate/browsing':
         specifier: workspace:*
@@ -95,8 +95,11 @@ importers:
         specifier: workspace:*
         version: link:../../packages/discovery
       '@quorate/grpc-server':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/grpc-server
+      '@quorate/member':
+        specifier: workspace:*
+        version: link:../../packages/member
       '@quorate/mvcc-store':
         specifier: workspace:*
         version: link:../../packages/mvcc-store
@@ -113,10 +116,10 @@ importers:
         specifier: workspace:^
         version: link:../../packages/sharing
       '@quorate/snapshot':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/snapshot
       '@quorate/wal':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/wal
     devDependencies:
       '@quorate/backup-s3':

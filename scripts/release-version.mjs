@@ -11,6 +11,7 @@ const versioned = [
   'apps/ctl/src/program-works.ts',
   'deploy/helm/quorate/Chart.yaml',
   'deploy/kubernetes/quorate.yaml',
+  'deploy/shadow/kubeadm.yaml',
   'docs/install.md',
   'docs/kubernetes.md',
 ];

@@ -25,3 +25,9 @@ fi
 node --conditions=@quorate/source tools/e2e/src/kubernetes/main.ts "$programs" "$work"
 node --conditions=@quorate/source tools/e2e/src/kubernetes/objects.ts "$programs" "$work"
 node --conditions=@quorate/source tools/e2e/src/kubernetes/lost-namespace.ts "$programs" "$work"
+if [ "${QUORATE_CASES:-}" = many ]; then
+  for release in 3.5 3.6 3.7; do
+    mkdir "$work/$release"
+    node --conditions=@quorate/source tools/e2e/src/kubernetes/shadow.ts "$programs" "$work/$release" "$release"
+  done
+fi

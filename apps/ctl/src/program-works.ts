@@ -8,6 +8,7 @@ export const programWorks: ProgramWorks = {
   hashKv: async () => (await import('./database/hash-kv.ts')).hashKv,
   migrate: async () => (await import('./database/migrate.ts')).migrate,
   console: async () => (await import('./console/console.ts')).serveConsole,
+  shadow: async () => (await import('./shadow/shadow.ts')).shadow,
   usage: async () => ({
     openFile: (await import('./usage/open-usage-file.ts')).openUsageFile,
     scan: (await import('./usage/scan-usage.ts')).scanUsage,

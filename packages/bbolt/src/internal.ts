@@ -1,4 +1,5 @@
 export { DamagedFile, type Entry, endOfKeys, type Piece } from './damaged-file.ts';
 export { bucketNameText as textOfBytes } from './format/keys.ts';
 export type { Page, PageReference } from './pages/page.ts';
+export { peekAtDatabase } from './storage/open-store.ts';
 export type { TreeRoot } from './tree/tree.ts';

@@ -22,3 +22,7 @@ export { gatewayMethod } from './gateway/routes.ts';
 // For the peer port.
 
 export { identify, verifiedCertificate } from './listener/socket-peer.ts';
+
+// For `quoratectl shadow`.
+
+export { checkOverlaps } from './etcd/kv/txn-overlaps.ts';

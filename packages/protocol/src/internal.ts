@@ -34,5 +34,6 @@ export { type SpaceAdvice, type SpaceUsage, spaceAdvice } from './space-advice.t
 export { weightOf } from './traffic-weight.ts';
 export { unlessAborted } from './unless-aborted.ts';
 export { metricsOfUnreadyMember } from './unready-metrics.ts';
+export { isUnsafeThrough, type UnsafeWrite, unsafeWrites } from './unsafe-writes.ts';
 export { slabAllocator } from './wire/allocate.ts';
 export { decodeText } from './wire/decode-text.ts';

@@ -36,10 +36,10 @@ const range = (fields: Partial<RangeRequest>): RequestOp => ({
 
 /** A lease with a key that the user `limited` may not write. */
 const forbiddenLease = 7n;
-const denied = { user: 'limited', error: 'permission denied', fixedIn: ['3.5.30', '3.6.12'] };
-const full = { user: 'root', error: 'database space exceeded', fixedIn: ['3.5.33', '3.6.14', '3.7.1'] };
+const denied = { user: 'limited', error: 'permission denied', write: 'forbidden-in-transaction' } as const;
+const full = { user: 'root', error: 'database space exceeded', write: 'nested-put-without-space' } as const;
 
-/** Txns that etcd applies before the patch releases in `fixedIn`, and refuses from then on. */
+/** Txns that etcd applies before some patch release, and refuses from then on. */
 const overlooked = [
   { ...denied, name: 'prev_kv on a key that the user may only write', request: txn(put('d', { prevKv: true })) },
   { ...denied, name: 'a lease that holds a forbidden key', request: txn(put('a', { lease: forbiddenLease })) },
@@ -139,13 +139,13 @@ for (const release of ['3.5', '3.6', '3.7'] as const) {
     afterAll(() => cluster[Symbol.asyncDispose]());
 
     it.each(overlooked)('$name is applied by no member, unless sent through an old etcd', async (txnCase) => {
-      const { request, user, error, fixedIn } = txnCase;
+      const { request, user, error, write } = txnCase;
       await setNoSpace(cluster, cluster.quorate, error === full.error);
       const [ofEtcd = 0, ...ofOurs] = await cluster.revisions();
       await expect(cluster.call(cluster.quorate, kv.Txn, request, user)).rejects.toThrow(error);
       expect(await cluster.revisions()).toEqual([ofEtcd, ...ofOurs]);
 
-      const isOld = hasGaps(await cluster.etcdVersion(), fixedIn);
+      const isOld = hasGaps(await cluster.etcdVersion(), write);
       const throughEtcd = cluster.call(cluster.etcd, kv.Txn, request, user);
       await (isOld ? throughEtcd : expect(throughEtcd).rejects.toThrow(error));
       expect(await cluster.revisions()).toEqual([isOld ? ofEtcd + 1 : ofEtcd, ...ofOurs]);

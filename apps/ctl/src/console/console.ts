@@ -4,7 +4,6 @@ import { authoritiesIn, type TlsConnectOptions } from '@quorate/certificates';
 import { type ClientOptions, type Connection, createConnection, isEtcdError } from '@quorate/client/raw';
 import type { CommandContext } from '@quorate/ctl';
 import {
-  badArguments,
   CtlError,
   commandFlags,
   connectionSettings,
@@ -22,6 +21,7 @@ import {
   HttpRouter,
   plainText,
 } from '@quorate/grpc-server';
+import { parseAddress } from '../parse-address.ts';
 import { type ClientGateway, clientGateway, tokenOf } from './client-gateway.ts';
 import { MemberEndpoints } from './member-endpoints.ts';
 
@@ -82,13 +82,6 @@ export async function serveConsole(context: CommandContext): Promise<void> {
 
 function hasIdentity({ credentials, tls }: ClientOptions): boolean {
   return credentials !== undefined || tls?.cert !== undefined;
-}
-
-function parseAddress(text: string): { readonly host: string; readonly port: number } {
-  const match = /^(?:\[(.+)\]|([^:]*)):(\d+)$/.exec(text);
-  const port = Number(match?.[3]);
-  if (match === null || port > 65_535) throw badArguments(`"${text}" is not a valid address: write host:port`);
-  return { host: match[1] ?? (match[2] || '0.0.0.0'), port };
 }
 
 /** Accepts only requests with the access code that this command has printed. */

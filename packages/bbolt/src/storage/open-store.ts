@@ -1,10 +1,12 @@
 import { isDeepStrictEqual } from 'node:util';
 import { type Disk, DiskError, type DiskFile, knob, recoveryAdvice } from '@quorate/ports';
 import type { DatabaseOptions, OpeningScan, OpenReport } from '../api/options.ts';
+import type { ReadTransaction } from '../api/transaction.ts';
 import { DatabaseError, damagedFile } from '../database-error.ts';
 import { initialPages, pageSizeDefault, pageSizeMax, pageSizeMin } from '../format/layout.ts';
 import type { Meta } from '../format/meta.ts';
 import type { PageBitmap } from '../pages/page-bitmap.ts';
+import { Reader } from '../transaction/reader.ts';
 import { PageReader } from '../walk/page-reader.ts';
 import { walkTree } from '../walk/walk-tree.ts';
 import { createFile, directoryOf } from './create-file.ts';
@@ -51,6 +53,25 @@ export async function scanAhead(disk: Disk, path: string, scan: OpeningScan): Pr
   try {
     const { store } = await readStore({ disk, path, readOnly: true }, file, pageSizeDefault, undefined);
     return new FinishedScan(scan.bucket, store.latest, await walk(store, store.latest, scan));
+  } finally {
+    await file.close();
+  }
+}
+
+/**
+ * Reads the last commit of a file that another process is writing, without a lock. That process may reuse the pages
+ * once it has committed again, so what was read is certain only if `isUnchanged` resolves with true afterwards.
+ */
+export async function peekAtDatabase<Result>(
+  disk: Disk,
+  path: string,
+  read: (transaction: ReadTransaction, isUnchanged: () => Promise<boolean>) => Promise<Result>,
+): Promise<Result> {
+  const file = await disk.open(path, 'read');
+  try {
+    const { store } = await readStore({ disk, path, readOnly: true }, file, pageSizeDefault, undefined);
+    const isUnchanged = async () => (await readMetas(file)).meta?.transactionId === store.latest.transactionId;
+    return await read(new Reader(store, () => {}), isUnchanged);
   } finally {
     await file.close();
   }

@@ -1,4 +1,4 @@
-import { boolFlag, stringFlag } from '../arguments/flag-spec.ts';
+import { boolFlag, durationFlag, stringFlag } from '../arguments/flag-spec.ts';
 import { clusterCommand } from '../clusters/cluster-command.ts';
 import type { CommandRun, CommandSpec, Tool } from '../command-spec.ts';
 import { diffCommand } from '../commands/diff/diff-command.ts';
@@ -36,6 +36,8 @@ export interface ProgramWorks extends DatabaseWorks {
   readonly console?: () => Promise<CommandRun>;
   /** The commands of `backup`. Without them, the tool has no such command. */
   readonly backup?: BackupWorks;
+  /** Without it, there is no command `shadow`. */
+  readonly shadow?: () => Promise<CommandRun>;
   /** Without it, there is no command `usage`. */
   readonly usage?: () => Promise<UsageCounters>;
 }
@@ -69,6 +71,7 @@ export function quoratectl(works: ProgramWorks): Tool {
           topCommand,
           ...(works.usage ? [usageCommand(works.usage)] : []),
           doctorCommand,
+          ...(works.shadow ? [shadowCommand(works.shadow)] : []),
           hashKv,
           migrate,
           ...(works.backup === undefined ? [] : [{ ...backupCommand(works.backup), needsSubcommand: true }]),
@@ -116,6 +119,32 @@ function consoleCommand(load: () => Promise<CommandRun>): CommandSpec {
       stringFlag('listen', '127.0.0.1:2378', 'address to serve it on'),
       boolFlag('read-only', 'reject everything that changes the cluster'),
     ],
+    load,
+  };
+}
+
+function shadowCommand(load: () => Promise<CommandRun>): CommandSpec {
+  return {
+    name: 'shadow',
+    short: "Applies a running etcd's log as Quorate would, and compares the results",
+    long: [
+      'Runs on the machine of an etcd member, until it is interrupted or finds a difference. It takes a snapshot, follows',
+      "the member's log, and only reads the member's files. With authentication, it needs the role root.",
+      'The exit status is 1 after a difference or an unsafe write, otherwise 2 if it gave up or compared nothing, otherwise 0.',
+      '',
+    ].join('\n'),
+    flags: [
+      stringFlag('data-dir', '', "the member's data directory", { required: true }),
+      stringFlag('wal-dir', '', "the member's --wal-dir, if it has one"),
+      stringFlag('scratch-dir', 'quorate-shadow', 'private folder for a copy of the database, best on another disk'),
+      boolFlag('keep', 'do not remove that folder at the end; the next run then continues the counts'),
+      durationFlag('interval', 3_600_000, 'time between two hashes, each of which makes etcd read its database'),
+      durationFlag('duration', 0, 'end after this time'),
+      stringFlag('memory-limit', '1GiB', 'give up if this command needs more memory'),
+      stringFlag('disk-limit', '16GiB', 'give up if the copy grows larger'),
+      stringFlag('listen-metrics', '', 'serve Prometheus metrics at this host:port'),
+    ],
+    formats: ['json', 'simple', 'yaml'],
     load,
   };
 }

@@ -1,20 +1,15 @@
-import type { Client } from '@grpc/grpc-js';
-import { callUnary, MemberProcess, openChannel, type UnaryMethod } from '@quorate/e2e';
+import { MemberProcess } from '@quorate/e2e';
 import {
-  AuthenticateRequest,
   HashKVRequest,
   KeyValue,
   LeaseLeasesRequest,
   MemberListRequest,
   RangeRequest,
-  StatusRequest,
   services,
 } from '@quorate/protocol';
 import { plain } from '../compare/plain.ts';
 import { requestBytesMax } from '../requests/keys.ts';
-
-/** Longer than etcd's own timeout, so that its error arrives. */
-const callMsMax = 30_000;
+import { CalledCluster } from './called-cluster.ts';
 
 const flags = [
   '--unsafe-no-fsync',
@@ -28,18 +23,14 @@ const flags = [
 const everything = { key: Buffer.from([0]), rangeEnd: Buffer.from([0]) };
 
 /** One member that runs etcd and two that run Quorate, with a client of each. */
-export class MixedCluster {
-  readonly etcd: MemberProcess;
+export class MixedCluster extends CalledCluster {
   readonly quorate: MemberProcess;
   /** Its flags differ, so that it shows if they matter when it applies an entry. */
   readonly otherQuorate: MemberProcess;
-  readonly members: readonly [MemberProcess, ...MemberProcess[]];
-  readonly #channels = new Map<MemberProcess, Client>();
-  readonly #tokens = new Map<string, string>();
 
   private constructor(etcd: MemberProcess, quorate: MemberProcess, otherQuorate: MemberProcess) {
-    [this.etcd, this.quorate, this.otherQuorate] = [etcd, quorate, otherQuorate];
-    this.members = [etcd, quorate, otherQuorate];
+    super([etcd, quorate, otherQuorate]);
+    [this.quorate, this.otherQuorate] = [quorate, otherQuorate];
   }
 
   /** Starts a new cluster with this program of etcd. */
@@ -53,31 +44,6 @@ export class MixedCluster {
     for (const member of cluster.members) member.start(cluster.members);
     await Promise.all(cluster.members.map((member) => member.ready()));
     return cluster;
-  }
-
-  /** Calls a member as a user who has logged in. Until then, the call has no token. */
-  call<Request, Response>(
-    member: MemberProcess,
-    method: UnaryMethod<Request, Response>,
-    request: Request,
-    user = 'root',
-  ): Promise<Response> {
-    const channel = this.#channels.get(member) ?? openChannel(member.endpoint);
-    this.#channels.set(member, channel);
-    return callUnary(channel, method, request, { deadline: Date.now() + callMsMax }, this.#tokens.get(user));
-  }
-
-  /** Logs in a user whose password is the same as the name. */
-  async logIn(name: string): Promise<void> {
-    this.#tokens.delete(name);
-    const request = AuthenticateRequest.create({ name, password: name });
-    const { token } = await this.call(this.etcd, services['etcdserverpb.Auth'].Authenticate, request, name);
-    this.#tokens.set(name, token);
-  }
-
-  /** The version of the member that runs etcd. */
-  async etcdVersion(): Promise<string> {
-    return (await this.call(this.etcd, services['etcdserverpb.Maintenance'].Status, StatusRequest.create())).version;
   }
 
   /** Each member's revision, once it has applied all that was committed. */
@@ -102,19 +68,5 @@ export class MixedCluster {
         return { keys, hash, compactRevision, leases: ids(leases), members: ids(members) };
       }),
     );
-  }
-
-  /** Kills a member and starts it again, so that it applies the end of its log once more. */
-  async crash(member: MemberProcess): Promise<void> {
-    this.#channels.get(member)?.close();
-    this.#channels.delete(member);
-    await member.stop('SIGKILL');
-    member.restart();
-    await member.ready();
-  }
-
-  async [Symbol.asyncDispose](): Promise<void> {
-    for (const channel of this.#channels.values()) channel.close();
-    await Promise.all(this.members.map((member) => member[Symbol.asyncDispose]()));
   }
 }

@@ -6,7 +6,6 @@ import {
   AlarmAction,
   AlarmRequest,
   AlarmType,
-  compareVersions,
   isOpenEnd,
   type MethodDescriptor,
   PermissionType,
@@ -15,9 +14,12 @@ import {
   services,
   type TxnRequest,
 } from '@quorate/protocol';
+import { isUnsafeThrough, type UnsafeWrite, wantedEtcd } from '@quorate/protocol/internal';
 import { named } from '../compare/difference.ts';
 import { Chooser } from '../requests/chooser.ts';
+import type { KnownState } from '../requests/known-state.ts';
 import { type Call, drawStep } from '../requests/step.ts';
+import type { CalledCluster } from './called-cluster.ts';
 import type { MixedCluster } from './mixed-cluster.ts';
 
 const kv = services['etcdserverpb.KV'];
@@ -37,9 +39,6 @@ const writes = new Set<MethodDescriptor>([
  */
 const stretch = 25;
 
-/** From these patch releases on, etcd checks permissions and alarms as we do. */
-const fullChecksSince = ['3.5.36', '3.6.14', '3.7.1'];
-
 /**
  * Sends random writes through all members of a new cluster: at times under NOSPACE, and from a third of the way as root
  * or a user with few rights. Rejects at the first difference between the members. Resolves with how often each kind of
@@ -58,8 +57,7 @@ export async function runMixed(cluster: MixedCluster, seed: number, count: numbe
       await requireSameContents(cluster, `seed ${seed}, before write ${number}`);
       await setNoSpace(cluster, chooser.oneOf(cluster.members), isFull);
     }
-    let step = drawStep(chooser, state);
-    while (step.kind !== 'call' || !writes.has(step.method)) step = drawStep(chooser, state);
+    const step = drawWrite(chooser, state);
     const user = number >= authFrom && chooser.percent(60) ? 'limited' : 'root';
     const avoidsEtcd = mayPutAndDelete(step) || (isOutdated && mayPassGap(step, user, isFull));
     const member =
@@ -99,15 +97,23 @@ export async function requireSameContents(cluster: MixedCluster, when: string): 
   }
 }
 
-/** Whether this version of etcd lets writes pass that are refused from the patch releases in `fixedIn` on. */
-export function hasGaps(version: string, fixedIn: readonly string[] = fullChecksSince): boolean {
+/** Whether this version of etcd lets a kind of write pass that we refuse; by default, any that it does not check. */
+export function hasGaps(version: string, write?: UnsafeWrite): boolean {
   const own = parseVersion(version);
   assert(own, `${version} is a version`);
-  return fixedIn.map(parseVersion).some((full) => full?.minor === own.minor && compareVersions(own, full) < 0);
+  return write ? isUnsafeThrough(write, own) : wantedEtcd(version) !== undefined;
+}
+
+/** The next of a client's actions that is a write. */
+export function drawWrite(chooser: Chooser, state: KnownState): Call {
+  for (;;) {
+    const step = drawStep(chooser, state);
+    if (step.kind === 'call' && writes.has(step.method)) return step;
+  }
 }
 
 /** etcd mishandles some txns that put and delete one key, and only our members refuse them. */
-function mayPutAndDelete({ method, request }: Call): boolean {
+export function mayPutAndDelete({ method, request }: Call): boolean {
   if (method !== kv.Txn) return false;
   const all = operationsOf(request as TxnRequest);
   const isOverlooked = ({ request: operation, isNested }: (typeof all)[number]) =>
@@ -116,7 +122,7 @@ function mayPutAndDelete({ method, request }: Call): boolean {
 }
 
 /** The writes that docs/coming-from-etcd.md says not to send through an outdated etcd. */
-function mayPassGap({ method, request }: Call, user: string, isFull: boolean): boolean {
+export function mayPassGap({ method, request }: Call, user: string, isFull: boolean): boolean {
   const isOverlooked = ({ request: operation, isNested }: ReturnType<typeof operationsOf>[number]) =>
     isNested || (operation?.case === 'requestPut' && (operation.value.prevKv || operation.value.lease !== 0n));
   const hasOverlooked = method === kv.Txn && operationsOf(request as TxnRequest).some(isOverlooked);
@@ -131,17 +137,17 @@ function operationsOf({ success, failure }: TxnRequest, isNested = false): (Requ
 }
 
 /** Raises or disarms the NOSPACE alarm. */
-export async function setNoSpace(cluster: MixedCluster, through: MemberProcess, isRaised: boolean): Promise<void> {
+export async function setNoSpace(cluster: CalledCluster, through: MemberProcess, isRaised: boolean): Promise<void> {
   const action = isRaised ? AlarmAction.Activate : AlarmAction.Deactivate;
   const request = AlarmRequest.create({ action, memberId: 1n, alarm: AlarmType.Nospace });
   await cluster.call(through, services['etcdserverpb.Maintenance'].Alarm, request);
 }
 
 /** The user `limited` may only write the keys that begin with d, and has no right to z and beyond. */
-export async function enableAuth(cluster: MixedCluster): Promise<void> {
+export async function enableAuth(cluster: CalledCluster): Promise<void> {
   let turn = 0;
   const call = (method: MethodDescriptor, fields: object) =>
-    cluster.call(turn++ % 2 === 0 ? cluster.quorate : cluster.etcd, method, method.request.create(fields));
+    cluster.call(cluster.members[++turn % 2] ?? cluster.etcd, method, method.request.create(fields));
   for (const name of ['root', 'limited']) {
     await call(auth.UserAdd, { name, password: name });
     await call(auth.RoleAdd, { name });

@@ -40,7 +40,7 @@ export interface EntryApplierOptions extends Pick<MemberOptions, 'clock' | 'logg
   readonly joinedIds: readonly bigint[];
   readonly node: RawNode;
   readonly state: MemberState;
-  readonly applier: Applier;
+  readonly applier: Pick<Applier, 'apply'>;
   /** This member's pending writes. */
   readonly writes: Pick<PendingWrites, 'find' | 'findConfChange' | 'applied' | 'failed'>;
   readonly slowApplies: SlowApplies;

@@ -1,0 +1,87 @@
+import { rm, truncate } from 'node:fs/promises';
+import { setTimeout as wait } from 'node:timers/promises';
+import { NodeDisk } from '@quorate/node-ports';
+import { DiskError } from '@quorate/ports';
+import { exponentialBackoffMs } from '@quorate/protocol/internal';
+import { saveDatabaseSnapshot, verifyDatabaseSnapshot } from '@quorate/snapshot';
+import { DifferenceError, Follower, type Run } from './follower.ts';
+import { differenceText, listedMax } from './report.ts';
+
+/** The first pause before another snapshot, in milliseconds. It doubles up to the interval of hashes. */
+const retryMs = 500;
+
+/**
+ * Follows etcd until the run stops or a difference is found. Begins again from a snapshot if it has lost the thread, or
+ * if an unsafe write may explain the difference. `sizeOfEtcd` rejects unless the member responds and owns the files.
+ */
+export async function followEtcd(run: Run, sizeOfEtcd: () => Promise<number>): Promise<void> {
+  const { report, progress, stopping, ended, scratch, say } = run;
+  const leaveOut = (toIndex: number, reason: string) => {
+    if (report.index > 0 && toIndex > report.index) {
+      report.uncoveredEntries += toIndex - report.index;
+      if (report.gaps.length < listedMax) report.gaps.push({ fromIndex: report.index + 1, toIndex, reason });
+      say(`Entries ${report.index + 1} to ${toIndex} are not covered: ${reason}`);
+    }
+    report.index = toIndex;
+  };
+  let [reason, snapshots, hasBegun] = ['the shadow was restarted', 0, false];
+  for (let lastMessage = ''; !stopping.aborted && !ended.aborted; ) {
+    const [startMs, unsafeBefore, reachedIndex] = [performance.now(), report.unsafeWriteCount, progress.index];
+    let follower: Follower | undefined;
+    let pauseMs = retryMs;
+    try {
+      const sizeBytes = await sizeOfEtcd();
+      pauseMs = exponentialBackoffMs(++snapshots, retryMs, run.intervalMs);
+      follower = await openSnapshot(run, sizeBytes);
+      hasBegun = true;
+      // A restore makes the index go back.
+      leaveOut(Math.max(reachedIndex, progress.index), reason);
+      report.index = progress.index;
+      scratch.save(report);
+      [progress.doing, progress.etcdIndex] = ['Following', progress.index];
+      say(`Following the log after entry ${progress.index}`);
+      reason = 'the shadow ended before it had compared them';
+      await follower.follow();
+    } catch (error) {
+      const { message } = error as Error;
+      if (error instanceof DifferenceError) {
+        if (report.differenceCount++ < listedMax) report.differences.push(error.difference);
+        say(differenceText(error.difference));
+        reason = 'a difference was found';
+        if (report.unsafeWriteCount === unsafeBefore) break;
+      } else if (ended.aborted || (stopping.aborted && !follower)) break;
+      else if (!hasBegun) run.giveUp(message);
+      else if (follower || message !== lastMessage)
+        say(`${follower ? 'Lost the thread' : 'Waiting for etcd'}: ${message}`);
+      if (follower && !(error instanceof DifferenceError)) reason = message;
+      lastMessage = message;
+    } finally {
+      scratch.save(report);
+      await follower?.close().catch(() => {});
+    }
+    if (performance.now() - startMs > run.intervalMs) [snapshots, pauseMs] = [0, retryMs];
+    progress.doing = 'Waiting to begin again';
+    await wait(pauseMs, undefined, { signal: AbortSignal.any([stopping, ended]) }).catch(() => {});
+  }
+  if (hasBegun) leaveOut(Math.max(report.index, progress.etcdIndex), reason);
+}
+
+async function openSnapshot(run: Run, sizeBytes: number): Promise<Follower> {
+  const { client, endpoint, scratch, progress } = run;
+  const [disk, path] = [new NodeDisk(), scratch.databasePath];
+  const signal = AbortSignal.any([run.stopping, run.ended]);
+  await rm(path, { force: true });
+  const refusal = scratch.refusalOf(sizeBytes, sizeBytes);
+  if (refusal) run.giveUp(refusal);
+  signal.throwIfAborted();
+  progress.doing = 'Taking a snapshot';
+  async function* blobs(): AsyncGenerator<Uint8Array> {
+    for await (const { bytes } of client.maintenance.snapshot({ endpoint, signal })) yield bytes;
+  }
+  await saveDatabaseSnapshot(disk, path, blobs());
+  await truncate(path, (await verifyDatabaseSnapshot(disk, path)).databaseBytes);
+  return Follower.open(run).catch((error: Error) => {
+    if (error instanceof DiskError || error.cause instanceof DiskError || signal.aborted) throw error;
+    throw new DifferenceError({ what: `Quorate cannot open etcd's snapshot: ${error.message}`, revision: 0 });
+  });
+}

@@ -1,0 +1,94 @@
+import {
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import { basename, dirname, resolve } from 'node:path';
+import { badArguments, humanBytes } from '@quorate/ctl/extend';
+import { freeBytesNowIn, NodeDisk } from '@quorate/node-ports';
+import type { DiskFile } from '@quorate/ports';
+import { emptyReport, type Report } from './report.ts';
+
+/** Bytes that stay free on a disk of etcd for its log, besides room to defragment its database. */
+const spareBytes = 512 * 1024 ** 2;
+
+const fileNames = ['shadow.db', 'shadow.db.part', 'shadow.json', 'shadow.json.part', 'shadow.lock'];
+
+/** The private folder with the shadow's database and report. Nothing else in it is touched. */
+export class ScratchFolder {
+  readonly databasePath: string;
+  readonly #path: string;
+  readonly #lock: DiskFile;
+  readonly #bytesMax: number;
+  readonly #sharesDisk: boolean;
+
+  private constructor(path: string, lock: DiskFile, bytesMax: number, sharesDisk: boolean) {
+    this.databasePath = `${path}/shadow.db`;
+    this.#path = path;
+    this.#lock = lock;
+    this.#bytesMax = bytesMax;
+    this.#sharesDisk = sharesDisk;
+  }
+
+  static async open(given: string, etcdFolders: readonly string[], bytesMax: number): Promise<ScratchFolder> {
+    const path = existsSync(given) ? realpathSync(given) : resolve(realpathSync(dirname(given)), basename(given));
+    if (etcdFolders.some((folder) => `${path}/`.startsWith(`${realpathSync(folder)}/`))) {
+      throw badArguments(`${path} is among etcd's files: choose another --scratch-dir`);
+    }
+    mkdirSync(path, { recursive: true, mode: 0o700 });
+    const { uid, mode, dev } = statSync(path);
+    if (uid !== process.getuid?.() || (mode & 0o022) !== 0) {
+      throw badArguments(`other users can write to ${path}: choose a --scratch-dir that does not exist yet`);
+    }
+    const lock = await new NodeDisk().open(`${path}/shadow.lock`, 'create');
+    await lock.lock().catch((error: Error & { code?: string }) => {
+      throw error.code === 'locked' ? badArguments(`another shadow uses ${path}: choose another --scratch-dir`) : error;
+    });
+    const sharesDisk = etcdFolders.some((folder) => statSync(folder).dev === dev);
+    return new ScratchFolder(path, lock, bytesMax, sharesDisk);
+  }
+
+  /** The report of a run that was killed or kept, or else an empty one. */
+  load(clusterId: string): Report {
+    const path = `${this.#path}/shadow.json`;
+    if (!existsSync(path)) return emptyReport(clusterId);
+    try {
+      const report = JSON.parse(readFileSync(path, 'utf8')) as Report;
+      const isWhole = Object.entries(emptyReport('')).every(
+        ([name, value]) => typeof report[name as keyof Report] === typeof value,
+      );
+      if (isWhole && report.clusterId === clusterId) return report;
+    } catch {
+      // The advice is the same.
+    }
+    throw badArguments(`${path} is not a report about this cluster: delete it, or choose another --scratch-dir`);
+  }
+
+  save(report: Report): void {
+    writeFileSync(`${this.#path}/shadow.json.part`, JSON.stringify(report), { mode: 0o600, flush: true });
+    renameSync(`${this.#path}/shadow.json.part`, `${this.#path}/shadow.json`);
+  }
+
+  /** Says why the database may not have this size, of which `missingBytes` are not written yet, if it may not. */
+  refusalOf(sizeBytes: number, missingBytes = 0): string | undefined {
+    if (sizeBytes > this.#bytesMax) return `the database has ${humanBytes(sizeBytes)}: raise --disk-limit`;
+    const neededBytes = missingBytes + (this.#sharesDisk ? sizeBytes + spareBytes : 0);
+    if (freeBytesNowIn(this.#path) >= neededBytes) return undefined;
+    const why = this.#sharesDisk ? ', so that etcd keeps enough' : '';
+    return `${this.#path} needs ${humanBytes(neededBytes)} of free space${why}: choose another --scratch-dir`;
+  }
+
+  /** Removes the files, unless there is a report to keep. */
+  async close(kept: Report | undefined): Promise<void> {
+    if (kept) this.save(kept);
+    else for (const name of fileNames) rmSync(`${this.#path}/${name}`, { force: true });
+    await this.#lock.close();
+    // It may be a mount point.
+    await new NodeDisk().removeIfEmpty(this.#path).catch(() => {});
+  }
+}

@@ -1,0 +1,369 @@
+import { spawnSync } from 'node:child_process';
+import { existsSync, mkdirSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import {
+  AlarmAction,
+  AlarmType,
+  AuthUserAddRequest,
+  DeleteRangeRequest,
+  PutRequest,
+  RangeRequest,
+  type RequestOp,
+  services,
+  TxnRequest,
+} from '@quorate/protocol';
+import { type UnsafeWrite, unsafeWrites } from '@quorate/protocol/internal';
+import { findRealEtcd, freePort } from '@quorate/real-etcd';
+import { describe, expect, it, vi } from 'vitest';
+import { enableAuth, hasGaps, setNoSpace } from './mixed/run-mixed.ts';
+import { EtcdCluster } from './shadow/etcd-cluster.ts';
+import { ShadowProcess } from './shadow/shadow-process.ts';
+
+const isLong = process.env.QUORATE_CASES === 'many';
+
+const kv = services['etcdserverpb.KV'];
+const lease = services['etcdserverpb.Lease'];
+const auth = services['etcdserverpb.Auth'];
+const members = services['etcdserverpb.Cluster'];
+const maintenance = services['etcdserverpb.Maintenance'];
+
+const asRoot = { flags: ['--user=root:root'] };
+const green = { status: 0, verdict: 'no-difference', differences: [] };
+const compared = /comparisons?, no difference/;
+
+function programOf(release: Parameters<typeof findRealEtcd>[1]): string {
+  const found = findRealEtcd('etcd', release);
+  return 'path' in found ? found.path : '';
+}
+
+/** After a restart, etcd may have forgotten tokens, and needs a leader. */
+async function logInAgain(cluster: EtcdCluster): Promise<void> {
+  for (const user of ['root', 'limited']) await vi.waitFor(() => cluster.logIn(user), { timeout: 60_000 });
+}
+
+for (const release of ['3.5', '3.6', '3.7'] as const) {
+  const program = programOf(release);
+
+  describe.runIf(program)(`a shadow of etcd ${release}`, () => {
+    it.each(isLong ? [1, 2, 3] : [1])(
+      'finds no difference in random writes and crashes, from seed %i',
+      async (seed) => {
+        await using cluster = await EtcdCluster.start(program, isLong || release === '3.7' ? 3 : 1);
+        await cluster.put('before');
+        await using shadow = await ShadowProcess.start(cluster.etcd, asRoot);
+        await enableAuth(cluster);
+        let succeeded = 0;
+        for (const member of isLong ? [...cluster.members, ...cluster.members] : [cluster.etcd]) {
+          const writing = cluster.writeAtRandom(seed, isLong ? 500 : 200);
+          await Promise.race([writing, shadow.says(compared)]);
+          if (!isLong) await writing;
+          await cluster.crash(member);
+          await logInAgain(cluster);
+          succeeded += await writing;
+        }
+        // Shorter than etcd allows, and revoked by its leader.
+        await cluster.send(lease.LeaseGrant, { ttl: 0 });
+        await cluster.send(kv.Compact, { revision: await cluster.put('last'), physical: true });
+        const result = await shadow.result('SIGINT');
+        expect(result, shadow.stderr).toMatchObject({ ...green, uncoveredEntries: 0 });
+        expect(succeeded).toBeGreaterThan(50);
+        expect(result.entries).toBeGreaterThan(succeeded);
+        expect(existsSync(shadow.scratch)).toBe(false);
+      },
+    );
+
+    it.runIf(isLong)('leaves out entries that a new leader overwrites', async () => {
+      await using cluster = await EtcdCluster.start(program, 3);
+      const [etcd, ...others] = cluster.members;
+      const { header, leader } = await cluster.send(maintenance.Status, {});
+      const move = { targetId: header?.memberId ?? 0n };
+      if (leader !== move.targetId)
+        await Promise.any(others.map((one) => cluster.send(maintenance.MoveLeader, move, 'root', one)));
+      await using shadow = await ShadowProcess.start(etcd);
+      await Promise.all(others.map((member) => member.stop('SIGKILL')));
+      cluster.put('never committed').catch(() => {});
+      const [segment] = readdirSync(`${etcd.dataDir}/member/wal`).filter((name) => name.endsWith('.wal'));
+      await vi.waitUntil(
+        () => readFileSync(`${etcd.dataDir}/member/wal/${segment}`).includes('never committed'),
+        30_000,
+      );
+      await etcd.stop('SIGKILL');
+      for (const member of others) member.restart();
+      await Promise.all(others.map((member) => member.ready()));
+      etcd.restart();
+      await etcd.ready();
+      expect(await vi.waitFor(() => cluster.put('committed'), 30_000)).toBe(2);
+      expect(await shadow.result('SIGINT'), shadow.stderr).toMatchObject({ ...green, uncoveredEntries: 0 });
+    });
+
+    it.runIf(isLong)('begins again after a snapshot from the leader, and says what it has left out', async () => {
+      await using cluster = await EtcdCluster.start(program, 3, ['--snapshot-count=100', '--unsafe-no-fsync']);
+      await using shadow = await ShadowProcess.start(cluster.etcd);
+      await cluster.etcd.stop('SIGKILL');
+      const put = () => vi.waitFor(() => cluster.put('missed', '', cluster.members[1]), 60_000);
+      // A leader keeps 5,000 entries for members that lag.
+      for (let round = 0; round < 55; round++) await Promise.all(Array.from({ length: 100 }, put));
+      cluster.etcd.restart();
+      await Promise.all([cluster.etcd.ready(), shadow.says(/Following the log/)]);
+      await cluster.put('after');
+      const result = await shadow.result('SIGINT');
+      expect(result, shadow.stderr).toMatchObject({
+        ...green,
+        gaps: [{ reason: expect.stringContaining('lacks entry') }],
+      });
+      expect(result.uncoveredEntries).toBeGreaterThanOrEqual(5500);
+    });
+
+    it.runIf(isLong)('follows into new segments, and begins again after a purge of those that it needs', async () => {
+      await using cluster = await EtcdCluster.start(program, 1, [
+        '--snapshot-count=10',
+        '--max-wals=1',
+        '--unsafe-no-fsync',
+      ]);
+      const fill = async (megabytes: number) => {
+        for (let count = 0; count < megabytes; count++) await cluster.put('large', Buffer.alloc(1_000_000, count));
+      };
+      await using shadow = await ShadowProcess.start(cluster.etcd);
+      await fill(70);
+      await shadow.says(/ (7\d) entries of/, 0);
+      shadow.child.kill('SIGSTOP');
+      await fill(150);
+      // etcd purges when it starts.
+      await cluster.crash(cluster.etcd);
+      const segments = () => readdirSync(`${cluster.etcd.dataDir}/member/wal`).filter((name) => name.endsWith('.wal'));
+      await vi.waitUntil(() => segments().length === 1, 90_000);
+      shadow.child.kill('SIGCONT');
+      await shadow.says(/Following the log/);
+      await cluster.put('after');
+      const result = await shadow.result('SIGINT');
+      expect(result, shadow.stderr).toMatchObject(green);
+      expect(result.summary).toMatch(/15\d entries not covered/);
+    });
+  });
+}
+
+const newest = programOf('3.7');
+
+describe.runIf(newest)('a shadow', () => {
+  it('keeps its files private, serves metrics, and continues its report after it was killed', async () => {
+    await using cluster = await EtcdCluster.start(newest, 1);
+    const address = `127.0.0.1:${await freePort()}`;
+    await using first = await ShadowProcess.start(cluster.etcd, { flags: [`--listen-metrics=${address}`] });
+    await cluster.put('first');
+    await first.says(compared, 0);
+    expect(await (await fetch(`http://${address}/metrics`)).text()).toMatch(/^quorate_shadow_entries_total [1-9]/m);
+    for (const name of ['', 'shadow.db', 'shadow.json'])
+      expect(statSync(`${first.scratch}/${name}`).mode & 0o077).toBe(0);
+    await first.result('SIGKILL');
+    await cluster.put('missed');
+    await using second = await ShadowProcess.start(cluster.etcd, { flags: ['--keep'] });
+    await cluster.put('second');
+    const result = await second.result('SIGTERM');
+    expect(result).toMatchObject({ ...green, gaps: [{ reason: 'the shadow was restarted' }] });
+    expect(result.entries).toBeGreaterThan(1);
+    expect(existsSync(`${second.scratch}/shadow.db`)).toBe(true);
+  });
+
+  it('gives no verdict without entries, beyond its limits, or with wrong flags', async () => {
+    await using cluster = await EtcdCluster.start(newest, 1);
+    await using other = await EtcdCluster.start(newest, 1);
+    const open = `${cluster.etcd.folder}/open`;
+    mkdirSync(open);
+    spawnSync('chmod', ['777', open]);
+    for (const [flag, status, text] of [
+      ['--disk-limit=1KiB', 2, 'raise --disk-limit'],
+      ['--memory-limit=1MiB', 2, 'raise --memory-limit'],
+      ['--duration=1ms', 2, 'no verdict'],
+      [`--data-dir=${other.etcd.dataDir}`, 128, 'is not the member that writes'],
+      [`--data-dir=${open}`, 128, 'there is no log'],
+      [`--scratch-dir=${cluster.etcd.dataDir}/member/snap`, 128, "is among etcd's files"],
+      [`--scratch-dir=${open}`, 128, 'other users can write'],
+    ] as const) {
+      await using shadow = new ShadowProcess(cluster.etcd, { flags: [flag] });
+      expect((await shadow.result()).status, flag).toBe(status);
+      expect(shadow.stdout + shadow.stderr).toContain(text);
+      expect(existsSync(shadow.scratch)).toBe(false);
+    }
+  });
+
+  it.runIf(spawnSync('unshare', ['-rm', 'true']).status === 0)(
+    'works on a read-only mount, and adds no entry',
+    async () => {
+      await using cluster = await EtcdCluster.start(newest, 1);
+      const script = 'mount --bind -o ro "$0" "$0" && ! touch "$0/member/file" && exec "$@"';
+      await using shadow = await ShadowProcess.start(cluster.etcd, {
+        through: ['unshare', '-rm', 'sh', '-c', script, cluster.etcd.dataDir],
+      });
+      await cluster.put('key');
+      const { raftIndex } = await cluster.send(maintenance.Status, {});
+      expect(await shadow.result('SIGINT')).toMatchObject(green);
+      expect(await cluster.send(maintenance.Status, {})).toMatchObject({ raftIndex });
+    },
+  );
+
+  const planted = { revision: 3, key: 'planted' };
+  const bugs = [
+    ['wrong value', { ...planted, what: 'etcd and Quorate stored different changes' }],
+    ['greedy compaction', { revision: 2, key: 'first', what: 'only etcd has a change' }],
+    ['lost put', { ...planted, what: 'only etcd has a change' }],
+    ['ignored error', { revision: 4, key: 'planted', what: 'only Quorate has a change' }],
+    ['crash', { what: expect.stringContaining('Quorate cannot apply entry') }],
+    ['wrong TTL', { what: 'the lease 0000000000000005 differs' }],
+    ['lost role', { what: 'the user alice differs' }],
+    ['lost compaction', { what: 'etcd is compacted to 3' }],
+  ] as const;
+
+  it.each(isLong ? bugs : bugs.slice(0, 1))('turns red for a planted bug: %s', async (bug, difference) => {
+    await using cluster = await EtcdCluster.start(newest, 1);
+    await using shadow = await ShadowProcess.start(cluster.etcd, { bug, flags: ['--interval=1h'] });
+    await cluster.put('first');
+    await cluster.send(lease.LeaseGrant, { id: 5n, ttl: 600 });
+    await cluster.send(auth.UserAdd, { name: 'alice', password: 'secret' });
+    await cluster.send(auth.RoleAdd, { name: 'reader' });
+    await cluster.send(auth.UserGrantRole, { user: 'alice', role: 'reader' });
+    const revision = await cluster.put('planted');
+    if (bug.endsWith('compaction')) await cluster.send(kv.Compact, { revision, physical: true });
+    if (bug === 'ignored error')
+      await expect(cluster.send(kv.Put, { key: Buffer.from('planted'), lease: 6n })).rejects.toThrow();
+    expect(await shadow.result('SIGINT'), shadow.stderr).toMatchObject({
+      status: 1,
+      verdict: 'difference',
+      differences: [difference],
+    });
+    expect(shadow.stdout + shadow.stderr).not.toContain('secret');
+  });
+});
+
+const key = (text: string) => ({ key: Buffer.from(text) });
+const put = (name: string): RequestOp => ({ request: { case: 'requestPut', value: PutRequest.create(key(name)) } });
+const nest = (...success: RequestOp[]): RequestOp => ({
+  request: { case: 'requestTxn', value: TxnRequest.create({ success }) },
+});
+const alarm = (cluster: EtcdCluster, action: AlarmAction) =>
+  cluster.send(maintenance.Alarm, { action, memberId: 1n, alarm: AlarmType.Corrupt });
+
+/** For each unsafe write: how to make one, and whose key it is. */
+const examples: Record<UnsafeWrite, { user: string; key: string; make(cluster: EtcdCluster): Promise<unknown> }> = {
+  'put-and-delete': {
+    user: 'root',
+    key: 'twice',
+    make(cluster) {
+      const value = DeleteRangeRequest.create(key('twice'));
+      return cluster.send(kv.Txn, {
+        success: [nest(put('twice')), nest({ request: { case: 'requestDeleteRange', value } })],
+      });
+    },
+  },
+  'failing-range': {
+    user: 'root',
+    key: 'future',
+    make(cluster) {
+      const value = RangeRequest.create({ ...key('future'), revision: 1000 });
+      return cluster.send(kv.Txn, { success: [put('a'), { request: { case: 'requestRange', value } }] });
+    },
+  },
+  'forbidden-in-transaction': {
+    user: 'limited',
+    key: 'z',
+    make: (cluster) => cluster.send(kv.Txn, { success: [nest(put('a'), put('z'))] }, 'limited'),
+  },
+  'nested-put-without-space': {
+    user: 'root',
+    key: 'nested',
+    async make(cluster) {
+      await setNoSpace(cluster, cluster.etcd, true);
+      await cluster.send(kv.Txn, { success: [nest(put('nested'))] });
+    },
+  },
+  'forbidden-deletion-without-space': {
+    user: 'limited',
+    key: 'zz',
+    async make(cluster) {
+      await cluster.put('zz');
+      await setNoSpace(cluster, cluster.etcd, true);
+      await cluster.send(kv.DeleteRange, key('zz'), 'limited');
+    },
+  },
+  'two-alarms': {
+    user: 'root',
+    key: 'alarmed',
+    async make(cluster) {
+      await setNoSpace(cluster, cluster.etcd, true);
+      await alarm(cluster, AlarmAction.Activate);
+      await alarm(cluster, AlarmAction.Deactivate);
+      await cluster.put('alarmed');
+    },
+  },
+  'surplus-learner': {
+    user: '',
+    key: '',
+    async make(cluster) {
+      const peerUrls = async () => [`http://127.0.0.1:${await freePort()}`];
+      const { member } = await cluster.send(members.MemberAdd, { peerUrls: await peerUrls(), isLearner: true });
+      await cluster.send(members.MemberUpdate, { id: member?.id ?? 0n, peerUrls: await peerUrls() });
+      await cluster.send(members.MemberAdd, { peerUrls: await peerUrls(), isLearner: true });
+    },
+  },
+  'name-not-utf8': {
+    user: 'root',
+    key: '',
+    make(cluster) {
+      const encode = () => Uint8Array.of(0x0a, 1, 0xff, 0x12, 1, 0x61);
+      return cluster.call(
+        cluster.etcd,
+        { ...auth.UserAdd, request: { ...AuthUserAddRequest, encode } },
+        AuthUserAddRequest.create(),
+      );
+    },
+  },
+};
+
+it('the manual lists the same unsafe writes as the table', () => {
+  const manual = readFileSync(new URL('../../../docs/coming-from-etcd.md', import.meta.url), 'utf8');
+  const [, rows = ''] = /\| write \| unsafe through .*\n.*\n((?:\|.*\n)+)/.exec(manual) ?? [];
+  expect(rows.match(/(?<=^\| ).*?(?= \|)/gm)).toEqual(Object.values(unsafeWrites).map(({ write }) => write));
+});
+
+const oldest = programOf('3.5.16');
+const kinds = Object.keys(examples) as UnsafeWrite[];
+
+describe.runIf(oldest)('a shadow of an outdated etcd', () => {
+  it.each(isLong ? kinds : kinds.slice(0, 1))('turns red for an unsafe write: %s', async (kind) => {
+    await using cluster = await EtcdCluster.start(oldest, 1);
+    await enableAuth(cluster);
+    await using shadow = await ShadowProcess.start(cluster.etcd, asRoot);
+    const { make, ...expected } = examples[kind];
+    await make(cluster).catch(() => {});
+    const result = await shadow.result('SIGINT');
+    expect(result, shadow.stderr).toMatchObject({
+      status: 1,
+      unsafeWrites: [{ kind, ...expected, isUnsafeHere: true }],
+    });
+  });
+
+  it.runIf(isLong)('explains each difference in random writes with an unsafe write, and goes on', async () => {
+    await using cluster = await EtcdCluster.start(oldest, 1);
+    await enableAuth(cluster);
+    await using shadow = await ShadowProcess.start(cluster.etcd, asRoot);
+    for (let round = 0; round < 30; round++) {
+      await setNoSpace(cluster, cluster.etcd, round % 3 === 2);
+      await cluster.writeAtRandom(1, 200, true);
+    }
+    await shadow.says(/Difference[\s\S]*Following the log/, 0);
+    expect(shadow.child.exitCode, shadow.stderr).toBeNull();
+    expect(await shadow.result('SIGINT')).toMatchObject({ status: 1 });
+  });
+});
+
+it.runIf(newest && isLong)(
+  'a shadow names a write that is unsafe only through older etcd, and stays green',
+  async () => {
+    await using cluster = await EtcdCluster.start(newest, 1);
+    const kind = 'forbidden-in-transaction';
+    expect(hasGaps(await cluster.etcdVersion(), kind)).toBe(false);
+    await enableAuth(cluster);
+    await using shadow = await ShadowProcess.start(cluster.etcd, asRoot);
+    await cluster.put('key');
+    await expect(examples[kind].make(cluster)).rejects.toThrow('permission denied');
+    expect(await shadow.result('SIGINT')).toMatchObject({ ...green, unsafeWrites: [{ kind, isUnsafeHere: false }] });
+  },
+);
