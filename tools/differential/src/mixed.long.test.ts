@@ -1,3 +1,6 @@
+import { execFile } from 'node:child_process';
+import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
 import {
   CompactionRequest,
   DeleteRangeRequest,
@@ -149,6 +152,22 @@ for (const release of ['3.5', '3.6', '3.7'] as const) {
       const throughEtcd = cluster.call(cluster.etcd, kv.Txn, request, user);
       await (isOld ? throughEtcd : expect(throughEtcd).rejects.toThrow(error));
       expect(await cluster.revisions()).toEqual([isOld ? ofEtcd + 1 : ofEtcd, ...ofOurs]);
+    });
+
+    it('any of these is noticed by doctor, which also compares after a compaction', async () => {
+      const program = fileURLToPath(new URL('../../../bin/quoratectl', import.meta.url));
+      const words = ['doctor', `--endpoints=${cluster.etcd.endpoint}`, '--user=root:root', '--command-timeout=60s'];
+      const doctor = async () => (await promisify(execFile)(program, words).catch((failure) => failure)).stdout;
+      const [ofEtcd = 0, ofOurs = 0] = await cluster.revisions();
+      const differ = (why: string) => `CRITICAL: The members have different keys at revision ${why}`;
+      const isSame = ofEtcd === ofOurs;
+      expect(await doctor()).toContain(isSame ? `All voters agree up to revision ${ofEtcd}.` : differ(`${ofEtcd}: `));
+      if (!isSame) return;
+      await setNoSpace(cluster, cluster.quorate, false);
+      await cluster.call(cluster.etcd, kv.Put, PutRequest.create(key('a')));
+      await cluster.call(cluster.etcd, kv.Compact, CompactionRequest.create({ revision: ofEtcd + 1, physical: true }));
+      await cluster.crash(cluster.otherQuorate);
+      expect(await doctor()).toContain(`All voters agree up to revision ${ofEtcd + 1}.`);
     });
   });
 }

@@ -163,7 +163,7 @@ describe.runIf(newest)('a shadow', () => {
     expect(existsSync(`${second.scratch}/shadow.db`)).toBe(true);
   });
 
-  it('gives no verdict without entries, beyond its limits, or with wrong flags', async () => {
+  it.runIf(isLong)('gives no verdict without entries, beyond its limits, or with wrong flags', async () => {
     await using cluster = await EtcdCluster.start(newest, 1);
     await using other = await EtcdCluster.start(newest, 1);
     const open = `${cluster.etcd.folder}/open`;

@@ -3,14 +3,7 @@ import { once } from 'node:events';
 import { authoritiesIn, type TlsConnectOptions } from '@quorate/certificates';
 import { type ClientOptions, type Connection, createConnection, isEtcdError } from '@quorate/client/raw';
 import type { CommandContext } from '@quorate/ctl';
-import {
-  CtlError,
-  commandFlags,
-  connectionSettings,
-  exitCode,
-  ownName,
-  systemReason,
-} from '@quorate/ctl/extend';
+import { CtlError, commandFlags, connectionSettings, exitCode, ownName, systemReason } from '@quorate/ctl/extend';
 import {
   ClientListener,
   forwardRequest,

@@ -11,7 +11,8 @@ export interface Agreement {
 }
 
 /** Undefined for a single member, and if no member compares its keys. */
-export function agreementOf({ members }: ClusterView): Agreement | undefined {
+export function agreementOf({ members, hashedRevision }: ClusterView): Agreement | undefined {
+  if (hashedRevision) return { revision: hashedRevision, text: `All voters agree up to revision ${hashedRevision}.` };
   const gauge = 'quorate_agreed_revision';
   const revisions = members.flatMap((member) => metricOf(member, gauge) ?? []);
   if (members.length < 2 || revisions.length === 0) return undefined;

@@ -113,6 +113,8 @@ export interface ClusterView {
   readonly space?: CountedSpace | undefined;
   /** Whether the cluster has just committed an entry, which proves that it has a quorum. */
   readonly hasCommitted?: boolean;
+  /** Beside etcd, the revision at which `doctor` has found the same hash on all voters. */
+  readonly hashedRevision?: number | undefined;
   /** What could not be read. The checks that need it have not run. */
   readonly gaps?: readonly Gap[];
   /** The endpoints that the user has named, which may belong to another cluster. */

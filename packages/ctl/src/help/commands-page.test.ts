@@ -23,6 +23,7 @@ const pages: Partial<Record<string, string>> = {
   doctor: '[Diagnosing](diagnosing.md)',
   import: '[the formats](../apps/ctl/README.md#import)',
   member: '[Members](operating.md#members)',
+  shadow: '[Trying it beside etcd](trying.md#4-shadow-production)',
   snapshot: '[Backup and restore](operating.md#backup-and-restore)',
   top: '[Diagnosing](diagnosing.md#clients)',
   usage: '[Diagnosing](diagnosing.md#space)',

@@ -36,7 +36,11 @@ const [, ...words] = parse(readFileSync(manifest, 'utf8')).spec.containers[0].co
 // The last of two flags counts, but endpoints add up.
 const shadow = promisify(execFile)(inRepository('bin/quoratectl'), [
   ...words.filter((word) => !word.startsWith('--endpoints=')),
-  ...[`--data-dir=${cluster.members[0]?.dataDir}`, `--scratch-dir=${work}/shadow`, `--endpoints=${cluster.endpoints[0]}`],
+  ...[
+    `--data-dir=${cluster.members[0]?.dataDir}`,
+    `--scratch-dir=${work}/shadow`,
+    `--endpoints=${cluster.endpoints[0]}`,
+  ],
   ...[`--cacert=${client.ca}`, `--cert=${client.cert}`, `--key=${client.key}`],
   ...[`--listen-metrics=127.0.0.1:${await freePort()}`, '--interval=10s', '--write-out=json'],
 ]);

@@ -7,6 +7,7 @@ export const doctorCommand: CommandSpec = {
   long: [
     'Says which member can be stopped now, and runs the checks of the web console: quorum, links, disks, space,',
     'alarms, certificates, backups and versions.',
+    'If only some members run etcd, it compares their keys, for which each member in turn reads its database.',
     'The exit status is 1 if something is wrong, otherwise 2 if a check could not run, otherwise 0.',
     '',
   ].join('\n'),

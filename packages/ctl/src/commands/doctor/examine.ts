@@ -9,6 +9,7 @@ import {
   readMetrics,
   recoveryFindingsIn,
 } from '@quorate/browsing/internal/checks';
+import { compareWithEtcd } from './compare-with-etcd.ts';
 import type { EndpointMetrics, MemberSource } from './member-source.ts';
 
 /** How many entries are committed to time the disks. The median does not count a single spike. */
@@ -40,7 +41,9 @@ export async function examine(source: MemberSource, commandFlags: readonly strin
     const text = 'etcd does not report its CA files and the certificates of other clients. Check them yourself.';
     findings.push({ level: 'note', text });
   }
-  return { view, findings };
+  const { hashedRevision, finding } = await compareWithEtcd(source, view);
+  if (finding) findings.splice(finding.level === 'critical' ? 0 : findings.length, 0, finding);
+  return { view: { ...view, hashedRevision }, findings };
 }
 
 /** After a start, a member shows its status only once it has a leader. */

@@ -65,7 +65,14 @@ export async function openDetachedState(path: string, options: DetachedStateOpti
     ...basics,
     state,
     // It only keeps the configuration: it gets neither ticks nor messages.
-    node: new RawNode({ id: basics.memberId, electionTicks: 2, heartbeatTicks: 1, inflightMessagesMax: 1, storage, random }),
+    node: new RawNode({
+      id: basics.memberId,
+      electionTicks: 2,
+      heartbeatTicks: 1,
+      inflightMessagesMax: 1,
+      storage,
+      random,
+    }),
     applier: {
       apply(logged, entryIndex, isAwaited) {
         try {
