@@ -14,7 +14,7 @@ import type { Progress, Report } from './report.ts';
 import type { ScratchFolder } from './scratch-folder.ts';
 import { type OnUnsafeWrite, UnsafeWriteFinder } from './unsafe-write-finder.ts';
 
-/** In milliseconds: the time between two looks at etcd's database, and between comparisons of leases, users and roles. */
+/** In milliseconds: how often etcd's database is read, and how often leases, users and roles are compared. */
 const pollMs = 200;
 const tablesMs = 10_000;
 /** For how long the log may lack entries that the database has, in milliseconds. */

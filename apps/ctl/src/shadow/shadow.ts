@@ -56,8 +56,19 @@ async function shadowMember(context: CommandContext, client: EtcdClient): Promis
     io.stderr.write(`${io.stderr.isTerminal ? eraseLine : ''}${new Date().toISOString()} ${visibleKey(line)}\n`);
   let failure: string | undefined;
   const run: Run = {
-    ...{ client, endpoint: member.endpoint, databasePath, walDirectory, scratch, intervalMs, memoryBytesMax },
-    ...{ report, progress, stopping: stopping.signal, ended: ended.signal, hashDueMs: 0, say },
+    client,
+    endpoint: member.endpoint,
+    databasePath,
+    walDirectory,
+    scratch,
+    intervalMs,
+    memoryBytesMax,
+    report,
+    progress,
+    stopping: stopping.signal,
+    ended: ended.signal,
+    hashDueMs: 0,
+    say,
     giveUp(reason) {
       failure ??= reason;
       ended.abort();

@@ -71,7 +71,7 @@ export async function metadataOf(disk: Disk, directory: string): Promise<Uint8Ar
   return undefined;
 }
 
-/** Yields the reader at each record, also of segments that are added meanwhile, and undefined whenever none follows yet. */
+/** Yields the reader at each record, also of segments added meanwhile, and undefined whenever none follows yet. */
 async function* records(disk: Disk, directory: string, index: number): AsyncGenerator<RecordReader | undefined> {
   let crc: number | undefined;
   for (let [segment] = await segmentsWith(disk, directory, index); segment !== undefined; ) {
