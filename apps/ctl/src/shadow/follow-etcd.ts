@@ -7,8 +7,9 @@ import { saveDatabaseSnapshot, verifyDatabaseSnapshot } from '@quorate/snapshot'
 import { DifferenceError, Follower, type Run } from './follower.ts';
 import { differenceText, listedMax } from './report.ts';
 
-/** The first pause before another snapshot, in milliseconds. It doubles up to the interval of hashes. */
+/** The first pause before another snapshot, in milliseconds. It doubles up to the interval of hashes, or a day. */
 const retryMs = 500;
+const retryMsMax = 86_400_000;
 
 /**
  * Follows etcd until the run stops or a difference is found. Begins again from a snapshot if it has lost the thread, or
@@ -61,7 +62,9 @@ export async function followEtcd(run: Run, sizeOfEtcd: () => Promise<number>): P
     }
     if (performance.now() - startMs > run.intervalMs) [snapshots, pauseMs] = [0, retryMs];
     progress.doing = 'Waiting to begin again';
-    await wait(pauseMs, undefined, { signal: AbortSignal.any([stopping, ended]) }).catch(() => {});
+    await wait(Math.min(pauseMs, retryMsMax), undefined, { signal: AbortSignal.any([stopping, ended]) }).catch(
+      () => {},
+    );
   }
   if (hasBegun) leaveOut(Math.max(report.index, progress.etcdIndex), reason);
 }
