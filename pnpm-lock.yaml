@@ -1041,6 +1041,9 @@ importers:
       '@quorate/snapshot':
         specifier: workspace:*
         version: link:../../packages/snapshot
+      '@quorate/wal':
+        specifier: workspace:*
+        version: link:../../packages/wal
     devDependencies:
       fast-check:
         specifier: 4.10.2

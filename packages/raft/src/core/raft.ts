@@ -287,6 +287,7 @@ export class Raft implements RoleHost {
       mark('a vote is granted');
       return;
     }
+    if (isFree && request.index > this.log.lastIndex()) mark('a longer log of an earlier term gets no vote');
     response.term = term;
     response.reject = true;
     this.outbox.send(response);

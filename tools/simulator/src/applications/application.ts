@@ -18,6 +18,8 @@ const closingMsMax = 200;
 /** What any call may fail with while there are faults, besides the transient errors. */
 const faultCodes: readonly EtcdErrorCode[] = ['timeout', 'deadline-exceeded', 'canceled', 'no-space', 'corrupt'];
 
+const endlessStreams = /\/(Watch|LeaseKeepAlive|Observe)$/;
+
 /** What a program does with a client, once. It runs again and again, beside others in the same process. */
 export type Activity = (application: Application) => Promise<void>;
 
@@ -29,8 +31,8 @@ export class Application {
   readonly history: AgreedHistory;
   /** Whether the faults have ended, and the cluster has had time to settle. */
   isCalm = false;
-  /** Whether some calls get their responses seconds late. */
-  hasLateResponses = false;
+  /** Whether some calls get their responses seconds late, and streams break soon after they have begun. */
+  hasBadCalls = false;
   readonly #parts: WorkloadParts;
   readonly #process: ClientProcess;
   /** The client's timers that are set. */
@@ -53,13 +55,19 @@ export class Application {
     this.random = process.random;
     this.history = cluster.history;
     const lateOdds = this.pick([5, 30, 300]);
+    const breakPercent = this.pick([0, 50, 90]);
     const connection = createConnectionOn(
       {
         clock: this.#countingClock(),
         random: process.random.fork('client'),
         openChannel: (target, _credentials, options) => {
           const channel = new SimulatedChannel(network, process, target, options);
-          channel.lateMs = () => (this.hasLateResponses && this.random.oneIn(lateOdds) ? this.random.below(3_000) : 0);
+          channel.onCall = (call, path) => {
+            if (!this.hasBadCalls) return;
+            if (this.random.oneIn(lateOdds)) call.delayResponses(this.random.below(3_000));
+            if (!endlessStreams.test(path) || this.random.below(100) >= breakPercent) return;
+            call.breakAfter(1 + this.random.below(this.pick([3, 12])), this.random.below(1_000));
+          };
           this.#channels.push(channel);
           return channel;
         },

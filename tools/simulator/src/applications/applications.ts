@@ -2,6 +2,7 @@ import { repeat } from '@quorate/client-core';
 import { pause } from '@quorate/ports';
 import type { SeededRandom } from '@quorate/simulated-ports';
 import type { Workload, WorkloadKind, WorkloadParts } from '../bridge/workload.ts';
+import { longHistory } from '../run/settings.ts';
 import { type Activity, Application } from './application.ts';
 import { ApplicationUser } from './application-user.ts';
 import { keepLease, keepRegistered, startJob } from './lease-activities.ts';
@@ -9,7 +10,7 @@ import { LeaseSignals } from './lease-signals.ts';
 import { leaseKeys } from './leasing-activity.ts';
 import { LockActivities } from './lock-activities.ts';
 import { copyAccounts, transfer } from './stm-activity.ts';
-import { askProgress, followMirror, keepCache, readInOrder, writeItems } from './view-activities.ts';
+import { askProgress, followItems, followMirror, keepCache, readInOrder, writeItems } from './view-activities.ts';
 
 /**
  * How long the applications are troubled after the cluster's faults, in milliseconds. Many bugs show only if the
@@ -71,6 +72,7 @@ class Applications implements Workload {
     const certain = random.below(kinds.length);
     this.#activities = [
       ['writer', writeItems],
+      ['watch', followItems],
       ...kinds.filter((_, index) => index === certain || random.oneIn(3)).flat(),
     ];
   }
@@ -88,7 +90,7 @@ class Applications implements Workload {
     const { clock } = this.#parts.cluster;
     await pause(clock, aloneMs);
     this.#isTroubling = false;
-    for (const application of this.#live) application.hasLateResponses = false;
+    for (const application of this.#live) application.hasBadCalls = false;
     await Promise.all([...this.#troubles, pause(clock, settleMs)]);
     const applications = [...this.#live];
     for (const application of applications) application.isCalm = true;
@@ -133,7 +135,7 @@ class Applications implements Workload {
 
   #launch(): Application {
     const application = new Application(this.#parts, `app${++this.#started}`);
-    application.hasLateResponses = this.#isTroubling;
+    application.hasBadCalls = this.#isTroubling;
     this.#live.add(application);
     for (const [name, activity] of this.#activities) void application.repeat(name, activity);
     return application;
@@ -160,6 +162,7 @@ export const workload: WorkloadKind = {
     users: Number(random.oneIn(4)),
     // Members forget tokens when they restart. Short ones could also expire before each use, and then a call may fail.
     tokenTtlMs: 300_000,
+    ...(!random.oneIn(3) && longHistory),
   }),
   create: (parts) => new Applications(parts),
 };

@@ -24,6 +24,7 @@ export class SimulatedCall implements Call {
   #isReading = false;
   /** Nothing is delivered while it runs. */
   #delay: Timer | undefined;
+  #breaks: { responses: number; readonly afterMs: number } | undefined;
   #status: { readonly code: number; readonly details: string } | undefined;
 
   /** @param deadlineMs by the wall clock */
@@ -56,6 +57,7 @@ export class SimulatedCall implements Call {
     const address = { host: this.#target, target: this.#target, secure: false };
     this.#call = new UpstreamCall(this.#connection, callHeaders(address, this.#path, { headers, timeoutMs }), limits, {
       message: (bytes) => {
+        if (this.#isCutOff()) return;
         this.#unread.push(Uint8Array.from(bytes));
         this.#deliverSoon();
       },
@@ -88,6 +90,19 @@ export class SimulatedCall implements Call {
   /** Holds the responses back, as a busy server can do with one call of a connection. */
   delayResponses(ms: number): void {
     this.#delay = this.#clock.setTimer(ms, () => this.#endDelay());
+  }
+
+  /** Lets so many responses of a stream through. It loses the next ones, and breaks a while after the first of them. */
+  breakAfter(responses: number, afterMs: number): void {
+    this.#breaks = { responses, afterMs };
+  }
+
+  #isCutOff(): boolean {
+    if (!this.#breaks) return false;
+    const left = this.#breaks.responses--;
+    const reset = () => this.cancelWithStatus(StatusCode.Unavailable, 'Connection dropped');
+    if (left === 0) this.#clock.setTimer(this.#breaks.afterMs, reset);
+    return left <= 0;
   }
 
   getPeer(): string {

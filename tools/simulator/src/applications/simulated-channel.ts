@@ -12,8 +12,8 @@ type ChannelOptions = Parameters<ClientMachine['openChannel']>[2];
  * failure, pings while there are calls, and lets them finish when it is closed.
  */
 export class SimulatedChannel implements Channel {
-  /** Draws by how many milliseconds the responses to a call are late. */
-  lateMs: () => number = () => 0;
+  /** May cause trouble for a call that is about to start. */
+  onCall: (call: SimulatedCall, path: string) => void = () => {};
   readonly #network: ClientNetwork;
   readonly #process: ClientProcess;
   readonly #target: string;
@@ -51,8 +51,7 @@ export class SimulatedChannel implements Channel {
   createCall(path: string, deadline: Date | number): SimulatedCall {
     const connection = this.#state === connectivityState.READY ? this.#connection : undefined;
     const call = new SimulatedCall(this.#process.clock, connection, this.#target, path, Number(deadline));
-    const lateMs = connection ? this.lateMs() : 0;
-    if (lateMs > 0) call.delayResponses(lateMs);
+    if (connection) this.onCall(call, path);
     return call;
   }
 

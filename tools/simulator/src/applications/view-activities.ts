@@ -1,4 +1,5 @@
 import { type CallOptions, type KeyValue, prefix, text, type WatchEvent } from '@quorate/client';
+import { mark } from '@quorate/ports';
 import type { Activity, Application } from './application.ts';
 
 const folder = 'app/items/';
@@ -37,6 +38,35 @@ export const writeItems: Activity = async (application) => {
   } else {
     await application.call('put', (options) => client.kv.put(key, `${random.word()}`, options));
   }
+};
+
+/** A watch delivers every change once and in order, however often it is interrupted. */
+export const followItems: Activity = async (application) => {
+  const { client, history } = application;
+  await using watcher = client.watch(prefix(folder));
+  let [last, resumedAt, isOver] = [0, 0, false];
+  const dueUntil = (until: number) =>
+    Array.from({ length: until - last }, (_, at) => history.at(last + 1 + at)?.changes ?? [])
+      .flat()
+      .flatMap(({ key, modRevision }) => (key.startsWith(folder) ? `${key}@${modRevision}` : []));
+  watcher.on('created', (revision) => {
+    if (last === 0) last = revision - 1;
+    else resumedAt = history.lastRevision;
+  });
+  watcher.on('interrupted', () => {
+    if (dueUntil(resumedAt).length > 0) mark('a resumed watch breaks before it has caught up');
+    // It should have something to catch up on.
+    void application.call('put', (options) => client.kv.put(`${folder}0`, 'meanwhile', options));
+  });
+  watcher.on('batch', ({ events, revision }) => {
+    const [got, due] = [events.map((event) => `${text(event.key)}@${event.revision}`), dueUntil(revision)];
+    if (`${got}` !== `${due}`) application.broke('a watch misses nothing', `has [${got}] after ${last}, not [${due}]`);
+    last = Math.max(last, revision);
+  });
+  watcher
+    .on('error', (error) => application.expect('the watch', error, ['compacted']))
+    .on('end', () => (isOver = true));
+  while (!isOver && !application.isStopping) await application.think();
 };
 
 /** A cache equals the store at its revision, and so does what its events add up to. It reaches any revision. */

@@ -31,24 +31,28 @@ export interface AgreedRevision {
  */
 export class AgreedHistory {
   /** The highest revision that a client asked to compact. Anything before it may be gone. */
-  compactRevision = 0;
+  compactRevision: number;
+  /** The revision at which the run began, without keys. */
+  readonly firstRevision: number;
   readonly #violations: Violations;
-  readonly #revisions: (AgreedRevision | undefined)[] = [];
+  readonly #revisions: AgreedRevision[] = [];
   readonly #byKey = new Map<string, KeyChange[]>();
   /** For each kind of request, the revisions after which one was applied. Answers may only name these. */
   readonly #effects = new Map<string, Set<number>>();
 
-  constructor(violations: Violations) {
+  constructor(violations: Violations, firstRevision: number) {
+    this.firstRevision = firstRevision;
+    this.compactRevision = firstRevision > 1 ? firstRevision : 0;
     this.#violations = violations;
   }
 
-  /** The latest revision that any member has applied, or 1 if nothing was written. */
+  /** The latest revision that any member has applied. */
   get lastRevision(): number {
-    return Math.max(1, this.#revisions.length - 1);
+    return this.firstRevision + this.#revisions.length;
   }
 
   at(revision: number): AgreedRevision | undefined {
-    return this.#revisions[revision];
+    return this.#revisions[revision - this.firstRevision - 1];
   }
 
   /** All changes of a key, oldest first. */
@@ -95,7 +99,7 @@ export class AgreedHistory {
     entry: { readonly index: number; readonly term: number },
     nowMs: number,
   ): void {
-    const known = this.#revisions[revision];
+    const known = this.at(revision);
     if (known === undefined) {
       this.#record(who, revision, changes, entry, nowMs);
       return;
@@ -128,20 +132,20 @@ export class AgreedHistory {
       this.#violations.add('revisions', `${who} applies ${revision} when the newest of all is ${this.lastRevision}`);
       return;
     }
-    const before = this.#revisions[revision - 1];
+    const before = this.at(revision - 1);
     if (before && (before.index >= entry.index || before.term > entry.term)) {
       this.#violations.add('revisions', `${who} makes revision ${revision} of an entry before that of ${revision - 1}`);
     }
     const decoded = changes.map(decode);
     const encoded = changes.map(({ kv }) => kv.slice());
-    this.#revisions[revision] = {
+    this.#revisions.push({
       revision,
       changes: decoded,
       encoded,
       index: entry.index,
       term: entry.term,
       firstAppliedMs: nowMs,
-    };
+    });
     for (const change of decoded) {
       const ofKey = this.#byKey.get(change.key);
       if (ofKey) ofKey.push(change);

@@ -1,5 +1,6 @@
 import { BackupError, type ListedCatalog, reachableSpans, readCatalogs } from '@quorate/backup';
 import { isBefore, pointId, shortIdOf, windowsOf } from '@quorate/backup/internal';
+import { mark } from '@quorate/ports';
 import type { SeededRandom, VirtualClock } from '@quorate/simulated-ports';
 import { type Backups, compressionNow } from '../cluster/backups.ts';
 import type { AgreedHistory } from './agreed-history.ts';
@@ -37,14 +38,32 @@ export async function checkBackups(backups: Backups, history: AgreedHistory, ran
       }
     }
   }
+  for (const catalog of catalogs) await checkTakeovers(backups, history, catalog);
   const lastStep = Math.max(...backups.states.keys());
   await checkPoint(backups, history, lastStep, undefined).catch((error: unknown) => {
     const [latest, ...earlier] = catalogs;
-    const mustChoose = earlier.some(isUnprovable) && error instanceof BackupError && error.code === 'ambiguous';
+    // Milestones prove whose an earlier timeline is. They are at the powers of two, which an old log had passed before
+    // its backups began. `timelines` has shown that the log and the last record could not prove it either.
+    const mayBeOfClone = (catalog: ListedCatalog) => history.firstRevision > 1 || isUnprovable(catalog);
+    const mustChoose = earlier.some(mayBeOfClone) && error instanceof BackupError && error.code === 'ambiguous';
     if (!mustChoose || latest === undefined) throw error;
     const point = pointId({ revision: newest, step: lastStep, timeline: shortIdOf(latest.history) });
     return checkPoint(backups, history, lastStep, point);
   });
+}
+
+/** A writer may not have seen the changes since the last segment. Its first one must make up for them. */
+async function checkTakeovers(backups: Backups, history: AgreedHistory, catalog: ListedCatalog): Promise<void> {
+  // Entries without a request have no state of their own.
+  const stepAt = (at: Parameters<typeof isBefore>[0]) =>
+    [...backups.states].findLast(([step, { revision }]) => !isBefore(at, { revision, step }))?.[0] ?? 0;
+  for (const [at, { writer, kind, start, end }] of catalog.changes.entries()) {
+    const isRestorable = windowsOf(catalog).some(({ from, to }) => !isBefore(end, from) && !isBefore(to, end));
+    if (writer === catalog.changes[at - 1]?.writer || !isRestorable) continue;
+    const [before, after] = [start, end].map((position) => backups.states.get(stepAt(position))?.state.join());
+    if (kind === 'gap' && at > 0 && before !== after) mark('a writer of backups has missed changes of leases or users');
+    await checkPoint(backups, history, stepAt(end), pointId({ ...end, timeline: shortIdOf(catalog.history) }));
+  }
 }
 
 /** Base backups with keys, but no stored change: nothing tells the next leader that they are of its own cluster. */

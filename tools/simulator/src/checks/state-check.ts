@@ -68,7 +68,7 @@ export function checkStored(who: string, { backend, store, consistentIndex }: St
   const state = model.at(consistentIndex.index);
   const { leases, revision, compactRevision } = state;
   const oldest = Math.max(1, compactRevision);
-  for (const at of new Set([revision, oldest, (oldest + revision) >> 1])) {
+  for (const at of new Set([revision, oldest, Math.floor((oldest + revision) / 2)])) {
     // The keys after the decoy.
     const request = RangeRequest.create({ key: Buffer.from('e'), rangeEnd: Uint8Array.of(0), revision: at });
     const response = RangeResponse.decode(

@@ -97,7 +97,7 @@ export class WatchCheck {
 
   #expected(until: number): KeyChange[] {
     const changes: KeyChange[] = [];
-    for (let revision = this.#next; revision <= until; revision++) {
+    for (let revision = Math.max(this.#next, this.#history.firstRevision); revision <= until; revision++) {
       for (const change of this.#history.at(revision)?.changes ?? [])
         if (this.#covers(change.key) && !this.#isFiltered(change)) changes.push(change);
     }

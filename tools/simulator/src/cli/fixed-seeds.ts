@@ -1,3 +1,4 @@
+import { comebackMutants } from '../mutants/comeback-mutants.ts';
 import { leaseDrills, recoveryDrills, type Settings } from '../run/settings.ts';
 import type { RunOptions } from '../run/simulate.ts';
 
@@ -26,5 +27,10 @@ export const fixedSeeds: readonly RunOptions[] = [
   ...drills('recoveryDrill', recoveryDrills, { autoReplace: 0, diskLosses: 0 }),
   ...drills('recoveryDrill', recoveryDrills, { autoReplace: 1 }),
   ...drills('leaseDrill', leaseDrills),
+  // These reach theirs in most runs.
+  ...comebackMutants.flatMap(({ scenario: { kinds, settings } }) =>
+    from(1, 3).map((seed) => ({ seed, kinds, settings })),
+  ),
+  ...runs(from(1, 4), { workload: 'sdk' }),
   ...runs(from(700000, 30)),
 ];

@@ -1,13 +1,17 @@
 import { globSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
-const packages = fileURLToPath(new URL('../../../../packages/', import.meta.url));
+const root = fileURLToPath(new URL('../../../../', import.meta.url));
 
-/** The names of all coverage marks in the packages, sorted. A name is repeated if several places have it. */
-export function marksInSource(): string[] {
-  return globSync('*/src/**/*.ts', { cwd: packages })
+/**
+ * The names of all coverage marks in the packages and the checks, sorted, and those of the SDK's workload if it runs. A
+ * name is repeated if several places have it.
+ */
+export function marksInSource(withSdk = true): string[] {
+  const own = ['checks', ...(withSdk ? ['applications'] : [])].map((folder) => `tools/simulator/src/${folder}/*.ts`);
+  return globSync(['packages/*/src/**/*.ts', ...own], { cwd: root })
     .filter((path) => !path.endsWith('.test.ts'))
-    .flatMap((path) => [...readFileSync(packages + path, 'utf8').matchAll(/\bmark\('([^']+)'\)/g)])
+    .flatMap((path) => [...readFileSync(root + path, 'utf8').matchAll(/\bmark\('([^']+)'\)/g)])
     .map(([, name = '']) => name)
     .sort();
 }

@@ -67,8 +67,9 @@ export async function runSeeds(asked: Arguments, { nowMs, print }: Surroundings,
   if (failed !== undefined) await report(runAt(asked, failed), asked, { nowMs, print });
   if (!asked.isFixed) print(`first seed ${asked.seed}`);
   print(figures.describe(nowMs() - startedMs));
-  const missed =
-    asked.needsMarks && failed === undefined ? marksInSource().filter((mark) => !figures.marks.has(mark)) : [];
+  const needed =
+    asked.needsMarks && failed === undefined && marksInSource(asked.isFixed || asked.settings?.workload === 'sdk');
+  const missed = (needed || []).filter((mark) => !figures.marks.has(mark));
   for (const mark of missed) print(`no seed reached the mark "${mark}"`);
   return failed === undefined && missed.length === 0;
 }

@@ -30,11 +30,12 @@ export class BurstClient extends Client {
 
   #happened(machine: SimulatedMember, event: string): void {
     const { clock, violations, members, network, settings } = this.cluster;
-    const isRested = clock.monotonicMs() - (this.#lastMs.get(event) ?? -restMs) >= restMs;
     const reached = members.filter(({ id }) => network.reaches(machine.id, id));
     const isCutOff = machine.member?.leadership.isLeader && 2 * reached.length <= settings.members;
+    const situation = isCutOff ? `${event}, cut off` : event;
+    const isRested = clock.monotonicMs() - (this.#lastMs.get(situation) ?? -restMs) >= restMs;
     if (this.isStopping || !isRested || !machine.member || (!isCutOff && this.random.oneIn(2))) return;
-    this.#lastMs.set(event, clock.monotonicMs());
+    this.#lastMs.set(situation, clock.monotonicMs());
     const countMax = this.#written < writtenMax ? 1 + this.random.below(putsMax) : laterPutsMax;
     this.#underWay++;
     this.#burst(machine, 1 + this.random.below(isCutOff ? cutOffPutsMax : countMax))

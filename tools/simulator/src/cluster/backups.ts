@@ -6,8 +6,8 @@ import { type SeededRandom, SimulatedDisk, type VirtualClock } from '@quorate/si
 import { endRevisionOf, stateBuckets, stateLine } from '../checks/restored-content.ts';
 import type { Life } from './member-life.ts';
 
-/** Longest time that the place for backups needs for an object, in milliseconds. */
-const latencyMsMax = 800;
+/** The longest way to a near and to a far target, in milliseconds. Only a near one lets a brief leader store anything. */
+const latenciesMsMax = [20, 20, 800];
 
 /** Compresses without the thread pool, which a virtual clock does not wait for. */
 export const compressionNow: Compression = {
@@ -32,10 +32,14 @@ export class Backups {
   readonly #seen = new Set<bigint>();
   readonly #clock: VirtualClock;
   readonly #random: SeededRandom;
+  readonly #firstRevision: number;
+  readonly #latencyMsMax: number;
 
-  constructor(clock: VirtualClock, random: SeededRandom) {
+  constructor(clock: VirtualClock, random: SeededRandom, firstRevision: number) {
+    this.#firstRevision = firstRevision;
     this.#clock = clock;
     this.#random = random;
+    this.#latencyMsMax = latenciesMsMax[random.below(latenciesMsMax.length)] as number;
     this.target = new FolderTarget(new SimulatedDisk(), '/backups');
   }
 
@@ -89,7 +93,7 @@ export class Backups {
     const list: BackupTarget['list'] = async (prefix) => {
       const objects = await reach(() => target.list(prefix));
       for (const { name } of objects) listedRevision = Math.max(listedRevision, endRevisionOf(name));
-      if (listedRevision > 1) sawKeysMs = Math.min(sawKeysMs, life.clock.wallMs());
+      if (listedRevision > this.#firstRevision) sawKeysMs = Math.min(sawKeysMs, life.clock.wallMs());
       return objects;
     };
     return {
@@ -103,7 +107,7 @@ export class Backups {
   }
 
   async #travel({ clock }: Life): Promise<void> {
-    const ms = this.#random.below(latencyMsMax);
+    const ms = this.#random.below(this.#latencyMsMax);
     const isLost = this.isUnreliable && this.#random.below(10) === 0;
     await new Promise<void>((resolve) => this.#clock.setTimer(ms, resolve));
     if (clock.isDead) await new Promise(() => {});

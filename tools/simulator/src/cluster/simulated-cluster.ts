@@ -25,6 +25,7 @@ import { LeaseTimes } from '../checks/lease-times.ts';
 import { OnceCheck } from '../checks/once-check.ts';
 import { RaftRules } from '../checks/raft-rules.ts';
 import type { RaftSafety } from '../checks/raft-safety.ts';
+import { checkRetention, noteNewLeader } from '../checks/retention-check.ts';
 import { SnapshotCheck } from '../checks/snapshot-check.ts';
 import { TokenTimes } from '../checks/token-times.ts';
 import type { Violations } from '../checks/violation.ts';
@@ -41,7 +42,7 @@ import { simulatedMachine } from './simulated-machine.ts';
 import { type MachineHost, type MemberProcess, SimulatedMember } from './simulated-member.ts';
 import { SimulatedNetwork } from './simulated-network.ts';
 
-const clusterId = 0xc1a5n;
+export const clusterId = 0xc1a5n;
 
 export interface ClusterParts {
   readonly clock: VirtualClock;
@@ -81,7 +82,7 @@ export class SimulatedCluster implements MachineHost {
   readonly safety: RaftSafety;
   readonly promises: DiskPromises;
   readonly disks: DiskCheck;
-  readonly model = new StateModel();
+  readonly model: StateModel;
   readonly rules: RaftRules;
   readonly applies: ApplyCheck;
   readonly leaseTimes: LeaseTimes;
@@ -114,6 +115,7 @@ export class SimulatedCluster implements MachineHost {
     this.violations = parts.violations;
     this.history = parts.history;
     this.safety = parts.safety;
+    this.model = new StateModel(parts.settings);
     this.promises = new DiskPromises(parts.safety);
     this.rules = new RaftRules(this);
     this.applies = new ApplyCheck(this.model, parts.history, parts.random.fork('applies'));
@@ -121,7 +123,10 @@ export class SimulatedCluster implements MachineHost {
     this.tokenTimes = new TokenTimes(parts.settings);
     this.disks = new DiskCheck(this);
     this.#once = new OnceCheck(parts.violations);
-    this.backups = parts.settings.backups > 0 ? new Backups(parts.clock, parts.random.fork('backups')) : undefined;
+    this.backups =
+      parts.settings.backups > 0
+        ? new Backups(parts.clock, parts.random.fork('backups'), parts.settings.firstRevision)
+        : undefined;
     this.repairs = new Repairs(parts.random.fork('repairs'));
     this.#snapshots = new SnapshotCheck(parts.clock, parts.violations, parts.settings.catchUpEntries);
     this.network = new SimulatedNetwork(parts.clock, parts.random.fork('network'), (message, fate) => {
@@ -267,6 +272,7 @@ export class SimulatedCluster implements MachineHost {
       this.trace.tell(machine.name, () => `logs "${message}" ${detail}`);
       if (message === 'saved snapshot to disk') this.#snapshots.saved(machine.id, Number(fields['snapshot-index']));
       if (message === 'starting auto compaction') {
+        checkRetention(this, Number(fields.revision));
         this.history.compactRevision = Math.max(this.history.compactRevision, Number(fields.revision));
       }
       if ('suspected-member-id' in fields && !this.hasDecoy && !this.members.some(({ isDamaged }) => isDamaged)) {
@@ -307,7 +313,9 @@ export class SimulatedCluster implements MachineHost {
         );
         if (isLeader && life.member) this.safety.leads(machine.id, life.member.term);
         const member = life.member ?? life.stopping;
-        if (isLeader && member && !life.clock.isDead) this.rules.elected(member);
+        if (!isLeader || !member || life.clock.isDead) return;
+        this.rules.elected(member);
+        noteNewLeader(this, life);
       },
     };
   }

@@ -55,6 +55,8 @@ export class SimulatedNetwork {
   onArrival: (message: RaftMessage) => void = () => {};
   /** Replaces the weather for forwarded proposals. */
   proposalWeather: Weather | undefined;
+  /** If set, the requests of all other members for votes are lost. */
+  onlyCandidate: bigint | undefined;
   /** Called once, when a member has started to receive a snapshot. */
   onSnapshotArriving: ((receiver: bigint) => void) | undefined;
   readonly #clock: VirtualClock;
@@ -146,7 +148,9 @@ export class SimulatedNetwork {
     // A stream never repeats a message. Proposals without a number, which are membership changes, rely on that.
     const isProposal = message.type === MessageType.MsgProp;
     const weather = (isProposal && this.proposalWeather) || this.weather;
-    const streamMs = this.streamDelayMs(message);
+    const asksForVote = message.type === MessageType.MsgVote || message.type === MessageType.MsgPreVote;
+    const streamMs =
+      asksForVote && from.id !== (this.onlyCandidate ?? from.id) ? undefined : this.streamDelayMs(message);
     const link = `${from.id}>${to}`;
     const isAppend = message.type === MessageType.MsgApp;
     const isLost = streamMs === undefined || (isAppend && this.#countAppends(link, 0) >= appendsUnderWayMax);

@@ -9,8 +9,8 @@ import type { SimulatedMember } from '../cluster/simulated-member.ts';
 import { BadDisks } from './bad-disks.ts';
 import { echoMessages, pipelineAppends, spoilStreams, stallLinks } from './bad-streams.ts';
 import { keepBareQuorum } from './bare-quorum.ts';
+import { Comebacks } from './comebacks.ts';
 import { describeFault, type FaultKind, type PlannedFault } from './fault-plan.ts';
-import { leaveBehind } from './leave-behind.ts';
 import { mayLoseData } from './may-lose-data.ts';
 import { disarmAlarms, overlapChanges, raiseAlarms } from './odd-requests.ts';
 import { OldMembers } from './old-member.ts';
@@ -192,8 +192,8 @@ export class FaultInjector {
         return coolCaches(this.#cluster.members, random);
       case 'stalled-links':
         return stallLinks(this.#cluster, random);
-      case 'left-behind':
-        return leaveBehind(this.#cluster, this.#operator, random);
+      case 'comebacks':
+        return new Comebacks(this.#cluster, this.#operator, random).begin();
       case 'hold-ups':
         return this.#cluster.holdUps?.begin(random);
       case 'echoes':

@@ -29,8 +29,8 @@ export const faultKinds = [
   'stalled-links',
   /** Some messages arrive once more, up to several election timeouts late. */
   'echoes',
-  /** One follower after another hears nothing until it needs a snapshot, and keeps serving its clients. */
-  'left-behind',
+  /** One member after another is deaf, deposed or restarted, and an election is held around its return. */
+  'comebacks',
   /** Single activities, such as applying or a compaction, wait while the rest of the member goes on. */
   'hold-ups',
   /** Nothing of the process runs for a while, then everything that has become due at once. */
@@ -129,7 +129,7 @@ const lasting: ReadonlySet<FaultKind> = new Set([
   'echoes',
   'cold-caches',
   'stalled-links',
-  'left-behind',
+  'comebacks',
   'hold-ups',
   'overlapping-changes',
 ]);
@@ -173,7 +173,8 @@ export function planFaults(
     if (kind === 'bare-quorum') return random.oneIn(4);
     if (kind === 'stalled-links' && busy === 0) return random.oneIn(4);
     if (kind === 'overlapping-changes' || kind === 'cold-caches') return random.oneIn(4);
-    if (kind === 'left-behind' || kind === 'hold-ups') return workload === 'default' && random.oneIn(busy > 0 ? 2 : 6);
+    if (kind === 'comebacks') return workload === 'default' && random.below(3) < 1 + busy;
+    if (kind === 'hold-ups') return workload === 'default' && random.oneIn(busy > 0 ? 2 : 6);
     // Otherwise work takes no time, and no request meets it half done.
     if (kind === 'busy-process' && busy > 0) return !random.oneIn(3);
     // It hinders nobody, so it hides nothing.

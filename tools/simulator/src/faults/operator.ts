@@ -144,12 +144,12 @@ export class Operator {
     return undefined;
   }
 
-  async moveLeader(except?: SimulatedMember): Promise<void> {
+  async moveLeader(isTarget: (id: bigint) => boolean = () => true): Promise<void> {
     const leader = this.#cluster.leader;
     if (!leader) return;
     await leader
       .call(async (member) => {
-        const others = member.state.membership.voters().filter(({ id }) => id !== member.id && id !== except?.id);
+        const others = member.state.membership.voters().filter(({ id }) => id !== member.id && isTarget(id));
         const target = others[this.#random.below(Math.max(1, others.length))];
         if (target) await administer(this.#cluster, member, 'MoveLeader', { targetId: target.id });
       })

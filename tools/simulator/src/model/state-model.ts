@@ -11,6 +11,7 @@ import {
   type KeyValue,
   type ServerErrorCode,
 } from '@quorate/protocol';
+import type { Settings } from '../run/settings.ts';
 import {
   changeAuth,
   isAdministrator,
@@ -74,7 +75,12 @@ const first: ModelStep = {
 /** An independent state machine for the committed log. It keeps every state that it has been in. */
 export class StateModel {
   readonly keys = new KeyModel();
-  readonly #steps: ModelStep[] = [first];
+  readonly #steps: ModelStep[];
+
+  /** The past of an old cluster is compacted. Its new members begin empty too. */
+  constructor({ firstIndex: index, firstRevision: revision }: Pick<Settings, 'firstIndex' | 'firstRevision'>) {
+    this.#steps = index > 0 ? [first, { ...first, index, revision, compactRevision: revision }] : [first];
+  }
 
   get latest(): ModelStep {
     return this.#steps.at(-1) ?? first;

@@ -36,7 +36,7 @@ export const backupMutants: readonly Mutant[] = [
     'backup-timeline-per-leader',
     'each leader begins a timeline of its own',
     ['writer/begin-shipping', 'if (end?.summary !== undefined && !hasSuspects) {', 'if (false) {'],
-    cluster,
+    { ...cluster, settings: { ...cluster.settings, firstIndex: 2 ** 31, firstRevision: 2 ** 31 } },
     'one cluster has one timeline',
   ),
   mutant(

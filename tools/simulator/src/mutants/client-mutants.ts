@@ -24,6 +24,22 @@ export const clientMutants: readonly Mutant[] = [
     },
   ),
   inClient(
+    'client-skips-unfinished-catch-up',
+    'A resumed watch that breaks again continues from where the store was when it resumed.',
+    ['a watch misses nothing', 'progress follows the events', 'errors name their cause'],
+    {
+      file: `${client}/watch/resuming-watcher.ts`,
+      find: '    this.#createdRevision ??= this.#nextRevision;',
+      replace:
+        'if (this.#createdRevision) this.resumedAt = header.revision + 1; this.#createdRevision ??= this.#nextRevision;',
+    },
+    {
+      file: `${client}/watch/resuming-watcher.ts`,
+      find: 'startRevision: this.#nextRevision };',
+      replace: 'startRevision: Math.max(this.#nextRevision, this.resumedAt ?? 0) };',
+    },
+  ),
+  inClient(
     'client-reads-at-two-revisions',
     'Reads of a transaction that are sent before the first response are at revisions of their own.',
     ['transactions are serializable'],

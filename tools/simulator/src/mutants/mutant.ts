@@ -29,6 +29,7 @@ export const fewClients = {
   busy: 0,
   recoveryOdds: 4,
   members: 3,
+  firstIndex: 0,
   extremePercent: 0,
   faultsMs: 12_000,
   keyClients: 1,

@@ -1,6 +1,7 @@
 import { backupMutants } from './backup-mutants.ts';
 import { blindMutants } from './blind-mutants.ts';
 import { clientMutants } from './client-mutants.ts';
+import { comebackMutants } from './comeback-mutants.ts';
 import { durabilityMutants } from './durability-mutants.ts';
 import { etcdMutants } from './etcd-mutants.ts';
 import { failoverMutants } from './failover-mutants.ts';
@@ -20,6 +21,7 @@ export const mutants: readonly Mutant[] = [
   ...blindMutants,
   ...durabilityMutants,
   ...stressMutants,
+  ...comebackMutants,
   ...failoverMutants,
   ...leaseMutants,
   ...sharingMutants,

@@ -42,6 +42,10 @@ export interface Settings {
    * draws would never give.
    */
   readonly extremePercent: number;
+  /** The last entry of the log when the run begins; 0 for a new cluster. */
+  readonly firstIndex: number;
+  /** The revision at that entry. */
+  readonly firstRevision: number;
   /** How long faults occur, in simulated milliseconds. */
   readonly faultsMs: number;
   readonly heartbeatMs: number;
@@ -202,7 +206,8 @@ export function settingsOf(random: SeededRandom, given: Partial<Settings> = {}):
     repairs: random.oneIn(4) ? 1 : 0,
     wreck: random.oneIn(5) ? 1 : 0,
     backupDays: 0,
-    recoveryDrill: drillOf(random.fork('recovery drill')),
+    ...drillOf(random.fork('recovery drill')),
+    ...ageOf(random.fork('age')),
     leaseDrill: leaseDrillOf(random.fork('lease drill')),
     stopDrills: random.fork('stop drills').oneIn(6) ? 3 : 0,
     ...flagsOf(random.fork('flags')),
@@ -210,8 +215,11 @@ export function settingsOf(random: SeededRandom, given: Partial<Settings> = {}):
   };
 }
 
+/** Busy clients compact so often that a writer of backups or a watcher could seldom continue where it was. */
+export const longHistory = { compactionOdds: 1_000, retentionMs: 0 } satisfies Partial<Settings>;
+
 /** What a busy run has no time for. */
-const lengthy = { diskLosses: 0, drills: 0, recoveryDrill: 0, leaseDrill: 0, stopDrills: 0, backups: 0, repairs: 0, wreck: 0 };
+const lengthy = { diskLosses: 0, drills: 0, recoveryDrill: 0, leaseDrill: 0, stopDrills: 0, repairs: 0, wreck: 0 };
 
 function busyOf(random: SeededRandom): Partial<Settings> {
   return {
@@ -231,11 +239,12 @@ function busyOf(random: SeededRandom): Partial<Settings> {
     watchers: 1 + random.below(3),
     leaseHolders: pick(random, [1, 2, 4]),
     pastReaders: 1,
-    burstClients: random.below(2),
+    burstClients: Number(!random.oneIn(4)),
     stalkers: 1,
     users: pick(random, [0, 1, 2, 2, 2]),
     corruptCheckMs: 0,
     ...lengthy,
+    ...(random.oneIn(4) ? { backups: 1, ...(!random.oneIn(3) && longHistory) } : { backups: 0 }),
   };
 }
 
@@ -253,8 +262,19 @@ const quiet = {
   thinkMsMax: 500,
 } satisfies Partial<Settings>;
 
-function drillOf(random: SeededRandom): number {
-  return random.oneIn(5) ? 1 + random.below(recoveryDrills.length) : 0;
+/** Only a backup of a running member leads to uneven copies, so it is every third drill. */
+function drillOf(random: SeededRandom): Pick<Settings, 'recoveryDrill'> & Partial<Settings> {
+  if (!random.oneIn(3)) return { recoveryDrill: 0 };
+  const uneven = recoveryDrills.indexOf('backup of a running member');
+  return { members: 3, recoveryDrill: 1 + (random.oneIn(3) ? uneven : random.below(recoveryDrills.length)) };
+}
+
+/** Most runs write several hundred revisions, so they cross the limit in the middle of their faults. */
+function ageOf(random: SeededRandom): Pick<Settings, 'firstIndex' | 'firstRevision'> {
+  const nearLimit = () => pick(random, [2 ** 31, 2 ** 32]) - 1 - random.below(pick(random, [30, 300]));
+  return random.oneIn(3)
+    ? { firstIndex: nearLimit(), firstRevision: nearLimit() }
+    : { firstIndex: 0, firstRevision: 1 };
 }
 
 /** Those at a distance take seconds. */

@@ -3,13 +3,15 @@
 // - Each seed draws its own mix: one to five members, settings (run/settings.ts) up to their legal extremes, and only
 //   some kinds of faults (faults/fault-plan.ts), so that one kind cannot undo what another builds up. Some hit a member
 //   in pairs. Most runs are `busy` with clients, and the others spend their time on disks.
+// - Some clusters are years old: their revisions and log indexes soon pass 2³¹ or 2³² (cluster/old-directory.ts).
 // - Limits shrink. The product declares its thresholds with `knob(…)`, and a seed lowers some, so that little data
 //   reaches the code beyond them.
 // - A model (model) applies the committed log too. Clients call the server's gRPC handlers with any options. Each
 //   response, error, event and snapshot, and each member's leases, users and alarms, must match it. Raft's rules
 //   (checks/raft-rules.ts) are checked at each message.
 // - Faults follow marks. `mark('…')` names a rare branch in the product. Crashes, stalls and calls are aimed at the
-//   moment after one. With `--marks`, a search fails if no seed reaches one of them.
+//   moment after one. With `--marks`, a search fails if no seed reaches one of them. Elections are aimed at members
+//   that return from an absence (faults/comebacks.ts).
 // - Disks are checked without waiting for a crash. A copy loses power in the middle of an operation, and a member
 //   starts from it. It must have the vote and entries that the member promised in its messages, and no quorum of copies
 //   may elect a leader that lacks a committed entry. From a damaged copy it may refuse to start.
@@ -37,6 +39,7 @@ import { type Violation, Violations } from '../checks/violation.ts';
 import { makeClients } from '../clients/make-clients.ts';
 import { Observed } from '../clients/observed.ts';
 import { HoldUps } from '../cluster/hold-ups.ts';
+import { writeOldDirectories } from '../cluster/old-directory.ts';
 import { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import { DiskLosses } from '../faults/disk-losses.ts';
 import { FailoverDrills } from '../faults/failover-drills.ts';
@@ -96,6 +99,8 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
   if (settings.members < 3) settings.stopDrills = 0;
   // Without pre-vote, a member that lags can spoil any number of elections, and no drill could expect a leader.
   settings.preVote ||= settings.drills + settings.stopDrills > 0;
+  // A cluster has either a past, with an index and a revision, or none.
+  if (settings.firstIndex === 0) settings.firstRevision = 1;
   // Drills expect the speed that the limits of production allow.
   if (settings.drills + settings.leaseDrill + settings.stopDrills > 0) settings.knobPercent = 0;
   Object.assign(settings, settingsOfLeaseDrill(settings));
@@ -105,7 +110,7 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
   const clock = new VirtualClock();
   const violations = new Violations();
   const trace = new Trace(clock, listener);
-  const history = new AgreedHistory(violations);
+  const history = new AgreedHistory(violations, settings.firstRevision);
   const safety = new RaftSafety(violations);
   const cluster = new SimulatedCluster({
     clock,
@@ -122,7 +127,9 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
       cluster.happened(machine, point);
     });
   }
+  if (settings.firstIndex > 0) await writeOldDirectories(cluster);
   const observed = new Observed();
+  observed.heard(settings.firstRevision);
   const operator = new Operator(cluster);
   const injector = new FaultInjector(cluster, operator);
   const losses = settings.diskLosses > 0 ? new DiskLosses(cluster, operator) : undefined;
@@ -205,7 +212,7 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
     violation: first,
     simulatedMs: clock.monotonicMs(),
     events: cluster.events,
-    revisions: history.lastRevision,
+    revisions: history.lastRevision - history.firstRevision,
     acknowledged: observed.acknowledged,
     terms: safety.terms,
     undecidedHistories,

@@ -74,7 +74,13 @@ export class ProposalFence {
   settle(term: number): readonly Write[] | undefined {
     if (this.#openTerm === 0 || this.#openTerm === term) return nothing;
     const { pendingWrites, applied } = this.#options;
-    this.#undecided ??= pendingWrites().filter(({ proposedTerm }) => proposedTerm === this.#openTerm);
+    if (!this.#undecided) {
+      this.#undecided = pendingWrites().filter(({ proposedTerm }) => proposedTerm === this.#openTerm);
+      const { skippedIndex, writeNumber } = applied();
+      if (this.#undecided.some((write) => write.number > writeNumber && write.proposedAfterIndex < skippedIndex)) {
+        mark('a term ends after a snapshot that may include a pending write');
+      }
+    }
     const isOpen = (write: Write) => write.listener !== undefined && this.#isRepeatable(write);
     if (applied().term <= this.#openTerm && this.#undecided.some(isOpen)) return undefined;
     const lost = this.#undecided.filter((write) => isOpen(write) && this.isCertainlyLost(write));
