@@ -46,7 +46,9 @@ async function answer(member: Member, path: string, request: object): Promise<ob
     const list = AlarmRequest.create();
     await member.propose('alarm', list, AlarmRequest.encode(list), asRoot(member));
     const alarms = member.state.alarms.list(list.alarm);
-    return { alarms: alarms.map((each) => ({ memberID: `${each.memberId}`, alarm: AlarmTypeTable.names.get(each.alarm) })) };
+    return {
+      alarms: alarms.map((each) => ({ memberID: `${each.memberId}`, alarm: AlarmTypeTable.names.get(each.alarm) })),
+    };
   }
   if (path === 'cluster/member/list') {
     if ('linearizable' in request) await member.linearizableBarrier();

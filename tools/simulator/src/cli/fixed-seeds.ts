@@ -27,6 +27,7 @@ export const fixedSeeds: readonly RunOptions[] = [
   ...drills('recoveryDrill', recoveryDrills, { autoReplace: 0, diskLosses: 0 }),
   ...drills('recoveryDrill', recoveryDrills, { autoReplace: 1 }),
   ...drills('leaseDrill', leaseDrills),
+  ...runs(from(1, 4), { stopDrills: 6, faultsMs: 4_000 }),
   // These reach theirs in most runs.
   ...comebackMutants.flatMap(({ scenario: { kinds, settings } }) =>
     from(1, 3).map((seed) => ({ seed, kinds, settings })),

@@ -201,6 +201,7 @@ export class SimulatedNetwork {
       const chunks: Uint8Array[] = [];
       for await (const chunk of body.chunks) chunks.push(chunk.slice());
       await this.#travel(from.id, to);
+      if (this.streamDelayMs(message) === undefined) throw new Error('lost');
       const receiver = this.#endpoints.get(to);
       this.#wiretap(message, 'sent');
       this.#clock.setTimer(snapshotTimeoutMs, () => tell(false));

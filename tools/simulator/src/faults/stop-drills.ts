@@ -73,7 +73,12 @@ export class StopDrills {
     const earlier = network.streamDelayMs;
     const isLarge = ({ type, entries }: Parameters<typeof earlier>[0]) =>
       type === MessageType.MsgSnap || (type === MessageType.MsgApp && entries.length > 0);
-    network.streamDelayMs = (message) => (message.to === machine.id && isLarge(message) ? undefined : earlier(message));
+    // A leader gets no appends. There, only the transport's probes find this fault, and they are not simulated.
+    let hasLed = this.#cluster.leader === machine;
+    network.streamDelayMs = (message) => {
+      hasLed ||= message.from === machine.id && message.type === MessageType.MsgApp;
+      return message.to === machine.id && isLarge(message) && !hasLed ? undefined : earlier(message);
+    };
     return () => {};
   }
 
@@ -100,7 +105,10 @@ export class StopDrills {
     );
     const { promise, resolve } = Promise.withResolvers<boolean>();
     clock.setTimer(2_000, () => resolve(false));
-    Promise.any(writes).then(() => resolve(true), () => {});
+    Promise.any(writes).then(
+      () => resolve(true),
+      () => {},
+    );
     return promise;
   }
 

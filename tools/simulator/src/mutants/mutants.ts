@@ -2,6 +2,7 @@ import { backupMutants } from './backup-mutants.ts';
 import { blindMutants } from './blind-mutants.ts';
 import { clientMutants } from './client-mutants.ts';
 import { comebackMutants } from './comeback-mutants.ts';
+import { doctorMutants } from './doctor-mutants.ts';
 import { durabilityMutants } from './durability-mutants.ts';
 import { etcdMutants } from './etcd-mutants.ts';
 import { failoverMutants } from './failover-mutants.ts';
@@ -30,4 +31,5 @@ export const mutants: readonly Mutant[] = [
   ...replacementMutants,
   ...clientMutants,
   ...proxyMutants,
+  ...doctorMutants,
 ];

@@ -11,7 +11,16 @@ const seeds = Array.from({ length: cases === undefined ? 0 : cases === 'many' ? 
 /** Keeps `npm test` short. */
 const brief =
   cases === undefined
-    ? { members: 3, faultsMs: 6_000, backups: 0, drills: 0, recoveryDrill: 0, leaseDrill: 0, diskLosses: 0 }
+    ? {
+        members: 3,
+        faultsMs: 6_000,
+        backups: 0,
+        drills: 0,
+        recoveryDrill: 0,
+        leaseDrill: 0,
+        stopDrills: 0,
+        diskLosses: 0,
+      }
     : undefined;
 
 /** Runs a seed, which must keep every promise, and returns a digest of all that happened. */

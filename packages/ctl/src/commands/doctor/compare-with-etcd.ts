@@ -23,7 +23,7 @@ export async function compareWithEtcd(
   const differs = (why: string): { finding: Finding } => ({
     finding: {
       level: 'critical',
-    condition: 'members-differ',
+      condition: 'members-differ',
       text: `The members have different keys at revision ${revision}: ${why}. Switch no more members, and delete no data.`,
       command: quoratectl(view, `endpoint hashkv --cluster --rev ${revision}`),
     },
