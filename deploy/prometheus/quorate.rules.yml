@@ -1,5 +1,5 @@
-# Alerts for Quorate. Scrape each cluster in a job of its own, with quorate or etcd in its name.
-# Generated from packages/browsing/src/conditions. To update it, run `vitest run -u conditions` there.
+# Alerts for Quorate. Scrape each cluster in a job or namespace of its own, with quorate or etcd in the job's name.
+# Generated from packages/browsing/src/conditions. To update it, run `vitest run conditions -u` there.
 groups:
   - name: quorate
     rules:
@@ -12,7 +12,7 @@ groups:
           description: "Writes need more than half of the voters. Start it, and check its client URL. If its data is lost, replace it. If it is not wanted, remove it. `quoratectl doctor` has the details."
 
       - alert: QuorateMemberMissing
-        expr: 'group by (job, Remote) (etcd_network_known_peers == 1) unless on (job, Remote) label_replace(etcd_server_id, "Remote", "$1", "server_id", "(.*)") unless on (job) up == 0'
+        expr: 'group by (job, namespace, Remote) (etcd_network_known_peers == 1) unless on (job, Remote) label_replace(etcd_server_id, "Remote", "$1", "server_id", "(.*)") unless on (job, namespace) up{job=~".*(quorate|etcd).*"} == 0'
         for: 3m
         labels: { severity: warning, condition: member-down }
         annotations:
@@ -43,7 +43,7 @@ groups:
           description: "Writes and linearizable reads fail there. Start the missing members, and check that they can reach each other at their peer URLs. `quoratectl doctor` has the details."
 
       - alert: QuorateWritesStall
-        expr: "max by (job) (quorate_commit_stalled_seconds) > 2"
+        expr: "max by (job, namespace) (quorate_commit_stalled_seconds and on (job, instance) etcd_server_is_leader == 1) > 2"
         for: 1m
         labels: { severity: critical, condition: writes-fail }
         annotations:
@@ -90,14 +90,14 @@ groups:
           description: "The member stores nothing, and cannot stand in for another. Repair its disk or volume, or replace the member. `quoratectl doctor` has the details."
 
       - alert: QuorateManyLeaderChanges
-        expr: '(quorate_recent_events{event="failover"} or increase(etcd_server_leader_changes_seen_total[15m]) unless on (job) max_over_time(quorate_recent_events[15m])) >= 4'
+        expr: '(quorate_recent_events{event="failover"} or increase(etcd_server_leader_changes_seen_total[15m]) unless on (job, namespace) max_over_time(quorate_recent_events[15m])) >= 4'
         labels: { severity: warning, condition: leader-unstable }
         annotations:
           summary: "{{ $labels.instance }} saw {{ $value | humanize }} changes of leader in 15 minutes"
           description: "Each election stops writes for a second or more. Look for pauses of processor, disk or network, or raise --election-timeout on every member. `quoratectl doctor` has the details."
 
       - alert: QuorateVotersMissing
-        expr: "count by (job) (etcd_server_is_learner == 1) > 1 or count by (job) (etcd_server_is_learner == 0) == 2 and count by (job) (etcd_server_id) == count by (job) (group by (job, Remote) (etcd_network_known_peers == 1))"
+        expr: "count by (job, namespace) (etcd_server_is_learner == 1) > 1 or count by (job, namespace) (etcd_server_is_learner == 0) == 2 and count by (job, namespace) (etcd_server_id) == count by (job, namespace) (group by (job, namespace, Remote) (etcd_network_known_peers == 1))"
         for: 1h
         labels: { severity: warning, condition: voters-missing }
         annotations:
@@ -113,7 +113,7 @@ groups:
           description: "The others look for it at the stored ones. Correct its --initial-advertise-peer-urls, or run `member update`. `quoratectl doctor` has the details."
 
       - alert: QuorateTwoLeaders
-        expr: "count by (job) (count by (job, Remote) (etcd_network_known_peers and on (job, instance) etcd_server_is_leader == 1) > 1)"
+        expr: "count by (job, namespace) (count by (job, namespace, Remote) (etcd_network_known_peers and on (job, instance) etcd_server_is_leader == 1) > 1)"
         for: 1m
         labels: { severity: critical, condition: two-clusters }
         annotations:
@@ -257,7 +257,7 @@ groups:
           description: "The damage may return. Check its disk and memory. Then delete member/snap/db.damaged and member/repairs, and restart it. `quoratectl doctor` has the details."
 
       - alert: QuorateMembersDiffer
-        expr: "max by (job) (quorate_differing_members or quorate_differing_state) > 0"
+        expr: "max by (job, namespace) (quorate_differing_members or quorate_differing_state) > 0"
         for: 1m
         labels: { severity: critical, condition: members-differ }
         annotations:
@@ -272,7 +272,7 @@ groups:
           description: "All writes are rejected. Replace the member that it names, and disarm it. If it names none, restore the cluster. `quoratectl doctor` has the details."
 
       - alert: QuorateEtcdOutdated
-        expr: 'etcd_server_version{server_version=~"3[.]5[.](0|1|2|3|4|5|6|7|8|9|10|11|12|13|14|15|16|17|18|19|20|21|22|23|24|25|26|27|28|29|30|31|32|33|34|35)|3[.]6[.](0|1|2|3|4|5|6|7|8|9|10|11|12|13)|3[.]7[.](0)"} and on (job) quorate_build_info'
+        expr: 'etcd_server_version{server_version=~"3[.]5[.](0|1|2|3|4|5|6|7|8|9|10|11|12|13|14|15|16|17|18|19|20|21|22|23|24|25|26|27|28|29|30|31|32|33|34|35)|3[.]6[.](0|1|2|3|4|5|6|7|8|9|10|11|12|13)|3[.]7[.](0)"} and on (job, namespace) quorate_build_info'
         for: 1h
         labels: { severity: warning, condition: etcd-outdated }
         annotations:
@@ -280,7 +280,7 @@ groups:
           description: "It applies some writes that Quorate refuses. Upgrade it, or switch it too. `quoratectl doctor` has the details."
 
       - alert: QuorateWayBackClosing
-        expr: 'max by (job) (quorate_holds_cluster_version) == 0 and on (job) etcd_server_version{server_version=~"3[.][56][.].*"}'
+        expr: 'max by (job, namespace) (quorate_holds_cluster_version) == 0 and on (job, namespace) etcd_server_version{server_version=~"3[.][56][.].*"}'
         for: 1m
         labels: { severity: warning, condition: way-back-closing }
         annotations:
@@ -308,15 +308,15 @@ groups:
         labels: { severity: critical, condition: backup-unverified }
         annotations:
           summary: "{{ $labels.instance }} could not restore the newest backup, or it differs from the cluster"
-          description: "A restore may fail. Run `quoratectl backup verify`, which marks what is damaged, and then `quoratectl backup base`. `quoratectl doctor` has the details."
+          description: "A restore may fail. Run `quoratectl backup verify`, which marks what is damaged, and then `quoratectl backup base`. A gap may remain. `quoratectl doctor` has the details."
 
       - alert: QuorateBackupUnverified
-        expr: "min by (job) (quorate_backup_unverified_seconds) > 3 * max by (job) (quorate_backup_verify_interval_seconds)"
+        expr: "min by (job, namespace) (quorate_backup_unverified_seconds) > 3 * max by (job, namespace) (quorate_backup_verify_interval_seconds)"
         for: 10m
         labels: { severity: warning, condition: backup-unverified }
         annotations:
           summary: "No backup of {{ $labels.job }} has been restored and compared for {{ $value | humanizeDuration }}"
-          description: "A restore may fail. Run `quoratectl backup verify`, which marks what is damaged, and then `quoratectl backup base`. `quoratectl doctor` has the details."
+          description: "A restore may fail. Run `quoratectl backup verify`, which marks what is damaged, and then `quoratectl backup base`. A gap may remain. `quoratectl doctor` has the details."
 
       - alert: QuorateBackupRivals
         expr: "quorate_backup_rival_timelines > 0"

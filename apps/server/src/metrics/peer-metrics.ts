@@ -35,10 +35,10 @@ export function peerMetrics(transport: HttpPeerTransport): MetricGroup {
         'Round trips to a member.',
         each('To', (peer) => peer.roundTrips),
       ),
-      gauges('quorate_peer_probe_seconds', 'The faster of the last two probes of a member; +Inf if both failed.', () =>
-        [...peers].flatMap(([id, { probeSeconds }]): Series<number>[] =>
-          probeSeconds === undefined ? [] : [[{ Remote: hexId(id) }, probeSeconds]],
-        ),
+      gauges(
+        'quorate_peer_probe_seconds',
+        'The faster of the last two probes of a member; +Inf if both failed, NaN before.',
+        () => Array.from(peers, ([id, { probeSeconds }]) => [{ Remote: hexId(id) }, probeSeconds ?? Number.NaN]),
       ),
       counters(
         'etcd_network_peer_sent_bytes_total',

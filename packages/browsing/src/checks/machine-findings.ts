@@ -19,21 +19,22 @@ export function isDiskFull(member: MemberView): boolean {
   return samplesOf(member, 'quorate_disk_free_bytes').some(({ value }) => value < segmentBytes);
 }
 
+export function isMemoryShort(member: MemberView): boolean {
+  return metricOf(member, 'quorate_memory_is_short') === 1;
+}
+
 /** What the members lack on their machines: disk, memory, files, a place for their logs, or speed. */
 export function machineFindings(view: ClusterView, syncMs: SyncTimes): Finding[] {
   const where = (test: (member: MemberView) => boolean, finding: (names: string) => Finding) =>
     view.members.some(test) ? [finding(namesOf(view.members.filter(test)))] : [];
   return [
     ...view.members.flatMap(diskSpaceFindings),
-    ...where(
-      (member) => metricOf(member, 'quorate_memory_is_short') === 1,
-      (names) => ({
-        level: 'critical',
-        condition: 'memory-short',
-        text: `Writes are rejected at ${names}, where the data takes almost all memory. ${conditions['memory-short'].advice}`,
-        command: quoratectl(view, 'usage'),
-      }),
-    ),
+    ...where(isMemoryShort, (names) => ({
+      level: 'critical',
+      condition: 'memory-short',
+      text: `Writes are rejected at ${names}, where the data takes almost all memory. ${conditions['memory-short'].advice}`,
+      command: quoratectl(view, 'usage'),
+    })),
     ...view.members.flatMap((member) => openFilesFindings(member, view)),
     ...Object.entries({ audit: 'audit log', server: 'log' }).flatMap(([log, what]) =>
       where(

@@ -1,9 +1,13 @@
 import { thresholds } from '../conditions/condition.ts';
 import type { ClusterSource } from './cluster-source.ts';
 import { type MemberView, metricOf } from './cluster-view.ts';
-import { reaches } from './links.ts';
+import { isProbing, reaches } from './links.ts';
+import { hangOf } from './progress-findings.ts';
 
 const pauseMs = 250;
+
+/** A commit to the database that has taken longer is watched until it ends, or counts as a hang. */
+const commitSeconds = 0.1;
 
 /** What a member is expected to have once an entry has been committed. */
 export interface Expectation {
@@ -24,15 +28,26 @@ export async function withProgress(
   member: MemberView,
   { index, peers, isDue }: Expectation,
 ): Promise<MemberView> {
-  for (let leftMs = isDue ? thresholds.laggingSeconds * 1000 : 0; ; leftMs -= pauseMs) {
+  for (let waitedMs = 0; ; waitedMs += pauseMs) {
     const read = { ...member, metrics: await source.fetchText('metrics', member.id) };
-    const applied = metricOf(read, 'etcd_server_proposals_applied_total');
-    // etcd applies only while its log is written. Quorate may apply an entry before it is on disk.
-    const reached = applied && Math.min(applied, metricOf(read, 'quorate_log_synced_index') ?? applied);
-    const keepsUp = reached === undefined || index === undefined ? undefined : reached >= index;
-    const lacksLink = peers.some((peer) => peer.id !== member.id && reaches(read, peer) === false);
-    const waits = (keepsUp === false || lacksLink) && member.status?.leaderId !== '0';
-    if (!waits || leftMs <= 0) return { ...read, keepsUp };
+    const keepsUp = index === undefined ? undefined : hasStored(read, index);
+    const lacksLink = peers.some(
+      (peer) => peer.id !== member.id && (reaches(read, peer) === false || isProbing(read, peer)),
+    );
+    const stalled = metricOf(read, 'quorate_disk_stalled_seconds', { file: 'database' }) ?? 0;
+    const mayHang = stalled > commitSeconds && hangOf(read) === undefined;
+    const waits = isDue && (keepsUp === false || lacksLink || mayHang) && member.status?.leaderId !== '0';
+    if (!waits || waitedMs >= thresholds.laggingSeconds * 1000) return { ...read, keepsUp };
     await (source.pause?.(pauseMs) ?? new Promise((resolve) => setTimeout(resolve, pauseMs)));
   }
+}
+
+/** Undefined if the member's metrics do not tell. */
+function hasStored(member: MemberView, index: number): boolean | undefined {
+  const applied = metricOf(member, 'etcd_server_proposals_applied_total');
+  if (applied === undefined || applied < index) return applied === undefined ? undefined : false;
+  // etcd applies only while its log is written. Quorate may apply an entry before it is on disk.
+  const synced = metricOf(member, 'quorate_log_synced_index');
+  if (synced !== undefined) return synced >= index;
+  return member.status?.build === undefined || undefined;
 }

@@ -11,7 +11,9 @@ interface Trouble {
   readonly lateFor?: number;
   readonly unreached?: readonly number[];
   /** Lines of its metrics, or why they cannot be read. */
-  readonly metrics?: string | Error;
+  readonly metrics?: string | Error | ((readings: number) => string);
+  /** Its release, if it runs Quorate. */
+  readonly build?: string;
 }
 
 /** Checks members 1, 2 and so on, of which the first leads. */
@@ -23,7 +25,9 @@ async function check(...troubles: Trouble[]) {
     async call<Answer>(path: string, _request: object, id = '1') {
       if (troubles[Number(id) - 1]?.isDown) throw new Error('connection refused');
       if (path === 'maintenance/alarm' && !commits) throw new Error('timed out');
-      const status = { version: '3.5.36', leader: '1', raftIndex: '10', raftAppliedIndex: '10' };
+      const build = troubles[Number(id) - 1]?.build;
+      if (path === 'build/status') return { version: build } as Answer;
+      const status = { version: build ? '3.7.1' : '3.5.36', leader: '1', raftIndex: '10', raftAppliedIndex: '10' };
       return { header: { member_id: id }, members, ...status } as Answer;
     },
     async fetchText(_path, id) {
@@ -34,8 +38,10 @@ async function check(...troubles: Trouble[]) {
         return `etcd_network_active_peers{Remote="${other + 1}"} ${Number(!isDown && !unreached.includes(other + 1))}`;
       });
       readings.push(id);
-      const applied = commits && readings.filter((each) => each === id).length > lateFor ? 11 : 10;
-      return ['etcd_server_id 1', `etcd_server_proposals_applied_total ${applied}`, ...links, metrics].join('\n');
+      const count = readings.filter((each) => each === id).length;
+      const applied = commits && count > lateFor ? 11 : 10;
+      const more = typeof metrics === 'string' ? metrics : metrics(count);
+      return ['etcd_server_id 1', `etcd_server_proposals_applied_total ${applied}`, ...links, more].join('\n');
     },
     keyText: String,
     pause: async () => {},
@@ -51,7 +57,10 @@ async function check(...troubles: Trouble[]) {
 }
 
 const never = { lateFor: Number.POSITIVE_INFINITY };
-const third = (metrics: string | Error) => [{}, {}, { metrics }];
+const third = (metrics: Trouble['metrics'] = '') => [{}, {}, { metrics }];
+const short = { metrics: 'quorate_memory_is_short 1' };
+const stalled = (seconds: number) => `quorate_disk_stalled_seconds{file="database"} ${seconds}`;
+const probed = (seconds: number) => `quorate_peer_probe_seconds{Remote="2"} ${seconds}`;
 
 it.each<[string, Trouble[], string, string[]]>([
   ['all is well', [{}, {}, {}], 'yyy', []],
@@ -63,7 +72,14 @@ it.each<[string, Trouble[], string, string[]]>([
   ['one stores nothing', [{}, {}, never], 'nny', ['member-behind']],
   ['two store nothing', [{}, never, never], 'nnn', ['writes-fail']],
   ['one has applied the entry, and not synced it', third('quorate_log_synced_index 10'), 'nny', ['member-behind']],
-  ['a database hangs', third('quorate_disk_stalled_seconds{file="database"} 9'), 'nny', ['disk-hangs']],
+  ['a database hangs', third(stalled(9)), 'nny', ['disk-hangs']],
+  ['a database has just begun to hang', third((count) => stalled(count / 4)), 'nny', ['disk-hangs']],
+  ['a commit takes a second', third((count) => stalled(count < 5 ? count / 4 : 0)), 'yyy', []],
+  ['an earlier release does not tell what it has synced', [{}, {}, { build: '0.2.3' }], '??y', []],
+  ['one is short of memory', [{}, {}, short], 'yyy', ['memory-short']],
+  ['all but one are short of memory', [{}, short, short], 'nyy', ['memory-short']],
+  ['a link is probed soon', third((count) => probed(count < 9 ? Number.NaN : 0.001)), 'yyy', []],
+  ['a link is not probed yet', third(probed(Number.NaN)), '?yy', []],
   ['a disk is full', third('quorate_disk_free_bytes{file="log"} 500000'), 'nny', ['disk-full']],
   ['a disk will be full', third('quorate_disk_free_bytes{file="log"} 200000000'), 'yyy', ['disk-full']],
   ['one is in doubt', third('quorate_log_in_doubt 1'), 'nny', []],

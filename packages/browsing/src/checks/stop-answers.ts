@@ -10,8 +10,8 @@ import {
   votersOf,
 } from './cluster-view.ts';
 import { damageOf } from './damage-findings.ts';
-import { brokenLinksOf } from './links.ts';
-import { isDiskFull } from './machine-findings.ts';
+import { brokenLinksOf, isProbing, type Pair, pairsOf } from './links.ts';
+import { isDiskFull, isMemoryShort } from './machine-findings.ts';
 import { hangOf } from './progress-findings.ts';
 
 /** Whether the others go on serving if a member stops now. */
@@ -37,13 +37,7 @@ export function stopAnswersOf(view: ClusterView): { readonly answers: readonly S
   const voters = votersOf(view.members);
   const weaknesses = new Map(voters.map((voter) => [voter, weaknessOf(voter, view)]));
   const broken = brokenLinksOf(view).filter((pair) => pair.every((member) => voters.includes(member)));
-  const isLinked = (a: MemberView, b: MemberView) => !broken.some((pair) => pair.includes(a) && pair.includes(b));
-  const hasGroup = (members: readonly MemberView[], size: number): boolean =>
-    size === 0 ||
-    members.some((first, at) => {
-      const partners = members.slice(at + 1).filter((other) => isLinked(first, other));
-      return hasGroup(partners, size - 1);
-    });
+  const untried = pairsOf(voters).filter(([a, b]) => isProbing(a, b) || isProbing(b, a));
   const quorum = quorumOf(voters.length);
   const obstacle = obstacleIn(view);
 
@@ -56,24 +50,41 @@ export function stopAnswersOf(view: ClusterView): { readonly answers: readonly S
         weak && voter !== stopped ? [`${nameOf(voter)} ${weak.what}`] : [],
       ),
       ...broken.filter((pair) => pair.every(isSound)).map((pair) => `${namesOf(pair)} cannot reach each other`),
+      ...untried.filter((pair) => pair.every(isSound)).map((pair) => `${namesOf(pair)} have only just connected`),
+      ...voters
+        .filter((voter) => isSound(voter) && isMemoryShort(voter))
+        .map((voter) => `${nameOf(voter)} is short of memory`),
     ];
     return obstacle ?? reasons.join('; ');
   };
   const answers = view.members.map((member): StopAnswer => {
-    const isQuorum = (counts: (weakness?: Weakness) => boolean | undefined) =>
-      obstacle === undefined &&
-      hasGroup(
-        voters.filter((voter) => voter !== member && counts(weaknesses.get(voter))),
-        quorum,
-      );
+    const serves = (counts: (weakness?: Weakness) => boolean | undefined, apart: readonly Pair[]) => {
+      const others = voters.filter((voter) => voter !== member && counts(weaknesses.get(voter)));
+      // A member that is short of memory stores the writes of others, and refuses those of its own clients.
+      const isLastToAccept = !member.isLearner && !isMemoryShort(member) && others.every(isMemoryShort);
+      return obstacle === undefined && !isLastToAccept && hasGroup(others, quorum, apart);
+    };
     const name = nameOf(member);
-    if (isQuorum((weakness) => !weakness)) return { member, canStop: true, text: `${name} can be stopped now.` };
+    if (serves((weakness) => !weakness, [...broken, ...untried]))
+      return { member, canStop: true, text: `${name} can be stopped now.` };
     const reasons = reasonsWithout(member);
-    return isQuorum((weakness) => !weakness || weakness.isUnknown)
+    return serves((weakness) => !weakness || weakness.isUnknown, broken)
       ? { member, canStop: undefined, text: `It is not known whether ${name} can be stopped: ${reasons}.` }
       : { member, canStop: false, text: `${name} cannot be stopped now: ${reasons}.` };
   });
   return { answers, text: summaryOf(answers, reasonsWithout()) };
+}
+
+/** Whether this many of the members all reach each other. */
+function hasGroup(members: readonly MemberView[], size: number, apart: readonly Pair[]): boolean {
+  const isLinked = (a: MemberView, b: MemberView) => !apart.some((pair) => pair.includes(a) && pair.includes(b));
+  return (
+    size === 0 ||
+    members.some((first, at) => {
+      const partners = members.slice(at + 1).filter((other) => isLinked(first, other));
+      return hasGroup(partners, size - 1, apart);
+    })
+  );
 }
 
 function summaryOf(answers: readonly StopAnswer[], reasons: string): string {

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { conditions } from './conditions.ts';
 
 const inRepository = (path: string) => fileURLToPath(new URL(`../../../../${path}`, import.meta.url));
-const origin = 'Generated from packages/browsing/src/conditions. To update it, run `vitest run -u conditions` there.';
+const origin = 'Generated from packages/browsing/src/conditions. To update it, run `vitest run conditions -u` there.';
 const quoted = (text: string) => (text.includes('"') ? `'${text.replaceAll("'", "''")}'` : JSON.stringify(text));
 
 it('the alert rules are those of the conditions', async () => {
@@ -20,7 +20,7 @@ it('the alert rules are those of the conditions', async () => {
       ].join('\n'),
     ),
   );
-  const head = `# Alerts for Quorate. Scrape each cluster in a job of its own, with quorate or etcd in its name.\n# ${origin}`;
+  const head = `# Alerts for Quorate. Scrape each cluster in a job or namespace of its own, with quorate or etcd in the job's name.\n# ${origin}`;
   await expect(`${head}\ngroups:\n  - name: quorate\n    rules:\n${rules.join('\n\n')}\n`).toMatchFileSnapshot(
     inRepository('deploy/prometheus/quorate.rules.yml'),
   );

@@ -27,7 +27,8 @@ export const ofBackups = {
   'backup-unverified': {
     evidence: 'The last verification has failed, or is overdue.',
     consequence: 'A restore may fail.',
-    advice: 'Run `quoratectl backup verify`, which marks what is damaged, and then `quoratectl backup base`.',
+    advice:
+      'Run `quoratectl backup verify`, which marks what is damaged, and then `quoratectl backup base`. A gap may remain.',
     alerts: [
       {
         name: 'QuorateBackupNotRestorable',
@@ -37,7 +38,7 @@ export const ofBackups = {
       },
       {
         name: 'QuorateBackupUnverified',
-        expr: `min by (job) (quorate_backup_unverified_seconds) > ${thresholds.unverifiedIntervals} * max by (job) (quorate_backup_verify_interval_seconds)`,
+        expr: `min by (job, namespace) (quorate_backup_unverified_seconds) > ${thresholds.unverifiedIntervals} * max by (job, namespace) (quorate_backup_verify_interval_seconds)`,
         for: '10m',
         severity: 'warning',
         summary: 'No backup of {{ $labels.job }} has been restored and compared for {{ $value | humanizeDuration }}',

@@ -45,7 +45,7 @@ export const ofData = {
     alerts: [
       {
         name: 'QuorateMembersDiffer',
-        expr: 'max by (job) (quorate_differing_members or quorate_differing_state) > 0',
+        expr: 'max by (job, namespace) (quorate_differing_members or quorate_differing_state) > 0',
         for: '1m',
         severity: 'critical',
         summary: 'The members have different keys, members, users or leases',
@@ -65,7 +65,7 @@ export const ofData = {
     alerts: [
       {
         name: 'QuorateEtcdOutdated',
-        expr: `etcd_server_version{server_version=~"${outdatedEtcd}"} and on (job) quorate_build_info`,
+        expr: `etcd_server_version{server_version=~"${outdatedEtcd}"} and on (job, namespace) quorate_build_info`,
         for: '1h',
         severity: 'warning',
         summary: `${instance} runs etcd {{ $labels.server_version }} beside Quorate`,
@@ -79,7 +79,7 @@ export const ofData = {
     alerts: [
       {
         name: 'QuorateWayBackClosing',
-        expr: 'max by (job) (quorate_holds_cluster_version) == 0 and on (job) etcd_server_version{server_version=~"3[.][56][.].*"}',
+        expr: 'max by (job, namespace) (quorate_holds_cluster_version) == 0 and on (job, namespace) etcd_server_version{server_version=~"3[.][56][.].*"}',
         for: '1m',
         severity: 'warning',
         summary: 'The way back to etcd closes when the last member of {{ $labels.job }} is switched',

@@ -22,7 +22,7 @@ export const ofQuorum = {
       },
       {
         name: 'QuorateMemberMissing',
-        expr: `group by (job, Remote) (etcd_network_known_peers == 1) unless on (job, Remote) ${scraped} unless on (job) up == 0`,
+        expr: `group by (job, namespace, Remote) (etcd_network_known_peers == 1) unless on (job, Remote) ${scraped} unless on (job, namespace) ${targets} == 0`,
         for: '3m',
         severity: 'warning',
         summary: 'Member {{ $labels.Remote }} of {{ $labels.job }} has no scrape target',
@@ -69,7 +69,7 @@ export const ofQuorum = {
     alerts: [
       {
         name: 'QuorateWritesStall',
-        expr: `max by (job) (quorate_commit_stalled_seconds) > ${thresholds.stalledSeconds}`,
+        expr: `max by (job, namespace) (quorate_commit_stalled_seconds and on (job, instance) etcd_server_is_leader == 1) > ${thresholds.stalledSeconds}`,
         for: '1m',
         severity: 'critical',
         summary: '{{ $labels.job }} has committed nothing for {{ $value | humanizeDuration }}',
@@ -138,7 +138,7 @@ export const ofQuorum = {
     alerts: [
       {
         name: 'QuorateManyLeaderChanges',
-        expr: `(quorate_recent_events{event="failover"} or increase(etcd_server_leader_changes_seen_total[15m]) unless on (job) max_over_time(quorate_recent_events[15m])) >= ${thresholds.failovers}`,
+        expr: `(quorate_recent_events{event="failover"} or increase(etcd_server_leader_changes_seen_total[15m]) unless on (job, namespace) max_over_time(quorate_recent_events[15m])) >= ${thresholds.failovers}`,
         severity: 'warning',
         summary: `${instance} saw {{ $value | humanize }} changes of leader in ${recentEventMinutes.failover} minutes`,
       },
@@ -151,7 +151,7 @@ export const ofQuorum = {
     alerts: [
       {
         name: 'QuorateVotersMissing',
-        expr: 'count by (job) (etcd_server_is_learner == 1) > 1 or count by (job) (etcd_server_is_learner == 0) == 2 and count by (job) (etcd_server_id) == count by (job) (group by (job, Remote) (etcd_network_known_peers == 1))',
+        expr: 'count by (job, namespace) (etcd_server_is_learner == 1) > 1 or count by (job, namespace) (etcd_server_is_learner == 0) == 2 and count by (job, namespace) (etcd_server_id) == count by (job, namespace) (group by (job, namespace, Remote) (etcd_network_known_peers == 1))',
         for: '1h',
         severity: 'warning',
         summary: '{{ $labels.job }} has only two voters, or learners that wait',
@@ -179,7 +179,7 @@ export const ofQuorum = {
     alerts: [
       {
         name: 'QuorateTwoLeaders',
-        expr: 'count by (job) (count by (job, Remote) (etcd_network_known_peers and on (job, instance) etcd_server_is_leader == 1) > 1)',
+        expr: 'count by (job, namespace) (count by (job, namespace, Remote) (etcd_network_known_peers and on (job, instance) etcd_server_is_leader == 1) > 1)',
         for: '1m',
         severity: 'critical',
         summary: '{{ $labels.job }} has more than one leader',

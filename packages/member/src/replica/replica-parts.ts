@@ -84,7 +84,8 @@ function consensusParts(options: MemberOptions, booted: BootedMember, lifecycle:
   const loop = new RaftLoop({ clock, failpoints, sharing, node, storage, log: writer, tickMs: heartbeatMs });
   const schedule = () => loop.schedule();
   const unappliedEntries = () => loop.committedIndex - consistentIndex.index;
-  const leadership = new Leadership({ ...basics, term: () => loop.term });
+  const isLearner = () => membership.get(memberId)?.isLearner ?? false;
+  const leadership = new Leadership({ ...basics, term: () => loop.term, isLearner });
   const successors = new Successors({ clock, node, transport, electionMs });
   const leading = { ...basics, node, leadership, successors };
   const transfer = new LeaderTransfer({ ...leading, membership, schedule });

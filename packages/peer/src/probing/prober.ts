@@ -44,10 +44,12 @@ export class Prober {
     this.#options = options;
   }
 
-  start(): void {
-    this.#timer = this.#options.clock.setTimer(intervalMs, () => {
+  start(delayMs = intervalMs): void {
+    this.#timer = this.#options.clock.setTimer(delayMs, () => {
       void this.#probe().finally(() => {
-        if (!this.#stopped) this.start();
+        // It takes two probes to judge a link, and `doctor` waits for that.
+        const isFirst = this.#earlierSeconds !== undefined && this.#options.counters.probeSeconds === undefined;
+        if (!this.#stopped) this.start(isFirst ? 0 : intervalMs);
       });
     });
   }

@@ -74,14 +74,18 @@ export class MemberSource implements ClusterSource {
     }
     const given = await Promise.allSettled(this.#metricsEndpoints.map(fetchFrom));
     const own = `etcd_server_id{server_id="${memberId}"}`;
+    const isOwn = (page: string) => page.includes(own) || !page.includes('etcd_server_id{');
     for (const page of given) if (page.status === 'fulfilled' && page.value.includes(own)) return page.value;
     try {
-      return await fetchFrom(endpoint);
+      const page = await fetchFrom(endpoint);
+      // A load balancer may lead each connection to another member.
+      if (isOwn(page)) return page;
+      throw new Error(`${endpoint} leads to several members: name each of them in --endpoints`);
     } catch (error) {
       const { text } = await this.call<{ text?: string }>('support/metrics', {}, memberId).catch(() => ({
         text: undefined,
       }));
-      if (text !== undefined) return text;
+      if (text !== undefined && isOwn(text)) return text;
       const failed = given.findIndex((page) => page.status === 'rejected');
       const page = given[failed];
       if (page?.status === 'rejected') throw new Error(`${this.#metricsEndpoints[failed]}: ${page.reason.message}`);

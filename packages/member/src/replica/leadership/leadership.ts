@@ -10,6 +10,7 @@ export interface LeadershipOptions extends Pick<MemberOptions, 'clock' | 'logger
   readonly memberId: bigint;
   /** The raft term that this member is in. */
   readonly term: () => number;
+  readonly isLearner: () => boolean;
 }
 
 /** What a change of raft's state means for this member. */
@@ -125,7 +126,8 @@ export class Leadership {
     this.#role = state.role;
     const term = this.#options.term();
     const isSuccessor = this.hasLeader && this.#changes > 0 && term > this.#leaderTerm;
-    if (isSuccessor && term !== this.#handoverTerm) this.#failovers++;
+    // A learner gets no requests for votes, so it cannot tell a handover from a failure.
+    if (isSuccessor && term !== this.#handoverTerm && !this.#options.isLearner()) this.#failovers++;
     if (this.hasLeader) this.#leaderTerm = term;
     else if (before !== none) this.#lostMs = this.#options.clock.monotonicMs();
     if (state.leaderId !== before) {

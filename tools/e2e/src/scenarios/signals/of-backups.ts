@@ -54,6 +54,9 @@ export const ofBackups: readonly Fault[] = [
       await signals.ctl('backup', 'verify');
       const { status, stderr } = await signals.ctl('backup', 'base');
       assert.equal(status, 0, stderr);
+      await eventually('check', async () => (await metricAt(member, 'quorate_backup_verification_failing')) === 0);
+      // The damage leaves a gap, which has its own condition and advice.
+      await restart([member]);
     },
   },
   {

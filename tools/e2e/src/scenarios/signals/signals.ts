@@ -111,7 +111,8 @@ export class Signals {
     await eventually('end of the alerts', noAlert, patienceMs);
     const isWell = async () => {
       const { status, findings } = await this.#doctor();
-      const isNamed = findings.some(({ condition }) => condition === this.#expected.condition);
+      // Before a fault, a note may warn of it.
+      const isNamed = this.wasNamed && findings.some(({ condition }) => condition === this.#expected.condition);
       assert.ok(status === 0 && !isNamed, JSON.stringify(findings));
     };
     await eventually('clean bill from doctor', isWell, patienceMs);
