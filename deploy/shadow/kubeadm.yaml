@@ -35,11 +35,11 @@ spec:
         requests: { cpu: 10m, memory: 256Mi }
         limits: { memory: 1280Mi }
       securityContext:
-        # Only root can read etcd's files.
+        # Only their owner, who need not be root, may read etcd's files.
         runAsUser: 0
         allowPrivilegeEscalation: false
         readOnlyRootFilesystem: true
-        capabilities: { drop: [ALL] }
+        capabilities: { drop: [ALL], add: [DAC_READ_SEARCH] }
       volumeMounts:
         - { name: data, mountPath: /var/lib/etcd, readOnly: true }
         - { name: ca, mountPath: /pki/ca.crt, readOnly: true }

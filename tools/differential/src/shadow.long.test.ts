@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import {
   AlarmAction,
   AlarmType,
@@ -71,73 +71,77 @@ for (const release of ['3.5', '3.6', '3.7'] as const) {
       },
     );
 
-    it.runIf(isLong)('leaves out entries that a new leader overwrites', async () => {
-      await using cluster = await EtcdCluster.start(program, 3);
-      const [etcd, ...others] = cluster.members;
-      const { header, leader } = await cluster.send(maintenance.Status, {});
-      const move = { targetId: header?.memberId ?? 0n };
-      if (leader !== move.targetId)
-        await Promise.any(others.map((one) => cluster.send(maintenance.MoveLeader, move, 'root', one)));
-      await using shadow = await ShadowProcess.start(etcd);
-      await Promise.all(others.map((member) => member.stop('SIGKILL')));
-      cluster.put('never committed').catch(() => {});
-      const [segment] = readdirSync(`${etcd.dataDir}/member/wal`).filter((name) => name.endsWith('.wal'));
-      await vi.waitUntil(
-        () => readFileSync(`${etcd.dataDir}/member/wal/${segment}`).includes('never committed'),
-        30_000,
-      );
-      await etcd.stop('SIGKILL');
-      for (const member of others) member.restart();
-      await Promise.all(others.map((member) => member.ready()));
-      etcd.restart();
-      await etcd.ready();
-      expect(await vi.waitFor(() => cluster.put('committed'), 30_000)).toBe(2);
-      expect(await shadow.result('SIGINT'), shadow.stderr).toMatchObject({ ...green, uncoveredEntries: 0 });
-    });
-
-    it.runIf(isLong)('begins again after a snapshot from the leader, and says what it has left out', async () => {
-      await using cluster = await EtcdCluster.start(program, 3, ['--snapshot-count=100', '--unsafe-no-fsync']);
-      await using shadow = await ShadowProcess.start(cluster.etcd);
-      await cluster.etcd.stop('SIGKILL');
-      const put = () => vi.waitFor(() => cluster.put('missed', '', cluster.members[1]), 60_000);
-      // A leader keeps 5,000 entries for members that lag.
-      for (let round = 0; round < 55; round++) await Promise.all(Array.from({ length: 100 }, put));
-      cluster.etcd.restart();
-      await Promise.all([cluster.etcd.ready(), shadow.says(/Following the log/)]);
-      await cluster.put('after');
-      const result = await shadow.result('SIGINT');
-      expect(result, shadow.stderr).toMatchObject({
-        ...green,
-        gaps: [{ reason: expect.stringContaining('lacks entry') }],
+    if (isLong)
+      it('leaves out entries that a new leader overwrites', async () => {
+        await using cluster = await EtcdCluster.start(program, 3);
+        const [etcd, ...others] = cluster.members;
+        const { header, leader } = await cluster.send(maintenance.Status, {});
+        const move = { targetId: header?.memberId ?? 0n };
+        if (leader !== move.targetId)
+          await Promise.any(others.map((one) => cluster.send(maintenance.MoveLeader, move, 'root', one)));
+        await using shadow = await ShadowProcess.start(etcd);
+        await Promise.all(others.map((member) => member.stop('SIGKILL')));
+        cluster.put('never committed').catch(() => {});
+        const [segment] = readdirSync(`${etcd.dataDir}/member/wal`).filter((name) => name.endsWith('.wal'));
+        await vi.waitUntil(
+          () => readFileSync(`${etcd.dataDir}/member/wal/${segment}`).includes('never committed'),
+          30_000,
+        );
+        await etcd.stop('SIGKILL');
+        for (const member of others) member.restart();
+        await Promise.all(others.map((member) => member.ready()));
+        etcd.restart();
+        await etcd.ready();
+        expect(await vi.waitFor(() => cluster.put('committed'), 30_000)).toBe(2);
+        expect(await shadow.result('SIGINT'), shadow.stderr).toMatchObject({ ...green, uncoveredEntries: 0 });
       });
-      expect(result.uncoveredEntries).toBeGreaterThanOrEqual(5500);
-    });
 
-    it.runIf(isLong)('follows into new segments, and begins again after a purge of those that it needs', async () => {
-      await using cluster = await EtcdCluster.start(program, 1, [
-        '--snapshot-count=10',
-        '--max-wals=1',
-        '--unsafe-no-fsync',
-      ]);
-      const fill = async (megabytes: number) => {
-        for (let count = 0; count < megabytes; count++) await cluster.put('large', Buffer.alloc(1_000_000, count));
-      };
-      await using shadow = await ShadowProcess.start(cluster.etcd);
-      await fill(70);
-      await shadow.says(/ (7\d) entries of/, 0);
-      shadow.child.kill('SIGSTOP');
-      await fill(150);
-      // etcd purges when it starts.
-      await cluster.crash(cluster.etcd);
-      const segments = () => readdirSync(`${cluster.etcd.dataDir}/member/wal`).filter((name) => name.endsWith('.wal'));
-      await vi.waitUntil(() => segments().length === 1, 90_000);
-      shadow.child.kill('SIGCONT');
-      await shadow.says(/Following the log/);
-      await cluster.put('after');
-      const result = await shadow.result('SIGINT');
-      expect(result, shadow.stderr).toMatchObject(green);
-      expect(result.summary).toMatch(/15\d entries not covered/);
-    });
+    if (isLong)
+      it('begins again after a snapshot from the leader, and says what it has left out', async () => {
+        await using cluster = await EtcdCluster.start(program, 3, ['--snapshot-count=100', '--unsafe-no-fsync']);
+        await using shadow = await ShadowProcess.start(cluster.etcd);
+        await cluster.etcd.stop('SIGKILL');
+        const put = () => vi.waitFor(() => cluster.put('missed', '', cluster.members[1]), 60_000);
+        // A leader keeps 5,000 entries for members that lag.
+        for (let round = 0; round < 55; round++) await Promise.all(Array.from({ length: 100 }, put));
+        cluster.etcd.restart();
+        await Promise.all([cluster.etcd.ready(), shadow.says(/Following the log/)]);
+        await cluster.put('after');
+        const result = await shadow.result('SIGINT');
+        expect(result, shadow.stderr).toMatchObject({
+          ...green,
+          gaps: [{ reason: expect.stringContaining('lacks entry') }],
+        });
+        expect(result.uncoveredEntries).toBeGreaterThanOrEqual(5500);
+      });
+
+    if (isLong)
+      it('follows into new segments, and begins again after a purge of those that it needs', async () => {
+        await using cluster = await EtcdCluster.start(program, 1, [
+          '--snapshot-count=10',
+          '--max-wals=1',
+          '--unsafe-no-fsync',
+        ]);
+        const fill = async (megabytes: number) => {
+          for (let count = 0; count < megabytes; count++) await cluster.put('large', Buffer.alloc(1_000_000, count));
+        };
+        await using shadow = await ShadowProcess.start(cluster.etcd);
+        await fill(70);
+        await shadow.says(/ (7\d) entries of/, 0);
+        shadow.child.kill('SIGSTOP');
+        await fill(150);
+        // etcd purges when it starts.
+        await cluster.crash(cluster.etcd);
+        const segments = () =>
+          readdirSync(`${cluster.etcd.dataDir}/member/wal`).filter((name) => name.endsWith('.wal'));
+        await vi.waitUntil(() => segments().length === 1, 90_000);
+        shadow.child.kill('SIGCONT');
+        await shadow.says(/Following the log/);
+        await cluster.put('after');
+        const result = await shadow.result('SIGINT');
+        expect(result, shadow.stderr).toMatchObject(green);
+        expect(result.summary).toMatch(/15\d entries not covered/);
+      });
   });
 }
 
@@ -163,27 +167,50 @@ describe.runIf(newest)('a shadow', () => {
     expect(existsSync(`${second.scratch}/shadow.db`)).toBe(true);
   });
 
-  it.runIf(isLong)('gives no verdict without entries, beyond its limits, or with wrong flags', async () => {
+  it('gives no verdict if it ends while it cannot follow, whatever it has compared before', async () => {
     await using cluster = await EtcdCluster.start(newest, 1);
-    await using other = await EtcdCluster.start(newest, 1);
-    const open = `${cluster.etcd.folder}/open`;
-    mkdirSync(open);
-    spawnSync('chmod', ['777', open]);
-    for (const [flag, status, text] of [
-      ['--disk-limit=1KiB', 2, 'raise --disk-limit'],
-      ['--memory-limit=1MiB', 2, 'raise --memory-limit'],
-      ['--duration=1ms', 2, 'no verdict'],
-      [`--data-dir=${other.etcd.dataDir}`, 128, 'is not the member that writes'],
-      [`--data-dir=${open}`, 128, 'there is no log'],
-      [`--scratch-dir=${cluster.etcd.dataDir}/member/snap`, 128, "is among etcd's files"],
-      [`--scratch-dir=${open}`, 128, 'other users can write'],
-    ] as const) {
-      await using shadow = new ShadowProcess(cluster.etcd, { flags: [flag] });
-      expect((await shadow.result()).status, flag).toBe(status);
-      expect(shadow.stdout + shadow.stderr).toContain(text);
-      expect(existsSync(shadow.scratch)).toBe(false);
-    }
+    await using shadow = await ShadowProcess.start(cluster.etcd);
+    await cluster.put('first');
+    await shadow.says(/ [1-9]\d* entr\w+ of .*no difference/, 0);
+    await cluster.etcd.stop('SIGKILL');
+    rmSync(`${cluster.etcd.dataDir}/member`, { recursive: true });
+    await shadow.says(/Waiting for etcd/, 0);
+    expect(await shadow.result('SIGINT'), shadow.stderr).toMatchObject({ status: 2, verdict: 'none' });
   });
+
+  it('compares for the last time and removes its files when its terminal goes away', async () => {
+    await using cluster = await EtcdCluster.start(newest, 1);
+    await using shadow = await ShadowProcess.start(cluster.etcd, { flags: ['--interval=1h'] });
+    for (const name of ['first', 'second', 'third']) {
+      await cluster.put(name);
+      shadow.child.kill('SIGHUP');
+    }
+    expect(await shadow.result(), shadow.stderr).toMatchObject(green);
+    expect(existsSync(shadow.scratch)).toBe(false);
+  });
+
+  if (isLong)
+    it('gives no verdict without entries, beyond its limits, or with wrong flags', async () => {
+      await using cluster = await EtcdCluster.start(newest, 1);
+      await using other = await EtcdCluster.start(newest, 1);
+      const open = `${cluster.etcd.folder}/open`;
+      mkdirSync(open);
+      spawnSync('chmod', ['777', open]);
+      for (const [flag, status, text] of [
+        ['--disk-limit=1KiB', 2, 'raise --disk-limit'],
+        ['--memory-limit=1MiB', 2, 'raise --memory-limit'],
+        ['--duration=1ms', 2, 'no verdict'],
+        [`--data-dir=${other.etcd.dataDir}`, 128, 'is not the member that writes'],
+        [`--data-dir=${open}`, 128, 'there is no log'],
+        [`--scratch-dir=${cluster.etcd.dataDir}/member/snap`, 128, "is among etcd's files"],
+        [`--scratch-dir=${open}`, 128, 'other users can write'],
+      ] as const) {
+        await using shadow = new ShadowProcess(cluster.etcd, { flags: [flag] });
+        expect((await shadow.result()).status, flag).toBe(status);
+        expect(shadow.stdout + shadow.stderr).toContain(text);
+        expect(existsSync(shadow.scratch)).toBe(false);
+      }
+    });
 
   it.runIf(spawnSync('unshare', ['-rm', 'true']).status === 0)(
     'works on a read-only mount, and adds no entry',
@@ -340,23 +367,36 @@ describe.runIf(oldest)('a shadow of an outdated etcd', () => {
     });
   });
 
-  it.runIf(isLong)('explains each difference in random writes with an unsafe write, and goes on', async () => {
+  it('remembers an unsafe write after it was killed', async () => {
     await using cluster = await EtcdCluster.start(oldest, 1);
     await enableAuth(cluster);
-    await using shadow = await ShadowProcess.start(cluster.etcd, asRoot);
-    for (let round = 0; round < 30; round++) {
-      await setNoSpace(cluster, cluster.etcd, round % 3 === 2);
-      await cluster.writeAtRandom(1, 200, true);
-    }
-    await shadow.says(/Difference[\s\S]*Following the log/, 0);
-    expect(shadow.child.exitCode, shadow.stderr).toBeNull();
-    expect(await shadow.result('SIGINT')).toMatchObject({ status: 1 });
+    const flags = [...asRoot.flags, '--interval=1h'];
+    await using first = await ShadowProcess.start(cluster.etcd, { flags });
+    await first.says(/1 comparison/, 0);
+    await examples['put-and-delete'].make(cluster);
+    await first.says(/Unsafe write/, 0);
+    await first.result('SIGKILL');
+    await using second = await ShadowProcess.start(cluster.etcd, { flags });
+    expect(await second.result('SIGINT'), second.stderr).toMatchObject({ status: 1, unsafeWriteCount: 1 });
   });
+
+  if (isLong)
+    it('explains each difference in random writes with an unsafe write, and goes on', async () => {
+      await using cluster = await EtcdCluster.start(oldest, 1);
+      await enableAuth(cluster);
+      await using shadow = await ShadowProcess.start(cluster.etcd, asRoot);
+      for (let round = 0; round < 30; round++) {
+        await setNoSpace(cluster, cluster.etcd, round % 3 === 2);
+        await cluster.writeAtRandom(1, 200, true);
+      }
+      await shadow.says(/Difference[\s\S]*Following the log/, 0);
+      expect(shadow.child.exitCode, shadow.stderr).toBeNull();
+      expect(await shadow.result('SIGINT')).toMatchObject({ status: 1 });
+    });
 });
 
-it.runIf(newest && isLong)(
-  'a shadow names a write that is unsafe only through older etcd, and stays green',
-  async () => {
+if (isLong)
+  it.runIf(newest)('a shadow names a write that is unsafe only through older etcd, and stays green', async () => {
     await using cluster = await EtcdCluster.start(newest, 1);
     const kind = 'forbidden-in-transaction';
     expect(hasGaps(await cluster.etcdVersion(), kind)).toBe(false);
@@ -365,5 +405,4 @@ it.runIf(newest && isLong)(
     await cluster.put('key');
     await expect(examples[kind].make(cluster)).rejects.toThrow('permission denied');
     expect(await shadow.result('SIGINT')).toMatchObject({ ...green, unsafeWrites: [{ kind, isUnsafeHere: false }] });
-  },
-);
+  });

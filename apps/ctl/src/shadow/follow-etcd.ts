@@ -4,6 +4,7 @@ import { NodeDisk } from '@quorate/node-ports';
 import { DiskError } from '@quorate/ports';
 import { exponentialBackoffMs } from '@quorate/protocol/internal';
 import { saveDatabaseSnapshot, verifyDatabaseSnapshot } from '@quorate/snapshot';
+import { readEtcd } from './etcd-files.ts';
 import { DifferenceError, Follower, type Run } from './follower.ts';
 import { differenceText, listedMax } from './report.ts';
 
@@ -25,8 +26,9 @@ export async function followEtcd(run: Run, sizeOfEtcd: () => Promise<number>): P
     }
     report.index = toIndex;
   };
-  let [reason, snapshots, hasBegun] = ['the shadow was restarted', 0, false];
-  for (let lastMessage = ''; !stopping.aborted && !ended.aborted; ) {
+  let [reason, snapshots, hasBegun, lastMessage] = ['the shadow was restarted', 0, false, ''];
+  let isComplete = false;
+  while (!stopping.aborted && !ended.aborted) {
     const [startMs, unsafeBefore, reachedIndex] = [performance.now(), report.unsafeWriteCount, progress.index];
     let follower: Follower | undefined;
     let pauseMs = retryMs;
@@ -40,9 +42,11 @@ export async function followEtcd(run: Run, sizeOfEtcd: () => Promise<number>): P
       report.index = progress.index;
       scratch.save(report);
       [progress.doing, progress.etcdIndex] = ['Following', progress.index];
+      lastMessage = '';
       say(`Following the log after entry ${progress.index}`);
       reason = 'the shadow ended before it had compared them';
       await follower.follow();
+      isComplete = true;
     } catch (error) {
       const { message } = error as Error;
       if (error instanceof DifferenceError) {
@@ -62,11 +66,18 @@ export async function followEtcd(run: Run, sizeOfEtcd: () => Promise<number>): P
     }
     if (performance.now() - startMs > run.intervalMs) [snapshots, pauseMs] = [0, retryMs];
     progress.doing = 'Waiting to begin again';
+    if (!isComplete) {
+      const reading = await readEtcd(new NodeDisk(), run.databasePath, () => {}).catch(() => undefined);
+      progress.etcdIndex = reading?.position.index ?? progress.etcdIndex;
+    }
     await wait(Math.min(pauseMs, retryMsMax), undefined, { signal: AbortSignal.any([stopping, ended]) }).catch(
       () => {},
     );
   }
   if (hasBegun) leaveOut(Math.max(report.index, progress.etcdIndex), reason);
+  // Earlier comparisons say nothing about a time in which it was blind.
+  if (!isComplete && report.differenceCount === 0)
+    run.giveUp(`it ended without a last comparison${lastMessage && `: ${lastMessage}`}`);
 }
 
 async function openSnapshot(run: Run, sizeBytes: number): Promise<Follower> {

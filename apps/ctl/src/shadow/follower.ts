@@ -76,6 +76,8 @@ export class Follower {
   #revision: number;
   #tablesDueMs = 0;
   #doubt: { readonly difference: Difference; sightings: number } | undefined;
+  /** What differed in the last reading of the tables. */
+  #inTables: string | undefined;
   #isHashing = false;
   #isClosed = false;
   #hashFailures = 0;
@@ -126,6 +128,7 @@ export class Follower {
     do await this.#step();
     while (progress.index < index && performance.now() < untilMs);
     const lastIndex = progress.index;
+    this.#hashFailures = 0;
     while (report.index < lastIndex || this.#doubt || this.#differingHash) {
       if (this.#hashFailures === 0) this.#run.hashDueMs = 0;
       await this.#step();
@@ -167,7 +170,10 @@ export class Follower {
     const inRecords = await this.#compareRecords(Math.max(revision, position.revision));
     if (inRecords && inRecords.revision <= Math.min(revision, position.revision)) throw new DifferenceError(inRecords);
     const inTables = value && compareTables(value, readTables(state.backend));
-    const what = this.#compareRevisions(position) ?? (isCertain && inTables);
+    // Under load, no reading of many leases ends before etcd's next commit. A torn one does not repeat itself.
+    const isRepeated = inTables === this.#inTables;
+    if (value) this.#inTables = inTables || undefined;
+    const what = this.#compareRevisions(position) ?? ((isCertain || isRepeated) && inTables);
     const difference = inRecords ?? (what ? { what, revision } : undefined);
     if (difference) {
       this.#doubt ??= { difference, sightings: 0 };

@@ -14,7 +14,10 @@ import { freeBytesNowIn, NodeDisk } from '@quorate/node-ports';
 import type { DiskFile } from '@quorate/ports';
 import { emptyReport, type Report } from './report.ts';
 
-/** Bytes that stay free on a disk of etcd for its log, besides room to defragment its database. */
+/**
+ * Bytes that stay free for etcd's log, besides room to defragment its database. Volumes with different device numbers
+ * can share their space, so this applies to every disk.
+ */
 const spareBytes = 512 * 1024 ** 2;
 
 const fileNames = ['shadow.db', 'shadow.db.part', 'shadow.json', 'shadow.json.part', 'shadow.lock'];
@@ -25,14 +28,12 @@ export class ScratchFolder {
   readonly #path: string;
   readonly #lock: DiskFile;
   readonly #bytesMax: number;
-  readonly #sharesDisk: boolean;
 
-  private constructor(path: string, lock: DiskFile, bytesMax: number, sharesDisk: boolean) {
+  private constructor(path: string, lock: DiskFile, bytesMax: number) {
     this.databasePath = `${path}/shadow.db`;
     this.#path = path;
     this.#lock = lock;
     this.#bytesMax = bytesMax;
-    this.#sharesDisk = sharesDisk;
   }
 
   static async open(given: string, etcdFolders: readonly string[], bytesMax: number): Promise<ScratchFolder> {
@@ -41,7 +42,7 @@ export class ScratchFolder {
       throw badArguments(`${path} is among etcd's files: choose another --scratch-dir`);
     }
     mkdirSync(path, { recursive: true, mode: 0o700 });
-    const { uid, mode, dev } = statSync(path);
+    const { uid, mode } = statSync(path);
     if (uid !== process.getuid?.() || (mode & 0o022) !== 0) {
       throw badArguments(`other users can write to ${path}: choose a --scratch-dir that does not exist yet`);
     }
@@ -49,8 +50,7 @@ export class ScratchFolder {
     await lock.lock().catch((error: Error & { code?: string }) => {
       throw error.code === 'locked' ? badArguments(`another shadow uses ${path}: choose another --scratch-dir`) : error;
     });
-    const sharesDisk = etcdFolders.some((folder) => statSync(folder).dev === dev);
-    return new ScratchFolder(path, lock, bytesMax, sharesDisk);
+    return new ScratchFolder(path, lock, bytesMax);
   }
 
   /** The report of a run that was killed or kept, or else an empty one. */
@@ -77,10 +77,9 @@ export class ScratchFolder {
   /** Says why the database may not have this size, of which `missingBytes` are not written yet, if it may not. */
   refusalOf(sizeBytes: number, missingBytes = 0): string | undefined {
     if (sizeBytes > this.#bytesMax) return `the database has ${humanBytes(sizeBytes)}: raise --disk-limit`;
-    const neededBytes = missingBytes + (this.#sharesDisk ? sizeBytes + spareBytes : 0);
+    const neededBytes = missingBytes + sizeBytes + spareBytes;
     if (freeBytesNowIn(this.#path) >= neededBytes) return undefined;
-    const why = this.#sharesDisk ? ', so that etcd keeps enough' : '';
-    return `${this.#path} needs ${humanBytes(neededBytes)} of free space${why}: choose another --scratch-dir`;
+    return `${this.#path} needs ${humanBytes(neededBytes)} of free space, in case etcd shares it: choose another --scratch-dir`;
   }
 
   /** Removes the files, unless there is a report to keep. */

@@ -79,6 +79,11 @@ async function shadowMember(context: CommandContext, client: EtcdClient): Promis
       report.comparisons++;
       scratch.save(report);
       say(sentenceOf(report));
+      // etcd may have been upgraded meanwhile.
+      findMember(client, [run.endpoint], walDirectory).then(
+        ({ version }) => Object.assign(member, { version }),
+        () => {},
+      );
     },
     onUnsafeWrite(kind, firstIndex, user, keyBytes) {
       const isUnsafeHere = isUnsafeThrough(kind, member.version);
@@ -91,14 +96,19 @@ async function shadowMember(context: CommandContext, client: EtcdClient): Promis
       if (known) return void known.count++;
       const write = { kind, user, key, isUnsafeHere, firstIndex, count: 1 };
       report.unsafeWrites.push(write);
+      scratch.save(report);
       say(unsafeWriteText(write));
     },
   };
   // Otherwise a crash or a second interrupt would leave the secrets behind, with the exit status of a difference.
   process.on('uncaughtException', (error) => run.giveUp(error.message));
-  io.interrupted.addEventListener('abort', () => {
+  const outlastSignals = () => {
     for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => ended.abort());
-  });
+    // A terminal that goes away sends this twice.
+    process.on('SIGHUP', () => {});
+  };
+  if (io.interrupted.aborted) outlastSignals();
+  else io.interrupted.addEventListener('abort', outlastSignals);
   const startMs = performance.now();
   let stoppedMs = Number.POSITIVE_INFINITY;
   const timer = setInterval(() => {

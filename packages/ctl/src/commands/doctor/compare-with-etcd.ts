@@ -30,7 +30,9 @@ export async function compareWithEtcd(
   });
   let reason = 'a compaction or a write came in between';
   // Members hash the revision of a compaction by different rules, unless they are asked for the newest, with 0.
-  for (const wanted of [revision, 0]) {
+  // That one is the same for all only while nothing is written.
+  const isIdle = asked.every(({ status }) => status?.revision === revision);
+  for (const wanted of isIdle ? [0, revision] : [revision, 0]) {
     const hashes: Json[] = [];
     try {
       for (const member of asked) {
