@@ -23,7 +23,7 @@ const simulate = (words: string) => `npm run --silent simulate -- ${words} --job
 const scenarios = (words: string) => `npm run --silent scenarios -- ${words}`;
 
 const browser = ['', '-any-etcd', '-cluster', '-editor', '-login', '-many-keys', '-million-keys'];
-const costliest = ['alerts', 'memory', 'site', ...browser.map((name) => `console${name}`)];
+const costliest = ['memory', 'site', ...browser.map((name) => `console${name}`)];
 const elsewhere = [...costliest, 'git-install', 'mutants'].map((name) => `'--exclude=**/${name}.long.test.ts'`);
 
 /** What `.ci/run` begins with. */
@@ -57,9 +57,16 @@ const afterCi: Stage = [
     {
       name: 'rare-paths',
       minutes: 2,
-      command: many(tests(...files(['agreement', 'git-install']), "-t 'no false alarm|npx starts'")),
+      command: many(
+        tests(
+          ...files(['agreement', 'git-install', 'held-version']),
+          "-t 'no false alarm|npx starts|configuration file'",
+        ),
+      ),
     },
     { name: 'scenarios-deployed', minutes: 3, command: scenarios("--only quorate 'flags of the chart|kubeadm patch'") },
+    { name: 'signals', minutes: 9, command: scenarios("--only quorate '^signal '") },
+    { name: 'shadow', minutes: 3, command: many(tests('shadow.long')) },
     { name: 'scenarios-etcd', minutes: 4, command: scenarios('--only etcd') },
     { name: 'power-cuts', minutes: 2, command: 'npm run --silent torture -- --power-cuts --seed 1 --rounds 10' },
     { name: 'kubernetes-api', minutes: 2, command: 'tools/e2e/kubernetes-api/run.sh bin/quorate' },

@@ -194,36 +194,32 @@ for (const release of ['3.5', '3.6'] as const) {
       },
     );
 
-    const isWanted = release === '3.5' || process.env.QUORATE_CASES === 'many';
-    it.runIf(isWanted)(
-      'from members with a configuration file, until the trial is ended',
-      { timeout: trialMsMax },
-      async () => {
-        await using first = await MemberProcess.prepare({ ...options, name: 'm1' });
-        await using second = await MemberProcess.prepare({ ...options, name: 'm2' });
-        await using third = await MemberProcess.prepare({ ...options, name: 'm3' });
-        const members = [first, second, third];
-        for (const member of members) startFromFile(member, members);
-        await versionDecided(members);
-        await switchTo('quorate', members);
-        await third.stop();
-        rmSync(join(third.dataDir, 'member/snap/db'));
-        await switchTo('quorate', [third]);
-        using view = new ClusterView();
-        for (const leader of [first, third]) await view.moveLeader(members, leader);
-        await expectHeld(members);
-        expect(await doctor(first)).toContain(`version is ${release}. The way back to etcd ${release} is open.`);
-        await switchTo('etcd', members);
-        expect(await etcdctl([third], 'get', 'check2')).toBe('check2\nvalue 2\n');
+    if (release !== '3.5' && process.env.QUORATE_CASES !== 'many') return;
+    it('from members with a configuration file, until the trial is ended', { timeout: trialMsMax }, async () => {
+      await using first = await MemberProcess.prepare({ ...options, name: 'm1' });
+      await using second = await MemberProcess.prepare({ ...options, name: 'm2' });
+      await using third = await MemberProcess.prepare({ ...options, name: 'm3' });
+      const members = [first, second, third];
+      for (const member of members) startFromFile(member, members);
+      await versionDecided(members);
+      await switchTo('quorate', members);
+      await third.stop();
+      rmSync(join(third.dataDir, 'member/snap/db'));
+      await switchTo('quorate', [third]);
+      using view = new ClusterView();
+      for (const leader of [first, third]) await view.moveLeader(members, leader);
+      await expectHeld(members);
+      expect(await doctor(first)).toContain(`version is ${release}. The way back to etcd ${release} is open.`);
+      await switchTo('etcd', members);
+      expect(await etcdctl([third], 'get', 'check2')).toBe('check2\nvalue 2\n');
 
-        for (const member of members) appendFileSync(fileOf(member), 'hold-cluster-version: false\n');
-        await switchTo('quorate', [first]);
-        await vi.waitFor(async () => expect(await doctor(first)).toContain('WARNING: No member holds'), patience);
-        await switchTo('quorate', [second, third]);
-        await first.log.waitFor('"new-storage-version":"3.7.0"', patience.timeout);
-        expect(await doctor(first)).toContain('The way back to an etcd older than 3.7 is closed.');
-      },
-    );
+      for (const member of members) appendFileSync(fileOf(member), 'hold-cluster-version: false\n');
+      await switchTo('quorate', [first]);
+      await vi.waitFor(async () => expect(await doctor(first)).toContain('WARNING: No member holds'), patience);
+      await switchTo('quorate', [second, third]);
+      await first.log.waitFor('"new-storage-version":"3.7.0"', patience.timeout);
+      expect(await doctor(first)).toContain('The way back to an etcd older than 3.7 is closed.');
+    });
   });
 
   if (release !== '3.5') continue;
