@@ -26,10 +26,10 @@ function requireSame(tx: ReadTransaction | WriteTransaction, model: ModelBucket)
  * Runs transactions on a file with a tiny cache. Some readers stay open across transactions, and the file is reopened
  * now and then.
  */
-async function runHistory(random: SeededRandom): Promise<void> {
+async function runHistory(random: SeededRandom, deletesMany?: boolean): Promise<void> {
   const disk = new SimulatedDisk();
   disk.place('data/other', new Uint8Array(0));
-  const shape = drawShape(random);
+  const shape = drawShape(random, deletesMany);
   const options = { disk, path, pageSize: [1024, 4096][random.below(2)] as number, cacheBytes: 64 * 1024 };
   let db = await Database.open(options);
   let model = new ModelBucket();
@@ -77,7 +77,7 @@ async function runHistory(random: SeededRandom): Promise<void> {
 }
 
 it('a bucket whose root page becomes a child of the old root is written', async () => {
-  await runHistory(new SeededRandom(1767504508));
+  await runHistory(new SeededRandom(1767504508), false);
 });
 
 it(`${histories} random histories agree with a sorted map and leave no page astray (seed ${seed})`, async () => {

@@ -70,6 +70,11 @@ export interface WriteBucket extends ReadBucket {
    * `deleteBucket`.
    */
   delete(key: Uint8Array): boolean;
+  /**
+   * Like `delete` for each key, and returns how many existed. With ascending keys it leaves the cache to others, and
+   * needs memory only for what remains of their pages.
+   */
+  deleteAll(keys: readonly Uint8Array[]): number;
   /** Throws DatabaseError `incompatible-value` if a key with a value has that name. */
   createBucketIfMissing(name: BucketName): WriteBucket;
   /**

@@ -33,9 +33,14 @@ export interface ReadTransaction extends Disposable {
    * everything once: it reads far ahead and bypasses the cache. Yields nothing if the bucket does not exist. Leaves,
    * and views of them, are valid until the next ones are requested. With `from`, it begins with the leaf where that key
    * belongs. From the `'end'`, the leaves come in descending order. With `endsSoon`, it reads ahead only in
-   * proportion to what it has yielded.
+   * proportion to what it has yielded. Scans with the same `owner` read into the same memory, so they must not overlap.
    */
-  scan(bucket: BucketName, from?: Uint8Array | 'end', endsSoon?: boolean): AsyncGenerator<readonly Leaf[]>;
+  scan(
+    bucket: BucketName,
+    from?: Uint8Array | 'end',
+    endsSoon?: boolean,
+    owner?: object,
+  ): AsyncGenerator<readonly Leaf[]>;
   /** The names of the top-level buckets, in order. */
   bucketNames(): Uint8Array[];
   /** Ends the transaction. May be called twice. */

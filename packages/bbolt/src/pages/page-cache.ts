@@ -105,6 +105,14 @@ export class PageCache implements PageSource {
     return read;
   }
 
+  /** Like `page`, but caches no leaf. The caller must be done with a leaf's bytes before the next read. */
+  borrow(id: number, checksum: number): Page {
+    const cached = this.#pages.get(id);
+    if (cached !== undefined) return cached;
+    const read = this.#read(id, checksum);
+    return read.isLeaf ? read : this.#keep(read);
+  }
+
   /** The page if it is in memory. */
   peek(id: number): Page | undefined {
     const page = this.#pages.get(id);
@@ -164,10 +172,9 @@ export class PageCache implements PageSource {
     const page = this.#unread[this.#oldestUnread] as Page;
     this.#unread[this.#oldestUnread++] = undefined;
     this.#unreadBytes -= page.bytes.length;
-    if (!page.dropped && !(page.referenced && page.seen)) {
-      this.#remove(page);
-      if (!page.seen) this.spare.addUnseen(page.memory);
-    }
+    if (!page.dropped && !(page.referenced && page.seen)) this.#remove(page);
+    // Also if it has been evicted before, because large commits take all of the cache.
+    if (!page.seen) this.spare.addUnseen(page.memory);
     if (this.#oldestUnread * 2 > this.#unread.length) {
       this.#unread = this.#unread.slice(this.#oldestUnread);
       this.#oldestUnread = 0;

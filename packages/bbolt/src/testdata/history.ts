@@ -10,16 +10,18 @@ export interface HistoryShape {
   readonly deleteShare: number;
   readonly bucketShare: number;
   readonly increasing: boolean;
+  readonly deletesMany?: boolean;
   nextIncreasing: number;
 }
 
-export function drawShape(random: SeededRandom): HistoryShape {
+export function drawShape(random: SeededRandom, deletesMany = true): HistoryShape {
   return {
     keySpace: [8, 60, 600, 5000][random.below(4)] as number,
     valueBytesMax: [4, 60, 400, 3000][random.below(4)] as number,
     deleteShare: [0, 20, 50, 70][random.below(4)] as number,
     bucketShare: [0, 2, 15][random.below(3)] as number,
     increasing: random.below(4) === 0,
+    deletesMany,
     nextIncreasing: 0,
   };
 }
@@ -39,6 +41,8 @@ export function mutate(
     bucket.fillPercent = 0.9;
   }
   for (let step = 0; step < steps; step++) {
+    // Mostly at first, while no leaf has changed.
+    if (shape.deletesMany && random.below(step === 0 ? 2 : 200) === 0) deleteMany(bucket, at, random);
     const dice = random.below(100);
     if (dice < shape.bucketShare) {
       [bucket, at] = bucketStep(bucket, at, random);
@@ -77,7 +81,19 @@ function deleteStep(bucket: WriteBucket, model: ModelBucket, shape: HistoryShape
   model.entries.delete(key);
 }
 
-/** Deletes a range of keys with a cursor, as compaction does. */
+/** Deletes some or most keys of a range at once, as compaction does. A few are repeated, missing or out of order. */
+function deleteMany(bucket: WriteBucket, model: ModelBucket, random: SeededRandom): void {
+  const all = model.sortedKeys().filter((key) => !(model.entries.get(key) instanceof ModelBucket));
+  const [from, keptPercent] = [random.below(all.length + 1), random.below(100)];
+  const keys = all
+    .slice(from, from + random.below(200))
+    .filter(() => random.below(100) >= keptPercent)
+    .flatMap((key) => [[key, key], [`${key}?`, key], [key, all[random.below(all.length)] as string]][random.below(30)] ?? key);
+  const existing = keys.filter((key) => model.entries.delete(key)).length;
+  if (bucket.deleteAll(keys.map(toKey)) !== existing) throw new Error('deleteAll did not say how many keys existed');
+}
+
+/** Deletes a range of keys with a cursor. */
 function deleteRange(bucket: WriteBucket, model: ModelBucket, random: SeededRandom): void {
   const keys = model.sortedKeys();
   const from = keys[random.below(Math.max(1, keys.length))];

@@ -38,9 +38,14 @@ export class Reader implements ReadTransaction {
     return this.root.bucket(bucket)?.get(key);
   }
 
-  async *scan(bucket: BucketName, from?: Uint8Array | 'end', endsSoon?: boolean): AsyncGenerator<readonly Leaf[]> {
+  async *scan(
+    bucket: BucketName,
+    from?: Uint8Array | 'end',
+    endsSoon?: boolean,
+    owner?: object,
+  ): AsyncGenerator<readonly Leaf[]> {
     const tree = this.root.bucket(bucket)?.tree;
-    if (tree !== undefined) yield* scanLeaves(this.store, this.meta.highWater, tree.rootPage(), from, endsSoon);
+    if (tree !== undefined) yield* scanLeaves(this.store, this.meta.highWater, tree.rootPage(), from, endsSoon, owner);
   }
 
   bucketNames(): Uint8Array[] {

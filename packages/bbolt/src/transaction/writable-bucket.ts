@@ -73,6 +73,18 @@ export class WritableBucket implements WriteBucket {
     return true;
   }
 
+  deleteAll(keys: readonly Uint8Array[]): number {
+    this.tree.requireOpen();
+    let deleted = 0;
+    for (let at = 0; at < keys.length; ) {
+      const count = this.tree.deleteFromPage(keys, at);
+      for (let change = 0; change < count; change++) this.#onChange(0);
+      deleted += count || Number(this.delete(keys[at] as Uint8Array));
+      at += count || 1;
+    }
+    return deleted;
+  }
+
   cursor(): Cursor {
     return new TreeCursor(this.tree);
   }

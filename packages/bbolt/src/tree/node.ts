@@ -146,6 +146,15 @@ export class Node {
     this.shrunk = true;
   }
 
+  /** Replaces the keys and values of a leaf with copies, so that it no longer needs the page that it came from. */
+  withCopies(): this {
+    for (let index = 0; index < this.count; index++) {
+      this.keys[index] = new Uint8Array(this.key(index));
+      this.values[index] = new Uint8Array(this.value(index));
+    }
+    return this;
+  }
+
   appendChild(key: Uint8Array, id: number, checksum: number, changed: Node | Page | undefined): void {
     this.keys.push(key);
     this.childIds.push(id);

@@ -3,10 +3,12 @@ import { compareKeys } from '../format/keys.ts';
 import { trailerBytes } from '../format/page-trailer.ts';
 import type { FreedPage } from '../pages/free-pages.ts';
 import { Page } from '../pages/page.ts';
+import type { PageCache } from '../pages/page-cache.ts';
 import { Node } from './node.ts';
 import { circle, depthMax, Tree, type TreeContext, type TreeRoot } from './tree.ts';
 
 export interface WritableTreeContext extends TreeContext {
+  pages: PageCache;
   /** Collects the pages that changes replace. */
   readonly freed: FreedPage[];
   /** Encodes a node as a page that has no place in the file yet. */
@@ -138,6 +140,39 @@ export class WritableTree extends Tree {
     leaf.remove(index);
     this.#thinnedAt = index;
     return true;
+  }
+
+  /**
+   * Removes the key at `from` and those that follow it in the same leaf, and returns how many. Returns 0 unless the leaf
+   * is unchanged so far and has that key. A node would need a copy of the whole leaf until the commit, and only a full
+   * garbage collection frees that. So the leaf is only borrowed, and what remains of it is encoded at once.
+   */
+  deleteFromPage(keys: readonly Uint8Array[], from: number): number {
+    const first = keys[from] as Uint8Array;
+    let parent = this.rootNode();
+    for (let depth = 0; !parent.isLeaf; depth++) {
+      if (depth > depthMax) throw circle(this.rootId);
+      const index = parent.childIndexFor(first);
+      const changed = parent.changedChildren[index];
+      const child = changed ?? this.context.pages.borrow(parent.child(index), parent.childChecksum(index));
+      if (!child.isLeaf) {
+        parent = this.nodeAt(parent, index);
+        continue;
+      }
+      if (changed !== undefined || child.search(first) < 0) return 0;
+      for (let at = 0; at < child.count; at++) if (child.isBucket(at)) return 0;
+      this.version++;
+      const leaf = this.#takeOver(child as Page);
+      for (let at = from; at < keys.length; at++) {
+        const found = leaf.search(keys[at] as Uint8Array);
+        if (found < 0) break;
+        leaf.remove(found);
+      }
+      // `settle` merges only nodes.
+      parent.changedChildren[index] = leaf.isUnderfull(this.pageSize) ? leaf.withCopies() : this.context.encode(leaf);
+      return child.count - leaf.count;
+    }
+    return 0;
   }
 
   /** The child of a node, converted to a node if it is still a page. If the file has the page, it is then freed. */

@@ -2,10 +2,12 @@ import { DatabaseError, damagedFile } from '../database-error.ts';
 import type { Page } from '../pages/page.ts';
 import type { PageStore } from '../storage/page-store.ts';
 import { circle, depthMax } from '../tree/tree.ts';
-import { PageReader } from './page-reader.ts';
+import { PageReader, ReadMemory } from './page-reader.ts';
 
 /** What is read ahead of a scan that ends soon is wasted, so its batches begin this small, and grow. */
 const firstBatchPages = 4;
+
+const memoryByOwner = new WeakMap<object, ReadMemory>();
 
 /**
  * The leaves under a page in order, from that of the key `start` on or backwards from the end, several at a time,
@@ -17,8 +19,11 @@ export async function* scanLeaves(
   root: Page,
   start?: Uint8Array | 'end',
   endsSoon = false,
+  owner: object = {},
 ): AsyncGenerator<readonly Page[]> {
-  const reader = new PageReader(store.cache, store.file, highWater);
+  const memory = memoryByOwner.get(owner) ?? new ReadMemory();
+  memoryByOwner.set(owner, memory);
+  const reader = new PageReader(store.cache, store.file, highWater, false, memory);
   if (endsSoon) reader.batchPages = firstBatchPages;
   if (root.isLeaf) yield [root];
   else yield* readAhead(leavesUnder(store, reader, root, 0, start));

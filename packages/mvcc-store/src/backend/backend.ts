@@ -225,6 +225,11 @@ export class Backend {
     return true;
   }
 
+  /** Removes records of keys, best in ascending order. */
+  deleteRecords(keys: readonly Uint8Array[]): void {
+    for (let count = this.bucket('key').deleteAll(keys); count > 0; count--) this.#noteOperation();
+  }
+
   /**
    * Commits all changes so far. Resolves when they are durable; rejects if the disk fails. Never call it between
    * changes of the same entry.

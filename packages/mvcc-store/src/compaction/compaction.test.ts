@@ -1,7 +1,7 @@
-import { Database } from '@quorate/bbolt';
+import { Database, type Leaf } from '@quorate/bbolt';
 import { readCompactMarks } from '@quorate/protocol/internal';
 import { SimulatedDisk } from '@quorate/simulated-ports';
-import { beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it, onTestFinished } from 'vitest';
 import { keysOf, put, range, remove, show, txn } from '../testdata/requests.ts';
 import { openTestStore, settle, type TestStore } from '../testdata/test-store.ts';
 import { markScheduled } from './past-compactions.ts';
@@ -283,4 +283,33 @@ it('a compaction that rewrites every page hardly grows the file', async () => {
   await compact(test, test.store.revision);
   expect(test.store.counters.compactedRecords).toBe(10_000);
   expect(test.database.sizeBytes()).toBeLessThan(1.2 * bytesBefore);
+});
+
+/** Collects the memory of all pages whose keys are used from now on. */
+async function watchPageMemory(database: Database): Promise<Set<ArrayBufferLike>> {
+  using transaction = database.beginRead();
+  const [leaves] = await Array.fromAsync(transaction.scan('meta'));
+  const page: Leaf = Object.getPrototypeOf(leaves?.[0]);
+  const [buffers, { key }] = [new Set<ArrayBufferLike>(), page];
+  page.key = function (index) {
+    buffers.add(this.bytes.buffer);
+    return key.call(this, index);
+  };
+  onTestFinished(() => void Object.assign(page, { key }));
+  return buffers;
+}
+
+// Such memory outlives a commit, so only a full collection frees it, and a busy member puts that off.
+it('a compaction uses the memory again of the pages that it reads and writes', async () => {
+  const disk = new SimulatedDisk();
+  await disk.makeDirectory('d');
+  const test = await openTestStore({}, await Database.open({ disk, path: 'd/db', cacheBytes: 1024 ** 2 }));
+  const value = 'v'.repeat(50_000);
+  for (let i = 0; i < 2000; i++) test.store.put(put(`key${i >> 1}`, value));
+  await settle(test.clock, test.store.backend.forceCommit());
+  const buffers = await watchPageMemory(test.database);
+  await compact(test, test.store.revision);
+  expect(test.store.counters.compactedRecords).toBe(1000);
+  const bytes = [...buffers].reduce((sum, { byteLength }) => sum + byteLength, 0);
+  expect(bytes).toBeLessThan(test.database.sizeBytes() / 3);
 });

@@ -13,7 +13,7 @@ import type { KeptRevisions } from '../tree-index/kept-revisions.ts';
 const sweepStepBytes = knob('sweepStepBytes', 2 * 1024 * 1024, 200);
 
 /**
- * Removing a record keeps its whole leaf in memory until a commit is durable. So a commit is due after this many bytes
+ * Removing a record keeps the rest of its leaf in memory until a commit is durable. So a commit is due after this many bytes
  * of such leaves, and the sweep waits for the one before it, which also leaves the disk time for the log.
  */
 const thinnedBytesMax = 8 * 1024 * 1024;
@@ -25,7 +25,7 @@ const thinnedBytesMax = 8 * 1024 * 1024;
 const transactionShare = 1 / 64;
 const transactionBytesMin = 1024 * 1024;
 
-/** It reads at most this many times as much. Each new one needs new memory, and reads some leaves again. */
+/** It reads at most this many times as much. Each new one reads some leaves again. */
 const readPerThinnedMax = 8;
 
 /**
@@ -114,7 +114,7 @@ export class RecordSweep {
 
   /** Removes those of the visited records that are not kept. */
   remove(): void {
-    for (const key of this.#superfluous) this.#state.backend.delete('key', key);
+    this.#state.backend.deleteRecords(this.#superfluous);
     this.#removed += this.#superfluous.length;
     this.#state.recordSum = (this.#state.recordSum - this.#superfluousSum) | 0;
     this.#superfluous = [];
@@ -160,7 +160,8 @@ export class RecordSweep {
       const [recordsBefore, thinnedBefore] = [this.#records, this.#thinnedBytes];
       let readBytes = 0;
       isCut = false;
-      for await (const leaves of transaction.scan('key', revisionKey(Math.max(0, this.#main), this.#sub))) {
+      const from = revisionKey(Math.max(0, this.#main), this.#sub);
+      for await (const leaves of transaction.scan('key', from, false, this)) {
         yield leaves;
         // Otherwise a single huge leaf would be read again and again.
         if (this.#records > recordsBefore) for (const leaf of leaves) readBytes += leaf.bytes.length;
