@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { heapGrowingPercent, isInBurst } from './tune-collector.ts';
+import { burstWatch, heapGrowingPercent, isInBurst } from './tune-collector.ts';
 
 it.each([
   [25, 512, true, 100],
@@ -18,4 +18,40 @@ it('a burst outlasts a dip in the load, and a moderate load begins none', () => 
     return isBusy;
   });
   expect(states).toEqual([false, false, true, true, true, false, false]);
+});
+
+it('a collection that keeps the event loop busy is not taken for the next burst', async () => {
+  let utilization = 0;
+  const percents: number[] = [];
+  const collections: PromiseWithResolvers<void>[] = [];
+  const look = burstWatch(16 * 1024 ** 3, {
+    takeUtilization: () => {
+      const taken = utilization;
+      utilization = 0;
+      return taken;
+    },
+    heapBytes: () => 25 * 1024 ** 2,
+    setGrowingPercent: (percent) => percents.push(percent),
+    returnMemory: () => {},
+    collect: () => {
+      const collection = Promise.withResolvers<void>();
+      collections.push(collection);
+      return collection.promise;
+    },
+  });
+  for (const burst of [1, 2]) {
+    utilization = 1;
+    look();
+    look();
+    // The collection outlasts a look, and ends shortly before the next one.
+    utilization = 1;
+    look();
+    utilization = 1;
+    collections.at(-1)?.resolve();
+    await collections.at(-1)?.promise;
+    look();
+    look();
+    expect(collections).toHaveLength(burst);
+  }
+  expect(percents).toEqual([800, 100, 800, 100]);
 });

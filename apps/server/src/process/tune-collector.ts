@@ -27,33 +27,56 @@ export function heapGrowingPercent(heapBytes: number, processBytes: number, isBu
   return 100 * Math.min(8, Math.max(1, times));
 }
 
+export interface Collector {
+  /** The share of the time in which the event loop was in use since the last call. */
+  takeUtilization(): number;
+  heapBytes(): number;
+  setGrowingPercent(percent: number): void;
+  returnMemory(): void;
+  collect(): Promise<void>;
+}
+
+/** Returns a function to call twice a second. It lets the heap grow in a burst, and collects once afterwards. */
+export function burstWatch(processBytes: number, collector: Collector): () => void {
+  let percent = 0;
+  let [isBusy, isCollecting] = [false, false];
+  return () => {
+    if (isCollecting) return;
+    const before = percent;
+    isBusy = isInBurst(collector.takeUtilization(), isBusy);
+    percent = heapGrowingPercent(collector.heapBytes(), processBytes, isBusy);
+    if (percent !== before) collector.setGrowingPercent(percent);
+    if (isBusy) return;
+    collector.returnMemory();
+    // The heap's limit from the burst holds until the next collection.
+    if (before <= percent) return;
+    isCollecting = true;
+    void collector.collect().then(() => {
+      // Where processors are scarce, the collection itself would look like the next burst, for ever.
+      collector.takeUtilization();
+      isCollecting = false;
+    });
+  };
+}
+
 /**
  * Sets when V8 collects garbage, and returns unused memory. Call this when everything is loaded: after a change of
  * flags, V8 ignores the precompiled code of Node's own modules, which costs a start a tenth of a second.
  */
 export function tuneCollector(processBytes: number = processMemoryBytes()): void {
-  let percent = 0;
   let loop = performance.eventLoopUtilization();
-  let [isBusy, isCollecting] = [false, false];
   const returnMemory = memoryReturner();
-  const look = () => {
-    if (isCollecting) return;
-    const [before, loopBefore] = [percent, loop];
-    loop = performance.eventLoopUtilization();
-    isBusy = isInBurst(performance.eventLoopUtilization(loop, loopBefore).utilization, isBusy);
-    percent = heapGrowingPercent(getHeapStatistics().used_heap_size, processBytes, isBusy);
-    if (percent !== before) setFlagsFromString(`--heap-growing-percent=${percent}`);
-    if (isBusy) return;
-    returnMemory(false);
-    // The heap's limit from the burst holds until the next collection.
-    if (before <= percent) return;
-    isCollecting = true;
-    void collect().then(() => {
-      // Where processors are scarce, the collection itself would look like the next burst, for ever.
-      [loop, isCollecting] = [performance.eventLoopUtilization(), false];
-      returnSoon(returnMemory);
-    });
-  };
+  const look = burstWatch(processBytes, {
+    takeUtilization: () => {
+      const before = loop;
+      loop = performance.eventLoopUtilization();
+      return performance.eventLoopUtilization(loop, before).utilization;
+    },
+    heapBytes: () => getHeapStatistics().used_heap_size,
+    setGrowingPercent: (percent) => setFlagsFromString(`--heap-growing-percent=${percent}`),
+    returnMemory: () => returnMemory(false),
+    collect: () => collect().then(() => returnSoon(returnMemory)),
+  });
   look();
   setInterval(look, periodMs).unref();
   // After one burst, V8 may conclude for good that the objects of requests live long, and then collects far more often.
