@@ -43,6 +43,9 @@ const patience = 20 * time.Minute
 
 var figures = map[string]float64{}
 
+// What -json writes.
+var result any = figures
+
 // measure runs one phase and prints what clients saw and what the members used.
 func measure(c *cluster, name string, phase func()) {
 	before, peak := map[int]usage{}, 0.0
@@ -107,6 +110,11 @@ func main() {
 	if *quiet {
 		*phases, known = cmp.Or(*phases, quietPhases), quietPhases+",aged"
 	}
+	if *endurance > 0 {
+		// The restore shows that the backups are whole.
+		*phases = "endurance,restore-backup"
+		known = *phases
+	}
 	*phases = cmp.Or(*phases, allPhases)
 	for _, name := range strings.Split(*phases, ",") {
 		if !slices.Contains(strings.Split(known, ","), name) {
@@ -117,7 +125,8 @@ func main() {
 	runtime.LockOSThread() // the members die with the thread that started them
 	debug.SetGCPercent(400)
 	must(0, os.MkdirAll(*dir, 0o700))
-	c := &cluster{bin: *bin, dir: *dir, extra: strings.Fields(*extra), tls: certificates(*dir)}
+	c := &cluster{bin: *bin, dir: *dir, extra: strings.Fields(*extra)}
+	c.tls, c.issue = certificates(*dir)
 	if _, isQuorate := c.tool(); isQuorate && *gigabytes > 0 {
 		c.extra = append(c.extra, "--memory-limit=2GiB")
 	}
@@ -141,7 +150,7 @@ func main() {
 		m.kill()
 	}
 	if *out != "" {
-		os.WriteFile(*out, must(json.Marshal(figures)), 0o644)
+		os.WriteFile(*out, must(json.Marshal(result)), 0o644)
 	}
 }
 
@@ -168,10 +177,21 @@ func run(c *cluster, start func(*member, string)) {
 		}
 		return k
 	}
-	pod, lease := newKind("pod", *pods, *podBytes), newKind("lease", 5000, 485)
+	leases, readRate := 5000, 20.0
+	if *endurance > 0 { // the same by default, and less in a small trial
+		leases, readRate = max(1, *pods/3), *podRate/5
+	}
+	pod, lease := newKind("pod", *pods, *podBytes), newKind("lease", leases, 485)
 	empty := []*kind{pod, lease}
-	if *gigabytes > 0 {
-		c.fill(pod)
+	if *endurance > 0 {
+		c.fill(pod, agedRevision-leases)
+		if _, isQuorate := c.tool(); isQuorate {
+			c.extra = append(c.extra, "--backup-to="+c.dir+"/backups")
+		}
+	} else if *gigabytes > 0 {
+		c.fill(pod, 0)
+	}
+	if *endurance > 0 || *gigabytes > 0 {
 		startAll(patience)
 		empty = empty[1:]
 	}
@@ -210,7 +230,7 @@ func run(c *cluster, start func(*member, string)) {
 			_, err := admin.Compact(bg, c.status(c.members[0]).Header.Revision-2000, clientv3.WithCompactPhysical())
 			for _, m := range c.members {
 				if *gigabytes > 0 {
-					await(m, "etcd_debugging_mvcc_db_compaction_total_duration_milliseconds_count")
+					await(m, "etcd_debugging_mvcc_db_compaction_total_duration_milliseconds_count", 0)
 				}
 			}
 			seen.add("compaction", since, err)
@@ -286,6 +306,9 @@ func run(c *cluster, start func(*member, string)) {
 				back(leader)
 			})
 		},
+		"endurance": func() {
+			result = endure(c, []*kind{pod, lease}, func(m *member) { m.stop(); start(m, "existing"); back(m) })
+		},
 		"rolling":     func() { c.roll(start, back) },
 		"damage":      func() { c.damage(back) },
 		"most-pods":   func() { crowded(pod, 128) },
@@ -301,7 +324,7 @@ func run(c *cluster, start func(*member, string)) {
 		if !strings.HasPrefix(name, "most-") && (name != "restart" || *size > 1) {
 			go at(ctx, *podRate, pod.write)
 			go at(ctx, *leaseRate, lease.write)
-			go at(ctx, 20, pod.consistentRead)
+			go at(ctx, readRate, pod.consistentRead)
 		}
 		time.Sleep(2 * time.Second)
 		measure(c, name, all[name])

@@ -68,7 +68,7 @@ func (l *lightClient) run(length time.Duration) {
 
 func runQuiet(c *cluster, startAll func(time.Duration)) {
 	if *pods > 0 {
-		c.fill(&kind{name: "pod", prefix: "/registry/pods/", size: *podBytes, revisions: make([]atomic.Int64, *pods)})
+		c.fill(&kind{name: "pod", prefix: "/registry/pods/", size: *podBytes, revisions: make([]atomic.Int64, *pods)}, 0)
 		startAll(patience)
 	}
 	started, length := time.Now(), time.Duration(*seconds)*time.Second

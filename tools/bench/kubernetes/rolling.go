@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"sync"
 	"sync/atomic"
-	"syscall"
 	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
@@ -73,8 +72,7 @@ func (c *cluster) roll(start func(*member, string), back func(*member)) {
 		}
 		c.survive(m, func() {
 			since := time.Now()
-			m.cmd.Process.Signal(syscall.SIGTERM)
-			<-m.done
+			m.stop()
 			seen.add("stop", since, nil)
 			start(m, "existing")
 			back(m)

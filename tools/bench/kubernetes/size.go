@@ -13,7 +13,6 @@ import (
 	"strconv"
 	"strings"
 	"sync"
-	"syscall"
 	"time"
 	"unsafe"
 
@@ -43,27 +42,28 @@ func (c *cluster) tool() (path string, isQuorate bool) {
 }
 
 // fill stops the members of a new cluster and writes all objects of a kind into their databases, in a random order.
-func (c *cluster) fill(k *kind) {
+// The last one has at least the given revision.
+func (c *cluster) fill(k *kind, lastRevision int) {
 	order := rand.Perm(len(k.revisions))
 	for i := 0; i < len(k.revisions); i += podsPerUpdate {
 		order = append(order, i)
 	}
+	first := max(2, lastRevision-len(order)+1)
 	var group sync.WaitGroup
 	for _, m := range c.members {
-		m.cmd.Process.Signal(syscall.SIGTERM)
-		<-m.done
+		m.stop()
 	}
 	for _, m := range c.members {
-		group.Go(func() { writeRecords(c.database(m), k, order) })
+		group.Go(func() { writeRecords(c.database(m), k, order, first) })
 	}
 	group.Wait()
 	for at, i := range order {
-		k.revisions[i].Store(int64(at + 2))
+		k.revisions[i].Store(int64(first + at))
 	}
 }
 
-// writeRecords stores one version of an object for each number in order, from revision 2 on.
-func writeRecords(path string, k *kind, order []int) {
+// writeRecords stores one version of an object for each number in order, from the revision first on.
+func writeRecords(path string, k *kind, order []int, first int) {
 	db := must(bbolt.Open(path, 0o600, &bbolt.Options{NoSync: true, NoGrowSync: true, NoFreelistSync: true, InitialMmapSize: 1 << 36}))
 	defer db.Close()
 	created := make([]int64, len(k.revisions))
@@ -72,7 +72,7 @@ func writeRecords(path string, k *kind, order []int) {
 			bucket := tx.Bucket([]byte("key"))
 			bucket.FillPercent = 0.9
 			for end := min(at+1000, len(order)); at < end; at++ {
-				i, revision, version := order[at], int64(at+2), int64(2)
+				i, revision, version := order[at], int64(first+at), int64(2)
 				if created[i] == 0 {
 					created[i], version = revision, 1
 				}
@@ -152,11 +152,11 @@ func metric(m *member, name string) float64 {
 	return must(strconv.ParseFloat(value, 64))
 }
 
-// await waits until a member's metric is above 0. It looks seldom, because each look costs the member some time.
-func await(m *member, name string) {
-	for since := time.Now(); metric(m, name) == 0; time.Sleep(min(2*time.Second, 200*time.Millisecond+time.Since(since)/20)) {
+// await waits until a member's metric is above a value. It looks seldom, because each look costs the member some time.
+func await(m *member, name string, above float64) {
+	for since := time.Now(); metric(m, name) <= above; time.Sleep(min(2*time.Second, 200*time.Millisecond+time.Since(since)/20)) {
 		if time.Since(since) > patience {
-			panic(name + " stays 0")
+			panic(name + " does not rise")
 		}
 	}
 }
@@ -192,6 +192,6 @@ func (c *cluster) leadWithBackups(m *member) {
 	defer client.Close()
 	must(client.MoveLeader(bg, c.status(m).Header.MemberId))
 	since := time.Now()
-	await(m, "quorate_backup_copied_timestamp_seconds")
+	await(m, "quorate_backup_copied_timestamp_seconds", 0)
 	seen.add("backup", since, nil)
 }

@@ -33,6 +33,10 @@ export interface BenchOptions {
   readonly delayMicros: number;
   /** Whether they measure again when the members have run for ten minutes. */
   readonly isAged: boolean;
+  /** If above 0, only the endurance run is made, for this long on each server. */
+  readonly enduranceMinutes: number;
+  /** Its updates of pods a second. The other rates follow it. */
+  readonly podRate: number;
   readonly members: 1 | 3;
   /** Whether `--members 1` was given, which also applies to a database of `gigabytes`. */
   readonly isAlone: boolean;
@@ -74,6 +78,9 @@ export const usage = `Measures Quorate beside etcd with the same loads.
                          (default: these; with --quick steady,lists,most-pods), rolling, damage
   --delay N              microseconds one way between the members of the loads "quiet" (default: 500)
   --aged                 these also measure members that have run for ten minutes
+  --endurance MINUTES    only runs Kubernetes' steady load for this long on each server, with 15000 pods by default.
+                         Writes endurance.json and endurance.svg, and exits with 1 unless all verdicts are met
+  --pod-rate N           its updates of pods a second, which the other rates follow (default: 100)
   --members 1|3          members of each cluster (default: 1). "kubernetes" has 3, except with --gigabytes and --members 1
   --tls                  clients speak TLS
   --idle N               also measures memory with N idle connections and N idle watch streams, and the delay of
@@ -99,6 +106,9 @@ export function parseOptions(argv: readonly string[]): BenchOptions | undefined 
   const gigabytes = Number(values.gigabytes ?? 0);
   if (values.gigabytes !== undefined && !(gigabytes >= 0.01 && gigabytes <= 50))
     throw new OptionError(`--gigabytes is a number from 0.01 to 50, not ${values.gigabytes}`);
+  const enduranceMinutes = values.endurance === undefined ? 0 : count('--endurance', values.endurance);
+  if (enduranceMinutes > 0 && values.against === undefined) throw new OptionError('--endurance needs --against');
+  if (enduranceMinutes === 0 && values['pod-rate'] !== undefined) throw new OptionError('--pod-rate needs --endurance');
   return {
     against: values.against,
     ours: values.ours,
@@ -109,13 +119,15 @@ export function parseOptions(argv: readonly string[]): BenchOptions | undefined 
     shapes: (values.shapes ?? (quick ? '1x1,100x10' : '1x1,10x10,10x100,100x10')).split(',').map(parseShape),
     keys: count('--keys', values.keys ?? '100000'),
     bulkKeys: count('--bulk-keys', values['bulk-keys'] ?? (quick ? '100000' : '1000000')),
-    pods: count('--pods', values.pods ?? (quick ? '5000' : '50000')),
+    pods: count('--pods', values.pods ?? (quick ? '5000' : enduranceMinutes > 0 ? '15000' : '50000')),
     podBytes: count('--pod-bytes', values['pod-bytes'] ?? '10000'),
     gigabytes,
     phases: values.phases ?? (quick && gigabytes === 0 ? 'steady,lists,most-pods' : undefined),
     phaseSeconds: Math.ceil(duration('--seconds', values.seconds ?? (quick ? '3' : '15'))),
     delayMicros: count('--delay', values.delay ?? '500'),
     isAged: values.aged === true,
+    enduranceMinutes,
+    podRate: count('--pod-rate', values['pod-rate'] ?? '100'),
     members,
     isAlone: values.members === '1',
     tls: values.tls === true,
@@ -147,6 +159,8 @@ function parse(argv: readonly string[]) {
         phases: { type: 'string' },
         delay: { type: 'string' },
         aged: { type: 'boolean' },
+        endurance: { type: 'string' },
+        'pod-rate': { type: 'string' },
         members: { type: 'string' },
         tls: { type: 'boolean' },
         idle: { type: 'string' },

@@ -3,8 +3,8 @@ import { rateText, ratioText } from './number-text.ts';
 import { titleOf } from './print-summary.ts';
 import type { SummaryRow } from './summary.ts';
 
-const width = 900;
-const margin = 24;
+export const width = 900;
+export const margin = 24;
 const labelWidth = 90;
 /** Leaves room next to the longest bar for its figure and the ratio. */
 const figureWidth = 190;
@@ -12,9 +12,9 @@ const barWidthMax = width - 2 * margin - labelWidth - figureWidth;
 const barHeight = 14;
 const rowGap = 10;
 const panelHead = 34;
-const titleHeight = 74;
+export const titleHeight = 74;
 
-const colours: Readonly<Record<SideName, string>> = { quorate: '#2f6f4f', etcd: '#b9c2cc' };
+export const colours: Readonly<Record<SideName, string>> = { quorate: '#2f6f4f', etcd: '#b9c2cc' };
 const sideNames: readonly SideName[] = ['quorate', 'etcd'];
 
 /**
@@ -41,9 +41,15 @@ export function drawPicture(title: string, subtitle: string, rows: readonly Summ
       y += rowGap;
     }
   }
+  return svgDocument(title, subtitle, y, parts);
+}
+
+/** A picture with a title and the servers' colours, whose `parts` end at `y`. */
+export function svgDocument(title: string, subtitle: string, y: number, parts: readonly string[]): string {
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${y + margin}" viewBox="0 0 ${width} ${y + margin}">`,
     '<style>text{font-family:system-ui,sans-serif;fill:#222}.title{font-size:20px;font-weight:600}.small{font-size:12px;fill:#666}',
+    '.middle{text-anchor:middle}.end{text-anchor:end}',
     '.panel{font-size:15px;font-weight:600}.label,.figure{font-size:12px}.ratio{font-size:12px;font-weight:600;fill:#2f6f4f}</style>',
     '<rect width="100%" height="100%" fill="#fff"/>',
     text(margin, 34, title, 'title'),
@@ -71,7 +77,7 @@ function legend(): string[] {
   });
 }
 
-function text(x: number, y: number, content: string, style: string): string {
+export function text(x: number, y: number, content: string, style: string): string {
   return `<text x="${x.toFixed(1)}" y="${y}" class="${style}">${escapeText(content)}</text>`;
 }
 

@@ -12,13 +12,27 @@ const jitterShare = 0.6;
 /** What the generator measured, by names such as `steady/cores` and `most-pods/pod write/p99`. Latencies are in ms. */
 export type KubernetesFigures = Readonly<Record<string, number>>;
 
-/** Runs the generator in `kubernetes/`, which starts its own members. Throws if their data differs. */
-export async function measureKubernetes(
+/** Runs the phases of Kubernetes' load, or the quiet one. */
+export function measureKubernetes(
   server: string,
   firstPort: number,
   options: BenchOptions,
   quiet?: 'empty' | 'full',
 ): Promise<KubernetesFigures> {
+  return runKubernetesLoad(server, options, [
+    `-port=${firstPort}`,
+    `-pods=${quiet === 'empty' ? 0 : options.pods}`,
+    `-seconds=${options.phaseSeconds}`,
+    ...(quiet ? quietFlags(options) : loadFlags(options)),
+  ]);
+}
+
+/** Runs the generator in `kubernetes/`, which starts its own members. Throws if their data differs. */
+export async function runKubernetesLoad<Result>(
+  server: string,
+  options: BenchOptions,
+  flags: readonly string[],
+): Promise<Result> {
   const directory = mkdtempSync(join(options.directory, 'quorate-bench-kubernetes-'));
   const remove = removeAtEnd(directory);
   try {
@@ -28,14 +42,11 @@ export async function measureKubernetes(
       `-bin=${server}`,
       `-dir=${directory}`,
       `-json=${json}`,
-      `-port=${firstPort}`,
-      `-pods=${quiet === 'empty' ? 0 : options.pods}`,
       `-pod-bytes=${options.podBytes}`,
-      `-seconds=${options.phaseSeconds}`,
-      ...(quiet ? quietFlags(options) : loadFlags(options)),
+      ...flags,
     ]);
     if (status !== 0) throw new LoadError(`the load "kubernetes" failed on ${server}:\n${stdout}${stderr}`);
-    return JSON.parse(readFileSync(json, 'utf8')) as KubernetesFigures;
+    return JSON.parse(readFileSync(json, 'utf8')) as Result;
   } finally {
     remove();
   }
