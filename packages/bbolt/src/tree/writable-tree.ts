@@ -143,9 +143,9 @@ export class WritableTree extends Tree {
   }
 
   /**
-   * Removes the key at `from` and those that follow it in the same leaf, and returns how many. Returns 0 unless the leaf
-   * is unchanged so far and has that key. A node would need a copy of the whole leaf until the commit, and only a full
-   * garbage collection frees that. So the leaf is only borrowed, and what remains of it is encoded at once.
+   * Removes the key at `from` and those that follow it in the same leaf, and returns how many. Returns 0 unless the
+   * leaf is unchanged so far and has that key. A node would need a copy of the whole leaf until the commit, and only a
+   * full garbage collection frees that. So the leaf is only borrowed, and what remains of it is encoded at once.
    */
   deleteFromPage(keys: readonly Uint8Array[], from: number): number {
     const first = keys[from] as Uint8Array;

@@ -288,7 +288,7 @@ it('a compaction that rewrites every page hardly grows the file', async () => {
 /** Collects the memory of all pages whose keys are used from now on. */
 async function watchPageMemory(database: Database): Promise<Set<ArrayBufferLike>> {
   using transaction = database.beginRead();
-  const [leaves] = await Array.fromAsync(transaction.scan('meta'));
+  const { value: leaves } = await transaction.scan('meta').next();
   const page: Leaf = Object.getPrototypeOf(leaves?.[0]);
   const [buffers, { key }] = [new Set<ArrayBufferLike>(), page];
   page.key = function (index) {

@@ -13,8 +13,8 @@ import type { KeptRevisions } from '../tree-index/kept-revisions.ts';
 const sweepStepBytes = knob('sweepStepBytes', 2 * 1024 * 1024, 200);
 
 /**
- * Removing a record keeps the rest of its leaf in memory until a commit is durable. So a commit is due after this many bytes
- * of such leaves, and the sweep waits for the one before it, which also leaves the disk time for the log.
+ * Removing a record keeps the rest of its leaf in memory until a commit is durable. So a commit is due after this many
+ * bytes of such leaves, and the sweep waits for the one before it, which also leaves the disk time for the log.
  */
 const thinnedBytesMax = 8 * 1024 * 1024;
 
