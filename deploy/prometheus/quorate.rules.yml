@@ -9,7 +9,7 @@ groups:
         labels: { severity: warning, condition: member-down }
         annotations:
           summary: "{{ $labels.instance }} does not answer"
-          description: "Writes need more than half of the voters. Start it, and check its client URL. If its data is lost, replace it. If it is not wanted, remove it. `quoratectl doctor` has the details."
+          description: "Writes need more than half of the voters. Start it, and check its log and its client URL. If its data is lost, replace it. If it is not wanted, remove it. `quoratectl doctor` has the details."
 
       - alert: QuorateMemberMissing
         expr: 'group by (job, namespace, Remote) (etcd_network_known_peers == 1) unless on (job, Remote) label_replace(etcd_server_id, "Remote", "$1", "server_id", "(.*)") unless on (job, namespace) up{job=~".*(quorate|etcd).*"} == 0'
@@ -17,7 +17,7 @@ groups:
         labels: { severity: warning, condition: member-down }
         annotations:
           summary: "Member {{ $labels.Remote }} of {{ $labels.job }} has no scrape target"
-          description: "Writes need more than half of the voters. Start it, and check its client URL. If its data is lost, replace it. If it is not wanted, remove it. `quoratectl doctor` has the details."
+          description: "Writes need more than half of the voters. Start it, and check its log and its client URL. If its data is lost, replace it. If it is not wanted, remove it. `quoratectl doctor` has the details."
 
       - alert: QuorateClusterMissing
         expr: 'group by (job, namespace) (max_over_time(etcd_server_id[6h])) unless on (job, namespace) up or absent(up{job=~".*(quorate|etcd).*"}) and absent(max_over_time(etcd_server_id[6h]))'
@@ -25,14 +25,14 @@ groups:
         labels: { severity: critical, condition: member-down }
         annotations:
           summary: "The cluster {{ $labels.job }} has no scrape target"
-          description: "Writes need more than half of the voters. Start it, and check its client URL. If its data is lost, replace it. If it is not wanted, remove it. `quoratectl doctor` has the details."
+          description: "Writes need more than half of the voters. Start it, and check its log and its client URL. If its data is lost, replace it. If it is not wanted, remove it. `quoratectl doctor` has the details."
 
       - alert: QuorateMemberRestarts
         expr: "changes(process_start_time_seconds[15m]) >= 4 and on (job, instance) max_over_time(etcd_server_id[15m])"
         labels: { severity: warning, condition: member-down }
         annotations:
           summary: "{{ $labels.instance }} has started {{ $value }} times in 15 minutes"
-          description: "Writes need more than half of the voters. Start it, and check its client URL. If its data is lost, replace it. If it is not wanted, remove it. `quoratectl doctor` has the details."
+          description: "Writes need more than half of the voters. Start it, and check its log and its client URL. If its data is lost, replace it. If it is not wanted, remove it. `quoratectl doctor` has the details."
 
       - alert: QuorateNoLeader
         expr: "etcd_server_has_leader == 0"
@@ -126,7 +126,7 @@ groups:
         labels: { severity: critical, condition: disk-full }
         annotations:
           summary: "The disk of {{ $labels.instance }} has {{ $value | humanize1024 }}B free"
-          description: "On a full disk, a member exits. It needs the copy to defragment, and to catch up after a long absence. Free space on that disk, or enlarge it. `quoratectl doctor` has the details."
+          description: "On a full disk, a member exits. It needs the copy to defragment, and to catch up after a long absence. Delete other files on that disk, or enlarge it. `quoratectl doctor` has the details."
 
       - alert: QuorateDiskLow
         expr: 'quorate_disk_free_bytes{file="database"} < ignoring (file) etcd_mvcc_db_total_size_in_use_in_bytes'
@@ -134,7 +134,7 @@ groups:
         labels: { severity: warning, condition: disk-full }
         annotations:
           summary: "The disk of {{ $labels.instance }} has no room for a copy of the database"
-          description: "On a full disk, a member exits. It needs the copy to defragment, and to catch up after a long absence. Free space on that disk, or enlarge it. `quoratectl doctor` has the details."
+          description: "On a full disk, a member exits. It needs the copy to defragment, and to catch up after a long absence. Delete other files on that disk, or enlarge it. `quoratectl doctor` has the details."
 
       - alert: QuorateMemoryShort
         expr: "quorate_memory_is_short == 1"

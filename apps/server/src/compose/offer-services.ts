@@ -21,7 +21,7 @@ import { absentMetrics } from '../metrics/absent-metrics.ts';
 import { backupMetrics } from '../metrics/backup-metrics.ts';
 import { certificateMetrics } from '../metrics/certificate-metrics.ts';
 import { clientMetrics } from '../metrics/client-metrics.ts';
-import { FreeSpace } from '../metrics/free-space.ts';
+import { FreeSpace, roomIn } from '../metrics/free-space.ts';
 import { HealthCounts, healthMetrics } from '../metrics/health-metrics.ts';
 import { logMetrics } from '../metrics/log-metrics.ts';
 import { memberMetrics } from '../metrics/member-metrics.ts';
@@ -92,8 +92,8 @@ export async function offerServices(
     disk: () => freeBytesIn(config.dataDir),
   });
   const freeSpace = new FreeSpace(clock, {
-    database: () => freeBytesIn(`${config.dataDir}/member/snap`),
-    log: () => freeBytesIn(config.walDir),
+    database: () => roomIn(`${config.dataDir}/member/snap`),
+    log: () => roomIn(config.walDir),
   });
   const events = new RecentEvents(clock, {
     failover: () => member.leadership.failoversSeen,

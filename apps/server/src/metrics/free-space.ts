@@ -1,3 +1,5 @@
+import { statfs } from 'node:fs/promises';
+import { freeBytesIn } from '@quorate/node-ports';
 import type { Clock } from '@quorate/ports';
 import { gauges } from './metric-family.ts';
 import type { MetricGroup } from './metric-registry.ts';
@@ -5,10 +7,19 @@ import type { MetricGroup } from './metric-registry.ts';
 /** A scrape waits this long for the file systems, in milliseconds, and then reports what they said last. */
 const patienceMs = 200;
 
+/** A member creates a few files for each snapshot and each segment of its log. */
+const inodesMin = 16;
+
+/** The bytes that new files in a folder can take. Some file systems count no inodes, and report 0 of 0. */
+export async function roomIn(folder: string): Promise<number> {
+  const { files, ffree } = await statfs(folder);
+  return files > 0 && ffree < inodesMin ? 0 : freeBytesIn(folder);
+}
+
 /** The free space of the file systems that hold a member's files. */
 export class FreeSpace implements MetricGroup {
   readonly families: MetricGroup['families'] = [
-    gauges('quorate_disk_free_bytes', 'Free space on the disk of the database and of the log.', () =>
+    gauges('quorate_disk_free_bytes', 'Free space on the disk of the database and of the log; 0 without inodes.', () =>
       Array.from(this.#bytes, ([file, bytes]) => [{ file }, bytes]),
     ),
   ];

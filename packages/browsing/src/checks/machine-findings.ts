@@ -61,7 +61,8 @@ function diskSpaceFindings(member: MemberView): Finding[] {
   const isLogWorse = free('log') < Math.min(free('database') / 2, thresholds.freeBytes);
   if (free('database') >= neededBytes && free('log') >= thresholds.freeBytes) return [];
   const file = isLogWorse || free('database') >= neededBytes ? 'log' : 'database';
-  const seen = `The disk with the ${file} of ${nameOf(member)} has only ${formatBytes(free(file))} free.`;
+  const left = free(file) === 0 ? 'no bytes or no inodes' : `only ${formatBytes(free(file))}`;
+  const seen = `The disk with the ${file} of ${nameOf(member)} has ${left} free.`;
   return [found(isDiskFull(member) ? 'critical' : 'warning', 'disk-full', seen)];
 }
 

@@ -11,7 +11,8 @@ export const ofQuorum = {
   'member-down': {
     evidence: 'A member does not respond, keeps restarting, or has never started.',
     consequence: 'Writes need more than half of the voters.',
-    advice: 'Start it, and check its client URL. If its data is lost, replace it. If it is not wanted, remove it.',
+    advice:
+      'Start it, and check its log and its client URL. If its data is lost, replace it. If it is not wanted, remove it.',
     alerts: [
       {
         name: 'QuorateMemberDown',

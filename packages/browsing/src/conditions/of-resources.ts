@@ -5,10 +5,10 @@ const percent = (share: number) => `${share * 100} %`;
 /** What a member can run out of. */
 export const ofResources = {
   'disk-full': {
-    evidence: `A disk has less than ${thresholds.freeBytes / 2 ** 20} MiB free, or no room for a copy of the database.`,
+    evidence: `A disk has less than ${thresholds.freeBytes / 2 ** 20} MiB free, no inodes, or no room for a copy of the database.`,
     consequence:
       'On a full disk, a member exits. It needs the copy to defragment, and to catch up after a long absence.',
-    advice: 'Free space on that disk, or enlarge it.',
+    advice: 'Delete other files on that disk, or enlarge it.',
     alerts: [
       {
         name: 'QuorateDiskFull',

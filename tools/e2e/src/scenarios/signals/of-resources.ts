@@ -22,7 +22,7 @@ async function deleteData(target: Target): Promise<void> {
 export const ofResources: readonly Fault[] = [
   {
     condition: 'disk-full',
-    name: '500 KB are free on the disk of a member',
+    name: '500 KB are free on the disk of a member, and then two inodes',
     alerts: ['QuorateDiskFull', 'QuorateDiskLow'],
     async run(world, signals) {
       const members = await world.three();
@@ -36,7 +36,11 @@ export const ofResources: readonly Fault[] = [
       world.shell(`mount -o remount,size=${usedKiB + 500}k ${c.folder}`);
       await signals.raised(/of m3 has only \d+ KiB free/);
       await signals.canStopOnly(c);
-      world.shell(`mount -o remount,size=500m ${c.folder}`);
+      const inodes = Number(world.shell(`df --output=iused ${c.folder} | tail -1`));
+      world.shell(`mount -o remount,size=500m,nr_inodes=${inodes + 2} ${c.folder}`);
+      await signals.raised(/of m3 has no bytes or no inodes free/);
+      await signals.canStopOnly(c);
+      world.shell(`mount -o remount,nr_inodes=10000 ${c.folder}`);
     },
   },
   {
