@@ -1,5 +1,4 @@
 import { useEffect, useRef } from 'preact/hooks';
-import { BackupsPage } from '../backups/backups-page.tsx';
 import { ClientsPage } from '../clients/clients-page.tsx';
 import { ClusterPage } from '../cluster/cluster-page.tsx';
 import { lostSinceMs } from '../gateway/connection.ts';
@@ -7,25 +6,39 @@ import { endedLogin, needs, session } from '../gateway/session.ts';
 import { KeysPage } from '../keys/keys-page.tsx';
 import { LeasesPage } from '../leases/leases-page.tsx';
 import { LivePage } from '../live/live-page.tsx';
+import { Problem } from '../parts/parts.tsx';
 import { UsagePage } from '../usage/usage-page.tsx';
 import { ownRights, useOwnRights } from '../users/own-rights.ts';
-import { UsersPage } from '../users/users-page.tsx';
 import { mayEdit } from './access.ts';
 import { addressOf, type PageName, place } from './location.ts';
 import { CodePage, LoginAgain, LoginPage, SessionMenu } from './login.tsx';
 import { LostConnection } from './lost-connection.tsx';
+import { useAnswer } from './use-answer.ts';
 
-const pages: Readonly<Record<PageName, { readonly title: string; readonly content: () => preact.JSX.Element | null }>> =
-  {
-    cluster: { title: 'Cluster', content: ClusterPage },
-    keys: { title: 'Keys', content: KeysPage },
-    usage: { title: 'Usage', content: UsagePage },
-    live: { title: 'Live', content: LivePage },
-    clients: { title: 'Clients', content: ClientsPage },
-    leases: { title: 'Leases', content: LeasesPage },
-    users: { title: 'Users', content: UsersPage },
-    backups: { title: 'Backups', content: BackupsPage },
+type Page = () => preact.JSX.Element | null;
+
+/** A page that is loaded when it is opened, which keeps the first download small. */
+function lazy(load: () => Promise<{ readonly Content: Page }>): Page {
+  return () => {
+    const { value: loaded, error } = useAnswer(load, []);
+    if (error) return <Problem error={error} />;
+    return loaded ? <loaded.Content /> : null;
   };
+}
+
+const UsersPage = lazy(async () => ({ Content: (await import('../users/users-page.tsx')).UsersPage }));
+const BackupsPage = lazy(async () => ({ Content: (await import('../backups/backups-page.tsx')).BackupsPage }));
+
+const pages: Readonly<Record<PageName, { readonly title: string; readonly content: Page }>> = {
+  cluster: { title: 'Cluster', content: ClusterPage },
+  keys: { title: 'Keys', content: KeysPage },
+  usage: { title: 'Usage', content: UsagePage },
+  live: { title: 'Live', content: LivePage },
+  clients: { title: 'Clients', content: ClientsPage },
+  leases: { title: 'Leases', content: LeasesPage },
+  users: { title: 'Users', content: UsersPage },
+  backups: { title: 'Backups', content: BackupsPage },
+};
 
 export function App() {
   const { page } = place.value;
