@@ -6,7 +6,7 @@ import { type SeededRandom, SimulatedDisk, type VirtualClock } from '@quorate/si
 import { endRevisionOf, stateBuckets, stateLine } from '../checks/restored-content.ts';
 import type { Life } from './member-life.ts';
 
-/** The longest way to a near and to a far target, in milliseconds. Only a near one lets a brief leader store anything. */
+/** The longest way to a near and a far target, in milliseconds. Only a near one lets a brief leader store anything. */
 const latenciesMsMax = [20, 20, 800];
 
 /** Compresses without the thread pool, which a virtual clock does not wait for. */
