@@ -4,10 +4,8 @@ import { ClusterPage } from '../cluster/cluster-page.tsx';
 import { lostSinceMs } from '../gateway/connection.ts';
 import { endedLogin, needs, session } from '../gateway/session.ts';
 import { KeysPage } from '../keys/keys-page.tsx';
-import { LeasesPage } from '../leases/leases-page.tsx';
 import { LivePage } from '../live/live-page.tsx';
 import { Problem } from '../parts/parts.tsx';
-import { UsagePage } from '../usage/usage-page.tsx';
 import { ownRights, useOwnRights } from '../users/own-rights.ts';
 import { mayEdit } from './access.ts';
 import { addressOf, type PageName, place } from './location.ts';
@@ -26,6 +24,8 @@ function lazy(load: () => Promise<{ readonly Content: Page }>): Page {
   };
 }
 
+const UsagePage = lazy(async () => ({ Content: (await import('../usage/usage-page.tsx')).UsagePage }));
+const LeasesPage = lazy(async () => ({ Content: (await import('../leases/leases-page.tsx')).LeasesPage }));
 const UsersPage = lazy(async () => ({ Content: (await import('../users/users-page.tsx')).UsersPage }));
 const BackupsPage = lazy(async () => ({ Content: (await import('../backups/backups-page.tsx')).BackupsPage }));
 
