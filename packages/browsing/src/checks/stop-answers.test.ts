@@ -12,7 +12,7 @@ interface Trouble {
   readonly unreached?: readonly number[];
   /** Lines of its metrics, or why they cannot be read. */
   readonly metrics?: string | Error | ((readings: number) => string);
-  /** Its release, if it runs Quorate. */
+  /** Its release of Quorate, or `etcd`. Default: today's. */
   readonly build?: string;
 }
 
@@ -26,13 +26,18 @@ async function check(...troubles: Trouble[]) {
       if (troubles[Number(id) - 1]?.isDown) throw new Error('connection refused');
       if (path === 'maintenance/alarm' && !commits) throw new Error('timed out');
       const build = troubles[Number(id) - 1]?.build;
-      if (path === 'build/status') return { version: build } as Answer;
-      const status = { version: build ? '3.7.1' : '3.5.36', leader: '1', raftIndex: '10', raftAppliedIndex: '10' };
+      if (path === 'build/status') return { version: build ?? '0.3.0' } as Answer;
+      const status = {
+        version: build === 'etcd' ? '3.5.36' : '3.7.1',
+        leader: '1',
+        raftIndex: '10',
+        raftAppliedIndex: '10',
+      };
       return { header: { member_id: id }, members, ...status } as Answer;
     },
     async fetchText(_path, id) {
       const at = Number(id) - 1;
-      const { lateFor = 0, unreached = [], metrics = '' } = troubles[at] ?? {};
+      const { lateFor = 0, unreached = [], metrics = '', build } = troubles[at] ?? {};
       if (metrics instanceof Error) throw metrics;
       const links = troubles.map(({ isDown }, other) => {
         return `etcd_network_active_peers{Remote="${other + 1}"} ${Number(!isDown && !unreached.includes(other + 1))}`;
@@ -41,7 +46,8 @@ async function check(...troubles: Trouble[]) {
       const count = readings.filter((each) => each === id).length;
       const applied = commits && count > lateFor ? 11 : 10;
       const more = typeof metrics === 'string' ? metrics : metrics(count);
-      return ['etcd_server_id 1', `etcd_server_proposals_applied_total ${applied}`, ...links, more].join('\n');
+      const synced = build ? '' : `quorate_log_synced_index ${applied}`;
+      return ['etcd_server_id 1', `etcd_server_proposals_applied_total ${applied}`, ...links, more, synced].join('\n');
     },
     keyText: String,
     pause: async () => {},
@@ -58,6 +64,7 @@ async function check(...troubles: Trouble[]) {
 
 const never = { lateFor: Number.POSITIVE_INFINITY };
 const third = (metrics: Trouble['metrics'] = '') => [{}, {}, { metrics }];
+const etcd = { build: 'etcd' };
 const short = { metrics: 'quorate_memory_is_short 1' };
 const stalled = (seconds: number) => `quorate_disk_stalled_seconds{file="database"} ${seconds}`;
 const probed = (seconds: number) => `quorate_peer_probe_seconds{Remote="2"} ${seconds}`;
@@ -76,6 +83,9 @@ it.each<[string, Trouble[], string, string[]]>([
   ['a database has just begun to hang', third((count) => stalled(count / 4)), 'nny', ['disk-hangs']],
   ['a commit takes a second', third((count) => stalled(count < 5 ? count / 4 : 0)), 'yyy', []],
   ['an earlier release does not tell what it has synced', [{}, {}, { build: '0.2.3' }], '??y', []],
+  ['all run etcd', [etcd, etcd, etcd], '?yy', []],
+  ['five run etcd', [etcd, etcd, etcd, etcd, etcd], '?yyyy', []],
+  ['one runs etcd, and stores nothing', [{}, {}, { ...etcd, ...never }], 'nny', ['member-behind']],
   ['one is short of memory', [{}, {}, short], 'yyy', ['memory-short']],
   ['all but one are short of memory', [{}, short, short], 'nyy', ['memory-short']],
   ['a link is probed soon', third((count) => probed(count < 9 ? Number.NaN : 0.001)), 'yyy', []],

@@ -38,6 +38,9 @@ export function stopAnswersOf(view: ClusterView): { readonly answers: readonly S
   const weaknesses = new Map(voters.map((voter) => [voter, weaknessOf(voter, view)]));
   const broken = brokenLinksOf(view).filter((pair) => pair.every((member) => voters.includes(member)));
   const untried = pairsOf(voters).filter(([a, b]) => isProbing(a, b) || isProbing(b, a));
+  // A leader's links show in what its followers store. Between two of etcd's, a dead link looks active for minutes.
+  const leader = leaderOf(view.members);
+  const unseen = pairsOf(voters.filter((voter) => voter !== leader && voter.status && !voter.status.build));
   const quorum = quorumOf(voters.length);
   const obstacle = obstacleIn(view);
 
@@ -55,6 +58,10 @@ export function stopAnswersOf(view: ClusterView): { readonly answers: readonly S
         .filter((voter) => isSound(voter) && isMemoryShort(voter))
         .map((voter) => `${nameOf(voter)} is short of memory`),
     ];
+    if ((stopped ?? leader) === leader && unseen.some((pair) => pair.every(isSound)))
+      reasons.push(
+        'etcd does not show whether its followers reach each other, so move the leadership before you stop the leader',
+      );
     return obstacle ?? reasons.join('; ');
   };
   const answers = view.members.map((member): StopAnswer => {
@@ -65,7 +72,7 @@ export function stopAnswersOf(view: ClusterView): { readonly answers: readonly S
       return obstacle === undefined && !isLastToAccept && hasGroup(others, quorum, apart);
     };
     const name = nameOf(member);
-    if (serves((weakness) => !weakness, [...broken, ...untried]))
+    if (serves((weakness) => !weakness, [...broken, ...untried, ...(member === leader ? unseen : [])]))
       return { member, canStop: true, text: `${name} can be stopped now.` };
     const reasons = reasonsWithout(member);
     return serves((weakness) => !weakness || weakness.isUnknown, broken)

@@ -134,11 +134,11 @@ export const ofQuorum: readonly Fault[] = [
       c.restart();
     },
   },
+  // etcd goes on counting such a peer as active.
   {
     condition: 'link-broken',
     name: 'the two followers cannot reach each other',
     alerts: ['QuorateLinkBroken'],
-    isOnEtcd: true,
     async run(world, signals) {
       const [leader, b, c] = await leaderFirst(await signals.watch(await world.cluster()));
       route(world, 'add', b, c);

@@ -118,11 +118,12 @@ export class Signals {
     await eventually('clean bill from doctor', isWell, patienceMs);
   }
 
-  /** Expects `doctor --can-stop` to say yes for these members, and no for the other watched ones. */
+  /** Expects `doctor --can-stop` to say yes for these members, and no for the rest. It cannot tell for etcd's leader. */
   async canStopOnly(...allowed: readonly MemberProcess[]): Promise<void> {
     const ask = async (member: MemberProcess) => {
       const { status, stdout, stderr } = await this.ctl('doctor', `--can-stop=${member.name}`);
-      assert.equal(status, allowed.includes(member) ? 0 : 1, stdout + stderr);
+      const isUnseen = this.#world.kind === 'etcd' && stdout.includes('move the leadership');
+      assert.equal(status, allowed.includes(member) ? (isUnseen ? 2 : 0) : 1, stdout + stderr);
     };
     await Promise.all(this.members.map(ask));
   }
