@@ -181,9 +181,10 @@ describe.runIf(newest)('a shadow', () => {
   it('compares for the last time and removes its files when its terminal goes away', async () => {
     await using cluster = await EtcdCluster.start(newest, 1);
     await using shadow = await ShadowProcess.start(cluster.etcd, { flags: ['--interval=1h'] });
-    for (const name of ['first', 'second', 'third']) {
-      await cluster.put(name);
-      shadow.child.kill('SIGHUP');
+    // Under nohup, only the first of these stops it.
+    for (const signal of ['SIGINT', 'SIGHUP', 'SIGHUP'] as const) {
+      await cluster.put(signal);
+      shadow.child.kill(signal);
     }
     expect(await shadow.result(), shadow.stderr).toMatchObject(green);
     expect(existsSync(shadow.scratch)).toBe(false);
