@@ -74,7 +74,8 @@ export async function followEtcd(run: Run, sizeOfEtcd: () => Promise<number>): P
       () => {},
     );
   }
-  if (hasBegun) leaveOut(Math.max(report.index, progress.etcdIndex), reason);
+  // What etcd has written since the last comparison came after the end.
+  if (hasBegun && !isComplete) leaveOut(Math.max(report.index, progress.etcdIndex), reason);
   // Earlier comparisons say nothing about a time in which it was blind.
   if (!isComplete && report.differenceCount === 0)
     run.giveUp(`it ended without a last comparison${lastMessage && `: ${lastMessage}`}`);
