@@ -118,7 +118,7 @@ export class Signals {
     await eventually('clean bill from doctor', isWell, patienceMs);
   }
 
-  /** Expects `doctor --can-stop` to say yes for these members, and no for the rest. It cannot tell for etcd's leader. */
+  /** Expects `doctor --can-stop` to say yes only for these members. It cannot tell for etcd's leader. */
   async canStopOnly(...allowed: readonly MemberProcess[]): Promise<void> {
     const ask = async (member: MemberProcess) => {
       const { status, stdout, stderr } = await this.ctl('doctor', `--can-stop=${member.name}`);
