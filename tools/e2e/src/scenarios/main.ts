@@ -11,7 +11,9 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
 });
 const pattern = new RegExp(positionals.join(' '), 'i');
-const waiting = scenarios.filter(({ name }) => pattern.test(name)).filter(canRun);
+const waiting = scenarios
+  .filter(({ name, isOnlyOurs }) => pattern.test(name) && !(isOnlyOurs && values.only === 'etcd'))
+  .filter(canRun);
 const total = waiting.length;
 const missing = missingForScenarios();
 if (missing !== undefined) throw new Error(`the scenarios cannot run: ${missing}`);
