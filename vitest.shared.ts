@@ -40,7 +40,7 @@ export default defineConfig({
     // Four files at a time, although there may be only two processors: long tests wait for servers much of the time.
     // Vitest takes this number from each project, and by default runs one file at a time on such a machine.
     // With many cases they also compute, and four files leave a member too little time to answer.
-    maxWorkers: process.env.QUORATE_CASES === 'many' ? 2 : 4,
+    maxWorkers: process.env.QUORATE_CASES === 'many' ? 2 : 3,
     // A program that has to start first takes longer than the second that is the default.
     expect: { poll: { timeout: 30_000 } },
   },
