@@ -37,9 +37,9 @@ export default defineConfig({
     testTimeout: 120_000,
     hookTimeout: 120_000,
     passWithNoTests: true,
-    // Four files at a time, although there may be only two processors: long tests wait for servers much of the time.
+    // Three files at a time, although there may be only two processors: long tests wait for servers much of the time.
     // Vitest takes this number from each project, and by default runs one file at a time on such a machine.
-    // With many cases they also compute, and four files leave a member too little time to answer.
+    // With many cases they also compute, and three files leave a member too little time to answer.
     maxWorkers: process.env.QUORATE_CASES === 'many' ? 2 : 3,
     // A program that has to start first takes longer than the second that is the default.
     expect: { poll: { timeout: 30_000 } },
