@@ -27,7 +27,6 @@ export async function followEtcd(run: Run, sizeOfEtcd: () => Promise<number>): P
     report.index = toIndex;
   };
   let [reason, snapshots, hasBegun, lastMessage] = ['the shadow was restarted', 0, false, ''];
-  let isComplete = false;
   while (!stopping.aborted && !ended.aborted) {
     const [startMs, unsafeBefore, reachedIndex] = [performance.now(), report.unsafeWriteCount, progress.index];
     let follower: Follower | undefined;
@@ -45,8 +44,8 @@ export async function followEtcd(run: Run, sizeOfEtcd: () => Promise<number>): P
       lastMessage = '';
       say(`Following the log after entry ${progress.index}`);
       reason = 'the shadow ended before it had compared them';
-      await follower.follow();
-      isComplete = true;
+      // This resolves after the last comparison. What etcd has written since came after the end.
+      return await follower.follow();
     } catch (error) {
       const { message } = error as Error;
       if (error instanceof DifferenceError) {
@@ -66,18 +65,15 @@ export async function followEtcd(run: Run, sizeOfEtcd: () => Promise<number>): P
     }
     if (performance.now() - startMs > run.intervalMs) [snapshots, pauseMs] = [0, retryMs];
     progress.doing = 'Waiting to begin again';
-    if (!isComplete) {
-      const reading = await readEtcd(new NodeDisk(), run.databasePath, () => {}).catch(() => undefined);
-      progress.etcdIndex = reading?.position.index ?? progress.etcdIndex;
-    }
+    const reading = await readEtcd(new NodeDisk(), run.databasePath, () => {}).catch(() => undefined);
+    progress.etcdIndex = reading?.position.index ?? progress.etcdIndex;
     await wait(Math.min(pauseMs, retryMsMax), undefined, { signal: AbortSignal.any([stopping, ended]) }).catch(
       () => {},
     );
   }
-  // What etcd has written since the last comparison came after the end.
-  if (hasBegun && !isComplete) leaveOut(Math.max(report.index, progress.etcdIndex), reason);
+  if (hasBegun) leaveOut(Math.max(report.index, progress.etcdIndex), reason);
   // Earlier comparisons say nothing about a time in which it was blind.
-  if (!isComplete && report.differenceCount === 0)
+  if (report.differenceCount === 0)
     run.giveUp(`it ended without a last comparison${lastMessage && `: ${lastMessage}`}`);
 }
 

@@ -45,9 +45,10 @@ export async function withProgress(
 /** Undefined if the member's metrics do not tell. */
 function hasStored(member: MemberView, index: number): boolean | undefined {
   const applied = metricOf(member, 'etcd_server_proposals_applied_total');
-  if (applied === undefined || applied < index) return applied === undefined ? undefined : false;
+  if (applied === undefined) return undefined;
+  if (applied < index) return false;
   // etcd applies only while its log is written. Quorate may apply an entry before it is on disk.
   const synced = metricOf(member, 'quorate_log_synced_index');
   if (synced !== undefined) return synced >= index;
-  return member.status?.build === undefined || undefined;
+  return member.status?.build === undefined ? true : undefined;
 }
