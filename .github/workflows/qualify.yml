@@ -33,14 +33,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with:
           micromamba-binary-path: ${{ runner.temp }}/programs/micromamba
-      - run: sudo env "PATH=$PATH" .ci/install
-      - if: matrix.command == 'qualify'
-        run: |
-          sudo apt-get install -y --no-install-recommends buildah containernetworking-plugins
-          micromamba create --yes --prefix "$RUNNER_TEMP/kubernetes" --override-channels --channel conda-forge \
-            kubernetes=1.34.3 kubernetes-helm coredns
-          echo "$RUNNER_TEMP/kubernetes/bin" >> "$GITHUB_PATH"
-          sudo podman build --format docker --file deploy/container/Containerfile --build-arg "QUORATE_COMMIT=$GITHUB_SHA" --tag quorate .
+      - run: sudo env "PATH=$PATH" .ci/install all
       # Tests make network and mount namespaces.
       - run: sudo env "PATH=$PATH" CI=true npm run ${{ matrix.command }}
       - if: always() && matrix.command == 'qualify'

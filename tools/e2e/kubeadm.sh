@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Follows docs/kubernetes.md with the real kubeadm, kubelet and containerd, on up to three machines that are namespaces.
-# Usage: kubeadm.sh [new-cluster] [switch] [upgrade]      Each story takes up to twenty minutes.
-# Needs root on Linux, a built repository, micromamba, and Debian's buildah, containerd, runc and
-# containernetworking-plugins. After a failure, the machines' logs are kept.
+# Usage: kubeadm.sh [new-cluster] [switch] [upgrade]
+# Needs root on Linux, a built repository, micromamba, and what `.ci/install all` installs. After a failure, the
+# machines' logs are kept.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 export PATH=$PWD/node_modules/.bin:$PATH CNI_PATH=${CNI_PATH:-/usr/lib/cni}
@@ -27,7 +27,7 @@ for each in older=1.33.4 newer=1.34.3; do
     kubernetes-{server,client}="${each#*=}" >/dev/null
   ln -s "conda-${each%=*}/bin" "$work/${each%=*}"
 done
-tools/e2e/sandbox.sh tools/e2e/kubeadm/images.sh "$work" "$(npm run --silent real-etcd -- 3.5)" "$work"/{older,newer}
+tools/e2e/sandbox.sh tools/e2e/images.sh "$work" "$(npm run --silent real-etcd -- 3.5)" "$work"/{older,newer}
 for story in "$@"; do
   tools/e2e/sandbox.sh "tools/e2e/kubeadm/$story.sh" "$work" || fail "$story failed; see $work/$story/node*/var/log"
 done

@@ -39,7 +39,7 @@ eventually prints '<script' on 1 curl --silent --location http://127.0.0.1:2378/
 say 'a deleted namespace, restored from a snapshot'
 lose_shop
 stop_control_plane 1
-on 1 etcdctl --data-dir=/var/lib/etcd-restore --endpoints=https://127.0.0.1:2379 "${tls[@]}" snapshot restore snapshot.db
+on 1 quoratectl snapshot restore snapshot.db --data-dir /var/lib/etcd-restore
 edit_manifest 1 's|path: /var/lib/etcd$|path: /var/lib/etcd-restore|'
 eventually has_shop 1
 start_control_plane 1

@@ -1,10 +1,9 @@
 #!/usr/bin/env bash
-# Builds all images that the stories need into FOLDER/images, without a registry.
-# Usage: sandbox.sh images.sh FOLDER ETCD-3.5-PROGRAMS KUBERNETES-PROGRAMS…
+# Builds images into FOLDER/images, without a registry: the chart's, and with more arguments all that kubeadm needs.
+# Usage: sandbox.sh images.sh FOLDER [ETCD-3.5-PROGRAMS KUBERNETES-PROGRAMS…]
 set -euo pipefail
-cd "$(dirname "$0")/../../.."
-work=$1 etcd=$2
-shift 2
+cd "$(dirname "$0")/../.."
+work=$1 etcd=${2:-}
 rm -rf "$work/images"
 mkdir -p "$work/images"
 
@@ -36,12 +35,14 @@ deploy/container/root-filesystem.sh "$work/executable/quorate" "$work/stage/imag
 # Buildah keeps a cache there. This also hides the list of packages, which the line above needs.
 mount -t tmpfs tmpfs /var/lib
 sed '/ AS build$/,/^$/d' deploy/container/Containerfile >"$work/Containerfile"
-save "localhost/quorate/etcd:$(deploy/container/image-name.sh etcd | sed -n '1s/.*://p')" \
-  --file "$work/Containerfile" --target etcd --build-context "build=$work/stage" "$work/stage"
+ours=(--file "$work/Containerfile" --build-context "build=$work/stage" "$work/stage")
+save "$(deploy/container/image-name.sh)" "${ours[@]}"
+[ -z "$etcd" ] || save "localhost/quorate/etcd:$(deploy/container/image-name.sh etcd | sed -n '1s/.*://p')" --target etcd "${ours[@]}"
 
 wrap localhost/pause:latest 'ENTRYPOINT ["sleep", "infinity"]' "$(command -v sleep)"
+[ -n "$etcd" ] || exit 0
 wrap localhost/kubernetes/etcd:3.5.21-0 '' "$etcd"/{etcd,etcdctl}
-for programs in "$@"; do
+for programs in "${@:3}"; do
   for name in kube-apiserver kube-controller-manager kube-scheduler; do
     wrap "localhost/kubernetes/$name:$("$programs/kubeadm" version --output short)" '' "$programs/$name"
   done
