@@ -244,7 +244,7 @@ describe.runIf(newest)('a shadow', () => {
     await using cluster = await EtcdCluster.start(newest, 1);
     await using shadow = await ShadowProcess.start(cluster.etcd, { bug, flags: ['--interval=1h'] });
     await cluster.put('first');
-    await cluster.send(lease.LeaseGrant, { id: 5n, ttl: 600 });
+    await cluster.send(lease.LeaseGrant, { id: 5n, ttl: 70 });
     await cluster.send(auth.UserAdd, { name: 'alice', password: 'secret' });
     await cluster.send(auth.RoleAdd, { name: 'reader' });
     await cluster.send(auth.UserGrantRole, { user: 'alice', role: 'reader' });

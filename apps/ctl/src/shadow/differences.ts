@@ -88,15 +88,18 @@ export function readTables(database: { bucket(name: keyof typeof buckets): ReadB
 /** One and a half of etcd's longest election timeout, in seconds. It raises shorter TTLs to that share of its own. */
 const leastTtlMax = 75;
 
-/** Says what differs first; undefined if nothing does. */
-export function compareTables(theirs: Tables, ours: Tables): string | undefined {
+/** One number for all TTLs that etcd always raises, and one for all that it never does. */
+export const shortTtlOf = (ttl: number) => Math.min(Math.max(ttl, 0), leastTtlMax);
+
+/** Says what differs first; undefined if nothing does. `askedTtls` has the `shortTtlOf` each grant in the log. */
+export function compareTables(theirs: Tables, ours: Tables, askedTtls: ReadonlySet<number>): string | undefined {
   let leastTtl = leastTtlMax;
   for (const [name, ttl] of theirs) if (name.startsWith('lease ')) leastTtl = Math.min(leastTtl, Number(ttl));
   for (const [name, value] of theirs) {
     const own = ours.get(name);
     if (own === undefined) return `only etcd has the ${name}`;
     const isRaised = name.startsWith('lease ') && Number(value) === leastTtl && Number(own) < leastTtl;
-    if (own !== value && !isRaised) return `the ${name} differs`;
+    if (own !== value && !(isRaised && askedTtls.has(shortTtlOf(Number(own))))) return `the ${name} differs`;
   }
   const surplus = [...ours.keys()].find((name) => !theirs.has(name));
   return surplus && `only Quorate has the ${surplus}`;

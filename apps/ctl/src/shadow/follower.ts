@@ -8,7 +8,7 @@ import { exponentialBackoffMs, readCompactMarks, unlessAborted } from '@quorate/
 import { Sharing } from '@quorate/sharing';
 import type { SnapshotPosition } from '@quorate/wal';
 import { committedEntries } from '@quorate/wal/internal';
-import { compareRecords, compareTables, type Difference, readTables } from './differences.ts';
+import { compareRecords, compareTables, type Difference, readTables, shortTtlOf } from './differences.ts';
 import { type Position, type Reading, readEtcd } from './etcd-files.ts';
 import type { Progress, Report } from './report.ts';
 import type { ScratchFolder } from './scratch-folder.ts';
@@ -69,6 +69,7 @@ export class Follower {
   readonly #own: DetachedState;
   readonly #finder: UnsafeWriteFinder;
   readonly #log: AsyncGenerator<Entry[], void>;
+  readonly #askedTtls = new Set<number>();
   #target: SnapshotPosition = { index: 0, term: 0 };
   /** Committed entries that were read, and lie beyond the target. */
   #unapplied: Entry[] = [];
@@ -102,7 +103,10 @@ export class Follower {
       random: new NodeRandom(),
       sharing: new Sharing({ clock, processBytes: run.memoryBytesMax }),
       fail: (error) => run.giveUp(`cannot write the scratch database: ${(error as Error).message}`),
-      onRequest: (logged, index, error) => follower.#finder.request(logged, index, error),
+      onRequest(logged, index, error) {
+        if (logged.kind === 'leaseGrant') follower.#askedTtls.add(shortTtlOf(logged.request.ttl));
+        follower.#finder.request(logged, index, error);
+      },
       onMemberChanged: ({ kind }, { isLearner }) => kind === 'add' && isLearner && follower.#finder.learner(),
     });
     const follower: Follower = new Follower(run, await unlessAborted(opening, run.ended));
@@ -169,7 +173,7 @@ export class Follower {
     }
     const inRecords = await this.#compareRecords(Math.max(revision, position.revision));
     if (inRecords && inRecords.revision <= Math.min(revision, position.revision)) throw new DifferenceError(inRecords);
-    const inTables = value && compareTables(value, readTables(state.backend));
+    const inTables = value && compareTables(value, readTables(state.backend), this.#askedTtls);
     // Under load, no reading of many leases ends before etcd's next commit. A torn one does not repeat itself.
     const isRepeated = inTables === this.#inTables;
     if (value) this.#inTables = inTables || undefined;
