@@ -32,6 +32,7 @@ cd "$copy"
 server=pkg/storage/etcd3/testserver
 sed -i.orig 's/^func RunEtcd(/func runEmbeddedEtcd(/' "$server/test_server.go"
 cp "$here/run_quorate.go" "$server/"
+go mod edit -require=quorate.dev/launch@v0.0.0 -replace="quorate.dev/launch=$here/../launch"
 
 export QUORATE_PROGRAM QUORATE_STARTS=$work/starts GOWORK=off
 touch "$QUORATE_STARTS"

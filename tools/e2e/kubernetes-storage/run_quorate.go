@@ -8,8 +8,8 @@ import (
 	"io"
 	"net/http"
 	"os"
-	"os/exec"
 	"sync"
+	"syscall"
 	"testing"
 	"time"
 
@@ -18,6 +18,7 @@ import (
 	"go.etcd.io/etcd/server/v3/embed"
 	"go.uber.org/zap"
 	recorders "k8s.io/apiserver/pkg/storage/testing"
+	"quorate.dev/launch"
 )
 
 // Held from choosing free ports until the server listens on them.
@@ -49,18 +50,11 @@ func RunEtcd(t testing.TB, config *embed.Config) *kubernetes.Client {
 
 // The settings that the tests change.
 func flagsOf(config *embed.Config) []string {
-	flags := []string{
-		"--unsafe-no-fsync",
-		"--log-level=warn",
-		"--name=" + config.Name,
-		"--data-dir=" + config.Dir,
-		"--initial-cluster=" + config.InitialCluster,
-		"--listen-peer-urls=" + config.ListenPeerUrls[0].String(),
-		"--initial-advertise-peer-urls=" + config.AdvertisePeerUrls[0].String(),
-		"--listen-client-urls=" + config.ListenClientUrls[0].String(),
-		"--advertise-client-urls=" + config.AdvertiseClientUrls[0].String(),
-		fmt.Sprint("--quota-backend-bytes=", config.QuotaBackendBytes),
-	}
+	flags := launch.Member{
+		Name: config.Name, DataDir: config.Dir, InitialCluster: config.InitialCluster,
+		ClientURL: config.AdvertiseClientUrls[0].String(), PeerURL: config.AdvertisePeerUrls[0].String(),
+	}.Flags("--unsafe-no-fsync", "--log-level=warn", fmt.Sprint("--quota-backend-bytes=", config.QuotaBackendBytes),
+		"--listen-client-urls="+config.ListenClientUrls[0].String(), "--listen-peer-urls="+config.ListenPeerUrls[0].String())
 	if interval := config.WatchProgressNotifyInterval; interval > 0 {
 		flags = append(flags, "--watch-progress-notify-interval="+interval.String())
 	}
@@ -71,18 +65,16 @@ func flagsOf(config *embed.Config) []string {
 }
 
 func startProgram(t testing.TB, flags []string) {
-	var log bytes.Buffer
-	program := exec.Command(os.Getenv("QUORATE_PROGRAM"), flags...)
-	program.Stderr = &log
-	must(t, program.Start())
+	log := t.TempDir() + "/log"
+	program, err := launch.Start(log, os.Getenv("QUORATE_PROGRAM"), flags...)
+	must(t, err)
 	t.Cleanup(func() {
-		program.Process.Kill()
-		program.Wait()
-		if program.ProcessState.Exited() {
-			t.Errorf("the server ended by itself: %v", program.ProcessState)
+		if end := program.Stop(syscall.SIGKILL); end.Exited() {
+			t.Errorf("the server ended by itself: %v", end)
 		}
 		if t.Failed() {
-			t.Logf("the server's log:\n%s", &log)
+			text, _ := os.ReadFile(log)
+			t.Logf("the server's log:\n%s", text)
 		}
 	})
 }

@@ -1,0 +1,3 @@
+module quorate.dev/launch
+
+go 1.24
