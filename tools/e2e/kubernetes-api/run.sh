@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs Kubernetes' generic API server with custom resources on an etcd, and checks what its clients see while members and
-# the API server are killed. Says so when it cannot run. README.md lists the options.
+# the API server are killed. Says so when it cannot run. Usage: run.sh PROGRAM [-help]
 set -euo pipefail
 
 skip() {

@@ -35,7 +35,7 @@ try {
     folder: '/mnt/empty',
     clone: REPOSITORY,
     environment: {
-      PATH: `${home}/global/bin:/mnt/bin:${PATH}`,
+      PATH: `${home}/global/bin:/mnt/bin:${REPOSITORY}/tools/documents/bin:${PATH}`,
       HOME: home,
       LANG: 'C.UTF-8',
       npm_config_cache,
