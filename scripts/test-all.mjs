@@ -9,6 +9,7 @@ const programs = [
   { names: ['chromium', 'chromium-browser', 'google-chrome'], purpose: 'the web console in a browser' },
   { names: ['dnsmasq'], purpose: 'discovery through DNS' },
   { names: ['go'], purpose: 'the traces of the reference Raft, and the checks of certificates' },
+  { names: ['h2load'], purpose: 'the benchmarks, and a shadow under full load' },
   { names: ['micromamba'], purpose: 'the manifests of kubeadm' },
   { names: ['prometheus'], purpose: 'the alerts for Prometheus' },
   { names: ['systemd-analyze'], purpose: 'the unit for systemd' },

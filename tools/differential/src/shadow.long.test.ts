@@ -1,5 +1,5 @@
-import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { spawn, spawnSync } from 'node:child_process';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import {
   AlarmAction,
   AlarmType,
@@ -227,6 +227,25 @@ describe.runIf(newest)('a shadow', () => {
       expect(await cluster.send(maintenance.Status, {})).toMatchObject({ raftIndex });
     },
   );
+
+  if (isLong)
+    it("compares all of etcd's full load, and meanwhile finds one wrong lease among many", async () => {
+      await using cluster = await EtcdCluster.start(newest, 1);
+      const grant = () => cluster.send(lease.LeaseGrant, { ttl: 3600 });
+      for (let round = 0; round < 50; round++) await Promise.all(Array.from({ length: 100 }, grant));
+      await using shadow = await ShadowProcess.start(cluster.etcd, { bug: 'wrong TTL', flags: ['--interval=2s'] });
+      const message = PutRequest.encode(PutRequest.create({ key: Buffer.from('key'), value: Buffer.alloc(100) }));
+      const body = `${cluster.etcd.folder}/body`;
+      writeFileSync(body, Buffer.concat([Uint8Array.of(0, 0, 0, 0, message.length), message]));
+      const words = ['-D120', '-c10', '-m100', `-d${body}`, '-Hcontent-type: application/grpc', '-Hte: trailers'];
+      using load = spawn('h2load', [...words, `${cluster.etcd.endpoint}/etcdserverpb.KV/Put`], { stdio: 'ignore' });
+      await shadow.says(/ \d{3},\d{3} entries of .*no difference/);
+      expect(shadow.stderr).not.toContain('not covered');
+      await vi.waitFor(grant, 30_000);
+      const differences = [{ what: expect.stringMatching(/the lease \w+ differs/) }];
+      expect(await shadow.result(), shadow.stderr).toMatchObject({ status: 1, differences });
+      expect(load.exitCode).toBeNull();
+    });
 
   const planted = { revision: 3, key: 'planted' };
   const bugs = [
