@@ -69,7 +69,9 @@ async function run(tool: Tool, typed: readonly string[], io: CtlIo): Promise<num
     const names = flagsOfPath(path).map(({ name }) => name);
     // Scripts know etcd's tools, which print the whole usage. People would have to scroll back to the error.
     const usage = tool.showsHints ? `Run '${wordsOf(path)} --help' for usage.` : usageText(tool, path);
-    throw new CtlError(exitCode.error, `${error.message}\n${usage}`, flagHint(names, error.message));
+    // From a shadow, status 1 means a difference.
+    const status = command.name === 'shadow' ? exitCode.badArguments : exitCode.error;
+    throw new CtlError(status, `${error.message}\n${usage}`, flagHint(names, error.message));
   }
 }
 

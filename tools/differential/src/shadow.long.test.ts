@@ -1,5 +1,6 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { MemberProcess } from '@quorate/e2e';
 import {
   AlarmAction,
   AlarmType,
@@ -178,6 +179,25 @@ describe.runIf(newest)('a shadow', () => {
     expect(await shadow.result('SIGINT'), shadow.stderr).toMatchObject({ status: 2, verdict: 'none' });
   });
 
+  it('gives no verdict about a member that is cut off', async () => {
+    await using cluster = await EtcdCluster.start(newest, 2);
+    await using shadow = await ShadowProcess.start(cluster.etcd);
+    await cluster.put('first');
+    await shadow.says(/ [1-9]\d* entr\w+ of .*no difference/, 0);
+    await cluster.members[1]?.stop('SIGKILL');
+    await shadow.says(/put off: the member has no leader/);
+    shadow.child.kill('SIGINT');
+    await shadow.says(/(put off: the member has no leader[\s\S]*){3}/);
+    expect(await shadow.result('SIGINT'), shadow.stderr).toMatchObject({ status: 2, verdict: 'none' });
+  });
+
+  it('does not compare Quorate with itself', async () => {
+    await using member = await MemberProcess.single({ kind: 'quorate' });
+    await using shadow = new ShadowProcess(member);
+    expect((await shadow.result()).status).toBe(128);
+    expect(shadow.stderr).toContain('runs Quorate');
+  });
+
   it('compares for the last time and removes its files when its terminal goes away', async () => {
     await using cluster = await EtcdCluster.start(newest, 1);
     await using shadow = await ShadowProcess.start(cluster.etcd, { flags: ['--interval=1h'] });
@@ -201,6 +221,7 @@ describe.runIf(newest)('a shadow', () => {
         ['--disk-limit=1KiB', 2, 'raise --disk-limit'],
         ['--memory-limit=1MiB', 2, 'raise --memory-limit'],
         ['--duration=1ms', 2, 'no verdict'],
+        ['--duration=7d', 128, 'unknown unit'],
         [`--data-dir=${other.etcd.dataDir}`, 128, 'is not the member that writes'],
         [`--data-dir=${open}`, 128, 'there is no log'],
         [`--scratch-dir=${cluster.etcd.dataDir}/member/snap`, 128, "is among etcd's files"],
@@ -237,15 +258,15 @@ describe.runIf(newest)('a shadow', () => {
       const message = PutRequest.encode(PutRequest.create({ key: Buffer.from('key'), value: Buffer.alloc(100) }));
       const body = `${cluster.etcd.folder}/body`;
       writeFileSync(body, Buffer.concat([Uint8Array.of(0, 0, 0, 0, message.length), message]));
-      const words = ['-D120', '-c10', '-m100', `-d${body}`, '-Hcontent-type: application/grpc', '-Hte: trailers'];
+      const words = ['-D300', '-c10', '-m100', `-d${body}`, '-Hcontent-type: application/grpc', '-Hte: trailers'];
       using load = spawn('h2load', [...words, `${cluster.etcd.endpoint}/etcdserverpb.KV/Put`], { stdio: 'ignore' });
-      await shadow.says(/ \d{3},\d{3} entries of .*no difference/);
+      await shadow.says(/([5-9]\d|\d{3}),\d{3} entries of .*no difference/);
       expect(shadow.stderr).not.toContain('not covered');
       await vi.waitFor(grant, 30_000);
       const differences = [{ what: expect.stringMatching(/the lease \w+ differs/) }];
       expect(await shadow.result(), shadow.stderr).toMatchObject({ status: 1, differences });
       expect(load.exitCode).toBeNull();
-    });
+    }, 300_000);
 
   const planted = { revision: 3, key: 'planted' };
   const bugs = [

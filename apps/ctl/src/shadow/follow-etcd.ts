@@ -14,9 +14,9 @@ const retryMsMax = 86_400_000;
 
 /**
  * Follows etcd until the run stops or a difference is found. Begins again from a snapshot if it has lost the thread, or
- * if an unsafe write may explain the difference. `sizeOfEtcd` rejects unless the member responds and owns the files.
+ * if an unsafe write may explain the difference.
  */
-export async function followEtcd(run: Run, sizeOfEtcd: () => Promise<number>): Promise<void> {
+export async function followEtcd(run: Run): Promise<void> {
   const { report, progress, stopping, ended, scratch, say } = run;
   const leaveOut = (toIndex: number, reason: string) => {
     if (report.index > 0 && toIndex > report.index) {
@@ -32,13 +32,16 @@ export async function followEtcd(run: Run, sizeOfEtcd: () => Promise<number>): P
     let follower: Follower | undefined;
     let pauseMs = retryMs;
     try {
-      const sizeBytes = await sizeOfEtcd();
+      const { dbSize } = await run.checkMember();
       pauseMs = exponentialBackoffMs(++snapshots, retryMs, run.intervalMs);
-      follower = await openSnapshot(run, sizeBytes);
+      follower = await openSnapshot(run, dbSize);
       hasBegun = true;
-      // A restore makes the index go back.
-      leaveOut(Math.max(reachedIndex, progress.index), reason);
-      report.index = progress.index;
+      const lastIndex = Math.max(report.index, reachedIndex);
+      if (progress.index < lastIndex) {
+        leaveOut(lastIndex, reason);
+        [report.index, reason] = [1, "etcd's log has begun again, as after a restore"];
+      }
+      leaveOut(progress.index, reason);
       scratch.save(report);
       [progress.doing, progress.etcdIndex] = ['Following', progress.index];
       lastMessage = '';

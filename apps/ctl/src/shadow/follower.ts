@@ -43,6 +43,8 @@ export interface Run {
   readonly ended: AbortSignal;
   /** When the next hash is due, by `performance.now()`. */
   hashDueMs: number;
+  /** Rejects unless the member responds, owns the files and runs etcd. */
+  readonly checkMember: () => Promise<{ readonly dbSize: number; readonly hasLeader: boolean }>;
   readonly giveUp: (reason: string) => void;
   readonly say: (line: string) => void;
   readonly onCompared: (index: number) => void;
@@ -82,6 +84,7 @@ export class Follower {
   #isHashing = false;
   #isClosed = false;
   #hashFailures = 0;
+  #comparedIndex = 0;
   #differingHash: Difference | undefined;
 
   private constructor(run: Run, own: DetachedState) {
@@ -124,7 +127,7 @@ export class Follower {
   }
 
   async #follow(): Promise<void> {
-    const { client, endpoint, stopping, ended, progress, report } = this.#run;
+    const { client, endpoint, stopping, ended, progress } = this.#run;
     while (!stopping.aborted) await this.#step();
     progress.doing = 'Comparing for the last time';
     const { raftAppliedIndex: index, raftTerm: term } = await client.maintenance.status({ endpoint, signal: ended });
@@ -132,8 +135,9 @@ export class Follower {
     do await this.#step();
     while (progress.index < index && performance.now() < untilMs);
     const lastIndex = progress.index;
-    this.#hashFailures = 0;
-    while (report.index < lastIndex || this.#doubt || this.#differingHash) {
+    // Also without new entries, which a member that is cut off does not get.
+    [this.#hashFailures, this.#comparedIndex] = [0, -1];
+    while (this.#comparedIndex < lastIndex || this.#doubt || this.#differingHash) {
       if (this.#hashFailures === 0) this.#run.hashDueMs = 0;
       await this.#step();
     }
@@ -272,10 +276,11 @@ export class Follower {
       const isSame =
         theirs.compactRevision === ours.compactRevision && (asked || theirs.header?.revision) === ours.hashRevision;
       if (!isSame) throw new Error('etcd has moved on meanwhile');
-      this.#hashFailures = 0;
-      run.hashDueMs = performance.now() + intervalMs;
       if (theirs.hash !== ours.hash) this.#differingHash = { what: 'the hashes of the keys differ', revision };
+      else if (!(await run.checkMember()).hasLeader) throw new Error('the member has no leader');
       else if (!this.#isClosed) run.onCompared(index);
+      [this.#hashFailures, this.#comparedIndex] = [0, index];
+      run.hashDueMs = performance.now() + intervalMs;
     } catch (error) {
       run.hashDueMs = performance.now() + exponentialBackoffMs(++this.#hashFailures, pollMs, intervalMs);
       if (!this.#isClosed) run.say(`The comparison is put off: ${(error as Error).message}`);

@@ -45,13 +45,17 @@ export function verdictOf(report: Report, hasGivenUp: boolean) {
   return report.entries === 0 || hasGivenUp ? { verdict: 'none', status: 2 } : { verdict: 'no-difference', status: 0 };
 }
 
-export function sentenceOf(report: Report): string {
+export function sentenceOf(report: Report, hasGivenUp = false): string {
   const { entries, comparisons, differenceCount, unsafeWriteCount, uncoveredEntries, compactedRevisions } = report;
   const time = formatDuration((Date.now() - Date.parse(report.startedAt)) / 1000);
   const parts = [
     `${plural(entries, 'entry', 'entries')} of your cluster in ${time}`,
     plural(comparisons, 'comparison'),
-    differenceCount > 0 ? plural(differenceCount, 'difference') : entries > 0 ? 'no difference' : 'no verdict',
+    differenceCount > 0
+      ? plural(differenceCount, 'difference')
+      : entries > 0 && !hasGivenUp
+        ? 'no difference'
+        : 'no verdict',
     unsafeWriteCount > 0 && plural(unsafeWriteCount, 'unsafe write'),
     uncoveredEntries > 0 && `${plural(uncoveredEntries, 'entry', 'entries')} not covered`,
     compactedRevisions > 0 && `${plural(compactedRevisions, 'revision')} compared only after a compaction`,
@@ -68,16 +72,18 @@ export type Progress = { doing: string; index: number; etcdIndex: number };
 
 export function progressText(report: Report, { doing, index, etcdIndex }: Progress): string {
   const applied = formatCount(report.entries + Math.max(0, index - report.index));
-  return `${doing}: ${applied} entries applied, ${formatCount(Math.max(0, etcdIndex - index))} behind`;
+  const behind = formatCount(Math.max(0, etcdIndex - index));
+  return `${doing}: ${applied} entries applied, ${behind} behind, ${plural(report.comparisons, 'comparison')}`;
 }
 
 export function metricsText(report: Report, { index, etcdIndex }: Progress): string {
   const metrics = [
-    ['entries_total', 'Entries that were applied and compared.', report.entries],
+    ['entries_total', 'Entries that were applied before a comparison.', report.entries],
     ['uncovered_entries_total', 'Entries that no comparison covers.', report.uncoveredEntries],
     ['comparisons_total', 'Comparisons that found no difference.', report.comparisons],
     ['differences_total', 'Differences between etcd and Quorate.', report.differenceCount],
     ['unsafe_writes_total', 'Writes that are unsafe through this etcd in a mixed cluster.', report.unsafeWriteCount],
+    ['applied_index', 'The last entry that was applied.', index],
     ['behind_entries', "Entries in etcd's database that are not applied yet.", Math.max(0, etcdIndex - index)],
   ] as const;
   const family = ([suffix, help, value]: (typeof metrics)[number]) => {

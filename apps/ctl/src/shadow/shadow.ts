@@ -1,35 +1,38 @@
 import { once } from 'node:events';
 import { statSync } from 'node:fs';
+import { access, constants } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { formatBytes } from '@quorate/browsing/internal/checks';
 import type { EtcdClient } from '@quorate/client';
+import type { Connection } from '@quorate/client/raw';
 import { badArguments, type CommandContext, CtlError, exitCode, print, visibleKey } from '@quorate/ctl/extend';
 import { dataLayout } from '@quorate/member/internal';
 import { NodeDisk } from '@quorate/node-ports';
 import { keyText, parseSize } from '@quorate/ports/internal';
-import { formatVersion, hexId, parseVersion, type SemanticVersion } from '@quorate/protocol';
+import { formatVersion } from '@quorate/protocol';
 import { isUnsafeThrough, unsafeWrites } from '@quorate/protocol/internal';
-import { decodeLogIdentity } from '@quorate/snapshot/internal';
-import { metadataOf } from '@quorate/wal/internal';
 import { withClient } from '../backup/cluster-keys.ts';
 import { parseAddress } from '../parse-address.ts';
+import { findMember } from './find-member.ts';
 import { followEtcd } from './follow-etcd.ts';
 import type { Run } from './follower.ts';
 import { differenceText, listedMax, metricsText, progressText, type Report, sentenceOf, verdictOf } from './report.ts';
 import { ScratchFolder } from './scratch-folder.ts';
 
-/** In milliseconds: how often limits are checked and progress is shown, and how long the last comparison may take. */
+/** How often limits are checked and progress is shown, in milliseconds. */
 const tickMs = 250;
-const lastComparisonMsMax = 60_000;
-const statusMsMax = 10_000;
+/** In milliseconds. It may have to wait for a compaction, but whoever sends a signal is about to kill the shadow. */
+const lastComparisonMsMax = { afterDuration: 1_200_000, afterSignal: 60_000 };
 
 const noVerdict = 2;
 const eraseLine = '\r\u001b[K';
+/** Keys in the text are escaped already, so a line break belongs to an error. */
+const oneLine = (text: string) => visibleKey(text.replaceAll('\n', ': '));
 
 /** `shadow`: applies the log of a running etcd member to a copy of its database, and compares the two. */
 export async function shadow(context: CommandContext): Promise<number> {
   try {
-    return await withClient(context, (client) => shadowMember(context, client));
+    return await withClient(context, (client, connection) => shadowMember(context, client, connection));
   } catch (error) {
     // Status 1 would mean a difference.
     if (error instanceof CtlError && error.exitCode === exitCode.badArguments) throw error;
@@ -37,7 +40,7 @@ export async function shadow(context: CommandContext): Promise<number> {
   }
 }
 
-async function shadowMember(context: CommandContext, client: EtcdClient): Promise<number> {
+async function shadowMember(context: CommandContext, client: EtcdClient, connection: Connection): Promise<number> {
   const { flags, io } = context;
   const [memoryBytesMax, diskBytesMax] = [sizeFlag(context, 'memory-limit'), sizeFlag(context, 'disk-limit')];
   const [intervalMs, durationMs] = [flags.milliseconds('interval'), flags.milliseconds('duration')];
@@ -46,14 +49,18 @@ async function shadowMember(context: CommandContext, client: EtcdClient): Promis
   if (!['simple', 'json', 'yaml'].includes(flags.string('write-out')))
     throw badArguments('use -w simple, json or yaml');
   const { databasePath, walDirectory, dataDirectory } = dataLayout(flags.string('data-dir'), flags.string('wal-dir'));
-  let member = await findMember(client, client.endpoints, walDirectory);
+  await access(databasePath, constants.R_OK).catch(({ code }) => {
+    if (code === 'EACCES') throw badArguments(`cannot read ${databasePath}: run the shadow as the user who runs etcd`);
+  });
+  let member = await findMember(client, connection, client.endpoints, walDirectory);
+  if (member.isQuorate) throw badArguments(`${member.endpoint} runs Quorate: a shadow needs a member that runs etcd`);
   await (await new NodeDisk().open(databasePath, 'read')).close();
   const scratch = await ScratchFolder.open(flags.string('scratch-dir'), [dataDirectory, walDirectory], diskBytesMax);
   const report = scratch.load(member.clusterId);
   const progress = { doing: 'Starting', index: 0, etcdIndex: 0 };
   const [stopping, ended] = [new AbortController(), new AbortController()];
   const say = (line: string) =>
-    io.stderr.write(`${io.stderr.isTerminal ? eraseLine : ''}${new Date().toISOString()} ${visibleKey(line)}\n`);
+    io.stderr.write(`${io.stderr.isTerminal ? eraseLine : ''}${new Date().toISOString()} ${oneLine(line)}\n`);
   let failure: string | undefined;
   const run: Run = {
     client,
@@ -73,17 +80,19 @@ async function shadowMember(context: CommandContext, client: EtcdClient): Promis
       failure ??= reason;
       ended.abort();
     },
+    async checkMember() {
+      member = await findMember(client, connection, [run.endpoint], walDirectory);
+      if (member.clusterId !== report.clusterId) run.giveUp('the member now belongs to another cluster');
+      if (member.isQuorate) run.giveUp('the member now runs Quorate');
+      ended.signal.throwIfAborted();
+      return member;
+    },
     onCompared(index) {
       report.entries += index - report.index;
       report.index = index;
       report.comparisons++;
       scratch.save(report);
       say(sentenceOf(report));
-      // etcd may have been upgraded meanwhile.
-      findMember(client, [run.endpoint], walDirectory).then(
-        ({ version }) => Object.assign(member, { version }),
-        () => {},
-      );
     },
     onUnsafeWrite(kind, firstIndex, user, keyBytes) {
       const isUnsafeHere = isUnsafeThrough(kind, member.version);
@@ -110,12 +119,12 @@ async function shadowMember(context: CommandContext, client: EtcdClient): Promis
   if (io.interrupted.aborted) outlastSignals();
   else io.interrupted.addEventListener('abort', outlastSignals);
   const startMs = performance.now();
-  let stoppedMs = Number.POSITIVE_INFINITY;
+  let endMs = startMs + (durationMs || Number.POSITIVE_INFINITY) + lastComparisonMsMax.afterDuration;
   const timer = setInterval(() => {
     const nowMs = performance.now();
     if (io.interrupted.aborted || (durationMs > 0 && nowMs - startMs >= durationMs)) stopping.abort();
-    if (stopping.signal.aborted) stoppedMs = Math.min(stoppedMs, nowMs);
-    if (nowMs - stoppedMs > lastComparisonMsMax) ended.abort();
+    if (io.interrupted.aborted) endMs = Math.min(endMs, nowMs + lastComparisonMsMax.afterSignal);
+    if (nowMs > endMs) ended.abort();
     const usedBytes = process.memoryUsage.rss();
     if (usedBytes > memoryBytesMax) run.giveUp(`the shadow needs ${formatBytes(usedBytes)}: raise --memory-limit`);
     try {
@@ -124,7 +133,7 @@ async function shadowMember(context: CommandContext, client: EtcdClient): Promis
     } catch (error) {
       run.giveUp((error as Error).message);
     }
-    const line = `${progressText(report, progress)}, ${report.comparisons} compared, ${formatBytes(usedBytes)}`;
+    const line = `${progressText(report, progress)}, ${formatBytes(usedBytes)} of memory`;
     if (io.stderr.isTerminal) io.stderr.write(eraseLine + line.slice(0, io.stderr.columns - 1));
   }, tickMs);
   const server = createServer((_, response) => {
@@ -133,11 +142,7 @@ async function shadowMember(context: CommandContext, client: EtcdClient): Promis
   try {
     const address = flags.string('listen-metrics');
     if (address !== '') await once(server.listen(parseAddress(address)), 'listening');
-    await followEtcd(run, async () => {
-      member = await findMember(client, [run.endpoint], walDirectory);
-      if (member.clusterId !== report.clusterId) run.giveUp('the member now belongs to another cluster');
-      return member.dbSize;
-    });
+    await followEtcd(run);
   } catch (error) {
     if (error instanceof CtlError) throw error;
     run.giveUp((error as Error).message);
@@ -148,30 +153,17 @@ async function shadowMember(context: CommandContext, client: EtcdClient): Promis
     await scratch.close(flags.bool('keep') ? report : undefined);
   }
   const { verdict, status } = verdictOf(report, failure !== undefined);
-  const summary = `${sentenceOf(report)}${failure === undefined ? '' : `. Gave up, because ${failure}`}`;
+  const why =
+    failure === undefined
+      ? verdict === 'none' && 'The cluster wrote nothing while the shadow followed it'
+      : `Gave up, because ${failure}`;
+  const summary = [sentenceOf(report, failure !== undefined), why].filter(Boolean).join('. ');
   const lines = [...report.unsafeWrites.map(unsafeWriteText), ...report.differences.map(differenceText), summary];
   await print(context, {
-    simple: (out) => out.line(lines.map(visibleKey).join('\n')),
+    simple: (out) => out.line(lines.map(oneLine).join('\n')),
     json: () => ({ verdict, summary, etcdVersion: formatVersion(member.version), ...report }),
   });
   return status;
-}
-
-/** The endpoint of the member that writes this log. */
-async function findMember(client: EtcdClient, endpoints: readonly string[], walDirectory: string) {
-  const metadata = await metadataOf(new NodeDisk(), walDirectory);
-  if (metadata === undefined) throw badArguments(`there is no log in ${walDirectory}: check --data-dir and --wal-dir`);
-  const { nodeId, clusterId } = decodeLogIdentity(metadata);
-  const ask = async (endpoint: string) => {
-    const { header, dbSize, version: text } = await client.maintenance.status({ endpoint, timeoutMs: statusMsMax });
-    if (header?.memberId !== nodeId || header.clusterId !== clusterId) {
-      throw badArguments(`${endpoint} is not the member that writes ${walDirectory}: name that one in --endpoints`);
-    }
-    const version = parseVersion(text) as SemanticVersion;
-    if (!(version?.minor >= 5)) throw badArguments(`${endpoint} runs etcd ${text}: a shadow needs 3.5 or newer`);
-    return { endpoint, clusterId: hexId(clusterId), dbSize, version };
-  };
-  return Promise.any(endpoints.map(ask)).catch(({ errors }: AggregateError) => Promise.reject(errors[0]));
 }
 
 function unsafeWriteText({ kind, user, key, isUnsafeHere, count }: Report['unsafeWrites'][number]): string {

@@ -12,7 +12,10 @@ import { CtlError, exitCode } from '../../ctl-error.ts';
 import { visibleCertificates } from './visible-certificates.ts';
 
 const { MemberList } = services['etcdserverpb.Cluster'];
-const { Status } = services['etcdserverpb.Maintenance'];
+const { HashKV, Status } = services['etcdserverpb.Maintenance'];
+
+/** In milliseconds, unless `--command-timeout` is given. A hash reads the whole database. */
+const hashMsMax = 600_000;
 
 /** The page of metrics at an endpoint. */
 export interface EndpointMetrics {
@@ -54,8 +57,10 @@ export class MemberSource implements ClusterSource {
     const method = gatewayMethod(`/v3/${path}`);
     if (method === undefined) throw new Error(`the gateway has no method ${path}`);
     const endpoint = memberId === undefined ? undefined : await this.#endpointOf(memberId);
+    const isLong = method.path === HashKV.path && !this.#context.flags.isGiven('command-timeout');
+    const options = { endpoint, ...(isLong && { timeoutMs: hashMsMax }) };
     try {
-      const response = await this.#cluster.read(method, fromJson(method.request, request), { endpoint });
+      const response = await this.#cluster.read(method, fromJson(method.request, request), options);
       if (method.path === MemberList.path && memberId === undefined)
         this.#members = (response as MemberListResponse).members;
       return toJson(method.response, response) as Answer;
