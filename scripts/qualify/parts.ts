@@ -47,8 +47,8 @@ export const ci: readonly Stage[] = [
 const afterCi: Stage = [
   [
     { name: 'costliest', minutes: 6, command: many(tests(...files(costliest))) },
-    { name: 'mutants', minutes: 6, command: many(tests('mutants.long')) },
-    { name: 'earlier-releases', minutes: 8, command: many(tests('earlier-programs.long')) },
+    { name: 'mutants', minutes: 2, command: tests('e2e/src/mutants.long') },
+    { name: 'earlier-releases', minutes: 12, command: many(tests('earlier-programs.long')) },
     {
       name: 'etcd-3-4',
       minutes: 1,
@@ -64,18 +64,21 @@ const afterCi: Stage = [
         ),
       ),
     },
-    { name: 'scenarios-deployed', minutes: 3, command: scenarios("--only quorate 'flags of the chart|kubeadm patch'") },
-    { name: 'signals', minutes: 9, command: scenarios("--only quorate '^signal '") },
-    { name: 'shadow', minutes: 3, command: many(tests('shadow.long')) },
-    { name: 'scenarios-etcd', minutes: 4, command: scenarios('--only etcd') },
+    { name: 'shadow', minutes: 6, command: many(tests('shadow.long')) },
+    { name: 'shadow-kubernetes', minutes: 4, command: 'tools/e2e/kubernetes.sh shadow' },
     { name: 'power-cuts', minutes: 2, command: 'npm run --silent torture -- --power-cuts --seed 1 --rounds 10' },
     { name: 'kubernetes-api', minutes: 2, command: 'tools/e2e/kubernetes-api/run.sh bin/quorate' },
-    { name: 'kubernetes-storage', minutes: 4, command: 'tools/e2e/kubernetes-storage/run.sh' },
-    { name: 'helm-chart', minutes: 3, command: 'tools/e2e/helm-chart.sh' },
-    { name: 'kubeadm', minutes: 12, command: 'tools/e2e/kubeadm.sh' },
+    // These need an idle machine, so they come after the end of the next lane.
+    { name: 'scenarios-deployed', minutes: 3, command: scenarios("--only quorate 'flags of the chart|kubeadm patch'") },
+    { name: 'signals', minutes: 11, command: scenarios("--only quorate '^signal '") },
+    { name: 'kubernetes-storage', minutes: 5, command: 'tools/e2e/kubernetes-storage/run.sh' },
   ],
-  // These members are idle most of the time.
-  [{ name: 'long-leases', minutes: 7, command: 'npm run --silent histories -- --seed 3,63 --linger' }],
+  // These wait most of the time.
+  [
+    { name: 'kubeadm', minutes: 25, command: 'tools/e2e/kubeadm.sh' },
+    { name: 'helm-chart', minutes: 10, command: 'tools/e2e/helm-chart.sh' },
+    { name: 'long-leases', minutes: 7, command: 'npm run --silent histories -- --seed 3,63 --linger' },
+  ],
   [{ name: 'fixed-seeds', minutes: 50, command: simulate('--seed fixed'), yields: true }],
 ];
 

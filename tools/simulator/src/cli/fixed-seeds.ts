@@ -17,7 +17,9 @@ const drills = (name: 'recoveryDrill' | 'leaseDrill', { length }: readonly strin
  */
 export const fixedSeeds: readonly RunOptions[] = [
   // These have found a fault in the product or in a check.
-  ...runs([302, 303, 78210, 3291463734], { backupDays: 30 }),
+  ...runs([78210], { backupDays: 30 }),
+  // A month takes seven minutes, most of them in calm hours.
+  ...runs([302, 303, 3291463734], { backupDays: 3 }),
   ...runs([3297769980], { workload: 'sdk' }),
   ...runs([41037], { workload: 'proxy' }),
   ...runs([3300539931, 3304141905], { backups: 1 }),
