@@ -167,7 +167,8 @@ export class CallCheck {
     const latest = model.between(this.#committedIndex, model.latest.index);
     const isChanging = this.#cluster.hasUnfinishedChange(this.#arrivedMs);
     const callerIn = (state: ModelState) => this.#callerIn(state);
-    return problemOfRead(this.#cluster, exchange, { own: states, latest, isChanging, callerIn });
+    const { minTtlSeconds } = this.#member.state.lessor;
+    return problemOfRead(this.#cluster, exchange, { own: states, latest, isChanging, callerIn, minTtlSeconds });
   }
 
   #checkError(exchange: Exchange, error: unknown, states: ModelStep[]): string | undefined {

@@ -58,6 +58,8 @@ export interface MetStates {
   readonly latest: readonly ModelStep[];
   /** Whether a leader may have been in the middle of a request that `latest` lacks. */
   readonly isChanging: boolean;
+  /** Shorter leases are granted for this long. */
+  readonly minTtlSeconds: number;
   callerIn(state: ModelState): Caller | undefined;
 }
 
@@ -140,7 +142,9 @@ export function refusalOfDowngrade({ action, version }: DowngradeRequest, state:
 /** The keys of a lease are listed a little after it is looked up. */
 function problemOfLease(model: StateModel, withKeys: boolean, response: LeaseTimeToLiveResponse, met: MetStates) {
   const { id, grantedTtl, keys } = response;
-  if (!met.latest.some(({ leases }) => (leases.get(id)?.ttl ?? 0) === grantedTtl)) return 'it had another TTL';
+  const ttlIn = ({ leases }: ModelState) =>
+    leases.has(id) ? Math.max(leases.get(id)?.ttl ?? 0, met.minTtlSeconds) : 0;
+  if (!met.latest.some((state) => ttlIn(state) === grantedTtl)) return 'it had another TTL';
   if (grantedTtl === 0) return response.ttl === -1 ? undefined : 'a missing lease has the TTL -1';
   const lists = withKeys ? met.latest.map(({ revision }) => model.keys.attachedAt(revision).get(id) ?? []) : [[]];
   const found = keys.map(textOf);
