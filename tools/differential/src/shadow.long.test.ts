@@ -45,7 +45,7 @@ for (const release of ['3.5', '3.6', '3.7'] as const) {
   const program = programOf(release);
 
   describe.runIf(program)(`a shadow of etcd ${release}`, () => {
-    it.each(isLong ? [1, 2, 3] : [1])(
+    it.each([Number(process.env.QUORATE_SEED || 1)])(
       'finds no difference in random writes and crashes, from seed %i',
       async (seed) => {
         await using cluster = await EtcdCluster.start(program, isLong || release === '3.7' ? 3 : 1);

@@ -1,4 +1,5 @@
 import { comebackMutants } from '../mutants/comeback-mutants.ts';
+import { fewClients } from '../mutants/mutant.ts';
 import { leaseDrills, recoveryDrills, type Settings } from '../run/settings.ts';
 import type { RunOptions } from '../run/simulate.ts';
 
@@ -9,6 +10,32 @@ const from = (first: number, count: number) => Array.from({ length: count }, (_,
 const drills = (name: 'recoveryDrill' | 'leaseDrill', { length }: readonly string[], more?: Partial<Settings>) =>
   from(1, length).map((at) => ({ seed: at, settings: { members: 3, faultsMs: 4_000, [name]: at, ...more } }));
 
+const oneClient = { ...fewClients, recoveryOdds: 40, lockers: 0, watchers: 0, leaseHolders: 0, electionMs: 500 };
+const largeSegments = { walSegmentBytes: 512 * 1024 };
+const shortLog = { snapshotEntries: 0, catchUpEntries: 0, retentionMs: 0, retentionRevisions: 0, autoDefragRatio: 0 };
+const manySnapshots = { snapshotEntries: 5, walSegmentsMax: 5, snapshotFilesMax: 5 };
+
+/** By the mark that each is for, which few other runs reach. */
+const rare: Record<string, Omit<RunOptions, 'seed'>> = {
+  'a copied database is behind the snapshot of its log': {
+    settings: {
+      ...fewClients,
+      ...largeSegments,
+      ...manySnapshots,
+      faultsMs: 0,
+      recoveryDrill: recoveryDrills.indexOf('backup of a running member') + 1,
+    },
+  },
+  'a snapshot has only entries of the log': {
+    kinds: ['one-way', 'bad-streams', 'bad-weather'],
+    settings: { ...oneClient, ...largeSegments, ...shortLog, thinkMsMax: 4000, faultsMs: 40_000 },
+  },
+  'entries are overwritten while they are being written': {
+    kinds: ['comebacks', 'hold-ups', 'slow-disk', 'pause'],
+    settings: { ...oneClient, thinkMsMax: 100 },
+  },
+};
+
 /**
  * What `npm run simulate -- --seed fixed` runs, the longest first. Together they must reach every coverage mark.
  *
@@ -17,9 +44,8 @@ const drills = (name: 'recoveryDrill' | 'leaseDrill', { length }: readonly strin
  */
 export const fixedSeeds: readonly RunOptions[] = [
   // These have found a fault in the product or in a check.
-  ...runs([78210], { backupDays: 30 }),
-  // A month takes seven minutes, most of them in calm hours.
-  ...runs([302, 303, 3291463734], { backupDays: 3 }),
+  // The first four did so within a month, which takes seven minutes. The search runs whole months.
+  ...runs([302, 303, 78210, 3291463734], { backupDays: 3 }),
   ...runs([3297769980], { workload: 'sdk' }),
   ...runs([41037], { workload: 'proxy' }),
   ...runs([3300539931, 3304141905], { backups: 1 }),
@@ -34,6 +60,7 @@ export const fixedSeeds: readonly RunOptions[] = [
   ...comebackMutants.flatMap(({ scenario: { kinds, settings } }) =>
     from(1, 3).map((seed) => ({ seed, kinds, settings })),
   ),
+  ...Object.values(rare).flatMap((run) => from(1, 5).map((seed) => ({ seed, ...run }))),
   ...runs(from(1, 4), { workload: 'sdk' }),
   ...runs(from(700000, 30)),
 ];
