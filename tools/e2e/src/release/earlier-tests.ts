@@ -60,7 +60,7 @@ export class EarlierTests implements Disposable {
       if (!files || files.some((file) => signsOfInternals.some((sign) => sign.test(this.text(file))))) return false;
       const sources = test.replace(/^((?:packages|apps)\/[^/]+\/src\/|examples\/).*/, '$1');
       const others = (sources === 'examples/' ? this.#files : data).filter((file) => file.startsWith(sources));
-      const stating = files.filter((file) => !isLauncher(this.text(file)));
+      const stating = files.filter((file) => statesSomething(file, this.text(file)));
       return this.#isNew([...stating, ...others], seen, (content) =>
         content.split(/^(?= *it[.(]|\S)/m).filter((piece) => !/^(import |\} from |\/\*\*|\/\/)/.test(piece)),
       );
@@ -181,9 +181,9 @@ export class EarlierTests implements Disposable {
   }
 }
 
-/** Whether a helper only starts programs, and expects nothing of them. */
-function isLauncher(code: string): boolean {
-  return code.includes("'node:child_process'") && !/\b(expect|assert)\b/.test(code);
+/** Whether a file has checks, commands or data. Other helpers only start programs, or carry requests. */
+function statesSomething(file: string, code: string): boolean {
+  return /\/(steps|testdata)\/|\.test\.ts$/.test(file) || /\b(expect|assert)\b/.test(code);
 }
 
 /** Node.js loads the build itself, as it does for users. Timeouts are generous, because earlier ones were not. */
