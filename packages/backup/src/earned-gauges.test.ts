@@ -127,6 +127,18 @@ it('a follower reports that the leader does not back up, until it does', async (
   expect(follower.status.missingMs).toBe(0);
 });
 
+it('a follower does not take the backups of a clone for those of its leader', async () => {
+  const cluster = await LoggedCluster.create();
+  const clone = await LoggedCluster.create({ beside: cluster });
+  const follower = cluster.start({ isResponsible: () => false });
+  clone.start();
+  for (let count = 0; count < 300; count++) {
+    clone.put('counter', 'of the clone');
+    await cluster.write(1);
+  }
+  expect(follower.status.missingMs).toBeGreaterThan(4 * minute);
+});
+
 it('a restart does not make changes younger that cannot be stored', async () => {
   const cluster = await LoggedCluster.create();
   const writer = cluster.start();

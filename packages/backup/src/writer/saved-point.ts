@@ -99,14 +99,18 @@ export class SavedPoint {
     };
     const isKnown = this.#headName !== undefined && isOwn(await readHead(context, this.#headName));
     if (isKnown && this.#ageMs < rememberedMsMin) return false;
-    for await (const head of readHeads(context, context.source.clusterId)) if (isOwn(head)) break;
+    const foreign = new Set<string>();
+    for await (const head of readHeads(context, context.source.clusterId)) {
+      if (head.stamp && context.source.hasApplied?.(head.stamp) === false) foreign.add(head.history.id);
+      else if (isOwn(head)) break;
+    }
     if (this.#ageMs < patienceMs || context.clock.monotonicMs() < this.#listAtMs) return false;
-    await this.#list();
+    await this.#list(foreign);
     return true;
   }
 
-  /** A leader of an earlier release stores no head. */
-  async #list(): Promise<void> {
+  /** A leader of an earlier release stores no head. The heads of the `foreign` timelines contradict this log. */
+  async #list(foreign: ReadonlySet<string>): Promise<void> {
     const { source, target, clock, memory } = this.#context;
     const catalogs = await readOutlines(target, source.clusterId, clock);
     this.#listAtMs = clock.monotonicMs() + Math.max(patienceMs, patienceMsPerSegment * segmentCountOf(catalogs)) / 4;
@@ -114,7 +118,7 @@ export class SavedPoint {
     const plausible = catalogs.slice(0, 1).find((each) => newestKnown(each).end.revision <= source.revision);
     const proven = (await findOwnTimeline(catalogs, this.#context))?.catalog;
     if (proven !== undefined) memory.update({ timelineId: proven.history.id });
-    const own = proven ?? plausible;
+    const own = proven ?? (plausible && !foreign.has(plausible.history.id) ? plausible : undefined);
     const to = own && windowsOf(own).at(-1)?.to;
     // Format 1 has no steps.
     if (own && to) this.#learn(isFormat1(own.history) ? endOfRevision(to.revision) : to);
