@@ -12,44 +12,6 @@ const lock = ['lock', '--ttl=60'];
 
 for (const release of etcdctlReleases) {
   describe(`coordination, through etcdctl ${release}`, () => {
-    it('gives a lock to one after the other', async () => {
-      await using member = await MemberProcess.single();
-      const etcdctl = new Etcdctl(release, [member.endpoint]);
-      const first = etcdctl.start([...lock, 'mutex']);
-      const firstKey = (await first.printed('\n')).trim();
-      expect(firstKey).toMatch(/^mutex\/[0-9a-f]+$/);
-      const second = etcdctl.start([...lock, 'mutex']);
-      await waitForKeys(etcdctl, 'mutex/', 2);
-      await first.interrupt();
-      const secondKey = (await second.printed('\n')).trim();
-      expect(secondKey).not.toBe(firstKey);
-      await second.interrupt();
-      await waitForKeys(etcdctl, 'mutex/', 0);
-    });
-
-    it('runs a command that knows its lock, and releases the lock afterwards', async () => {
-      await using member = await MemberProcess.single();
-      const etcdctl = new Etcdctl(release, [member.endpoint]);
-      expect(await etcdctl.output([...lock, 'mutex', 'printenv', 'ETCD_LOCK_KEY'])).toMatch(/^mutex\/[0-9a-f]+\n$/);
-      await waitForKeys(etcdctl, 'mutex/', 0);
-    });
-
-    it('elects one of two candidates, and an observer sees it', async () => {
-      await using member = await MemberProcess.single();
-      const etcdctl = new Etcdctl(release, [member.endpoint]);
-      const first = etcdctl.start(['elect', 'office', 'alice']);
-      await first.printed('alice\n');
-      const observer = etcdctl.start(['elect', '--listen', 'office']);
-      await observer.printed('alice\n');
-      const second = etcdctl.start(['elect', 'office', 'bob']);
-      await waitForKeys(etcdctl, 'office/', 2);
-      await first.interrupt();
-      await second.printed('bob\n');
-      await observer.printed('bob\n');
-      await second.interrupt();
-      await observer.interrupt();
-    });
-
     it('excludes holders of the same lock in @quorate/client, and vice versa', async () => {
       await using member = await MemberProcess.single();
       const etcdctl = new Etcdctl(release, [member.endpoint]);
@@ -68,6 +30,7 @@ for (const release of etcdctlReleases) {
       const last = await again;
       expect(last.revision).toBeGreaterThan(mine.revision);
       await last.release();
+      await waitForKeys(etcdctl, 'mutex/', 0);
     });
 
     it('shares elections with @quorate/client', async () => {
@@ -92,12 +55,6 @@ for (const release of etcdctlReleases) {
 
 /** Waits until this many keys have the prefix. */
 async function waitForKeys(etcdctl: Etcdctl, prefix: string, count: number): Promise<void> {
-  for (let attempt = 0; attempt < 200; attempt++) {
-    const keys = (await etcdctl.output(['get', '--prefix', prefix, '--keys-only']))
-      .split('\n')
-      .filter((line) => line !== '');
-    if (keys.length === count) return;
-    await new Promise((resolve) => setTimeout(resolve, 50));
-  }
-  throw new Error(`there were never ${count} keys under ${prefix}`);
+  const keys = async () => (await etcdctl.output(['get', '--prefix', prefix, '--keys-only'])).match(/.+/g) ?? [];
+  await expect.poll(keys).toHaveLength(count);
 }

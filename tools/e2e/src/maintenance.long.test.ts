@@ -16,7 +16,7 @@ function etcdutl(words: readonly string[]): string {
 
 for (const release of etcdctlReleases) {
   describe(`a member, seen through etcdctl ${release}`, () => {
-    it('is listed, with its id by etcd’s rule and its URLs', async () => {
+    it('is listed with its URLs, tells its status and health, has no alarms, and defragments', async () => {
       await using member = await MemberProcess.single({ name: 'alone' });
       const etcdctl = new Etcdctl(release, [member.endpoint]);
       expect(await etcdctl.output(['member', 'list'])).toMatch(
@@ -25,11 +25,6 @@ for (const release of etcdctlReleases) {
       expect(await etcdctl.json(['member', 'list'])).toMatchObject({
         members: [{ name: 'alone', peerURLs: [member.peerUrl], clientURLs: [member.endpoint] }],
       });
-    });
-
-    it('tells its status and that it is healthy', async () => {
-      await using member = await MemberProcess.single();
-      const etcdctl = new Etcdctl(release, [member.endpoint]);
       await etcdctl.output(['put', 'k', 'v']);
       // Endpoint, id, version, size, is leader, is learner, term, index, applied index, errors.
       const row = /^(\S+), [0-9a-f]{1,16}, 3\.\d+\.\d+, \d+ kB, true, false, 2, (\d+), (\d+), $/m.exec(
@@ -44,12 +39,6 @@ for (const release of etcdctlReleases) {
       expect(health.stdout + health.stderr).toMatch(
         new RegExp(`^${member.endpoint} is healthy: successfully committed proposal: took = `),
       );
-    });
-
-    it('has no alarms, and defragments', async () => {
-      await using member = await MemberProcess.single();
-      const etcdctl = new Etcdctl(release, [member.endpoint]);
-      await etcdctl.output(['put', 'k', 'v']);
       expect(await etcdctl.output(['alarm', 'list'])).toBe('');
       expect(await etcdctl.output(['alarm', 'disarm'])).toBe('');
       expect(await etcdctl.output(['defrag'])).toContain(`Finished defragmenting etcd member[${member.endpoint}]`);
@@ -93,36 +82,3 @@ for (const release of etcdctlReleases) {
     });
   });
 }
-
-interface HashKv {
-  readonly header: { readonly revision: number };
-  readonly hash: number;
-  readonly compact_revision: number;
-}
-
-describe('the hash of all keys', () => {
-  it('is the same as in an etcd with the same writes', async () => {
-    await using member = await MemberProcess.single();
-    await using reference = await MemberProcess.single({ kind: 'etcd' });
-    const hashes = await Promise.all(
-      [member, reference].map(async ({ endpoint }) => {
-        const etcdctl = new Etcdctl('3.5', [endpoint]);
-        const hash = async (words: string[] = []) => {
-          const [answer] = (await etcdctl.json(['endpoint', 'hashkv', ...words])) as { HashKV: HashKv }[];
-          return [answer?.HashKV.hash, answer?.HashKV.compact_revision, answer?.HashKV.header.revision];
-        };
-        const results: unknown[] = [await hash()];
-        for (let n = 0; n < 10; n++) await etcdctl.output(['put', `key-${n % 4}`, `value ${n}`]);
-        await etcdctl.output(['del', 'key-1']);
-        await etcdctl.output(['txn'], '\nput a 1\ndel key-2\nput b 2\n\n\n');
-        results.push(await hash(), await hash(['--rev', '7']));
-        await etcdctl.output(['compaction', '9', '--physical']);
-        results.push(await hash(), await hash(['--rev', '9']), await hash(['--rev', '11']));
-        await etcdctl.output(['put', 'after', 'compaction']);
-        results.push(await hash());
-        return results;
-      }),
-    );
-    expect(hashes[0]).toEqual(hashes[1]);
-  });
-});

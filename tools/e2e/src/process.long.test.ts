@@ -61,16 +61,27 @@ describe('a running member', () => {
     member.assertCleanLog();
   });
 
-  it('exits with SIGINT if that stopped it', async () => {
-    await using member = await MemberProcess.single();
+  it('is configured through the environment, logs no error for what it refuses, and exits with SIGINT', async () => {
+    const environment = { ETCD_MAX_TXN_OPS: '1', ETCD_MAX_REQUEST_BYTES: '65536' };
+    await using member = await MemberProcess.single({ environment });
+    const etcdctl = new Etcdctl('3.4', [member.endpoint]);
+    await etcdctl.output(['put', 'k', 'v']);
+    await etcdctl.output(['compaction', '2']);
+    for (const [line, error, input] of [
+      ['txn', 'too many operations in txn request', '\nput a 1\nput b 2\n\n\n'],
+      [`put k ${'v'.repeat(100_000)}`, 'request is too large'],
+      ['put gone --ignore-value', 'key not found'],
+      ['put k v --lease 1234', 'requested lease not found'],
+      ['lease revoke 1234', 'requested lease not found'],
+      ['get k --rev 1', 'mvcc: required revision has been compacted'],
+      ['compaction 2', 'mvcc: required revision has been compacted'],
+      ['compaction 99', 'mvcc: required revision is a future revision'],
+    ] as const) {
+      expect((await etcdctl.run(line.split(' '), input)).stderr).toContain(`etcdserver: ${error}`);
+    }
+    expect(await etcdctl.output(['get', 'k'])).toBe('k\nv\n');
+    member.assertCleanLog();
     expect(await member.stop('SIGINT')).toEqual({ code: null, signal: 'SIGINT' });
-  });
-
-  it('is configured through the environment', async () => {
-    await using member = await MemberProcess.single({ environment: { ETCD_MAX_TXN_OPS: '1' } });
-    const etcdctl = new Etcdctl('3.5', [member.endpoint]);
-    const result = await etcdctl.run(['txn'], '\nput a 1\nput b 2\n\n\n');
-    expect(result.stderr).toContain('etcdserver: too many operations in txn request');
   });
 
   it('continues with its data after a restart', async () => {
