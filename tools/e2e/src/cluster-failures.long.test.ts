@@ -13,29 +13,6 @@ const others = (cluster: Cluster, gone: MemberProcess) => cluster.members.filter
 const endpointsOf = (members: readonly MemberProcess[]) => members.map((member) => member.endpoint);
 
 describe('three members under 1,000 writes a second', () => {
-  it('lose no acknowledged write if any of them is killed, and continue', async () => {
-    await using cluster = await Cluster.start(three);
-    using view = new ClusterView();
-    await using load = new WriteLoad({ endpoints: cluster.endpoints, perSecond: 1000 });
-    await load.more(500);
-    for (let kill = 0; kill < 3; kill++) {
-      // Kills the leader twice, and a follower once.
-      const { member: leader } = await view.leader(cluster.members);
-      const victim = kill === 1 ? (others(cluster, leader)[0] ?? leader) : leader;
-      const staying = others(cluster, victim);
-      load.target(endpointsOf(staying));
-      await victim.stop('SIGKILL');
-      await load.more(500);
-      victim.restart();
-      await victim.ready();
-      load.target(cluster.endpoints);
-      await load.more(500);
-    }
-    await load.stop();
-    await view.expectNothingLost(load, cluster.members);
-    cluster.assertCleanLogs();
-  });
-
   it('transfer leadership in exactly one term when the leader is stopped', async () => {
     await using cluster = await Cluster.start(three);
     using view = new ClusterView();

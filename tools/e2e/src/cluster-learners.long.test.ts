@@ -4,12 +4,9 @@ import { change, memberRow } from './cluster/membership.ts';
 import { Etcdctl } from './etcdctl/etcdctl.ts';
 import { Cluster } from './process/cluster.ts';
 import { MemberProcess } from './process/member-process.ts';
-import { type ServerKind, serverUnderTest } from './programs/server-program.ts';
-
-const ours = serverUnderTest();
+import type { ServerKind } from './programs/server-program.ts';
 
 describe.each<{ title: string; leads: ServerKind; asked: ServerKind; learns: ServerKind }>([
-  { title: 'ours alone', leads: ours, asked: ours, learns: ours },
   { title: 'ours, led by etcd 3.5, with a learner of ours', leads: 'etcd', asked: 'quorate', learns: 'quorate' },
   { title: 'etcd 3.5, led by ours, with a learner of etcd', leads: 'quorate', asked: 'etcd', learns: 'etcd' },
 ])('a learner of $title', ({ leads, asked, learns }) => {

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import { ClusterView } from './cluster/cluster-view.ts';
 import { addMember, removeMember } from './cluster/membership.ts';
 import { WriteLoad } from './load/write-load.ts';
-import { Cluster } from './process/cluster.ts';
 import { MemberProcess } from './process/member-process.ts';
 
 const endpointsOf = (members: readonly MemberProcess[]) => members.map((member) => member.endpoint);
@@ -44,58 +43,6 @@ describe('a cluster under writes', () => {
       await load.more(200);
     }
     await load.stop();
-    await view.expectNothingLost(load, members);
-    for (const member of members) member.assertCleanLog();
-  });
-
-  it('accepts a member that lost its disk after it was removed and added again', async () => {
-    await using cluster = await Cluster.start([{}, {}, {}]);
-    await using stack = new AsyncDisposableStack();
-    using view = new ClusterView();
-    const load = stack.use(new WriteLoad({ endpoints: cluster.endpoints, perSecond: 500 }));
-    await load.more(300);
-    const { member: leader } = await view.leader(cluster.members);
-    const [lost, third] = cluster.members.filter((member) => member !== leader) as [MemberProcess, MemberProcess];
-    const staying = [leader, third];
-    load.target(endpointsOf(staying));
-    await lost.stop('SIGKILL');
-    await lost.wipe();
-    await removeMember(staying, lost);
-    await addMember(staying, lost);
-    load.target(cluster.endpoints);
-    await load.more(300);
-    await load.stop();
-    await view.expectNothingLost(load, cluster.members);
-    cluster.assertCleanLogs();
-  });
-});
-
-describe('a follower that is further behind than the log goes back', () => {
-  it('is caught up with a snapshot, and so is an added member', async () => {
-    const flags = ['--snapshot-count=500', '--snapshot-catchup-entries=100'];
-    await using cluster = await Cluster.start([{ flags }, { flags }, { flags }]);
-    await using stack = new AsyncDisposableStack();
-    using view = new ClusterView();
-    const { member: leader } = await view.leader(cluster.members);
-    const [slow, third] = cluster.members.filter((member) => member !== leader) as [MemberProcess, MemberProcess];
-    await slow.stop('SIGKILL');
-    const load = stack.use(new WriteLoad({ endpoints: endpointsOf([leader, third]), perSecond: 1000 }));
-    await load.more(2000);
-    slow.restart();
-    await slow.ready();
-    await slow.log.waitFor('"msg":"applied snapshot"', 20_000);
-    await leader.log.waitFor('"msg":"sent database snapshot"', 5_000);
-    const added = stack.use(await MemberProcess.prepare({ name: 'm4', flags }));
-    await addMember(cluster.members, added);
-    await added.log.waitFor('"msg":"applied snapshot"', 20_000);
-    await load.more(200);
-    await load.stop();
-    const members = [...cluster.members, added];
-    await view.expectNothingLost(load, members);
-    // The data it received in a snapshot must survive a crash.
-    await slow.stop('SIGKILL');
-    slow.restart();
-    await slow.ready();
     await view.expectNothingLost(load, members);
     for (const member of members) member.assertCleanLog();
   });

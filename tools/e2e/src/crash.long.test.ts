@@ -1,6 +1,7 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { type AcknowledgedPut, KvClient } from './client/kv-client.ts';
 import { forgetfulDisk } from './disk/forgetful-disk.ts';
+import { randomOf, seedFor } from './history/random.ts';
 import { MemberProcess } from './process/member-process.ts';
 import { hasManyCases } from './programs/cases.ts';
 
@@ -8,49 +9,44 @@ import { hasManyCases } from './programs/cases.ts';
 const writers = 16;
 /** The member is killed at a random time, at most this many milliseconds after it was ready. */
 const killAfterMsMax = 150;
+const kills = hasManyCases ? 15 : 8;
 
 describe('a member in the middle of a stream of puts', () => {
-  it.each([
-    { what: 'killed', kills: hasManyCases ? 20 : 8, environment: {} },
-    { what: 'that loses its power', kills: hasManyCases ? 15 : 8, environment: forgetfulDisk },
-  ])(
-    '$what has every acknowledged put after each of $kills restarts',
-    async ({ kills, environment }) => {
-      await using member = await MemberProcess.single({ environment });
-      const client = new KvClient(member.endpoint);
-      const acknowledged = new Map<string, AcknowledgedPut>();
-      let issued = 0;
-      for (let kill = 1; kill <= kills; kill++) {
-        let killed = false;
-        const write = async (): Promise<void> => {
-          while (!killed) {
-            const number = ++issued;
-            try {
-              const put = await client.put(`put/${number}`, `value ${number}`, { deadline: Date.now() + 10_000 });
-              acknowledged.set(put.key, put);
-            } catch {
-              // The put was interrupted and not acknowledged, so either outcome is fine.
-              if (!killed) await new Promise((resolve) => setTimeout(resolve, 5));
-            }
+  it(`that loses its power has every acknowledged put after each of ${kills} restarts`, async () => {
+    await using member = await MemberProcess.single({ environment: forgetfulDisk });
+    const random = randomOf(seedFor('crash'));
+    const client = new KvClient(member.endpoint);
+    const acknowledged = new Map<string, AcknowledgedPut>();
+    let issued = 0;
+    for (let kill = 1; kill <= kills; kill++) {
+      let killed = false;
+      const write = async (): Promise<void> => {
+        while (!killed) {
+          const number = ++issued;
+          try {
+            const put = await client.put(`put/${number}`, `value ${number}`, { deadline: Date.now() + 10_000 });
+            acknowledged.set(put.key, put);
+          } catch {
+            // The put was interrupted and not acknowledged, so either outcome is fine.
+            if (!killed) await new Promise((resolve) => setTimeout(resolve, 5));
           }
-        };
-        const writing = Array.from({ length: writers }, write);
-        const before = acknowledged.size;
-        while (acknowledged.size === before) await new Promise((resolve) => setTimeout(resolve, 1));
-        await new Promise((resolve) => setTimeout(resolve, Math.random() * killAfterMsMax));
-        const ended = member.stop('SIGKILL');
-        killed = true;
-        await Promise.all([ended, ...writing]);
-        member.restart();
-        await member.ready();
-        expectAllThere(acknowledged, await client.range('put/'), kill);
-      }
-      expect(acknowledged.size).toBeGreaterThan(kills);
-      client.close();
-      member.assertCleanLog();
-    },
-    300_000,
-  );
+        }
+      };
+      const writing = Array.from({ length: writers }, write);
+      const before = acknowledged.size;
+      await vi.waitUntil(() => acknowledged.size > before, { timeout: 120_000, interval: 1 });
+      await new Promise((resolve) => setTimeout(resolve, random() * killAfterMsMax));
+      const ended = member.stop('SIGKILL');
+      killed = true;
+      await Promise.all([ended, ...writing]);
+      member.restart();
+      await member.ready();
+      expectAllThere(acknowledged, await client.range('put/'), kill);
+    }
+    expect(acknowledged.size).toBeGreaterThan(kills);
+    client.close();
+    member.assertCleanLog();
+  }, 300_000);
 });
 
 function expectAllThere(

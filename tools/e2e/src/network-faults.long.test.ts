@@ -64,10 +64,15 @@ async function expectNoService(member: MemberProcess): Promise<void> {
 }
 
 describe('three members under clients, when the network fails between them', () => {
-  it('continue without an isolated leader, which serves neither writes nor reads, and converge when it is back', async () => {
+  it('continue without an isolated leader, which serves neither writes, reads nor watches that require a leader, and converge when it is back', async () => {
     await using play = await begin();
     const { network, view, leader, rest, term, clients } = play;
+    await using watching = new EtcdClient({ endpoints: leader.endpoint });
+    const watcher = watching.watch('watched', { requireLeader: true });
+    await watcher.created;
+    const told = new Promise<string>((resolve) => watcher.on('interrupted', ({ message }) => resolve(message)));
     network.isolate([leader]);
+    expect(await told).toContain('no leader');
     expect((await view.leader(rest)).term).toBeGreaterThan(term);
     await expectNoService(leader);
     const client = new KvClient(rest[0].endpoint);
@@ -110,7 +115,7 @@ describe('three members under clients, when the network fails between them', () 
 
   it('send a snapshot to a follower that was cut off for longer than the log reaches back', async () => {
     await using play = await begin();
-    const { network, rest, clients } = play;
+    const { network, members, rest, clients } = play;
     const [behind] = rest;
     network.isolate([behind]);
     // Its clients have moved to other members, so the log grows by more than the leader keeps.
@@ -118,6 +123,8 @@ describe('three members under clients, when the network fails between them', () 
     const from = behind.log.raw.length;
     network.heal();
     await behind.log.waitFor('applied snapshot', 30_000, from);
+    const isSent = () => members.some(({ log }) => log.raw.join().includes('"msg":"sent database snapshot"'));
+    await expect.poll(isSent).toBe(true);
     await play.expectAllAsPromised();
   });
 
@@ -125,19 +132,6 @@ describe('three members under clients, when the network fails between them', () 
     await using play = await begin();
     const { members, network, view } = play;
     expect(await askOldLeader(members, network, view)).not.toBe('old');
-    await play.expectAllAsPromised();
-  });
-
-  it('cancel a watch that requires a leader if its member has none', async () => {
-    await using play = await begin();
-    const { network, leader } = play;
-    await using client = new EtcdClient({ endpoints: leader.endpoint });
-    const watcher = client.watch('watched', { requireLeader: true });
-    await watcher.created;
-    const told = new Promise<string>((resolve) => watcher.on('interrupted', ({ message }) => resolve(message)));
-    network.isolate([leader]);
-    expect(await told).toContain('no leader');
-    network.heal();
     await play.expectAllAsPromised();
   });
 });
