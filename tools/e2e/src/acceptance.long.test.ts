@@ -71,7 +71,8 @@ describe.runIf(process.platform === 'linux')('acceptance on Linux', () => {
     }
 
     describeAcceptance('the image', () => imageArtifact(images.quorate));
-    describeAcceptance('the image that stands in for etcd’s', () => imageArtifact(images.etcd));
+    // The images have the same files, and `drop-in-image.long.test.ts` tests how this one starts.
+    if (givenImages) describeAcceptance('the image that stands in for etcd’s', () => imageArtifact(images.etcd));
 
     it.each(['quorate', 'etcd'] as const)('the image %s has the licences of what it contains', (target) => {
       const text = (name: string) => readFileSync(join(images[target].root, name), 'utf8');

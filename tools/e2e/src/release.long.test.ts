@@ -41,10 +41,11 @@ describe.each(nodes)('on Node %s', (node) => {
     project.write(
       `busy-${node}.cjs`,
       `const { EtcdClient, prefix } = require('@quorate/client');
-const { startTestServer } = require('@quorate/client/testing');
+const { startMember } = require('@quorate/server');
+require('@quorate/client/testing');
 (async () => {
-  const server = await startTestServer();
-  const client = server.client();
+  const server = await startMember();
+  const client = new EtcdClient({ endpoints: server.clientUrl });
   const watcher = client.watch(prefix('common/'));
   watcher.on('put', () => {});
   await watcher.created;
@@ -55,14 +56,15 @@ const { startTestServer } = require('@quorate/client/testing');
   const waiting = client.mutex('common/lock').acquire();
   waiting.catch((error) => console.log(error.code));
   client.election('common/office').campaign('me').catch(() => {});
-  await client.kv.put('common/key', 'x');
+  await client.kv.put('common/key', 'hello');
+  console.log(await client.kv.getText('common/key'));
   await client.close();
   await client.kv.get('k').catch((error) => console.log(error.code));
   await server.stop();
 })();
 `,
     );
-    expect(await project.run(`busy-${node}.cjs`, node)).toEqual({ exitCode: 0, output: 'closed\nclosed\n' });
+    expect(await project.run(`busy-${node}.cjs`, node)).toEqual({ exitCode: 0, output: 'hello\nclosed\nclosed\n' });
   });
 
   it('the packed client uses the packed server from an ES module, and the process exits', async () => {
@@ -79,24 +81,6 @@ await server.stop();
 `,
     );
     expect(await project.run(`esm-${node}.mjs`, node)).toEqual({ exitCode: 0, output: 'hello\n' });
-  });
-
-  it('the same from CommonJS', async () => {
-    project.write(
-      `cjs-${node}.cjs`,
-      `const { EtcdClient } = require('@quorate/client');
-const { startMember } = require('@quorate/server');
-(async () => {
-  const member = await startMember();
-  const client = new EtcdClient({ endpoints: member.clientUrl });
-  await client.kv.put('greeting', 'hello');
-  console.log(await client.kv.getText('greeting'));
-  await client.close();
-  await member.stop();
-})();
-`,
-    );
-    expect(await project.run(`cjs-${node}.cjs`, node)).toEqual({ exitCode: 0, output: 'hello\n' });
   });
 });
 
