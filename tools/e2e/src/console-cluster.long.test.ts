@@ -2,6 +2,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { accessibilityProblems, hasBrowser, openConsole, startBrowser } from './browser/browser.ts';
 import { gateway, put } from './browser/gateway.ts';
+import { change, removeMember } from './cluster/membership.ts';
 import { Cluster } from './process/cluster.ts';
 import { MemberProcess } from './process/member-process.ts';
 
@@ -49,8 +50,10 @@ describe.runIf(hasBrowser)('the console of a cluster that changes or fails', () 
     await page.goto(`${endpoint}/console/`).catch(() => undefined);
     first?.restart();
     await first?.ready();
-    // Members are only added to a cluster whose members have been connected for 5 s.
-    await new Promise((resolve) => setTimeout(resolve, 6000));
+    // The next test needs a cluster that accepts new members again.
+    await using probe = await MemberProcess.prepare({ name: 'probe' });
+    await change(cluster.members, ['member', 'add', probe.name, `--peer-urls=${probe.peerUrl}`, '--learner']);
+    await removeMember(cluster.members, probe);
   });
 
   it('adds a learner, says that it was never started, promotes it and removes it', async () => {

@@ -1,6 +1,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { ClusterView } from './cluster/cluster-view.ts';
 import { stopAndChange } from './damage/stop-and-change.ts';
 import { Etcdctl } from './etcdctl/etcdctl.ts';
 import { Cluster } from './process/cluster.ts';
@@ -40,22 +41,9 @@ async function answerOf(url: string): Promise<{ readonly status: number; readonl
   return { status: response.status, text: await response.text() };
 }
 
-/** Waits until a member has the expected alarms. The test's own timeout limits the wait. */
+/** Waits until a member has the expected alarms. */
 async function untilAlarms(etcdctl: Etcdctl, expected: RegExp): Promise<void> {
-  for (;;) {
-    if (expected.test(await etcdctl.output(['alarm', 'list']))) return;
-    await new Promise((resolve) => setTimeout(resolve, 100));
-  }
-}
-
-/** Finds the leader, according to the members themselves. */
-async function leaderOf(members: readonly MemberProcess[]): Promise<MemberProcess> {
-  for (;;) {
-    for (const member of members) {
-      const row = (await new Etcdctl('3.5', [member.endpoint]).output(['endpoint', 'status'])).split(', ');
-      if (row[4] === 'true') return member;
-    }
-  }
+  await expect.poll(() => etcdctl.output(['alarm', 'list']), { timeout: 120_000, interval: 100 }).toMatch(expected);
 }
 
 async function idOf(member: MemberProcess): Promise<string> {
@@ -68,7 +56,8 @@ describe('a member whose data differs', () => {
     await using cluster = await Cluster.start([comparing('quorate'), comparing('quorate'), comparing('quorate')]);
     const all = new Etcdctl('3.5', cluster.endpoints);
     await all.output(['put', 'k', 'value']);
-    const leader = await leaderOf(cluster.members);
+    using view = new ClusterView();
+    const { member: leader } = await view.leader(cluster.members);
     const odd = cluster.members.find((member) => member !== leader) as MemberProcess;
     const others = cluster.members.filter((member) => member !== odd);
     const sound = new Etcdctl('3.5', [leader.endpoint]);

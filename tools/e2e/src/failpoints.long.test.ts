@@ -49,10 +49,6 @@ async function prepare(name = 'm1') {
   };
 }
 
-async function until(condition: () => Promise<boolean>): Promise<void> {
-  while (!(await condition())) await new Promise((resolve) => setTimeout(resolve, 10));
-}
-
 const byPuts = [
   ...['raftBeforeSave', 'raftAfterSave', 'raftBeforeAdvance', 'walBeforeSync', 'walAfterSync'],
   ...['beforeCommit', 'afterCommit', 'beforeApplyOneEntryNormal', 'raftBeforeWALSaveSnaphot'],
@@ -91,8 +87,11 @@ function underLoad({ member, post }: Awaited<ReturnType<typeof prepare>>, load: 
   const comesBack = async (point: string) => {
     const before = Math.max(0, ...[...load.acknowledged.values()].map((put) => put.revision));
     expect(await member.ended(), point).toEqual({ code: panicStatus, signal: null });
+    // Puts that fail at once would only take the processor from the starting member.
+    load.target([]);
     member.restart();
     await member.ready();
+    load.target([member.endpoint]);
     expect(await revision(), point).toBeGreaterThanOrEqual(before);
     await load.more(20);
     // Puts that are under way may end while the member is read, so it only has to have those acknowledged before.
@@ -288,7 +287,7 @@ describe('a member with a failpoint', () => {
 
     await alone.set('beforeCommit', 'sleep("1h")');
     await client.put('during', 'v');
-    await until(async () => (await alone.count('beforeCommit')) > 0);
+    await expect.poll(() => alone.count('beforeCommit')).toBeGreaterThan(0);
     await client.put('after', 'v');
     await alone.set('walBeforeSync', 'sleep("1h")');
     let answered = false;
@@ -298,7 +297,7 @@ describe('a member with a failpoint', () => {
       },
       () => {},
     );
-    await until(async () => (await alone.count('walBeforeSync')) > 0);
+    await expect.poll(() => alone.count('walBeforeSync')).toBeGreaterThan(0);
     // Reads do not need the log, so they continue.
     expect([...(await client.range('during')).keys()]).toEqual(['during']);
     expect(answered).toBe(false);

@@ -75,7 +75,7 @@ describe('HTTP', () => {
     try {
       lonely.start(members);
       const get = (path: string) => fetch(`http://127.0.0.1:${metricsPort}/${path}`).catch(() => undefined);
-      while ((await get('livez'))?.status !== 200) await new Promise((resolve) => setTimeout(resolve, 100));
+      await expect.poll(async () => (await get('livez'))?.status, { timeout: 120_000 }).toBe(200);
       const health = await get('health');
       expect(health?.status).toBe(503);
       expect(await health?.text()).toBe('{"health":"false","reason":"RAFT NO LEADER"}\n');

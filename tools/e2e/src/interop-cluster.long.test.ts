@@ -152,7 +152,7 @@ describe('three members of etcd 3.5', () => {
     }
     await load.stop();
     await view.expectNothingLost(load, members);
-    expect(await clusterVersion(members, '3.5.0')).toBe('3.5.0');
+    await expectClusterVersion(members, '3.5.0');
     assertCleanLogs(members);
   });
 });
@@ -178,13 +178,13 @@ describe.each(releases)('three members of etcd $name', (release) => {
     await become(first, 'quorate');
     await become(second, 'quorate');
     const version = release.program ? '3.7.0' : '3.5.0';
-    expect(await clusterVersion(members, version)).toBe(version);
+    await expectClusterVersion(members, version);
     await become(first, 'etcd');
     await become(second, 'etcd');
     await view.expectSame(members);
     for (const member of members) member.setEnvironment('ETCD_HOLD_CLUSTER_VERSION', 'false');
     for (const member of members) await become(member, 'quorate');
-    expect(await clusterVersion(members, '3.7.0')).toBe('3.7.0');
+    await expectClusterVersion(members, '3.7.0');
     await load.stop();
     await view.expectNothingLost(load, members);
     assertCleanLogs(members);
@@ -196,17 +196,8 @@ describe.each(releases)('three members of etcd $name', (release) => {
   });
 });
 
-/** The cluster version that all members report, once it is `wanted` or the leader has had enough time to raise it. */
-async function clusterVersion(members: readonly MemberProcess[], wanted: string): Promise<string> {
-  for (let looks = 0; ; looks++) {
-    const told = await Promise.all(
-      members.map(async ({ endpoint }) => {
-        const answer = (await (await fetch(`${endpoint}/version`)).json()) as { etcdcluster: string };
-        return answer.etcdcluster;
-      }),
-    );
-    const said = [...new Set(told)].join(' and ');
-    if (said === wanted || looks === 600) return said;
-    await new Promise((resolve) => setTimeout(resolve, 100));
-  }
+/** Waits until all members report this cluster version. */
+async function expectClusterVersion(members: readonly MemberProcess[], etcdcluster: string): Promise<void> {
+  const versions = () => Promise.all(members.map(async ({ endpoint }) => (await fetch(`${endpoint}/version`)).json()));
+  await expect.poll(versions, { timeout: 60_000, interval: 100 }).toMatchObject(members.map(() => ({ etcdcluster })));
 }
