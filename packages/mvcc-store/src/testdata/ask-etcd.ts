@@ -14,7 +14,7 @@ const lease = services['etcdserverpb.Lease'];
 const maintenance = services['etcdserverpb.Maintenance'];
 
 /** A response in the same form as that of `applyRequest`. */
-export interface ComparableResponse {
+interface ComparableResponse {
   readonly error?: string;
 }
 

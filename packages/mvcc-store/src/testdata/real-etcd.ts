@@ -1,21 +1,14 @@
 import { type ClientHttp2Session, connect } from 'node:http2';
-import {
-  type Event,
-  type MethodDescriptor,
-  services,
-  WatchCreateRequest,
-  WatchRequest,
-  WatchResponse,
-} from '@quorate/protocol';
+import type { MethodDescriptor } from '@quorate/protocol';
 import { MemberProcess } from '../../../../tools/e2e/src/process/member-process.ts';
 
 /** etcd's response, or the error. */
 export type EtcdAnswer<T> = { readonly value: T } | { readonly error: string };
 
-/** A single member of etcd 3.5, for one test. */
+/** A single member of etcd 3.5, whose responses are recorded. */
 export class RealEtcd {
   readonly #member: MemberProcess;
-  #session: ClientHttp2Session;
+  readonly #session: ClientHttp2Session;
 
   private constructor(member: MemberProcess) {
     this.#member = member;
@@ -24,15 +17,6 @@ export class RealEtcd {
 
   static async start(): Promise<RealEtcd> {
     return new RealEtcd(await MemberProcess.single({ kind: 'etcd', flags: ['--unsafe-no-fsync'] }));
-  }
-
-  /** Stops the process and starts it again with the same data. */
-  async restart(): Promise<void> {
-    this.#session.destroy();
-    await this.#member.stop();
-    this.#member.restart();
-    await this.#member.ready();
-    this.#session = connect(this.#member.endpoint);
   }
 
   /** Stops the process and deletes its data. */
@@ -73,38 +57,6 @@ export class RealEtcd {
         resolve(status === 0 ? { value: method.response.decode(bytes.subarray(5)) } : { error: text });
       });
       stream.end(message);
-    });
-  }
-
-  /** Collects the events of a watch up to and including a revision. */
-  watch(options: Partial<WatchCreateRequest>, untilRevision: number): Promise<Event[]> {
-    const create = WatchCreateRequest.create(options);
-    const body = WatchRequest.encode({ requestUnion: { case: 'createRequest', value: create } });
-    const message = Buffer.alloc(5 + body.length);
-    message.writeUInt32BE(body.length, 1);
-    message.set(body, 5);
-    const stream = this.#session.request({
-      ':method': 'POST',
-      ':path': services['etcdserverpb.Watch'].Watch.path,
-      'content-type': 'application/grpc',
-      te: 'trailers',
-    });
-    stream.write(message);
-    return new Promise((resolve, reject) => {
-      const events: Event[] = [];
-      let waiting = Buffer.alloc(0);
-      stream.on('error', reject);
-      stream.on('data', (chunk: Buffer) => {
-        waiting = Buffer.concat([waiting, chunk]);
-        while (waiting.length >= 5 && waiting.length >= 5 + waiting.readUInt32BE(1)) {
-          const end = 5 + waiting.readUInt32BE(1);
-          events.push(...WatchResponse.decode(waiting.subarray(5, end)).events);
-          waiting = waiting.subarray(end);
-        }
-        if ((events.at(-1)?.kv?.modRevision ?? 0) < untilRevision) return;
-        stream.close();
-        resolve(events);
-      });
     });
   }
 }
