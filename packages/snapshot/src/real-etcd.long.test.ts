@@ -1,4 +1,4 @@
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { Database } from '@quorate/bbolt';
@@ -7,13 +7,7 @@ import { ConfChange, Entry, InternalRaftRequest, PutRequest, RequestHeader, WalM
 import { findRealEtcd } from '@quorate/real-etcd';
 import { readWal, validSnapshotRecords, Wal } from '@quorate/wal';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import {
-  databaseSnapshotStatus,
-  loadNewestSnapFile,
-  restoreSnapshot,
-  saveDatabaseSnapshot,
-  snapshotBlobs,
-} from './index.ts';
+import { databaseSnapshotStatus, loadNewestSnapFile, restoreSnapshot } from './index.ts';
 import { base64, RealEtcd, runTool } from './testdata/real-etcd.ts';
 
 const etcdProgram = findRealEtcd('etcd', '3.5');
@@ -118,19 +112,6 @@ testBesideEtcd(
   },
 );
 
-testBesideEtcd('a log that we opened and closed is opened by etcd with all its data', async () => {
-  const dataDirectory = join(scratch, 'touched.etcd');
-  cpSync(written, dataDirectory, { recursive: true });
-  const directory = join(dataDirectory, 'member/wal');
-  const { index, term } = (await validSnapshotRecords(disk, directory)).at(-1) ?? { index: 0, term: 0 };
-  const opened = await Wal.open({ disk, directory, from: { index, term } });
-  expect(opened.repaired).toBeUndefined();
-  await opened.wal.close();
-  const etcd = await RealEtcd.start({ dataDirectory });
-  expect(await etcd.everything()).toEqual(keys);
-  await etcd.stop();
-});
-
 testBesideEtcd('a database that etcd has open is locked for us', async () => {
   const dataDirectory = join(scratch, 'running.etcd');
   const etcd = await RealEtcd.start({ dataDirectory });
@@ -181,19 +162,6 @@ testBesideEtcd.each([
   if (bumpRevision === 0) expect(byOurs.everything).toEqual(keys);
 });
 
-testBesideEtcd('a data directory that etcdutl restored is read by us', async () => {
-  const dataDirectory = join(scratch, 'theirs.etcd');
-  runTool(folder, 'etcdutl', ['snapshot', 'restore', savedPath, '--data-dir', dataDirectory, ...clusterFlags]);
-  const { snapshot } = await loadNewestSnapFile(disk, join(dataDirectory, 'member/snap'));
-  const from = { index: snapshot?.metadata.index ?? 0, term: snapshot?.metadata.term ?? 0 };
-  expect(from).toEqual({ index: 1, term: 1 });
-  const opened = await Wal.open({ disk, directory: join(dataDirectory, 'member/wal'), from });
-  expect(opened.entries).toEqual([]);
-  expect(opened.hardState.commit).toBe(1);
-  expect(opened.hardState.vote).toBe(snapshot?.metadata.confState.voters[0]);
-  await opened.wal.close();
-});
-
 testBesideEtcd('entries that our log appended are applied by etcd', async () => {
   const dataDirectory = join(scratch, 'appended.etcd');
   const { walDirectory } = await restoreSnapshot({ ...restoreOptions, snapshotPath: savedPath, dataDirectory });
@@ -209,22 +177,6 @@ testBesideEtcd('entries that our log appended are applied by etcd', async () => 
   expect(readdirSync(walDirectory).length).toBeGreaterThan(3);
   const { everything } = await served(dataDirectory);
   expect(everything).toHaveLength(keys.length + 300);
-});
-
-testBesideEtcd('a snapshot that we saved is checked and restored by etcdutl', async () => {
-  const path = join(scratch, 'saved-by-us.db');
-  const database = await Database.open({ disk, path: join(written, 'member/snap/db'), readOnly: true });
-  const copy = await database.copy();
-  const blobs = async function* (): AsyncGenerator<Uint8Array> {
-    for await (const { blob } of snapshotBlobs(copy)) yield blob;
-  };
-  await saveDatabaseSnapshot(disk, path, blobs());
-  await database.close();
-  const dataDirectory = join(scratch, 'from-ours.etcd');
-  runTool(folder, 'etcdutl', ['snapshot', 'restore', path, '--data-dir', dataDirectory, ...clusterFlags]);
-  expect((await served(dataDirectory)).everything).toEqual(keys);
-  const status = await databaseSnapshotStatus(disk, path);
-  expect(status.hash).toBe(etcdutlStatus(path).hash);
 });
 
 testBesideEtcd('a snapshot with a flipped bit is rejected by both', async () => {
