@@ -11,24 +11,19 @@ import { describePlan, planOf } from './histories/plan.ts';
 import { etcdProgram, quorateProgram } from './histories/programs.ts';
 import { runHistory } from './histories/run-history.ts';
 
-/**
- * One for each way. Seed 5 has members that etcd 3.5.16 promoted, and 63 moves a learner in a mixed cluster. None needs
- * etcd 3.5.1, which would have to be compiled. `npm run search` runs many more.
- */
-const seeds = [3, 5, 63];
+/** Its members were promoted by etcd 3.5.16. The verdict's part `long-leases` has a seed for each of the other ways. */
+const seed = 5;
+const plan = planOf(seed);
+const isPossible = [...plan.releases, plan.releaseBack].every((release) => 'path' in findRealEtcd('etcd', release));
 
-for (const seed of seeds) {
-  const plan = planOf(seed);
-  const isPossible = [...plan.releases, plan.releaseBack].every((release) => 'path' in findRealEtcd('etcd', release));
-  it.runIf(isPossible).concurrent(
-    `history ${seed}: ${describePlan(plan)}`,
-    async ({ expect }) => {
-      const { verdict, report } = await runHistory(seed, { program: serverProgram('quorate') });
-      expect(verdict, report).toBe('passed');
-    },
-    600_000,
-  );
-}
+it.runIf(isPossible).concurrent(
+  `history ${seed}: ${describePlan(plan)}`,
+  async ({ expect }) => {
+    const { verdict, report } = await runHistory(seed, { program: serverProgram('quorate') });
+    expect(verdict, report).toBe('passed');
+  },
+  600_000,
+);
 
 it.runIf('path' in findRealEtcd('etcd', '3.5')).concurrent(
   'a promotion that only etcd 3.5 refuses ends with the same voters everywhere',

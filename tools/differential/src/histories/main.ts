@@ -68,4 +68,6 @@ console.log(
   `${seeds.passed.length} passed, ${counted(seeds.failed)} failed. ` +
     `In ${counted(seeds['etcd failed'])} etcd failed before the migration.`,
 );
-process.exitCode = seeds.failed.length === 0 && seeds.passed.length > 0 ? 0 : 1;
+// In a range of seeds, etcd may break some clusters. Seeds that were named one by one must all pass.
+const isIncomplete = values.seeds === '1' ? seeds['etcd failed'].length > 0 : seeds.passed.length === 0;
+process.exitCode = seeds.failed.length > 0 || isIncomplete ? 1 : 0;
