@@ -97,15 +97,6 @@ export class ServerProcess implements AsyncDisposable {
     await Promise.all(this.#processes.map((each) => each.stop('SIGKILL')));
   }
 
-  /** Suspends the process. Its connections stay open, but it does not answer. */
-  freeze(): void {
-    for (const each of this.#processes) each.signal('SIGSTOP');
-  }
-
-  thaw(): void {
-    for (const each of this.#processes) each.signal('SIGCONT');
-  }
-
   async restart(downMs = 0): Promise<void> {
     await this.kill();
     await delay(downMs);

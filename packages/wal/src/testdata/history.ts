@@ -1,6 +1,6 @@
 import type { Disk } from '@quorate/ports';
 import { Entry, HardState } from '@quorate/protocol';
-import { Wal, WalError } from '../index.ts';
+import { Wal } from '../index.ts';
 
 export const directory = '/data/wal';
 export const metadata = Uint8Array.of(8, 0xac, 0x8c, 0xb5, 0xb5, 0x05, 0x10, 0xa0, 0x8a, 0xf0, 0xc3, 0x01);
@@ -60,8 +60,4 @@ export function someEntries(count: number, after: number, term: number, dataByte
 
 export async function openAll(disk: Disk, segmentBytes: number): ReturnType<typeof Wal.open> {
   return Wal.open({ disk, directory, from: origin, segmentBytes });
-}
-
-export function isWalError(error: unknown, code: WalError['code']): boolean {
-  return error instanceof WalError && error.code === code;
 }

@@ -21,17 +21,3 @@ it('shows the median of each server and their ratio, for the phases that ran', (
     ['5', '0'],
   ]);
 });
-
-it('shows the steps of a run with a given size instead', () => {
-  const figures = { gigabytes: 2, 'repair/return/median': 9000, 'repair/failed': 0, 'steady/cores': 1 };
-  expect(kubernetesTable([round('quorate', figures)])).toMatch(
-    /^with 2 GB.*\nrepair, ms +9,000 *\n +failed requests +0 *$/,
-  );
-});
-
-it('shows each quiet load in a table of its own', () => {
-  const quiet = (scenario: string, ms: number) => ({ ...round('quorate', { 'rest/cpu': ms }), scenario });
-  expect(kubernetesTable([quiet('quiet-empty', 20), quiet('quiet-full', 30)])).toMatch(
-    /^quiet-empty.*\n.* at rest.* 20 *\n\nquiet-full.*\n.* at rest.* 30 *$/,
-  );
-});

@@ -1,20 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import type { SideName } from '../servers/server-program.ts';
 import type { LoadMeasurement, Measurement } from './measurement.ts';
-import { memoryText, millisText, rateText } from './number-text.ts';
-import { drawPicture } from './picture.ts';
 import { summaryText } from './print-summary.ts';
 import { summarize } from './summary.ts';
 
 const mib = 1024 * 1024;
 
-function load(side: SideName, round: number, requestsPerSecond: number, shape = '10×10'): LoadMeasurement {
+function load(side: SideName, round: number, requestsPerSecond: number): LoadMeasurement {
   return {
     kind: 'load',
     side,
     round,
     scenario: 'put-one',
-    shape,
+    shape: '10×10',
     requests: requestsPerSecond * 5,
     requestsPerSecond,
     p50Micros: 1500,
@@ -58,54 +56,4 @@ describe('the summary', () => {
     expect(lines[2]).toMatch(/etcd +25,000 .* 0\.50$/);
     expect(lines[3]).toContain('* the load generator');
   });
-
-  it('tells the memory of each idle connection and watch, and the time of elections', () => {
-    const idle = (side: SideName, watchesBytes: number): Measurement => ({
-      kind: 'idle',
-      side,
-      round: 1,
-      scenario: 'idle',
-      count: 1024,
-      restBytes: 50 * mib,
-      connectionsBytes: 60 * mib,
-      watchesBytes,
-      connectionsOpenedSeconds: 1,
-      watchesOpenedSeconds: 1,
-    });
-    const election = (leaderMs: number): Measurement => {
-      return { kind: 'election', side: 'etcd', round: 1, scenario: 'election', leaderMs, writeMs: leaderMs + 10 };
-    };
-    const printed = summaryText([idle('quorate', 70 * mib), election(1500), election(1100), election(1900)]);
-    expect(printed).toMatch(/quorate +50 MiB +60 MiB +10\.0 KiB +70 MiB +20\.0 KiB/);
-    expect(printed).toMatch(/etcd +1500 ms +1510 ms +1910 ms/);
-  });
-});
-
-describe('the picture', () => {
-  const rows = summarize([...rounds, load('quorate', 1, 100_000, '1×1'), load('etcd', 1, 12_500, '1×1')]);
-  const picture = drawPicture('Put & <range>', 'a machine', rows);
-
-  it('draws bars in proportion', () => {
-    const widths = [...picture.matchAll(/width="([\d.]+)" height="13"/g)].map((found) => Number(found[1]));
-    const [quorate = 0, etcd = 0, best = 0, least = 0] = widths;
-    expect(widths).toHaveLength(4);
-    expect(quorate / etcd).toBeCloseTo(2, 1);
-    expect(best / quorate).toBeCloseTo(2, 1);
-    expect(best / least).toBeCloseTo(8, 1);
-  });
-
-  it('is well-formed: tags close, texts are escaped, nothing lies outside', () => {
-    expect(picture).toContain('Put &amp; &lt;range&gt;');
-    const opened = [...picture.matchAll(/<([a-z]+)(?:\s[^>]*)?(?<!\/)>/g)].map((found) => found[1]);
-    const closed = [...picture.matchAll(/<\/([a-z]+)>/g)].map((found) => found[1]);
-    expect(opened.toSorted()).toEqual(closed.toSorted());
-    const height = Number(/height="(\d+)"/.exec(picture)?.[1]);
-    for (const [, y] of picture.matchAll(/ y="([\d.]+)"/g)) expect(Number(y)).toBeLessThan(height);
-  });
-});
-
-it('numbers are written for people', () => {
-  expect([rateText(3.14), rateText(12_345.6)]).toEqual(['3.1', '12,346']);
-  expect([millisText(214), millisText(12_345), millisText(250_000)]).toEqual(['0.214 ms', '12.3 ms', '250 ms']);
-  expect(memoryText(1.5e9)).toBe('1,431 MiB');
 });

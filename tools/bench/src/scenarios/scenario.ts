@@ -1,9 +1,6 @@
 import type { Shape } from './shape.ts';
 
-/** h2load runs the loads that always send the same request. This package's generator runs the others. */
-export type ScenarioKind = 'fixed' | 'generated' | 'watch' | 'events' | 'bulk' | 'idle' | 'election' | 'kubernetes';
-
-/** The request that a fixed load repeats. */
+/** The request that h2load repeats in a fixed load. */
 export type FixedRequest = 'put' | 'range-linearizable' | 'range-serializable';
 
 /** The requests that our generator sends. */
