@@ -16,20 +16,20 @@ export class NameServer {
   delayMs = 0;
   /** Queries for matching names get no response. Reverse lookups ask for names that end in `.arpa`. */
   silentFor: RegExp | undefined;
-  /** The names that were asked for, in order. */
-  readonly asked: string[] = [];
+  /** The names that were asked for, and the address that each query came from. */
+  readonly asked: { name: string; by: string }[] = [];
 
   static async listen(address: string): Promise<NameServer> {
     const server = new NameServer();
     const socket = createSocket('udp4', (query, from) => {
-      const response = server.#respond(query);
+      const response = server.#respond(query, from.address);
       if (response) setTimeout(() => socket.send(response, from.port, from.address), server.delayMs);
     });
     await once(socket.bind(53, address), 'listening');
     return server;
   }
 
-  #respond(query: Buffer): Buffer | undefined {
+  #respond(query: Buffer, by: string): Buffer | undefined {
     const labels: string[] = [];
     let at = headerBytes;
     for (let length = query.readUInt8(at++); length > 0; length = query.readUInt8(at++)) {
@@ -37,7 +37,7 @@ export class NameServer {
       at += length;
     }
     const name = labels.join('.');
-    this.asked.push(name);
+    this.asked.push({ name, by });
     if (this.silentFor?.test(name)) return undefined;
     const record = this.failureCode === undefined ? this.#record(name) : undefined;
     const data = record?.type === query.readUInt16BE(at) ? record.data : undefined;

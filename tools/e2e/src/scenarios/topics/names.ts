@@ -87,8 +87,9 @@ export const names: readonly Scenario[] = [
       c.restart();
       await world.timed('the return', () => writes([c]));
       dns.silentFor = /./;
+      const before = dns.asked.length;
       await c.stop('SIGKILL');
-      await sleep(1_000);
+      await eventually('pending query', () => dns.asked.slice(before).some(({ by }) => by === a.host));
       a.signal('SIGTERM');
       await world.timed('the stop', () => eventually('end', () => !a.isRunning, 30_000));
     },
@@ -249,7 +250,7 @@ export const names: readonly Scenario[] = [
       const member = await world.member();
       const dns = await serveNames(world, []);
       member.startWith([`--initial-cluster=m1=${member.peerUrl}`, '--initial-advertise-peer-urls=http://m1.test:2380']);
-      await eventually('query', () => dns.asked.includes('m1.test'));
+      await eventually('query', () => dns.asked.some(({ name }) => name === 'm1.test'));
       await sleep(3_000);
       dns.addresses.set('m1.test', member.host);
       await member.ready();
