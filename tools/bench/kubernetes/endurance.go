@@ -86,8 +86,8 @@ func (r *recorder) look() {
 	r.Lock()
 	defer r.Unlock()
 	for i, m := range r.cluster.members {
-		megabytes := usageOf(m.cmd.Process.Pid).anonymous * (1 << 20) / 1e6
-		descriptors, _ := os.ReadDir(fmt.Sprintf("/proc/%d/fd", m.cmd.Process.Pid))
+		megabytes := usageOf(m.Pid).anonymous * (1 << 20) / 1e6
+		descriptors, _ := os.ReadDir(fmt.Sprintf("/proc/%d/fd", m.Pid))
 		r.memory[i] = append(r.memory[i], megabytes)
 		r.current.MemoryMB[i] = max(r.current.MemoryMB[i], megabytes)
 		r.current.Descriptors[i] = max(r.current.Descriptors[i], float64(len(descriptors)))

@@ -9,6 +9,7 @@ require (
 	go.uber.org/zap v1.27.1
 	golang.org/x/sys v0.49.0
 	google.golang.org/protobuf v1.36.11
+	quorate.dev/launch v0.0.0
 )
 
 require (
@@ -24,3 +25,5 @@ require (
 	google.golang.org/genproto/googleapis/rpc v0.0.0-20260803160001-6ac0973c030d // indirect
 	google.golang.org/grpc v1.83.2 // indirect
 )
+
+replace quorate.dev/launch => ../../e2e/launch

@@ -50,7 +50,7 @@ var result any = figures
 func measure(c *cluster, name string, phase func()) {
 	before, peak := map[int]usage{}, 0.0
 	for _, m := range c.members {
-		before[m.cmd.Process.Pid] = usageOf(m.cmd.Process.Pid)
+		before[m.Pid] = usageOf(m.Pid)
 	}
 	own, term, disk := usageOf(os.Getpid()), c.status(c.members[0]).RaftTerm, written()
 	seen.take()
@@ -63,7 +63,7 @@ func measure(c *cluster, name string, phase func()) {
 		case <-time.After(100 * time.Millisecond):
 		}
 		for _, m := range c.members {
-			peak = max(peak, usageOf(m.cmd.Process.Pid).anonymous)
+			peak = max(peak, usageOf(m.Pid).anonymous)
 		}
 	}
 	took := time.Since(start).Seconds()
@@ -71,7 +71,7 @@ func measure(c *cluster, name string, phase func()) {
 	var all usage
 	disk = written() - disk
 	for _, m := range c.members {
-		now, then := usageOf(m.cmd.Process.Pid), before[m.cmd.Process.Pid]
+		now, then := usageOf(m.Pid), before[m.Pid]
 		all.cpu += now.cpu - then.cpu
 		all.mainThread = max(all.mainThread, now.mainThread-then.mainThread)
 	}

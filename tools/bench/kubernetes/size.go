@@ -108,7 +108,7 @@ func (c *cluster) chill() {
 		return
 	}
 	for _, m := range c.members {
-		pageOut(m.cmd.Process.Pid, c.database(m))
+		pageOut(m.Pid, c.database(m))
 	}
 	filepath.WalkDir(c.dir, func(path string, _ os.DirEntry, _ error) error {
 		if file, err := os.Open(path); err == nil {
