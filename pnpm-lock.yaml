@@ -527,9 +527,6 @@ importers:
       '@grpc/grpc-js':
         specifier: 1.14.7
         version: 1.14.7
-      '@quorate/real-etcd':
-        specifier: workspace:*
-        version: link:../../tools/real-etcd
       fast-check:
         specifier: 4.10.2
         version: 4.10.2
@@ -650,12 +647,6 @@ importers:
         specifier: workspace:^
         version: link:../sharing
     devDependencies:
-      '@quorate/node-ports':
-        specifier: workspace:*
-        version: link:../node-ports
-      '@quorate/real-etcd':
-        specifier: workspace:*
-        version: link:../../tools/real-etcd
       '@quorate/simulated-ports':
         specifier: workspace:*
         version: link:../simulated-ports
