@@ -24,31 +24,44 @@ const scenarios = (words: string) => `npm run --silent scenarios -- ${words}`;
 
 const browser = ['', '-any-etcd', '-cluster', '-editor', '-login', '-many-keys', '-million-keys'];
 const costliest = ['memory', 'site', ...browser.map((name) => `console${name}`)];
-const elsewhere = [...costliest, 'git-install', 'mutants'].map((name) => `'--exclude=**/${name}.long.test.ts'`);
+const artifacts = ['release', 'git-install', 'publish', 'drop-in-image', 'deploy', 'examples', 'coming-from-etcd3'];
+const slowFaults = ['failpoints', 'backup-s3', 'upgrade'];
+const elsewhere = [...costliest, ...artifacts, ...slowFaults, 'earlier-programs', 'mutants'].map(
+  (name) => `'--exclude=**/${name}.long.test.ts'`,
+);
 
 /** What `.ci/run` begins with. */
 export const short: Stage = [[{ name: 'short', minutes: 5, command: 'npm test' }]];
 
 /** The rest of `.ci/run`. */
 export const ci: readonly Stage[] = [
-  [[{ name: 'long', minutes: 23, command: tests('long.test', ...elsewhere) }]],
+  [[{ name: 'long', minutes: 24, command: tests('long.test', ...elsewhere) }]],
   [
     [{ name: 'kubernetes', minutes: 5, command: 'tools/e2e/kubernetes.sh' }],
     [{ name: 'patroni', minutes: 4, command: 'tools/e2e/patroni.sh' }],
-    [{ name: 'git-install', minutes: 7, command: tests('git-install.long'), yields: true }],
     [
       { name: 'simulator', minutes: 3, command: tests('simulate.property --testTimeout=900000'), yields: true },
       { name: 'first-seeds', minutes: 1, command: simulate('--seed 700000 --seeds 6'), yields: true },
-      { name: 'packages', minutes: 2, command: 'node scripts/check-packages.mjs', yields: true },
+      { name: 'packages', minutes: 1, command: 'node scripts/check-packages.mjs', yields: true },
     ],
   ],
 ];
 
-const afterCi: Stage = [
+/** Each of these keeps both processors busy. */
+const busy: Stage = [
   [
-    { name: 'costliest', minutes: 6, command: many(tests(...files(costliest))) },
-    { name: 'mutants', minutes: 2, command: tests('e2e/src/mutants.long') },
-    { name: 'earlier-releases', minutes: 12, command: many(tests('earlier-programs.long')) },
+    { name: 'artifacts', minutes: 6, command: tests(...files(artifacts)) },
+    { name: 'slow-faults', minutes: 3, command: tests(...files([...slowFaults, 'e2e/src/mutants'])) },
+    { name: 'earlier-releases', minutes: 10, command: many(tests('earlier-programs.long')) },
+    { name: 'costliest', minutes: 4, command: many(tests(...files(costliest))) },
+  ],
+  // These members are idle most of the time.
+  [{ name: 'long-leases', minutes: 7, command: 'npm run --silent histories -- --seed 3,63 --linger' }],
+];
+
+/** These wait much of the time, and no lane needs more than one processor. */
+const light: Stage = [
+  [
     {
       name: 'etcd-3-4',
       minutes: 1,
@@ -64,26 +77,30 @@ const afterCi: Stage = [
         ),
       ),
     },
-    { name: 'shadow', minutes: 6, command: many(tests('shadow.long')) },
+    { name: 'shadow', minutes: 4, command: many(tests('shadow.long')) },
     { name: 'shadow-kubernetes', minutes: 4, command: 'tools/e2e/kubernetes.sh shadow' },
     { name: 'power-cuts', minutes: 2, command: 'npm run --silent torture -- --power-cuts --seed 1 --rounds 10' },
     { name: 'kubernetes-api', minutes: 2, command: 'tools/e2e/kubernetes-api/run.sh bin/quorate' },
-    // These need an idle machine, so they come after the end of the next lane.
-    { name: 'scenarios-deployed', minutes: 3, command: scenarios("--only quorate 'flags of the chart|kubeadm patch'") },
-    { name: 'signals', minutes: 11, command: scenarios("--only quorate '^signal '") },
-    { name: 'kubernetes-storage', minutes: 5, command: 'tools/e2e/kubernetes-storage/run.sh' },
   ],
-  // These wait most of the time.
   [
-    { name: 'kubeadm', minutes: 25, command: 'tools/e2e/kubeadm.sh' },
-    { name: 'helm-chart', minutes: 10, command: 'tools/e2e/helm-chart.sh' },
-    { name: 'long-leases', minutes: 7, command: 'npm run --silent histories -- --seed 3,63 --linger' },
+    { name: 'helm-chart', minutes: 8, command: 'tools/e2e/helm-chart.sh' },
+    { name: 'kubeadm-upgrade', minutes: 6, command: 'tools/e2e/kubeadm.sh upgrade' },
   ],
-  [{ name: 'fixed-seeds', minutes: 50, command: simulate('--seed fixed'), yields: true }],
+];
+
+/** The first lane fails beside other work, or makes it fail. */
+const alone: Stage = [
+  [
+    { name: 'kubeadm', minutes: 14, command: 'tools/e2e/kubeadm.sh new-cluster switch' },
+    { name: 'scenarios-deployed', minutes: 2, command: scenarios("--only quorate 'flags of the chart|kubeadm patch'") },
+    { name: 'signals', minutes: 9, command: scenarios("--only quorate '^signal '") },
+    { name: 'kubernetes-storage', minutes: 3, command: 'tools/e2e/kubernetes-storage/run.sh' },
+  ],
+  [{ name: 'fixed-seeds', minutes: 28, command: simulate('--seed fixed'), yields: true }],
 ];
 
 /** What `npm run qualify` runs, one stage after the other. */
-export const verdict: readonly Stage[] = [short, ...ci, afterCi];
+export const verdict: readonly Stage[] = [short, ...ci, busy, light, alone];
 
 /** How long stages are planned to take together. */
 export function plannedMinutes(stages: readonly Stage[]): number {
