@@ -34,7 +34,6 @@ export const expectedFailures: readonly ExpectedFailure[] = [
     names: /run-ctl\.test\.ts: the environment is (shown with --debug|read as files)/,
     change: '`--debug` hides passwords and tokens',
   },
-  { names: /: a custom resource is shown as YAML/, change: '`0400` is 256, and `yes` is true' },
   {
     names: /: drops an endpoint for another domain$/,
     change: 'A certificate for another domain is refused in the words of etcd',
