@@ -41,6 +41,8 @@ export default defineConfig({
     // Vitest takes this number from each project, and by default runs one file at a time on such a machine.
     // With many cases they also compute, and three files leave a member too little time to answer.
     maxWorkers: process.env.QUORATE_CASES === 'many' ? 2 : 3,
+    // Each concurrent test may run a cluster. With more of them, members take over ten seconds to respond.
+    maxConcurrency: 3,
     // A program that has to start first takes longer than the second that is the default.
     expect: { poll: { timeout: 30_000 } },
   },

@@ -24,9 +24,10 @@ const scenarios = (words: string) => `npm run --silent scenarios -- ${words}`;
 
 const browser = ['', '-any-etcd', '-cluster', '-editor', '-login', '-many-keys', '-million-keys'];
 const costliest = ['memory', 'site', ...browser.map((name) => `console${name}`)];
-const artifacts = ['release', 'git-install', 'publish', 'drop-in-image', 'deploy', 'examples', 'coming-from-etcd3'];
-const slowFaults = ['failpoints', 'backup-s3', 'upgrade'];
-const elsewhere = [...costliest, ...artifacts, ...slowFaults, 'earlier-programs', 'mutants'].map(
+const artifacts = ['release', 'acceptance', 'git-install', 'publish', 'drop-in-image', 'deploy', 'examples'];
+const slowFaults = ['failpoints', 'src/damage', 'bad-input', 'replacement', 'backup-s3'];
+const slowStories = ['upgrade', 'held-version', 'histories', 'e2e/keys', 'coming-from-etcd3'];
+const elsewhere = [...costliest, ...artifacts, ...slowFaults, ...slowStories, 'mutants'].map(
   (name) => `'--exclude=**/${name}.long.test.ts'`,
 );
 
@@ -50,8 +51,9 @@ export const ci: readonly Stage[] = [
 /** Each of these keeps both processors busy. */
 const busy: Stage = [
   [
-    { name: 'artifacts', minutes: 6, command: tests(...files(artifacts)) },
-    { name: 'slow-faults', minutes: 3, command: tests(...files([...slowFaults, 'e2e/src/mutants'])) },
+    { name: 'artifacts', minutes: 5, command: tests(...files(artifacts)) },
+    { name: 'slow-faults', minutes: 2, command: tests(...files([...slowFaults, 'e2e/src/mutants'])) },
+    { name: 'slow-stories', minutes: 2, command: tests(...files(slowStories)) },
     { name: 'earlier-releases', minutes: 10, command: many(tests('earlier-programs.long')) },
     { name: 'costliest', minutes: 4, command: many(tests(...files(costliest))) },
   ],
