@@ -101,7 +101,9 @@ export class SavedPoint {
     if (isKnown && this.#ageMs < rememberedMsMin) return false;
     const foreign = new Set<string>();
     for await (const head of readHeads(context, context.source.clusterId)) {
-      if (head.stamp && context.source.hasApplied?.(head.stamp) === false) foreign.add(head.history.id);
+      // An entry that this member has not reached yet contradicts nothing.
+      const stamp = head.stamp && head.stamp.index <= (context.source.step ?? 0) ? head.stamp : undefined;
+      if (stamp && context.source.hasApplied?.(stamp) === false) foreign.add(head.history.id);
       else if (isOwn(head)) break;
     }
     if (this.#ageMs < patienceMs || context.clock.monotonicMs() < this.#listAtMs) return false;
