@@ -52,7 +52,7 @@ export const ci: readonly Stage[] = [
 const busy: Stage = [
   [
     { name: 'artifacts', minutes: 5, command: tests(...files(artifacts)) },
-    { name: 'slow-faults', minutes: 2, command: tests(...files([...slowFaults, 'e2e/src/mutants'])) },
+    { name: 'slow-faults', minutes: 2, command: tests(...files([...slowFaults, 'src/mutants'])) },
     { name: 'slow-stories', minutes: 2, command: tests(...files(slowStories)) },
     { name: 'earlier-releases', minutes: 10, command: many(tests('earlier-programs.long')) },
     { name: 'costliest', minutes: 4, command: many(tests(...files(costliest))) },
