@@ -192,10 +192,16 @@ describe.runIf(newest)('a shadow', () => {
   });
 
   it('does not compare Quorate with itself', async () => {
-    await using member = await MemberProcess.single({ kind: 'quorate' });
-    await using shadow = new ShadowProcess(member);
-    expect((await shadow.result()).status).toBe(128);
-    expect(shadow.stderr).toContain('runs Quorate');
+    await using member = await MemberProcess.single({ kind: 'etcd', program: [newest] });
+    await using shadow = await ShadowProcess.start(member, { flags: ['--interval=1h'] });
+    await shadow.says(/1 comparison/, 0);
+    await member.stop();
+    member.restart('quorate');
+    await member.ready();
+    expect(await shadow.result()).toMatchObject({ status: 2, summary: expect.stringContaining('now runs Quorate') });
+    await using second = new ShadowProcess(member);
+    expect((await second.result()).status).toBe(128);
+    expect(second.stderr).toContain('runs Quorate');
   });
 
   it('compares for the last time and removes its files when its terminal goes away', async () => {

@@ -189,6 +189,8 @@ export class Follower {
     } else if (value && !inTables) {
       this.#doubt = undefined;
       this.#tablesDueMs = startMs + tablesMs;
+      // It gives up if Quorate has taken over the files.
+      run.checkMember().catch(() => {});
       const { scheduled, finished } = readCompactMarks(state.backend);
       if (isHashDue && !position.isCompacting && scheduled === finished) void this.#compareHashes(position);
     }
@@ -277,8 +279,7 @@ export class Follower {
         theirs.compactRevision === ours.compactRevision && (asked || theirs.header?.revision) === ours.hashRevision;
       if (!isSame) throw new Error('etcd has moved on meanwhile');
       if (theirs.hash !== ours.hash) this.#differingHash = { what: 'the hashes of the keys differ', revision };
-      else if (!(await run.checkMember()).hasLeader) throw new Error('the member has no leader');
-      else if (!this.#isClosed) run.onCompared(index);
+      else if (await this.#awaitLeader()) run.onCompared(index);
       [this.#hashFailures, this.#comparedIndex] = [0, index];
       run.hashDueMs = performance.now() + intervalMs;
     } catch (error) {
@@ -286,6 +287,21 @@ export class Follower {
       if (!this.#isClosed) run.say(`The comparison is put off: ${(error as Error).message}`);
     } finally {
       this.#isHashing = false;
+    }
+  }
+
+  /** A member that is cut off answers for an old state. Resolves with false if this follower was closed first. */
+  async #awaitLeader(): Promise<boolean> {
+    const { checkMember, ended: signal, intervalMs, say } = this.#run;
+    for (let attempt = 1; ; attempt++) {
+      const problem = await checkMember().then(
+        ({ hasLeader }) => (hasLeader ? undefined : 'the member has no leader'),
+        (error: Error) => error.message,
+      );
+      if (this.#isClosed || problem === undefined) return !this.#isClosed;
+      say(`The comparison is put off: ${problem}`);
+      const pauseMs = exponentialBackoffMs(attempt, pollMs, Math.min(intervalMs, tablesMs));
+      await wait(pauseMs, undefined, { signal, ref: false });
     }
   }
 }

@@ -1,13 +1,12 @@
 import { once } from 'node:events';
 import { statSync } from 'node:fs';
-import { access, constants } from 'node:fs/promises';
+import { open } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { formatBytes } from '@quorate/browsing/internal/checks';
 import type { EtcdClient } from '@quorate/client';
 import type { Connection } from '@quorate/client/raw';
 import { badArguments, type CommandContext, CtlError, exitCode, print, visibleKey } from '@quorate/ctl/extend';
 import { dataLayout } from '@quorate/member/internal';
-import { NodeDisk } from '@quorate/node-ports';
 import { keyText, parseSize } from '@quorate/ports/internal';
 import { formatVersion } from '@quorate/protocol';
 import { isUnsafeThrough, unsafeWrites } from '@quorate/protocol/internal';
@@ -49,12 +48,13 @@ async function shadowMember(context: CommandContext, client: EtcdClient, connect
   if (!['simple', 'json', 'yaml'].includes(flags.string('write-out')))
     throw badArguments('use -w simple, json or yaml');
   const { databasePath, walDirectory, dataDirectory } = dataLayout(flags.string('data-dir'), flags.string('wal-dir'));
-  await access(databasePath, constants.R_OK).catch(({ code }) => {
+  const database = await open(databasePath).catch(({ code }) => {
     if (code === 'EACCES') throw badArguments(`cannot read ${databasePath}: run the shadow as the user who runs etcd`);
   });
+  await database?.close();
   let member = await findMember(client, connection, client.endpoints, walDirectory);
   if (member.isQuorate) throw badArguments(`${member.endpoint} runs Quorate: a shadow needs a member that runs etcd`);
-  await (await new NodeDisk().open(databasePath, 'read')).close();
+  if (!database) throw badArguments(`cannot open ${databasePath}: check --data-dir`);
   const scratch = await ScratchFolder.open(flags.string('scratch-dir'), [dataDirectory, walDirectory], diskBytesMax);
   const report = scratch.load(member.clusterId);
   const progress = { doing: 'Starting', index: 0, etcdIndex: 0 };

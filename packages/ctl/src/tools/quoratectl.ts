@@ -131,6 +131,8 @@ function shadowCommand(load: () => Promise<CommandRun>): CommandSpec {
       'Runs on the machine of an etcd member, until it is interrupted or finds a difference. It takes a snapshot, follows',
       "the member's log, and only reads the member's files. With authentication, it needs the role root.",
       'The exit status is 1 after a difference or an unsafe write, otherwise 2 if it gave up or compared nothing, otherwise 0.',
+      'Wrong flags give 128. The last comparison waits for a leader and for a compaction: up to 20 minutes after',
+      '--duration, and one minute after a signal.',
       '',
     ].join('\n'),
     flags: [
