@@ -1,7 +1,8 @@
 import type { RaftMessage } from '@quorate/protocol';
 import { type ProposalId, proposalIdIn } from '@quorate/protocol/internal';
-import { RaftError, type RawNode } from '@quorate/raft';
+import { isConfChange, RaftError, type RawNode } from '@quorate/raft';
 import type { MemberOptions } from '../member-options.ts';
+import { isTooEarlyForConfChange } from './conf-change-turn.ts';
 
 /** Bytes of proposals that may wait: about a second of a busy cluster's writes, which is what a transfer may take. */
 const waitingBytesMax = 16 * 1024 * 1024;
@@ -21,6 +22,13 @@ interface Sender {
   heardMs: number;
 }
 
+interface Waiting {
+  readonly message: RaftMessage;
+  readonly arrivedMs: number;
+  /** The term in which a membership change began to wait for its turn. It is not passed on to a later leader. */
+  readonly heldInTerm?: number;
+}
+
 export type ForwardedProposalsOptions = Pick<MemberOptions, 'clock' | 'electionMs'>;
 
 /**
@@ -31,7 +39,7 @@ export type ForwardedProposalsOptions = Pick<MemberOptions, 'clock' | 'electionM
 export class ForwardedProposals {
   readonly #options: ForwardedProposalsOptions;
   readonly #senders = new Map<number, Sender>();
-  #waiting: { readonly message: RaftMessage; readonly arrivedMs: number }[] = [];
+  #waiting: Waiting[] = [];
 
   constructor(options: ForwardedProposalsOptions) {
     this.#options = options;
@@ -47,25 +55,30 @@ export class ForwardedProposals {
   flush(node: RawNode): void {
     const waiting = this.#waiting;
     if (waiting.length === 0) return;
+    const early: Waiting[] = [];
     let done = 0;
     try {
-      for (const { message } of waiting) {
-        node.step(message);
+      for (const each of waiting) {
+        const { message, heldInTerm } = each;
+        if (heldInTerm === undefined || heldInTerm === node.term) {
+          const isEarly = message.entries.some(isConfChange) && isTooEarlyForConfChange(node, 'forwarded');
+          if (isEarly) early.push({ ...each, heldInTerm: node.term });
+          else node.step(message);
+        }
         done++;
       }
-      this.#waiting = [];
     } catch (error) {
       if (!(error instanceof RaftError)) throw error;
-      this.#keepFrom(done);
     }
+    this.#waiting = early.length === 0 && done === waiting.length ? [] : this.#kept([...early, ...waiting.slice(done)]);
   }
 
   /** Raft gives up a transfer after one election timeout, and a leader may try two successors in a row. */
-  #keepFrom(from: number): void {
+  #kept(waiting: readonly Waiting[]): Waiting[] {
     const { clock, electionMs } = this.#options;
     const sinceMs = clock.monotonicMs() - 3 * electionMs;
     let bytes = 0;
-    this.#waiting = this.#waiting.slice(from).filter(({ message, arrivedMs }) => {
+    return waiting.filter(({ message, arrivedMs }) => {
       if (arrivedMs < sinceMs) return false;
       for (const { data } of message.entries) bytes += data.length + entryOverheadBytes;
       return bytes <= waitingBytesMax;

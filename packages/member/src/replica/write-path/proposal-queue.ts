@@ -1,6 +1,7 @@
 import { knob } from '@quorate/ports';
 import type { ConfChange, HardState } from '@quorate/protocol';
 import { type BasicStatus, none, RaftError, type RawNode } from '@quorate/raft';
+import { isTooEarlyForConfChange } from './conf-change-turn.ts';
 import type { ProposalFence } from './proposal-fence.ts';
 import type { Write } from './write.ts';
 
@@ -57,7 +58,9 @@ export class ProposalQueue {
     const queue = this.#queue;
     let done = 0;
     try {
-      while (done < queue.length) done += proposeSome(node, this.#fence, queue, done, status.hardState);
+      while (done < queue.length && !(queue[done]?.kind === 'confChange' && isTooEarlyForConfChange(node, 'own'))) {
+        done += proposeSome(node, this.#fence, queue, done, status.hardState);
+      }
     } catch (error) {
       if (!(error instanceof RaftError) || error.code !== 'PROPOSAL_DROPPED') throw error;
     }
