@@ -15,6 +15,7 @@ export type {
   ActivityStatusResponse,
 } from './gen/activity.ts';
 export { readTxnRequest } from './gen/rpc.ts';
+export { patientHashMs } from './hash-time.ts';
 export { keyAfter } from './key-after.ts';
 export { type KeyUse, keysOfTxn, type MethodRow, methodRows, rowFor, rowOf, type TxnPath } from './method-table.ts';
 export {

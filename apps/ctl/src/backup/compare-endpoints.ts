@@ -1,8 +1,7 @@
 import { setTimeout } from 'node:timers/promises';
 import type { EtcdClient } from '@quorate/client';
+import { patientHashMs } from '@quorate/protocol/internal';
 
-/** Time for a hash, in milliseconds: enough for 30 GB on a busy member. */
-const hashMsMax = 600_000;
 /** Comparisons for one verdict. Members may lag or compact, so a difference counts only if it shows twice. */
 const roundsMax = 4;
 const roundPauseMs = 1000;
@@ -37,7 +36,7 @@ export async function compareEndpoints(
     const unneeded = new AbortController();
     const asking = endpoints.map(async (endpoint) => {
       try {
-        const options = { endpoint, timeoutMs: hashMsMax, signal: unneeded.signal };
+        const options = { endpoint, timeoutMs: patientHashMs, signal: unneeded.signal };
         const { header, hash, compactRevision: compacted } = await maintenance.hashKv(asked, options);
         if (asked === 0 && header?.revision !== revision) throw new Error(`it is at revision ${header?.revision}`);
         answers.push({ endpoint, memberId: header?.memberId, compacted, hash });

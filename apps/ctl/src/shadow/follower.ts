@@ -4,7 +4,7 @@ import { type DetachedState, openDetachedState } from '@quorate/member/internal'
 import { NodeClock, NodeDisk, NodeRandom } from '@quorate/node-ports';
 import { DiskError } from '@quorate/ports';
 import { type Entry, mainOf, revisionKey } from '@quorate/protocol';
-import { exponentialBackoffMs, readCompactMarks, unlessAborted } from '@quorate/protocol/internal';
+import { exponentialBackoffMs, patientHashMs, readCompactMarks, unlessAborted } from '@quorate/protocol/internal';
 import { Sharing } from '@quorate/sharing';
 import type { SnapshotPosition } from '@quorate/wal';
 import { committedEntries } from '@quorate/wal/internal';
@@ -23,8 +23,6 @@ const logLagMsMax = 5000;
 const commitMsMax = 1500;
 /** etcd can commit in the middle of an entry, so what that could explain must be seen this many times in a row. */
 const sightingsMin = 5;
-/** In milliseconds. Enough for the largest database on a slow disk. */
-const hashMsMax = 600_000;
 
 /** What all followers of one run share. */
 export interface Run {
@@ -272,7 +270,7 @@ export class Follower {
     this.#isHashing = true;
     try {
       const [theirs, ours] = await Promise.all([
-        client.maintenance.hashKv(asked, { endpoint, signal, timeoutMs: hashMsMax }),
+        client.maintenance.hashKv(asked, { endpoint, signal, timeoutMs: patientHashMs }),
         store.hashKv(asked),
       ]);
       const isSame =

@@ -4,7 +4,7 @@ import { fromJson, gatewayMethod, toJson } from '@quorate/grpc-server/internal';
 import { hostTimerMsMax } from '@quorate/ports';
 import { keyText } from '@quorate/ports/internal';
 import { hexId, type MemberListResponse, services } from '@quorate/protocol';
-import { metricsOfUnreadyMember } from '@quorate/protocol/internal';
+import { metricsOfUnreadyMember, patientHashMs } from '@quorate/protocol/internal';
 import type { CommandContext } from '../../command-spec.ts';
 import type { Cluster } from '../../connection/cluster.ts';
 import { fetchPage } from '../../connection/fetch-page.ts';
@@ -13,9 +13,6 @@ import { visibleCertificates } from './visible-certificates.ts';
 
 const { MemberList } = services['etcdserverpb.Cluster'];
 const { HashKV, Status } = services['etcdserverpb.Maintenance'];
-
-/** In milliseconds, unless `--command-timeout` is given. A hash reads the whole database. */
-const hashMsMax = 600_000;
 
 /** The page of metrics at an endpoint. */
 export interface EndpointMetrics {
@@ -58,7 +55,7 @@ export class MemberSource implements ClusterSource {
     if (method === undefined) throw new Error(`the gateway has no method ${path}`);
     const endpoint = memberId === undefined ? undefined : await this.#endpointOf(memberId);
     const isLong = method.path === HashKV.path && !this.#context.flags.isGiven('command-timeout');
-    const options = { endpoint, ...(isLong && { timeoutMs: hashMsMax }) };
+    const options = { endpoint, ...(isLong && { timeoutMs: patientHashMs }) };
     try {
       const response = await this.#cluster.read(method, fromJson(method.request, request), options);
       if (method.path === MemberList.path && memberId === undefined)
