@@ -33,7 +33,9 @@ it('a change that the leader has checked without knowing of the last one is not 
 
 it('a change that waits at a leader is not passed on to its successor', async () => {
   const { cluster, leader, asked, other } = await afterRemoval();
-  await expect(cluster.finish(asked.member.membershipRequests.remove(other.id))).rejects.toThrow('timed out');
+  const removing = asked.member.membershipRequests.remove(other.id);
+  cluster.clock.setTimer(50, () => leader.member.moveLeader(asked.id).catch(() => {}));
+  await expect(cluster.finish(removing)).rejects.toThrow('timed out');
   expect(cluster.leader).not.toBe(leader);
   expect(idsAt(asked)).toContain(other.id);
 });
