@@ -1,5 +1,5 @@
 import { spawn, spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { MemberProcess } from '@quorate/e2e';
 import {
   AlarmAction,
@@ -106,7 +106,13 @@ for (const release of ['3.5', '3.6', '3.7'] as const) {
         // A leader keeps 5,000 entries for members that lag.
         for (let round = 0; round < 55; round++) await Promise.all(Array.from({ length: 100 }, put));
         cluster.etcd.restart();
-        await Promise.all([cluster.etcd.ready(), shadow.says(/Following the log/)]);
+        let isBack = false;
+        const back = Promise.all([cluster.etcd.ready(), shadow.says(/Following the log/)]).finally(
+          () => (isBack = true),
+        );
+        // etcd can refuse its own announcement with "too many requests" until an entry follows the snapshot.
+        await vi.waitUntil(() => put().then(() => isBack), { timeout: 120_000, interval: 500 });
+        await back;
         await cluster.put('after');
         const result = await shadow.result('SIGINT');
         expect(result, shadow.stderr).toMatchObject({
@@ -215,6 +221,41 @@ describe.runIf(newest)('a shadow', () => {
     expect(await shadow.result(), shadow.stderr).toMatchObject(green);
     expect(existsSync(shadow.scratch)).toBe(false);
   });
+
+  it('removes its files when its log has no reader, and takes no failed output for a difference', async () => {
+    await using cluster = await EtcdCluster.start(newest, 1);
+    await using shadow = await ShadowProcess.start(cluster.etcd, {
+      through: ['sh', '-c', 'exec "$@" >/dev/full', 'sh'],
+    });
+    await cluster.put('first');
+    await shadow.says(/ [1-9]\d* entr\w+ of .*no difference/, 0);
+    shadow.child.stderr?.destroy();
+    expect(await shadow.result()).toEqual({ status: 2 });
+    expect(existsSync(shadow.scratch)).toBe(false);
+  });
+
+  if (isLong)
+    it('finds no difference between a member and a directory that it has left', async () => {
+      await using cluster = await EtcdCluster.start(newest, 1);
+      const { etcd } = cluster;
+      const earlier = `${etcd.folder}/earlier`;
+      await etcd.stop();
+      cpSync(etcd.dataDir, earlier, { recursive: true });
+      etcd.restart();
+      await etcd.ready();
+      await cluster.put('lost');
+      await using shadow = await ShadowProcess.start(etcd);
+      await shadow.says(/1 comparison/, 0);
+      shadow.child.kill('SIGSTOP');
+      await etcd.stop();
+      etcd.restart('etcd', [`--data-dir=${earlier}`]);
+      await etcd.ready();
+      for (const key of ['other', 'more']) await cluster.put(key);
+      shadow.child.kill('SIGCONT');
+      await using late = new ShadowProcess(etcd, { flags: [`--scratch-dir=${etcd.folder}/late`] });
+      const summary = expect.stringMatching(/at revision 3, and .* at 2: check --data-dir/);
+      for (const each of [shadow, late]) expect(await each.result(), each.stderr).toMatchObject({ status: 2, summary });
+    });
 
   if (isLong)
     it('gives no verdict without entries, beyond its limits, or with wrong flags', async () => {

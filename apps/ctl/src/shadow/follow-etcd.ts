@@ -7,6 +7,7 @@ import { saveDatabaseSnapshot, verifyDatabaseSnapshot } from '@quorate/snapshot'
 import { readEtcd } from './etcd-files.ts';
 import { DifferenceError, Follower, type Run } from './follower.ts';
 import { differenceText, listedMax } from './report.ts';
+import { whyStale } from './stale-files.ts';
 
 /** The first pause before another snapshot, in milliseconds. It doubles up to the interval of hashes, or a day. */
 const retryMs = 500;
@@ -33,6 +34,8 @@ export async function followEtcd(run: Run): Promise<void> {
     let pauseMs = retryMs;
     try {
       const { dbSize } = await run.checkMember();
+      const staleness = await whyStale(run);
+      if (staleness) throw new Error(staleness);
       pauseMs = exponentialBackoffMs(++snapshots, retryMs, run.intervalMs);
       follower = await openSnapshot(run, dbSize);
       hasBegun = true;
@@ -52,6 +55,11 @@ export async function followEtcd(run: Run): Promise<void> {
     } catch (error) {
       const { message } = error as Error;
       if (error instanceof DifferenceError) {
+        const staleness = await whyStale(run).catch(() => undefined);
+        if (staleness) {
+          run.giveUp(staleness);
+          break;
+        }
         if (report.differenceCount++ < listedMax) report.differences.push(error.difference);
         say(differenceText(error.difference));
         reason = 'a difference was found';

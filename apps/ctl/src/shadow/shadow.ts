@@ -59,8 +59,10 @@ async function shadowMember(context: CommandContext, client: EtcdClient, connect
   const report = scratch.load(member.clusterId);
   const progress = { doing: 'Starting', index: 0, etcdIndex: 0 };
   const [stopping, ended] = [new AbortController(), new AbortController()];
+  // Not through `io`, which ends the process at once if the reader is gone, and so would leave the secrets behind.
+  process.stderr.on('error', () => stopping.abort());
   const say = (line: string) =>
-    io.stderr.write(`${io.stderr.isTerminal ? eraseLine : ''}${new Date().toISOString()} ${oneLine(line)}\n`);
+    process.stderr.write(`${io.stderr.isTerminal ? eraseLine : ''}${new Date().toISOString()} ${oneLine(line)}\n`);
   let failure: string | undefined;
   const run: Run = {
     client,
@@ -153,12 +155,13 @@ async function shadowMember(context: CommandContext, client: EtcdClient, connect
     await scratch.close(flags.bool('keep') ? report : undefined);
   }
   const { verdict, status } = verdictOf(report, failure !== undefined);
-  const why =
-    failure === undefined
-      ? verdict === 'none' && 'The cluster wrote nothing while the shadow followed it'
-      : `Gave up, because ${failure}`;
+  const why = failure === undefined ? verdict === 'none' && 'No write was compared' : `Gave up, because ${failure}`;
   const summary = [sentenceOf(report, failure !== undefined), why].filter(Boolean).join('. ');
   const lines = [...report.unsafeWrites.map(unsafeWriteText), ...report.differences.map(differenceText), summary];
+  // An output that cannot be written ends the process with the status of a difference.
+  process.once('exit', (code) => {
+    if (code === 1) process.exitCode = status || noVerdict;
+  });
   await print(context, {
     simple: (out) => out.line(lines.map(oneLine).join('\n')),
     json: () => ({ verdict, summary, etcdVersion: formatVersion(member.version), ...report }),
