@@ -49,13 +49,16 @@ export class LogCollector {
    * lines.
    */
   waitFor(text: string, timeoutMs: number, from = 0): Promise<void> {
+    let next = from;
     return new Promise((resolve, reject) => {
       const end = (): void => {
         clearTimeout(timer);
         this.#waiting.delete(check);
       };
       const check = (): void => {
-        if (!this.#lines.slice(from).some((line) => line.includes(text))) return;
+        const unread = this.#lines.slice(next);
+        next += unread.length;
+        if (!unread.some((line) => line.includes(text))) return;
         end();
         resolve();
       };
