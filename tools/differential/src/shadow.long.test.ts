@@ -230,32 +230,39 @@ describe.runIf(newest)('a shadow', () => {
     await cluster.put('first');
     await shadow.says(/ [1-9]\d* entr\w+ of .*no difference/, 0);
     shadow.child.stderr?.destroy();
-    expect(await shadow.result()).toEqual({ status: 2 });
+    await cluster.put('second');
+    expect(await shadow.result('SIGINT')).toEqual({ status: 2 });
     expect(existsSync(shadow.scratch)).toBe(false);
   });
 
   if (isLong)
-    it('finds no difference between a member and a directory that it has left', async () => {
-      await using cluster = await EtcdCluster.start(newest, 1);
-      const { etcd } = cluster;
-      const earlier = `${etcd.folder}/earlier`;
-      await etcd.stop();
-      cpSync(etcd.dataDir, earlier, { recursive: true });
-      etcd.restart();
-      await etcd.ready();
-      await cluster.put('lost');
-      await using shadow = await ShadowProcess.start(etcd);
-      await shadow.says(/1 comparison/, 0);
-      shadow.child.kill('SIGSTOP');
-      await etcd.stop();
-      etcd.restart('etcd', [`--data-dir=${earlier}`]);
-      await etcd.ready();
-      for (const key of ['other', 'more']) await cluster.put(key);
-      shadow.child.kill('SIGCONT');
-      await using late = new ShadowProcess(etcd, { flags: [`--scratch-dir=${etcd.folder}/late`] });
-      const summary = expect.stringMatching(/at revision 3, and .* at 2: check --data-dir/);
-      for (const each of [shadow, late]) expect(await each.result(), each.stderr).toMatchObject({ status: 2, summary });
-    });
+    it.each(['lost', 'other'])(
+      'gives no verdict on a directory that the member has left, and wrote %s',
+      async (key) => {
+        await using cluster = await EtcdCluster.start(newest, 1);
+        const { etcd } = cluster;
+        const earlier = `${etcd.folder}/earlier`;
+        await etcd.stop();
+        cpSync(etcd.dataDir, earlier, { recursive: true });
+        etcd.restart();
+        await etcd.ready();
+        await using shadow = await ShadowProcess.start(etcd);
+        // So that the old log is the longer one.
+        for (let count = 0; count < 5; count++) await cluster.send(lease.LeaseGrant, { ttl: 3600 });
+        await cluster.put('lost');
+        await shadow.says(/ [6-9] entries of .*no difference/, 0);
+        await etcd.stop();
+        shadow.child.kill('SIGSTOP');
+        etcd.restart('etcd', [`--data-dir=${earlier}`]);
+        await etcd.ready();
+        for (const each of [key, 'more']) await cluster.put(each);
+        shadow.child.kill('SIGCONT');
+        await using late = new ShadowProcess(etcd, { flags: [`--scratch-dir=${etcd.folder}/late`] });
+        const expected = { status: 2, summary: expect.stringMatching(/at revision 3, and .* at 2: check --data-dir/) };
+        expect(await shadow.result('SIGINT'), shadow.stderr).toMatchObject(expected);
+        expect(await late.result(), late.stderr).toMatchObject(expected);
+      },
+    );
 
   if (isLong)
     it('gives no verdict without entries, beyond its limits, or with wrong flags', async () => {

@@ -27,6 +27,10 @@ export async function followEtcd(run: Run): Promise<void> {
     }
     report.index = toIndex;
   };
+  const requireLiveFiles = async () => {
+    const staleness = await whyStale(run);
+    if (staleness) throw new Error(staleness);
+  };
   let [reason, snapshots, hasBegun, lastMessage] = ['the shadow was restarted', 0, false, ''];
   while (!stopping.aborted && !ended.aborted) {
     const [startMs, unsafeBefore, reachedIndex] = [performance.now(), report.unsafeWriteCount, progress.index];
@@ -34,8 +38,7 @@ export async function followEtcd(run: Run): Promise<void> {
     let pauseMs = retryMs;
     try {
       const { dbSize } = await run.checkMember();
-      const staleness = await whyStale(run);
-      if (staleness) throw new Error(staleness);
+      await requireLiveFiles();
       pauseMs = exponentialBackoffMs(++snapshots, retryMs, run.intervalMs);
       follower = await openSnapshot(run, dbSize);
       hasBegun = true;
@@ -51,17 +54,22 @@ export async function followEtcd(run: Run): Promise<void> {
       say(`Following the log after entry ${progress.index}`);
       reason = 'the shadow ended before it had compared them';
       // This resolves after the last comparison. What etcd has written since came after the end.
-      return await follower.follow();
+      await follower.follow();
+      return await requireLiveFiles();
     } catch (error) {
       const { message } = error as Error;
       if (error instanceof DifferenceError) {
+        const listed = report.differences.length;
+        if (report.differenceCount++ < listedMax) report.differences.push(error.difference);
+        scratch.save(report);
+        say(differenceText(error.difference));
         const staleness = await whyStale(run).catch(() => undefined);
         if (staleness) {
+          report.differenceCount--;
+          report.differences.length = listed;
           run.giveUp(staleness);
           break;
         }
-        if (report.differenceCount++ < listedMax) report.differences.push(error.difference);
-        say(differenceText(error.difference));
         reason = 'a difference was found';
         if (report.unsafeWriteCount === unsafeBefore) break;
       } else if (ended.aborted || (stopping.aborted && !follower)) break;

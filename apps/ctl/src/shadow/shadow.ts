@@ -60,7 +60,7 @@ async function shadowMember(context: CommandContext, client: EtcdClient, connect
   const progress = { doing: 'Starting', index: 0, etcdIndex: 0 };
   const [stopping, ended] = [new AbortController(), new AbortController()];
   // Not through `io`, which ends the process at once if the reader is gone, and so would leave the secrets behind.
-  process.stderr.on('error', () => stopping.abort());
+  process.stderr.removeAllListeners('error').on('error', () => {});
   const say = (line: string) =>
     process.stderr.write(`${io.stderr.isTerminal ? eraseLine : ''}${new Date().toISOString()} ${oneLine(line)}\n`);
   let failure: string | undefined;

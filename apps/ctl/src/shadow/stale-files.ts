@@ -3,7 +3,7 @@ import { NodeDisk } from '@quorate/node-ports';
 import { readEtcd } from './etcd-files.ts';
 import type { Run } from './follower.ts';
 
-/** In milliseconds: how long etcd may take to commit its database, which is usually 100, and how often to look. */
+/** In milliseconds: how long the member and its database may differ, which is usually 100, and how often to look. */
 const commitMsMax = 10_000;
 const pollMs = 50;
 
@@ -13,11 +13,18 @@ const pollMs = 50;
  */
 export async function whyStale({ client, endpoint, databasePath, ended: signal }: Run): Promise<string | undefined> {
   const stored = async () => (await readEtcd(new NodeDisk(), databasePath, () => {})).position.revision;
-  const before = await stored();
-  const { revision = 0 } = (await client.maintenance.status({ endpoint, signal, timeoutMs: commitMsMax })).header ?? {};
+  const served = async () =>
+    (await client.maintenance.status({ endpoint, signal, timeoutMs: commitMsMax })).header?.revision ?? 0;
   const untilMs = performance.now() + commitMsMax;
-  let after = before;
-  for (; after < revision && performance.now() < untilMs; after = await stored()) await wait(pollMs, 0, { signal });
+  const atLeast = async (wanted: number, read: () => Promise<number>) => {
+    let revision = await read();
+    for (; revision < wanted && performance.now() < untilMs; revision = await read()) await wait(pollMs, 0, { signal });
+    return revision;
+  };
+  // The file is ahead while the member installs a snapshot, and behind until it commits.
+  const before = await stored();
+  const revision = await atLeast(before, served);
+  const after = await atLeast(revision, stored);
   if (before <= revision && revision <= after) return undefined;
   return `the member is at revision ${revision}, and ${databasePath} at ${after}: check --data-dir`;
 }
