@@ -165,7 +165,8 @@ export class Twin {
     const limit = { signal: AbortSignal.timeout(runMsMax) };
     const [exited, closed] = [once(child, 'exit', limit), once(child, 'close', limit)];
     child.stdin.on('error', () => {});
-    for (const part of input) type(part);
+    // In a transaction, etcdctl takes for a missing value whatever it has not buffered yet, so its input comes at once.
+    for (const part of this.#whose === 'ours' ? input : [input.join('')]) type(part);
     if (meanwhile === undefined) child.stdin.end();
     const until = async (holds: () => boolean | Promise<boolean>) => {
       while (!(await holds())) await setTimeout(10, undefined, limit);
