@@ -2,10 +2,10 @@ import { createServer } from 'node:net';
 
 /**
  * The port range for these tests. Nothing on a Debian machine listens there, and the system does not use it for
- * outgoing connections.
+ * outgoing connections. Tests with fixed ports, also those of earlier releases, have theirs above it.
  */
-const firstPort = 22_000;
-const endPort = 30_000;
+const firstPort = 13_000;
+const endPort = 21_000;
 
 let next = firstPort + Math.floor(Math.random() * (endPort - firstPort));
 
