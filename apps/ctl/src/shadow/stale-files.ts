@@ -4,7 +4,7 @@ import { readEtcd } from './etcd-files.ts';
 import type { Run } from './follower.ts';
 
 /** In milliseconds: how long the member and its database may differ, which is usually 100, and how often to look. */
-const commitMsMax = 10_000;
+const differingMsMax = 10_000;
 const pollMs = 50;
 
 /**
@@ -14,8 +14,8 @@ const pollMs = 50;
 export async function whyStale({ client, endpoint, databasePath, ended: signal }: Run): Promise<string | undefined> {
   const stored = async () => (await readEtcd(new NodeDisk(), databasePath, () => {})).position.revision;
   const served = async () =>
-    (await client.maintenance.status({ endpoint, signal, timeoutMs: commitMsMax })).header?.revision ?? 0;
-  const untilMs = performance.now() + commitMsMax;
+    (await client.maintenance.status({ endpoint, signal, timeoutMs: differingMsMax })).header?.revision ?? 0;
+  const untilMs = performance.now() + differingMsMax;
   const atLeast = async (wanted: number, read: () => Promise<number>) => {
     let revision = await read();
     for (; revision < wanted && performance.now() < untilMs; revision = await read()) await wait(pollMs, 0, { signal });

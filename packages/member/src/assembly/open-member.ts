@@ -1,4 +1,4 @@
-import { unlessAborted } from '@quorate/protocol/internal';
+import { patientHashMs, unlessAborted } from '@quorate/protocol/internal';
 import { limits, type Sharing } from '@quorate/sharing';
 import { dataLayout } from '../boot/data-layout.ts';
 import { membersTimeoutMs, urlsOf, viewOf } from '../boot/join/bootstrap.ts';
@@ -9,7 +9,7 @@ import type { MemberOptions } from '../replica/member-options.ts';
 import type { PeerTransport } from '../replica/peers/peer-transport.ts';
 import type { Damage } from '../state/database-damage.ts';
 import { MemberMeasures } from '../state/member-measures.ts';
-import { backgroundHashMsMin, hashMsMax } from '../tasks/comparison/comparison.ts';
+import { hashMsMax } from '../tasks/comparison/comparison.ts';
 import type { Machine, Network } from './machine.ts';
 import { Member } from './member.ts';
 import type { MemberSettings } from './member-settings.ts';
@@ -138,7 +138,7 @@ function repairOptions({ settings, machine, network: { peers }, cause }: Start):
     async hashOf(urls, request, revision, signal) {
       signal.throwIfAborted();
       // Its own database may be lost, so the quota stands for the size of the others'.
-      const timeoutMs = hashMsMax(Math.min(settings.quotaBytes, databaseBytesMax), backgroundHashMsMin);
+      const timeoutMs = hashMsMax(Math.min(settings.quotaBytes, databaseBytesMax), patientHashMs);
       const hash = peers.view(urls, answerMsMax).then(() => peers.hashOf(urls, request, revision, timeoutMs));
       return unlessAborted(hash, signal);
     },

@@ -48,8 +48,7 @@ it.each([0, 1])('a new leader with an uncommitted tail makes a change that is as
   network.intercept = ({ type }) => type === MessageType.MsgAppResp;
   const put = PutRequest.create({ key: Uint8Array.of(1) });
   void leader.member.propose('put', put, PutRequest.encode(put)).catch(() => {});
-  const untilMs = clock.monotonicMs() + 300;
-  await clock.runUntil(() => clock.monotonicMs() >= untilMs, 1000);
+  await clock.advance(300);
   leader.crash();
   const asked = followers[at] as TestMember;
   await clock.runUntil(() => asked.member.leadership.leaderId !== leader.id, 5000);

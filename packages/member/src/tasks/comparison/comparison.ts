@@ -10,9 +10,8 @@ import { judge, type MemberHash, type Opinion, type Verdict } from '../../state/
 /** A busy member with a slow disk hashes at least this many bytes of its database in a millisecond. */
 const hashedBytesPerMsMin = 10_000;
 
-/** Time for the hash of a small database, in milliseconds: as in etcd, and while nobody waits for it. */
+/** Time for the hash of a small database, in milliseconds, as in etcd. */
 export const hashMsMin = 7_000;
-export const backgroundHashMsMin = 600_000;
 
 /** Time for the hash of a database of any size, in milliseconds. */
 export function hashMsMax(databaseBytes: number, msMin: number = hashMsMin): number {

@@ -1,11 +1,10 @@
 import type { CompactionHash } from '@quorate/mvcc-store';
 import { Periodic, pause } from '@quorate/ports';
 import { AlarmAction, AlarmRequest, AlarmType, hexId } from '@quorate/protocol';
-import { exponentialBackoffMs } from '@quorate/protocol/internal';
+import { exponentialBackoffMs, patientHashMs } from '@quorate/protocol/internal';
 import type { Replica } from '../../replica/replica.ts';
 import { FatalMemberError } from '../../state/member-error.ts';
 import {
-  backgroundHashMsMin,
   type Compared,
   Comparison,
   type ComparisonOptions,
@@ -162,7 +161,7 @@ export class CorruptionChecks {
   }
 
   get #backgroundMsMax(): number {
-    return hashMsMax(this.#member.state.sizeBytes, backgroundHashMsMin);
+    return hashMsMax(this.#member.state.sizeBytes, patientHashMs);
   }
 
   async #compareAll(timeoutMs: number): Promise<Compared> {
