@@ -264,6 +264,14 @@ it('a base backup from a member that lagged is not taken for its revision', asyn
   expect((await cluster.restore()).content).toEqual(cluster.content);
 });
 
+it('a member that has failed finishes no base backup, which would lack its last writes', async () => {
+  const cluster = await LoggedCluster.create();
+  cluster.put('uncommitted', '');
+  cluster.store.backend.halt();
+  const { chunks } = await cluster.source.copy();
+  await expect(Array.fromAsync(chunks)).rejects.toThrow('its member has failed');
+});
+
 describe('the newest state of two timelines', () => {
   /** A second cluster writes for a while, by a clock that is a year ahead. */
   async function afterRehearsal() {

@@ -196,8 +196,8 @@ export class DatabaseSource implements BackupSource {
       this.#requireIntact?.();
       const { revision, step } = this;
       const { database } = backend;
-      // A failed commit stops the member, and fails the copy too.
-      backend.forceCommit().catch(() => {});
+      const committed = backend.forceCommit();
+      committed.catch(() => {});
       const copy = await database.copy();
       const sizeBytesMax = copy.sizeBytes + growthBytesMax;
       async function* chunks(): AsyncGenerator<Uint8Array> {
@@ -209,6 +209,8 @@ export class DatabaseSource implements BackupSource {
           }
           yield chunk;
         }
+        // If the commit has failed, the copy is older than `revision`.
+        await committed;
         yield hash.digest();
       }
       return { revision, step, chunks: chunks() };

@@ -190,6 +190,16 @@ it('closing commits, abandoning does not', async () => {
   expect(second.committed()).toBeUndefined();
 });
 
+it.each(['is halted', 'fails to commit'])('a backend that %s gives no reader without its last changes', async (how) => {
+  const preCommit = () => {
+    throw new Error('a page is damaged');
+  };
+  const { backend } = open({ preCommit });
+  backend.put('meta', key, bytes('uncommitted'));
+  if (how === 'is halted') backend.halt();
+  await expect(backend.beginRead()).rejects.toThrow(how === 'is halted' ? 'its member has failed' : 'damaged');
+});
+
 it('failpoints need not know the points that cannot wait', async () => {
   const { backend, committed } = open({ failpoints: { hit: () => undefined, skips: () => false } });
   backend.put('meta', key, bytes('new'));

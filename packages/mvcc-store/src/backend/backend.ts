@@ -245,7 +245,11 @@ export class Backend {
    */
   async beginRead(): Promise<ReadTransaction> {
     for (let wait = this.readyToCommit(); wait; wait = this.readyToCommit()) await wait;
-    this.#commit().catch(() => {});
+    const open = this.#transaction;
+    const durable = this.#commit();
+    durable.catch(() => {});
+    // The commit has not even begun, so a reader would lack the latest changes.
+    if (this.#transaction === open) await durable;
     return this.database.beginRead();
   }
 

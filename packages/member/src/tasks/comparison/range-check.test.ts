@@ -69,6 +69,18 @@ it('members agree while they write, lag, compact and catch up by snapshot, but n
   expect(late.member.databaseNotes.copy).toBeUndefined();
 });
 
+it('a member that has failed gives no hash that lacks its last writes', async () => {
+  const cluster = await started();
+  const [failed, other] = [cluster.leader.member, (cluster.followers[0] as TestMember).member];
+  const revision = await cluster.leader.put('uncommitted', 'value');
+  failed.state.halt();
+  await cluster.clock.advance(500);
+  const range = await cluster.finish(other.state.store.hashRange({ from: 0, to: revision, floor: 0 }));
+  const question = { ...range, index: other.state.storeIndex, revision };
+  await expect(cluster.finish(failed.agreement.answer(question))).rejects.toThrow('its member has failed');
+  await expect(cluster.finish(failed.hashForPeer(revision))).rejects.toThrow('its member has failed');
+});
+
 it('a leader whose new write differs steps down and gives its database to nobody, without alarm or repair', async () => {
   const cluster = await started();
   const [odd, other] = [cluster.leader, cluster.followers[0] as TestMember];
