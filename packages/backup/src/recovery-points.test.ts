@@ -1,3 +1,4 @@
+import { buffer } from 'node:stream/consumers';
 import { describe, expect, it } from 'vitest';
 import { type Catalog, readCatalogs } from './catalog/catalog.ts';
 import { expired } from './catalog/expired.ts';
@@ -264,12 +265,13 @@ it('a base backup from a member that lagged is not taken for its revision', asyn
   expect((await cluster.restore()).content).toEqual(cluster.content);
 });
 
-it('a member that has failed finishes no base backup, which would lack its last writes', async () => {
+it('a member that has failed ships no changes, and finishes no base backup without its last writes', async () => {
   const cluster = await LoggedCluster.create();
   cluster.put('uncommitted', '');
   cluster.store.backend.halt();
+  await expect(cluster.source.open(0)).rejects.toThrow('its member has failed');
   const { chunks } = await cluster.source.copy();
-  await expect(Array.fromAsync(chunks)).rejects.toThrow('its member has failed');
+  await expect(buffer(chunks)).rejects.toThrow('its member has failed');
 });
 
 describe('the newest state of two timelines', () => {

@@ -136,6 +136,7 @@ export class DatabaseSource implements BackupSource {
     const store = this.#store;
     // A change that takes several turns has only some of its records yet.
     while (store.backend.unfinishedChange !== undefined) await store.backend.unfinishedChange;
+    store.backend.requireRunning();
     return this.#view(after);
   }
 

@@ -1,3 +1,4 @@
+import { RequestError } from '@quorate/protocol';
 import { unlessAborted } from '@quorate/protocol/internal';
 import { Sharing } from '@quorate/sharing';
 import { dataLayout } from '../boot/data-layout.ts';
@@ -46,8 +47,10 @@ export async function startMember(
   try {
     opened = await openMember(start);
     return await startOpened(start, opened);
-  } catch (error) {
-    // The first error says what is wrong.
+  } catch (caught) {
+    // The first error says what is wrong. A member that has failed refuses the requests of its own start too.
+    const end = opened?.member.hasFailed && caught instanceof RequestError ? await opened.ended : undefined;
+    const error = end && 'error' in end ? end.error : caught;
     await (opened ? stopMember(opened.member, network).catch(() => {}) : network.close());
     signal.throwIfAborted();
     // Pages may go bad after they were opened, and the initial corruption check reads them again.

@@ -1,5 +1,6 @@
 import type { Database, FetchOptions, ReadTransaction, WriteBucket } from '@quorate/bbolt';
 import { type Clock, type Failpoints, knob, type Timer } from '@quorate/ports';
+import { RequestError } from '@quorate/protocol';
 
 /** The top-level buckets of etcd's database. */
 export const bucketNames = [
@@ -245,6 +246,7 @@ export class Backend {
    */
   async beginRead(): Promise<ReadTransaction> {
     for (let wait = this.readyToCommit(); wait; wait = this.readyToCommit()) await wait;
+    this.requireRunning();
     const open = this.#transaction;
     const durable = this.#commit();
     durable.catch(() => {});
@@ -261,6 +263,15 @@ export class Backend {
     this.#isHalted = true;
     this.#timer?.cancel();
     this.#letGo();
+  }
+
+  /**
+   * Throws after {@link halt}, when an entry may be half applied and the last commit lacks the latest ones.
+   *
+   * @internal
+   */
+  requireRunning(): void {
+    if (this.#isHalted) throw new RequestError('stopped', 'stopped', 'its member has failed');
   }
 
   /**

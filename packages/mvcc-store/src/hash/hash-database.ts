@@ -15,8 +15,12 @@ const ignoredMetaKeys = new Set(['consistent_index', 'term', 'storageVersion']);
  * CRC-32C of the whole database: all buckets in the order of their names, each with its name, keys and values. This is
  * what etcd's Hash call returns, which exists for tests.
  */
-export async function hashDatabase({ backend, revision }: StoreState, pace: Pace): Promise<DatabaseHash> {
+export async function hashDatabase(state: StoreState, pace: Pace): Promise<DatabaseHash> {
+  const { backend } = state;
   await pace.pause();
+  // So that nothing is written between reading the revision and the commit.
+  for (let wait = backend.readyToCommit(); wait; wait = backend.readyToCommit()) await wait;
+  const { revision } = state;
   using transaction = await backend.beginRead();
   let hash = 0;
   for (const name of transaction.bucketNames()) {

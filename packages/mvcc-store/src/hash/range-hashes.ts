@@ -68,6 +68,7 @@ export class RangeHashes {
   of(range: RevisionRange, costBytesMax: number): Promise<RangeHash> {
     return this.#gate.run(async () => {
       const state = this.#state();
+      state.backend.requireRunning();
       if (range.floor < state.compactRevision) throw new StoreError('compacted');
       state.writtenSums ??= new WrittenSums(state.revision);
       const written =

@@ -251,12 +251,12 @@ export class Store {
     if (fetched) yield fetched;
     // The comparisons look at the latest version of each key, which a large write may be changing.
     while (this.#state.backend.unfinishedChange !== undefined) yield this.#state.backend.unfinishedChange;
-    const state = this.#state;
-    requireFewReads(state, request, false);
-    const decided = decideTxn(state, request);
-    checkTxn(state, this.#leases, decided);
+    this.#state.backend.requireRunning();
+    requireFewReads(this.#state, request, false);
+    const decided = decideTxn(this.#state, request);
+    checkTxn(this.#state, this.#leases, decided);
     this.#counters.countTxn(decided.operations, []);
-    return yield* readTxn(state, decided, held, packs, stream);
+    return yield* readTxn(this.#state, decided, held, packs, stream);
   }
 
   /**

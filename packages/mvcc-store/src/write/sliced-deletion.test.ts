@@ -56,6 +56,29 @@ it('nothing is committed while a txn deletes keys over several turns', async () 
   expect(store.revision).toBe(12);
 });
 
+it('the hash of the database waits for a deletion, and names the revision that it has read', async () => {
+  const { store, clock } = await openFilled();
+  const deletion = store.deleteRangeSliced(remove('k', 'l'));
+  expect(deletion.next().done).toBe(false);
+  const hashing = store.hash();
+  await clock.advance(1_000);
+  for (let step = deletion.next(); !step.done; ) step = deletion.next();
+  expect(await settle(clock, hashing)).toEqual(await settle(clock, store.hash()));
+});
+
+it('a deletion that a failure has cut short shows in no txn and no hash', async () => {
+  const { store, clock } = await openFilled();
+  const all = { from: 0, to: 11, floor: 0 };
+  await settle(clock, store.hashRange(all));
+  expect(store.deleteRangeSliced(remove('k', 'l')).next().done).toBe(false);
+  const waiting = store.readTxnSliced(txn([], [range('k0')])) as Promise<unknown>;
+  store.backend.halt();
+  const unavailable = { grpcCode: 14, message: expect.stringContaining('etcdserver: server stopped') };
+  await expect(settle(clock, waiting)).rejects.toMatchObject(unavailable);
+  await expect(settle(clock, store.hashRange(all))).rejects.toMatchObject(unavailable);
+  await expect(settle(clock, store.hashKv(0))).rejects.toMatchObject(unavailable);
+});
+
 it('a store that is closed in the middle of a deletion keeps all keys', async () => {
   const { store, clock } = await openFilled();
   const { backend } = store;
