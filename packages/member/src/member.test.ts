@@ -66,6 +66,32 @@ describe('a lone member', () => {
     }
   });
 
+  it('stores no half of an entry that fails right after a large deletion, for which a commit has waited', async () => {
+    const cluster = new TestCluster(1, { deletionBatchMax: 2, batchOperationsMax: 5 });
+    await cluster.start();
+    const only = cluster.leader;
+    for (let at = 0; at < 40; at++) await only.put(`k${at}`, 'v');
+    const { store } = only.member.state;
+    const put = store.put.bind(store);
+    store.put = (request) => {
+      put(request);
+      throw new Error('cannot read');
+    };
+    const deletion = DeleteRangeRequest.create({ key: Buffer.from('k'), rangeEnd: Buffer.from('l') });
+    const write = PutRequest.create({ key: Buffer.from('a') });
+    only.member.propose('deleteRange', deletion, DeleteRangeRequest.encode(deletion)).catch(() => {});
+    only.member.propose('put', write, PutRequest.encode(write)).catch(() => {});
+    await cluster.clock.advance(1000);
+    expect(only.end).toMatchObject({ kind: 'failed' });
+    only.crash('all');
+    await only.start();
+    await cluster.clock.runUntil(() => only.member.leadership.isLeader, 5000);
+    await only.get('a');
+    const { keyCount, revision } = only.member.state.store;
+    expect([keyCount, revision]).toEqual([1, 43]);
+    await only.stop();
+  });
+
   it('keeps its log short and starts again from the snapshot', async () => {
     const cluster = new TestCluster(1, { snapshotEntries: 50, catchUpEntries: 10 });
     await cluster.start();

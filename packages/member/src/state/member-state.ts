@@ -238,6 +238,7 @@ export class MemberState {
     this.damage.requireNone();
     // A leader's snapshot may replace the database in the meantime.
     for (let wait = this.#backend.readyToCommit(); wait; wait = this.#backend.readyToCommit()) await wait;
+    this.#backend.requireRunning();
     const flushed = this.flush();
     // This may fail before anything awaits it; the copy then fails too.
     flushed.catch(() => {});

@@ -113,7 +113,7 @@ export class RaftLoop {
     this.#tickMs = options.tickMs;
     this.#sharing = options.sharing;
     this.#applying = new ApplyQueue({
-      apply: (entries) => this.#stopped || this.#delegate.applyEntries(entries),
+      apply: (entries) => this.#stopped || this.#applyOrFail(entries),
       turns: this.#sharing.turns,
       room: (entries) => this.#roomToApply(entries),
       failpoints,
@@ -325,6 +325,16 @@ export class RaftLoop {
       },
       (error) => this.#fail(error),
     );
+  }
+
+  /** Fails at once: before a rejection arrives, a commit that has waited could store half of the entry. */
+  #applyOrFail(entries: readonly Entry[]): boolean {
+    try {
+      return this.#delegate.applyEntries(entries);
+    } catch (error) {
+      this.#fail(error);
+      throw error;
+    }
   }
 
   #append(message: RaftMessage): void {

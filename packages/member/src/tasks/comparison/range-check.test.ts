@@ -79,6 +79,7 @@ it('a member that has failed gives no hash that lacks its last writes', async ()
   const question = { ...range, index: other.state.storeIndex, revision };
   await expect(cluster.finish(failed.agreement.answer(question))).rejects.toThrow('its member has failed');
   await expect(cluster.finish(failed.hashForPeer(revision))).rejects.toThrow('its member has failed');
+  await expect(cluster.finish(failed.state.copy())).rejects.toThrow('etcdserver: server stopped');
 });
 
 it('a leader whose new write differs steps down and gives its database to nobody, without alarm or repair', async () => {
