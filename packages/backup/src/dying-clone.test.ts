@@ -13,6 +13,9 @@ import { Marks } from './writer/marks.ts';
 
 const second = 1000;
 
+/** Above the seeds of the clusters, which count up through all the test files of a worker. */
+const writerSeed = 1_000_001;
+
 /** An idle cluster whose target has so many segments that it is listed only once in five minutes, and its clone. */
 async function cloned() {
   const original = await LoggedCluster.create();
@@ -23,7 +26,7 @@ async function cloned() {
   await clock.advance(2 * second);
   first.stop();
   // A writer with the same seed has the same id.
-  const writer = original.start({ random: new SeededRandom(101) });
+  const writer = original.start({ random: new SeededRandom(writerSeed) });
   for (const cluster of [original, clone]) cluster.put('shared', '');
   await clock.advance(40 * second);
   const [{ appliedIndex }, own] = [original, clone.requestAt];
@@ -50,8 +53,8 @@ function nameAt(after: number): string {
 }
 
 describe.each([
-  ['directory', 102],
-  ['running machine', 101],
+  ['directory', writerSeed + 1],
+  ['running machine', writerSeed],
 ])('a clone of a %s that dies before its head', (_, seed) => {
   it.each(['keys', 'roles', 'a base backup'])(
     'turns the gauge red with %s, until the operator chooses',
