@@ -265,13 +265,19 @@ it('a base backup from a member that lagged is not taken for its revision', asyn
   expect((await cluster.restore()).content).toEqual(cluster.content);
 });
 
-it('a member that has failed ships no changes, and finishes no base backup without its last writes', async () => {
+it('a member that has failed ships no changes, and begins no base backup without its last writes', async () => {
   const cluster = await LoggedCluster.create();
   cluster.put('uncommitted', '');
   cluster.store.backend.halt();
   await expect(cluster.source.open(0)).rejects.toThrow('its member has failed');
+  await expect(cluster.source.copy()).rejects.toThrow('its member has failed');
+});
+
+it('a base backup is not finished if the commit of its last writes fails', async () => {
+  const cluster = await LoggedCluster.create();
+  cluster.store.backend.forceCommit = () => Promise.reject(new Error('the disk has failed'));
   const { chunks } = await cluster.source.copy();
-  await expect(buffer(chunks)).rejects.toThrow('its member has failed');
+  await expect(buffer(chunks)).rejects.toThrow('the disk has failed');
 });
 
 describe('the newest state of two timelines', () => {

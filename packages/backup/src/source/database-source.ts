@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import zlib from 'node:zlib';
-import type { Backend, Store } from '@quorate/mvcc-store';
+import { Backend, type Store } from '@quorate/mvcc-store';
 import type { Clock } from '@quorate/ports';
 import { mainOf } from '@quorate/protocol';
 import { scheduledCompactionKey } from '@quorate/protocol/internal';
@@ -218,11 +218,8 @@ export class DatabaseSource implements BackupSource {
     });
   }
 
-  /** Runs `work` when it can commit at once, so that nothing is applied between reading the position and the commit. */
-  async #atCommit<Result>(work: (backend: Backend) => Promise<Result>): Promise<Result> {
-    const store = this.#store;
-    for (let wait = store.backend.readyToCommit(); wait; wait = store.backend.readyToCommit()) await wait;
-    return work(store.backend);
+  #atCommit<Result>(work: (backend: Backend) => Promise<Result>): Promise<Result> {
+    return Backend.atCommit(() => this.#store.backend, work);
   }
 
   #view(after: number | undefined): DatabaseView {

@@ -236,9 +236,13 @@ export class MemberState {
    */
   async copy(options?: CopyOptions): Promise<StateCopy> {
     this.damage.requireNone();
-    // A leader's snapshot may replace the database in the meantime.
-    for (let wait = this.#backend.readyToCommit(); wait; wait = this.#backend.readyToCommit()) await wait;
-    this.#backend.requireRunning();
+    return Backend.atCommit(
+      () => this.#backend,
+      () => this.#copyNow(options),
+    );
+  }
+
+  async #copyNow(options: CopyOptions | undefined): Promise<StateCopy> {
     const flushed = this.flush();
     // This may fail before anything awaits it; the copy then fails too.
     flushed.catch(() => {});

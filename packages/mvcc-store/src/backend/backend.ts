@@ -151,6 +151,18 @@ export class Backend {
   }
 
   /**
+   * Runs `work` as soon as a commit can begin, so that nothing is applied between what it reads and its commit.
+   * `current` is asked after each wait, in which a snapshot may replace the database. Rejects after {@link halt}.
+   *
+   * @internal
+   */
+  static async atCommit<Result>(current: () => Backend, work: (backend: Backend) => Promise<Result>): Promise<Result> {
+    for (let wait = current().readyToCommit(); wait; wait = current().readyToCommit()) await wait;
+    current().requireRunning();
+    return await work(current());
+  }
+
+  /**
    * Begins a change that takes several turns. There are no commits until the returned function is called. If the
    * backend is closed before that, it drops all uncommitted changes.
    */
@@ -235,18 +247,25 @@ export class Backend {
    * Commits all changes so far. Resolves when they are durable; rejects if the disk fails. Never call it between
    * changes of the same entry.
    */
-  async forceCommit(): Promise<void> {
-    for (let wait = this.readyToCommit(); wait; wait = this.readyToCommit()) await wait;
-    await this.#commit();
+  forceCommit(): Promise<void> {
+    return Backend.atCommit(
+      () => this,
+      () => this.#commit(),
+    );
   }
 
   /**
    * Commits all changes so far and opens a read transaction on the result, without waiting until it is durable. As with
    * {@link forceCommit}, never call it between changes of the same entry. The caller closes the transaction.
    */
-  async beginRead(): Promise<ReadTransaction> {
-    for (let wait = this.readyToCommit(); wait; wait = this.readyToCommit()) await wait;
-    this.requireRunning();
+  beginRead(): Promise<ReadTransaction> {
+    return Backend.atCommit(
+      () => this,
+      () => this.#beginRead(),
+    );
+  }
+
+  async #beginRead(): Promise<ReadTransaction> {
     const open = this.#transaction;
     const durable = this.#commit();
     durable.catch(() => {});
@@ -338,8 +357,6 @@ export class Backend {
   }
 
   async #commit(): Promise<void> {
-    // Reject, so that the caller does not assume its changes are durable.
-    if (this.#isHalted) throw new Error('the database accepts no more commits, because its member has failed');
     if (this.#isClosed) return;
     const startedMs = this.#clock.monotonicMs();
     const hadChanges = this.#operations > 0;

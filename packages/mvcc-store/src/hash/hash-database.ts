@@ -1,5 +1,6 @@
 import { crc32c } from '@quorate/crc32c';
 import type { Pace } from '@quorate/sharing';
+import { Backend } from '../backend/backend.ts';
 import type { StoreState } from '../state/store-state.ts';
 
 /** The hash of the whole database, and the store's revision at the time. */
@@ -16,11 +17,14 @@ const ignoredMetaKeys = new Set(['consistent_index', 'term', 'storageVersion']);
  * what etcd's Hash call returns, which exists for tests.
  */
 export async function hashDatabase(state: StoreState, pace: Pace): Promise<DatabaseHash> {
-  const { backend } = state;
   await pace.pause();
-  // So that nothing is written between reading the revision and the commit.
-  for (let wait = backend.readyToCommit(); wait; wait = backend.readyToCommit()) await wait;
-  const { revision } = state;
+  return Backend.atCommit(
+    () => state.backend,
+    () => hashNow(state, pace),
+  );
+}
+
+async function hashNow({ backend, revision }: StoreState, pace: Pace): Promise<DatabaseHash> {
   using transaction = await backend.beginRead();
   let hash = 0;
   for (const name of transaction.bucketNames()) {
