@@ -197,6 +197,8 @@ export class Comparison {
     const { backend } = state.store;
     const { provenance } = agreement;
     const members = state.membership.list();
+    // A member that is not in its own list awaits this only after the others have answered.
+    own.catch(() => {});
     const voterIds = state.membership.voters().map(({ id }) => id);
     const answers: Opinion[] = [];
     const errors: string[] = [];
