@@ -43,11 +43,9 @@ if (subCommand === 'gateway') {
     const { serveMember } = await import('./compose/start-member.ts');
     const { endProcess } = await import('./process/end-process.ts');
     const { openFailpoints } = await import('./process/open-failpoints.ts');
-    const { tuneCompiler } = await import('./process/tune-compiler.ts');
     const failpoints = await openFailpoints(process.env, log);
     const server = await serveMember(config, log, { failpoints, onEnd: (end) => endProcess(end, log) });
     tuneCollector(config.memoryLimitBytes);
-    tuneCompiler(config.memoryLimitBytes);
     return server;
   });
 }
