@@ -6,7 +6,6 @@ import type { RaftLoopDelegate } from './loop/raft-loop.ts';
 import type { MemberOptions } from './member-options.ts';
 import { contextOf } from './read/linearizable-reads.ts';
 import type { ReplicaParts } from './replica-parts.ts';
-import { WatcherPrecedence } from './write-path/watcher-precedence.ts';
 
 type Options = Pick<MemberOptions, 'clock' | 'logger' | 'measures' | 'heartbeatMs' | 'onLeaderChanged'>;
 
@@ -16,7 +15,6 @@ export class RaftWork implements RaftLoopDelegate {
   readonly #parts: ReplicaParts;
   readonly #heartbeats: HeartbeatWatch;
   readonly #records: EntryRecords;
-  readonly #precedence: WatcherPrecedence;
   /** The member cannot continue. */
   readonly fail: (error: unknown) => void;
 
@@ -25,18 +23,13 @@ export class RaftWork implements RaftLoopDelegate {
     this.#parts = parts;
     this.#heartbeats = new HeartbeatWatch(options);
     this.#records = new EntryRecords(parts.state);
-    this.#precedence = new WatcherPrecedence(
-      options.clock,
-      () => parts.state.watchHub,
-      () => parts.loop.schedule(),
-    );
     this.fail = fail;
   }
 
   gather(node: RawNode): void {
     for (const reads of this.#parts.readQueues) reads.flush();
     this.#parts.forwarded.flush(node);
-    if (!this.#precedence.holdsWrites() || !this.#parts.writes.canWait) this.#parts.writes.flush(node);
+    this.#parts.writes.flush(node);
     this.#parts.succession.observe();
     this.#parts.progress.observe();
   }

@@ -103,7 +103,11 @@ export class WatchHub {
     return this.#previousCount > 0;
   }
 
-  /** For how many milliseconds a watcher has been behind although its client reads promptly; 0 if there is none. */
+  /**
+   * For how many milliseconds a watcher has been behind although its client reads promptly; 0 if there is none.
+   *
+   * @deprecated The member holds back no writes for watchers.
+   */
   get promptLagMs(): number {
     for (const watcher of this.#promptBehind) {
       const nowMs = this.#clock.monotonicMs();
@@ -113,7 +117,11 @@ export class WatchHub {
     return 0;
   }
 
-  /** Call it after `promptLagMs`. The function tells which share of that watcher's lag in revisions is left. */
+  /**
+   * Call it after `promptLagMs`. The function tells which share of that watcher's lag in revisions is left.
+   *
+   * @deprecated The member holds back no writes for watchers.
+   */
   followPromptLag(): () => number {
     const [watcher] = this.#promptBehind;
     const lag = () => (!watcher || watcher.state === 'synced' ? 0 : this.#store.revision + 1 - watcher.nextRevision);
