@@ -75,7 +75,7 @@ const light: Stage = [
       command: many(
         tests(
           ...files(['agreement', 'git-install', 'held-version']),
-          "-t 'no false alarm|npx starts|configuration file'",
+          "-t 'no false alarm|npx starts|3.6 takes over.*configuration file'",
         ),
       ),
     },
