@@ -88,21 +88,16 @@ func eventually(limit time.Duration, f func() bool) bool {
 }
 
 func main() {
-	etcd := flag.String("etcd", "", "the store's binary; for bench several, with commas")
+	etcd := flag.String("etcd", "", "the store's binary")
 	api := flag.String("apiserver", "", "the API server's binary")
 	certs := flag.String("certs", "", "a folder with ca.pem, all.pem and all.key")
 	dir := flag.String("dir", "", "an empty folder for data and logs")
 	members := flag.Int("members", 1, "1, or 3 with TLS")
 	objects := flag.Int("objects", 3000, "how many objects there are")
 	seconds := flag.Int("seconds", 20, "how long informers run while there are writes and kills")
-	rounds := flag.Int("bench", 0, "measure so many rounds instead")
 	gates := flag.String("gates", "", "feature gates of the API server; EtcdRangeStream=false lists as Kubernetes 1.36 and before do")
 	flag.Parse()
 	grpclog.SetLoggerV2(grpclog.NewLoggerV2(io.Discard, io.Discard, io.Discard))
-	if *rounds > 0 {
-		bench(strings.Split(*etcd, ","), *api, *certs, *dir, *members, *objects, *rounds)
-		return
-	}
 	tls := ""
 	if *members > 1 {
 		tls = *certs
