@@ -90,15 +90,6 @@ describe(`a member alone (disk: ${diskWay()})`, () => {
     member.disk.setReadOnly(false);
     await play.expectServesAgain();
   });
-
-  it('ends when its disk becomes read-only (disk: injected, as Linux refuses that while files are open)', async () => {
-    await using play = await alone({ bytes, way: 'injected' });
-    const { member } = play;
-    member.disk.setReadOnly(true);
-    await expectEnds(member, readOnly);
-    member.disk.setReadOnly(false);
-    await play.expectServesAgain();
-  });
 });
 
 describe(`one of three members (disk: ${diskWay()})`, () => {

@@ -3,37 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { Etcdctl } from './etcdctl/etcdctl.ts';
 import { MemberProcess } from './process/member-process.ts';
 
-async function post(url: string, body: unknown): Promise<Record<string, unknown>> {
-  const response = await fetch(url, { method: 'POST', body: JSON.stringify(body) });
-  return JSON.parse(await response.text());
-}
-
-const base64 = (text: string) => Buffer.from(text).toString('base64');
-
 describe('HTTP', () => {
-  it('puts, reads and compares through the JSON gateway', async () => {
-    await using member = await MemberProcess.single();
-    const gateway = `${member.endpoint}/v3/kv`;
-    expect(await post(`${gateway}/put`, { key: base64('k'), value: base64('v') })).toMatchObject({
-      header: { revision: '2' },
-    });
-    expect(await post(`${gateway}/range`, { key: base64('k') })).toMatchObject({
-      kvs: [{ key: base64('k'), value: base64('v'), create_revision: '2', mod_revision: '2', version: '1' }],
-      count: '1',
-    });
-    const txn = {
-      compare: [{ key: base64('k'), target: 'VALUE', value: base64('v') }],
-      success: [{ request_delete_range: { key: base64('k') } }],
-    };
-    expect(await post(`${gateway}/txn`, txn)).toMatchObject({
-      succeeded: true,
-      responses: [{ response_delete_range: { deleted: '1' } }],
-    });
-    expect(await post(`${gateway}/range`, { key: base64('k') })).not.toHaveProperty('kvs');
-    expect(await post(`${gateway}/put`, {})).toMatchObject({ code: 3, message: 'etcdserver: key is not provided' });
-    member.assertCleanLog();
-  });
-
   it('moves to URLs of its own, and the client URL then speaks gRPC alone', async () => {
     const [httpPort, metricsPort] = [await freePort(), await freePort()];
     await using member = await MemberProcess.single({

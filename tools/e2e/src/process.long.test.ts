@@ -11,17 +11,7 @@ const kind = serverUnderTest();
 const versions = kind === 'etcd' ? { server: '3.5.30', cluster: '3.5.0' } : { server: '3.7.1', cluster: '3.7.0' };
 
 describe('the server program', () => {
-  it('prints its version for harnesses to parse', () => {
-    const result = spawnSync(serverProgram(kind), ['--version'], {
-      encoding: 'utf8',
-      env: { PATH: process.env.PATH ?? '' },
-    });
-    expect(result.status).toBe(0);
-    expect(result.stdout).toMatch(/^etcd Version: \d+\.\d+\.\d+\n/);
-    expect(result.stderr).toBe('');
-  });
-
-  it('is found through a symbolic link, from any directory, with nothing but PATH', () => {
+  it('prints its version through a symbolic link, from any directory, with nothing but PATH', () => {
     const folder = mkdtempSync(join(tmpdir(), 'quorate-e2e-'));
     const link = join(folder, 'server');
     symlinkSync(serverProgram(kind), link);
@@ -32,7 +22,7 @@ describe('the server program', () => {
     });
     rmSync(folder, { recursive: true });
     expect(result).toMatchObject({ status: 0, stderr: '' });
-    expect(result.stdout).toContain('etcd Version: ');
+    expect(result.stdout).toMatch(/^etcd Version: \d+\.\d+\.\d+\n/);
   });
 
   it.each([
