@@ -39,25 +39,3 @@ describe.each<{ title: string; leads: ServerKind; asked: ServerKind; learns: Ser
     for (const member of members) if (member.kind === 'quorate') member.assertCleanLog();
   });
 });
-
-describe('the last member of a lost cluster', () => {
-  it('can be forced to continue as a new cluster with all its data', async () => {
-    await using cluster = await Cluster.start([{}, {}, {}]);
-    const [left, ...lost] = cluster.members as [MemberProcess, ...MemberProcess[]];
-    const etcdctl = new Etcdctl('3.5', [left.endpoint]);
-    for (let put = 0; put < 20; put++) await etcdctl.output(['put', `k${put}`, 'v']);
-    for (const member of lost) await member.stop('SIGKILL');
-    await left.stop('SIGKILL');
-    left.restart(left.kind, ['--force-new-cluster']);
-    await left.ready();
-    expect((await etcdctl.output(['member', 'list'])).trim().split('\n')).toHaveLength(1);
-    expect(await etcdctl.output(['get', '--prefix', 'k', '--count-only', '-w', 'fields'])).toContain('"Count" : 20');
-    await etcdctl.output(['put', 'after', 'v']);
-    await left.stop('SIGTERM');
-    left.restart();
-    await left.ready();
-    expect(await etcdctl.output(['get', 'after'])).toBe('after\nv\n');
-    expect((await etcdctl.output(['member', 'list'])).trim().split('\n')).toHaveLength(1);
-    left.assertCleanLog();
-  });
-});

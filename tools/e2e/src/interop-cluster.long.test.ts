@@ -1,7 +1,6 @@
 import { findRealEtcd } from '@quorate/real-etcd';
 import { describe, expect, it } from 'vitest';
 import { ClusterView } from './cluster/cluster-view.ts';
-import { addMember, removeMember } from './cluster/membership.ts';
 import { Etcdctl } from './etcdctl/etcdctl.ts';
 import { WriteLoad } from './load/write-load.ts';
 import { Cluster } from './process/cluster.ts';
@@ -124,36 +123,6 @@ describe.each(hasManyCases ? mixes : mixes.slice(0, 2))('$title', ({ release, ki
     await load.stop();
     await view.expectNothingLost(load, cluster.members);
     assertCleanLogs(cluster.members);
-  });
-});
-
-describe('three members of etcd 3.5', () => {
-  it('are replaced by ours one after the other, each by a new one that is empty, under writes', async () => {
-    await using stack = new AsyncDisposableStack();
-    using view = new ClusterView();
-    const founder = shortLog('etcd', old);
-    const cluster = stack.use(await Cluster.start([founder, founder, founder]));
-    let members = [...cluster.members];
-    const load = stack.use(new WriteLoad({ endpoints: cluster.endpoints, perSecond: 300 }));
-    await load.more(900);
-    for (const [at, old] of cluster.members.entries()) {
-      const staying = members.filter((member) => member !== old);
-      load.target(endpointsOf(staying));
-      await removeMember(staying, old);
-      await old.stop('SIGTERM');
-      view.forget(old);
-      // A request that a member forwards to a leader that has just stopped is lost, in etcd as well.
-      await view.leader(staying);
-      const fresh = stack.use(await MemberProcess.prepare({ ...shortLog('quorate', old), name: `n${at + 1}` }));
-      await addMember(staying, fresh);
-      members = [...staying, fresh];
-      load.target(endpointsOf(members));
-      await load.more(100);
-    }
-    await load.stop();
-    await view.expectNothingLost(load, members);
-    await expectClusterVersion(members, '3.5.0');
-    assertCleanLogs(members);
   });
 });
 

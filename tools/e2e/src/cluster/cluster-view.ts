@@ -35,17 +35,6 @@ export class ClusterView implements Disposable {
     throw new Error(`no leader of ${members.map(({ name }) => name).join(', ')} in ${msMax} ms`);
   }
 
-  /** Waits until a member reports a leader other than `old`. Resolves with how long that took, in milliseconds. */
-  async newLeader(asked: MemberProcess, old: bigint, msMax = 120_000): Promise<number> {
-    const beganMs = performance.now();
-    while (performance.now() - beganMs < msMax) {
-      const status = await this.status(asked, 1000).catch(() => undefined);
-      if (status && status.leader !== 0n && status.leader !== old) return performance.now() - beganMs;
-      await new Promise((resolve) => setTimeout(resolve, 5));
-    }
-    throw new Error(`${asked.name} saw no other leader in ${msMax} ms`);
-  }
-
   /** Transfers leadership to a member. */
   async moveLeader(members: readonly MemberProcess[], target: MemberProcess): Promise<void> {
     const { member } = await this.leader(members);
