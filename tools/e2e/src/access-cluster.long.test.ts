@@ -97,17 +97,7 @@ it.each([
   const file = join(old.folder, 'backup.db');
   expect(await new Tool([old]).as('u:pw', `snapshot save ${file}`)).toContain('permission denied');
   expect(await new Tool([old]).as('root:pw', `snapshot save ${file}`)).toContain('saved');
-  const [program, ...words] = restore as readonly [string, ...string[]];
-  const place = [
-    `--data-dir=${fresh.dataDir}`,
-    `--name=${fresh.name}`,
-    `--initial-advertise-peer-urls=${fresh.peerUrl}`,
-  ];
-  execFileSync(
-    program,
-    [...words, 'snapshot', 'restore', file, ...place, `--initial-cluster=${fresh.name}=${fresh.peerUrl}`],
-    { stdio: 'pipe' },
-  );
+  execFileSync(restore[0], ['snapshot', 'restore', file, ...fresh.restoreFlags()], { stdio: 'pipe' });
   fresh.start([fresh]);
   await fresh.ready();
   await new Tool([fresh]).expectGuarded();

@@ -55,7 +55,6 @@ if (hasManyCases) {
     await using cluster = await Cluster.start([{}, {}, {}]);
     const [first, second, third] = cluster.members as Three;
     const saved = join(first.folder, 'saved');
-    const founders = cluster.members.map(({ name, peerUrl }) => `${name}=${peerUrl}`);
     const compact = async () => {
       await etcdctl(first, 'put', 'k', 'value');
       const { header } = JSON.parse(await etcdctl(first, 'del', 'k', '--write-out=json'));
@@ -73,16 +72,7 @@ if (hasManyCases) {
     await Promise.all(cluster.members.map((member) => member.stop()));
     for (const member of cluster.members) {
       await member.wipe();
-      const identity = [`--initial-cluster=${founders}`, `--initial-advertise-peer-urls=${member.peerUrl}`];
-      await etcdctl(
-        member,
-        'snapshot',
-        'restore',
-        saved,
-        `--name=${member.name}`,
-        `--data-dir=${member.dataDir}`,
-        ...identity,
-      );
+      await etcdctl(member, 'snapshot', 'restore', saved, ...member.restoreFlags(cluster.members));
     }
     third.restart('etcd');
     await Promise.all([restart(first), restart(second)]);

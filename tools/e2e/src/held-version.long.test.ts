@@ -177,14 +177,8 @@ for (const release of ['3.5', '3.6'] as const) {
         expect(await etcdctl(members, '--user=app:password', 'get', 'ours0')).toBe('ours0\nvalue 0\n');
         expect(await etcdctl(members, root, 'alarm', 'list')).toBe('');
 
-        execFileSync(
-          inRepository('bin/quoratectl'),
-          [
-            ...['snapshot', 'restore', snapshot, `--data-dir=${restored.dataDir}`, '--name=restored'],
-            ...[`--initial-cluster=restored=${restored.peerUrl}`, `--initial-advertise-peer-urls=${restored.peerUrl}`],
-          ],
-          { stdio: 'pipe' },
-        );
+        const restore = ['snapshot', 'restore', snapshot, ...restored.restoreFlags()];
+        execFileSync(inRepository('bin/quoratectl'), restore, { stdio: 'pipe' });
         restored.start([restored]);
         await restored.ready();
         expect(await contentOf(restored)).toEqual(content);

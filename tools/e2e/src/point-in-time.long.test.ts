@@ -31,13 +31,11 @@ async function restored(
   chosen: string[] = [],
   flag = 'point',
 ): Promise<string> {
-  const initial = members.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join(',');
   let printed: string | undefined;
-  for (const { name, peerUrl, dataDir } of members) {
+  for (const member of members) {
     const [, value] = new RegExp(`^Use --${flag} (\\S+) for the other members\\.$`, 'm').exec(printed ?? '') ?? [];
     if (printed !== undefined && value === undefined) throw new Error(`no --${flag} in ${printed}`);
-    const own = [`--name=${name}`, `--initial-cluster=${initial}`, `--initial-advertise-peer-urls=${peerUrl}`];
-    const words = [`--from=${target}`, `--data-dir=${dataDir}`, ...own, ...(value ? [`--${flag}=${value}`] : chosen)];
+    const words = [`--from=${target}`, ...member.restoreFlags(members), ...(value ? [`--${flag}=${value}`] : chosen)];
     const { stdout } = await backup('restore', ...words);
     printed ??= stdout;
   }

@@ -44,11 +44,7 @@ async function restore(
   program = inRepository('bin/quoratectl'),
 ): Promise<void> {
   await member.wipe();
-  await promisify(execFile)(program, [
-    ...['snapshot', 'restore', join(folder, snapshot), `--data-dir=${member.dataDir}`, `--name=${member.name}`],
-    `--initial-cluster=${members.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join(',')}`,
-    `--initial-advertise-peer-urls=${member.peerUrl}`,
-  ]);
+  await promisify(execFile)(program, ['snapshot', 'restore', join(folder, snapshot), ...member.restoreFlags(members)]);
 }
 
 async function expectRefused(member: MemberProcess): Promise<void> {

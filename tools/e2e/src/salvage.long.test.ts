@@ -45,19 +45,8 @@ async function damage(member: MemberProcess, number: number): Promise<Buffer> {
 
 async function restoredKeys(snapshot: string, kind: ServerKind) {
   await using member = await MemberProcess.prepare({ kind });
-  const { name, dataDir, peerUrl } = member;
-  const flags = [
-    `--name=${name}`,
-    `--data-dir=${dataDir}`,
-    `--initial-cluster=${name}=${peerUrl}`,
-    `--initial-advertise-peer-urls=${peerUrl}`,
-  ];
-  const { status, stderr } = await run(kind === 'etcd' ? realEtcdProgram('etcdutl', '3.5') : quoratectl, [
-    'snapshot',
-    'restore',
-    snapshot,
-    ...flags,
-  ]);
+  const program = kind === 'etcd' ? realEtcdProgram('etcdutl', '3.5') : quoratectl;
+  const { status, stderr } = await run(program, ['snapshot', 'restore', snapshot, ...member.restoreFlags()]);
   if (status !== 0) throw new Error(stderr);
   member.start([member]);
   await member.ready();

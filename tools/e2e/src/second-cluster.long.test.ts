@@ -74,8 +74,7 @@ it.concurrent.for(['--force-new-cluster', 'quoratectl', 'etcdctl'])(
     if (way === '--force-new-cluster') await restart(first, way);
     else {
       await first.wipe();
-      const identity = [`--initial-cluster=m1=${first.peerUrl}`, `--initial-advertise-peer-urls=${first.peerUrl}`];
-      const words = ['snapshot', 'restore', saved, '--name=m1', `--data-dir=${first.dataDir}`, ...identity];
+      const words = ['snapshot', 'restore', saved, ...first.restoreFlags()];
       await (way === 'etcdctl' ? etcdctl(first, ...words) : quoratectl(...words));
     }
     await restart(first);

@@ -188,6 +188,16 @@ export class MemberProcess {
     return pid;
   }
 
+  /** The flags with which a restore makes its data directory, as a member of the given cluster. */
+  restoreFlags(cluster: readonly MemberProcess[] = [this], dataDir = this.dataDir): string[] {
+    return [
+      `--name=${this.name}`,
+      `--data-dir=${dataDir}`,
+      `--initial-cluster=${cluster.map(({ name, peerUrl }) => `${name}=${peerUrl}`)}`,
+      `--initial-advertise-peer-urls=${this.peerUrl}`,
+    ];
+  }
+
   /** Starts the process as a member of the given cluster. */
   start(cluster: readonly MemberProcess[], state: 'new' | 'existing' = 'new'): void {
     const members = cluster.map((member) => `${member.name}=${member.peerUrl}`).join(',');

@@ -48,16 +48,7 @@ export const ofData: readonly Fault[] = [
       await signals.raised(/The database of m1 is damaged.*Restore it from a backup/);
       await member.stop();
       await member.wipe();
-      const cluster = [`--initial-cluster=m1=${member.peerUrl}`, `--initial-advertise-peer-urls=${member.peerUrl}`];
-      await world.tool(
-        'etcdutl',
-        'snapshot',
-        'restore',
-        'backup.db',
-        '--name=m1',
-        `--data-dir=${member.dataDir}`,
-        ...cluster,
-      );
+      await world.tool('etcdutl', 'snapshot', 'restore', 'backup.db', ...member.restoreFlags());
       member.restart();
     },
   },

@@ -29,11 +29,6 @@ function tear({ dataDir }: MemberProcess): void {
   writeFileSync(path, bytes);
 }
 
-function restoreFlags({ name, peerUrl }: MemberProcess, cluster: readonly MemberProcess[]): string[] {
-  const all = cluster.map((each) => `${each.name}=${each.peerUrl}`);
-  return [`--name=${name}`, `--initial-cluster=${all}`, `--initial-advertise-peer-urls=${peerUrl}`];
-}
-
 /** Backs up running members as rsync and restic do, by the names of the files, and restores them with `restore`. */
 function runningBackups(
   how: string,
@@ -75,14 +70,7 @@ export async function restoreAlone(world: World, first: MemberProcess): Promise<
   await world.tool('etcdctl', `--endpoints=${first.endpoint}`, 'snapshot', 'save', 'saved');
   await first.stop();
   await first.wipe();
-  await world.tool(
-    'etcdutl',
-    'snapshot',
-    'restore',
-    'saved',
-    `--data-dir=${first.dataDir}`,
-    ...restoreFlags(first, [first]),
-  );
+  await world.tool('etcdutl', 'snapshot', 'restore', 'saved', ...first.restoreFlags());
 }
 
 /** A member's directory is copied while it is alone, and put back after two others have joined. */
@@ -186,7 +174,7 @@ export const recovery: readonly Scenario[] = [
       await writes(members, 'after');
       await Promise.all(members.map((member) => member.stop()));
       for (const member of members) {
-        const words = ['snapshot', 'restore', 'saved', `--data-dir=${member.name}`, ...restoreFlags(member, members)];
+        const words = ['snapshot', 'restore', 'saved', ...member.restoreFlags(members, member.name)];
         assert.equal((await world.run([realEtcdProgram('etcdutl', '3.7'), ...words])).status, 0);
         world.shell(`cp -r ${member.name}/. ${member.dataDir}`);
       }
@@ -205,7 +193,7 @@ export const recovery: readonly Scenario[] = [
       await world.tool('etcdctl', `--endpoints=${member.endpoint}`, 'snapshot', 'save', 'saved');
       for (let count = 0; count < 70; count++) await put(member, 'large', 'x'.repeat(1_000_000));
       await member.stop();
-      const words = ['snapshot', 'restore', 'saved', '--data-dir=restored', ...restoreFlags(member, [member])];
+      const words = ['snapshot', 'restore', 'saved', ...member.restoreFlags([member], 'restored')];
       assert.equal((await world.run([realEtcdProgram('etcdutl', '3.7'), ...words])).status, 0);
       world.shell(`cp -r restored/. ${member.dataDir}`);
       member.restart();
