@@ -62,7 +62,6 @@ const asUser = async (member: MemberProcess, path: string, body: object, token?:
   const response = await fetch(`${member.endpoint}${path}`, { method: 'POST', headers, body: JSON.stringify(body) });
   return (await response.json()) as Record<string, unknown>;
 };
-const base64 = (text: string) => Buffer.from(text).toString('base64');
 
 /** Earlier releases cannot open data that our server has written. */
 const etcd37 = findRealEtcd('etcd', '3.7');
@@ -112,9 +111,9 @@ it('members of etcd and ours agree on users, tokens and rights, whichever of the
   for (const at of cluster.members) {
     const { token } = await asUser(at, '/v3/auth/authenticate', login);
     for (const member of cluster.members) {
-      const put = { key: base64('team/b'), value: base64('v') };
+      const put = { key: btoa('team/b'), value: btoa('v') };
       expect(await asUser(member, '/v3/kv/put', put, String(token))).toHaveProperty('header');
-      expect(await asUser(member, '/v3/kv/put', { ...put, key: base64('x') }, String(token))).toMatchObject({
+      expect(await asUser(member, '/v3/kv/put', { ...put, key: btoa('x') }, String(token))).toMatchObject({
         code: 7,
       });
     }

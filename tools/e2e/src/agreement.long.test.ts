@@ -5,7 +5,7 @@ import { KvClient } from './client/kv-client.ts';
 import { damageColdValue, putColdValue } from './damage/cold-value.ts';
 import { stopAndChange } from './damage/stop-and-change.ts';
 import { Etcdctl } from './etcdctl/etcdctl.ts';
-import { scrape } from './metrics/scrape.ts';
+import { gaugeOf } from './metrics/scrape.ts';
 import { Cluster } from './process/cluster.ts';
 import type { MemberProcess } from './process/member-process.ts';
 import { hasManyCases } from './programs/cases.ts';
@@ -16,10 +16,6 @@ const patience = { timeout: 120_000, interval: 250 };
 const etcdctl = ({ endpoint }: MemberProcess, ...words: string[]) => new Etcdctl('3.5', [endpoint]).output(words);
 const readiness = async ({ endpoint }: MemberProcess) => (await fetch(`${endpoint}/readyz`)).status;
 const notesOf = ({ dataDir }: MemberProcess) => readFile(join(dataDir, 'member/recovery'), 'utf8').catch(() => '');
-
-async function gaugeOf(member: MemberProcess, name: string): Promise<number | undefined> {
-  return [...((await scrape(member)).get(name)?.samples.values() ?? [])][0];
-}
 
 async function restart(member: MemberProcess, ...flags: string[]): Promise<void> {
   member.restart(member.kind, flags);

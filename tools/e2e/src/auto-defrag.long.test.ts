@@ -1,3 +1,4 @@
+import { gaugeOf } from './metrics/scrape.ts';
 import { expect, it } from 'vitest';
 import { KvClient } from './client/kv-client.ts';
 import { Etcdctl } from './etcdctl/etcdctl.ts';
@@ -8,11 +9,6 @@ const mebibyte = 1024 * 1024;
 /** A small quota keeps each member's turn short. */
 const flags = [`--quota-backend-bytes=${40 * mebibyte}`, '--auto-defrag-ratio=0.5', '--log-level=debug'];
 const doneMsMax = 60_000;
-
-async function metric({ endpoint }: MemberProcess, name: string): Promise<number> {
-  const text = await (await fetch(`${endpoint}/metrics`)).text();
-  return Number(new RegExp(`^${name} (\\S+)$`, 'm').exec(text)?.[1]);
-}
 
 /** When a member started and finished rewriting its database, according to its log. */
 function spanOf({ log }: MemberProcess): [number, number] {
@@ -29,9 +25,9 @@ it('after a compaction, the members defragment automatically, one after the othe
   await new Etcdctl('3.5', [first.endpoint]).output(['compaction', '--physical', `${revision}`]);
   await Promise.all(cluster.members.map(({ log }) => log.waitFor('finished defragmenting directory', doneMsMax)));
   for (const member of cluster.members) {
-    expect(await metric(member, 'etcd_mvcc_db_total_size_in_bytes')).toBeLessThan(8 * mebibyte);
-    expect(await metric(member, 'quorate_defrag_last_freed_bytes')).toBeGreaterThan(16 * mebibyte);
-    expect(await metric(member, 'quorate_defrag_last_timestamp_seconds')).toBeGreaterThan(0);
+    expect(await gaugeOf(member, 'etcd_mvcc_db_total_size_in_bytes')).toBeLessThan(8 * mebibyte);
+    expect(await gaugeOf(member, 'quorate_defrag_last_freed_bytes')).toBeGreaterThan(16 * mebibyte);
+    expect(await gaugeOf(member, 'quorate_defrag_last_timestamp_seconds')).toBeGreaterThan(0);
   }
   const [one, two, three] = cluster.members.map(spanOf).sort(([a], [b]) => a - b);
   expect(one?.[1]).toBeLessThan(two?.[0] ?? 0);

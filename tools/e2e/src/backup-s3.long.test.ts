@@ -1,7 +1,8 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { scrape } from './metrics/scrape.ts';
+import { gaugeOf } from './metrics/scrape.ts';
 import { FaultyStore, type StoreFault } from './object-store/faulty-store.ts';
 import { findSeaweed, SeaweedServer } from './object-store/seaweed.ts';
 import { MemberProcess } from './process/member-process.ts';
@@ -49,12 +50,11 @@ describe.runIf(program)(`backups in S3${program ? '' : ' (SKIPPED: no SeaweedFS 
       const body = JSON.stringify({ key, value });
       const { status } = await fetch(`${member.endpoint}/v3/kv/put`, { method: 'POST', body });
       expect(status).toBe(200);
-      await new Promise((next) => setTimeout(next, 20));
+      await sleep(20);
     }
   }
 
-  const missingSeconds = async () =>
-    (await scrape(member)).get('quorate_backup_missing_seconds')?.samples.get('quorate_backup_missing_seconds');
+  const missingSeconds = () => gaugeOf(member, 'quorate_backup_missing_seconds');
 
   it('can be restored and verified', async () => {
     await write(performance.now() + 3_000);

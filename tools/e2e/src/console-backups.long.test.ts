@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { accessibilityProblems, hasBrowser, openConsole, picture, startBrowser } from './browser/browser.ts';
@@ -30,7 +31,7 @@ describe.runIf(hasBrowser)('the backups in the console', () => {
       await put(endpoint, `/config/${service}/limits`, '{"requests":100}');
     }
     const momentMs = Date.now() + 3000;
-    await new Promise((resolve) => setTimeout(resolve, 6000));
+    await sleep(6000);
     await gateway(endpoint, 'kv/deleterange', {
       key: base64('/config/checkout/'),
       range_end: base64('/config/checkout0'),

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it, vi } from 'vitest';
 import { type AcknowledgedPut, KvClient } from './client/kv-client.ts';
 import { forgetfulDisk } from './disk/forgetful-disk.ts';
@@ -28,14 +29,14 @@ describe('a member in the middle of a stream of puts', () => {
             acknowledged.set(put.key, put);
           } catch {
             // The put was interrupted and not acknowledged, so either outcome is fine.
-            if (!killed) await new Promise((resolve) => setTimeout(resolve, 5));
+            if (!killed) await sleep(5);
           }
         }
       };
       const writing = Array.from({ length: writers }, write);
       const before = acknowledged.size;
       await vi.waitUntil(() => acknowledged.size > before, { timeout: 120_000, interval: 1 });
-      await new Promise((resolve) => setTimeout(resolve, random() * killAfterMsMax));
+      await sleep(random() * killAfterMsMax);
       const ended = member.stop('SIGKILL');
       killed = true;
       await Promise.all([ended, ...writing]);

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { Entry, InternalRaftRequest, MessageType, PutRequest, RaftMessage } from '@quorate/protocol';
 import { findRealEtcd } from '@quorate/real-etcd';
 import { expect, it } from 'vitest';
@@ -57,7 +58,7 @@ it('a member that stops finishes a write that has to wait for the next leader', 
   const metrics = async () => (await fetch(`${follower.endpoint}/metrics`)).text();
   await expect.poll(metrics, { timeout: 60_000 }).toContain('etcd_server_proposals_pending 1');
   const stopped = follower.stop();
-  await new Promise((resolve) => setTimeout(resolve, 1200));
+  await sleep(1200);
   other.signal('SIGCONT');
   expect(await put).toBe(3);
   client.close();

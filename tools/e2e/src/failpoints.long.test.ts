@@ -74,9 +74,6 @@ const byLeadersSnapshot = [
   'raftAfterWALRelease',
 ];
 
-/** Encodes bytes for the gateway. */
-const base64 = (text: string) => Buffer.from(text, 'latin1').toString('base64');
-
 /** Checks a single member under a load of puts: it must recover from a crash without losing any. */
 function underLoad({ member, post }: Awaited<ReturnType<typeof prepare>>, load: WriteLoad) {
   // Uses HTTP, because gRPC channels wait before they reconnect to a member that was down.
@@ -167,7 +164,7 @@ describe('a member that crashes at a failpoint', () => {
       const { comesBack } = underLoad(alone, load);
       await using client = new EtcdClient({ endpoints: member.endpoint });
       const lease = JSON.parse((await alone.post('/v3/lease/grant', { TTL: '600' }))?.text ?? '').ID as string;
-      const everything = { key: base64('\0'), range_end: base64('\0') };
+      const everything = { key: btoa('\0'), range_end: btoa('\0') };
       const requests: Readonly<Record<string, () => Promise<unknown>>> = {
         beforeApplyOneConfChange: () =>
           alone.post('/v3/cluster/member/add', { peerURLs: ['http://127.0.0.1:1'], isLearner: true }),

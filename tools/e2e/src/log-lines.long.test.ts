@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { findRealEtcd } from '@quorate/real-etcd';
 import { expect, it } from 'vitest';
 import { ClusterView } from './cluster/cluster-view.ts';
@@ -11,7 +12,6 @@ const lineMsMax = 30_000;
 const proberLineMsMax = 60_000;
 /** Keeps the leader in office while its followers, or the leader itself, are paused briefly. */
 const patient = ['--election-timeout=5000'];
-const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** The messages that alerts search the log for. */
 const wanted = [

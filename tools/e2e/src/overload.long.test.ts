@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { status } from '@grpc/grpc-js';
 import { expect, it } from 'vitest';
 import { KvClient } from './client/kv-client.ts';
@@ -14,7 +15,6 @@ const value = 'v'.repeat(32 * 1024);
  */
 const writersMax = 1000;
 const newWriterMs = 30;
-const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 const leaseId = '7';
 const leaseSeconds = 10;
 

@@ -9,7 +9,7 @@ import { coldValue, damageColdValue, putColdValue } from './damage/cold-value.ts
 import { stopAndChange } from './damage/stop-and-change.ts';
 import { Etcdctl } from './etcdctl/etcdctl.ts';
 import { WriteLoad } from './load/write-load.ts';
-import { scrape } from './metrics/scrape.ts';
+import { gaugeOf } from './metrics/scrape.ts';
 import { Cluster } from './process/cluster.ts';
 import { MemberProcess } from './process/member-process.ts';
 
@@ -31,10 +31,6 @@ async function repaired({ log }: MemberProcess): Promise<void> {
   await log.waitFor(replaced, waitMs);
   const from = log.raw.findIndex((line) => line.includes(replaced));
   await log.waitFor('ready to serve client requests', waitMs, from);
-}
-
-async function gaugeOf(member: MemberProcess, name: string): Promise<number | undefined> {
-  return [...((await scrape(member)).get(name)?.samples.values() ?? [])][0];
 }
 
 describe.concurrent('a damaged database', () => {

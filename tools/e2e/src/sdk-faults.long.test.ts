@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { type ClientNotice, type ClientOptions, noticeChannelName } from '@quorate/client';
 import { describe, expect, it } from 'vitest';
@@ -33,7 +34,6 @@ const operationsBetween = 40;
 /** Longer than the TTL of this test's leases. */
 const cutOffMs = 6_500;
 
-const wait = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 
 /** Counts the client's notices about problems until it is disposed of. */
 function countNotices() {
@@ -76,7 +76,7 @@ describe('the client, while three members are killed, moved and cut off, and the
       (begin: (way: ClientNetwork) => void): FaultType =>
       async () => {
         begin(ways[Math.floor(random() * ways.length)] as ClientNetwork);
-        await wait(500 + random() * 1000);
+        await sleep(500 + random() * 1000);
         for (const way of ways) way.rule = {};
       };
     const faults: Readonly<Record<string, FaultType | undefined>> = {
@@ -90,7 +90,7 @@ describe('the client, while three members are killed, moved and cut off, and the
       }),
       'cut all clients off': async () => {
         for (const way of ways) way.rule = { cut: true };
-        await wait(cutOffMs);
+        await sleep(cutOffMs);
         for (const way of ways) way.rule = {};
       },
     };

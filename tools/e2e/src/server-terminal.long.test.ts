@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { execFile, spawn } from 'node:child_process';
 import { chmodSync, mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -13,7 +14,6 @@ import { inRepository } from './programs/repository.ts';
 const esc = '\u001b';
 const ctrlC = '\u0003';
 const quorate = inRepository('bin/quorate');
-const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
 let folder: string;
 let urls: readonly string[];

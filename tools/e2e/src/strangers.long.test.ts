@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { MessageType, RaftMessage } from '@quorate/protocol';
@@ -29,7 +30,7 @@ it('a member without a leader ignores an unknown sender on the peer port that cl
     while (calls.length < answersMin) {
       const taken = await fetch(`${member.peerUrl}/raft`, { method: 'POST', headers, body });
       expect(taken.status).toBe(204);
-      await new Promise((resolve) => setTimeout(resolve, 50));
+      await sleep(50);
     }
     expect(new Set(calls)).toEqual(new Set(['POST /raft']));
     expect(await identityOf(member)).toEqual({ clusterId, memberId });
@@ -49,6 +50,6 @@ async function identityOf(member: MemberProcess): Promise<{ clusterId: bigint; m
     if (id !== undefined) {
       return { clusterId: BigInt(`0x${answer?.headers.get('x-etcd-cluster-id')}`), memberId: BigInt(id) };
     }
-    await new Promise((resolve) => setTimeout(resolve, 100));
+    await sleep(100);
   }
 }

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
@@ -48,7 +49,7 @@ async function listGreedily(): Promise<void> {
   await list();
   let isWanted = true;
   const listing = (async () => {
-    while (isWanted) await list().then(() => new Promise((resolve) => setTimeout(resolve, 300)));
+    while (isWanted) await list().then(() => sleep(300));
   })();
   culprits.defer(() => {
     isWanted = false;

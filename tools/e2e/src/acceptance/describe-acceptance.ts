@@ -11,7 +11,6 @@ import { TraceCollector } from '../tracing/trace-collector.ts';
 import type { Artifact } from './artifact.ts';
 import { Installation } from './installation.ts';
 
-const base64 = (text: string) => Buffer.from(text).toString('base64');
 
 /**
  * The acceptance test of everything that we publish. It uses each feature that loads code, libraries or files after
@@ -53,8 +52,8 @@ export function describeAcceptance(title: string, artifact: () => Artifact): voi
       const [, script] = /<script[^>]* src="([^"]+)"/.exec(String(await installed.ask('/console/'))) ?? [];
       const code = await installed.ask(`/console/${script}`, undefined, { 'accept-encoding': 'gzip' });
       expect(String(gunzipSync(code))).toContain('function');
-      const search = { text: 'hell', in: 'values', ranges: [{ key: base64('a'), end: base64('z') }] };
-      expect(String(await installed.ask('/console/search', search))).toContain(base64('greeting'));
+      const search = { text: 'hell', in: 'values', ranges: [{ key: btoa('a'), end: btoa('z') }] };
+      expect(String(await installed.ask('/console/search', search))).toContain(btoa('greeting'));
     });
 
     it('serves the console from the command line', async () => {
@@ -62,9 +61,9 @@ export function describeAcceptance(title: string, artifact: () => Artifact): voi
       const words = ['console', `--listen=${address}`, ...installed.clientFlags];
       await using _console = await installed.launch('quoratectl', words, address);
       expect(await (await fetch(`http://${address}/console/`)).text()).toContain('<script');
-      const body = JSON.stringify({ key: base64('greeting') });
+      const body = JSON.stringify({ key: btoa('greeting') });
       const found = await fetch(`http://${address}/v3/kv/range`, { method: 'POST', body });
-      expect(await found.text()).toContain(base64('hello'));
+      expect(await found.text()).toContain(btoa('hello'));
     });
 
     it('takes profiles', async () => {

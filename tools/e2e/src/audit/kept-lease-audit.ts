@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { type ClientOptions, EtcdClient, isEtcdError, type Lease } from '@quorate/client';
 
 const ttlSeconds = 5;
@@ -76,8 +77,4 @@ export class KeptLeaseAudit {
       this.#looks++;
     }
   }
-}
-
-function sleep(ms: number): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, ms));
 }

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { EtcdClient } from '@quorate/client';
 
 const ttlSeconds = 2;
@@ -43,7 +44,7 @@ export class LeaseAudit {
         const lease = await this.#client.leases.grant(ttlSeconds, { keepAlive: false });
         await this.#client.kv.put(key, 'leased', { lease });
       } catch {
-        await new Promise((resolve) => setTimeout(resolve, 100));
+        await sleep(100);
         continue; // The lease was not granted, or it expired before the key was written.
       }
       await this.#gone(key, grantedMs);
@@ -62,7 +63,7 @@ export class LeaseAudit {
         throw new Error(`a lease ended after ${afterMs} ms of ${ttlSeconds} s`);
       if (!isThere) return;
       if (afterMs > goneMsMax) throw new Error(`a lease of ${ttlSeconds} s has not ended after ${afterMs} ms`);
-      await new Promise((resolve) => setTimeout(resolve, 50));
+      await sleep(50);
     }
   }
 }

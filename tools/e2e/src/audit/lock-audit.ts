@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { type ClientOptions, EtcdClient, isEtcdError, op } from '@quorate/client';
 import { byLock, type TakeTurn, type Turn } from './turn.ts';
 
@@ -113,8 +114,4 @@ export class LockAudit {
     this.#lastToken = lock.revision;
     this.#acquisitions++;
   }
-}
-
-function sleep(ms: number): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, ms));
 }

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import assert from 'node:assert/strict';
 import { EtcdClient, prefix as keysWith, text, type Watcher } from '@quorate/client';
 import type { AcknowledgedWrite } from '../history/recorded-clients.ts';
@@ -102,6 +103,6 @@ function collect(watcher: Watcher, lines: Line[], reached: (revision: number) =>
 async function until(holds: () => boolean, what: string): Promise<void> {
   for (const endMs = performance.now() + toldMsMax; !holds(); ) {
     if (performance.now() > endMs) throw new Error(`${what}: not within ${toldMsMax} ms`);
-    await new Promise((resolve) => setTimeout(resolve, 10));
+    await sleep(10);
   }
 }

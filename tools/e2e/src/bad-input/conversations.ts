@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { once } from 'node:events';
 import { type ClientHttp2Stream, connect as connectHttp2 } from 'node:http2';
 import { type AddressInfo, createServer } from 'node:net';
@@ -44,7 +45,7 @@ export async function http2Conversation(): Promise<Buffer> {
     prefix.writeUInt32BE(message.length, 1);
     stream.end(Buffer.concat([prefix, message]));
   }
-  while (!Buffer.concat(recorded).includes(last)) await new Promise((resolve) => setTimeout(resolve, 1));
+  while (!Buffer.concat(recorded).includes(last)) await sleep(1);
   session.destroy();
   server.close();
   return Buffer.concat(recorded);

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import assert from 'node:assert/strict';
 import type { HashKVResponse, StatusResponse } from '@quorate/protocol';
 import { MaintenanceClient } from '../client/maintenance-client.ts';
@@ -30,7 +31,7 @@ export class ClusterView implements Disposable {
       const at = statuses.findIndex((status) => status && status.header?.memberId === status.leader);
       const member = members[at];
       if (agreed && member && first) return { member, term: first.raftTerm };
-      await new Promise((resolve) => setTimeout(resolve, lookMs));
+      await sleep(lookMs);
     }
     throw new Error(`no leader of ${members.map(({ name }) => name).join(', ')} in ${msMax} ms`);
   }
@@ -86,7 +87,7 @@ export class ClusterView implements Disposable {
         const at = (await this.status(member)).header?.revision ?? 0;
         if (at >= revision) break;
         if (performance.now() > endMs) throw new Error(`${member.name} stays at revision ${at} of ${revision}`);
-        await new Promise((resolve) => setTimeout(resolve, lookMs));
+        await sleep(lookMs);
       }
     }
   }

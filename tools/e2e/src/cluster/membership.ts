@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import assert from 'node:assert/strict';
 import { Etcdctl } from '../etcdctl/etcdctl.ts';
 import type { MemberProcess } from '../process/member-process.ts';
@@ -36,7 +37,7 @@ export async function change(members: readonly MemberProcess[], words: readonly 
     if (status === 0) return;
     assert.match(stderr, /unhealthy cluster/, `etcdctl ${words.join(' ')}: ${stderr}`);
     assert.ok(performance.now() < endMs, `the cluster stays unhealthy: ${stderr}`);
-    await new Promise((resolve) => setTimeout(resolve, 200));
+    await sleep(200);
   }
 }
 

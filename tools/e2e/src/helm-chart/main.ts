@@ -2,6 +2,7 @@
 // and recovers members while a client writes, and restores a backup. tools/e2e/helm-chart.sh starts the cluster and
 // this.
 
+import { setTimeout as sleep } from 'node:timers/promises';
 import { deepStrictEqual } from 'node:assert';
 import { execFile } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
@@ -21,7 +22,7 @@ const kubectl = (line: string) => run('kubectl', ...line.split(' '));
 const quoratectl = (pod: string, line: string) => kubectl(`exec ${pod} -- quoratectl ${line}`);
 
 async function until<T>(what: string, attempt: () => Promise<T>, secondsMax = 180): Promise<T> {
-  for (const endMs = performance.now() + secondsMax * 1000; ; await new Promise((next) => setTimeout(next, 1000))) {
+  for (const endMs = performance.now() + secondsMax * 1000; ; await sleep(1000)) {
     try {
       return await attempt();
     } catch (error) {

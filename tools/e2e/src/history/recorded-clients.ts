@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { KeyValueOperation, KeyValueResponse, Observation } from '@quorate/linearizability';
 import { GrpcConnection, type HistoryConnection } from './history-connection.ts';
 import { OperationMaker } from './operation-maker.ts';
@@ -112,10 +113,6 @@ export class RecordedClients implements AsyncDisposable {
       return false;
     }
   }
-}
-
-function sleep(ms: number): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, ms));
 }
 
 function isWrite({ success, failure }: KeyValueOperation): boolean {

@@ -8,7 +8,6 @@ import { type MemberOptions, MemberProcess } from '../process/member-process.ts'
 import { eventually } from '../scenarios/suite/gateway.ts';
 import type { MetricsWatch } from './scrape.ts';
 
-const base64 = (text: string) => Buffer.from(text).toString('base64');
 
 /** How many entries separate two snapshots. A member that falls too far behind one gets the whole database. */
 const snapshotEntries = 60;
@@ -92,7 +91,7 @@ export async function everyKindOfFault(cluster: Cluster, options: MemberOptions,
 
   await follower.stop('SIGKILL');
   for (let n = 0; n < 3 * snapshotEntries; n++)
-    await post(leader, 'kv/put', { key: base64('f'), value: base64(`${n}`) });
+    await post(leader, 'kv/put', { key: btoa('f'), value: btoa(`${n}`) });
   await sleep(5500);
   await watch.look(members);
   follower.restart();
@@ -103,7 +102,7 @@ export async function everyKindOfFault(cluster: Cluster, options: MemberOptions,
   await watch.look(members);
 
   leader.signal('SIGSTOP');
-  await post(other, 'kv/range', { key: base64('f') });
+  await post(other, 'kv/range', { key: btoa('f') });
   await view.leader([follower, other]);
   leader.signal('SIGCONT');
   await view.leader(members);
@@ -113,8 +112,8 @@ export async function everyKindOfFault(cluster: Cluster, options: MemberOptions,
   const rest = members.filter((member) => member !== alone);
   for (const member of rest) member.signal('SIGSTOP');
   await Promise.all([
-    post(alone, 'kv/put', { key: base64('f') }, 9000),
-    post(alone, 'kv/range', { key: base64('f') }, 9000),
+    post(alone, 'kv/put', { key: btoa('f') }, 9000),
+    post(alone, 'kv/range', { key: btoa('f') }, 9000),
   ]);
   await watch.look([alone]);
   for (const member of rest) member.signal('SIGCONT');

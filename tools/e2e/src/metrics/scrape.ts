@@ -15,6 +15,11 @@ export async function scrape(member: MemberProcess): Promise<Map<string, Scraped
   return parseMetrics(await response.text());
 }
 
+/** The first sample of one of a member's metric families. */
+export async function gaugeOf(member: MemberProcess, name: string): Promise<number | undefined> {
+  return [...((await scrape(member)).get(name)?.samples.values() ?? [])][0];
+}
+
 /** Parses Prometheus's text format. Throws if a line is invalid. */
 export function parseMetrics(text: string): Map<string, ScrapedFamily> {
   const families = new Map<string, { type: string; labels: Set<string>; samples: Map<string, number> }>();

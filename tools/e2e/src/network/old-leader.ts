@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { KvClient } from '../client/kv-client.ts';
 import type { ClusterView } from '../cluster/cluster-view.ts';
 import type { MemberProcess } from '../process/member-process.ts';
@@ -37,7 +38,7 @@ export async function askOldLeader(
     () => 'none',
   );
   old.signal('SIGCONT');
-  await new Promise((resolve) => setTimeout(resolve, aloneMs));
+  await sleep(aloneMs);
   network.heal();
   const value = await answer;
   asking.close();

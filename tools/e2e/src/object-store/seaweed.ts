@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, openSync } from 'node:fs';
@@ -81,7 +82,7 @@ export class SeaweedServer implements AsyncDisposable {
       );
       if (isDone) return;
       if (performance.now() > endMs) throw new Error(`SeaweedFS does not answer: see ${this.#folder}/log`);
-      await new Promise((next) => setTimeout(next, 200));
+      await sleep(200);
     }
   }
 

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { EtcdClient } from '@quorate/client';
 import type { ClusterView } from '../cluster/cluster-view.ts';
 import type { PeerNetwork } from '../network/peer-network.ts';
@@ -19,8 +20,7 @@ export type FaultType = (victims: Victims) => Promise<void>;
 /** How long a fault lasts, in milliseconds. */
 const lasts = { least: 300, most: 2500 };
 
-const wait = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
-const aWhile = ({ random }: Victims) => wait(lasts.least + random() * (lasts.most - lasts.least));
+const aWhile = ({ random }: Victims) => sleep(lasts.least + random() * (lasts.most - lasts.least));
 
 /** Picks some of the members, in random order. */
 function some({ members, random }: Victims, count: number): MemberProcess[] {
@@ -36,9 +36,9 @@ const leaderOf = async ({ view, members }: Victims) => (await view.leader(member
 const others = ({ members }: Victims, member: MemberProcess) => members.filter((each) => each !== member);
 
 async function end(victims: Victims, ended: readonly MemberProcess[], signal: NodeJS.Signals): Promise<void> {
-  await wait(victims.random() * 150);
+  await sleep(victims.random() * 150);
   await Promise.all(ended.map((member) => member.stop(signal)));
-  await wait(victims.random() * 1500);
+  await sleep(victims.random() * 1500);
   for (const member of ended) member.restart();
   await Promise.all(ended.map((member) => member.ready()));
 }
@@ -75,7 +75,7 @@ export const ofOne: Readonly<Record<string, FaultType>> = {
     const [member] = one(victims);
     await member.stop('SIGKILL');
     member.restart();
-    await wait(victims.random() * 1000);
+    await sleep(victims.random() * 1000);
     await end(victims, [member], 'SIGKILL');
   },
   stop: (victims) => end(victims, victims.members, 'SIGTERM'),
@@ -130,7 +130,7 @@ export const ofSeveral: Readonly<Record<string, FaultType>> = {
   'reset connections': async (victims) => {
     for (let resets = 0; resets < 5; resets++) {
       victims.network.reset(one(victims));
-      await wait(victims.random() * 400);
+      await sleep(victims.random() * 400);
     }
   },
   'kill while cut off': async (victims) => {
