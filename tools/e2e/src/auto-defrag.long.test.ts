@@ -1,7 +1,7 @@
-import { gaugeOf } from './metrics/scrape.ts';
 import { expect, it } from 'vitest';
 import { KvClient } from './client/kv-client.ts';
 import { Etcdctl } from './etcdctl/etcdctl.ts';
+import { gaugeOf } from './metrics/scrape.ts';
 import { Cluster } from './process/cluster.ts';
 import type { MemberProcess } from './process/member-process.ts';
 

@@ -4,7 +4,7 @@ import { ClusterView } from './cluster/cluster-view.ts';
 import { Etcdctl } from './etcdctl/etcdctl.ts';
 import { WriteLoad } from './load/write-load.ts';
 import { Cluster } from './process/cluster.ts';
-import { type MemberOptions, MemberProcess } from './process/member-process.ts';
+import type { MemberOptions, MemberProcess } from './process/member-process.ts';
 import { hasManyCases } from './programs/cases.ts';
 import type { ServerKind } from './programs/server-program.ts';
 

@@ -1,5 +1,5 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { type ClientNotice, type ClientOptions, noticeChannelName } from '@quorate/client';
 import { describe, expect, it } from 'vitest';
 import { KeptLeaseAudit } from './audit/kept-lease-audit.ts';
@@ -33,7 +33,6 @@ const operationsBetween = 40;
 
 /** Longer than the TTL of this test's leases. */
 const cutOffMs = 6_500;
-
 
 /** Counts the client's notices about problems until it is disposed of. */
 function countNotices() {

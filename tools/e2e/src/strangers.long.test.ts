@@ -1,6 +1,6 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { MessageType, RaftMessage } from '@quorate/protocol';
 import { expect, it } from 'vitest';
 import { strangersHeaders } from './bad-input/conversations.ts';

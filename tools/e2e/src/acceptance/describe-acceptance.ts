@@ -11,7 +11,6 @@ import { TraceCollector } from '../tracing/trace-collector.ts';
 import type { Artifact } from './artifact.ts';
 import { Installation } from './installation.ts';
 
-
 /**
  * The acceptance test of everything that we publish. It uses each feature that loads code, libraries or files after
  * the start, because those are what an artifact can lack while the repository has them. Add new ones here.

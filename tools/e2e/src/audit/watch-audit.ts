@@ -1,5 +1,5 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import assert from 'node:assert/strict';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { EtcdClient, prefix as keysWith, text, type Watcher } from '@quorate/client';
 import type { AcknowledgedWrite } from '../history/recorded-clients.ts';
 import type { MemberProcess } from '../process/member-process.ts';

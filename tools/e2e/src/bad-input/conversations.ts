@@ -1,7 +1,7 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { once } from 'node:events';
 import { type ClientHttp2Stream, connect as connectHttp2 } from 'node:http2';
 import { type AddressInfo, createServer } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { LeaseGrantRequest, PutRequest, RangeRequest, TxnRequest, WatchRequest } from '@quorate/protocol';
 
 const key = Buffer.from('a');

@@ -1,5 +1,5 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import assert from 'node:assert/strict';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { HashKVResponse, StatusResponse } from '@quorate/protocol';
 import { MaintenanceClient } from '../client/maintenance-client.ts';
 import type { ClientCertificates } from '../client/unary-call.ts';

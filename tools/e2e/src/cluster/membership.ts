@@ -1,5 +1,5 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import assert from 'node:assert/strict';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { Etcdctl } from '../etcdctl/etcdctl.ts';
 import type { MemberProcess } from '../process/member-process.ts';
 

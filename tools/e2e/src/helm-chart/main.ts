@@ -2,11 +2,11 @@
 // and recovers members while a client writes, and restores a backup. tools/e2e/helm-chart.sh starts the cluster and
 // this.
 
-import { setTimeout as sleep } from 'node:timers/promises';
 import { deepStrictEqual } from 'node:assert';
 import { execFile } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { say } from '../process/say.ts';
 import { inRepository } from '../programs/repository.ts';

@@ -8,7 +8,6 @@ import { type MemberOptions, MemberProcess } from '../process/member-process.ts'
 import { eventually } from '../scenarios/suite/gateway.ts';
 import type { MetricsWatch } from './scrape.ts';
 
-
 /** How many entries separate two snapshots. A member that falls too far behind one gets the whole database. */
 const snapshotEntries = 60;
 
@@ -90,8 +89,7 @@ export async function everyKindOfFault(cluster: Cluster, options: MemberOptions,
   const [follower, other] = members.filter((member) => member !== leader) as [MemberProcess, MemberProcess];
 
   await follower.stop('SIGKILL');
-  for (let n = 0; n < 3 * snapshotEntries; n++)
-    await post(leader, 'kv/put', { key: btoa('f'), value: btoa(`${n}`) });
+  for (let n = 0; n < 3 * snapshotEntries; n++) await post(leader, 'kv/put', { key: btoa('f'), value: btoa(`${n}`) });
   await sleep(5500);
   await watch.look(members);
   follower.restart();
