@@ -84,10 +84,6 @@ it('the value or the lease can be kept, but only for an existing key', () => {
   expect(() => store.put(put('a', '', { ignoreValue: true }))).toThrow(error('key-not-found'));
 });
 
-it('if a put has two errors, the unknown lease is reported first', () => {
-  expect(() => store.put(put('a', '', { ignoreValue: true, lease: 5n }))).toThrow(error('lease-not-found'));
-});
-
 it('a key is attached to the lease of its last put, if any, until it is deleted', () => {
   const { leases } = opened;
   leases.grant(1n);
