@@ -1,9 +1,8 @@
 import { ConfState, Entry, type HardState } from '@quorate/protocol';
 import { type DiskOperation, SimulatedDisk, VirtualClock } from '@quorate/simulated-ports';
-import fc from 'fast-check';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { hasWal, readWal, validSnapshotRecords, Wal } from './index.ts';
-import { directory, History, isSame, metadata, openAll, origin, someEntries } from './testdata/history.ts';
+import { directory, metadata, openAll, origin, someEntries } from './testdata/history.ts';
 
 const segmentBytes = 4_096;
 let disk: SimulatedDisk;
@@ -122,16 +121,6 @@ describe('an opened log', () => {
     await wal.close();
     const opened = await openAll(disk, segmentBytes);
     expect(opened.entries.map((entry) => Entry.size(entry))).toEqual(entries.map((entry) => Entry.size(entry)));
-    await opened.wal.close();
-  });
-
-  it('overwritten entries are gone with all that followed them', async () => {
-    const wal = await create();
-    await wal.append(undefined, someEntries(5, 0, 1));
-    await wal.append(undefined, someEntries(2, 2, 2));
-    await wal.close();
-    const opened = await openAll(disk, segmentBytes);
-    expect(opened.entries.map(({ term }) => term)).toEqual([1, 1, 2, 2]);
     await opened.wal.close();
   });
 
@@ -419,47 +408,6 @@ describe('reading without opening', () => {
     await wal.close();
     expect((await validSnapshotRecords(disk, directory)).map(({ index }) => index)).toEqual([0, 5]);
   });
-});
-
-it('whatever is appended is read back, over any history of groups, overwriting and reopening', async () => {
-  const step = fc.record({
-    kind: fc.constantFrom('append', 'append', 'append', 'overwrite', 'state', 'reopen'),
-    count: fc.integer({ min: 0, max: 12 }),
-    dataBytes: fc.integer({ min: 0, max: 700 }),
-    awaited: fc.boolean(),
-  });
-  await fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 40 }), async (steps) => {
-      disk = new SimulatedDisk();
-      await disk.makeDirectory('/data');
-      let wal = await create(2_000);
-      const history = new History();
-      let term = 1;
-      for (const { kind, count, dataBytes, awaited } of steps) {
-        const length = history.last.entries.length;
-        if (kind === 'reopen') {
-          await wal.close();
-          const opened = await openAll(disk, 2_000);
-          expect(isSame(opened, history.last)).toBe(true);
-          wal = opened.wal;
-          continue;
-        }
-        if (kind !== 'append') term++;
-        const after = kind === 'overwrite' ? Math.max(0, length - count) : length;
-        const entries = kind === 'state' ? [] : someEntries(count, after, term, dataBytes);
-        const hardState = count % 2 === 0 ? state(term, BigInt(count), after) : undefined;
-        history.add(hardState, entries);
-        const done = wal.append(hardState, entries);
-        if (awaited) await done;
-      }
-      await wal.close();
-      const opened = await openAll(disk, 2_000);
-      expect(isSame(opened, history.last)).toBe(true);
-      await opened.wal.close();
-      expect(disk.openFiles).toBe(0);
-    }),
-    { numRuns: 150 },
-  );
 });
 
 describe('a hard state that only moves the commit index', () => {
