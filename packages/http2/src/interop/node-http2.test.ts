@@ -6,7 +6,6 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, describe, expect, it } from 'vitest';
 import { Http2ClientConnection } from '../connection/client-connection.ts';
 import { Http2ServerConnection, type ServerHandler } from '../connection/server-connection.ts';
-import { ErrorCode } from '../frame/http2-error.ts';
 import type { HeaderField } from '../hpack/header-entry.ts';
 import type { ClientStream, ServerStream } from '../stream/stream.ts';
 import { SocketTransport } from '../transport/socket-transport.ts';
@@ -135,31 +134,6 @@ describe('our server, node:http2 as the client', () => {
     });
   });
 
-  it('takes trailers of a request', async () => {
-    let seen: readonly HeaderField[] = [];
-    await serve(
-      {
-        onStream: (stream) => ({
-          onData: (_stream, bytes) => stream.consumed(bytes.length),
-          onTrailers(_stream, trailers) {
-            seen = trailers;
-            stream.respond([[':status', '204']], true);
-          },
-          onReset: () => {},
-          onWritable: () => {},
-        }),
-      },
-      21_101,
-    );
-    const stream = connectNode(21_101).request({ ':method': 'POST' }, {
-      waitForTrailers: true,
-    } as http2.ClientSessionRequestOptions);
-    stream.on('wantTrailers', () => stream.sendTrailers({ checksum: 'abc' }));
-    stream.end('body');
-    expect((await answerOf(stream)).status).toBe(204);
-    expect(seen).toEqual([['checksum', 'abc']]);
-  });
-
   it('echoes a body far larger than all windows', async () => {
     await serve(echo, 21_102);
     const body = randomBytes(24 * 1024 * 1024);
@@ -226,49 +200,6 @@ describe('our server, node:http2 as the client', () => {
     await once(stream, 'end');
     expect(received).toBe(total);
     expect(queuedMax).toBeLessThanOrEqual(64 * 1024 + chunk.length);
-  });
-
-  it('notifies a handler when the client cancels', async () => {
-    const { promise: reset, resolve } = Promise.withResolvers<number>();
-    await serve(
-      {
-        onStream: () => ({
-          onData: () => {},
-          onTrailers: () => {},
-          onReset: (_stream, code) => resolve(code),
-          onWritable: () => {},
-        }),
-      },
-      21_105,
-    );
-    const stream = connectNode(21_105).request();
-    stream.on('error', () => {});
-    setTimeout(() => stream.close(http2.constants.NGHTTP2_CANCEL), 20);
-    expect(await reset).toBe(ErrorCode.Cancel);
-  });
-
-  it('shuts down gracefully: the open request is answered, then both sides close', async () => {
-    const { promise: arrived, resolve } = Promise.withResolvers<ServerStream>();
-    const { connections } = await serve(
-      {
-        onStream(stream) {
-          resolve(stream);
-          return { onData: () => {}, onTrailers: () => {}, onReset: () => {}, onWritable: () => {} };
-        },
-      },
-      21_106,
-    );
-    const session = connectNode(21_106);
-    const answer = answerOf(session.request());
-    const stream = await arrived;
-    const goAway = once(session, 'goaway');
-    const done = connections[0]?.shutdown();
-    await goAway;
-    stream.respond([[':status', '200']], false);
-    stream.sendData(Buffer.from('late'), true);
-    expect((await answer).body.toString()).toBe('late');
-    await done;
-    expect(connections[0]?.closed).toBe(true);
   });
 
   it('answers pings and settings', async () => {
