@@ -19,7 +19,7 @@ it('there is a codec for every message of the .proto files', () => {
 describe.each([...everyCodec])('%s', (typeName, codec) => {
   const type = reflection.lookupType(typeName);
 
-  it('is written byte for byte as protobufjs writes it, and read by it', () => {
+  it('is written byte for byte as protobufjs writes it, and read back by both', () => {
     fc.assert(
       fc.property(arbitraryMessage(codec), (message) => {
         const bytes = codec.encode(message);
@@ -31,18 +31,7 @@ describe.each([...everyCodec])('%s', (typeName, codec) => {
         expect(type.toObject(type.decode(bytes), conversion)).toEqual(
           type.toObject(type.fromObject(plain), conversion),
         );
-      }),
-      { numRuns: 60 },
-    );
-  });
-
-  it('is read as it was before protobufjs wrote it', () => {
-    fc.assert(
-      fc.property(arbitraryMessage(codec), (message) => {
-        const bytes = type.encode(type.fromObject(plainMessage(codec, message))).finish();
-        expect(plainMessage(codec, codec.decode(bytes) as Record<string, unknown>)).toEqual(
-          plainMessage(codec, message),
-        );
+        expect(plainMessage(codec, codec.decode(bytes) as Record<string, unknown>)).toEqual(plain);
       }),
       { numRuns: 60 },
     );

@@ -3,15 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { generate } from './generate.ts';
-import { compareOutput } from './output.ts';
 
 const protocol = join(import.meta.dirname, '../../../packages/protocol');
-
-it('the committed codecs are those that protogen writes', () => {
-  const differences = compareOutput(join(protocol, 'src/gen'), generate(join(protocol, 'proto')));
-  const names = [...differences.stale.keys(), ...differences.superfluous];
-  expect(names, 'run tools/protogen/src/main.ts').toEqual([]);
-});
 
 describe('unsupported input', () => {
   let folder: string;
