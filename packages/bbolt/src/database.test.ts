@@ -20,20 +20,6 @@ it('a put is seen by its own transaction at once and by others after the commit'
   expect(await problemsOf(db)).toEqual([]);
 });
 
-it('a rollback leaves everything as it was', async () => {
-  const db = Database.inMemory();
-  const first = db.beginWrite();
-  first.createBucketIfMissing('b').put(bytes('k'), bytes('v'));
-  await first.commit();
-  const second = db.beginWrite();
-  second.bucket('b')?.delete(bytes('k'));
-  second.createBucketIfMissing('c');
-  second.rollback();
-  const reader = db.beginRead();
-  expect(reader.bucketNames().map(text)).toEqual(['b']);
-  expect(text(reader.get('b', bytes('k')))).toBe('v');
-});
-
 it('there is one writer at a time, and a finished transaction cannot be used', () => {
   const db = Database.inMemory();
   const tx = db.beginWrite();

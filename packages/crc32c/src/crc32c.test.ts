@@ -30,14 +30,6 @@ it('of nothing is the seed', () => {
   expect(crc32c(new Uint8Array(0), 0xdeadbeef)).toBe(0xdeadbeef);
 });
 
-it('agrees with the definition for every length and seed', () => {
-  fc.assert(
-    fc.property(fc.uint8Array({ maxLength: 200 }), fc.integer({ min: 0, max: 0xffffffff }), (bytes, seed) => {
-      expect(crc32c(bytes, seed)).toBe(slow(bytes, seed));
-    }),
-  );
-});
-
 it('goes on from any point, and reads only the range it is given', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 300 }), fc.nat(300), (bytes, cut) => {

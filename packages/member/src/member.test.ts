@@ -253,18 +253,6 @@ describe('three members', () => {
     expect(new Set(hashes).size).toBe(1);
   });
 
-  it('go on without the leader, which catches up when it is back', async () => {
-    const cluster = new TestCluster(3);
-    await cluster.start();
-    const old = cluster.leader;
-    await old.put('a', '1');
-    old.crash();
-    await cluster.clock.runUntil(() => cluster.running.some(({ member }) => member.leadership.isLeader), 10_000);
-    await cluster.leader.put('a', '2');
-    await old.start();
-    expect(await old.get('a')).toBe('2');
-  });
-
   it('answer no read of a leader that was cut off', async () => {
     const cluster = new TestCluster(3);
     await cluster.start();

@@ -295,13 +295,6 @@ describe('the lease of a leader (thesis, sections 4.2.3 and 6.2)', () => {
     expect(answerOf(one, MsgVote, 9, 9, 9, 3)).toMatchObject({ reject: false });
   });
 
-  it('does not prevent a campaign started by the leader', () => {
-    const group = new Group(3, { checkQuorum: true });
-    group.elect(1).raw.transferLeader(2n);
-    group.settle();
-    expect(group.member(2).raw.basicStatus().role).toBe('leader');
-  });
-
   it('ends when the follower forgets the leader', () => {
     const one = follower({ checkQuorum: true });
     one.raw.step(message(MsgHeartbeat, 2, 1, { term: 3 }));

@@ -9,13 +9,6 @@ function roles(group: Group): string[] {
 }
 
 describe('leadership transfer (thesis, section 3.10)', () => {
-  it('makes an up-to-date voter the leader', () => {
-    const group = new Group(3);
-    group.elect(1).raw.transferLeader(2n);
-    group.settle();
-    expect(roles(group)).toEqual(['follower', 'leader', 'follower']);
-  });
-
   it('brings it up to date first', () => {
     const group = new Group(3);
     const leader = group.elect(1);

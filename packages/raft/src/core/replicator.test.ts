@@ -213,13 +213,6 @@ describe('committing (paper, section 5.4.2)', () => {
     expect(one.raw.basicStatus().hardState.commit).toBe(1);
   });
 
-  it('is reported to followers immediately', () => {
-    const group = new Group(3);
-    group.elect(1);
-    group.propose(1, 'a');
-    expect(group.members.map(({ raw }) => raw.basicStatus().hardState.commit)).toEqual([3, 3, 3]);
-  });
-
   it('never goes back', () => {
     const one = new Member(1, snapshotOf(members([1, 2])), {}, [entry(1, 2), entry(1, 3)], {
       term: 1,

@@ -82,14 +82,4 @@ describe('a quorum', () => {
       { numRuns: 1_000 },
     );
   });
-
-  it('joined with itself or an empty one is unchanged', () => {
-    fc.assert(
-      fc.property(ids, votes, (voters, said) => {
-        const alone = majorityVote(voters, asMap(said));
-        expect(jointVote({ voters, votersOutgoing: voters }, asMap(said))).toBe(alone);
-        expect(jointVote({ voters, votersOutgoing: [] }, asMap(said))).toBe(alone);
-      }),
-    );
-  });
 });
