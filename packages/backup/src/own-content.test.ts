@@ -270,15 +270,6 @@ describe('an earlier timeline', () => {
     return { disk, path: '/data/place' };
   }
 
-  /** Writes more, and leaves nothing in log and history that proves a descent. */
-  function moveOn(cluster: LoggedCluster): void {
-    for (let count = 0; count < 40; count++) cluster.put('counter', `${count}`);
-    cluster.compact();
-    const { requestAt, appliedIndex } = cluster;
-    cluster.requestAt = (index) => (index >= appliedIndex ? requestAt(index) : undefined);
-    cluster.restart();
-  }
-
   it.each([
     ['is no rival for a leader that has followed its cluster, but has never read the target', true],
     ['is a rival for a leader that has lost its data, but not its memory', false],
@@ -294,7 +285,8 @@ describe('an earlier timeline', () => {
       await cluster.write(5);
       writer.stop();
     }
-    moveOn(cluster);
+    cluster.forgetPast(40);
+    cluster.restart();
     const writer = cluster.start(options);
     await cluster.write(3);
     await cluster.clock.advance(10 * second);
@@ -315,7 +307,8 @@ describe('an earlier timeline', () => {
     former.stop();
     const remembered = others === 'same' ? former.milestones : { ...former.milestones, 8: 1 };
     let answer: typeof remembered | undefined;
-    moveOn(cluster);
+    cluster.forgetPast(40);
+    cluster.restart();
     const peers = { memberId: 'new', memberIds: () => undefined, suspects: () => [], confirm: async () => true };
     cluster.restart({ ...peers, othersMilestones: async () => [{}, answer] });
     const writer = cluster.start({ memory: await memory() });

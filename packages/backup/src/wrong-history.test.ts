@@ -40,14 +40,6 @@ async function heldBack({ target }: LoggedCluster, work: () => Promise<void>) {
   };
 }
 
-/** Leaves nothing in log and history that tells where the cluster comes from. */
-function forgetPast(cluster: LoggedCluster): void {
-  for (let count = 0; count < 10; count++) cluster.put('counter', `${count}`);
-  cluster.compact();
-  const { requestAt, appliedIndex } = cluster;
-  cluster.requestAt = (index) => (index >= appliedIndex ? requestAt(index) : undefined);
-}
-
 async function choicesOf(cluster: LoggedCluster, moment = {}): Promise<readonly string[]> {
   const error = await cluster.restore(moment).catch((failure) => failure);
   expect(error.code).toBe('ambiguous');
@@ -261,7 +253,7 @@ describe("a segment of a running machine's clone, which has the same writer's id
 
   it("is not taken for a merge of the original's", async () => {
     const { original, clock, writer, arrive } = await withClonedSegment(30);
-    forgetPast(original);
+    original.forgetPast();
     arrive();
     await clock.advance(minute);
     expect(writer.status.missingMs).toBe(0);
@@ -278,7 +270,7 @@ it.each([
   const memory = { disk: new SimulatedDisk(), path: '/data/place' };
   await memory.disk.makeDirectory('/data');
   await backUp(cluster, () => cluster.write(3), { memory, host: first });
-  forgetPast(cluster);
+  cluster.forgetPast();
   cluster.restart();
   const writer = cluster.start({ memory, host: second });
   await cluster.clock.advance(10_000);
@@ -303,12 +295,12 @@ it.each([
   if (other === 'leader') moved.requestAt = original.requestAt;
   await clock.advance(10_000);
   leader?.stop();
-  if (other === 'overtaken') forgetPast(moved);
+  if (other === 'overtaken') moved.forgetPast();
   const list = target.list.bind(target);
   target.list = () => Promise.reject(new Error('down'));
   for (const host of ['pod-2:/data', 'pod-3:/data']) {
     await backUp(moved, () => moved.write(20), { memory, host });
-    forgetPast(moved);
+    moved.forgetPast();
     moved.restart();
   }
   target.list = list;

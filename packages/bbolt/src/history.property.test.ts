@@ -1,9 +1,9 @@
 import { SeededRandom, SimulatedDisk } from '@quorate/simulated-ports';
 import { expect, it } from 'vitest';
-import type { ReadTransaction, WriteTransaction } from './api/transaction.ts';
+import type { ReadTransaction } from './api/transaction.ts';
 import { Database } from './database.ts';
 import { drawShape, mutate } from './testdata/history.ts';
-import { compareBucket, ModelBucket, toKey, toText } from './testdata/model.ts';
+import { ModelBucket, requireSame } from './testdata/model.ts';
 import { problemsOf } from './testdata/problems-of.ts';
 
 const histories = process.env.QUORATE_CASES === 'many' ? 1000 : 40;
@@ -13,13 +13,6 @@ const path = 'data/db';
 interface Held {
   readonly reader: ReadTransaction;
   readonly model: ModelBucket;
-}
-
-function requireSame(tx: ReadTransaction | WriteTransaction, model: ModelBucket): void {
-  expect(tx.bucketNames().map(toText)).toEqual(model.sortedKeys());
-  for (const [name, bucket] of model.entries) {
-    compareBucket(tx.bucket(toKey(name)), bucket as ModelBucket, name);
-  }
 }
 
 /**

@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Server, TLSSocket } from 'node:tls';
+import type { TLSSocket } from 'node:tls';
 import {
   connectTls,
   createCertificate,
@@ -123,7 +123,8 @@ const badCertificate = 'ERR_SSL_SSL/TLS_ALERT_BAD_CERTIFICATE';
 const failures: string[] = [];
 
 /** A server that greets every client that it accepts. */
-async function listen(tls: ServerTls): Promise<Server> {
+async function listen(tls: ServerTls | undefined): Promise<ServerTls> {
+  if (tls === undefined) throw new Error('no TLS');
   const server = tls.createServer().on('secureConnection', async (socket: TLSSocket) => {
     socket.on('error', () => {});
     const reason = await tls.verify(socket);
@@ -148,7 +149,7 @@ async function listen(tls: ServerTls): Promise<Server> {
       server.close();
     },
   });
-  return server;
+  return tls;
 }
 
 /** Returns what a client reads, or the code of its error. */
@@ -173,9 +174,7 @@ function dial(options: TlsConnectOptions): Promise<{ said: string; resumed: bool
 describe('a listener with certificates', () => {
   it('supports TLS 1.2 and 1.3, and selects HTTP/2 if offered', async () => {
     const authority = new Authority();
-    const tls = clientListenerTls(configOf(pairFiles(authority.issue('server', ['127.0.0.1']))), silentLogger);
-    if (tls === undefined) throw new Error('no TLS');
-    await listen(tls);
+    await listen(clientListenerTls(configOf(pairFiles(authority.issue('server', ['127.0.0.1']))), silentLogger));
     const ca = authority.certificate;
     for (const version of ['TLSv1.2', 'TLSv1.3'] as const) {
       const { said } = await dial({ ca, minVersion: version, maxVersion: version, ALPNProtocols: ['h2'] });
@@ -189,27 +188,21 @@ describe('a listener with certificates', () => {
     const authority = new Authority();
     const files = pairFiles(authority.issue('server', ['127.0.0.1']));
     const cipherSuites = ['TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384'];
-    const tls = clientListenerTls(configOf(files, { cipherSuites }), silentLogger);
-    if (tls === undefined) throw new Error('no TLS');
-    await listen(tls);
+    await listen(clientListenerTls(configOf(files, { cipherSuites }), silentLogger));
     const ca = authority.certificate;
     expect((await dial({ ca, maxVersion: 'TLSv1.2', ALPNProtocols: ['h2'] })).said).toBe('hello over h2');
     expect((await dial({ ca, minVersion: 'TLSv1.3', ALPNProtocols: ['h2'] })).said).toBe('hello over h2');
     const other = await dial({ ca, maxVersion: 'TLSv1.2', ciphers: 'ECDHE-ECDSA-AES128-GCM-SHA256' });
     expect(other.said).toMatch(/HANDSHAKE_FAILURE|ECONNRESET/);
 
-    const strict = clientListenerTls(configOf(files, { tlsMinVersion: 'TLS1.3' }), silentLogger);
-    if (strict === undefined) throw new Error('no TLS');
-    await listen(strict);
+    await listen(clientListenerTls(configOf(files, { tlsMinVersion: 'TLS1.3' }), silentLogger));
     expect((await dial({ ca, maxVersion: 'TLSv1.2' })).said).toMatch(/PROTOCOL_VERSION|ECONNRESET/);
   });
 
   it('serves TLS 1.3 if only its suites are listed', async () => {
     const authority = new Authority();
     const files = pairFiles(authority.issue('server', ['127.0.0.1']));
-    await listen(
-      clientListenerTls(configOf(files, { cipherSuites: ['TLS_AES_128_GCM_SHA256'] }), silentLogger) as ServerTls,
-    );
+    await listen(clientListenerTls(configOf(files, { cipherSuites: ['TLS_AES_128_GCM_SHA256'] }), silentLogger));
     expect((await dial({ ca: authority.certificate, ALPNProtocols: ['h2'] })).said).toBe('hello over h2');
     expect((await dial({ ca: authority.certificate, maxVersion: 'TLSv1.2' })).said).not.toContain('hello');
   });
@@ -242,9 +235,7 @@ describe('client certificates', () => {
     const authority = new Authority();
     const ca = write('ca.pem', authority.certificate);
     const files = pairFiles(authority.issue('server', ['127.0.0.1']));
-    const tls = clientListenerTls(configOf({ ...files, trustedCaFile: ca, ...policy }), silentLogger);
-    if (tls === undefined) throw new Error('no TLS');
-    await listen(tls);
+    const tls = await listen(clientListenerTls(configOf({ ...files, trustedCaFile: ca, ...policy }), silentLogger));
     const call = async (pair?: KeyPair) =>
       (
         await dial({
@@ -282,12 +273,9 @@ describe('client certificates', () => {
     const authority = new Authority();
     const files = pairFiles(authority.issue('server', ['127.0.0.1']));
     const trustedCaFile = write('ca.pem', authority.certificate);
-    const tls = peerListenerTls(
-      configOf({ ...files, trustedCaFile, allowedCommonNames: ['alice', 'bob'] }),
-      silentLogger,
+    await listen(
+      peerListenerTls(configOf({ ...files, trustedCaFile, allowedCommonNames: ['alice', 'bob'] }), silentLogger),
     );
-    if (tls === undefined) throw new Error('no TLS');
-    await listen(tls);
     for (const [name, expected] of [
       ['bob', 'hello over http/1.1'],
       ['mallory', badCertificate],
@@ -345,9 +333,7 @@ describe('client certificates', () => {
       'tls-min-version': '',
       'tls-max-version': '',
     };
-    const tls = clientTls(flags as unknown as ProxyValues, '127.0.0.1', silentLogger);
-    if (tls === undefined) throw new Error('no TLS');
-    await listen(tls);
+    await listen(clientTls(flags as unknown as ProxyValues, '127.0.0.1', silentLogger));
     const { certificate: cert, key } = authority.issue('c', ['billing']);
     expect((await dial({ ca: authority.certificate, cert, key, ALPNProtocols: ['h2'] })).said).toBe(greeting);
   });
@@ -355,12 +341,9 @@ describe('client certificates', () => {
   it('of peers that list hosts or addresses must list the one of the peer', async () => {
     const authority = new Authority();
     const files = pairFiles(authority.issue('server', ['127.0.0.1']));
-    const tls = peerListenerTls(
-      configOf({ ...files, trustedCaFile: write('ca.pem', authority.certificate) }),
-      silentLogger,
+    await listen(
+      peerListenerTls(configOf({ ...files, trustedCaFile: write('ca.pem', authority.certificate) }), silentLogger),
     );
-    if (tls === undefined) throw new Error('no TLS');
-    await listen(tls);
     const call = async ({ certificate: cert, key }: KeyPair) =>
       (await dial({ ca: authority.certificate, cert, key, ALPNProtocols: ['http/1.1'] })).said;
     expect(await call(authority.issue('c', ['127.0.0.1', '10.0.0.1']))).toBe('hello over http/1.1');
@@ -381,12 +364,12 @@ describe('client certificates', () => {
     const worse = authority.issue('worse', []);
     const crlFile = write('crl.der', authority.revoke(bad));
     const files = pairFiles(authority.issue('server', ['127.0.0.1']));
-    const tls = clientListenerTls(
-      configOf({ ...files, trustedCaFile: write('ca.pem', authority.certificate), crlFile }),
-      silentLogger,
+    const tls = await listen(
+      clientListenerTls(
+        configOf({ ...files, trustedCaFile: write('ca.pem', authority.certificate), crlFile }),
+        silentLogger,
+      ),
     );
-    if (tls === undefined) throw new Error('no TLS');
-    await listen(tls);
     const call = async (pair: KeyPair) =>
       (await dial({ ca: authority.certificate, cert: pair.certificate, key: pair.key, ALPNProtocols: ['h2'] })).said;
     expect(await call(bad)).toBe(badCertificate);
@@ -413,9 +396,7 @@ describe('a member that dials another', () => {
     const authority = new Authority();
     const files = pairFiles(authority.issue('mallory', ['127.0.0.1']));
     const config = configOf({ ...files, trustedCaFile: write('ca.pem', authority.certificate) });
-    const tls = peerListenerTls(config, silentLogger);
-    if (tls === undefined) throw new Error('no TLS');
-    await listen(tls);
+    await listen(peerListenerTls(config, silentLogger));
     const answerTo = async (policy: Partial<TransportSecurity>) => {
       const dialer = dialerTls({ ...config, peerTls: { ...config.peerTls, ...policy } }, 'peer', silentLogger);
       if (dialer === undefined) throw new Error('no TLS');
@@ -433,9 +414,7 @@ describe('a member that dials another', () => {
 describe('certificates that a member makes for itself', () => {
   it('are kept in the data directory and carry the listeners’ hosts', async () => {
     const config = configOf({ auto: true });
-    const tls = clientListenerTls(config, silentLogger);
-    if (tls === undefined) throw new Error('no TLS');
-    await listen(tls);
+    await listen(clientListenerTls(config, silentLogger));
     const certFile = join(folder, 'fixtures', 'client', 'cert.pem');
     const certificate = new X509Certificate(readFileSync(certFile));
     expect(certificate.subject).toBe('O=etcd');
@@ -519,9 +498,7 @@ describe('files that are replaced', () => {
     const files = pairFiles(authority.issue('first', ['127.0.0.1']));
     const warnings: string[] = [];
     const log = { ...silentLogger, warn: (message: string) => warnings.push(message) };
-    const tls = clientListenerTls(configOf(files), log);
-    if (tls === undefined) throw new Error('no TLS');
-    await listen(tls);
+    const tls = await listen(clientListenerTls(configOf(files), log));
     write('server.pem', authority.issue('half written', []).certificate);
     tls.refresh();
     tls.refresh();

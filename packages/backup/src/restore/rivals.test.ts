@@ -95,14 +95,6 @@ async function cloned() {
   return { original, clone, clock, target };
 }
 
-/** Writes more, and leaves nothing in log and history that tells the cluster from a clone. */
-function moveOn(cluster: LoggedCluster): void {
-  for (let count = 0; count < 10; count++) cluster.put('counter', `${count}`);
-  cluster.compact();
-  const { requestAt, appliedIndex } = cluster;
-  cluster.requestAt = (index) => (index >= appliedIndex ? requestAt(index) : undefined);
-}
-
 async function noteInNewest({ target }: LoggedCluster, what: 'default' | 'suspect'): Promise<void> {
   for (const { history } of (await readCatalogs(target)).slice(0, 1)) {
     if (what === 'default') await requestDefault(target, history, 1);
@@ -131,7 +123,7 @@ describe('a cluster that was made the default', () => {
     if (!isIdle) original.put('of', 'the original');
     const writer = original.start({ host: 'production' });
     await clock.advance(5000);
-    if (!isIdle) moveOn(clone);
+    if (!isIdle) clone.forgetPast();
     await noteInNewest(original, 'default');
     await clock.advance(20_000);
     writer.stop();
@@ -158,7 +150,7 @@ describe('a cluster that was made the default', () => {
     await clock.advance(20_000);
     writer.stop();
     expect((await original.restore()).content).toEqual(original.content);
-    moveOn(rehearsal);
+    rehearsal.forgetPast();
     rehearsal.restart();
     await clock.advance(1000);
     rehearsal.start();

@@ -94,6 +94,14 @@ export class LoggedCluster implements AppliedLog {
     }
   }
 
+  /** Writes more, and leaves nothing in log and history that tells where the cluster comes from. */
+  forgetPast(writes = 10): void {
+    for (let count = 0; count < writes; count++) this.put('counter', `${count}`);
+    this.compact();
+    const { requestAt, appliedIndex } = this;
+    this.requestAt = (index) => (index >= appliedIndex ? requestAt(index) : undefined);
+  }
+
   /** All keys, users, roles and leases. */
   get content(): readonly string[] {
     const { store } = this;

@@ -1,10 +1,9 @@
 import { SeededRandom, SimulatedDisk } from '@quorate/simulated-ports';
 import { expect, it } from 'vitest';
-import type { ReadTransaction } from '../api/transaction.ts';
 import { Database } from '../database.ts';
 import { HastyClock } from '../testdata/hasty-clock.ts';
 import { drawShape, mutate } from '../testdata/history.ts';
-import { compareBucket, ModelBucket, toKey, toText } from '../testdata/model.ts';
+import { ModelBucket, requireSame, toKey, toText } from '../testdata/model.ts';
 import { problemsOf } from '../testdata/problems-of.ts';
 import { compact } from './compact.ts';
 
@@ -16,13 +15,6 @@ function newDisk(): SimulatedDisk {
   const disk = new SimulatedDisk();
   disk.place('d/other', new Uint8Array(0));
   return disk;
-}
-
-function requireSame(tx: ReadTransaction, model: ModelBucket): void {
-  expect(tx.bucketNames().map(toText)).toEqual(model.sortedKeys());
-  for (const [name, bucket] of model.entries) {
-    compareBucket(tx.bucket(toKey(name)), bucket as ModelBucket, name);
-  }
 }
 
 async function fillAndThin(db: Database): Promise<void> {

@@ -1,4 +1,5 @@
 import type { ReadBucket, WriteBucket } from '../api/bucket.ts';
+import type { ReadTransaction, WriteTransaction } from '../api/transaction.ts';
 
 /**
  * The expected content of a bucket. Keys and names are strings with one character per byte; a value is either bytes or
@@ -56,6 +57,12 @@ export function compareBucket(bucket: ReadBucket | WriteBucket | undefined, mode
       throw new Error(`${path}/${key}: value ${seen?.length} bytes, not the ${value?.length} expected`);
     }
   }
+}
+
+/** Throws an error with the first difference between all buckets of a transaction and the model of its root. */
+export function requireSame(tx: ReadTransaction | WriteTransaction, model: ModelBucket): void {
+  compareKeysSeen('the root', model.sortedKeys(), tx.bucketNames().map(toText));
+  for (const [name, bucket] of model.entries) compareBucket(tx.bucket(toKey(name)), bucket as ModelBucket, name);
 }
 
 function compareKeysSeen(path: string, expected: readonly string[], seen: readonly string[]): void {

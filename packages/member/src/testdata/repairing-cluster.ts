@@ -75,6 +75,16 @@ export function damageColdValue({ disk }: TestMember): void {
   }
 }
 
+/** Changes the last byte of the latest record, without the member noticing. */
+export function changeRecord({ member }: TestMember, bits = 1): void {
+  const { backend } = member.state;
+  const cursor = backend.bucket('key').cursor();
+  cursor.last();
+  const [key, value] = [cursor.key.slice(), cursor.value?.slice() as Uint8Array];
+  value[value.length - 1] = (value.at(-1) as number) ^ bits;
+  backend.put('key', key, value);
+}
+
 export async function stoppedFollower(cluster: RepairingCluster): Promise<TestMember> {
   const victim = cluster.followers[0] as TestMember;
   await victim.stop();

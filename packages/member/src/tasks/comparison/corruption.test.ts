@@ -1,6 +1,7 @@
 import { pause, silentLogger } from '@quorate/ports';
 import { AlarmAction, AlarmRequest, AlarmType, CompactionRequest, DeleteRangeRequest } from '@quorate/protocol';
 import { describe, expect, it, vi } from 'vitest';
+import { changeRecord } from '../../testdata/repairing-cluster.ts';
 import { memberOf, TestCluster, type TestMember } from '../../testdata/test-cluster.ts';
 import { CorruptionChecks } from './corruption-checks.ts';
 
@@ -43,16 +44,6 @@ function checksOf(cluster: TestCluster, { member, id }: TestMember, intervals: I
     },
     ...intervals,
   });
-}
-
-/** Changes the last byte of the latest record in a member's database, without the member noticing. */
-function changeRecord({ member }: TestMember): void {
-  const { backend } = member.state;
-  const cursor = backend.bucket('key').cursor();
-  cursor.last();
-  const [key, value] = [cursor.key.slice(), cursor.value?.slice() as Uint8Array];
-  value[value.length - 1] = (value.at(-1) as number) ^ 1;
-  backend.put('key', key, value);
 }
 
 const alarmsOf = ({ member }: TestMember) => member.state.alarms.list(AlarmType.None);

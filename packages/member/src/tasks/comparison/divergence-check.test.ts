@@ -1,7 +1,7 @@
 import { silentLogger } from '@quorate/ports';
 import { AlarmAction, AlarmRequest, AlarmType, CompactionRequest } from '@quorate/protocol';
 import { expect, it } from 'vitest';
-import { damageColdValue, databasePath, RepairingCluster } from '../../testdata/repairing-cluster.ts';
+import { changeRecord, damageColdValue, databasePath, RepairingCluster } from '../../testdata/repairing-cluster.ts';
 import { memberOf, type TestMember } from '../../testdata/test-cluster.ts';
 import { CorruptionChecks } from './corruption-checks.ts';
 
@@ -18,16 +18,6 @@ function startChecks(cluster: RepairingCluster, { member }: TestMember): Corrupt
   });
   checks.start();
   return checks;
-}
-
-/** Changes the last byte of the latest record, without the member noticing. */
-function changeRecord({ member }: TestMember, bits = 1): void {
-  const { backend } = member.state;
-  const cursor = backend.bucket('key').cursor();
-  cursor.last();
-  const [key, value] = [cursor.key.slice(), cursor.value?.slice() as Uint8Array];
-  value[value.length - 1] = (value.at(-1) as number) ^ bits;
-  backend.put('key', key, value);
 }
 
 function raiseAlarm(cluster: RepairingCluster, memberId: bigint): Promise<unknown> {
