@@ -44,14 +44,6 @@ async function putMany(etcd: MemberProcess, count: number, prefix: string): Prom
 /** Rewrites much of the file with our implementation: nested buckets, large values, deletions. */
 async function scribble(db: Database): Promise<void> {
   const random = new SeededRandom(7);
-  const shape = {
-    keySpace: 5000,
-    valueBytesMax: 6000,
-    deleteShare: 30,
-    bucketShare: 1,
-    increasing: false,
-    nextIncreasing: 0,
-  };
   for (let commit = 0; commit < 6; commit++) {
     const tx = db.beginWrite();
     const bucket = tx.createBucketIfMissing('scribble');
@@ -60,7 +52,7 @@ async function scribble(db: Database): Promise<void> {
       if (random.below(3) === 0) {
         bucket.delete(key);
       } else {
-        bucket.put(key, random.bytes(random.below(shape.valueBytesMax)));
+        bucket.put(key, random.bytes(random.below(6000)));
       }
     }
     bucket.createBucketIfMissing(toKey('nested')).put(toKey(`n${commit}`), random.bytes(50));

@@ -1,7 +1,7 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import http2 from 'node:http2';
-import { connect as connectTcp, createServer, type Server, type Socket } from 'node:net';
+import { connect as connectTcp, createServer, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, describe, expect, it } from 'vitest';
 import { Http2ClientConnection } from '../connection/client-connection.ts';
@@ -16,11 +16,8 @@ afterEach(() => {
   for (const cleanup of cleanups.splice(0)) cleanup();
 });
 
-/** Serves one of our handlers and returns the port. */
-async function serve(
-  handler: ServerHandler,
-  port: number,
-): Promise<{ connections: Http2ServerConnection[]; server: Server }> {
+/** Serves one of our handlers and returns its connections. */
+async function serve(handler: ServerHandler, port: number): Promise<Http2ServerConnection[]> {
   const connections: Http2ServerConnection[] = [];
   const server = createServer((socket) => {
     connections.push(new Http2ServerConnection(new SocketTransport(socket), handler));
@@ -31,7 +28,7 @@ async function serve(
     for (const connection of connections) connection.destroy();
     server.close();
   });
-  return { connections, server };
+  return connections;
 }
 
 function connectNode(port: number): http2.ClientHttp2Session {
@@ -203,7 +200,7 @@ describe('our server, node:http2 as the client', () => {
   });
 
   it('answers pings and settings', async () => {
-    const { connections } = await serve(echo, 21_107);
+    const connections = await serve(echo, 21_107);
     const session = connectNode(21_107);
     await once(session, 'remoteSettings');
     expect(session.remoteSettings).toMatchObject({ maxFrameSize: 16_384, maxConcurrentStreams: 1000 });

@@ -43,6 +43,15 @@ async function listen(server: Server, port: number): Promise<void> {
   cleanups.push(() => server.close());
 }
 
+/** Serves a handler over TCP. The result holds the connections that have been accepted. */
+async function serve(handler: ServerHandler, port: number, limits = {}): Promise<Http2ServerConnection[]> {
+  const connections: Http2ServerConnection[] = [];
+  const accept = (socket: Socket) =>
+    connections.push(new Http2ServerConnection(new SocketTransport(socket), handler, { limits }));
+  await listen(createServer(accept), port);
+  return connections;
+}
+
 /** Sends a body and resolves to the body of the response. */
 function exchange(client: Http2ClientConnection, body: Buffer): Promise<Buffer> {
   const { promise, resolve, reject } = Promise.withResolvers<Buffer>();
@@ -105,12 +114,7 @@ it('accepts bytes that a listener has already read', async () => {
 });
 
 it('answers a client that closes its sending half, then closes', async () => {
-  await listen(
-    createServer((socket) => {
-      new Http2ServerConnection(new SocketTransport(socket), echo);
-    }),
-    21_202,
-  );
+  await serve(echo, 21_202);
   const socket = connect({ port: 21_202, host: '127.0.0.1', allowHalfOpen: true });
   const parts: Buffer[] = [];
   socket.on('data', (part: Buffer) => parts.push(part));
@@ -129,12 +133,7 @@ it('notices within moments that a client with a complete request has gone', asyn
       return { onData: () => {}, onTrailers: () => {}, onReset: () => tell(), onWritable: () => {} };
     },
   };
-  await listen(
-    createServer((socket) => {
-      new Http2ServerConnection(new SocketTransport(socket), handler, { limits: { halfClosedTimeoutMs: 600_000 } });
-    }),
-    21_205,
-  );
+  await serve(handler, 21_205, { halfClosedTimeoutMs: 600_000 });
   const socket = connect(21_205, '127.0.0.1');
   socket.resume();
   socket.write(Buffer.concat([clientPreface, settingsFrame(), headersFrame(1, requestFields, true)]));
@@ -145,15 +144,7 @@ it('notices within moments that a client with a complete request has gone', asyn
 
 it('notifies the connection when the peer disconnects', async () => {
   const { promise, resolve } = Promise.withResolvers<CloseReason>();
-  await listen(
-    createServer((socket) => {
-      new Http2ServerConnection(new SocketTransport(socket), {
-        ...echo,
-        onClose: (_connection, reason) => resolve(reason),
-      });
-    }),
-    21_203,
-  );
+  await serve({ ...echo, onClose: (_connection, reason) => resolve(reason) }, 21_203);
   const socket = connect(21_203, '127.0.0.1');
   socket.on('error', () => {});
   await once(socket, 'connect');
@@ -162,23 +153,13 @@ it('notifies the connection when the peer disconnects', async () => {
 });
 
 it('stops reading from a client that does not read its answers, and keeps what it holds bounded', async () => {
-  const connections: Http2ServerConnection[] = [];
   const handler: ServerHandler = {
     onStream(stream) {
       stream.answer([[':status', '200']], Buffer.alloc(1000), [['x', 'y'.repeat(1000)]]);
       return { onData: () => {}, onTrailers: () => {}, onReset: () => {}, onWritable: () => {} };
     },
   };
-  await listen(
-    createServer((socket) => {
-      connections.push(
-        new Http2ServerConnection(new SocketTransport(socket), handler, {
-          limits: { concurrentStreamsMax: 2 ** 32 - 1 },
-        }),
-      );
-    }),
-    21_204,
-  );
+  const connections = await serve(handler, 21_204, { concurrentStreamsMax: 2 ** 32 - 1 });
   const socket = connect(21_204, '127.0.0.1');
   cleanups.push(() => socket.destroy());
   socket.pause();
