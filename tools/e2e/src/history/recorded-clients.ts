@@ -6,6 +6,9 @@ import { OperationMaker } from './operation-maker.ts';
 /** How long a client waits after a failed request, in milliseconds. Unknown outcomes make a history hard to check. */
 const afterFailureMs = 100;
 
+/** The longest pause between two operations of a client. */
+const thinkMsMax = 10;
+
 export interface RecordedClientsOptions {
   /** The connections to use. Each client starts with a different one, and moves to the next if it gets no answer. */
   readonly connections?: readonly HistoryConnection[];
@@ -15,10 +18,6 @@ export interface RecordedClientsOptions {
   readonly prefix: string;
   readonly random: () => number;
   readonly clients?: number;
-  /** The longest pause between two operations of a client. */
-  readonly thinkMsMax?: number;
-  /** Whether clients keep their endpoint after a failure. */
-  readonly isPinned?: boolean;
 }
 
 /** An acknowledged write. */
@@ -85,11 +84,11 @@ export class RecordedClients implements AsyncDisposable {
   }
 
   async #run(number: number): Promise<void> {
-    const { random, thinkMsMax = 10, isPinned } = this.#options;
+    const { random } = this.#options;
     for (let at = number; !this.#isStopped; ) {
       const connection = this.#connections[at % this.#connections.length] as HistoryConnection;
       const isAnswered = await this.#observe(connection);
-      if (!isAnswered && !isPinned) at++;
+      if (!isAnswered) at++;
       await sleep(isAnswered ? random() * thinkMsMax : afterFailureMs);
     }
   }
