@@ -131,6 +131,11 @@ export class WritePath {
     return this.#queue.writes;
   }
 
+  /** @deprecated The member holds back no writes. Whether only changes of keys are queued. */
+  get canWait(): boolean {
+    return this.queued.every(({ kind }) => kind === 'put' || kind === 'txn' || kind === 'deleteRange');
+  }
+
   /** Hands the queued writes to raft at the end of a turn. */
   flush(node: RawNode): void {
     this.#queue.flush(node);
