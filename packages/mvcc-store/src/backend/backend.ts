@@ -290,7 +290,8 @@ export class Backend {
    * @internal
    */
   requireRunning(): void {
-    if (this.#isHalted) throw new RequestError('stopped', 'stopped', 'its member has failed');
+    if (!this.#isHalted) return;
+    throw new RequestError('stopped', 'stopped', 'the database accepts no more commits, because its member has failed');
   }
 
   /**
