@@ -44,8 +44,15 @@ if (subCommand === 'gateway') {
     const { endProcess } = await import('./process/end-process.ts');
     const { openFailpoints } = await import('./process/open-failpoints.ts');
     const failpoints = await openFailpoints(process.env, log);
-    const server = await serveMember(config, log, { failpoints, onEnd: (end) => endProcess(end, log) });
-    tuneCollector(config.memoryLimitBytes);
+    let compactionMs = () => 0;
+    const server = await serveMember(config, log, {
+      failpoints,
+      onOpened: ({ state }) => {
+        compactionMs = () => state.store.counters.compactionBatches.sum;
+      },
+      onEnd: (end) => endProcess(end, log),
+    });
+    tuneCollector(config.memoryLimitBytes, () => compactionMs());
     return server;
   });
 }

@@ -38,6 +38,7 @@ interface Surroundings {
   readonly sharing: Sharing;
   readonly log: RootLogger;
   readonly failpoints?: Failpoints | undefined;
+  readonly onOpened?: (member: Member) => void;
   readonly isEmbedded?: boolean;
   readonly memoryDisk?: Disk | undefined;
 }
@@ -116,6 +117,7 @@ export async function openNetwork(config: ServerConfig, surroundings: Surroundin
     wrapLog: (wal, measures) => tracing?.log(measures)(wal) ?? wal,
     async listen(services) {
       ({ state } = services.member);
+      surroundings.onOpened?.(services.member);
       memory.checkKeys(state.store.keyCount);
       reportMember(config, services.member, transport, log);
       const parts = { clock, sharing, log, tls, tracing, transport, clients, memory };

@@ -30,6 +30,7 @@ it('a collection that keeps the event loop busy is not taken for the next burst'
       utilization = 0;
       return taken;
     },
+    compactionProgress: () => 0,
     heapBytes: () => 25 * 1024 ** 2,
     setGrowingPercent: (percent) => percents.push(percent),
     returnMemory: () => {},
@@ -54,4 +55,21 @@ it('a collection that keeps the event loop busy is not taken for the next burst'
     expect(collections).toHaveLength(burst);
   }
   expect(percents).toEqual([800, 100, 800, 100]);
+});
+
+it('the heap of a busy member grows only between compactions', async () => {
+  let progress = 0;
+  const percents: number[] = [];
+  const look = burstWatch(16 * 1024 ** 3, {
+    takeUtilization: () => 1,
+    compactionProgress: () => progress,
+    heapBytes: () => 25 * 1024 ** 2,
+    setGrowingPercent: (percent) => percents.push(percent),
+    returnMemory: () => {},
+    collect: async () => {},
+  });
+  for (progress of [0, 1, 2, 3]) await look();
+  expect(percents).toEqual([800, 100]);
+  look();
+  expect(percents).toEqual([800, 100, 800]);
 });

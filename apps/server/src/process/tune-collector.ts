@@ -30,20 +30,26 @@ export function heapGrowingPercent(heapBytes: number, processBytes: number, isBu
 export interface Collector {
   /** The share of the time in which the event loop was in use since the last call. */
   takeUtilization(): number;
+  /** A figure that changes while a compaction runs. */
+  compactionProgress(): number;
   heapBytes(): number;
   setGrowingPercent(percent: number): void;
   returnMemory(): void;
   collect(): Promise<void>;
 }
 
-/** Returns a function to call twice a second. It lets the heap grow in a burst, and collects once afterwards. */
+/**
+ * Returns a function to call twice a second. It lets the heap grow in a burst, and collects once afterwards. A
+ * compaction also keeps the event loop busy, but would double a member's memory every five minutes, so it ends a burst.
+ */
 export function burstWatch(processBytes: number, collector: Collector): () => void {
-  let percent = 0;
+  let [percent, progress] = [0, 0];
   let [isBusy, isCollecting] = [false, false];
   return () => {
     if (isCollecting) return;
-    const before = percent;
-    isBusy = isInBurst(collector.takeUtilization(), isBusy);
+    const [before, progressBefore] = [percent, progress];
+    progress = collector.compactionProgress();
+    isBusy = isInBurst(collector.takeUtilization(), isBusy) && progress === progressBefore;
     percent = heapGrowingPercent(collector.heapBytes(), processBytes, isBusy);
     if (percent !== before) collector.setGrowingPercent(percent);
     if (isBusy) return;
@@ -63,7 +69,7 @@ export function burstWatch(processBytes: number, collector: Collector): () => vo
  * Sets when V8 collects garbage, and returns unused memory. Call this when everything is loaded: after a change of
  * flags, V8 ignores the precompiled code of Node's own modules, which costs a start a tenth of a second.
  */
-export function tuneCollector(processBytes: number = processMemoryBytes()): void {
+export function tuneCollector(processBytes: number = processMemoryBytes(), compactionProgress = () => 0): void {
   let loop = performance.eventLoopUtilization();
   const returnMemory = memoryReturner();
   const look = burstWatch(processBytes, {
@@ -72,6 +78,7 @@ export function tuneCollector(processBytes: number = processMemoryBytes()): void
       loop = performance.eventLoopUtilization();
       return performance.eventLoopUtilization(loop, before).utilization;
     },
+    compactionProgress,
     heapBytes: () => getHeapStatistics().used_heap_size,
     setGrowingPercent: (percent) => setFlagsFromString(`--heap-growing-percent=${percent}`),
     returnMemory: () => returnMemory(false),
