@@ -203,13 +203,14 @@ func endure(c *cluster, kinds []*kind, restart func(*member)) course {
 			work()
 		}
 		r.during(round, length/samplesPerRound, func() {
-			step(0.2, "compaction", func() {
+			// Not in the second minute of a member, in which it may verify the first backup.
+			step(0.4, "compaction", func() {
 				revision := previous
 				previous = c.status(c.members[0]).Header.Revision
 				r.compact(admin, revision, length/samplesPerRound)
 			})
 			for server := range 3 {
-				step(0.45+0.1*float64(server), "list", func() {
+				step(0.55+0.1*float64(server), "list", func() {
 					for _, k := range kinds {
 						k.stream(server)
 					}
@@ -218,14 +219,14 @@ func endure(c *cluster, kinds []*kind, restart func(*member)) course {
 			switch {
 			// Early, so that all members have run for a while when their growth is judged.
 			case round == 2:
-				step(0.75, "restart", func() {
+				step(0.85, "restart", func() {
 					leader, _ := c.roles()
 					seen.excuse(func() { restart(leader) })
 				})
 			case round%3 == 0:
-				step(0.75, "certificates", c.renew)
+				step(0.85, "certificates", c.renew)
 			case round%3 == 1:
-				step(0.75, "snapshot", func() { c.snapshot(); remove(c.dir + "/snapshot") })
+				step(0.85, "snapshot", func() { c.snapshot(); remove(c.dir + "/snapshot") })
 			}
 			waitFor(1)
 		})
