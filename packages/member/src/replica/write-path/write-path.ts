@@ -131,7 +131,11 @@ export class WritePath {
     return this.#queue.writes;
   }
 
-  /** @deprecated The member holds back no writes. Whether only changes of keys are queued. */
+  /**
+   * Whether only changes of keys are queued.
+   *
+   * @deprecated The member holds back no writes for watchers.
+   */
   get canWait(): boolean {
     return this.queued.every(({ kind }) => kind === 'put' || kind === 'txn' || kind === 'deleteRange');
   }
