@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { KvClient } from './client/kv-client.ts';
 import { ClusterView } from './cluster/cluster-view.ts';
 import { forgetfulDisk } from './disk/forgetful-disk.ts';
 import { WriteLoad } from './load/write-load.ts';
@@ -30,6 +31,31 @@ describe('three members under 1,000 writes a second', () => {
       await leader.ready();
       load.target(cluster.endpoints);
     }
+    await load.stop();
+    await view.expectNothingLost(load, cluster.members);
+    cluster.assertCleanLogs();
+  });
+
+  it('continue without a frozen leader, which becomes a follower when resumed', async () => {
+    await using cluster = await Cluster.start(three);
+    using view = new ClusterView();
+    await using load = new WriteLoad({ endpoints: cluster.endpoints, perSecond: 1000 });
+    await load.more(500);
+    const { member: frozen, term } = await view.leader(cluster.members);
+    const staying = others(cluster, frozen);
+    load.target(endpointsOf(staying));
+    frozen.signal('SIGSTOP');
+    await load.more(20);
+    expect((await view.leader(staying)).term).toBeGreaterThan(term);
+    await Promise.all(staying.map(({ log }) => log.waitFor('lost TCP streaming connection with remote peer', 60_000)));
+    frozen.signal('SIGCONT');
+    // It must not still consider itself the leader.
+    const client = new KvClient(frozen.endpoint);
+    const read = await client.range('load/');
+    expect(read.size).toBeGreaterThanOrEqual(load.acknowledged.size - 2000);
+    client.close();
+    load.target(cluster.endpoints);
+    await load.more(500);
     await load.stop();
     await view.expectNothingLost(load, cluster.members);
     cluster.assertCleanLogs();

@@ -102,6 +102,17 @@ describe('three members under clients, when the network fails between them', () 
     await play.expectAllAsPromised();
   });
 
+  it('work through delays of 50 to 200 ms and connections that are reset', async () => {
+    await using play = await begin();
+    const { network, clients } = play;
+    network.everywhere({ delayMs: [50, 200] });
+    await clients.more(60);
+    network.reset();
+    await clients.more(30);
+    network.heal();
+    await play.expectAllAsPromised();
+  });
+
   it('send a snapshot to a follower that was cut off for longer than the log reaches back', async () => {
     await using play = await begin();
     const { network, members, rest, clients } = play;

@@ -78,6 +78,7 @@ it.concurrent.for(['--force-new-cluster', 'quoratectl', 'etcdctl'])(
       await (way === 'etcdctl' ? etcdctl(first, ...words) : quoratectl(...words));
     }
     await restart(first);
+    first.assertCleanLog();
     await calledBy(first, other);
     expect(await etcdctl(first, 'get', 'k', '--print-value-only')).toBe('old\n');
   },

@@ -27,6 +27,11 @@ describe.each(serversUnderTest())('upkeep of %s', (kind) => {
     expect(await client.maintenance.serving()).toBe(true);
   });
 
+  it('a member has applied no more than is committed', async () => {
+    const { raftAppliedIndex, raftIndex } = await client.maintenance.status();
+    expect(raftAppliedIndex).toBeLessThanOrEqual(raftIndex);
+  });
+
   it('members are listed, and endpoints follow them', async () => {
     const { members } = await client.cluster.members();
     expect(members.map(({ name, clientUrls }) => [name, clientUrls])).toEqual([['alone', [server.endpoint]]]);
