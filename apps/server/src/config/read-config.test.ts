@@ -479,7 +479,8 @@ describe('names of etcd 3.5 and 3.6', () => {
   it.each(['--discovery=https://discovery.example/1', '--proxy=on'])(
     '%s does not start a cluster of one, but restarts a member',
     async (word) => {
-      expect(await plan([word])).toMatchObject({ reason: expect.stringContaining('needs the v2 API') });
+      const unused = `--data-dir=${import.meta.dirname}/no-such-directory`;
+      expect(await plan([word, unused])).toMatchObject({ reason: expect.stringContaining('needs the v2 API') });
       expect(await warnings([word, `--wal-dir=${import.meta.dirname}`])).toHaveLength(1);
     },
   );
