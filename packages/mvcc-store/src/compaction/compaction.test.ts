@@ -1,4 +1,5 @@
 import { Database, type Leaf } from '@quorate/bbolt';
+import { pause } from '@quorate/ports';
 import { readCompactMarks } from '@quorate/protocol/internal';
 import { SimulatedDisk } from '@quorate/simulated-ports';
 import { beforeEach, expect, it, onTestFinished } from 'vitest';
@@ -136,6 +137,23 @@ it('there are no pauses while keys are written as fast as records are deleted', 
     await test.clock.advance(1);
   }
   expect(test.clock.monotonicMs() - startMs).toBeLessThan(200);
+});
+
+it.each([
+  [0, 2],
+  [1, 12],
+])('beside %i puts in each, steps of 2 ms follow each other after %i ms', async (puts, expectedMs) => {
+  const timesMs: number[] = [];
+  const hit = async (name: string) => {
+    if (name !== 'compactBeforeCommitBatch') return;
+    timesMs.push(test.clock.monotonicMs());
+    if (puts > 0) test.store.put(put('other'));
+    await pause(test.clock, 2);
+  };
+  const test = await openTestStore({ compactionBatchMax: 10, compactionPauseMs: 1, failpoints: { hit } });
+  for (let i = 0; i < 35; i++) test.store.put(put('key'));
+  await compact(test, 36);
+  expect(timesMs.map((ms) => ms - timesMs[0])).toEqual([0, expectedMs, 2 * expectedMs]);
 });
 
 it('a compaction that was interrupted is resumed when the store is opened again', async () => {

@@ -18,13 +18,14 @@ const recordsPerPutMin = 4;
 const transactionMsMax = 500;
 
 /**
- * For this many milliseconds after a put, a compaction rests as long as it works. Otherwise it would keep a processor
- * busy on every member at once, and each step of a write would wait for it.
+ * For this many milliseconds after a put, a compaction rests several times as long as it works. Otherwise it would keep
+ * a processor busy on every member at once, and each step of a write would wait for it.
  */
 const sharedMs = 100;
-const restMsMax = 10;
-/** Slices of the index are so short that a rest, which takes at least a turn, follows only after this much work. */
-const restMsMin = 2;
+const restPerWork = 5;
+const restMsMax = 100;
+/** Slices of the index are so short that a rest, which takes at least a turn, follows only once it is this long. */
+const restMsMin = 10;
 
 export interface CompactorOptions {
   readonly clock: Clock;
@@ -138,18 +139,17 @@ export class Compactor {
       counters.compactionBatches.observe(clock.monotonicMs() - startedMs);
       if (isDone) return;
       await failpoints?.hit('compactBeforeCommitBatch');
-      const restMs = this.#restMs(stepMs);
-      if (sweep.records < batch.end) {
-        if (restMs > 0 && !isOutpaced()) await pause(clock, restMs);
-      } else {
-        const leftMs = batch.startedMs + pauseMs - clock.monotonicMs();
+      let restMs = this.#restMs(stepMs);
+      const endsBatch = sweep.records >= batch.end;
+      if (endsBatch) {
+        restMs = Math.max(restMs, batch.startedMs + pauseMs - clock.monotonicMs());
         if (batch.startedMs + pauseMs - releasedMs > transactionMsMax) {
           await sweep.release();
           releasedMs = batch.startedMs + pauseMs;
         }
-        if (!isOutpaced() && leftMs > 0) await pause(clock, leftMs);
-        batch = { end: batch.end + batchMax, startedMs: clock.monotonicMs() };
       }
+      if (restMs > 0 && !isOutpaced()) await pause(clock, restMs);
+      if (endsBatch) batch = { end: batch.end + batchMax, startedMs: clock.monotonicMs() };
       await pace.pause();
       await failpoints?.hit('compactAfterCommitBatch');
     }
@@ -171,7 +171,7 @@ export class Compactor {
     const { clock, counters } = this.#options;
     const nowMs = clock.monotonicMs();
     if (counters.puts > this.#lastPut.count) Object.assign(this.#lastPut, { count: counters.puts, seenMs: nowMs });
-    return nowMs - this.#lastPut.seenMs < sharedMs ? Math.min(restMsMax, nowMs - stepMs) : 0;
+    return nowMs - this.#lastPut.seenMs < sharedMs ? Math.min(restMsMax, restPerWork * (nowMs - stepMs)) : 0;
   }
 
   #requireRunning(): void {
