@@ -112,6 +112,19 @@ it('a merge removes segments only once the head names the merged one', async () 
   expect(named).toEqual([true]);
 });
 
+it.each([
+  [500_000, [3]],
+  [1_000_000, []],
+])('with %i bytes a second, the merged segments number %j', async (bytes, counts) => {
+  const cluster = await LoggedCluster.create();
+  const remove = vi.spyOn(cluster.target, 'remove');
+  cluster.start();
+  await cluster.write(20, bytes);
+  remove.mockClear();
+  await cluster.write(21, bytes);
+  expect(remove.mock.calls.map(([names]) => names.length)).toEqual(counts);
+});
+
 it('a folder is read again if a file vanishes before its size is known', async () => {
   const { disk, target } = await SmallCluster.create();
   for (const name of ['a/1', 'a/3', 'a/4']) await target.put(name, Uint8Array.of(0));

@@ -337,7 +337,9 @@ export class Shipping {
       ({ facts }) => facts.era === this.#eraBefore && facts.authRevision === first.facts.authRevision,
     );
     this.#eraBefore = last.facts.era;
-    if (first === last || this.#isListing || !areAlike) return;
+    // Two that fill a segment are not worth compressing and storing everything a second time.
+    const countMin = rawBytes < mergeBytesMax ? 2 : 3;
+    if (small.length < countMin || this.#isListing || !areAlike) return;
     try {
       const others = small.slice(1).map(({ batch }) => batch);
       const { name, content } = await this.#encode(mergedBatch(first.batch, others));
