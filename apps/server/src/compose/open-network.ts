@@ -80,7 +80,7 @@ export async function openNetwork(config: ServerConfig, surroundings: Surroundin
     clock,
     lookup: lookUpHost,
     localAddress: peerLocalAddress(config, log.named('compose/peer-local-address.ts')),
-    ...(peerDialer ? { tls: () => peerDialer.options() } : {}),
+    ...(peerDialer ? { tls: () => peerDialer.peerOptions() } : {}),
   });
   const peerUrls = urlTexts(config.initialAdvertisePeerUrls);
   const self = { serverVersion: etcdVersion, minClusterVersion: clusterVersionMin, peerUrls };

@@ -1,8 +1,8 @@
 import { X509Certificate } from 'node:crypto';
-import type { PeerCertificate } from 'node:tls';
+import { createSecureContext, type PeerCertificate, type SecureContext } from 'node:tls';
 import { checkServerName, type TlsConnectOptions } from '@quorate/certificates';
 import type { Logger } from '@quorate/ports';
-import type { TlsSources, UsedCertificate } from './tls-material.ts';
+import type { TlsMaterial, TlsSources, UsedCertificate } from './tls-material.ts';
 import { type CertificatePolicy, policyProblem } from './verify-peer-certificate.ts';
 import { WatchedMaterial } from './watched-material.ts';
 
@@ -21,6 +21,7 @@ export interface ClientTlsSettings {
 export class ClientTls {
   readonly #settings: ClientTlsSettings;
   readonly #material: WatchedMaterial;
+  readonly #contexts = new WeakMap<TlsMaterial, SecureContext>();
 
   /** Reads the files. Throws a `TlsSetupError`. */
   constructor(settings: ClientTlsSettings, log: Logger, pollMs?: number) {
@@ -42,6 +43,17 @@ export class ClientTls {
       ALPNProtocols: ['http/1.1'],
       checkServerIdentity: (host, certificate) => this.#identityProblem(host, certificate),
     };
+  }
+
+  /**
+   * The same with a shared context, which fixes the suites to those of HTTP/1.1. Making one takes milliseconds, and a
+   * member that is down is dialled dozens of times a second.
+   */
+  peerOptions(): TlsConnectOptions {
+    const { current } = this.#material;
+    const secureContext = this.#contexts.get(current) ?? createSecureContext(current.context);
+    this.#contexts.set(current, secureContext);
+    return { ...this.options(), secureContext };
   }
 
   #identityProblem(host: string, certificate: PeerCertificate): Error | undefined {

@@ -482,14 +482,14 @@ describe('files that are replaced', () => {
     const dialer = dialerTls(config, 'peer', silentLogger);
     if (tls === undefined || dialer === undefined) throw new Error('no TLS');
     await listen(tls);
-    expect((await dial(dialer.options())).said).toBe('hello over http/1.1');
+    expect((await dial(dialer.peerOptions())).said).toBe('hello over http/1.1');
     const successor = new Authority();
     write('ca.pem', successor.certificate);
     pairFiles(successor.issue('second', ['127.0.0.1']));
     tls.refresh();
-    expect((await dial(dialer.options())).said).not.toContain('hello');
+    expect((await dial(dialer.peerOptions())).said).not.toContain('hello');
     dialer.refresh();
-    expect((await dial(dialer.options())).said).toBe('hello over http/1.1');
+    expect((await dial(dialer.peerOptions())).said).toBe('hello over http/1.1');
     dialer.close();
   });
 
