@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { burstWatch, heapGrowingPercent, isInBurst } from './tune-collector.ts';
+import { burstWatch, heapGrowingPercent } from './tune-collector.ts';
 
 it.each([
   [25, 512, true, 100],
@@ -11,65 +11,51 @@ it.each([
   expect(heapGrowingPercent(heap * 1024 ** 2, process * 1024 ** 2, isBusy)).toBe(percent);
 });
 
-it('a burst outlasts a dip in the load, and a moderate load begins none', () => {
-  let isBusy = false;
-  const states = [Number.NaN, 0.5, 0.7, 0.5, 0.7, 0.3, 0.5].map((utilization) => {
-    isBusy = isInBurst(utilization, isBusy);
-    return isBusy;
-  });
-  expect(states).toEqual([false, false, true, true, true, false, false]);
-});
-
-it('a collection that keeps the event loop busy is not taken for the next burst', async () => {
-  let utilization = 0;
-  const percents: number[] = [];
-  const collections: PromiseWithResolvers<void>[] = [];
+function watched(collect = async () => {}) {
+  const now = { utilization: 0, progress: 0, percent: 0 };
   const look = burstWatch(16 * 1024 ** 3, {
     takeUtilization: () => {
-      const taken = utilization;
-      utilization = 0;
-      return taken;
+      const { utilization } = now;
+      now.utilization = 0;
+      return utilization;
     },
-    compactionProgress: () => 0,
+    compactionProgress: () => now.progress,
     heapBytes: () => 25 * 1024 ** 2,
-    setGrowingPercent: (percent) => percents.push(percent),
+    setGrowingPercent: (percent) => Object.assign(now, { percent }),
     returnMemory: () => {},
-    collect: () => {
-      const collection = Promise.withResolvers<void>();
-      collections.push(collection);
-      return collection.promise;
-    },
+    collect,
   });
-  for (const burst of [1, 2]) {
-    utilization = 1;
-    look();
-    look();
-    // The collection outlasts a look, and ends shortly before the next one.
-    utilization = 1;
-    look();
-    utilization = 1;
-    collections.at(-1)?.resolve();
-    await collections.at(-1)?.promise;
-    look();
-    look();
-    expect(collections).toHaveLength(burst);
-  }
-  expect(percents).toEqual([800, 100, 800, 100]);
+  /** Looks once for each utilization. Returns a B for each look in a burst. */
+  const bursts = async (utilizations: number[], compacts = false) => {
+    let seen = '';
+    for (const utilization of utilizations) {
+      Object.assign(now, { utilization, progress: now.progress + Number(compacts) });
+      await look();
+      seen += now.percent > 100 ? 'B' : '.';
+    }
+    return seen;
+  };
+  return { look, bursts };
+}
+
+it('a burst outlasts a dip in the load, and neither a moderate load nor a short peak begins one', async () => {
+  const { bursts } = watched();
+  expect(await bursts([Number.NaN, 0.6, 0.6, 0.6, 0.6, 1, 1, 1, 0.6])).toBe('.........');
+  expect(await bursts([0.8, 0.8, 0.8, 0.8, 0.6, 0.8, 0.5, 0.8])).toBe('...BBB..');
+});
+
+it('a collection that keeps the event loop busy does not count towards the next burst', async () => {
+  const collection = Promise.withResolvers<void>();
+  const { look, bursts } = watched(() => collection.promise);
+  expect(await bursts([1, 1, 1, 1, 0, 1, 1, 1, 1])).toBe('...B.....');
+  await collection.resolve();
+  look();
+  expect(await bursts([1, 1, 1, 1])).toBe('...B');
 });
 
 it('the heap of a busy member grows only between compactions', async () => {
-  let progress = 0;
-  const percents: number[] = [];
-  const look = burstWatch(16 * 1024 ** 3, {
-    takeUtilization: () => 1,
-    compactionProgress: () => progress,
-    heapBytes: () => 25 * 1024 ** 2,
-    setGrowingPercent: (percent) => percents.push(percent),
-    returnMemory: () => {},
-    collect: async () => {},
-  });
-  for (progress of [0, 1, 2, 3]) await look();
-  expect(percents).toEqual([800, 100]);
-  look();
-  expect(percents).toEqual([800, 100, 800]);
+  const { bursts } = watched();
+  expect(await bursts([1, 1, 1, 1])).toBe('...B');
+  expect(await bursts([1, 1, 1, 1, 1], true)).toBe('.....');
+  expect(await bursts([1, 1, 1, 1])).toBe('...B');
 });

@@ -7,14 +7,15 @@ import { memoryReturner } from './return-memory.ts';
 /** Interval between looks at the heap, in milliseconds. */
 const periodMs = 500;
 
-/** A burst begins when the event loop is in use for this share of the time, and ends below the second one. */
-const burstUtilization = 0.6;
-const calmUtilization = 0.45;
+/**
+ * A burst begins when the event loop is in use for this share of the time, and ends below the second one. The share
+ * includes the time in which it waits for a processor, which is not to spare either.
+ */
+const burstUtilization = 0.7;
+const calmUtilization = 0.55;
 
-/** The utilization includes the time in which the event loop waits for a processor, which is not to spare either. */
-export function isInBurst(utilization: number, wasInBurst: boolean): boolean {
-  return utilization >= (wasInBurst ? calmUtilization : burstUtilization);
-}
+/** A shorter peak, such as a backup's, is not worth the collection that follows a burst. */
+const burstLooksMin = 4;
 
 /**
  * By how much the heap may grow between two collections. A large one may double, since a server shares its machine. A
@@ -43,13 +44,15 @@ export interface Collector {
  * compaction also keeps the event loop busy, but would double a member's memory every five minutes, so it ends a burst.
  */
 export function burstWatch(processBytes: number, collector: Collector): () => void {
-  let [percent, progress] = [0, 0];
+  let [percent, progress, busyLooks] = [0, 0, 0];
   let [isBusy, isCollecting] = [false, false];
   return () => {
     if (isCollecting) return;
     const [before, progressBefore] = [percent, progress];
     progress = collector.compactionProgress();
-    isBusy = isInBurst(collector.takeUtilization(), isBusy) && progress === progressBefore;
+    const isLoaded = collector.takeUtilization() >= (isBusy ? calmUtilization : burstUtilization);
+    busyLooks = isLoaded && progress === progressBefore ? busyLooks + 1 : 0;
+    isBusy = busyLooks >= burstLooksMin;
     percent = heapGrowingPercent(collector.heapBytes(), processBytes, isBusy);
     if (percent !== before) collector.setGrowingPercent(percent);
     if (isBusy) return;
