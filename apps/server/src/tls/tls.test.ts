@@ -401,7 +401,7 @@ describe('a member that dials another', () => {
       const dialer = dialerTls({ ...config, peerTls: { ...config.peerTls, ...policy } }, 'peer', silentLogger);
       if (dialer === undefined) throw new Error('no TLS');
       open.push(dialer);
-      return (await dial(dialer.options())).said;
+      return (await dial(dialer.peerOptions())).said;
     };
     expect(await answerTo({})).toBe('hello over http/1.1');
     expect(await answerTo({ allowedCommonNames: ['mallory'] })).toBe('hello over http/1.1');
@@ -468,7 +468,7 @@ describe('certificates that a member makes for itself', () => {
     const dialer = dialerTls(config, 'peer', silentLogger);
     if (tls === undefined || dialer === undefined) throw new Error('no TLS');
     await listen(tls);
-    expect((await dial(dialer.options())).said).toBe('hello over http/1.1');
+    expect((await dial(dialer.peerOptions())).said).toBe('hello over http/1.1');
     dialer.close();
   });
 });

@@ -140,19 +140,25 @@ it('there are no pauses while keys are written as fast as records are deleted', 
 });
 
 it.each([
-  [0, 2],
-  [1, 12],
-])('beside %i puts in each, steps of 2 ms follow each other after %i ms', async (puts, expectedMs) => {
+  ['without puts', false, 300_000, 0, 2],
+  ['beside puts', true, 300_000, 0, 12],
+  ['soon after another compaction', true, 0, 0, 4],
+  ['after a minute', true, 300_000, 60_000, 4],
+])('steps of 2 ms %s follow each other at the right pace', async (_, puts, sinceMs, delayMs, expectedMs) => {
   const timesMs: number[] = [];
   const hit = async (name: string) => {
+    if (name === 'compactAfterCommitScheduledCompact' && test.store.revision > 9) await pause(test.clock, delayMs);
     if (name !== 'compactBeforeCommitBatch') return;
     timesMs.push(test.clock.monotonicMs());
-    if (puts > 0) test.store.put(put('other'));
+    if (puts) test.store.put(put('other'));
     await pause(test.clock, 2);
   };
   const test = await openTestStore({ compactionBatchMax: 10, compactionPauseMs: 1, failpoints: { hit } });
+  await compact(test, 1);
+  await test.clock.advance(sinceMs);
   for (let i = 0; i < 35; i++) test.store.put(put('key'));
-  await compact(test, 36);
+  void test.store.compact(36);
+  await test.clock.advance(delayMs + 1_000);
   expect(timesMs.map((ms) => ms - timesMs[0])).toEqual([0, expectedMs, 2 * expectedMs]);
 });
 

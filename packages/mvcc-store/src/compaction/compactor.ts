@@ -18,14 +18,20 @@ const recordsPerPutMin = 4;
 const transactionMsMax = 500;
 
 /**
- * For this many milliseconds after a put, a compaction rests several times as long as it works. Otherwise it would keep
- * a processor busy on every member at once, and each step of a write would wait for it.
+ * For this many milliseconds after a put, a compaction rests between its steps. Otherwise it would keep a processor
+ * busy on every member at once, and each step of a write would wait for it.
  */
 const sharedMs = 100;
-const restPerWork = 5;
-const restMsMax = 100;
-/** Slices of the index are so short that a rest, which takes at least a turn, follows only once it is this long. */
-const restMsMin = 10;
+const rests = { gentle: { perWork: 5, msMax: 100 }, usual: { perWork: 1, msMax: 10 } } as const;
+/** Slices of the index are so short that a rest, which takes at least a turn, follows only after this much work. */
+const workMsMin = 2;
+
+/**
+ * A compaction is gentle only for this share of the time since the one before it, and for a minute at most. Otherwise
+ * the next one could overlap with it, and would have no hash.
+ */
+const gentleShare = 1 / 4;
+const gentleMsMax = 60_000;
 
 export interface CompactorOptions {
   readonly clock: Clock;
@@ -47,6 +53,8 @@ export class Compactor {
   readonly #gate = new Gate({ sizeMax: 1 });
   #isStopped = false;
   readonly #lastPut = { count: 0, seenMs: Number.NEGATIVE_INFINITY };
+  #scheduledMs = Number.NEGATIVE_INFINITY;
+  #gentleUntilMs = Number.NEGATIVE_INFINITY;
 
   constructor(state: StoreState, options: CompactorOptions) {
     this.#state = state;
@@ -65,6 +73,9 @@ export class Compactor {
     state.recordCounts.forgetBefore(revision);
     markScheduled(state.backend, revision);
     mark('a compaction begins');
+    const nowMs = this.#options.clock.monotonicMs();
+    const gentleMs = scheduled === finished ? Math.min(gentleMsMax, gentleShare * (nowMs - this.#scheduledMs)) : 0;
+    [this.#scheduledMs, this.#gentleUntilMs] = [nowMs, nowMs + gentleMs];
     // Readers learn of it at once, so that the waits of queued compactions do not add up.
     void state.pins.noneBelow(revision);
     const done = this.#gate.run(() => this.#run(revision, before, scheduled === finished));
@@ -160,7 +171,7 @@ export class Compactor {
     let stepMs = clock.monotonicMs();
     for (const _ of slices) {
       const restMs = this.#restMs(stepMs);
-      const isDue = restMs >= restMsMin;
+      const isDue = restMs > 0 && clock.monotonicMs() - stepMs >= workMsMin;
       yield isDue ? pause(clock, restMs) : undefined;
       if (isDue || restMs === 0) stepMs = clock.monotonicMs();
     }
@@ -171,7 +182,8 @@ export class Compactor {
     const { clock, counters } = this.#options;
     const nowMs = clock.monotonicMs();
     if (counters.puts > this.#lastPut.count) Object.assign(this.#lastPut, { count: counters.puts, seenMs: nowMs });
-    return nowMs - this.#lastPut.seenMs < sharedMs ? Math.min(restMsMax, restPerWork * (nowMs - stepMs)) : 0;
+    const { perWork, msMax } = nowMs < this.#gentleUntilMs ? rests.gentle : rests.usual;
+    return nowMs - this.#lastPut.seenMs < sharedMs ? Math.min(msMax, perWork * (nowMs - stepMs)) : 0;
   }
 
   #requireRunning(): void {
