@@ -1,5 +1,6 @@
 import { services } from '@quorate/protocol';
 import { rowFor, rowOf } from '@quorate/protocol/internal';
+import { Gate } from '@quorate/sharing';
 import { answerOneRequest, streaming, unaryEncoded } from '../../rpc/define-method.ts';
 import type { AnyMethod } from '../../rpc/method.ts';
 import type { EtcdBackend } from '../backend.ts';
@@ -11,10 +12,14 @@ import { checkDeleteRange, checkPut, checkRange, checkTxn } from './request-chec
 const kv = services['etcdserverpb.KV'];
 const rangeRow = rowOf(kv.Range);
 
+/** Pieces of RangeStream that are built at the same time, of a few megabytes each. */
+const piecesMax = 8;
+
 /** etcdserverpb.KV. Requests are validated here; the backend returns encoded answers. */
 export function kvMethods(backend: EtcdBackend, options: EtcdServiceOptions): AnyMethod[] {
   const { member } = backend;
   const hasEtcdPeer = () => member.hasEtcdPeer?.() ?? false;
+  const collecting = new Gate({ sizeMax: piecesMax });
   return [
     unaryEncoded(kv.Range, (request, raw, call) => {
       // Whether a learner may answer depends on the request, so the gate lets every range through.
@@ -29,7 +34,7 @@ export function kvMethods(backend: EtcdBackend, options: EtcdServiceOptions): An
       kv.RangeStream,
       answerOneRequest((request, _raw, call) => {
         checkRange(request);
-        return streamRange(backend.kv, request, options, call);
+        return streamRange(backend.kv, request, options, collecting, call);
       }),
     ),
     unaryEncoded(kv.Put, (request, raw, call) => {

@@ -1,5 +1,7 @@
+import { assert } from '@quorate/ports';
 import { RangeRequest, SortOrder, SortTarget } from '@quorate/protocol';
 import { keyAfter } from '@quorate/protocol/internal';
+import type { Gate } from '@quorate/sharing';
 import { type EncodedMessage, isStreamed, joinMessage, type StreamedMessage } from '../../message/framing.ts';
 import type { StreamCall } from '../../rpc/call.ts';
 import { RpcError } from '../../status/rpc-error.ts';
@@ -13,18 +15,19 @@ const firstLimit = 10;
 
 /**
  * Answers a range in pieces of roughly `maxRequestBytes`, all read at the same revision. Every piece carries key-value
- * pairs; only the last one has the header, `more` and `count`.
+ * pairs; only the last one has the header, `more` and `count`. `collecting` bounds the pieces that are being built.
  */
 export async function streamRange(
   kv: KvBackend,
   asked: RangeRequest,
   { maxRequestBytes: targetBytes, beforeRangePiece }: EtcdServiceOptions,
+  collecting: Gate,
   call: StreamCall,
 ): Promise<void> {
   refuseUnsupported(asked);
   let request = asked;
   let sent = 0;
-  const pages = new Pages(kv, call, targetBytes);
+  const pages = new Pages(kv, call, targetBytes, collecting);
   let page = await pages.read(request, sent);
   if (request.sortTarget !== SortTarget.Key && page.more && page.kvCount !== request.limit) {
     // Without a sort order, a range sorts only what it has read up to its limit. etcd does this for each piece and then
@@ -68,9 +71,11 @@ class Pages {
   readonly #kv: KvBackend;
   readonly #call: StreamCall;
   readonly #targetBytes: number;
+  readonly #collecting: Gate;
   #limit = firstLimit;
 
-  constructor(kv: KvBackend, call: StreamCall, targetBytes: number) {
+  constructor(kv: KvBackend, call: StreamCall, targetBytes: number, collecting: Gate) {
+    this.#collecting = collecting;
     this.#kv = kv;
     this.#call = call;
     this.#targetBytes = targetBytes;
@@ -85,16 +90,29 @@ class Pages {
   async read(request: RangeRequest, sent: number): Promise<RangePage> {
     for (;;) {
       const limit = request.limit > 0 ? Math.min(this.#limit, request.limit - sent) : this.#limit;
-      const page = { ...request, limit };
-      const message = await this.#ask(page);
+      const message = await this.#ask({ ...request, limit });
       if (!isStreamed(message)) return readRangePage(joinMessage(message));
-      message.close();
-      if (limit === 1 || message.length <= this.#targetBytes * 2) {
-        // Unlike a stream, this waits until the member has memory for the whole page.
-        return readRangePage(joinMessage(await this.#kv.range(page, RangeRequest.encode(page), this.#call)));
+      try {
+        if (limit === 1 || message.length <= this.#targetBytes * 2) return readRangePage(await this.#collect(message));
+      } finally {
+        message.close();
       }
       this.#limit = Math.max(1, Math.floor((limit * this.#targetBytes) / message.length));
     }
+  }
+
+  async #collect(message: StreamedMessage): Promise<Uint8Array> {
+    using _place = await this.#collecting.enter(this.#call.peer.account);
+    const bytes = Buffer.allocUnsafeSlow(message.length);
+    let at = 0;
+    for (let chunk = await message.read(0); chunk; chunk = await message.read(0)) {
+      for (const part of chunk) {
+        bytes.set(part, at);
+        at += part.length;
+      }
+    }
+    assert(at === bytes.length, 'a streamed message is as long as announced');
+    return bytes;
   }
 
   async #ask(page: RangeRequest): Promise<EncodedMessage | StreamedMessage> {
