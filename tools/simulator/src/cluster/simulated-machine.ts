@@ -95,7 +95,9 @@ function networkOf(cluster: MachineCluster, machine: SimulatedMember, life: Life
       life.member = undefined;
       const untilMs = life.clock.monotonicMs() + graceMs;
       void life.server?.grpc.shutdown(graceMs);
-      while (life.callers.size > 0 && life.clock.monotonicMs() < untilMs) {
+      // A watch keeps a real one waiting, and its peers can ask it meanwhile.
+      const hasFailed = life.stopping?.hasFailed === true;
+      while ((hasFailed || life.callers.size > 0) && life.clock.monotonicMs() < untilMs) {
         await pause(life.clock, drainLookMs);
       }
     },
