@@ -153,13 +153,14 @@ it.each([
     if (puts) test.store.put(put('other'));
     await pause(test.clock, 2);
   };
-  const test = await openTestStore({ compactionBatchMax: 10, compactionPauseMs: 1, failpoints: { hit } });
+  const failpoints = { hit, skips: () => false };
+  const test = await openTestStore({ compactionBatchMax: 10, compactionPauseMs: 1, failpoints });
   await compact(test, 1);
   await test.clock.advance(sinceMs);
   for (let i = 0; i < 35; i++) test.store.put(put('key'));
   void test.store.compact(36);
   await test.clock.advance(delayMs + 1_000);
-  expect(timesMs.map((ms) => ms - timesMs[0])).toEqual([0, expectedMs, 2 * expectedMs]);
+  expect(timesMs.map((ms) => ms - Math.min(...timesMs))).toEqual([0, expectedMs, 2 * expectedMs]);
 });
 
 it('a compaction that was interrupted is resumed when the store is opened again', async () => {
