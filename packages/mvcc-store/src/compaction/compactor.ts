@@ -53,12 +53,14 @@ export class Compactor {
   readonly #gate = new Gate({ sizeMax: 1 });
   #isStopped = false;
   readonly #lastPut = { count: 0, seenMs: Number.NEGATIVE_INFINITY };
-  #scheduledMs = Number.NEGATIVE_INFINITY;
+  /** When the last compaction was scheduled, or else the store was loaded. */
+  #scheduledMs: number;
   #gentleUntilMs = Number.NEGATIVE_INFINITY;
 
   constructor(state: StoreState, options: CompactorOptions) {
     this.#state = state;
     this.#options = options;
+    this.#scheduledMs = options.clock.monotonicMs();
   }
 
   /**

@@ -11,9 +11,6 @@ import { type StreamContext, StreamedResponse } from './streamed-response.ts';
 /** Up to this many keys are sorted without a pause. */
 const sortedAtOnce = knob('sortedAtOnce', 100, 1);
 
-/** The first slice is short, because it is discarded if the range turns out to be worth streaming. */
-const firstSliceShare = 1 / 8;
-
 /** Reads a whole range synchronously. */
 export function rangeNow(state: StoreState, request: RangeRequest, currentRevision: number): RangeResult {
   return isPlainGet(request) ? get(state, request, currentRevision) : scanAtOnce(state, request, currentRevision);
@@ -42,7 +39,7 @@ export function rangeInSlices<Result>(
   const scan = new RangeScan(state, request, state.revision);
   let isRead = false;
   const readOnce = () => {
-    isRead = scan.step(rangeSliceKeys.max, rangeSliceBytes.max * firstSliceShare);
+    isRead = scan.step(rangeSliceKeys.max, rangeSliceBytes.max);
     return !isRead;
   };
   if (!isSlow) reads.tryStep(readOnce, account);

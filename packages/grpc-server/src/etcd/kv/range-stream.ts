@@ -1,5 +1,5 @@
 import { assert } from '@quorate/ports';
-import { RangeRequest, SortOrder, SortTarget } from '@quorate/protocol';
+import { emptyBytes, RangeRequest, SortOrder, SortTarget } from '@quorate/protocol';
 import { keyAfter } from '@quorate/protocol/internal';
 import type { Gate } from '@quorate/sharing';
 import { type EncodedMessage, isStreamed, joinMessage, type StreamedMessage } from '../../message/framing.ts';
@@ -50,6 +50,8 @@ export async function streamRange(
     if (call.ended) return;
     pages.adaptTo(page);
     const key = keyAfter(page.lastKey);
+    // Nothing counts its memory while the next one waits for its turn.
+    page = { ...page, kvFields: emptyBytes, lastKey: emptyBytes };
     // The member has already applied the pinned revision, so a linearizable read would add nothing.
     page = await pages.read({ ...request, key, revision, serializable: true }, sent);
   }
@@ -103,6 +105,7 @@ class Pages {
 
   async #collect(message: StreamedMessage): Promise<Uint8Array> {
     using _place = await this.#collecting.enter(this.#call.peer.account);
+    if (this.#call.ended) throw new RpcError(StatusCode.Canceled, 'context canceled');
     const bytes = Buffer.allocUnsafeSlow(message.length);
     let at = 0;
     for (let chunk = await message.read(0); chunk; chunk = await message.read(0)) {

@@ -169,6 +169,13 @@ it('an interceptor gets a whole response', async () => {
   expect(seen).toEqual([answer]);
 });
 
+it('a piece of RangeStream that cannot be read ends the call with its error, and is closed', async () => {
+  const message = Object.assign(new Chunks(), { failsAt: 60_000 });
+  const stream = new LocalClient({}, backendWith(message)).stream(RangeStream, { key: Buffer.from('k') });
+  await expect(stream.rest()).rejects.toMatchObject({ message: etcdError('compacted').message });
+  expect(message.isClosed).toBe(true);
+});
+
 it('large values after small ones do not make a piece of RangeStream huge', async () => {
   const backend = new FakeBackend();
   const streamedRange: KvBackend['streamedRange'] = async (page, raw, call, responder) =>
