@@ -15,13 +15,8 @@ const level = 1;
 /** Repetitions are sought within 128 KiB, which fit into a processor's cache. That takes 40 % less time. */
 const windowLog = 17;
 
-/**
- * The room for a block after compression is what the last large one needed, and a tenth more. With less, it is made in
- * pieces that are copied again. What is left of the room is garbage, which a busy member has to collect.
- */
-const compressedBytesMin = 16 * 1024;
-const largeBytesMin = 256 * 1024;
-let compressedShare = 1 / 8;
+/** Room for a usual block after compression. What is left of it is garbage, which a busy member has to collect. */
+const compressedBytes = 128 * 1024;
 
 /** Room for most blocks at once. With less, each needs many small results, and a restore takes twice as long. */
 const restoredBytes = 1024 * 1024 + 64 * 1024;
@@ -32,10 +27,7 @@ export const zstd: Compression = {
     requireZstd();
     const { ZSTD_c_compressionLevel, ZSTD_c_windowLog } = zlib.constants;
     const params = { [ZSTD_c_compressionLevel]: level, [ZSTD_c_windowLog]: windowLog };
-    const chunkSize = Math.max(compressedBytesMin, Math.ceil(1.1 * compressedShare * block.length));
-    const compressed = await promisify(zlib.zstdCompress)(block, { params, chunkSize, pledgedSrcSize: block.length });
-    if (block.length >= largeBytesMin) compressedShare = compressed.length / block.length;
-    return compressed;
+    return promisify(zlib.zstdCompress)(block, { params, chunkSize: compressedBytes, pledgedSrcSize: block.length });
   },
   async decompress(block) {
     requireZstd();
