@@ -74,7 +74,7 @@ export function burstWatch(processBytes: number, collector: Collector): () => vo
  */
 export function tuneCollector(processBytes: number = processMemoryBytes(), compactionProgress = () => 0): void {
   let loop = performance.eventLoopUtilization();
-  const returnMemory = memoryReturner();
+  const returnMemory = memoryReturner(bytesAllowed(limits.garbage, processBytes) / 2);
   const look = burstWatch(processBytes, {
     takeUtilization: () => {
       const before = loop;
