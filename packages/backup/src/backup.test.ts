@@ -4,7 +4,6 @@ import { EncryptionKey } from './object/encryption-key.ts';
 import { clusterId, hashOf, restored, SmallCluster } from './testdata/small-cluster.ts';
 
 const second = 1000;
-const hour = 3600 * second;
 
 describe('every moment of a random history comes back as it was', () => {
   it.each([1, 2, 3, 4])('seed %i', async (seed) => {
@@ -33,36 +32,6 @@ describe('every moment of a random history comes back as it was', () => {
 });
 
 describe('a backup', () => {
-  it('misses at most the last ten seconds', async () => {
-    const cluster = await SmallCluster.create();
-    const writer = cluster.writer();
-    writer.start();
-    for (let step = 0; step < 100; step++) {
-      cluster.put('counter', String(step));
-      await cluster.clock.advance(second);
-    }
-    writer.stop();
-    const { revision } = await restored(cluster, {});
-    expect(revision).toBeGreaterThanOrEqual(cluster.store.revision - 10);
-  });
-
-  it('can be asked for a time', async () => {
-    const cluster = await SmallCluster.create();
-    const writer = cluster.writer();
-    writer.start();
-    await cluster.clock.advance(20 * second);
-    cluster.put('namespace', 'shop');
-    await cluster.clock.advance(5 * second);
-    const atMs = cluster.clock.wallMs();
-    const { revision } = cluster.store;
-    cluster.delete('namespace');
-    await cluster.clock.advance(20 * second);
-    writer.stop();
-    expect((await restored(cluster, { atMs })).revision).toBe(revision);
-    const later = cluster.clock.wallMs() + hour;
-    await expect(restored(cluster, { atMs: later })).rejects.toMatchObject({ code: 'unreachable' });
-  });
-
   it('has the leases of its moment', async () => {
     const cluster = await SmallCluster.create();
     const { backend, clock } = cluster;

@@ -134,7 +134,7 @@ it.each([
   const lines: string[] = [];
   const note = (message: string, _fields?: LogFields) => lines.push(message);
   const log = { ...silentLogger, warn: note, error: note };
-  const given = text.replace('$KEY', pem(rsa().privateKey)).replace('$OTHER', pem(rsa().publicKey));
+  const given = text.replace('$KEY', () => pem(rsa().privateKey)).replace('$OTHER', () => pem(rsa().publicKey));
   await expect(tokenSettings(given, 300, log)).rejects.toThrow(error);
   expect(lines.at(-1)).toBe('failed to create token provider');
 });
