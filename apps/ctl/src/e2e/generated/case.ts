@@ -24,8 +24,8 @@ export interface Running {
   go(): void;
   /** Resolves once it has called the server that never responds. */
   calledSilent(): Promise<void>;
-  /** Resolves once the server has this many keys with the prefix. */
-  hasKeys(prefix: Bytes, count: number): Promise<void>;
+  /** Resolves once the server has this many keys with the prefix, and a watcher. */
+  isQueued(prefix: Bytes, count: number): Promise<void>;
 }
 
 /** Something to do with both tools. */

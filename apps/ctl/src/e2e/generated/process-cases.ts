@@ -61,8 +61,8 @@ export function interruptedWait(choose: Chooser): Case {
   const [args, isWaiting] = choose.oneOf<[Bytes[], (tool: Running) => Promise<void>]>([
     [['lock', `L${anyBytes(choose)}x`], printed('\n\n')],
     // The keys below `k/` are ahead in the queue.
-    [['lock', 'k', 'echo', 'never'], (tool) => tool.hasKeys('k/', 4)],
-    [['elect', 'k', 'never'], (tool) => tool.hasKeys('k/', 4)],
+    [['lock', 'k', 'echo', 'never'], (tool) => tool.isQueued('k/', 4)],
+    [['elect', 'k', 'never'], (tool) => tool.isQueued('k/', 4)],
     [['elect', `E${anyBytes(choose)}x`, `${anyBytes(choose)}!`], printed('!\n')],
     [['watch', key, '--rev=$REVISION'], printed(`PUT\n${key}\n`)],
     [['txn', '-i'], printed('compares:')],

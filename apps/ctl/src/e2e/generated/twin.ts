@@ -178,9 +178,12 @@ export class Twin {
       go: () => writeFileSync(join(cwd, 'go'), ''),
       printed: (text) => until(() => (printed.stdout + printed.stderr).includes(text)),
       calledSilent: () => until(() => this.#isSilentCalled),
-      hasKeys: async (prefix, count) => {
+      isQueued: async (prefix, count) => {
         const range = { key: base64(prefix), range_end: base64(`${prefix}\xff`) };
         await until(async () => (await this.#call('kv/range', range)).kvs?.length === count);
+        // etcdctl leaves its key behind if the signal comes before it has read the response to its put.
+        const metrics = async () => (await fetch(`${this.member.endpoint}/metrics`)).text();
+        await until(async () => /^etcd_debugging_mvcc_watcher_total [1-9]/m.test(await metrics()));
       },
     });
     try {
