@@ -62,7 +62,8 @@ describe.runIf(examples !== undefined)('every field of every kind', () => {
     }
   });
 
-  it('is in the table, which is as the generator writes it', () => {
+  // With an empty cache, Go first compiles Kubernetes' types for minutes.
+  it('is in the table, which is as the generator writes it', { timeout: 15 * 60_000 }, () => {
     expect(go('run', '.')).toBe(readFileSync(new URL('gen/field-table.ts', import.meta.url), 'utf8'));
   });
 });
