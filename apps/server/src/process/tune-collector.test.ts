@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { burstWatch, heapGrowingPercent } from './tune-collector.ts';
 
 it.each([
@@ -12,7 +12,8 @@ it.each([
 });
 
 function watched(collect = async () => {}) {
-  const now = { utilization: 0, progress: 0, percent: 0 };
+  const now = { utilization: 0, progress: 0 };
+  const percents: number[] = [];
   const look = burstWatch(16 * 1024 ** 3, {
     takeUtilization: () => {
       const { utilization } = now;
@@ -21,7 +22,7 @@ function watched(collect = async () => {}) {
     },
     compactionProgress: () => now.progress,
     heapBytes: () => 25 * 1024 ** 2,
-    setGrowingPercent: (percent) => Object.assign(now, { percent }),
+    setGrowingPercent: (percent) => percents.push(percent),
     returnMemory: () => {},
     collect,
   });
@@ -31,11 +32,11 @@ function watched(collect = async () => {}) {
     for (const utilization of utilizations) {
       Object.assign(now, { utilization, progress: now.progress + Number(compacts) });
       await look();
-      seen += now.percent > 100 ? 'B' : '.';
+      seen += percents.at(-1) === 800 ? 'B' : '.';
     }
     return seen;
   };
-  return { look, bursts };
+  return { look, bursts, percents };
 }
 
 it('a burst outlasts a dip in the load, and neither a moderate load nor a short peak begins one', async () => {
@@ -46,11 +47,15 @@ it('a burst outlasts a dip in the load, and neither a moderate load nor a short 
 
 it('a collection that keeps the event loop busy does not count towards the next burst', async () => {
   const collection = Promise.withResolvers<void>();
-  const { look, bursts } = watched(() => collection.promise);
+  const collect = vi.fn(() => collection.promise);
+  const { look, bursts, percents } = watched(collect);
   expect(await bursts([1, 1, 1, 1, 0, 1, 1, 1, 1])).toBe('...B.....');
   await collection.resolve();
   look();
-  expect(await bursts([1, 1, 1, 1])).toBe('...B');
+  expect(collect).toHaveBeenCalledTimes(1);
+  expect(await bursts([1, 1, 1, 1, 0])).toBe('...B.');
+  expect(collect).toHaveBeenCalledTimes(2);
+  expect(percents).toEqual([100, 800, 100, 800, 100]);
 });
 
 it('the heap of a busy member grows only between compactions', async () => {
