@@ -32,7 +32,7 @@ export function unusedMemoryWatch(
  * Returns a function to call twice a second, which gives the memory that a burst has left unused back to the system. By
  * itself, glibc returns only the end of its heap. Does nothing with another C library, or before Node 26.
  */
-export function memoryReturner(spareBytes = 0): (isAfterBurst: boolean) => void {
+export function memoryReturner(spareBytes: number): (isAfterBurst: boolean) => void {
   const trim = findTrim();
   const note = unusedMemoryWatch(() => {
     trim?.(0n);

@@ -70,17 +70,18 @@ export class Compactor {
   schedule(revision: number): Promise<void> {
     const state = this.#state;
     const { scheduled, finished } = readCompactMarks(state.backend);
+    const previousWasFinished = scheduled === finished;
     const before = state.compactRevision;
     state.compactRevision = revision;
     state.recordCounts.forgetBefore(revision);
     markScheduled(state.backend, revision);
     mark('a compaction begins');
     const nowMs = this.#options.clock.monotonicMs();
-    const gentleMs = scheduled === finished ? Math.min(gentleMsMax, gentleShare * (nowMs - this.#scheduledMs)) : 0;
+    const gentleMs = previousWasFinished ? Math.min(gentleMsMax, gentleShare * (nowMs - this.#scheduledMs)) : 0;
     [this.#scheduledMs, this.#gentleUntilMs] = [nowMs, nowMs + gentleMs];
     // Readers learn of it at once, so that the waits of queued compactions do not add up.
     void state.pins.noneBelow(revision);
-    const done = this.#gate.run(() => this.#run(revision, before, scheduled === finished));
+    const done = this.#gate.run(() => this.#run(revision, before, previousWasFinished));
     done.catch((error: unknown) => {
       if (!this.#isStopped) this.#options.logger.warn('compaction failed', { revision, error });
     });
