@@ -21,7 +21,7 @@ if (process.execArgv.includes('--concurrent-marking-max-worker-num=1')) {
 const { ignoreSignalsLikeGo } = await import('@quorate/node-ports');
 ignoreSignalsLikeGo();
 (await import('@quorate/discovery/internal')).replaceNodeLookups();
-const { tuneCollector } = await import('./process/tune-collector.ts');
+const { tuneCollector, upkeepWatch } = await import('./process/tune-collector.ts');
 const [subCommand, ...words] = process.argv.slice(2);
 if (subCommand === 'gateway') {
   const { runSubCommand } = await import('./sub-command/run-sub-command.ts');
@@ -44,15 +44,15 @@ if (subCommand === 'gateway') {
     const { endProcess } = await import('./process/end-process.ts');
     const { openFailpoints } = await import('./process/open-failpoints.ts');
     const failpoints = await openFailpoints(process.env, log);
-    let compactionMs = () => 0;
+    let hasUpkeep = () => false;
     const server = await serveMember(config, log, {
       failpoints,
-      onOpened: ({ state }) => {
-        compactionMs = () => state.store.counters.compactionBatches.sum;
+      onOpened: (services) => {
+        hasUpkeep = upkeepWatch(services);
       },
       onEnd: (end) => endProcess(end, log),
     });
-    tuneCollector(config.memoryLimitBytes, () => compactionMs());
+    tuneCollector(config.memoryLimitBytes, () => hasUpkeep());
     return server;
   });
 }

@@ -1,6 +1,6 @@
 import { lookUpHost } from '@quorate/discovery/internal';
 import { announcedEntryKinds, type Member, type MemberState } from '@quorate/member';
-import type { Network } from '@quorate/member/internal';
+import type { Network, Services } from '@quorate/member/internal';
 import { HttpPeerTransport, PeerHttp } from '@quorate/peer';
 import type { Clock, Disk, Failpoints } from '@quorate/ports';
 import { clusterVersionMin, etcdVersion, hexId } from '@quorate/protocol';
@@ -38,7 +38,7 @@ interface Surroundings {
   readonly sharing: Sharing;
   readonly log: RootLogger;
   readonly failpoints?: Failpoints | undefined;
-  readonly onOpened?: (member: Member) => void;
+  readonly onOpened?: (services: Services) => void;
   readonly isEmbedded?: boolean;
   readonly memoryDisk?: Disk | undefined;
 }
@@ -117,7 +117,7 @@ export async function openNetwork(config: ServerConfig, surroundings: Surroundin
     wrapLog: (wal, measures) => tracing?.log(measures)(wal) ?? wal,
     async listen(services) {
       ({ state } = services.member);
-      surroundings.onOpened?.(services.member);
+      surroundings.onOpened?.(services);
       memory.checkKeys(state.store.keyCount);
       reportMember(config, services.member, transport, log);
       const parts = { clock, sharing, log, tls, tracing, transport, clients, memory };

@@ -1,5 +1,5 @@
-import type { Member, MemberEnd } from '@quorate/member';
-import { type Machine, runMember } from '@quorate/member/internal';
+import type { MemberEnd } from '@quorate/member';
+import { type Machine, runMember, type Services } from '@quorate/member/internal';
 import { freeBytesIn, NodeClock, NodeDisk, NodeRandom } from '@quorate/node-ports';
 import type { Disk, Failpoints } from '@quorate/ports';
 import { openBackupStorage } from '../backup/open-backup-storage.ts';
@@ -16,7 +16,7 @@ export interface MemberHost {
   /** Called when the member has stopped because it cannot continue or was removed. */
   readonly onEnd: (end: MemberEnd) => void;
   /** Called when the member has opened its files, and again after each repair. */
-  readonly onOpened?: (member: Member) => void;
+  readonly onOpened?: (services: Services) => void;
   /** Whether the process has other work, whose memory is not the member's. */
   readonly isEmbedded?: boolean;
   /** Keeps the files in memory, and not on the machine's disk. */

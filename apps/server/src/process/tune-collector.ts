@@ -1,5 +1,6 @@
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { measureMemory } from 'node:vm';
+import type { Services } from '@quorate/member/internal';
 import { bytesAllowed, limits } from '@quorate/sharing';
 import { processMemoryBytes } from './process-memory.ts';
 import { memoryReturner } from './return-memory.ts';
@@ -14,7 +15,7 @@ const periodMs = 500;
 const burstUtilization = 0.7;
 const calmUtilization = 0.55;
 
-/** A shorter peak, such as a backup's, is not worth the collection that follows a burst. */
+/** A shorter peak, such as a segment's, is not worth the collection that follows a burst. */
 const burstLooksMin = 4;
 
 /**
@@ -31,8 +32,8 @@ export function heapGrowingPercent(heapBytes: number, processBytes: number, isBu
 export interface Collector {
   /** The share of the time in which the event loop was in use since the last call. */
   takeUtilization(): number;
-  /** A figure that changes while a compaction runs. */
-  compactionProgress(): number;
+  /** Whether a compaction, a base backup or a verification is under way. */
+  hasUpkeep(): boolean;
   heapBytes(): number;
   setGrowingPercent(percent: number): void;
   returnMemory(): void;
@@ -40,18 +41,17 @@ export interface Collector {
 }
 
 /**
- * Returns a function to call twice a second. It lets the heap grow in a burst, and collects once afterwards. A
- * compaction also keeps the event loop busy, but would double a member's memory every five minutes, so it ends a burst.
+ * Returns a function to call twice a second. It lets the heap grow in a burst, and collects once afterwards. Upkeep
+ * also keeps the event loop busy, but would double a member's memory each time, so it ends a burst.
  */
 export function burstWatch(processBytes: number, collector: Collector): () => void {
-  let [percent, progress, busyLooks] = [0, 0, 0];
+  let [percent, busyLooks] = [0, 0];
   let [isBusy, isCollecting] = [false, false];
   return () => {
     if (isCollecting) return;
-    const [before, progressBefore] = [percent, progress];
-    progress = collector.compactionProgress();
+    const before = percent;
     const isLoaded = collector.takeUtilization() >= (isBusy ? calmUtilization : burstUtilization);
-    busyLooks = isLoaded && progress === progressBefore ? busyLooks + 1 : 0;
+    busyLooks = !collector.hasUpkeep() && isLoaded ? busyLooks + 1 : 0;
     isBusy = busyLooks >= burstLooksMin;
     percent = heapGrowingPercent(collector.heapBytes(), processBytes, isBusy);
     if (percent !== before) collector.setGrowingPercent(percent);
@@ -68,11 +68,21 @@ export function burstWatch(processBytes: number, collector: Collector): () => vo
   };
 }
 
+/** Returns a member's {@link Collector.hasUpkeep}. A compaction counts only while it advances, since it may wait long. */
+export function upkeepWatch({ member, backups }: Services): () => boolean {
+  let compactedMs = 0;
+  return () => {
+    const beforeMs = compactedMs;
+    compactedMs = member.state.store.counters.compactionBatches.sum;
+    return compactedMs !== beforeMs || backups?.isBusy === true;
+  };
+}
+
 /**
  * Sets when V8 collects garbage, and returns unused memory. Call this when everything is loaded: after a change of
  * flags, V8 ignores the precompiled code of Node's own modules, which costs a start a tenth of a second.
  */
-export function tuneCollector(processBytes: number = processMemoryBytes(), compactionProgress = () => 0): void {
+export function tuneCollector(processBytes: number = processMemoryBytes(), hasUpkeep = () => false): void {
   let loop = performance.eventLoopUtilization();
   const returnMemory = memoryReturner(bytesAllowed(limits.garbage, processBytes) / 2);
   const look = burstWatch(processBytes, {
@@ -81,7 +91,7 @@ export function tuneCollector(processBytes: number = processMemoryBytes(), compa
       loop = performance.eventLoopUtilization();
       return performance.eventLoopUtilization(loop, before).utilization;
     },
-    compactionProgress,
+    hasUpkeep,
     heapBytes: () => getHeapStatistics().used_heap_size,
     setGrowingPercent: (percent) => setFlagsFromString(`--heap-growing-percent=${percent}`),
     returnMemory: () => returnMemory(false),

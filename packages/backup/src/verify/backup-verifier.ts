@@ -40,6 +40,7 @@ export class BackupVerifier {
   #polls: Periodic | undefined;
   #askedMs = Number.NEGATIVE_INFINITY;
   #notBeforeMs = 0;
+  #isChecking = false;
   #dueSinceMs: number | undefined;
   /** When the last check was made, by the monotonic clock. */
   #verifiedAtMs: number | undefined;
@@ -52,6 +53,11 @@ export class BackupVerifier {
   get status(): VerifierStatus {
     const ageMs = this.#verifiedAtMs === undefined ? undefined : this.#ageMs;
     return { ...this.#status, ageMs };
+  }
+
+  /** Whether a backup is being restored and compared. */
+  get isChecking(): boolean {
+    return this.#isChecking;
   }
 
   start(): void {
@@ -116,6 +122,7 @@ export class BackupVerifier {
       }
       // Another member may have made it meanwhile.
       if (this.#ageMs < everyMs) return;
+      this.#isChecking = true;
       const { revision, atMs } = await restoreAndCompare(this.#options, own.history, isStopped);
       this.#verifiedAtMs = clock.monotonicMs();
       this.#status = { ...this.#status, verifiedMs: atMs, verifiedRevision: revision, problem: undefined };
@@ -128,6 +135,8 @@ export class BackupVerifier {
       const problem = error instanceof Error ? error.message : String(error);
       this.#status = { ...this.#status, failures: this.#status.failures + 1, problem };
       logger.warn('the backup could not be verified', { 'backup-to': target.url, error });
+    } finally {
+      this.#isChecking = false;
     }
   }
 }

@@ -162,6 +162,11 @@ export class BackupWriter {
     };
   }
 
+  /** Whether a base backup is being taken. */
+  get isCopying(): boolean {
+    return this.#jobs.base.running !== undefined;
+  }
+
   /** What this member remembers of its cluster's log. */
   get milestones(): Milestones {
     return knownMilestones(this.#context);
