@@ -1,5 +1,6 @@
+import type { Services } from '@quorate/member/internal';
 import { expect, it, vi } from 'vitest';
-import { burstWatch, heapGrowingPercent } from './tune-collector.ts';
+import { burstWatch, heapGrowingPercent, upkeepWatch } from './tune-collector.ts';
 
 it.each([
   [25, 512, true, 100],
@@ -12,7 +13,7 @@ it.each([
 });
 
 function watched(collect = async () => {}) {
-  const now = { utilization: 0, progress: 0 };
+  const now = { utilization: 0, hasUpkeep: false };
   const percents: number[] = [];
   const look = burstWatch(16 * 1024 ** 3, {
     takeUtilization: () => {
@@ -20,17 +21,17 @@ function watched(collect = async () => {}) {
       now.utilization = 0;
       return utilization;
     },
-    compactionProgress: () => now.progress,
+    hasUpkeep: () => now.hasUpkeep,
     heapBytes: () => 25 * 1024 ** 2,
     setGrowingPercent: (percent) => percents.push(percent),
     returnMemory: () => {},
     collect,
   });
   /** Looks once for each utilization. Returns a B for each look in a burst. */
-  const bursts = async (utilizations: number[], compacts = false) => {
+  const bursts = async (utilizations: number[], hasUpkeep = false) => {
     let seen = '';
     for (const utilization of utilizations) {
-      Object.assign(now, { utilization, progress: now.progress + Number(compacts) });
+      Object.assign(now, { utilization, hasUpkeep });
       await look();
       seen += percents.at(-1) === 800 ? 'B' : '.';
     }
@@ -58,9 +59,24 @@ it('a collection that keeps the event loop busy does not count towards the next 
   expect(percents).toEqual([100, 800, 100, 800, 100]);
 });
 
-it('the heap of a busy member grows only between compactions', async () => {
+it('the heap of a busy member grows only without upkeep', async () => {
   const { bursts } = watched();
   expect(await bursts([1, 1, 1, 1])).toBe('...B');
   expect(await bursts([1, 1, 1, 1, 1], true)).toBe('.....');
   expect(await bursts([1, 1, 1, 1])).toBe('...B');
+});
+
+it('upkeep is a compaction that advances, or the first ten minutes of each work of backups', () => {
+  const [compactionBatches, backups] = [{ sum: 0 }, { isBusy: false }];
+  const member = { state: { store: { counters: { compactionBatches } } } };
+  const hasUpkeep = upkeepWatch({ member, backups } as unknown as Services);
+  expect(hasUpkeep()).toBe(false);
+  compactionBatches.sum++;
+  expect([hasUpkeep(), hasUpkeep()]).toEqual([true, false]);
+  backups.isBusy = true;
+  expect(Array.from({ length: 1300 }, hasUpkeep).indexOf(false)).toBe(1200);
+  backups.isBusy = false;
+  expect(hasUpkeep()).toBe(false);
+  backups.isBusy = true;
+  expect(hasUpkeep()).toBe(true);
 });

@@ -18,6 +18,9 @@ const calmUtilization = 0.55;
 /** A shorter peak, such as a segment's, is not worth the collection that follows a burst. */
 const burstLooksMin = 4;
 
+/** Backups prevent bursts for ten minutes at most, because their target may hang. */
+const backupLooksMax = 600_000 / periodMs;
+
 /**
  * By how much the heap may grow between two collections. A large one may double, since a server shares its machine. A
  * small one may grow by more while the process is busy and has the memory, or else it would collect ten times a second.
@@ -70,11 +73,12 @@ export function burstWatch(processBytes: number, collector: Collector): () => vo
 
 /** Returns a member's {@link Collector.hasUpkeep}. A compaction counts only while it advances, since it may wait long. */
 export function upkeepWatch({ member, backups }: Services): () => boolean {
-  let compactedMs = 0;
+  let [compactedMs, backupLooks] = [0, 0];
   return () => {
     const beforeMs = compactedMs;
     compactedMs = member.state.store.counters.compactionBatches.sum;
-    return compactedMs !== beforeMs || backups?.isBusy === true;
+    backupLooks = backups?.isBusy ? backupLooks + 1 : 0;
+    return compactedMs !== beforeMs || (backupLooks > 0 && backupLooks <= backupLooksMax);
   };
 }
 

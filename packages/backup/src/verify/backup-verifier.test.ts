@@ -2,6 +2,7 @@ import { silentLogger } from '@quorate/ports';
 import { expect, it } from 'vitest';
 import { readCatalogs } from '../catalog/catalog.ts';
 import { lastCheck } from '../catalog/notes.ts';
+import { FaultyTarget } from '../testdata/faulty-target.ts';
 import { clusterId, compressionNow, SmallCluster } from '../testdata/small-cluster.ts';
 import { BackupVerifier } from './backup-verifier.ts';
 import { QuietTimes } from './quiet-times.ts';
@@ -101,6 +102,28 @@ it('a backup that lacks a current key, has another value or a key too many is re
   expect(await damaged(() => cluster.backend.delete('key', key))).toMatch(/a record that the cluster lacks/);
   cluster.backend.put('key', key, value);
   expect(await damaged(() => {})).toBeUndefined();
+});
+
+it('writer and verifier say when they work on a base backup, and no longer after a failure', async () => {
+  const cluster = await SmallCluster.create(1);
+  const target = new FaultyTarget(cluster.clock);
+  const writer = cluster.writer({ target });
+  const [copying, checking] = [new Set<boolean>(), new Set<boolean>()];
+  target.onPut = (name) => {
+    if (name.includes('/bases/')) copying.add(writer.isCopying);
+    return 0;
+  };
+  const verifier: BackupVerifier = verifierOf(cluster, {
+    target,
+    requireSpace() {
+      checking.add(verifier.isChecking);
+      throw new Error('no space');
+    },
+  });
+  writer.start();
+  await cluster.clock.advance(90 * second);
+  expect([...copying, ...checking]).toEqual([true, true]);
+  expect([writer.isCopying, verifier.isChecking, verifier.status.problem]).toEqual([false, false, 'no space']);
 });
 
 it('the quietest quarter of a day is quiet', () => {
