@@ -20,15 +20,15 @@ export interface FuzzReport {
 }
 
 /**
- * Runs sessions until the time is up, each with its own seed derived from `seed`. Throws an error that names that seed
+ * Runs sessions up to either limit, each with its own seed derived from `seed`. Throws an error that names that seed
  * if an exception escapes, a session hangs, or the output is malformed or out of proportion. The same applies if a
  * handler is not notified exactly once, or if the result depends on how the bytes were split into chunks.
  */
-export function fuzz(seed: number, budgetMs: number): FuzzReport {
+export function fuzz(seed: number, budgetMs: number, sessionsMax = Number.POSITIVE_INFINITY): FuzzReport {
   const endings = new Map<string, number>();
   const startedMs = performance.now();
   let sessions = 0;
-  while (performance.now() - startedMs < budgetMs) {
+  while (sessions < sessionsMax && performance.now() - startedMs < budgetMs) {
     const sessionSeed = (seed + sessions) | 0;
     try {
       const ending = fuzzOnce(sessionSeed);
