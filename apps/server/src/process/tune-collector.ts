@@ -71,7 +71,7 @@ export function burstWatch(processBytes: number, collector: Collector): () => vo
   };
 }
 
-/** Returns a member's {@link Collector.hasUpkeep}. A compaction counts only while it advances, since it may wait long. */
+/** Returns a member's {@link Collector.hasUpkeep}. A compaction counts only while it advances: it may wait long. */
 export function upkeepWatch({ member, backups }: Services): () => boolean {
   let [compactedMs, backupLooks] = [0, 0];
   return () => {
