@@ -68,7 +68,8 @@ export class CallCheck {
   /** Call it when the member ends the call. `step` is that of its entry, if it has one. Throws a Violation. */
   ended(exchange: Exchange, error: unknown, step: ModelStep | undefined): void {
     const { clock, model, rules, leaseTimes, tokenTimes } = this.#cluster;
-    const states = model.between(this.#ownIndex, this.#member.state.consistentIndex.index);
+    // An entry with an injected failure is committed and whole in memory, so a call may see it.
+    const states = model.between(this.#ownIndex, this.#life.failedIndex ?? this.#member.state.consistentIndex.index);
     if (step || claims.test(codeOf(error) ?? '')) this.#revoked?.();
     const [promise, problem] = this.#check(exchange, error, step, states);
     if (problem) {

@@ -21,6 +21,9 @@ export interface Life {
   readonly callers: Set<(error: Error) => void>;
   /** Whether its disk has had a fault during this run, so that the process may end by itself. */
   hadDiskFault: boolean;
+  /** The entry that is to fail after its changes, before it counts as applied, and the same once it has. */
+  failingIndex?: number;
+  failedIndex?: number;
   /** Whether the member has published itself. Until then it answers no client. */
   isServing?: boolean;
   /** The voters without which it last refused to vote. */

@@ -304,6 +304,10 @@ export class SimulatedCluster implements MachineHost {
         if (member && !life.clock.isDead) this.violations.guard(() => this.#applied(machine, life, member, applied));
         if (member && !life.clock.isDead) this.#once.applied(member, kind);
         if (member && !life.clock.isDead) this.backups?.applied(member);
+        if (applied.entry.index !== life.failingIndex) return;
+        life.hadDiskFault = true;
+        life.failedIndex = applied.entry.index;
+        throw new Error(`entry ${life.failingIndex} has an injected failure`);
       },
       onLeaderChanged: (leaderId, isLeader) => {
         const { life } = process;

@@ -10,6 +10,7 @@ import { BadDisks } from './bad-disks.ts';
 import { echoMessages, pipelineAppends, spoilStreams, stallLinks } from './bad-streams.ts';
 import { keepBareQuorum } from './bare-quorum.ts';
 import { Comebacks } from './comebacks.ts';
+import { failEntries } from './failing-entries.ts';
 import { describeFault, type FaultKind, type PlannedFault } from './fault-plan.ts';
 import { mayLoseData } from './may-lose-data.ts';
 import { disarmAlarms, overlapChanges, raiseAlarms } from './odd-requests.ts';
@@ -242,6 +243,8 @@ export class FaultInjector {
         return () => {
           machine.trouble.readsToFail = 0;
         };
+      case 'failing-entries':
+        return failEntries(this.#cluster, random);
       case 'backlog':
         return this.#restartWithBacklog(machine);
       case 'damaged-files':

@@ -81,6 +81,8 @@ export const faultKinds = [
   'late-proposals',
   /** In the database of a running or a crashed member, which repairs it. Only with the setting `repairs`. */
   'damaged-pages',
+  /** The entry behind a large deletion fails after it has changed the database. */
+  'failing-entries',
 ] as const;
 
 export type FaultKind = (typeof faultKinds)[number];
@@ -132,6 +134,7 @@ const lasting: ReadonlySet<FaultKind> = new Set([
   'comebacks',
   'hold-ups',
   'overlapping-changes',
+  'failing-entries',
 ]);
 
 /** How long the cluster gets to start before the first fault, in most runs. */
@@ -177,6 +180,7 @@ export function planFaults(
     if (kind === 'hold-ups') return workload === 'default' && random.oneIn(busy > 0 ? 2 : 6);
     // Otherwise work takes no time, and no request meets it half done.
     if (kind === 'busy-process' && busy > 0) return !random.oneIn(3);
+    if (kind === 'failing-entries') return workload === 'default' && busy > 0 && random.fork(kind).oneIn(3);
     // It hinders nobody, so it hides nothing.
     if (kind === 'eager-leaders') return !random.oneIn(4);
     if (lasting.has(kind)) return random.below(100) < extremePercent;

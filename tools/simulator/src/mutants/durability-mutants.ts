@@ -67,6 +67,18 @@ export const durabilityMutants: readonly Mutant[] = [
     scenario: { ...anyRun(4, 'a member whose log hangs stops applying'), kinds: ['hung-disk'] },
   },
   {
+    name: 'half-an-entry-is-stored',
+    bug: 'a commit that has waited for a large deletion stores half of the failed entry behind it',
+    known,
+    edits: [{ file: loop, find: '|| this.#applyOrFail(entries)', replace: '|| this.#delegate.applyEntries(entries)' }],
+    scenario: {
+      seed: 3,
+      kinds: ['failing-entries', 'busy-process'],
+      settings: { busy: 1, compactionBatchMax: 5 },
+      promises: ['a member has the state of the model'],
+    },
+  },
+  {
     name: 'copied-log-is-trusted',
     bug: 'a member votes with an older copy of its data directory',
     known: 'our own review',

@@ -21,6 +21,7 @@ const quickNames: ReadonlySet<string> = new Set([
   'database-ahead-of-log',
   'database-not-synced-at-start',
   'equal-ids-mix-requests-up',
+  'half-an-entry-is-stored',
   'index-ahead-of-data',
   'index-behind-data',
   'members-never-compare',
