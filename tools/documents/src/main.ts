@@ -11,12 +11,17 @@ if (reason !== undefined) throw new Error(`The documents cannot be run here: ${r
 const named = process.argv.slice(2);
 const documents = named.length > 0 ? named : listDocuments();
 using installed = await Installed.for(documents);
-for (const path of documents) {
+// Two at a time: each has a machine of its own, and waits for its servers much of the time.
+const waiting = documents.values();
+await Promise.all([runWaiting(), runWaiting()]);
+
+async function runWaiting(): Promise<void> {
+  for (const path of waiting) await runWithEachEtcd(path);
+}
+
+async function runWithEachEtcd(path: string): Promise<void> {
   const missing = missingPrograms(path);
-  if (missing.length > 0) {
-    console.log(`${path}: not run: there is no ${missing.join(', ')}`);
-    continue;
-  }
+  if (missing.length > 0) return console.log(`${path}: not run: there is no ${missing.join(', ')}`);
   await run(path);
   const newEtcd = isAlsoForNewEtcd(path) ? findRealEtcd('etcd', '3.7') : undefined;
   if (newEtcd !== undefined && 'path' in newEtcd) await run(path, newEtcd.path);
