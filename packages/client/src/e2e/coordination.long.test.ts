@@ -31,6 +31,8 @@ describe.each(serversUnderTest())('coordination on %s', (kind) => {
   });
 
   describe('a lock', () => {
+    const places = async () => (await client.kv.range(prefix(`${name}/`))).count;
+
     it('has one holder at a time, in order of the requests, with increasing tokens', async () => {
       const mutex = client.mutex(name);
       const first = await mutex.acquire();
@@ -45,7 +47,6 @@ describe.each(serversUnderTest())('coordination on %s', (kind) => {
       const waiters: Promise<void>[] = [];
       for (const waiter of ['a', 'b', 'c']) {
         waiters.push(queue(waiter));
-        const places = async () => (await client.kv.range(prefix(`${name}/`))).count;
         await expect.poll(places).toBe(waiters.length + 1);
       }
       expect(order).toEqual([]);
@@ -96,7 +97,7 @@ describe.each(serversUnderTest())('coordination on %s', (kind) => {
       await expect(mutex.acquire({ timeoutMs: 50 })).rejects.toMatchObject({ code: 'timeout' });
       const controller = new AbortController();
       const waiting = mutex.acquire({ signal: controller.signal });
-      await delay(50);
+      await expect.poll(places).toBe(2);
       controller.abort(new Error('enough'));
       await expect(waiting).rejects.toMatchObject({ code: 'aborted', cause: { message: 'enough' } });
       await using session = await client.session({ ttlSeconds: 10 });
@@ -128,7 +129,7 @@ describe.each(serversUnderTest())('coordination on %s', (kind) => {
       const session = await client.session({ ttlSeconds: 10 });
       const waiting = mutex.acquire({ session });
       const refused = expect(waiting).rejects.toMatchObject({ code: 'closed' });
-      await delay(50);
+      await expect.poll(places).toBe(2);
       await session.close();
       await refused;
       await expect(mutex.acquire({ session })).rejects.toMatchObject({ code: 'closed' });
