@@ -1,17 +1,12 @@
-import { SeededRandom, SimulatedDisk } from '@quorate/simulated-ports';
+import { SeededRandom, type SimulatedDisk } from '@quorate/simulated-ports';
 import { expect, it, vi } from 'vitest';
 import type { DatabaseCopy } from './copy.ts';
 import { Database } from './database.ts';
 import { drawShape, mutate } from './testdata/history.ts';
 import { compareBucket, ModelBucket, toKey } from './testdata/model.ts';
+import { newDisk } from './testdata/new-disk.ts';
 import { problemsOf } from './testdata/problems-of.ts';
 import { PageReader } from './walk/page-reader.ts';
-
-function newDisk(): SimulatedDisk {
-  const disk = new SimulatedDisk();
-  disk.place('d/other', new Uint8Array(0));
-  return disk;
-}
 
 async function collect(copy: DatabaseCopy, betweenChunks?: () => void): Promise<Uint8Array> {
   const chunks: Uint8Array[] = [];

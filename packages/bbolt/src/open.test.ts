@@ -1,17 +1,12 @@
-import { SimulatedDisk } from '@quorate/simulated-ports';
+import type { SimulatedDisk } from '@quorate/simulated-ports';
 import { expect, it } from 'vitest';
 import { Database } from './database.ts';
 import { encodeMeta } from './format/meta.ts';
 import { toKey } from './testdata/model.ts';
+import { newDisk } from './testdata/new-disk.ts';
 import { problemsOf } from './testdata/problems-of.ts';
 
 const path = 'd/db';
-
-function newDisk(): SimulatedDisk {
-  const disk = new SimulatedDisk();
-  disk.place('d/other', new Uint8Array(0));
-  return disk;
-}
 
 async function fill(db: Database, commits: number, keys = 300): Promise<void> {
   for (let commit = 0; commit < commits; commit++) {

@@ -5,10 +5,8 @@ import { TestCluster } from './testdata/test-cluster.ts';
 it.each(['before it has changed anything', 'after it has written'])(
   'an entry that fails %s is applied when the member is started again in the same process',
   async (moment) => {
-    const cluster = new TestCluster(1);
-    await cluster.start();
-    const [only] = cluster.members;
-    if (!only) throw new Error('no member');
+    const cluster = await TestCluster.started(1);
+    const only = cluster.leader;
     await only.put('a', '1');
     const { store } = only.member.state;
     const put = store.put.bind(store);
@@ -23,8 +21,7 @@ it.each(['before it has changed anything', 'after it has written'])(
     expect(await failed).toBe('etcdserver: server stopped');
     // Long enough for the periodic commit to save the write.
     await cluster.clock.advance(500);
-    await only.stop();
-    await only.start();
+    await only.restart();
     await cluster.clock.runUntil(() => only.member.leadership.isLeader, 5000);
     expect(await only.get('b')).toBe('2');
     expect(only.member.state.store.revision).toBe(3);
@@ -33,10 +30,8 @@ it.each(['before it has changed anything', 'after it has written'])(
 );
 
 it('a read error does not affect the regular version check, but a failure to store a new version stops the member', async () => {
-  const cluster = new TestCluster(1);
-  await cluster.start();
-  const [only] = cluster.members;
-  if (!only) throw new Error('no member');
+  const cluster = await TestCluster.started(1);
+  const only = cluster.leader;
   const { backend, clusterStore } = only.member.state;
   const fail = () => {
     throw new DatabaseError('corrupt', 'd/db: page 7 is damaged');
@@ -53,10 +48,8 @@ it('a read error does not affect the regular version check, but a failure to sto
 });
 
 it('a member that has failed outside its raft loop does not campaign while it waits to be stopped', async () => {
-  const cluster = new TestCluster(3, { preVote: false });
-  await cluster.start();
-  const [follower] = cluster.followers;
-  if (!follower) throw new Error('no follower');
+  const cluster = await TestCluster.started(3, { preVote: false });
+  const { follower } = cluster;
   const { term } = follower.member.status();
   follower.member.lifecycle.fail(new Error('the log was deleted'));
   await cluster.clock.advance(5000);

@@ -14,11 +14,9 @@ function hang({ disk }: TestMember, prefix: string): () => void {
 }
 
 it('a leader whose log cannot be written steps down, and follows the next one once its disk recovers', async () => {
-  const cluster = new TestCluster(3);
-  await cluster.start();
+  const cluster = await TestCluster.started(3);
   const old = cluster.leader;
-  const [follower] = cluster.followers;
-  if (!follower) throw new Error('no follower');
+  const { follower } = cluster;
   const release = hang(old, '/member/wal');
   const stuck = old.put('a', '1').catch((error: Error) => error.message);
   const others = () => cluster.members.filter((member) => member !== old);
@@ -35,8 +33,7 @@ it('a leader whose log cannot be written steps down, and follows the next one on
 });
 
 it('a leader whose log hangs after its last entry still confirms reads and renews leases', async () => {
-  const cluster = new TestCluster(3);
-  await cluster.start();
+  const cluster = await TestCluster.started(3);
   const old = cluster.leader;
   await old.grant(7n, 20);
   await old.put('a', '1');
@@ -47,8 +44,7 @@ it('a leader whose log hangs after its last entry still confirms reads and renew
   old.disk.hangs = ({ kind, path }: DiskOperation) =>
     path.includes('/member/wal') && kind === 'write' && ++writes > 1 ? released.promise : undefined;
   await old.put('a', '2');
-  const [follower] = cluster.followers;
-  if (!follower) throw new Error('no follower');
+  const { follower } = cluster;
   await cluster.clock.advance(2_000);
   expect(writes).toBe(2);
   for (let seconds = 0; seconds < 40; seconds += 5) {
@@ -61,8 +57,7 @@ it('a leader whose log hangs after its last entry still confirms reads and renew
 });
 
 it('the only member fails linearizable reads while its log cannot be written, so that health checks notice', async () => {
-  const cluster = new TestCluster(1);
-  await cluster.start();
+  const cluster = await TestCluster.started(1);
   const { leader } = cluster;
   await leader.put('a', '1');
   const release = hang(leader, '/member/wal');
@@ -78,11 +73,9 @@ it('the only member fails linearizable reads while its log cannot be written, so
 });
 
 it('a member that installs a snapshot slowly needs no second one, however busy the cluster is', async () => {
-  const cluster = new TestCluster(3, { snapshotEntries: 30, catchUpEntries: 5 });
-  await cluster.start();
+  const cluster = await TestCluster.started(3, { snapshotEntries: 30, catchUpEntries: 5 });
   const { leader } = cluster;
-  const [slow] = cluster.followers;
-  if (!slow) throw new Error('no follower');
+  const slow = cluster.follower;
   slow.crash();
   const write = async (from: number) => {
     for (let at = from; at < from + 100; at++) await leader.put(`k${at}`, `v${at}`);
@@ -113,10 +106,8 @@ it('a member that installs a snapshot slowly needs no second one, however busy t
 });
 
 it('a member that is stopped while it installs a snapshot can start again in the same process', async () => {
-  const cluster = new TestCluster(3, { snapshotEntries: 30, catchUpEntries: 5 });
-  await cluster.start();
-  const [slow] = cluster.followers;
-  if (!slow) throw new Error('no follower');
+  const cluster = await TestCluster.started(3, { snapshotEntries: 30, catchUpEntries: 5 });
+  const slow = cluster.follower;
   await slow.stop();
   for (let at = 0; at < 100; at++) await cluster.leader.put(`k${at}`, `v${at}`);
   const released = Promise.withResolvers<void>();
@@ -138,8 +129,7 @@ it('a member that is stopped while it installs a snapshot can start again in the
 });
 
 it('a new leader renews no lease that an earlier leader has revoked, however far its database is behind', async () => {
-  const cluster = new TestCluster(3, { batchOperationsMax: 2 });
-  await cluster.start();
+  const cluster = await TestCluster.started(3, { batchOperationsMax: 2 });
   const [next, slow] = cluster.followers;
   if (!next || !slow) throw new Error('no followers');
   await next.grant(7n, 5);
@@ -167,11 +157,9 @@ it('a new leader renews no lease that an earlier leader has revoked, however far
 });
 
 it('a follower whose log hangs applies and counts the writes of one heartbeat at most', async () => {
-  const cluster = new TestCluster(3);
-  await cluster.start();
+  const cluster = await TestCluster.started(3);
   const { leader } = cluster;
-  const [hung] = cluster.followers;
-  if (!hung) throw new Error('no follower');
+  const hung = cluster.follower;
   await leader.put('before', 'v');
   await cluster.clock.advance(1_000);
   const before = hung.member.status().committedIndex;

@@ -11,14 +11,12 @@ import {
 } from '@quorate/protocol';
 import { describe, expect, it } from 'vitest';
 import { Member } from './assembly/member.ts';
-import { memberOf, TestCluster, type TestMember } from './testdata/test-cluster.ts';
+import { memberOf, TestCluster } from './testdata/test-cluster.ts';
 
 describe('a lone member', () => {
   it('elects itself, writes, reads, and has everything after a power cut', async () => {
-    const cluster = new TestCluster(1);
-    await cluster.start();
-    const [only] = cluster.members;
-    if (!only) throw new Error('no member');
+    const cluster = await TestCluster.started(1);
+    const only = cluster.leader;
     expect(await only.put('a', '1')).toBe(2);
     expect(await only.put('a', '2')).toBe(3);
     expect(await only.get('a')).toBe('2');
@@ -48,10 +46,8 @@ describe('a lone member', () => {
 
   it('has deleted all keys of a range or none, whenever it is killed', async () => {
     for (let turns = 0; turns < 40; turns += 3) {
-      const cluster = new TestCluster(1, { deletionBatchMax: 2, batchOperationsMax: 5 });
-      await cluster.start();
-      const [only] = cluster.members;
-      if (!only) throw new Error('no member');
+      const cluster = await TestCluster.started(1, { deletionBatchMax: 2, batchOperationsMax: 5 });
+      const only = cluster.leader;
       for (let at = 0; at < 40; at++) await only.put(`k${at}`, 'v');
       const request = DeleteRangeRequest.create({ key: Buffer.from('k'), rangeEnd: Buffer.from('l') });
       only.member.propose('deleteRange', request, DeleteRangeRequest.encode(request)).catch(() => {});
@@ -67,8 +63,7 @@ describe('a lone member', () => {
   });
 
   it('stores no half of an entry that fails right after a large deletion, for which a commit has waited', async () => {
-    const cluster = new TestCluster(1, { deletionBatchMax: 2, batchOperationsMax: 5 });
-    await cluster.start();
+    const cluster = await TestCluster.started(1, { deletionBatchMax: 2, batchOperationsMax: 5 });
     const only = cluster.leader;
     for (let at = 0; at < 40; at++) await only.put(`k${at}`, 'v');
     const { store } = only.member.state;
@@ -93,10 +88,8 @@ describe('a lone member', () => {
   });
 
   it('keeps its log short and starts again from the snapshot', async () => {
-    const cluster = new TestCluster(1, { snapshotEntries: 50, catchUpEntries: 10 });
-    await cluster.start();
-    const [only] = cluster.members;
-    if (!only) throw new Error('no member');
+    const cluster = await TestCluster.started(1, { snapshotEntries: 50, catchUpEntries: 10 });
+    const only = cluster.leader;
     for (let i = 0; i < 200; i++) await only.put(`k${i % 7}`, `v${i}`);
     await cluster.clock.advance(1000);
     only.crash();
@@ -119,8 +112,7 @@ it.each([
     if (message === 'compacted Raft logs') starts.push((fields['compact-index'] as number) + kept);
   };
   const logger = { ...silentLogger, info };
-  const cluster = new TestCluster(members, { snapshotEntries: 50, catchUpEntries: 20, logger });
-  await cluster.start();
+  const cluster = await TestCluster.started(members, { snapshotEntries: 50, catchUpEntries: 20, logger });
   for (let i = 0; i < 120; i++) await cluster.leader.put('k', `v${i}`);
   await cluster.clock.advance(1000);
   expect(starts.length).toBeGreaterThanOrEqual(2 * members);
@@ -129,8 +121,7 @@ it.each([
 });
 
 it('a lone member, which keeps no old log entries, takes in a second one while it writes', async () => {
-  const cluster = new TestCluster(1, { snapshotEntries: 20, catchUpEntries: 5000 });
-  await cluster.start();
+  const cluster = await TestCluster.started(1, { snapshotEntries: 20, catchUpEntries: 5000 });
   const { leader } = cluster;
   for (let i = 0; i < 50; i++) await leader.put(`k${i}`, `v${i}`);
   await cluster.clock.advance(1000);
@@ -152,11 +143,8 @@ it('a lone member, which keeps no old log entries, takes in a second one while i
 
 describe('a member that starts with more unapplied entries than it accepts requests with', () => {
   it('applies them, publishes itself and serves', async () => {
-    const cluster = new TestCluster(3);
-    await cluster.start();
-    const { leader, followers } = cluster;
-    const [follower] = followers;
-    if (!follower) throw new Error('no follower');
+    const cluster = await TestCluster.started(3);
+    const { leader, follower } = cluster;
     await cluster.clock.advance(1_000);
     // These transactions change nothing, so no database commit records their index.
     const nothing = TxnRequest.create();
@@ -174,10 +162,8 @@ describe('a member that starts with more unapplied entries than it accepts reque
 
 describe('a member whose database is gone', () => {
   it('creates a new one only if its log is complete', async () => {
-    const cluster = new TestCluster(1, { snapshotEntries: 20, catchUpEntries: 5 });
-    await cluster.start();
-    const [only] = cluster.members;
-    if (!only) throw new Error('no member');
+    const cluster = await TestCluster.started(1, { snapshotEntries: 20, catchUpEntries: 5 });
+    const only = cluster.leader;
     for (let i = 0; i < 60; i++) await only.put('k', `${i}`);
     await only.stop();
     await only.disk.remove('/data/member/snap/db');
@@ -186,8 +172,7 @@ describe('a member whose database is gone', () => {
   });
 
   it('says what to do with a log on another disk', async () => {
-    const cluster = new TestCluster(1, { snapshotEntries: 20, catchUpEntries: 5, walDirectory: '/log' });
-    await cluster.start();
+    const cluster = await TestCluster.started(1, { snapshotEntries: 20, catchUpEntries: 5, walDirectory: '/log' });
     const only = cluster.leader;
     for (let i = 0; i < 60; i++) await only.put('k', `${i}`);
     await only.stop();
@@ -198,10 +183,8 @@ describe('a member whose database is gone', () => {
 
 describe('a member whose database is older than the beginning of its log', () => {
   it("refuses to start, in etcd's words", async () => {
-    const cluster = new TestCluster(1, { snapshotEntries: 20, catchUpEntries: 5 });
-    await cluster.start();
-    const [only] = cluster.members;
-    if (!only) throw new Error('no member');
+    const cluster = await TestCluster.started(1, { snapshotEntries: 20, catchUpEntries: 5 });
+    const only = cluster.leader;
     const path = '/data/member/snap/db';
     await only.stop();
     const database = await only.disk.open(path, 'read');
@@ -224,15 +207,12 @@ describe('a member whose database is older than the beginning of its log', () =>
 describe('a member whose database contains the configuration of another cluster', () => {
   // etcd 3.5 leaves a database in this state when it restores a snapshot, and does not correct it later.
   it('uses the members in the database, and elects itself', async () => {
-    const cluster = new TestCluster(1);
-    await cluster.start();
-    const [only] = cluster.members;
-    if (!only) throw new Error('no member');
+    const cluster = await TestCluster.started(1);
+    const only = cluster.leader;
     await only.put('k', 'v');
     const stale: ConfState = { ...only.member.raftStatus().confState, voters: [0xabcn] };
     only.member.state.consistentIndex.confState = stale;
-    await only.stop();
-    await only.start();
+    await only.restart();
     expect(only.member.raftStatus().confState.voters).toEqual([only.id]);
     await only.put('k', 'after');
     expect(only.member.state.consistentIndex.confState?.voters).toEqual([only.id]);
@@ -241,8 +221,7 @@ describe('a member whose database contains the configuration of another cluster'
 
 describe('three members', () => {
   it('agree on what each of them writes', async () => {
-    const cluster = new TestCluster(3);
-    await cluster.start();
+    const cluster = await TestCluster.started(3);
     for (const member of cluster.members) await member.put(`by-${member.id}`, 'x');
     for (const member of cluster.members) {
       for (const other of cluster.members) expect(await member.get(`by-${other.id}`)).toBe('x');
@@ -254,8 +233,7 @@ describe('three members', () => {
   });
 
   it('answer no read of a leader that was cut off', async () => {
-    const cluster = new TestCluster(3);
-    await cluster.start();
+    const cluster = await TestCluster.started(3);
     const old = cluster.leader;
     await old.put('a', '1');
     cluster.network.isolate(old.id);
@@ -267,8 +245,7 @@ describe('three members', () => {
   });
 
   it('report that a write may have been executed if the leader lost its quorum, and that it was not without a leader', async () => {
-    const cluster = new TestCluster(3);
-    await cluster.start();
+    const cluster = await TestCluster.started(3);
     const { leader } = cluster;
     for (const { id } of cluster.followers) cluster.network.isolate(id);
     // The old leader accepts the write before it steps down, because it has lost its quorum.
@@ -280,8 +257,7 @@ describe('three members', () => {
   });
 
   it('soon propose a write again that was lost with the leader', async () => {
-    const cluster = new TestCluster(3);
-    await cluster.start();
+    const cluster = await TestCluster.started(3);
     const [follower] = cluster.followers;
     cluster.leader.crash();
     const beganMs = cluster.clock.monotonicMs();
@@ -291,8 +267,7 @@ describe('three members', () => {
   });
 
   it('hand leadership over when the leader stops', async () => {
-    const cluster = new TestCluster(3);
-    await cluster.start();
+    const cluster = await TestCluster.started(3);
     const old = cluster.leader;
     const { term } = old.member.status();
     const beganMs = cluster.clock.monotonicMs();
@@ -303,10 +278,8 @@ describe('three members', () => {
   });
 
   it('catch a member up with a snapshot older than the tail of the log', async () => {
-    const cluster = new TestCluster(3, { snapshotEntries: 30, catchUpEntries: 5 });
-    await cluster.start();
-    const [slow] = cluster.followers;
-    if (!slow) throw new Error('no follower');
+    const cluster = await TestCluster.started(3, { snapshotEntries: 30, catchUpEntries: 5 });
+    const slow = cluster.follower;
     slow.crash();
     for (let i = 0; i < 120; i++) await cluster.leader.put(`k${i}`, `v${i}`);
     await slow.start();
@@ -319,8 +292,8 @@ describe('three members', () => {
   });
 
   it('learn from a snapshot which members have gone or moved', async () => {
-    const cluster = new TestCluster(4, { snapshotEntries: 30, catchUpEntries: 5, strictReconfigCheck: false });
-    await cluster.start();
+    const options = { snapshotEntries: 30, catchUpEntries: 5, strictReconfigCheck: false };
+    const cluster = await TestCluster.started(4, options);
     const [slow, gone, moved] = cluster.followers;
     if (!slow || !gone || !moved) throw new Error('no followers');
     cluster.network.isolate(slow.id);
@@ -339,8 +312,7 @@ describe('three members', () => {
   });
 
   it('grow by a member with an empty disk and shrink again', async () => {
-    const cluster = new TestCluster(3);
-    await cluster.start();
+    const cluster = await TestCluster.started(3);
     await cluster.leader.put('a', '1');
     await cluster.finish(cluster.leader.member.membershipRequests.add(memberOf(4n)));
     const added = cluster.addJoining(4n);
@@ -355,11 +327,9 @@ describe('three members', () => {
   });
 
   it('keep no database of a rejected snapshot', async () => {
-    const cluster = new TestCluster(3);
-    await cluster.start();
+    const cluster = await TestCluster.started(3);
     await cluster.leader.put('a', '1');
-    const [follower] = cluster.followers;
-    if (!follower) throw new Error('no follower');
+    const { follower } = cluster;
     const { appliedIndex: index, term } = follower.member.status();
     const metadata = { index: index - 1, term, confState: ConfState.create({ voters: [1n, 2n, 3n] }) };
     const snapshot = RaftSnapshot.create({ metadata });
@@ -387,8 +357,7 @@ describe('three members', () => {
   });
 
   it('believe only each other about having been removed', async () => {
-    const cluster = new TestCluster(3);
-    await cluster.start();
+    const cluster = await TestCluster.started(3);
     const [one, other] = cluster.followers;
     if (!one || !other) throw new Error('no followers');
     cluster.network.tellRemoved(one.id, 0xbadn);
@@ -399,8 +368,7 @@ describe('three members', () => {
   });
 
   it('are not disturbed by senders that are not members while there is a leader', async () => {
-    const cluster = new TestCluster(3);
-    await cluster.start();
+    const cluster = await TestCluster.started(3);
     const { leader } = cluster;
     const { term } = leader.member;
     const from = 0xbadn;
@@ -414,8 +382,7 @@ describe('three members', () => {
   });
 
   it('stop if they lead and a follower acknowledges entries that they do not have', async () => {
-    const cluster = new TestCluster(3);
-    await cluster.start();
+    const cluster = await TestCluster.started(3);
     const { leader } = cluster;
     const { term, committedIndex } = leader.member.status();
     const from = cluster.followers[0]?.id ?? 0n;
@@ -426,8 +393,7 @@ describe('three members', () => {
   });
 
   it('are not led to a term that no other can follow', async () => {
-    const cluster = new TestCluster(3);
-    await cluster.start();
+    const cluster = await TestCluster.started(3);
     const [follower, pretended] = cluster.followers;
     if (!follower || !pretended) throw new Error('no followers');
     const { term: before } = cluster.leader.member;
@@ -450,10 +416,8 @@ describe('three members', () => {
   });
 
   it('accept a database only from members while there is a leader', async () => {
-    const cluster = new TestCluster(3);
-    await cluster.start();
-    const [follower] = cluster.followers;
-    if (!follower) throw new Error('no follower');
+    const cluster = await TestCluster.started(3);
+    const { follower } = cluster;
     const { term } = cluster.leader.member;
     const confState = ConfState.create({ voters: [1n, 2n, 3n] });
     const snapshot = RaftSnapshot.create({ metadata: { index: 1000, term, confState } });
@@ -472,10 +436,8 @@ describe('three members', () => {
   });
 
   it('add neither a voter nor a learner while a member is down', async () => {
-    const cluster = new TestCluster(3);
-    await cluster.start();
-    const [away] = cluster.followers;
-    if (!away) throw new Error('no follower');
+    const cluster = await TestCluster.started(3);
+    const away = cluster.follower;
     cluster.network.isolate(away.id);
     for (const isLearner of [false, true]) {
       const added = cluster.leader.member.membershipRequests.add({ ...memberOf(4n), isLearner });
@@ -484,8 +446,7 @@ describe('three members', () => {
   });
 
   it('let a learner follow, and promote it once it has caught up', async () => {
-    const cluster = new TestCluster(3);
-    await cluster.start();
+    const cluster = await TestCluster.started(3);
     await cluster.leader.put('a', '1');
     const learner = { ...memberOf(4n), isLearner: true };
     await cluster.finish(cluster.leader.member.membershipRequests.add(learner));
@@ -502,8 +463,7 @@ describe('three members', () => {
   });
 
   it('lower their version on request, and raise it again when that is called off', async () => {
-    const cluster = new TestCluster(3);
-    await cluster.start();
+    const cluster = await TestCluster.started(3);
     const versions = () => cluster.members.map(({ member }) => member.state.clusterStore.clusterVersion);
     const storageVersions = () => cluster.members.map(({ member }) => member.state.clusterStore.storageVersion);
     expect(storageVersions()).toEqual(['3.7.0', '3.7.0', '3.7.0']);
@@ -518,9 +478,8 @@ describe('three members', () => {
   });
 
   it('stop with advice if the cluster moves to an unsupported version, and do not start again', async () => {
-    const cluster = new TestCluster(1);
-    await cluster.start();
-    const [only] = cluster.members as [TestMember];
+    const cluster = await TestCluster.started(1);
+    const only = cluster.leader;
     const request = ClusterVersionSetRequest.create({ ver: '3.8.0' });
     void only.member.propose('clusterVersionSet', request, ClusterVersionSetRequest.encode(request)).catch(() => {});
     await cluster.clock.runUntil(() => only.end !== undefined, 1000);
@@ -535,8 +494,7 @@ describe('three members', () => {
   });
 
   it('expire leases only on the leader, once and for all members', async () => {
-    const cluster = new TestCluster(3);
-    await cluster.start();
+    const cluster = await TestCluster.started(3);
     await cluster.leader.grant(77n, 3);
     await cluster.leader.put('leased', 'x', 77n);
     await cluster.clock.advance(2500);

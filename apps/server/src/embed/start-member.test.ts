@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { Client, credentials } from '@grpc/grpc-js';
 import { type HealthCheckRequest, ServingStatus, services } from '@quorate/protocol';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { foundingText } from '../compose/remote-peers.ts';
 import { ConfigError } from '../config/config-error.ts';
 import { freePorts } from './free-ports.ts';
@@ -16,6 +16,13 @@ async function call(url: string, path: string, body: object): Promise<{ kvs?: { 
   const response = await fetch(`${url}/v3/kv/${path}`, { method: 'POST', body: JSON.stringify(body) });
   expect(response.status).toBe(200);
   return (await response.json()) as { kvs?: { value: string }[]; count?: string };
+}
+
+/** An empty directory, which is removed when the test ends. */
+function temporaryDirectory(): string {
+  const path = mkdtempSync(join(tmpdir(), 'quorate-embed-'));
+  onTestFinished(() => rmSync(path, { recursive: true, force: true }));
+  return path;
 }
 
 it('a member in memory serves immediately and leaves nothing behind', async () => {
@@ -33,18 +40,14 @@ it('a member in memory serves immediately and leaves nothing behind', async () =
 });
 
 it('several members run in one process, with data on disk if given a directory', async () => {
-  const dataDir = mkdtempSync(join(tmpdir(), 'quorate-embed-'));
-  try {
-    const [one, other] = await Promise.all([startMember({ dataDir }), startMember()]);
-    await call(one.clientUrl, 'put', { key: base64('k'), value: base64('v') });
-    expect((await call(other.clientUrl, 'range', { key: base64('k') })).kvs).toBeUndefined();
-    await Promise.all([one.stop(), other.stop()]);
-    await one.ended;
-    await using again = await startMember({ dataDir });
-    expect((await call(again.clientUrl, 'range', { key: base64('k') })).kvs?.[0]?.value).toBe(base64('v'));
-  } finally {
-    rmSync(dataDir, { recursive: true });
-  }
+  const dataDir = temporaryDirectory();
+  const [one, other] = await Promise.all([startMember({ dataDir }), startMember()]);
+  await call(one.clientUrl, 'put', { key: base64('k'), value: base64('v') });
+  expect((await call(other.clientUrl, 'range', { key: base64('k') })).kvs).toBeUndefined();
+  await Promise.all([one.stop(), other.stop()]);
+  await one.ended;
+  await using again = await startMember({ dataDir });
+  expect((await call(again.clientUrl, 'range', { key: base64('k') })).kvs?.[0]?.value).toBe(base64('v'));
 });
 
 it('a member without data does not found a cluster that is already running', async () => {
@@ -80,14 +83,10 @@ it('a member that lost its data neither founds its cluster again nor joins it as
 
 it('a member whose client port is in use leaves no data behind', async () => {
   await using other = await startMember();
-  const dataDir = mkdtempSync(join(tmpdir(), 'quorate-embed-'));
-  try {
-    const flags = { 'listen-client-urls': other.clientUrl, 'advertise-client-urls': other.clientUrl };
-    await expect(startMember({ dataDir, flags })).rejects.toThrow('EADDRINUSE');
-    expect(readdirSync(dataDir)).toEqual([]);
-  } finally {
-    rmSync(dataDir, { recursive: true });
-  }
+  const dataDir = temporaryDirectory();
+  const flags = { 'listen-client-urls': other.clientUrl, 'advertise-client-urls': other.clientUrl };
+  await expect(startMember({ dataDir, flags })).rejects.toThrow('EADDRINUSE');
+  expect(readdirSync(dataDir)).toEqual([]);
 });
 
 async function expectFree(...urls: string[]): Promise<void> {
@@ -101,7 +100,7 @@ async function freeUrls(count: number): Promise<[string, string, string, ...stri
 }
 
 it('a member whose directory is deleted stops itself, and frees its ports and files', async () => {
-  const dataDir = mkdtempSync(join(tmpdir(), 'quorate-embed-'));
+  const dataDir = temporaryDirectory();
   await using member = await startMember({ dataDir });
   rmSync(dataDir, { recursive: true });
   await expect(member.ended).rejects.toThrow('was deleted or moved');
@@ -110,8 +109,7 @@ it('a member whose directory is deleted stops itself, and frees its ports and fi
 });
 
 it('a removed member stops itself, also when it is started again', async () => {
-  const dataDir = mkdtempSync(join(tmpdir(), 'quorate-embed-'));
-  using _ = { [Symbol.dispose]: () => rmSync(dataDir, { recursive: true }) };
+  const dataDir = temporaryDirectory();
   const [clientUrl, peerUrl, otherUrl] = await freeUrls(3);
   const flags = {
     'initial-cluster': `a=${peerUrl},b=${otherUrl}`,
@@ -193,16 +191,12 @@ it('a configuration file is rejected, because it would replace all other setting
 });
 
 it('the flags for the data directory and the addresses count like the options', async () => {
-  const dataDir = mkdtempSync(join(tmpdir(), 'quorate-embed-'));
-  const [client, peer] = (await freePorts([0, 0])).map((port) => `http://127.0.0.1:${port}`) as [string, string];
-  try {
-    const flags = { 'data-dir': dataDir, 'listen-client-urls': client, 'listen-peer-urls': peer };
-    await using member = await startMember({ flags });
-    expect.soft(member).toMatchObject({ clientUrl: client, peerUrl: peer });
-    expect(readdirSync(dataDir)).toContain('member');
-  } finally {
-    rmSync(dataDir, { recursive: true });
-  }
+  const dataDir = temporaryDirectory();
+  const [client, peer] = await freeUrls(2);
+  const flags = { 'data-dir': dataDir, 'listen-client-urls': client, 'listen-peer-urls': peer };
+  await using member = await startMember({ flags });
+  expect.soft(member).toMatchObject({ clientUrl: client, peerUrl: peer });
+  expect(readdirSync(dataDir)).toContain('member');
 });
 
 it('a member finds its cluster through discovery', async () => {
@@ -244,22 +238,18 @@ it('with --socket-reuse-port two members share their URLs, which is refused othe
 });
 
 it('with --bootstrap-defrag-threshold-megabytes, a member defragments at startup if that frees enough', async () => {
-  const dataDir = mkdtempSync(join(tmpdir(), 'quorate-embed-'));
+  const dataDir = temporaryDirectory();
   const sizeAfterStart = async (megabytes: number) => {
     await using _ = await startMember({ dataDir, flags: { 'bootstrap-defrag-threshold-megabytes': megabytes } });
     return statSync(join(dataDir, 'member', 'snap', 'db')).size;
   };
-  try {
-    {
-      await using member = await startMember({ dataDir });
-      const value = 'A'.repeat(1024 * 1024);
-      for (let version = 0; version < 4; version++) await call(member.clientUrl, 'put', { key: base64('k'), value });
-      await call(member.clientUrl, 'compaction', { revision: 5, physical: true });
-    }
-    const largeBytes = await sizeAfterStart(1000);
-    expect(largeBytes).toBeGreaterThan(3 * 1024 * 1024);
-    expect(await sizeAfterStart(1)).toBeLessThan(largeBytes / 2);
-  } finally {
-    rmSync(dataDir, { recursive: true });
+  {
+    await using member = await startMember({ dataDir });
+    const value = 'A'.repeat(1024 * 1024);
+    for (let version = 0; version < 4; version++) await call(member.clientUrl, 'put', { key: base64('k'), value });
+    await call(member.clientUrl, 'compaction', { revision: 5, physical: true });
   }
+  const largeBytes = await sizeAfterStart(1000);
+  expect(largeBytes).toBeGreaterThan(3 * 1024 * 1024);
+  expect(await sizeAfterStart(1)).toBeLessThan(largeBytes / 2);
 });

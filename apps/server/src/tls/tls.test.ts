@@ -64,9 +64,11 @@ class Authority {
 }
 
 let folder = '';
+let authority: Authority;
 const open: { close(): void }[] = [];
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'quorate-tls-'));
+  authority = new Authority();
   failures.length = 0;
 });
 afterEach(() => {
@@ -173,7 +175,6 @@ function dial(options: TlsConnectOptions): Promise<{ said: string; resumed: bool
 
 describe('a listener with certificates', () => {
   it('supports TLS 1.2 and 1.3, and selects HTTP/2 if offered', async () => {
-    const authority = new Authority();
     await listen(clientListenerTls(configOf(pairFiles(authority.issue('server', ['127.0.0.1']))), silentLogger));
     const ca = authority.certificate;
     for (const version of ['TLSv1.2', 'TLSv1.3'] as const) {
@@ -185,7 +186,6 @@ describe('a listener with certificates', () => {
   });
 
   it('enforces its versions and cipher suites', async () => {
-    const authority = new Authority();
     const files = pairFiles(authority.issue('server', ['127.0.0.1']));
     const cipherSuites = ['TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384'];
     await listen(clientListenerTls(configOf(files, { cipherSuites }), silentLogger));
@@ -200,7 +200,6 @@ describe('a listener with certificates', () => {
   });
 
   it('serves TLS 1.3 if only its suites are listed', async () => {
-    const authority = new Authority();
     const files = pairFiles(authority.issue('server', ['127.0.0.1']));
     await listen(clientListenerTls(configOf(files, { cipherSuites: ['TLS_AES_128_GCM_SHA256'] }), silentLogger));
     expect((await dial({ ca: authority.certificate, ALPNProtocols: ['h2'] })).said).toBe('hello over h2');
@@ -208,7 +207,6 @@ describe('a listener with certificates', () => {
   });
 
   it('rejects unusable files by name', () => {
-    const authority = new Authority();
     const one = pairFiles(authority.issue('one', []), 'one');
     const two = pairFiles(authority.issue('two', []), 'two');
     const attempt =
@@ -231,24 +229,23 @@ describe('a listener with certificates', () => {
 describe('client certificates', () => {
   const greeting = 'hello over h2';
 
-  async function strictListener(policy: Partial<TransportSecurity>) {
-    const authority = new Authority();
-    const ca = write('ca.pem', authority.certificate);
+  /** Listens with a certificate of the authority, and trusts the clients that have one too. */
+  function strictListener(policy: Partial<TransportSecurity>, listenerTls = clientListenerTls): Promise<ServerTls> {
+    const trustedCaFile = write('ca.pem', authority.certificate);
     const files = pairFiles(authority.issue('server', ['127.0.0.1']));
-    const tls = await listen(clientListenerTls(configOf({ ...files, trustedCaFile: ca, ...policy }), silentLogger));
-    const call = async (pair?: KeyPair) =>
-      (
-        await dial({
-          ca: authority.certificate,
-          ALPNProtocols: ['h2'],
-          ...(pair && { cert: pair.certificate, key: pair.key }),
-        })
-      ).said;
-    return { authority, tls, call };
+    return listen(listenerTls(configOf({ ...files, trustedCaFile, ...policy }), silentLogger));
   }
 
+  /** Returns what a client with this certificate reads, or the code of its error. */
+  async function call(pair?: KeyPair, protocol = 'h2'): Promise<string> {
+    const identity = pair && { cert: pair.certificate, key: pair.key };
+    return (await dial({ ca: authority.certificate, ALPNProtocols: [protocol], ...identity })).said;
+  }
+
+  const callAsPeer = (pair: KeyPair) => call(pair, 'http/1.1');
+
   it('are required and must be signed by the trusted CA', async () => {
-    const { authority, call } = await strictListener({ clientCertAuth: true });
+    await strictListener({ clientCertAuth: true });
     expect(await call(authority.issue('client', []))).toBe(greeting);
     // Clients without a certificate see different errors, depending on how far the handshake has got.
     expect(await call()).not.toContain('hello');
@@ -260,7 +257,7 @@ describe('client certificates', () => {
   });
 
   it('must carry an allowed host name, in a subject alternative name', async () => {
-    const { authority, call } = await strictListener({
+    await strictListener({
       allowedCommonNames: [],
       allowedHostnames: ['etcd.example.com'],
     });
@@ -270,27 +267,16 @@ describe('client certificates', () => {
   });
 
   it('must have an allowed common name', async () => {
-    const authority = new Authority();
-    const files = pairFiles(authority.issue('server', ['127.0.0.1']));
-    const trustedCaFile = write('ca.pem', authority.certificate);
-    await listen(
-      peerListenerTls(configOf({ ...files, trustedCaFile, allowedCommonNames: ['alice', 'bob'] }), silentLogger),
-    );
-    for (const [name, expected] of [
-      ['bob', 'hello over http/1.1'],
-      ['mallory', badCertificate],
-    ] as const) {
-      const pair = authority.issue(name, []);
-      const options = { ca: authority.certificate, cert: pair.certificate, key: pair.key, ALPNProtocols: ['http/1.1'] };
-      expect((await dial(options)).said).toBe(expected);
-    }
+    await strictListener({ allowedCommonNames: ['alice', 'bob'] }, peerListenerTls);
+    expect(await callAsPeer(authority.issue('bob', []))).toBe('hello over http/1.1');
+    expect(await callAsPeer(authority.issue('mallory', []))).toBe(badCertificate);
     await expect
       .poll(() => failures)
       .toEqual(['client certificate authentication failed: CN "mallory" is not allowed']);
   });
 
   it('are shown each time: no session is resumed, of either version', async () => {
-    const { authority, tls } = await strictListener({});
+    const tls = await strictListener({});
     const pair = authority.issue('client', []);
     for (const version of ['TLSv1.2', 'TLSv1.3'] as const) {
       const options: TlsConnectOptions = {
@@ -314,14 +300,13 @@ describe('client certificates', () => {
   });
 
   it('may name any host, because clients come from anywhere', async () => {
-    const { authority, call } = await strictListener({});
+    await strictListener({});
     for (const hosts of [['billing'], ['10.0.0.1'], ['10.0.0.1', 'quorate.invalid']]) {
       expect(await call(authority.issue('c', hosts))).toBe(greeting);
     }
   });
 
   it('may name any host at a gRPC proxy too', async () => {
-    const authority = new Authority();
     const files = pairFiles(authority.issue('proxy', ['127.0.0.1']));
     const flags = {
       'cert-file': files.certFile,
@@ -334,22 +319,15 @@ describe('client certificates', () => {
       'tls-max-version': '',
     };
     await listen(clientTls(flags as unknown as ProxyValues, '127.0.0.1', silentLogger));
-    const { certificate: cert, key } = authority.issue('c', ['billing']);
-    expect((await dial({ ca: authority.certificate, cert, key, ALPNProtocols: ['h2'] })).said).toBe(greeting);
+    expect(await call(authority.issue('c', ['billing']))).toBe(greeting);
   });
 
   it('of peers that list hosts or addresses must list the one of the peer', async () => {
-    const authority = new Authority();
-    const files = pairFiles(authority.issue('server', ['127.0.0.1']));
-    await listen(
-      peerListenerTls(configOf({ ...files, trustedCaFile: write('ca.pem', authority.certificate) }), silentLogger),
-    );
-    const call = async ({ certificate: cert, key }: KeyPair) =>
-      (await dial({ ca: authority.certificate, cert, key, ALPNProtocols: ['http/1.1'] })).said;
-    expect(await call(authority.issue('c', ['127.0.0.1', '10.0.0.1']))).toBe('hello over http/1.1');
-    expect(await call(authority.issue('c', ['localhost']))).toBe('hello over http/1.1');
-    expect(await call(authority.issue('c', ['10.0.0.1']))).toBe(badCertificate);
-    expect(await call(authority.issue('c', ['10.0.0.1', 'quorate.invalid']))).toBe(badCertificate);
+    await strictListener({}, peerListenerTls);
+    expect(await callAsPeer(authority.issue('c', ['127.0.0.1', '10.0.0.1']))).toBe('hello over http/1.1');
+    expect(await callAsPeer(authority.issue('c', ['localhost']))).toBe('hello over http/1.1');
+    expect(await callAsPeer(authority.issue('c', ['10.0.0.1']))).toBe(badCertificate);
+    expect(await callAsPeer(authority.issue('c', ['10.0.0.1', 'quorate.invalid']))).toBe(badCertificate);
     await expect
       .poll(() => failures)
       .toEqual([
@@ -359,19 +337,10 @@ describe('client certificates', () => {
   });
 
   it('that are revoked are rejected, also after the list is replaced at runtime', async () => {
-    const authority = new Authority();
     const bad = authority.issue('bad', []);
     const worse = authority.issue('worse', []);
     const crlFile = write('crl.der', authority.revoke(bad));
-    const files = pairFiles(authority.issue('server', ['127.0.0.1']));
-    const tls = await listen(
-      clientListenerTls(
-        configOf({ ...files, trustedCaFile: write('ca.pem', authority.certificate), crlFile }),
-        silentLogger,
-      ),
-    );
-    const call = async (pair: KeyPair) =>
-      (await dial({ ca: authority.certificate, cert: pair.certificate, key: pair.key, ALPNProtocols: ['h2'] })).said;
+    const tls = await strictListener({ crlFile });
     expect(await call(bad)).toBe(badCertificate);
     await expect.poll(() => failures.pop()).toMatch(/^transport: certificate serial ([0-9a-f]{2})+ revoked$/);
     expect(await call(worse)).toBe(greeting);
@@ -393,7 +362,6 @@ describe('client certificates', () => {
 
 describe('a member that dials another', () => {
   it('accepts only a server with an allowed name', async () => {
-    const authority = new Authority();
     const files = pairFiles(authority.issue('mallory', ['127.0.0.1']));
     const config = configOf({ ...files, trustedCaFile: write('ca.pem', authority.certificate) });
     await listen(peerListenerTls(config, silentLogger));
@@ -475,7 +443,6 @@ describe('certificates that a member makes for itself', () => {
 
 describe('files that are replaced', () => {
   it('apply to new connections of servers and clients', async () => {
-    const authority = new Authority();
     const files = pairFiles(authority.issue('first', ['127.0.0.1']));
     const config = configOf({ ...files, trustedCaFile: write('ca.pem', authority.certificate) });
     const tls = peerListenerTls(config, silentLogger);
@@ -494,7 +461,6 @@ describe('files that are replaced', () => {
   });
 
   it('that are unusable leave the old ones in use, with one warning', async () => {
-    const authority = new Authority();
     const files = pairFiles(authority.issue('first', ['127.0.0.1']));
     const warnings: string[] = [];
     const log = { ...silentLogger, warn: (message: string) => warnings.push(message) };
@@ -517,7 +483,6 @@ describe('files that are replaced', () => {
   });
 
   it('are noticed automatically', async () => {
-    const authority = new Authority();
     const files = pairFiles(authority.issue('first', ['127.0.0.1']));
     const changed = new Promise<string>((resolve) => {
       const log = { ...silentLogger, info: (message: string) => resolve(message) };
@@ -530,7 +495,6 @@ describe('files that are replaced', () => {
 });
 
 describe('members found through DNS', () => {
-  const authority = new Authority();
   const nameExpected = (more: Parameters<typeof configOf>[0]) => {
     const discovery = { by: 'dns', domain: 'example.com', serviceName: '' } as const;
     const dialer = dialerTls(

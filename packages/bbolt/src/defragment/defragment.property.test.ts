@@ -1,21 +1,16 @@
-import { SeededRandom, SimulatedDisk } from '@quorate/simulated-ports';
+import { SeededRandom } from '@quorate/simulated-ports';
 import { expect, it } from 'vitest';
 import { Database } from '../database.ts';
 import { HastyClock } from '../testdata/hasty-clock.ts';
 import { drawShape, mutate } from '../testdata/history.ts';
 import { ModelBucket, requireSame, toKey, toText } from '../testdata/model.ts';
+import { newDisk } from '../testdata/new-disk.ts';
 import { problemsOf } from '../testdata/problems-of.ts';
 import { compact } from './compact.ts';
 
 const path = 'd/db';
 const tempPath = 'd/db.tmp.1';
 const seed = Number(process.env.QUORATE_SEED || 1);
-
-function newDisk(): SimulatedDisk {
-  const disk = new SimulatedDisk();
-  disk.place('d/other', new Uint8Array(0));
-  return disk;
-}
 
 async function fillAndThin(db: Database): Promise<void> {
   const tx = db.beginWrite();

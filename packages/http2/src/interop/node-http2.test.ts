@@ -1,39 +1,19 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import http2 from 'node:http2';
-import { connect as connectTcp, createServer, type Socket } from 'node:net';
+import { connect as connectTcp, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { afterEach, describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { Http2ClientConnection } from '../connection/client-connection.ts';
-import { Http2ServerConnection, type ServerHandler } from '../connection/server-connection.ts';
+import type { ServerHandler } from '../connection/server-connection.ts';
 import type { HeaderField } from '../hpack/header-entry.ts';
 import type { ClientStream, ServerStream } from '../stream/stream.ts';
+import { listen, serve } from '../testdata/serve.ts';
 import { SocketTransport } from '../transport/socket-transport.ts';
-
-/** Functions that close what a test has opened, called after each test. */
-const cleanups: (() => void)[] = [];
-afterEach(() => {
-  for (const cleanup of cleanups.splice(0)) cleanup();
-});
-
-/** Serves one of our handlers and returns its connections. */
-async function serve(handler: ServerHandler, port: number): Promise<Http2ServerConnection[]> {
-  const connections: Http2ServerConnection[] = [];
-  const server = createServer((socket) => {
-    connections.push(new Http2ServerConnection(new SocketTransport(socket), handler));
-  });
-  server.listen(port, '127.0.0.1');
-  await once(server, 'listening');
-  cleanups.push(() => {
-    for (const connection of connections) connection.destroy();
-    server.close();
-  });
-  return connections;
-}
 
 function connectNode(port: number): http2.ClientHttp2Session {
   const session = http2.connect(`http://127.0.0.1:${port}`);
-  cleanups.push(() => session.destroy());
+  onTestFinished(() => session.destroy());
   return session;
 }
 
@@ -44,16 +24,14 @@ async function serveNode(
 ) {
   const server = http2.createServer();
   server.on('stream', onStream);
-  server.listen(port, '127.0.0.1');
-  await once(server, 'listening');
-  cleanups.push(() => server.close());
+  await listen(server, port);
 }
 
 async function connectOurs(port: number): Promise<Http2ClientConnection> {
   const socket: Socket = connectTcp(port, '127.0.0.1');
   await once(socket, 'connect');
   const connection = new Http2ClientConnection(new SocketTransport(socket));
-  cleanups.push(() => connection.destroy());
+  onTestFinished(() => connection.destroy());
   return connection;
 }
 

@@ -1,19 +1,15 @@
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { connect, createServer, type Server, type Socket } from 'node:net';
+import { connect, createServer, type Socket } from 'node:net';
 import tls from 'node:tls';
-import { afterEach, expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { Http2ClientConnection } from '../connection/client-connection.ts';
 import type { CloseReason } from '../connection/connection-options.ts';
 import { Http2ServerConnection, type ServerHandler } from '../connection/server-connection.ts';
 import { clientPreface } from '../frame/frame.ts';
 import { headersFrame, parseFrames, requestFields, settingsFrame, windowUpdate } from '../scripted/raw-frames.ts';
+import { listen, serve } from '../testdata/serve.ts';
 import { SocketTransport } from './socket-transport.ts';
-
-const cleanups: (() => void)[] = [];
-afterEach(() => {
-  for (const cleanup of cleanups.splice(0)) cleanup();
-});
 
 /** Sends the body of every request back in one piece once it is complete. */
 const echo: ServerHandler = {
@@ -36,21 +32,6 @@ const echo: ServerHandler = {
     };
   },
 };
-
-async function listen(server: Server, port: number): Promise<void> {
-  server.listen(port, '127.0.0.1');
-  await once(server, 'listening');
-  cleanups.push(() => server.close());
-}
-
-/** Serves a handler over TCP. The result holds the connections that have been accepted. */
-async function serve(handler: ServerHandler, port: number, limits = {}): Promise<Http2ServerConnection[]> {
-  const connections: Http2ServerConnection[] = [];
-  const accept = (socket: Socket) =>
-    connections.push(new Http2ServerConnection(new SocketTransport(socket), handler, { limits }));
-  await listen(createServer(accept), port);
-  return connections;
-}
 
 /** Sends a body and resolves to the body of the response. */
 function exchange(client: Http2ClientConnection, body: Buffer): Promise<Buffer> {
@@ -89,7 +70,7 @@ it('carries large bodies over TLS, with ALPN', async () => {
   await once(socket, 'secureConnect');
   expect(socket.alpnProtocol).toBe('h2');
   const client = new Http2ClientConnection(new SocketTransport(socket));
-  cleanups.push(() => client.destroy());
+  onTestFinished(() => client.destroy());
   const bodies = [randomBytes(10), randomBytes(3_000_000), randomBytes(200_000)];
   const answers = await Promise.all(bodies.map((body) => exchange(client, body)));
   expect(answers.map((answer, index) => answer.equals(bodies[index] as Buffer))).toEqual([true, true, true]);
@@ -109,7 +90,7 @@ it('accepts bytes that a listener has already read', async () => {
   await listen(server, 21_201);
   const socket = connect(21_201, '127.0.0.1');
   const client = new Http2ClientConnection(new SocketTransport(socket));
-  cleanups.push(() => client.destroy());
+  onTestFinished(() => client.destroy());
   expect((await exchange(client, Buffer.from('hello'))).toString()).toBe('hello');
 });
 
@@ -161,7 +142,7 @@ it('stops reading from a client that does not read its answers, and keeps what i
   };
   const connections = await serve(handler, 21_204, { concurrentStreamsMax: 2 ** 32 - 1 });
   const socket = connect(21_204, '127.0.0.1');
-  cleanups.push(() => socket.destroy());
+  onTestFinished(() => void socket.destroy());
   socket.pause();
   // The windows are large, so only the transport holds back the answers.
   socket.write(Buffer.concat([clientPreface, settingsFrame([4, 2 ** 31 - 1]), windowUpdate(0, 2 ** 31 - 65_536)]));

@@ -17,7 +17,7 @@ export class RepairingCluster extends TestCluster {
   #damage: Damage | undefined;
 
   /** Starts the members and writes the key `cold`. */
-  static async started(size: number, overrides: Partial<MemberOptions> = {}): Promise<RepairingCluster> {
+  static override async started(size: number, overrides: Partial<MemberOptions> = {}): Promise<RepairingCluster> {
     const cluster = new RepairingCluster(size, { walSegmentBytes: 32 * 1024, ...overrides });
     await cluster.start();
     await cluster.leader.put('cold', coldValue);
@@ -86,7 +86,7 @@ export function changeRecord({ member }: TestMember, bits = 1): void {
 }
 
 export async function stoppedFollower(cluster: RepairingCluster): Promise<TestMember> {
-  const victim = cluster.followers[0] as TestMember;
+  const victim = cluster.follower;
   await victim.stop();
   return victim;
 }

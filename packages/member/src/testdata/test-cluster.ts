@@ -57,6 +57,12 @@ export class TestMember {
     await this.#cluster.finish(stopping);
   }
 
+  /** Stops the member cleanly and starts it again. */
+  async restart(): Promise<void> {
+    await this.stop();
+    await this.start();
+  }
+
   /**
    * Simulates a power failure: everything that was not synced is lost. With `all`, only the process dies and its writes
    * survive.
@@ -115,6 +121,13 @@ export class TestCluster {
     this.#founders = this.members.map(({ id }) => memberOf(id));
   }
 
+  /** Creates a cluster and starts it. */
+  static async started(size: number, overrides: Partial<MemberOptions> = {}): Promise<TestCluster> {
+    const cluster = new TestCluster(size, overrides);
+    await cluster.start();
+    return cluster;
+  }
+
   /** Starts all members and waits until they are published and know the cluster version. */
   async start(): Promise<void> {
     for (const member of this.members) await member.start();
@@ -136,6 +149,13 @@ export class TestCluster {
 
   get followers(): TestMember[] {
     return this.running.filter(({ member }) => !member.leadership.isLeader);
+  }
+
+  /** The first of the followers. */
+  get follower(): TestMember {
+    const [follower] = this.followers;
+    if (!follower) throw new Error('the cluster has no follower');
+    return follower;
   }
 
   /** Creates a member that was added to the cluster and has no data yet. */

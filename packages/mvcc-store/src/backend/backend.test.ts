@@ -135,34 +135,28 @@ it('if the disk is slow, changes accumulate until it catches up', async () => {
   expect(Buffer.from(transaction.get('meta', key) ?? []).toString()).toBe('399');
 });
 
-it('a disk that fails is reported', async () => {
-  let isBroken = false;
-  const disk = new SimulatedDisk({
-    faults: ({ kind }) => (isBroken && kind === 'sync' ? { kind: 'fail', code: 'io' } : undefined),
-  });
+/** A backend that has made its first commit, and whose disk fails every sync from now on. */
+async function openOnFailingDisk() {
+  const disk = new SimulatedDisk();
   await disk.makeDirectory('/data');
-  const database = await Database.open({ disk, path: '/data/db' });
-  const { backend, failures, clock } = open({ database });
-  await clock.advance(200);
-  isBroken = true;
+  const opened = open({ database: await Database.open({ disk, path: '/data/db' }) });
+  await opened.clock.advance(200);
+  disk.faults = ({ kind }) => (kind === 'sync' ? { kind: 'fail', code: 'io' } : undefined);
+  return opened;
+}
+
+it('a disk that fails is reported', async () => {
+  const { backend, failures, clock } = await openOnFailingDisk();
   backend.put('meta', key, bytes('x'));
   await clock.advance(200);
   expect(failures.length).toBeGreaterThan(0);
 });
 
 it('commits after a failed one fail too, without unhandled rejections', async () => {
-  let isBroken = false;
-  const disk = new SimulatedDisk({
-    faults: ({ kind }) => (isBroken && kind === 'sync' ? { kind: 'fail', code: 'io' } : undefined),
-  });
-  await disk.makeDirectory('/data');
-  const database = await Database.open({ disk, path: '/data/db' });
-  const { backend, clock } = open({ database });
-  await clock.advance(200);
+  const { backend, clock } = await openOnFailingDisk();
   const unheard: unknown[] = [];
   const hear = (error: unknown) => unheard.push(error);
   process.on('unhandledRejection', hear);
-  isBroken = true;
   try {
     for (const value of ['x', 'y']) {
       backend.put('meta', key, bytes(value));

@@ -1,13 +1,19 @@
 import { ConfChangeTransition, type ConfChangeV2, MessageType } from '@quorate/protocol';
 import { describe, expect, it } from 'vitest';
 import { parseChanges } from '../confchange/conf-change.ts';
-import { bytes, Group, Member, members, message, snapshotOf } from '../testing/group.ts';
+import { bytes, Group, Member, members, message, type Options, snapshotOf } from '../testing/group.ts';
 
 const { ConfChangeTransitionAuto, ConfChangeTransitionJointExplicit, ConfChangeTransitionJointImplicit } =
   ConfChangeTransition;
 
 function change(text: string, transition: ConfChangeTransition = ConfChangeTransitionAuto): ConfChangeV2 {
   return { transition, changes: parseChanges(text), context: bytes('') };
+}
+
+/** A group that has elected its first member. */
+function ledGroup(size: number, options: Options = {}) {
+  const group = new Group(size, options);
+  return { group, leader: group.elect(1) };
 }
 
 function propose(group: Group, text: string, transition?: ConfChangeTransition): void {
@@ -17,8 +23,7 @@ function propose(group: Group, text: string, transition?: ConfChangeTransition):
 
 describe('changes of membership (paper, section 6; thesis, chapter 4)', () => {
   it('by one voter take one step on all nodes', () => {
-    const group = new Group(3);
-    group.elect(1);
+    const { group } = ledGroup(3);
     propose(group, 'r3');
     for (const one of group.members) expect(one.raw.status().confState).toEqual(members([1, 2]));
     group.isolate(3);
@@ -27,8 +32,7 @@ describe('changes of membership (paper, section 6; thesis, chapter 4)', () => {
   });
 
   it('by several voters use a joint configuration, which the leader leaves automatically', () => {
-    const group = new Group(3);
-    group.elect(1);
+    const { group } = ledGroup(3);
     group.add();
     group.add();
     propose(group, 'v4 v5 r3');
@@ -39,8 +43,7 @@ describe('changes of membership (paper, section 6; thesis, chapter 4)', () => {
     ['implicit', ConfChangeTransitionJointImplicit, false],
     ['explicit', ConfChangeTransitionJointExplicit, true],
   ] as const)('that are %s are joint for one voter, too', (_, transition, staysJoint) => {
-    const group = new Group(3);
-    group.elect(1);
+    const { group } = ledGroup(3);
     propose(group, 'r3', transition);
     const { votersOutgoing } = group.member(1).raw.status().confState;
     expect(votersOutgoing).toEqual(staysJoint ? [1n, 2n, 3n] : []);
@@ -49,8 +52,7 @@ describe('changes of membership (paper, section 6; thesis, chapter 4)', () => {
   });
 
   it('need both majorities while they are joint', () => {
-    const group = new Group(3);
-    group.elect(1);
+    const { group } = ledGroup(3);
     group.add();
     group.add();
     propose(group, 'v4 v5 r2 r3', ConfChangeTransitionJointExplicit);
@@ -68,8 +70,7 @@ describe('changes of membership (paper, section 6; thesis, chapter 4)', () => {
   });
 
   it('need both majorities of an election while they are joint', () => {
-    const group = new Group(3);
-    group.elect(1);
+    const { group } = ledGroup(3);
     group.add();
     group.add();
     propose(group, 'v4 v5 r2 r3', ConfChangeTransitionJointExplicit);
@@ -82,8 +83,7 @@ describe('changes of membership (paper, section 6; thesis, chapter 4)', () => {
   });
 
   it('happen one at a time: another one becomes an empty entry', () => {
-    const group = new Group(3);
-    const leader = group.elect(1);
+    const { group, leader } = ledGroup(3);
     leader.raw.proposeConfChange(change('r3'));
     leader.raw.proposeConfChange(change('r2'));
     group.settle();
@@ -108,8 +108,7 @@ describe('changes of membership (paper, section 6; thesis, chapter 4)', () => {
   });
 
   it('that are invalid become empty entries: joint while joint, leaving while not', () => {
-    const group = new Group(3);
-    const leader = group.elect(1);
+    const { group, leader } = ledGroup(3);
     propose(group, '');
     expect(leader.log().at(-1)?.type).toBe(0);
     propose(group, 'r3', ConfChangeTransitionJointExplicit);
@@ -119,8 +118,7 @@ describe('changes of membership (paper, section 6; thesis, chapter 4)', () => {
   });
 
   it('can be rejected when they are applied, and then change nothing', () => {
-    const group = new Group(3);
-    const leader = group.elect(1);
+    const { leader } = ledGroup(3);
     expect(() => leader.raw.applyConfChange(change('r1 r2 r3', ConfChangeTransitionJointExplicit))).toThrow(
       'removed all voters',
     );
@@ -128,8 +126,7 @@ describe('changes of membership (paper, section 6; thesis, chapter 4)', () => {
   });
 
   it('give a learner the log but no vote, and promote it', () => {
-    const group = new Group(3);
-    const leader = group.elect(1);
+    const { group, leader } = ledGroup(3);
     const added = group.add();
     propose(group, 'l4');
     expect(added.raw.basicStatus().lastIndex).toBe(leader.raw.basicStatus().lastIndex);
@@ -144,8 +141,7 @@ describe('changes of membership (paper, section 6; thesis, chapter 4)', () => {
   });
 
   it('demote a voter to a learner after the joint configuration', () => {
-    const group = new Group(3);
-    const leader = group.elect(1);
+    const { group, leader } = ledGroup(3);
     group.add();
     propose(group, 'v4 l3', ConfChangeTransitionJointExplicit);
     expect(leader.raw.status().confState).toMatchObject({ learners: [], learnersNext: [3n] });
@@ -154,8 +150,7 @@ describe('changes of membership (paper, section 6; thesis, chapter 4)', () => {
   });
 
   it('that reduce the quorum commit waiting entries', () => {
-    const group = new Group(3);
-    const leader = group.elect(1);
+    const { group, leader } = ledGroup(3);
     group.isolate(3);
     group.propose(1, 'a');
     group.isolate(2, 3);
@@ -167,8 +162,7 @@ describe('changes of membership (paper, section 6; thesis, chapter 4)', () => {
   });
 
   it('let a removed leader lead without a vote, rejecting proposals', () => {
-    const group = new Group(3);
-    const leader = group.elect(1);
+    const { group, leader } = ledGroup(3);
     propose(group, 'r1');
     expect(leader.raw.basicStatus().role).toBe('leader');
     expect(() => leader.raw.propose(bytes('a'))).toThrow('raft proposal dropped');
@@ -176,16 +170,14 @@ describe('changes of membership (paper, section 6; thesis, chapter 4)', () => {
 
   it('make a removed or demoted leader step down if configured', () => {
     for (const text of ['r1', 'l1']) {
-      const group = new Group(3, { stepDownOnRemoval: true });
-      const leader = group.elect(1);
+      const { group, leader } = ledGroup(3, { stepDownOnRemoval: true });
       propose(group, text);
       expect(leader.raw.basicStatus()).toMatchObject({ role: 'follower', hardState: { term: 1 } });
     }
   });
 
   it('are not checked if validation is disabled', () => {
-    const group = new Group(3, { disableConfChangeValidation: true });
-    const leader = group.elect(1);
+    const { group, leader } = ledGroup(3, { disableConfChangeValidation: true });
     leader.raw.proposeConfChange(change('l4'));
     leader.raw.proposeConfChange(change('l5'));
     group.settle();
@@ -193,15 +185,13 @@ describe('changes of membership (paper, section 6; thesis, chapter 4)', () => {
   });
 
   it('count an added node as active at first', () => {
-    const group = new Group(1, { checkQuorum: true });
-    const leader = group.elect(1);
+    const { group, leader } = ledGroup(1, { checkQuorum: true });
     propose(group, 'v2');
     expect(leader.raw.status().progress.at(-1)).toMatchObject({ id: 2n, isRecentlyActive: true });
   });
 
   it('survive a restart with the snapshot', () => {
-    const group = new Group(3);
-    const leader = group.elect(1);
+    const { group, leader } = ledGroup(3);
     propose(group, 'r3 l3 v2', ConfChangeTransitionJointExplicit);
     const confState = leader.raw.status().confState;
     leader.restart();
@@ -209,8 +199,7 @@ describe('changes of membership (paper, section 6; thesis, chapter 4)', () => {
   });
 
   it('leave a joint configuration only after a leadership transfer has ended', () => {
-    const group = new Group(3);
-    const leader = group.elect(1);
+    const { leader } = ledGroup(3);
     leader.raw.proposeConfChange(change('r3', ConfChangeTransitionJointImplicit));
     leader.work();
     leader.raw.transferLeader(2n);

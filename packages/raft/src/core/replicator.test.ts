@@ -1,16 +1,26 @@
-import { MessageType } from '@quorate/protocol';
+import { type Entry, type HardState, MessageType } from '@quorate/protocol';
 import { describe, expect, it } from 'vitest';
 import { bytes, entry, Group, Member, members, message, snapshotOf } from '../testing/group.ts';
 
 const { MsgApp, MsgAppResp, MsgHeartbeat, MsgHeartbeatResp, MsgSnap } = MessageType;
 
+/** The first member of a group of three, which has stored these entries. */
+function withLog(log: readonly Entry[], state?: HardState): Member {
+  return new Member(1, snapshotOf(members([1, 2, 3])), {}, log, state);
+}
+
+/** Lets the first member campaign, and win `term` with the vote of the second. */
+function elect(one: Member, term: number): void {
+  one.raw.campaign();
+  one.work();
+  one.raw.step(message(MessageType.MsgVoteResp, 2, 1, { term }));
+  one.work();
+}
+
 /** The leader of a group of three in term 1. Its followers have not answered yet. */
 function freshLeader(options = {}): Member {
   const one = new Member(1, snapshotOf(members([1, 2, 3])), options);
-  one.raw.campaign();
-  one.work();
-  one.raw.step(message(MessageType.MsgVoteResp, 2, 1, { term: 1 }));
-  one.work();
+  elect(one, 1);
   return one;
 }
 
@@ -53,7 +63,7 @@ describe('log replication (paper, section 5.3)', () => {
   });
 
   it('makes a follower drop conflicting entries, and keep matching ones', () => {
-    const one = new Member(1, snapshotOf(members([1, 2, 3])), {}, [entry(1, 2), entry(1, 3, 'x'), entry(1, 4, 'y')]);
+    const one = withLog([entry(1, 2), entry(1, 3, 'x'), entry(1, 4, 'y')]);
     one.raw.step(message(MsgApp, 2, 1, { term: 2, index: 2, logTerm: 1, entries: [entry(2, 3, 'a')] }));
     expect(one.logText()).toEqual(['1:', '2:a']);
     expect(one.work()).toMatchObject([{ type: MsgAppResp, reject: false, index: 3 }]);
@@ -61,7 +71,7 @@ describe('log replication (paper, section 5.3)', () => {
   });
 
   it('keeps entries after those of a late append, because they may be newer', () => {
-    const one = new Member(1, snapshotOf(members([1, 2, 3])), {}, [entry(1, 2), entry(1, 3), entry(1, 4)]);
+    const one = withLog([entry(1, 2), entry(1, 3), entry(1, 4)]);
     one.raw.step(message(MsgApp, 2, 1, { term: 1, index: 1, logTerm: 1, entries: [entry(1, 2)] }));
     expect(one.raw.basicStatus().lastIndex).toBe(4);
     expect(one.work()).toMatchObject([{ index: 2 }]);
@@ -69,7 +79,7 @@ describe('log replication (paper, section 5.3)', () => {
 
   it('rejects an append that does not match, with a hint where the logs may agree', () => {
     const log = [entry(1, 2), entry(2, 3), entry(2, 4), entry(5, 5), entry(5, 6)];
-    const one = new Member(1, snapshotOf(members([1, 2, 3])), {}, log);
+    const one = withLog(log);
     one.raw.step(message(MsgApp, 2, 1, { term: 6, index: 6, logTerm: 4, entries: [entry(6, 7)] }));
     expect(one.work()).toMatchObject([{ reject: true, index: 6, rejectHint: 4, logTerm: 2 }]);
     one.raw.step(message(MsgApp, 2, 1, { term: 6, index: 20, logTerm: 6 }));
@@ -78,24 +88,20 @@ describe('log replication (paper, section 5.3)', () => {
   });
 
   it('answers an append from before the commit index with the commit index', () => {
-    const one = new Member(1, snapshotOf(members([1, 2, 3])), {}, [entry(1, 2), entry(1, 3)], {
-      term: 1,
-      vote: 0n,
-      commit: 3,
-    });
+    const one = withLog([entry(1, 2), entry(1, 3)], { term: 1, vote: 0n, commit: 3 });
     one.raw.step(message(MsgApp, 2, 1, { term: 1, index: 1, logTerm: 1, entries: [entry(1, 2)] }));
     expect(one.work()).toMatchObject([{ reject: false, index: 3 }]);
   });
 
   it('never overwrites what is committed', () => {
-    const one = new Member(1, snapshotOf(members([1, 2, 3])), {}, [entry(1, 2)], { term: 1, vote: 0n, commit: 2 });
+    const one = withLog([entry(1, 2)], { term: 1, vote: 0n, commit: 2 });
     const bad = message(MsgApp, 2, 1, { term: 3, index: 2, logTerm: 1, entries: [entry(3, 3)], commit: 3 });
     one.raw.step(bad);
     expect(() => one.raft.log.tryAppend(1, 1, [entry(3, 2)], 2)).toThrow('committed entries are never overwritten');
   });
 
   it('commits on a follower only entries that match the leader', () => {
-    const one = new Member(1, snapshotOf(members([1, 2, 3])), {}, [entry(1, 2), entry(1, 3, 'x')]);
+    const one = withLog([entry(1, 2), entry(1, 3, 'x')]);
     one.raw.step(message(MsgApp, 2, 1, { term: 2, index: 1, logTerm: 1, entries: [entry(1, 2)], commit: 9 }));
     expect(one.raw.basicStatus().hardState.commit).toBe(2);
   });
@@ -105,21 +111,9 @@ describe('log replication (paper, section 5.3)', () => {
     // The follower has entries of an older term at indexes where the leader has none.
     one.raw.step(message(MsgAppResp, 2, 1, { term: 1, reject: true, index: 1, rejectHint: 1, logTerm: 0 }));
     expect(progressOf(one, 2)?.nextIndex).toBe(2);
-    const long = new Member(
-      1,
-      snapshotOf(members([1, 2, 3])),
-      {},
-      Array.from({ length: 50 }, (_, at) => entry(at < 10 ? 1 : 3, at + 2)),
-      {
-        term: 3,
-        vote: 0n,
-        commit: 1,
-      },
-    );
-    long.raw.campaign();
-    long.work();
-    long.raw.step(message(MessageType.MsgVoteResp, 2, 1, { term: 4 }));
-    long.work();
+    const log = Array.from({ length: 50 }, (_, at) => entry(at < 10 ? 1 : 3, at + 2));
+    const long = withLog(log, { term: 3, vote: 0n, commit: 1 });
+    elect(long, 4);
     long.raw.step(message(MsgAppResp, 2, 1, { term: 4, reject: true, index: 51, rejectHint: 40, logTerm: 2 }));
     expect(appendsTo(2, long)).toMatchObject([{ index: 11, logTerm: 1 }]);
   });
@@ -182,11 +176,8 @@ describe('log replication (paper, section 5.3)', () => {
 describe('committing (paper, section 5.4.2)', () => {
   it('of an entry from an older term waits for one of the current term: figure 8', () => {
     const log = [entry(2, 2, 'old')];
-    const one = new Member(1, snapshotOf(members([1, 2, 3])), {}, log, { term: 3, vote: 0n, commit: 1 });
-    one.raw.campaign();
-    one.work();
-    one.raw.step(message(MessageType.MsgVoteResp, 2, 1, { term: 4 }));
-    one.work();
+    const one = withLog(log, { term: 3, vote: 0n, commit: 1 });
+    elect(one, 4);
     one.raw.step(message(MsgAppResp, 2, 1, { term: 4, index: 2 }));
     expect(one.raw.basicStatus().hardState.commit).toBe(1);
     one.raw.step(message(MsgAppResp, 2, 1, { term: 4, index: 3 }));
@@ -205,10 +196,7 @@ describe('committing (paper, section 5.4.2)', () => {
 
   it('does not count learners', () => {
     const one = new Member(1, snapshotOf(members([1, 2, 3], [4, 5])), {});
-    one.raw.campaign();
-    one.work();
-    one.raw.step(message(MessageType.MsgVoteResp, 2, 1, { term: 1 }));
-    one.work();
+    elect(one, 1);
     for (const from of [4, 5]) one.raw.step(message(MsgAppResp, from, 1, { term: 1, index: 2 }));
     expect(one.raw.basicStatus().hardState.commit).toBe(1);
   });

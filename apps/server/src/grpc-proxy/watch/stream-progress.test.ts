@@ -43,7 +43,8 @@ it('progress does not come before the events of a watcher that was created after
   expect(client.heard).toEqual([4, 5, 'progress 5']);
 });
 
-it('progress does not go back behind an event', async () => {
+/** Requests progress at revision 5. One watcher then receives revision 6, while the idle one stays behind. */
+async function overtakeProgressRequest(): Promise<void> {
   client.watch('idle', 5);
   client.watch('k', 5);
   await pass();
@@ -54,21 +55,16 @@ it('progress does not go back behind an event', async () => {
   member.send(watchOf('k'));
   member.answer(watchOf('k'), {});
   await pass();
+}
+
+it('progress does not go back behind an event', async () => {
+  await overtakeProgressRequest();
   await run();
   expect(client.heard).toEqual([5, 6, 'progress 6']);
 });
 
 it('later events wait for the response, but not for a watcher that never catches up', async () => {
-  client.watch('idle', 5);
-  client.watch('k', 5);
-  await pass();
-  member.send(watchOf('idle'));
-  client.source.progressRevision();
-  await pass();
-  member.revision = 6;
-  member.send(watchOf('k'));
-  member.answer(watchOf('k'), {});
-  await pass();
+  await overtakeProgressRequest();
   member.revision = 7;
   member.send(watchOf('k'));
   expect(client.heard).toEqual([5, 6]);

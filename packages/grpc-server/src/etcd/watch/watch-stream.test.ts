@@ -2,6 +2,7 @@ import { EventType, FilterType, services, type WatchCreateRequest, type WatchReq
 import { expect, it } from 'vitest';
 import { StatusCode } from '../../status/status-code.ts';
 import { LocalClient, type LocalStream } from '../../testdata/local-client.ts';
+import type { EtcdServiceOptions } from '../service-options.ts';
 import { EventsEncoder, splitEvents } from './watch-response.ts';
 
 const { Put, DeleteRange, Compact } = services['etcdserverpb.KV'];
@@ -28,6 +29,15 @@ const cancel = (stream: WatchCall, watchId: bigint) =>
 const askProgress = (stream: WatchCall) => stream.send({ requestUnion: { case: 'progressRequest', value: {} } });
 const put = (client: LocalClient, key: string, value = '') =>
   client.call(Put, { key: bytes(key), value: bytes(value) });
+
+/** A new client and its stream with one watcher, whose creation has been answered. */
+async function watching(fields: Partial<WatchCreateRequest> = {}, options: Partial<EtcdServiceOptions> = {}) {
+  const client = new LocalClient(options);
+  const stream = client.open(Watch);
+  create(stream, fields);
+  await stream.next();
+  return { client, stream };
+}
 
 it('a watcher is created, receives changes, and is cancelled', async () => {
   const client = new LocalClient();
@@ -129,19 +139,13 @@ it('a watcher whose history is damaged is cancelled with the reason, and the str
 });
 
 it('an empty key stands for the first one, and the whole key space can be watched', async () => {
-  const client = new LocalClient();
-  const stream = client.open(Watch);
-  create(stream, { key: new Uint8Array(0), rangeEnd: Uint8Array.of(0) });
-  await stream.next();
+  const { client, stream } = await watching({ key: new Uint8Array(0), rangeEnd: Uint8Array.of(0) });
   await put(client, 'anything');
   expect((await stream.next()).events).toHaveLength(1);
 });
 
 it('filters drop events, and nothing is sent if none remain', async () => {
-  const client = new LocalClient();
-  const stream = client.open(Watch);
-  create(stream, { filters: [FilterType.Noput] });
-  await stream.next();
+  const { client, stream } = await watching({ filters: [FilterType.Noput] });
   await put(client, 'a');
   await client.call(DeleteRange, { key: bytes('a') });
   expect(await stream.next()).toMatchObject({ header: { revision: 3 }, events: [{ type: EventType.Delete }] });
@@ -199,10 +203,8 @@ it('a watcher receives progress notifications on request, except in intervals wi
 });
 
 it('no progress notification comes before an interval of weeks has passed', async () => {
-  const client = new LocalClient({ watchProgressIntervalMs: 3_600_000_000 });
-  const stream = client.open(Watch);
-  create(stream, { key: bytes('k'), progressNotify: true });
-  await stream.next();
+  const options = { watchProgressIntervalMs: 3_600_000_000 };
+  const { client, stream } = await watching({ key: bytes('k'), progressNotify: true }, options);
   await new Promise((resolve) => setTimeout(resolve, 20));
   await put(client, 'k', 'v');
   expect(await stream.next()).toMatchObject({ events: [{}] });
@@ -243,10 +245,7 @@ it('watchers with the same events share their encoding', async () => {
 });
 
 it('a slow client pauses the store’s events, and misses nothing', async () => {
-  const client = new LocalClient();
-  const stream = client.open(Watch);
-  create(stream, {});
-  await stream.next();
+  const { client, stream } = await watching();
   const value = 'x'.repeat(100_000);
   for (let i = 0; i < 20; i++) await put(client, 'a', value);
   await new Promise(setImmediate);
@@ -267,10 +266,7 @@ it('a client that does not read cannot create any number of watchers', async () 
 });
 
 it('the watchers are removed when the call ends; half-closing does not end it', async () => {
-  const client = new LocalClient();
-  const stream = client.open(Watch);
-  create(stream, {});
-  await stream.next();
+  const { client, stream } = await watching();
   stream.call.halfClose();
   expect(client.backend.watch.openStreams).toBe(1);
   await put(client, 'a');
@@ -311,10 +307,7 @@ const turns = async () => {
 
 it('events held by a failpoint are sent later, in order; meanwhile there is no progress, but other requests are answered', async () => {
   const point = new Gate();
-  const client = new LocalClient(point);
-  const stream = client.open(Watch);
-  create(stream, {});
-  await stream.next();
+  const { client, stream } = await watching({}, point);
   const release = point.hold();
   for (let i = 0; i < 3; i++) await put(client, 'a', `${i}`);
   await turns();
@@ -331,15 +324,18 @@ it('events held by a failpoint are sent later, in order; meanwhile there is no p
   expect(await stream.next()).toMatchObject({ watchId: -1n, header: { revision: 4 } });
 });
 
-it('an error from a failpoint ends the stream with its text, also after held events', async () => {
+/** A watcher whose event of revision 2 is held by a failpoint until `release` is called. */
+async function withHeldEvent(fields: Partial<WatchCreateRequest> = {}) {
   const point = new Gate();
-  const client = new LocalClient(point);
-  const stream = client.open(Watch);
-  create(stream, {});
-  await stream.next();
+  const { client, stream } = await watching(fields, point);
   const release = point.hold();
   await put(client, 'a', 'held');
   await turns();
+  return { client, stream, point, release };
+}
+
+it('an error from a failpoint ends the stream with its text, also after held events', async () => {
+  const { client, stream, point, release } = await withHeldEvent();
   release();
   point.refuse();
   await put(client, 'a', 'refused');
@@ -349,14 +345,7 @@ it('an error from a failpoint ends the stream with its text, also after held eve
 });
 
 it('events held for a watcher are not sent to a later one with the same id', async () => {
-  const point = new Gate();
-  const client = new LocalClient(point);
-  const stream = client.open(Watch);
-  create(stream, { watchId: 7n });
-  await stream.next();
-  const release = point.hold();
-  await put(client, 'a', 'for the first');
-  await turns();
+  const { client, stream, release } = await withHeldEvent({ watchId: 7n });
   cancel(stream, 7n);
   expect(await stream.next()).toMatchObject({ watchId: 7n, canceled: true });
   create(stream, { watchId: 7n });
@@ -368,14 +357,7 @@ it('events held for a watcher are not sent to a later one with the same id', asy
 });
 
 it('a slow reader does not resume the store while events are held', async () => {
-  const point = new Gate();
-  const client = new LocalClient(point);
-  const stream = client.open(Watch);
-  create(stream, {});
-  await stream.next();
-  const release = point.hold();
-  await put(client, 'a', 'held');
-  await turns();
+  const { client, stream, point, release } = await withHeldEvent();
   // Unread responses fill the call's queue before the client starts to read.
   let unread = 0;
   while (stream.call.queuedBytes < 256 * 1024) {

@@ -17,24 +17,27 @@ import {
 import { expect, it } from 'vitest';
 import type { LoggedRequests, RequestKind } from '../../state/entry/request-envelope.ts';
 import { TestCluster, type TestMember } from '../../testdata/test-cluster.ts';
+import type { MemberOptions } from '../member-options.ts';
 
 const bytes = (text: string) => Buffer.from(text);
 const readwrite = PermissionType.Readwrite;
 
 /** A cluster with a root user, and a user `u` with full access to the keys from `a` up to `m`. */
 class GuardedCluster extends TestCluster {
-  override async start(): Promise<void> {
-    await super.start();
+  static override async started(size: number, overrides: Partial<MemberOptions> = {}): Promise<GuardedCluster> {
+    const cluster = new GuardedCluster(size, overrides);
+    await cluster.start();
     for (const name of ['root', 'u']) {
       const hashedPassword = bytes(`hash of ${name}`).toString('base64');
-      await this.ask('authUserAdd', AuthUserAddRequest, { name, hashedPassword });
+      await cluster.ask('authUserAdd', AuthUserAddRequest, { name, hashedPassword });
     }
-    await this.ask('authRoleAdd', AuthRoleAddRequest, { name: 'r' });
+    await cluster.ask('authRoleAdd', AuthRoleAddRequest, { name: 'r' });
     const perm = { permType: readwrite, key: bytes('a'), rangeEnd: bytes('m') };
-    await this.ask('authRoleGrantPermission', AuthRoleGrantPermissionRequest, { name: 'r', perm });
-    await this.ask('authUserGrantRole', AuthUserGrantRoleRequest, { user: 'u', role: 'r' });
-    await this.ask('authUserGrantRole', AuthUserGrantRoleRequest, { user: 'root', role: 'root' });
-    await this.ask('authEnable', AuthEnableRequest, {});
+    await cluster.ask('authRoleGrantPermission', AuthRoleGrantPermissionRequest, { name: 'r', perm });
+    await cluster.ask('authUserGrantRole', AuthUserGrantRoleRequest, { user: 'u', role: 'r' });
+    await cluster.ask('authUserGrantRole', AuthUserGrantRoleRequest, { user: 'root', role: 'root' });
+    await cluster.ask('authEnable', AuthEnableRequest, {});
+    return cluster;
   }
 
   /**
@@ -66,13 +69,11 @@ class GuardedCluster extends TestCluster {
 }
 
 it('users write what they may, on every member, after a restart, and on a member that joins by a snapshot', async () => {
-  const cluster = new GuardedCluster(3, { snapshotEntries: 20, catchUpEntries: 1 });
-  await cluster.start();
+  const cluster = await GuardedCluster.started(3, { snapshotEntries: 20, catchUpEntries: 1 });
   expect(await cluster.put('b', cluster.as('u'))).toBe('ok');
   expect(await cluster.put('x', cluster.as('u'))).toBe('permission denied');
   expect(await cluster.put('b', nobody)).toBe('user name is empty');
-  const [late] = cluster.followers;
-  if (!late) throw new Error('no follower');
+  const late = cluster.follower;
   await late.stop();
   for (let i = 0; i < 60; i++) await cluster.put('b', cluster.as('u'));
   await cluster.ask('authRoleAdd', AuthRoleAddRequest, { name: 'new' }, cluster.as('root'));
@@ -86,8 +87,7 @@ it('users write what they may, on every member, after a restart, and on a member
 });
 
 it('permissions are checked again when a request is applied', async () => {
-  const cluster = new GuardedCluster(3);
-  await cluster.start();
+  const cluster = await GuardedCluster.started(3);
   const caller = cluster.as('u');
   const range = { key: bytes('a'), rangeEnd: bytes('m') };
   const revoked = cluster.ask(
@@ -103,8 +103,7 @@ it('permissions are checked again when a request is applied', async () => {
 });
 
 it('a request without permission does not enter the log', async () => {
-  const cluster = new GuardedCluster(1);
-  await cluster.start();
+  const cluster = await GuardedCluster.started(1);
   const { committedIndex } = cluster.leader.member.status();
   for (let i = 0; i < 5; i++) await cluster.put('x', cluster.as('u'));
   expect(await cluster.ask('authUserAdd', AuthUserAddRequest, { name: 'x' }, cluster.as('u'))).toBe(
@@ -114,8 +113,7 @@ it('a request without permission does not enter the log', async () => {
 });
 
 it('a transaction needs permission for all operations in all branches', async () => {
-  const cluster = new GuardedCluster(1);
-  await cluster.start();
+  const cluster = await GuardedCluster.started(1);
   const put = (key: string, more: object = {}): RequestOp => ({
     request: { case: 'requestPut', value: PutRequest.create({ key: bytes(key), ...more }) },
   });
@@ -143,8 +141,7 @@ it('a transaction needs permission for all operations in all branches', async ()
 });
 
 it('revoking a lease requires permission to write all of its keys', async () => {
-  const cluster = new GuardedCluster(1);
-  await cluster.start();
+  const cluster = await GuardedCluster.started(1);
   await cluster.leader.grant(7n, 60);
   expect(await cluster.put('b', cluster.as('u'), { lease: 7n })).toBe('ok');
   expect(await cluster.put('x', cluster.as('root'), { lease: 7n })).toBe('ok');
@@ -155,8 +152,7 @@ it('revoking a lease requires permission to write all of its keys', async () => 
 });
 
 it('the keys of a lease are checked again after a change of permissions', async () => {
-  const cluster = new GuardedCluster(1);
-  await cluster.start();
+  const cluster = await GuardedCluster.started(1);
   await cluster.leader.grant(7n, 60);
   const put = (key: string) => cluster.put(key, cluster.as('u'), { lease: 7n });
   for (const key of ['b', 'c', 'b']) expect(await put(key)).toBe('ok');
@@ -169,18 +165,15 @@ it('the keys of a lease are checked again after a change of permissions', async 
 });
 
 it('an expired lease is revoked without a client’s permissions', async () => {
-  const cluster = new GuardedCluster(3);
-  await cluster.start();
+  const cluster = await GuardedCluster.started(3);
   await cluster.leader.grant(7n, 5);
   expect(await cluster.put('b', cluster.as('u'), { lease: 7n })).toBe('ok');
   await cluster.clock.runUntil(() => cluster.leader.peek('b') === undefined, 20_000);
 });
 
 it('a password gets a token that all members accept until the password changes', async () => {
-  const cluster = new GuardedCluster(3);
-  await cluster.start();
-  const [follower] = cluster.followers;
-  if (!follower) throw new Error('no follower');
+  const cluster = await GuardedCluster.started(3);
+  const { follower } = cluster;
   const login = (password: string, member = cluster.leader) =>
     cluster.finish(member.member.authorization.logins.login('u', password, 'there'));
   const identify = async (token: string, { member }: TestMember) =>
@@ -204,10 +197,9 @@ it('a login fails alone if passwords cannot be hashed, and the next one tries ag
     matches: async (text: string, known: string) => known === (await hash(text)),
     hashNow: String,
   };
-  const cluster = new GuardedCluster(1, {
+  const cluster = await GuardedCluster.started(1, {
     auth: { tokens: { simpleTtlMs: 300_000 }, passwords, passwordChecksMax: 1 },
   });
-  await cluster.start();
   const login = (name: string) => cluster.finish(cluster.leader.member.authorization.logins.login(name, name, 'there'));
   await expect(login('u')).rejects.toThrow('no bcrypt');
   isBroken = false;

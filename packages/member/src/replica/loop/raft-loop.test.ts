@@ -59,6 +59,9 @@ function appendWork(entries: Entry[], response: RaftMessage): Ready {
 
 const answer = (index: number) => RaftMessage.create({ type: MessageType.MsgAppResp, from: 1n, to: 2n, index });
 
+const confState = { voters: [1n], votersOutgoing: [], learners: [], learnersNext: [], autoLeave: false };
+const snapshot = { data: new Uint8Array(0), metadata: { index: 9, term: 1, confState } };
+
 function setUp(readies: Ready[], leaderId = 2n, failpoints?: Failpoints, processBytes = Infinity) {
   const clock = new VirtualClock();
   const log = new HandLog();
@@ -84,41 +87,45 @@ function setUp(readies: Ready[], leaderId = 2n, failpoints?: Failpoints, process
   const sharing = new Sharing({ clock, processBytes });
   const loop = new RaftLoop({ node, storage, log, clock, sharing, tickMs: 100, failpoints });
   loop.start(delegate);
-  return { clock, log, sent, steps, taken, loop, storage, delegate };
+  const turn = async () => {
+    loop.turn();
+    await clock.runTurns();
+  };
+  const finishWrite = async () => {
+    log.endNext();
+    await clock.runTurns();
+  };
+  return { clock, log, sent, steps, taken, loop, storage, delegate, turn, finishWrite };
 }
 
 describe('the raft loop', () => {
   it('sends no response before earlier appends are durable, even if the response needs no write', async () => {
     const entry = Entry.create({ term: 1, index: 1, data: Uint8Array.of(1) });
-    const { clock, log, sent, loop, storage } = setUp([appendWork([entry], answer(1)), appendWork([], answer(2))]);
-    loop.turn();
-    await clock.runTurns();
+    const { sent, storage, turn, finishWrite } = setUp([appendWork([entry], answer(1)), appendWork([], answer(2))]);
+    await turn();
     expect(sent).toEqual([]);
     expect(storage.lastIndex()).toBe(0);
-    log.endNext();
-    await clock.runTurns();
+    await finishWrite();
     expect(sent.map(({ index }) => index)).toEqual([1, 2]);
     expect(storage.lastIndex()).toBe(1);
   });
 
   it('refuses entries while too many wait for the log, and takes them again once those are written', async () => {
     const entries = [Entry.create({ term: 1, index: 1, data: new Uint8Array(100_000) })];
-    const { clock, log, taken, loop } = setUp([appendWork(entries, answer(1))], 2n, undefined, 1_000_000);
+    const { taken, loop, finishWrite } = setUp([appendWork(entries, answer(1))], 2n, undefined, 1_000_000);
     const append = RaftMessage.create({ type: MessageType.MsgApp, entries });
     const heartbeat = RaftMessage.create({ type: MessageType.MsgHeartbeat });
     loop.turn();
     loop.receive(append);
     loop.receive(heartbeat);
-    log.endNext();
-    await clock.runTurns();
+    await finishWrite();
     loop.receive(append);
     expect(taken).toEqual([heartbeat, append]);
   });
 
   it('sends an answer that needs no write at once when no append is under way', async () => {
-    const { clock, sent, loop } = setUp([appendWork([], answer(7))]);
-    loop.turn();
-    await clock.runTurns();
+    const { sent, turn } = setUp([appendWork([], answer(7))]);
+    await turn();
     expect(sent.map(({ index }) => index)).toEqual([7]);
   });
 
@@ -129,9 +136,8 @@ describe('the raft loop', () => {
       skips: () => false,
       passes() {},
     };
-    const { clock, loop } = setUp([{ ...appendWork([], answer(1)), messages: [] }], 1n, failpoints);
-    loop.turn();
-    await clock.runTurns();
+    const { turn } = setUp([{ ...appendWork([], answer(1)), messages: [] }], 1n, failpoints);
+    await turn();
     expect(reached).toEqual(['raftBeforeLeaderSend', 'raftBeforeSave', 'raftAfterSave', 'raftBeforeAdvance']);
   });
 
@@ -146,12 +152,10 @@ describe('the raft loop', () => {
       };
       const heartbeat = (index: number) => ({ ...appendWork([], answer(index)), messages: [answer(index)] });
       const readies = [heartbeat(1)];
-      const { clock, sent, steps, loop } = setUp(readies, 1n, failpoints);
-      loop.turn();
-      await clock.runTurns();
+      const { clock, sent, steps, turn } = setUp(readies, 1n, failpoints);
+      await turn();
       readies.push({ ...heartbeat(2), readStates: [{ index: 7, context: new Uint8Array(0) }] });
-      loop.turn();
-      await clock.runTurns();
+      await turn();
       expect(sent.map(({ index }) => index)).toEqual([1]);
       expect(steps).toEqual([]);
       continued.resolve();
@@ -162,25 +166,19 @@ describe('the raft loop', () => {
   );
 
   it('puts a snapshot in place once its record and the commit index that reaches it are in the log', async () => {
-    const confState = { voters: [1n], votersOutgoing: [], learners: [], learnersNext: [], autoLeave: false };
-    const snapshot = { data: new Uint8Array(0), metadata: { index: 9, term: 1, confState } };
     const work = appendWork([], answer(9));
     const [message] = work.messages;
     if (message) Object.assign(message, { snapshot, term: 1, commit: 9 });
-    const { clock, log, sent, steps, loop, storage } = setUp([work]);
-    loop.turn();
-    await clock.runTurns();
+    const { sent, steps, storage, turn, finishWrite } = setUp([work]);
+    await turn();
     expect(steps).toEqual(['record']);
-    log.endNext();
-    await clock.runTurns();
+    await finishWrite();
     expect(steps).toEqual(['record', 'install']);
     expect(storage.lastIndex()).toBe(9);
     expect(sent.map(({ index }) => index)).toEqual([9]);
   });
 
   it('installs a snapshot step by step, after earlier appends and before later ones', async () => {
-    const confState = { voters: [1n], votersOutgoing: [], learners: [], learnersNext: [], autoLeave: false };
-    const snapshot = { data: new Uint8Array(0), metadata: { index: 9, term: 1, confState } };
     const [before, work, after] = [1, 10, 11].map((index) =>
       appendWork([Entry.create({ term: 1, index })], answer(index)),
     );
@@ -208,17 +206,14 @@ describe('the raft loop', () => {
   });
 
   it('installs no snapshot while entries before it wait to be applied', async () => {
-    const confState = { voters: [1n], votersOutgoing: [], learners: [], learnersNext: [], autoLeave: false };
-    const snapshot = { data: new Uint8Array(0), metadata: { index: 9, term: 1, confState } };
     const work = appendWork([], answer(9));
     Object.assign(work.messages[0] ?? {}, { snapshot, term: 1, commit: 9 });
     work.messages.unshift(RaftMessage.create({ to: localApplyThread, entries: [Entry.create({ term: 1, index: 1 })] }));
-    const { clock, log, steps, loop, delegate } = setUp([work]);
+    const { clock, log, steps, delegate, turn } = setUp([work]);
     const room = new Promise<void>((resolve) => clock.setTimer(5, resolve));
     delegate.roomToApply = () => (clock.monotonicMs() < 5 ? room : undefined);
     delegate.applyEntries = () => steps.push('apply') > 0;
-    loop.turn();
-    await clock.runTurns();
+    await turn();
     log.endNext();
     await clock.advance(10);
     expect(steps).toEqual(['record', 'apply', 'install']);
@@ -232,15 +227,11 @@ describe('the raft loop', () => {
   });
 
   it('writes the commit index that makes a snapshot count before the entries that came with it', async () => {
-    const confState = { voters: [1n], votersOutgoing: [], learners: [], learnersNext: [], autoLeave: false };
-    const snapshot = { data: new Uint8Array(0), metadata: { index: 9, term: 1, confState } };
     const work = appendWork([Entry.create({ term: 1, index: 10 })], answer(10));
     Object.assign(work.messages[0] ?? {}, { snapshot, term: 1, commit: 10 });
-    const { clock, log, loop } = setUp([work]);
-    loop.turn();
-    await clock.runTurns();
-    log.endNext();
-    await clock.runTurns();
+    const { log, turn, finishWrite } = setUp([work]);
+    await turn();
+    await finishWrite();
     expect(log.written).toEqual([
       { commit: 9, entries: 0 },
       { commit: 10, entries: 1 },

@@ -38,6 +38,14 @@ async function writtenByTwo(seed = 1) {
 
 const hasLeader = ({ running }: RepairingCluster) => running.some(({ member }) => member.leadership.isLeader);
 
+/** Expects that nobody leads after `absentMs`. Then starts the absent member, and leaves time for an election. */
+async function expectNoLeaderUntilStartOf(cluster: RepairingCluster, absent: TestMember, absentMs: number) {
+  await cluster.clock.advance(absentMs);
+  expect(hasLeader(cluster)).toBe(false);
+  await absent.start();
+  await cluster.clock.advance(8000);
+}
+
 it.each([
   [
     'has lost its header',
@@ -52,12 +60,8 @@ it.each([
   await lagging.start();
   await victim.start();
   await cluster.clock.advance(5000);
-  await victim.stop();
-  await victim.start();
-  await cluster.clock.advance(70_000);
-  expect(hasLeader(cluster)).toBe(false);
-  await complete.start();
-  await cluster.clock.advance(8000);
+  await victim.restart();
+  await expectNoLeaderUntilStartOf(cluster, complete, 70_000);
   for (const member of cluster.members) expect(await member.get('acknowledged')).toBe('by two');
   expect(victim.member.databaseNotes.notes.doubt).toBeUndefined();
 });
@@ -116,7 +120,7 @@ it.each([
 
 it('an older copy also waits for a voter that was added since', async () => {
   const cluster = await RepairingCluster.started(2);
-  const [victim, lagging] = [cluster.leader, cluster.followers[0] as TestMember];
+  const [victim, lagging] = [cluster.leader, cluster.follower];
   const old = filesOf(victim.disk);
   await cluster.clock.advance(6000);
   await cluster.finish(victim.member.membershipRequests.add(memberOf(3n)));
@@ -129,10 +133,7 @@ it('an older copy also waits for a voter that was added since', async () => {
   await rollBack(victim, old, '/data');
   cluster.network.heal();
   await victim.start();
-  await cluster.clock.advance(20_000);
-  expect(hasLeader(cluster)).toBe(false);
-  await complete.start();
-  await cluster.clock.advance(8000);
+  await expectNoLeaderUntilStartOf(cluster, complete, 20_000);
   expect(await lagging.get('acknowledged')).toBe('by two');
 });
 
@@ -192,15 +193,12 @@ it.each(['its first start', 'a later start'])(
     await victim.disk.removeTree('/data');
     await victim.start();
     await cluster.clock.advance(3000);
-    if (start === 'a later start') await victim.stop().then(() => victim.start());
+    if (start === 'a later start') await victim.restart();
     await lagging.start();
     await cluster.clock.advance(8000);
     expect(victim.end).toMatchObject({ error: { message: expect.stringContaining('already been bootstrapped') } });
-    await victim.stop().then(() => victim.start());
-    await cluster.clock.advance(70_000);
-    expect(hasLeader(cluster)).toBe(false);
-    await complete.start();
-    await cluster.clock.advance(8000);
+    await victim.restart();
+    await expectNoLeaderUntilStartOf(cluster, complete, 70_000);
     expect(await lagging.get('acknowledged')).toBe('by two');
   },
 );
@@ -223,11 +221,8 @@ it('a member that has lost its disk gives no majority with the part of the log t
   cluster.network.release(RaftMessage.create({ ...append, from: complete.id, to: victim.id }));
   await cluster.clock.advance(100);
   expect(victim.member.status().committedIndex).toBe(4);
-  await victim.stop().then(() => victim.start());
-  await cluster.clock.advance(70_000);
-  expect(hasLeader(cluster)).toBe(false);
-  await complete.start();
-  await cluster.clock.advance(8000);
+  await victim.restart();
+  await expectNoLeaderUntilStartOf(cluster, complete, 70_000);
   expect(await lagging.get('acknowledged')).toBe('by two');
 });
 
@@ -245,7 +240,7 @@ it('a founder that starts late for the first time makes a majority', async () =>
 
 it('a member on an older copy ends when the leader shows that, and remembers it', async () => {
   const cluster = await RepairingCluster.started(3);
-  const victim = cluster.followers[0] as TestMember;
+  const victim = cluster.follower;
   const old = filesOf(victim.disk);
   await victim.put('later', '1');
   await cluster.clock.advance(500);
@@ -254,8 +249,7 @@ it('a member on an older copy ends when the leader shows that, and remembers it'
   await victim.start();
   await cluster.clock.advance(1000);
   expect(victim.end).toEqual({ kind: 'failed', error: expect.any(IncompleteLogError) });
-  await victim.stop();
-  await victim.start();
+  await victim.restart();
   expect(victim.member.databaseNotes.notes.doubt).toBe('unchecked');
 });
 
@@ -331,7 +325,7 @@ it('a doubt is not noted on a disk that may not be mounted', async () => {
 
 it('what was set aside stays until a comparison has confirmed the result, even if space is short', async () => {
   const cluster = await RepairingCluster.started(3);
-  const victim = cluster.followers[0] as TestMember;
+  const victim = cluster.follower;
   const setAside = () =>
     victim.disk
       .paths()
