@@ -29,7 +29,9 @@ export class StopDrills {
   }
 
   async run(): Promise<void> {
-    const { clock, settings, violations } = this.#cluster;
+    const { clock, settings, violations, mayStop } = this.#cluster;
+    // A planted wrong record may raise an alarm at any time. Writes then fail whether or not a member stops.
+    if (mayStop) return;
     for (let round = 0; round < settings.stopDrills && !violations.first; round++) {
       await this.#until('whole again', () => this.#isWhole());
       if (round === 0) {
