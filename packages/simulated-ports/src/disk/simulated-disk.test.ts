@@ -257,4 +257,11 @@ describe('unsynced data', () => {
     disk.crash('none');
     expect(words(disk.contents('/d/f'))?.replaceAll('\0', '')).toBe('oldend');
   });
+
+  it('has a new birth when it replaces a file from the image of another disk', async () => {
+    const [image, disk] = [await withFile('old'), new SimulatedDisk()];
+    disk.revertTo(image);
+    disk.place('/d/f', text('old'));
+    expect(await disk.birthOf('/d/f')).toBeGreaterThan(await image.birthOf('/d/f'));
+  });
 });

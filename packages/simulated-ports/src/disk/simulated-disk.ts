@@ -105,6 +105,7 @@ export class SimulatedDisk implements Disk, FileDevice {
     this.kill();
     this.#tree = new DirectoryTree();
     this.#tree.copyFrom(earlier.#tree);
+    if (earlier.#births > this.#births) this.#births = earlier.#births;
     this.settle();
   }
 
