@@ -25,7 +25,7 @@ export class Backups {
    * over a database. From then on, a compaction may leave a gap.
    */
   readonly forgottenAt: number[] = [];
-  /** Users, roles and leases after each request, by its index in the log, as the first member applied it. */
+  /** Users, roles and leases after each request, by its index in the log, and at 0 those before the first. */
   readonly states: Map<number, { readonly revision: number; readonly state: readonly string[] }> = new Map();
   /** The timelines that were begun, and whether their writers could have continued another one. */
   readonly timelines: Map<string, boolean> = new Map();
@@ -45,6 +45,7 @@ export class Backups {
 
   /** A member has started, and may have to write backups. `revisionNow` is the newest of the cluster. */
   opened(member: Member, revisionNow: () => number): void {
+    if (this.states.size === 0) this.#record(0, member);
     if (this.#seen.has(member.id)) this.forgottenAt.push(revisionNow());
     this.#seen.add(member.id);
     member.state.store.onRestore(() => this.forgottenAt.push(revisionNow()));
@@ -55,13 +56,16 @@ export class Backups {
   }
 
   /** A member has applied a request, and has not counted its entry yet. */
-  applied({ appliedIndex, state: { backend, store } }: Member): void {
-    if (this.states.has(appliedIndex + 1)) return;
+  applied(member: Member): void {
+    if (!this.states.has(member.appliedIndex + 1)) this.#record(member.appliedIndex + 1, member);
+  }
+
+  #record(index: number, { state: { backend, store } }: Member): void {
     const state: string[] = [];
     for (const bucket of stateBuckets) {
       backend.bucket(bucket).forEach((key, value) => void state.push(stateLine(bucket, key, value)));
     }
-    this.states.set(appliedIndex + 1, { revision: store.revision, state });
+    this.states.set(index, { revision: store.revision, state });
   }
 
   /** The target as one process reaches it. When the process dies, nothing in it continues. */
