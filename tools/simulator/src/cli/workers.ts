@@ -4,11 +4,20 @@ import type { RunOptions } from '../run/simulate.ts';
 import type { Runner } from './run-seeds.ts';
 import type { RunSummary } from './run-summary.ts';
 
+/** Simulated disks allocate so many buffers that V8 would spend a quarter of the time on full collections. */
+const rareCollections = [
+  '--external-memory-accounted-in-global-limit',
+  '--initial-old-space-size=768',
+  '--retain-maps-for-n-gc=100',
+  '--no-flush-bytecode',
+  '--single-threaded-gc',
+];
+
 /** Starts processes that each run one seed at a time. `close` ends them. */
 export function startWorkers(count: number): Runner {
   const path = fileURLToPath(new URL('worker.ts', import.meta.url));
   const idle = Array.from({ length: count }, () =>
-    fork(path, [], { execArgv: [...process.execArgv], serialization: 'advanced' }),
+    fork(path, [], { execArgv: [...process.execArgv, ...rareCollections], serialization: 'advanced' }),
   );
   const all = [...idle];
   return {
