@@ -9,6 +9,6 @@ trap 'if [ $? = 0 ]; then rm -rf "$work"; else echo "logs: $work/log" >&2; fi' E
 micromamba create --yes --quiet --prefix "$work/conda" --override-channels --channel conda-forge \
   kubernetes=1.34.3 kubernetes-helm=4.2.0 coredns >/dev/null
 export PATH=$PWD/node_modules/.bin:$work/conda/bin:$PATH
-tools/e2e/sandbox.sh tools/e2e/images.sh "$work"
+tools/e2e/images.sh "$work"
 tools/e2e/helm-chart/node.sh "$work" "${CNI_PATH:-/usr/lib/cni}" "$PWD/bin/quorate" \
   node --conditions=@quorate/source tools/e2e/src/helm-chart/main.ts "$work"

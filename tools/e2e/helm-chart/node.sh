@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # A Kubernetes cluster of one node, with Quorate as its store. Everything runs in namespaces of its own, which the
 # kernel clears away when this script ends. Usage: node.sh FOLDER CNI-PLUGINS QUORATE COMMAND…
-# Loads the images in FOLDER/images, then runs COMMAND. kubectl and the cluster's host names work in it.
+# Has the images in FOLDER/store, and runs COMMAND. kubectl and the cluster's host names work in it.
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 
@@ -10,7 +10,7 @@ here=$(cd "$(dirname "$0")" && pwd)
 group=$SANDBOX_GROUP work=$1 plugins=$2 quorate=$3
 shift 3
 mount --make-rshared /
-mkdir -p "$work"/{log,kubelet,volumes,containerd,cni,certificates} /run/lock
+mkdir -p "$work"/{log,kubelet,volumes,cni,certificates} /run/lock
 mount --bind "$work/log" /var/log
 hostname node
 
@@ -69,7 +69,7 @@ cat >"$work/cni/10-bridge.conflist" <<END
 END
 cat >"$work/containerd.toml" <<END
 version = 2
-root = "$work/containerd"
+root = "$work/store"
 state = "/run/containerd"
 [grpc]
 address = "/run/containerd/containerd.sock"
@@ -82,7 +82,6 @@ conf_dir = "$work/cni"
 END
 run containerd containerd --config "$work/containerd.toml"
 until_true ctr version
-for image in "$work"/images/*; do ctr --namespace k8s.io images import "$image" >/dev/null; done
 
 echo "nameserver $address" >"$work/resolv.conf"
 mount --bind "$work/resolv.conf" /etc/resolv.conf

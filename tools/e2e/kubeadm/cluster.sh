@@ -13,13 +13,13 @@ declare -A pids
 
 rm -rf "$machines"
 mkdir -p "$machines"/{bin,patches,shared}
-ln -s "$work/images" "$machines/images"
+ln -s "$work/store" "$machines/store"
 export PATH=$machines/bin:$work/executable:/usr/local/sbin:$PATH HOME=$machines KUBECONFIG=/etc/kubernetes/admin.conf
 unset "${!ETCD@}" {http,https}_proxy {HTTP,HTTPS}_PROXY
 ip link add switch type bridge
 ip link set switch up
 
-say() { echo "$(date +%T) $*"; }
+say() { echo "$(date +%T) ${machines##*/}: $*"; }
 
 # Usage: on NUMBER COMMAND…
 on() { nsenter --target "${pids[$1]}" --mount --net --uts --wd="$machines" "${@:2}"; }

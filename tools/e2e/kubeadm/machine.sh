@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# A machine that is ready for kubeadm: it runs containerd with the images in FOLDER/images, and keeps starting the
+# A machine that is ready for kubeadm: it runs containerd with the images in FOLDER/store, and keeps starting the
 # kubelet, as kubeadm's unit for systemd does. What it writes to the system's folders ends up in FOLDER/NAME, and
 # FOLDER/shared is its /mnt.
 # Usage, in new mount, network and host name namespaces: machine.sh FOLDER NAME CNI-PLUGINS
@@ -39,11 +39,11 @@ restrict_oom_score_adj = true
 [plugins."io.containerd.grpc.v1.cri".cni]
 bin_dir = "$plugins"
 END
+# Copies would be two gigabytes for each machine, and writing them stalls the syncs of every member.
+cp -al "$work/store/." "$own/var/lib/containerd"
+(cd "$work/store" && find . -name '*.db' -exec cp --parents --remove-destination -t /var/lib/containerd {} +)
 containerd >/var/log/containerd.log 2>&1 &
 until ctr version >/dev/null 2>&1; do sleep 0.5; done
-for image in "$work"/images/*; do ctr --namespace k8s.io images import "$image" >/dev/null; done
-# kubeadm wants to find this image under the name that it prefers.
-ctr --namespace k8s.io images tag localhost/pause:latest localhost/kubernetes/pause:{3.10,3.10.1} >/dev/null
 
 cat >/usr/local/sbin/systemctl <<'END'
 #!/bin/sh
