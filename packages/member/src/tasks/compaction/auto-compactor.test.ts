@@ -137,6 +137,12 @@ describe('history by time', () => {
     expect(compactions.map(({ revision }) => revision)).toEqual([1, 591, 1_191]);
   });
 
+  it('is not compacted again while nothing changes', async () => {
+    const { clock, compactions } = setUp({ retentionMs: minuteMs });
+    await clock.advance(5 * minuteMs);
+    expect(compactions).toEqual([{ atMinute: 1, revision: 1 }]);
+  });
+
   it('is compacted only by the leader', async () => {
     const { store, compactions, live } = setUp({ retentionMs: 10 * minuteMs });
     store.isLeader = false;

@@ -23,6 +23,7 @@ export class PeriodicSchedule implements CompactionSchedule {
   /** Revisions and when they were current, oldest first. Older ones than the retention needs are dropped. */
   #notes: Note[] = [];
   #askedMs = 0;
+  #compacted = 0;
   #lastCompactionMs = Number.NEGATIVE_INFINITY;
 
   constructor(clock: Clock, revision: () => number, retentionMs: number) {
@@ -41,10 +42,11 @@ export class PeriodicSchedule implements CompactionSchedule {
     if (nowMs - this.#lastCompactionMs < this.#intervalMs) return undefined;
     const last = this.#notes.findLast(({ atMs }) => nowMs - atMs >= this.#retentionMs);
     if (last !== undefined) this.#notes = this.#notes.filter(({ atMs }) => atMs >= last.atMs);
-    return last?.revision;
+    return last?.revision === this.#compacted ? undefined : last?.revision;
   }
 
-  done(): void {
+  done(revision: number): void {
+    this.#compacted = revision;
     this.#lastCompactionMs = this.#askedMs;
   }
 }
