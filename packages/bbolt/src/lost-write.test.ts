@@ -50,7 +50,9 @@ async function expectNeverServed(file: Buffer, where: string): Promise<void> {
     (db) => db.copy(),
     (db) => drain(db.beginRead().scan('key')),
     ...[false, true].map((isTransient) => async (db: Database) => {
-      await db.fetch('key', { keys: Array.from({ length: 30 }, (_, index) => keyAt(index)), isTransient });
+      const keys = Array.from({ length: 30 }, (_, index) => keyAt(index));
+      // Nobody handles an error of a fetch.
+      await expect((async () => db.fetch('key', { keys, isTransient }))()).resolves.toBeUndefined();
       hashOf(db);
     }),
   ];

@@ -46,10 +46,14 @@ export class PageLoader {
   /** Fetches pages of a top-level bucket, and closes the reader. Returns undefined if all of them are in memory. */
   fetch(reader: Reader, bucket: string, options: FetchOptions): Promise<void> | undefined {
     if (options.readsAhead) void this.#readAhead(reader);
-    const tree = reader.root.bucket(bucket)?.tree;
-    const root = { id: tree?.rootId ?? 0, checksum: tree?.rootChecksum ?? 0 };
-    const missing = root.id === 0 ? [] : missingPages(reader.store.cache, root, options);
-    if (missing.length > 0) return this.#fetchAll(reader, root, missing, options);
+    try {
+      const tree = reader.root.bucket(bucket)?.tree;
+      const root = { id: tree?.rootId ?? 0, checksum: tree?.rootChecksum ?? 0 };
+      const missing = root.id === 0 ? [] : missingPages(reader.store.cache, root, options);
+      if (missing.length > 0) return this.#fetchAll(reader, root, missing, options);
+    } catch {
+      // Whoever reads the page gets the error.
+    }
     reader.close();
     return undefined;
   }
