@@ -27,8 +27,9 @@ for each in older=1.33.4 newer=1.34.3; do
     kubernetes-{server,client}="${each#*=}" >/dev/null
   ln -s "conda-${each%=*}/bin" "$work/${each%=*}"
 done
-tools/e2e/images.sh "$work" "$(npm run --silent real-etcd -- 3.5)" "$work"/{older,newer}
+etcd=$(npm run --silent real-etcd -- 3.5)
+tools/e2e/images.sh "$work" "$etcd" "$work"/{older,newer}
 # Side by side, because they wait most of the time.
-printf '%s\n' "$@" | xargs -P 0 -I STORY tools/e2e/sandbox.sh tools/e2e/kubeadm/STORY.sh "$work" ||
+printf '%s\n' "$@" | sort -u | xargs -P 0 -I STORY tools/e2e/sandbox.sh tools/e2e/kubeadm/STORY.sh "$work" ||
   fail "a story has not passed; see $work/*/node*/var/log"
 rm -rf "$work"
