@@ -229,8 +229,9 @@ export class RaftRules {
   /** A vote goes only to a log that is at least as up to date as what the voter has acknowledged (5.4.1). */
   #checkLog(voter: bigint, last: LogPosition | undefined, whom: string): void {
     const machine = this.#cluster.members.find(({ id }) => id === voter);
-    // One that has lost entries campaigns without them, but holds back the votes that would elect it.
-    if (!last || !machine || machine.mayLackData || (machine.hasOlderLog && whom === 'itself')) return;
+    if (!last || !machine || machine.mayLackData) return;
+    // While its log is in doubt, a member campaigns with it, but holds back the votes that would elect it.
+    if (whom === 'itself' && machine.hasOlderLog && machine.member?.databaseNotes.log.doubt) return;
     const { entry, committedIndex } = this.#cluster.promises.of(voter);
     const own = entry ?? { index: committedIndex, term: this.#cluster.safety.committedTerm(committedIndex) ?? 0 };
     if (last.term > own.term || (last.term === own.term && last.index >= own.index)) return;

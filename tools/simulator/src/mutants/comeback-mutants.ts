@@ -44,8 +44,8 @@ export const comebackMutants: readonly Mutant[] = [
     { retentionMs: 5_000 },
     {
       file: 'packages/member/src/tasks/compaction/periodic-schedule.ts',
-      find: 'return last?.revision;',
-      replace: 'return (last ?? this.#notes[0]).revision;',
+      find: 'undefined : last?.revision;',
+      replace: 'undefined : (last ?? this.#notes[0]).revision;',
     },
   ),
   mutant(
