@@ -108,7 +108,12 @@ async function commitEntry(
       memberId: hexId(memberID),
       kind: alarm,
     }));
-    return { alarms, index, peers, isDue: true };
+    if (index === undefined || through === undefined) return { alarms, index, peers, isDue: true };
+    // Under load, `index` is that of an earlier entry, which members may have stored before they were asked.
+    const after = await source
+      .call<StatusJson>('maintenance/status', {}, through.id)
+      .catch(noteGap(gaps, 'the status', through.id));
+    return { alarms, index: after && Math.max(index, Number(after.raftIndex ?? 0)), peers, isDue: true };
   } catch (error) {
     noteGap(gaps, 'the alarms')(error as Error);
     return { alarms: undefined, index: isRefusal(error as Error) ? undefined : index, peers, isDue: false };

@@ -9,6 +9,8 @@ interface Trouble {
   readonly isLearner?: boolean;
   /** How many readings of its metrics lack the entry that the check commits. */
   readonly lateFor?: number;
+  /** Of the leader: whether entry 10, which all have stored, is committed only after the check has begun. */
+  readonly isLoaded?: boolean;
   readonly unreached?: readonly number[];
   /** Lines of its metrics, or why they cannot be read. */
   readonly metrics?: string | Error | ((readings: number) => string);
@@ -21,18 +23,15 @@ async function check(...troubles: Trouble[]) {
   const members = troubles.map(({ isLearner }, at) => ({ ID: `${at + 1}`, name: `m${at + 1}`, isLearner }));
   const readings: string[] = [];
   const commits = troubles.filter(({ lateFor, isDown }) => !lateFor && !isDown).length > troubles.length / 2;
+  let raftIndex = troubles[0]?.isLoaded ? '9' : '10';
   const source: ClusterSource = {
     async call<Answer>(path: string, _request: object, id = '1') {
       if (troubles[Number(id) - 1]?.isDown) throw new Error('connection refused');
       if (path === 'maintenance/alarm' && !commits) throw new Error('timed out');
+      if (path === 'maintenance/alarm') raftIndex = '11';
       const build = troubles[Number(id) - 1]?.build;
       if (path === 'build/status') return { version: build ?? '0.3.0' } as Answer;
-      const status = {
-        version: build === 'etcd' ? '3.5.36' : '3.7.1',
-        leader: '1',
-        raftIndex: '10',
-        raftAppliedIndex: '10',
-      };
+      const status = { version: build === 'etcd' ? '3.5.36' : '3.7.1', leader: '1', raftIndex, raftAppliedIndex: '10' };
       return { header: { member_id: id }, members, ...status } as Answer;
     },
     async fetchText(_path, id) {
@@ -78,6 +77,8 @@ it.each<[string, Trouble[], string, string[]]>([
   ['one of five is down', [{}, {}, {}, {}, { isDown: true }], 'yyyyy', ['member-down']],
   ['one stores nothing', [{}, {}, never], 'nny', ['member-behind']],
   ['two store nothing', [{}, never, never], 'nnn', ['writes-fail']],
+  ['one has just stopped storing, under load', [{ isLoaded: true }, {}, never], 'nny', ['member-behind']],
+  ['two have just stopped storing, under load', [{ isLoaded: true }, never, never], '???', ['unchecked']],
   ['one has applied the entry, and not synced it', third('quorate_log_synced_index 10'), 'nny', ['member-behind']],
   ['a database hangs', third(stalled(9)), 'nny', ['disk-hangs']],
   ['a database has just begun to hang', third((count) => stalled(count / 4)), 'nny', ['disk-hangs']],

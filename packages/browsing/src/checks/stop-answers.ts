@@ -43,6 +43,8 @@ export function stopAnswersOf(view: ClusterView): { readonly answers: readonly S
   const unseen = pairsOf(voters.filter((voter) => voter !== leader && voter.status && !voter.status.build));
   const quorum = quorumOf(voters.length);
   const obstacle = obstacleIn(view);
+  // Listing the alarms is the new entry. If a sound leader did not commit it, members may have stored only older ones.
+  const isUnproven = leader && !weaknesses.get(leader) && view.gaps.some(({ what }) => what === 'the alarms');
 
   const reasonsWithout = (stopped?: MemberView) => {
     if (voters.length <= quorum && !stopped?.isLearner)
@@ -62,6 +64,7 @@ export function stopAnswersOf(view: ClusterView): { readonly answers: readonly S
       reasons.push(
         'etcd does not show whether its followers reach each other, so move the leadership before you stop the leader',
       );
+    if (isUnproven && reasons.length === 0) reasons.push('the leader has not committed a new entry');
     return obstacle ?? reasons.join('; ');
   };
   const answers = view.members.map((member): StopAnswer => {
@@ -72,7 +75,7 @@ export function stopAnswersOf(view: ClusterView): { readonly answers: readonly S
       return obstacle === undefined && !isLastToAccept && hasGroup(others, quorum, apart);
     };
     const name = nameOf(member);
-    if (serves((weakness) => !weakness, [...broken, ...untried, ...(member === leader ? unseen : [])]))
+    if (!isUnproven && serves((weakness) => !weakness, [...broken, ...untried, ...(member === leader ? unseen : [])]))
       return { member, canStop: true, text: `${name} can be stopped now.` };
     const reasons = reasonsWithout(member);
     return serves((weakness) => !weakness || weakness.isUnknown, broken)
