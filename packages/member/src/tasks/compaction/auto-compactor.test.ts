@@ -1,5 +1,6 @@
 import { StoreError } from '@quorate/mvcc-store';
-import { type Clock, silentLogger, type Timer } from '@quorate/ports';
+import { silentLogger } from '@quorate/ports';
+import { VirtualClock } from '@quorate/simulated-ports';
 import { describe, expect, it } from 'vitest';
 import { AutoCompactor } from './auto-compactor.ts';
 import { PeriodicSchedule } from './periodic-schedule.ts';
@@ -7,54 +8,8 @@ import { RevisionSchedule } from './revision-schedule.ts';
 
 const minuteMs = 60_000;
 
-/** A clock that the test advances. */
-class TestClock implements Clock {
-  #nowMs = 0;
-  #timers: { atMs: number; callback: () => void }[] = [];
-
-  monotonicMs(): number {
-    return this.#nowMs;
-  }
-
-  wallMs(): number {
-    return this.#nowMs;
-  }
-
-  nextTurn(callback: () => void): void {
-    this.setTimer(0, callback);
-  }
-
-  setTimer(delayMs: number, callback: () => void): Timer {
-    const timer = { atMs: this.#nowMs + delayMs, callback };
-    this.#timers.push(timer);
-    return {
-      cancel: () => {
-        this.#timers = this.#timers.filter((other) => other !== timer);
-      },
-    };
-  }
-
-  get timers(): number {
-    return this.#timers.length;
-  }
-
-  async advance(ms: number): Promise<void> {
-    const untilMs = this.#nowMs + ms;
-    for (;;) {
-      const next = this.#timers.filter(({ atMs }) => atMs <= untilMs).sort((a, b) => a.atMs - b.atMs)[0];
-      if (next === undefined) break;
-      this.#timers = this.#timers.filter((timer) => timer !== next);
-      this.#nowMs = next.atMs;
-      next.callback();
-      // Everything that the callback awaits has settled, so it finishes within a few turns of the microtask queue.
-      for (let turn = 0; turn < 10; turn++) await Promise.resolve();
-    }
-    this.#nowMs = untilMs;
-  }
-}
-
 function setUp(policy: { readonly retentionMs: number } | { readonly retentionRevisions: number }) {
-  const clock = new TestClock();
+  const clock = new VirtualClock();
   const store = { revision: 1, isLeader: true, bytesInUse: 0, failure: undefined as Error | undefined };
   const compactions: { atMinute: number; revision: number }[] = [];
   const revision = () => store.revision;
@@ -171,7 +126,7 @@ describe('history by time', () => {
 it('a stopped compactor sets no more timers', async () => {
   const { clock, compactions, compactor, live } = setUp({ retentionMs: 10 * minuteMs });
   compactor.stop();
-  expect(clock.timers).toBe(0);
+  expect(clock.busy).toBe(false);
   await live(30);
   expect(compactions).toEqual([]);
 });
