@@ -80,20 +80,19 @@ const light: Stage = [
       ),
     },
     { name: 'shadow', minutes: 4, command: many(tests('shadow.long')) },
-    { name: 'shadow-kubernetes', minutes: 4, command: 'tools/e2e/kubernetes.sh shadow' },
     { name: 'power-cuts', minutes: 2, command: 'npm run --silent torture -- --power-cuts --seed 1 --rounds 10' },
     { name: 'kubernetes-api', minutes: 2, command: 'tools/e2e/kubernetes-api/run.sh bin/quorate' },
   ],
   [
     { name: 'helm-chart', minutes: 8, command: 'tools/e2e/helm-chart.sh' },
-    { name: 'kubeadm-upgrade', minutes: 6, command: 'tools/e2e/kubeadm.sh upgrade' },
+    { name: 'shadow-kubernetes', minutes: 4, command: 'tools/e2e/kubernetes.sh shadow' },
   ],
 ];
 
 /** The first lane fails beside other work, or makes it fail. */
 const alone: Stage = [
   [
-    { name: 'kubeadm', minutes: 14, command: 'tools/e2e/kubeadm.sh new-cluster switch' },
+    { name: 'kubeadm', minutes: 14, command: 'tools/e2e/kubeadm.sh' },
     { name: 'scenarios-deployed', minutes: 2, command: scenarios("--only quorate 'flags of the chart|kubeadm patch'") },
     { name: 'signals', minutes: 9, command: scenarios("--only quorate '^signal '") },
     { name: 'kubernetes-storage', minutes: 3, command: 'tools/e2e/kubernetes-storage/run.sh' },
