@@ -44,7 +44,7 @@ export function stopAnswersOf(view: ClusterView): { readonly answers: readonly S
   const quorum = quorumOf(voters.length);
   const obstacle = obstacleIn(view);
   // Listing the alarms is the new entry. If a sound leader did not commit it, members may have stored only older ones.
-  const isUnproven = leader && !weaknesses.get(leader) && view.gaps.some(({ what }) => what === 'the alarms');
+  const isUnproven = leader && !weaknesses.get(leader) && view.gaps?.some(({ what }) => what === 'the alarms');
 
   const reasonsWithout = (stopped?: MemberView) => {
     if (voters.length <= quorum && !stopped?.isLearner)
