@@ -1,5 +1,6 @@
 import { PutRequest } from '@quorate/protocol';
 import { SimulatedDisk } from '@quorate/simulated-ports';
+import { recoverDisk } from '../checks/recovered-disk.ts';
 import { asRoot } from '../clients/as-root.ts';
 import { directories } from '../cluster/disk-trouble.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
@@ -58,7 +59,7 @@ export class RecoveryDrill {
       'member runs etcd': () => this.#runEtcd(victim, [second, third]),
       'torn write in a bare quorum': () => this.#carryOnWithout(second, () => tearLastWrite(victim)),
       'move in a bare quorum': () => this.#carryOnWithout(second, () => this.#moveAndVouch(victim)),
-      'backup of a running member': () => this.#restoreFiles(victim, older, second),
+      'backup of a running member': () => this.#restoreFiles(victim, older, second, third),
     };
     await stage[drill]();
     if (!this.#cluster.mayStop) await this.#settle();
@@ -97,12 +98,13 @@ export class RecoveryDrill {
   }
 
   /** All directories are copies. One's segments were read long before its other files, as was another's database. */
-  async #restoreFiles(victim: SimulatedMember, older: SimulatedDisk, second: SimulatedMember): Promise<void> {
+  async #restoreFiles(victim: SimulatedMember, older: SimulatedDisk, second: SimulatedMember, third: SimulatedMember) {
     const withOlderDatabase = second.disk.copy();
     await this.#write();
     for (const machine of this.#cluster.members) move(machine);
     this.#damage(second, 'database');
-    rollBack(second.disk, withOlderDatabase, databasePath);
+    // Otherwise no database may fit its log. The others then rightly wait for the operator, who must give it up.
+    if (await this.#canRepairFrom(second, third)) rollBack(second.disk, withOlderDatabase, databasePath);
     victim.hasOlderLog = true;
     const syncedPath = `${directories.log}/synced.tmp`;
     const synced = contentsOf(victim.disk, syncedPath);
@@ -111,6 +113,15 @@ export class RecoveryDrill {
     await this.#settle();
     // Its pages were only old, so no check has to allow for them from here on.
     second.hasDamagedPages = false;
+  }
+
+  /** Whether the donor, started without a leader, applies the entry after which the other's log begins. */
+  async #canRepairFrom(machine: SimulatedMember, donor: SimulatedMember): Promise<boolean> {
+    this.#cluster.acting = undefined;
+    const random = this.#cluster.random.fork('donor');
+    const read = ({ disk, options }: SimulatedMember) => options && recoverDisk(disk.copy(), { ...options, random });
+    const [own, other] = [await read(machine), await read(donor)];
+    return !own || !other || own.snapshot.index <= Math.max(other.hardState.commit, other.appliedIndex);
   }
 
   /** The last entry that a follower has acknowledged contains what a torn write leaves, and one wrong bit. */
