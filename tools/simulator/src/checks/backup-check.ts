@@ -47,9 +47,7 @@ export async function checkBackups(backups: Backups, history: AgreedHistory, ran
     const mayBeOfClone = (catalog: ListedCatalog) => history.firstRevision > 1 || isUnprovable(catalog);
     const mustChoose = earlier.some(mayBeOfClone) && error instanceof BackupError && error.code === 'ambiguous';
     if (!mustChoose || latest === undefined) throw error;
-    // Entries that change nothing may go on for ever, and the last ones are not stored yet.
-    const step = windowsOf(latest).at(-1)?.to.step ?? lastStep;
-    const point = pointId({ revision: newest, step, timeline: shortIdOf(latest.history) });
+    const point = pointId({ revision: newest, step: lastStep, timeline: shortIdOf(latest.history) });
     return checkPoint(backups, history, lastStep, point);
   });
 }
