@@ -39,7 +39,7 @@ restrict_oom_score_adj = true
 [plugins."io.containerd.grpc.v1.cri".cni]
 bin_dir = "$plugins"
 END
-# Copies would be two gigabytes for each machine, and writing them stalls the syncs of every member.
+# Hard links spare each machine half a minute of importing. Only the databases change, so those are copied.
 cp -al "$work/store/." "$own/var/lib/containerd"
 (cd "$work/store" && find . -name '*.db' -exec cp --parents --remove-destination -t /var/lib/containerd {} +)
 containerd >/var/log/containerd.log 2>&1 &
