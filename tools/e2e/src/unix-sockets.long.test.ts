@@ -10,8 +10,18 @@ import { WriteLoad } from './load/write-load.ts';
 import { Cluster } from './process/cluster.ts';
 import { MemberProcess } from './process/member-process.ts';
 
-describe.each(['unix', 'unixs'] as const)('members that reach each other at %s://', (peerScheme) => {
-  it('elect a leader, ours and etcd’s mixed, and come back after a kill, which leaves the socket behind', async () => {
+/** The peers whose streams a member has read. Without a stream, each message is a request of its own. */
+function peersReadBy({ log }: MemberProcess) {
+  const established = log.parsed().filter((line) => line.msg.startsWith('established') && 'stream-reader-type' in line);
+  return new Set(established.map((line) => line['remote-peer-id']));
+}
+
+// At unixs://, etcd dials with TLS but listens without it, so that not even another etcd can connect to it.
+describe.each([
+  ['unix', 'etcd'],
+  ['unixs', 'quorate'],
+] as const)('members that reach each other at %s://, the third being %s', (peerScheme, kind) => {
+  it('elect a leader, and come back after a kill, which leaves the socket behind', async () => {
     await using folder = await mkdtempDisposable(join(tmpdir(), 'quorate-e2e-'));
     using authority = new Authority();
     const flags = () => tlsFlags(authority.issue('member')).filter((flag) => flag.startsWith('--peer-'));
@@ -20,7 +30,8 @@ describe.each(['unix', 'unixs'] as const)('members that reach each other at %s:/
       workingDirectory: folder.path,
       ...(peerScheme === 'unixs' ? { flags: flags() } : {}),
     });
-    await using cluster = await Cluster.start([options(), options(), { ...options(), kind: 'etcd' }]);
+    await using cluster = await Cluster.start([options(), options(), { ...options(), kind }]);
+    await expect.poll(() => cluster.members.map((member) => peersReadBy(member).size)).toEqual([2, 2, 2]);
     using view = new ClusterView();
     await using load = new WriteLoad({ endpoints: cluster.endpoints, perSecond: 200 });
     await load.more(100);
