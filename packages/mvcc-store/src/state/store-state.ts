@@ -1,5 +1,5 @@
 import { recoveryAdvice } from '@quorate/ports';
-import { mainOf, revisionKey, revisionKeyBytes, subOf, writeRevisionKey } from '@quorate/protocol';
+import { DecodeError, mainOf, revisionKey, revisionKeyBytes, subOf, writeRevisionKey } from '@quorate/protocol';
 import type { Backend } from '../backend/backend.ts';
 import type { WrittenSums } from '../hash/written-sums.ts';
 import { RecordCounts } from '../history/record-counts.ts';
@@ -164,7 +164,8 @@ export class StoreState {
   /**
    * Calls `visit` for each record from a revision on, in order, until it returns false.
    *
-   * @throws StoreError `corrupt` at a gap in the history, which would make a watcher miss an event
+   * @throws StoreError `corrupt` at a gap in the history, which would make a watcher miss an event, or if `visit`
+   *   cannot decode a record
    */
   visitRecords(revision: number, visit: (recordKey: Uint8Array, kv: Uint8Array) => boolean): void {
     const cursor = this.backend.bucket('key').cursor();
@@ -182,7 +183,13 @@ export class StoreState {
         lastMain = main;
         lastSub = sub;
       }
-      if (!visit(key, cursor.value as Uint8Array)) return;
+      try {
+        if (!visit(key, cursor.value as Uint8Array)) return;
+      } catch (error) {
+        // Pages that etcd wrote have no checksums, so a damaged record can get this far.
+        if (!(error instanceof DecodeError)) throw error;
+        throw this.#damaged(`revision ${main}/${subOf(key)} cannot be decoded: ${error.reason}`);
+      }
     }
     this.#requireLast(lastMain, lastSub);
     if (lastMain < this.revision) throw this.missing(lastMain + 1, 0);

@@ -1,4 +1,5 @@
 import { Database } from '@quorate/bbolt';
+import { revisionKey } from '@quorate/protocol';
 import { SimulatedDisk } from '@quorate/simulated-ports';
 import { expect, it } from 'vitest';
 import { Listener } from '../testdata/listener.ts';
@@ -120,4 +121,17 @@ it('many watchers of damaged history do not block the turn: each is served in it
   // First one visit for all watchers together, then one for each.
   expect(visits.map(({ revision }) => revision)).toEqual([2, 2, 2, 2, 2, 2, keys, keys, keys, keys, keys]);
   expect(new Set(visits.map((visit) => visit.turn)).size).toBe(visits.length);
+});
+
+it('a record that cannot be decoded, on a page whose checksum is right, cancels its watcher and is reported', async () => {
+  const { store, clock } = await openTestStore();
+  store.put(put('a', '1'));
+  store.backend.bucket('key').put(revisionKey(2, 0), Uint8Array.of(0x0a, 0x7f));
+  const reported: Error[] = [];
+  store.backend.damageListener = (error) => reported.push(error);
+  const listener = new Listener(new WatchHub({ store, clock }));
+  listener.watch(0, 'a', 'z', { startRevision: 2 });
+  await clock.runTurns();
+  expect(listener.take()).toEqual([expect.stringMatching(/^0 failed: .*revision 2\/0 cannot be decoded/)]);
+  expect(reported).toMatchObject([{ code: 'corrupt' }]);
 });
