@@ -260,7 +260,8 @@ export class FaultInjector {
         // first. One that replaces itself is left alone.
         const [target = machine] = this.#badDisks.damaged;
         const isLosing = this.#operator.isBusy || this.#cluster.members.some(({ hasLostDisk }) => hasLostDisk);
-        if (isLosing || !mayLoseData(this.#cluster, target)) return undefined;
+        const replacesItself = this.#cluster.settings.autoReplace > 0 && target.isDamaged && !target.isGone;
+        if (isLosing || replacesItself || !mayLoseData(this.#cluster, target)) return undefined;
         void this.#operator.replace(target);
         return () => {};
       }
