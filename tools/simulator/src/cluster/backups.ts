@@ -29,6 +29,8 @@ export class Backups {
   readonly states: Map<number, { readonly revision: number; readonly state: readonly string[] }> = new Map();
   /** The timelines that were begun, and whether their writers could have continued another one. */
   readonly timelines: Map<string, boolean> = new Map();
+  /** The timelines in the order in which they got segments, again after each change to another. */
+  readonly #written: string[] = [];
   readonly #seen = new Set<bigint>();
   readonly #clock: VirtualClock;
   readonly #random: SeededRandom;
@@ -85,10 +87,11 @@ export class Backups {
       const mayLackRecord = this.forgottenAt.length > 0 && member.state.store.compactRevision >= listedRevision;
       // What arrives after a writer has begun its timeline cannot have stopped it.
       const sawKeys = sawKeysMs <= Number(timeline.split('-')[1]);
+      if (name.includes('/segments/') && this.#written.at(-1) !== timeline) this.#written.push(timeline);
       if (!this.timelines.has(timeline)) {
-        // Two leaders that begin a timeline at the same time give it the same number. A writer settles that with
-        // another one, and with a second if objects arrive late again.
-        const numbers = [...this.timelines.keys(), timeline].map((id) => Number.parseInt(id, 10));
+        // While one leader begins a timeline, another may continue the last one, or begin one with the same number. A
+        // writer settles that with another one, and with a second if objects arrive late again.
+        const numbers = this.#written.map((id) => Number.parseInt(id, 10));
         const isConcurrent = numbers.slice(-4).some((number, at, last) => number <= (last[at - 1] ?? 0));
         this.timelines.set(timeline, sawKeys && !mayLackRecord && !isConcurrent);
       }
