@@ -11,7 +11,8 @@ function refuse(): never {
   throw new Error('it reads too much');
 }
 
-function stateWith(store: WritePathOptions['state']['store']): WritePathOptions['state'] {
+function stateWith(reads: object): WritePathOptions['state'] {
+  const store = { backend: { isSlow: false }, ...reads } as WritePathOptions['state']['store'];
   return { store, alarms: { isAnyActive: false, requireAllowed: () => {} } };
 }
 
