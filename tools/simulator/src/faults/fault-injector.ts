@@ -6,6 +6,7 @@ import { LeaderCheck } from '../checks/leader-check.ts';
 import { between, fairWeather, type Weather } from '../cluster/link-weather.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { SimulatedMember } from '../cluster/simulated-member.ts';
+import type { Settings } from '../run/settings.ts';
 import { BadDisks } from './bad-disks.ts';
 import { echoMessages, pipelineAppends, spoilStreams, stallLinks } from './bad-streams.ts';
 import { keepBareQuorum } from './bare-quorum.ts';
@@ -29,8 +30,8 @@ const backlogEntries = 5_500;
 /** How often a member may wait for a single page while its disk is slow, before it fetches many at once. */
 const slowReadsMax = 100;
 
-/** In a smaller cache, pages that were fetched are evicted before they are read. */
-const fetchCacheBytesMin = 64 * 1024;
+/** In a smaller cache, fetched pages are evicted before they are read. A past txn may need one page for each key. */
+const fetchCacheBytesMin = ({ pastReaders, keysMax }: Settings) => 4096 * Math.max(16, pastReaders > 0 ? keysMax : 0);
 
 /** How often to look for processes that have ended and restart them, in milliseconds. */
 const superviseMs = 300;
@@ -304,7 +305,7 @@ export class FaultInjector {
       trouble.slowMsMax = 0;
       disk.hasSlowReads = false;
       const reads = disk.slowReads - before;
-      if (this.#cluster.settings.databaseCacheBytes < fetchCacheBytesMin) return;
+      if (this.#cluster.settings.databaseCacheBytes < fetchCacheBytesMin(this.#cluster.settings)) return;
       // A start reads synchronously, and holds up nobody.
       if (reads <= slowReadsMax || !member || machine.member !== member) return;
       this.#cluster.violations.add('a member does not stand still while it reads', `${name} did so ${reads} times`);
