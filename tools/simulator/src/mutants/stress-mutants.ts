@@ -3,6 +3,8 @@ import { type Edit, fewClients, type Mutant } from './mutant.ts';
 /** Enough for bugs that show quickly. */
 const small = { members: 3, faultsMs: 12_000 };
 
+const manyReads = { busy: 1, readers: 1, txnClients: 1, callsPerSecond: 160, keysMax: 200, valueBytesMax: 300 };
+
 /** Makes request ids start with the same value on every member. */
 const equalIds: readonly Edit[] = [
   {
@@ -101,6 +103,18 @@ export const stressMutants: readonly Mutant[] = [
       kinds: ['failing-read'],
       settings: { ...small, databaseCacheBytes: 16_384 },
       promises: ['state machine safety', 'revisions', 'a member starts again'],
+    },
+  },
+  {
+    name: 'reads-without-fetching',
+    bug: 'ranges and entries read each page from a slow disk synchronously',
+    known: 'our own review',
+    edits: [{ file: 'packages/mvcc-store/src/backend/backend.ts', find: 'this.database.isSlow', replace: 'false' }],
+    scenario: {
+      seed: 7,
+      kinds: ['slow-disk'],
+      settings: { ...fewClients, ...manyReads, databaseCacheBytes: 65_536 },
+      promises: ['a member does not stand still while it reads'],
     },
   },
   {
