@@ -5,8 +5,7 @@ import { TestCluster } from './testdata/test-cluster.ts';
 const mebibyte = 2 ** 20;
 
 it('with the disk of its database hung, a member holds a bounded number of bytes and says that it is overloaded', async () => {
-  const cluster = new TestCluster(1, { quotaBytes: Number.POSITIVE_INFINITY });
-  await cluster.start();
+  const cluster = await TestCluster.started(1, { quotaBytes: Number.POSITIVE_INFINITY });
   const [only] = cluster.members;
   if (!only) throw new Error('no member');
   const { member, disk } = only;

@@ -8,8 +8,7 @@ const putOf = (number: number) =>
   PutRequest.create({ key: Buffer.from(`key${number}`), value: Buffer.from('new'), prevKv: true });
 
 it('previous and older values are fetched from a slow disk for writes, so that nothing else waits', async () => {
-  const cluster = new TestCluster(1);
-  await cluster.start();
+  const cluster = await TestCluster.started(1);
   const [member] = cluster.members;
   if (!member) throw new Error('no member');
   for (let at = 0; at < keys; at += 100) {

@@ -5,8 +5,7 @@ import { expect, it, vi } from 'vitest';
 import { TestCluster } from './testdata/test-cluster.ts';
 
 it("tells the meter of a write's account how long applying took", async () => {
-  const cluster = new TestCluster(1);
-  await cluster.start();
+  const cluster = await TestCluster.started(1);
   const [only] = cluster.members;
   if (!only) throw new Error('no member');
   const account = new Account();

@@ -46,8 +46,7 @@ it('a joining member begins with nothing, and only a log with its first entry is
 
 it('a copy of the only member, taken while it ran, says what to type and starts with --force-new-cluster', async () => {
   const options = { forceNewCluster: false };
-  const cluster = new TestCluster(1, options);
-  await cluster.start();
+  const cluster = await TestCluster.started(1, options);
   const only = cluster.leader;
   await only.put('copied', 'v');
   const { disk } = only;
@@ -69,8 +68,7 @@ it('a copy of the only member, taken while it ran, says what to type and starts 
 
 it('with --unsafe-no-fsync, nothing says how far the log is synced', async () => {
   const options = { unsafeNoFsync: false, walSegmentBytes: 4096 };
-  const cluster = new TestCluster(1, options);
-  await cluster.start();
+  const cluster = await TestCluster.started(1, options);
   const only = cluster.leader;
   const hasRecord = async () => {
     for (const key of ['a', 'b']) await only.put(key, 'v'.repeat(5000));

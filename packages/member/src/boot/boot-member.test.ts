@@ -18,8 +18,7 @@ it('a member that was added to a cluster does not found another one if its flags
 });
 
 it('a member whose log is gone refuses to start each time, and leaves the place of the log free', async () => {
-  const cluster = new TestCluster(1);
-  await cluster.start();
+  const cluster = await TestCluster.started(1);
   const { leader } = cluster;
   await leader.put('a', '1');
   await leader.stop();
@@ -56,8 +55,7 @@ it('a member that is killed at any point of its first start keeps later writes t
 });
 
 it.each([false, true])('writes wait for a sync unless unsafeNoFsync is set: %s', async (unsafeNoFsync) => {
-  const cluster = new TestCluster(1, { unsafeNoFsync });
-  await cluster.start();
+  const cluster = await TestCluster.started(1, { unsafeNoFsync });
   const { leader } = cluster;
   const operations: string[] = [];
   leader.disk.faults = ({ kind, path }) => void (path.endsWith('.wal') && operations.push(kind));

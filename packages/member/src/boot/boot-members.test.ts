@@ -13,8 +13,7 @@ const sources = [
 
 /** One founder, and two learners that were promoted, as kubeadm does it. */
 async function grownCluster(options: Partial<MemberOptions> = {}) {
-  const cluster = new TestCluster(1, { strictReconfigCheck: false, ...options });
-  await cluster.start();
+  const cluster = await TestCluster.started(1, { strictReconfigCheck: false, ...options });
   const founder = cluster.leader;
   for (const id of [2n, 3n]) {
     await cluster.finish(founder.member.membershipRequests.add({ ...memberOf(id), isLearner: true }));

@@ -3,8 +3,7 @@ import { memberOf, TestCluster } from '../testdata/test-cluster.ts';
 
 it('the last member of a lost cluster keeps writes that the others acknowledged before it knew that they were committed', async () => {
   const options = { forceNewCluster: false };
-  const cluster = new TestCluster(3, options);
-  await cluster.start();
+  const cluster = await TestCluster.started(3, options);
   const { leader, followers } = cluster;
   const [left] = followers;
   if (!left) throw new Error('no follower');
@@ -25,8 +24,7 @@ it('the last member of a lost cluster keeps writes that the others acknowledged 
 
 it('a member whose keys differed serves them again only when an operator makes it the cluster', async () => {
   const options = { forceNewCluster: false };
-  const cluster = new TestCluster(3, options);
-  await cluster.start();
+  const cluster = await TestCluster.started(3, options);
   const { leader } = cluster;
   await leader.put('k', 'v');
   leader.member.state.damage.report({ kind: 'content', problem: 'its keys differ' });
@@ -45,8 +43,7 @@ it('a member whose keys differed serves them again only when an operator makes i
 /** A cluster with a key and a learner, whose id is 9. */
 async function withLearner(voters: number) {
   const options = { forceNewCluster: false, strictReconfigCheck: false };
-  const cluster = new TestCluster(voters, options);
-  await cluster.start();
+  const cluster = await TestCluster.started(voters, options);
   await cluster.leader.put('k', 'v');
   await cluster.finish(cluster.leader.member.membershipRequests.add({ ...memberOf(9n), isLearner: true }));
   const learner = cluster.addJoining(9n);
@@ -75,8 +72,7 @@ it.each([
 
 it('a member that was removed is refused, and its log stays as it is', async () => {
   const options = { forceNewCluster: false, strictReconfigCheck: false };
-  const cluster = new TestCluster(2, options);
-  await cluster.start();
+  const cluster = await TestCluster.started(2, options);
   const [removed] = cluster.followers;
   if (!removed) throw new Error('no follower');
   await cluster.finish(cluster.leader.member.membershipRequests.remove(removed.id));

@@ -6,8 +6,7 @@ import { TestCluster } from '../testdata/test-cluster.ts';
 /** A member that has its log in `/old`, a snapshot of it with `a=1`, and a later write. */
 async function setUp(size = 1) {
   const options = { dataDirectory: '/data', walDirectory: '/old' };
-  const cluster = new TestCluster(size, options);
-  await cluster.start();
+  const cluster = await TestCluster.started(size, options);
   const machine = cluster.leader;
   const { disk } = machine;
   await machine.put('a', '1');

@@ -10,8 +10,7 @@ it.each([
   { holder: 'etcd, which has only the lock on the database in common with a member', stops: true, lock: 'database' },
   { holder: 'a member that fetches a database, and has only its log open', stops: true, lock: 'log' },
 ])('a second process changes nothing in the directory of $holder', async ({ stops, lock }) => {
-  const cluster = new TestCluster(1);
-  await cluster.start();
+  const cluster = await TestCluster.started(1);
   const { leader } = cluster;
   const { disk } = leader;
   await leader.put('a', '1');
@@ -32,8 +31,7 @@ it.each([
 });
 
 it('the incomplete files that a crash has left are removed', async () => {
-  const cluster = new TestCluster(1);
-  await cluster.start();
+  const cluster = await TestCluster.started(1);
   const { leader } = cluster;
   leader.crash();
   for (const name of ['db.tmp.1', 'tmp-1.snap.db']) leader.disk.place(`/data/member/snap/${name}`, Uint8Array.of(1));

@@ -2,8 +2,7 @@ import { expect, it } from 'vitest';
 import { TestCluster, type TestMember } from '../testdata/test-cluster.ts';
 
 async function setUp() {
-  const cluster = new TestCluster(3);
-  await cluster.start();
+  const cluster = await TestCluster.started(3);
   await cluster.clock.advance(500);
   const hang = ({ disk }: TestMember) => {
     const { promise, resolve } = Promise.withResolvers<void>();

@@ -19,8 +19,7 @@ async function save(copy: DatabaseCopy, disk: Disk, to: string): Promise<void> {
 }
 
 it('a defragmentation waits while the database is being replaced, and uses the new one', async () => {
-  const cluster = new TestCluster(1);
-  await cluster.start();
+  const cluster = await TestCluster.started(1);
   const [only] = cluster.members as [TestMember];
   await only.put('a', 'copied');
   const { state } = only.member;
@@ -44,8 +43,7 @@ it('a defragmentation waits while the database is being replaced, and uses the n
 });
 
 it('a copy that waits for a hung disk contains the entries that it says, even if the database is replaced meanwhile', async () => {
-  const cluster = new TestCluster(1);
-  await cluster.start();
+  const cluster = await TestCluster.started(1);
   const [only] = cluster.members as [TestMember];
   const { state } = only.member;
   await save((await cluster.finish(state.copy())).database, only.disk, '/data/received');

@@ -8,8 +8,7 @@ const storedTtls = ({ followers }: TestCluster) =>
   followers.map(({ member }) => member.state.lessor.lookup(1n)?.remainingTtl);
 
 async function withOldLease(options: Partial<MemberOptions>) {
-  const cluster = new TestCluster(3, options);
-  await cluster.start();
+  const cluster = await TestCluster.started(3, options);
   await cluster.leader.grant(1n, 320);
   await cluster.clock.advance(302_000);
   return cluster;
@@ -56,8 +55,7 @@ const grant = ({ member }: TestMember) =>
 
 /** Keeps requests uncommitted from just before the fourth second of a lease until just after it. */
 async function aroundFourthSecond(ttl: number, ask: (cluster: TestCluster) => Promise<unknown>[]) {
-  const cluster = new TestCluster(3, { leaseCheckpointSeconds: 4 });
-  await cluster.start();
+  const cluster = await TestCluster.started(3, { leaseCheckpointSeconds: 4 });
   await cluster.leader.grant(1n, ttl);
   await cluster.clock.advance(3_800);
   const held: RaftMessage[] = [];
@@ -82,8 +80,7 @@ it.for([
 });
 
 it('an expiry spares a lease whose grant is proposed in the same turn', async () => {
-  const cluster = new TestCluster(3);
-  await cluster.start();
+  const cluster = await TestCluster.started(3);
   const { leader } = cluster;
   await leader.grant(1n, 4);
   const { leases } = leader.member;
@@ -105,8 +102,7 @@ it('a grant that must fail does not delay an expiry', async () => {
 });
 
 it('a change of members that Raft turns into an empty entry leaves the deadlines of leases alone', async () => {
-  const cluster = new TestCluster(3);
-  await cluster.start();
+  const cluster = await TestCluster.started(3);
   const { leader, followers } = cluster;
   await leader.grant(1n, 60);
   await cluster.clock.advance(30_500);

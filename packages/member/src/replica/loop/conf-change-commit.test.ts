@@ -2,8 +2,7 @@ import { expect, it } from 'vitest';
 import { TestCluster } from '../../testdata/test-cluster.ts';
 
 it('a member that has acknowledged the removal of the other one knows of it after a power failure', async () => {
-  const cluster = new TestCluster(2, { strictReconfigCheck: false });
-  await cluster.start();
+  const cluster = await TestCluster.started(2, { strictReconfigCheck: false });
   const { leader } = cluster;
   const [removed] = cluster.followers;
   if (!removed) throw new Error('no follower');

@@ -51,8 +51,7 @@ it('a snapshot must be beyond the commit index, and the log continues from it', 
 });
 
 it('a member whose raft would write a gap stops, and acknowledges nothing', async () => {
-  const cluster = new TestCluster(3);
-  await cluster.start();
+  const cluster = await TestCluster.started(3);
   await cluster.clock.advance(1_000);
   const [follower] = cluster.followers;
   let gapIndex = Number.POSITIVE_INFINITY;

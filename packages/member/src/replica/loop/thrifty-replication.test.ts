@@ -4,8 +4,7 @@ import { memberOf, TestCluster, type TestMember } from '../../testdata/test-clus
 
 /** A cluster just after a busy tick, whose leader has chosen one follower for its quorum. */
 async function setUp(options = {}, writesBefore = 40) {
-  const cluster = new TestCluster(3, { batchIntervalMs: 500, ...options });
-  await cluster.start();
+  const cluster = await TestCluster.started(3, { batchIntervalMs: 500, ...options });
   const { leader, network, clock } = cluster;
   const untilTick = () => {
     let hasTicked = false;

@@ -9,8 +9,7 @@ it('a member whose attributes arrive in the database of the leader does not wait
   const lines: string[] = [];
   const note = (message: string) => lines.push(message);
   const logger = { ...silentLogger, info: note, warn: note };
-  const cluster = new TestCluster(3, { snapshotEntries: 10, catchUpEntries: 5, logger });
-  await cluster.start();
+  const cluster = await TestCluster.started(3, { snapshotEntries: 10, catchUpEntries: 5, logger });
   const [absent] = cluster.followers as [TestMember];
   await absent.stop();
   for (let key = 0; key < 30; key++) await cluster.leader.put(`key-${key}`, 'value');

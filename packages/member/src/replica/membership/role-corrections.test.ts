@@ -9,8 +9,7 @@ const withoutRole = updateOf(4n, ['http://moved:2380'], false);
 
 /** Three voters and the learner 4, at the version 3.5 if that is held. */
 async function withLearner(holdsClusterVersion = true) {
-  const cluster = new TestCluster(3, { holdsClusterVersion });
-  await cluster.start();
+  const cluster = await TestCluster.started(3, { holdsClusterVersion });
   await cluster.finish(cluster.leader.member.membershipRequests.add({ ...memberOf(4n), isLearner: true }));
   const learner = cluster.addJoining(4n);
   await learner.start();
@@ -108,8 +107,7 @@ it('a learner at version 3.6 stays one at a start, although its database lists i
 
 it('a member that joins accepts the learners of its cluster, whatever its own limit', async () => {
   const options = { learnersMax: 3, strictReconfigCheck: false };
-  const cluster = new TestCluster(3, options);
-  await cluster.start();
+  const cluster = await TestCluster.started(3, options);
   for (const id of [4n, 5n]) {
     const data = ConfChange.encode({ ...additionOf({ ...memberOf(id), isLearner: true }), id: 0n });
     const entries = [Entry.create({ type: EntryType.EntryConfChange, data })];

@@ -11,8 +11,7 @@ const value = 'v'.repeat(10_000);
 async function filled() {
   const lines: string[] = [];
   const logger = { ...silentLogger, info: (message: string) => lines.push(message) };
-  const cluster = new TestCluster(3, { snapshotEntries: 10, catchUpEntries: 5, logger });
-  await cluster.start();
+  const cluster = await TestCluster.started(3, { snapshotEntries: 10, catchUpEntries: 5, logger });
   for (let key = 0; key < 150; key++) await cluster.leader.put(`old-${key}`, value);
   const write = async (count: number, text: string) => {
     for (let key = 0; key < count; key++) await cluster.leader.put(`new-${key}`, text);

@@ -7,8 +7,7 @@ it.each([
   [undefined, { clusterVersion: '3.7.0', storageVersion: '3.7.0' }],
   [false, { clusterVersion: '3.7.0', storageVersion: '3.7.0' }],
 ])('with the hold %s, a new cluster stays at %j through restarts', async (holdsClusterVersion, expected) => {
-  const cluster = new TestCluster(3, { holdsClusterVersion });
-  await cluster.start();
+  const cluster = await TestCluster.started(3, { holdsClusterVersion });
   const { leader } = cluster;
   await leader.stop();
   await cluster.clock.advance(10_000);
@@ -32,8 +31,7 @@ it.each([
   ['3.6.0', '3.6.0'],
 ])('without a setting, a cluster that was left at %s ends at %s, until the hold is turned off', async (ver, held) => {
   const settings: { holdsClusterVersion?: boolean | undefined } = { holdsClusterVersion: true };
-  const cluster = new TestCluster(3, settings);
-  await cluster.start();
+  const cluster = await TestCluster.started(3, settings);
   const request = ClusterVersionSetRequest.create({ ver });
   await cluster.finish(
     cluster.leader.member.propose('clusterVersionSet', request, ClusterVersionSetRequest.encode(request)),
@@ -49,8 +47,7 @@ it.each([
 });
 
 it('a downgrade lasts through restarts, and the version rises again when it is called off', async () => {
-  const cluster = new TestCluster(1);
-  await cluster.start();
+  const cluster = await TestCluster.started(1);
   await cluster.finish(cluster.leader.member.version.setDowngrade(true, '3.6.0'));
   await cluster.clock.advance(10_000);
   await restartAll(cluster);

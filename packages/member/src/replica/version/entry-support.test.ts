@@ -5,8 +5,7 @@ import { TestCluster, type TestMember } from '../../testdata/test-cluster.ts';
 let cluster: TestCluster;
 let upgraded: TestMember;
 beforeEach(async () => {
-  cluster = new TestCluster(3);
-  await cluster.start();
+  cluster = await TestCluster.started(3);
   [upgraded] = cluster.members as [TestMember];
   await cluster.clock.runUntil(
     () => cluster.running.every(({ member }) => member.state.membership.list().every(({ name }) => name !== '')),
@@ -41,8 +40,7 @@ it('a member that has not connected yet has a moment to announce itself, then co
   cluster.network.entryKinds.delete(3n);
   cluster.clock.setTimer(300, () => cluster.network.entryKinds.set(3n, kinds));
   await addUser('a');
-  cluster = new TestCluster(3);
-  await cluster.start();
+  cluster = await TestCluster.started(3);
   [upgraded] = cluster.members as [TestMember];
   await cluster.clock.advance(1_000);
   cluster.network.entryKinds.delete(3n);

@@ -4,8 +4,7 @@ import { storageVersionKey } from '../../state/cluster/cluster-store.ts';
 import { TestCluster } from '../../testdata/test-cluster.ts';
 
 it('a lowered storage version is on disk by the time it is reported', async () => {
-  const cluster = new TestCluster(1);
-  await cluster.start();
+  const cluster = await TestCluster.started(1);
   const machine = cluster.leader;
   const { version, state } = machine.member;
   await cluster.finish(version.setDowngrade(true, '3.6.0'));

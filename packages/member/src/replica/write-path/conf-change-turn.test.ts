@@ -6,8 +6,7 @@ const idsAt = ({ member }: TestMember) => member.state.membership.list().map(({ 
 
 /** Four members, of which a follower has applied the removal of one, and the leader has not: its disk is slow. */
 async function afterRemoval() {
-  const cluster = new TestCluster(4, { strictReconfigCheck: false });
-  await cluster.start();
+  const cluster = await TestCluster.started(4, { strictReconfigCheck: false });
   const { leader } = cluster;
   const [asked, lost, other] = cluster.followers as [TestMember, TestMember, TestMember];
   const slowDisk = Promise.withResolvers<void>();
@@ -41,8 +40,7 @@ it('a change that waits at a leader is not passed on to its successor', async ()
 });
 
 it.each([0, 1])('a new leader with an uncommitted tail makes a change that is asked of survivor %i', async (at) => {
-  const cluster = new TestCluster(3, { strictReconfigCheck: false });
-  await cluster.start();
+  const cluster = await TestCluster.started(3, { strictReconfigCheck: false });
   const { leader, followers, network, clock } = cluster;
   // The followers get an entry, and never hear that it is committed.
   network.intercept = ({ type }) => type === MessageType.MsgAppResp;

@@ -14,8 +14,7 @@ async function limitedCluster() {
   const warnings: string[] = [];
   const warn = (message: string) => message.includes('prefix') && warnings.push(message);
   const prefixQuotas = [{ prefix: Buffer.from('events/'), limitBytes: 10_000 }];
-  const cluster = new TestCluster(1, { prefixQuotas, logger: { ...silentLogger, warn } });
-  await cluster.start();
+  const cluster = await TestCluster.started(1, { prefixQuotas, logger: { ...silentLogger, warn } });
   return { cluster, leader: cluster.leader, warnings };
 }
 

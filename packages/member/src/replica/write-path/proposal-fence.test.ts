@@ -7,8 +7,7 @@ import type { MemberOptions } from '../member-options.ts';
 const { MsgApp, MsgProp, MsgTimeoutNow } = MessageType;
 
 async function setUp(overrides: Partial<MemberOptions> = {}) {
-  const cluster = new TestCluster(3, overrides);
-  await cluster.start();
+  const cluster = await TestCluster.started(3, overrides);
   await cluster.clock.advance(500);
   const [follower, other] = cluster.followers as [TestMember, TestMember];
   /** Keeps forwarded proposals back, until `intercept` is replaced. */

@@ -14,8 +14,7 @@ function publishedAt({ member }: TestMember) {
 }
 
 async function startedCluster(options: ConstructorParameters<typeof TestCluster>[1] = {}): Promise<TestCluster> {
-  const cluster = new TestCluster(3, options);
-  await cluster.start();
+  const cluster = await TestCluster.started(3, options);
   const isPublished = (member: TestMember) => publishedAt(member).every(([name]) => name);
   await cluster.clock.runUntil(() => cluster.running.every(isPublished), 10_000);
   return cluster;

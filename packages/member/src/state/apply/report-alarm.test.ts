@@ -8,8 +8,7 @@ async function clusterWithLog() {
   const note = (message: string, fields?: object) => {
     if (message.startsWith('alarm ')) lines.push({ message, ...fields });
   };
-  const cluster = new TestCluster(1, { logger: { ...silentLogger, info: note, warn: note } });
-  await cluster.start();
+  const cluster = await TestCluster.started(1, { logger: { ...silentLogger, info: note, warn: note } });
   const request = async (action: AlarmAction, alarm: AlarmType, memberId: bigint) => {
     const alarmRequest = AlarmRequest.create({ action, alarm, memberId });
     const { member } = cluster.leader;

@@ -18,8 +18,7 @@ interface Intervals {
 
 /** A cluster of three members with five keys. `odd` is a follower. */
 async function startedCluster(intervals: Intervals): Promise<{ cluster: TestCluster; odd: TestMember }> {
-  const cluster = new TestCluster(3);
-  await cluster.start();
+  const cluster = await TestCluster.started(3);
   for (const member of cluster.members) checksOf(cluster, member, intervals).start();
   for (let at = 0; at < 5; at++) await cluster.leader.put(`k${at}`, 'value');
   await cluster.clock.advance(500);
@@ -92,8 +91,7 @@ describe('a majority', () => {
   });
 
   it('does not confirm a database with the keys of the one that has replaced it', async () => {
-    const cluster = new TestCluster(3, { snapshotEntries: 5, catchUpEntries: 1 });
-    await cluster.start();
+    const cluster = await TestCluster.started(3, { snapshotEntries: 5, catchUpEntries: 1 });
     const odd = cluster.followers[0] as TestMember;
     await cluster.leader.put('k', 'value');
     await cluster.clock.advance(500);

@@ -5,8 +5,7 @@ import { memberOf, TestCluster, type TestMember } from '../../testdata/test-clus
 import { StateComparison, type StateView } from './state-comparison.ts';
 
 async function setUp(isEtcd = false) {
-  const cluster = new TestCluster(3);
-  await cluster.start();
+  const cluster = await TestCluster.started(3);
   await cluster.leader.grant(1n, 600);
   await cluster.clock.advance(500);
   const [asker, other] = cluster.followers as [TestMember, TestMember];

@@ -9,8 +9,7 @@ const quotaBytes = 1_000_000;
 const value = 'v'.repeat(20_000);
 
 async function started(freeDiskBytes: number) {
-  const cluster = new TestCluster(1, { quotaBytes });
-  await cluster.start();
+  const cluster = await TestCluster.started(1, { quotaBytes });
   const { clock, leader } = cluster;
   const { member } = leader;
   const lines: string[] = [];
