@@ -1,5 +1,7 @@
+import { readFileSync } from 'node:fs';
 import type { Services } from '@quorate/member/internal';
 import { expect, it, vi } from 'vitest';
+import { hugePageSwitch } from './huge-pages.ts';
 import { burstWatch, heapGrowingPercent, upkeepWatch } from './tune-collector.ts';
 
 it.each([
@@ -12,7 +14,7 @@ it.each([
   expect(heapGrowingPercent(heap * 1024 ** 2, process * 1024 ** 2, isBusy)).toBe(percent);
 });
 
-function watched(collect = async () => {}) {
+function watched(collect = async () => {}, allowHugePages = (_: boolean) => {}) {
   const now = { utilization: 0, hasUpkeep: false };
   const percents: number[] = [];
   const look = burstWatch(16 * 1024 ** 3, {
@@ -24,6 +26,7 @@ function watched(collect = async () => {}) {
     hasUpkeep: () => now.hasUpkeep,
     heapBytes: () => 25 * 1024 ** 2,
     setGrowingPercent: (percent) => percents.push(percent),
+    allowHugePages,
     returnMemory: () => {},
     collect,
   });
@@ -64,6 +67,16 @@ it('the heap of a busy member grows only without upkeep', async () => {
   expect(await bursts([1, 1, 1, 1])).toBe('...B');
   expect(await bursts([1, 1, 1, 1, 1], true)).toBe('.....');
   expect(await bursts([1, 1, 1, 1])).toBe('...B');
+});
+
+const hasHugePages = () => readFileSync('/proc/self/status', 'utf8').includes('THP_enabled:\t1');
+
+it.runIf(process.platform === 'linux' && hasHugePages())('only a burst has huge pages', async () => {
+  const { bursts } = watched(undefined, hugePageSwitch());
+  expect([await bursts([1, 1, 1]), hasHugePages()]).toEqual(['...', false]);
+  hugePageSwitch()(true);
+  expect(hasHugePages(), 'they stay off in a process that began without them').toBe(false);
+  expect([await bursts([1]), hasHugePages()]).toEqual(['B', true]);
 });
 
 it('upkeep is a compaction that advances, or the first ten minutes of each work of backups', () => {

@@ -2,6 +2,7 @@ import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { measureMemory } from 'node:vm';
 import type { Services } from '@quorate/member/internal';
 import { bytesAllowed, limits } from '@quorate/sharing';
+import { hugePageSwitch } from './huge-pages.ts';
 import { processMemoryBytes } from './process-memory.ts';
 import { memoryReturner } from './return-memory.ts';
 
@@ -39,13 +40,14 @@ export interface Collector {
   hasUpkeep(): boolean;
   heapBytes(): number;
   setGrowingPercent(percent: number): void;
+  allowHugePages(areAllowed: boolean): void;
   returnMemory(): void;
   collect(): Promise<void>;
 }
 
 /**
- * Returns a function to call twice a second. It lets the heap grow in a burst, and collects once afterwards. Upkeep
- * also keeps the event loop busy, but would double a member's memory each time, so it ends a burst.
+ * Returns a function to call twice a second. In a burst it lets the heap grow and use huge pages, and afterwards it
+ * collects once. Upkeep also keeps the event loop busy, but would double a member's memory, so it ends a burst.
  */
 export function burstWatch(processBytes: number, collector: Collector): () => void {
   let [percent, busyLooks] = [0, 0];
@@ -58,6 +60,7 @@ export function burstWatch(processBytes: number, collector: Collector): () => vo
     isBusy = busyLooks >= burstLooksMin;
     percent = heapGrowingPercent(collector.heapBytes(), processBytes, isBusy);
     if (percent !== before) collector.setGrowingPercent(percent);
+    collector.allowHugePages(isBusy);
     if (isBusy) return;
     collector.returnMemory();
     // The heap's limit from the burst holds until the next collection.
@@ -98,6 +101,7 @@ export function tuneCollector(processBytes: number = processMemoryBytes(), hasUp
     hasUpkeep,
     heapBytes: () => getHeapStatistics().used_heap_size,
     setGrowingPercent: (percent) => setFlagsFromString(`--heap-growing-percent=${percent}`),
+    allowHugePages: hugePageSwitch(),
     returnMemory: () => returnMemory(false),
     collect: () => collect().then(() => returnSoon(returnMemory)),
   });
