@@ -118,9 +118,8 @@ class ReadBudget {
     if (revision <= 0 || entries.main(entry) <= revision) {
       return entries.isDeleted(entry) ? 0 : entries.valueBytes(entry);
     }
-    // The index does not know the sizes of older versions.
     const position = entries.positionAt(entry, revision);
-    return position < 0 || entries.isTombstoneAt(entry, position) ? 0 : this.#state.readAt(entry, position).length;
+    return position < 0 || entries.isTombstoneAt(entry, position) ? 0 : entries.valueBytesAt(entry, position);
   }
 
   #spend(keys: number, bytes = 0): void {

@@ -1,6 +1,6 @@
 import type { Caller } from '@quorate/auth';
 import type { Store } from '@quorate/mvcc-store';
-import type { DeleteRangeRequest, RequestOp, TxnRequest } from '@quorate/protocol';
+import type { DeleteRangeRequest, TxnRequest } from '@quorate/protocol';
 import { limits } from '@quorate/sharing';
 import type { AlarmRegistry } from '../../state/alarm-registry.ts';
 import type { Permissions } from '../../state/apply/permissions.ts';
@@ -37,7 +37,7 @@ export interface AcceptanceOptions {
   readonly barrier: () => Promise<void>;
   readonly support: Pick<EntrySupport, 'admit' | 'mayIncludeEtcd'>;
   readonly state: {
-    readonly store: Pick<Store, 'backend' | 'fetchFor' | 'requireFewReads' | 'requireSendableDeletion'>;
+    readonly store: Pick<Store, 'requireFewReads' | 'requireSendableDeletion'>;
     readonly alarms: Pick<AlarmRegistry, 'isAnyActive' | 'requireAllowed'>;
   };
   readonly quota: Pick<SpaceQuota, 'admits'>;
@@ -58,20 +58,13 @@ export class Acceptance {
 
   /**
    * Whether the caller may do this, and all members can apply it. Returns undefined if so. Otherwise the promise
-   * rejects, unless this member only has to catch up with the cluster, or to wait for its disk.
+   * rejects, unless this member only has to catch up with the cluster.
    */
   permit<K extends RequestKind>(kind: K, request: LoggedRequests[K], caller: Caller): Promise<unknown> | undefined {
     const { permissions, barrier, support } = this.#options;
     const permitted = permissions.admit(kind, request, caller, barrier);
     const supported = support.admit(kind) ?? this.#admitUnderAlarms(kind, request);
-    return permitted || supported ? Promise.all([permitted, supported]) : this.#fetchOlderVersions(kind, request);
-  }
-
-  /** {@link requireRoom} reads the older versions that a txn asks for, because the index does not know their sizes. */
-  #fetchOlderVersions(kind: RequestKind, request: unknown): Promise<void> | undefined {
-    const { store } = this.#options.state;
-    if (kind !== 'txn' || !store.backend.isSlow) return undefined;
-    return store.fetchFor(rangesAtRevisions(request as TxnRequest), false);
+    return permitted || supported ? Promise.all([permitted, supported]) : undefined;
   }
 
   /** etcd 3.5 heeds only the alarm that changed last, so beside etcd a request that any alarm forbids is not logged. */
@@ -119,11 +112,4 @@ export class Acceptance {
     const hasRoom = pending.hasRoomFor(bytes) || (!refusedWhenOverloaded.has(kind) && pending.hasRoomForUpkeep(bytes));
     return hasRoom && unappliedEntries() <= unappliedMax;
   }
-}
-
-function rangesAtRevisions({ success, failure }: TxnRequest): RequestOp[] {
-  return [...success, ...failure].flatMap(({ request }) => {
-    if (request?.case === 'requestTxn') return rangesAtRevisions(request.value);
-    return request?.case === 'requestRange' && request.value.revision > 0 ? [{ request }] : [];
-  });
 }

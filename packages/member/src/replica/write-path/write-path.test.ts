@@ -11,8 +11,7 @@ function refuse(): never {
   throw new Error('it reads too much');
 }
 
-function stateWith(reads: object): WritePathOptions['state'] {
-  const store = { backend: { isSlow: false }, ...reads } as WritePathOptions['state']['store'];
+function stateWith(store: WritePathOptions['state']['store']): WritePathOptions['state'] {
   return { store, alarms: { isAnyActive: false, requireAllowed: () => {} } };
 }
 
