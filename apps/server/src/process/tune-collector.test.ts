@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Services } from '@quorate/member/internal';
-import { expect, it, vi } from 'vitest';
+import { loadFfi } from '@quorate/node-ports';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { hugePageSwitch } from './huge-pages.ts';
 import { burstWatch, heapGrowingPercent, upkeepWatch } from './tune-collector.ts';
 
@@ -71,8 +72,10 @@ it('the heap of a busy member grows only without upkeep', async () => {
 
 const hasHugePages = () => readFileSync('/proc/self/status', 'utf8').includes('THP_enabled:\t1');
 
-it.runIf(process.platform === 'linux' && hasHugePages())('only a burst has huge pages', async () => {
-  const { bursts } = watched(undefined, hugePageSwitch());
+it.runIf(process.platform === 'linux' && loadFfi() && hasHugePages())('only a burst has huge pages', async () => {
+  const allow = hugePageSwitch();
+  onTestFinished(() => allow(true));
+  const { bursts } = watched(undefined, allow);
   expect([await bursts([1, 1, 1]), hasHugePages()]).toEqual(['...', false]);
   hugePageSwitch()(true);
   expect(hasHugePages(), 'they stay off in a process that began without them').toBe(false);
