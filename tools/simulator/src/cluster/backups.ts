@@ -87,7 +87,8 @@ export class Backups {
       const mayLackRecord = this.forgottenAt.length > 0 && member.state.store.compactRevision >= listedRevision;
       // What arrives after a writer has begun its timeline cannot have stopped it.
       const sawKeys = sawKeysMs <= Number(timeline.split('-')[1]);
-      if (name.includes('/segments/') && this.#written.at(-1) !== timeline) this.#written.push(timeline);
+      const isWritten = name.includes('/segments/') || !this.timelines.has(timeline);
+      if (isWritten && this.#written.at(-1) !== timeline) this.#written.push(timeline);
       if (!this.timelines.has(timeline)) {
         // While one leader begins a timeline, another may continue the last one, or begin one with the same number. A
         // writer settles that with another one, and with a second if objects arrive late again.

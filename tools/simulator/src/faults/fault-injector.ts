@@ -6,7 +6,6 @@ import { LeaderCheck } from '../checks/leader-check.ts';
 import { between, fairWeather, type Weather } from '../cluster/link-weather.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { SimulatedMember } from '../cluster/simulated-member.ts';
-import type { Settings } from '../run/settings.ts';
 import { BadDisks } from './bad-disks.ts';
 import { echoMessages, pipelineAppends, spoilStreams, stallLinks } from './bad-streams.ts';
 import { keepBareQuorum } from './bare-quorum.ts';
@@ -30,8 +29,8 @@ const backlogEntries = 5_500;
 /** How often a member may wait for a single page while its disk is slow, before it fetches many at once. */
 const slowReadsMax = 100;
 
-/** In a smaller cache, fetched pages are evicted before they are read. A past txn may need one page for each key. */
-const fetchCacheBytesMin = ({ pastReaders, keysMax }: Settings) => 4096 * Math.max(16, pastReaders > 0 ? keysMax : 0);
+/** In a smaller cache, pages that were fetched are evicted before they are read. */
+const fetchCacheBytesMin = 64 * 1024;
 
 /** How often to look for processes that have ended and restart them, in milliseconds. */
 const superviseMs = 300;
@@ -258,10 +257,11 @@ export class FaultInjector {
         return this.#badDisks.rollBackLog(machine, random);
       case 'replace-member': {
         // Operators can lose a cluster by removing a healthy member while another may be lost, so a damaged one goes
-        // first. One that replaces itself is left alone.
+        // first. One that replaces itself, or may have done so, is left alone.
         const [target = machine] = this.#badDisks.damaged;
         const isLosing = this.#operator.isBusy || this.#cluster.members.some(({ hasLostDisk }) => hasLostDisk);
-        const replacesItself = this.#cluster.settings.autoReplace > 0 && target.isDamaged && !target.isGone;
+        const { autoReplace, diskLosses } = this.#cluster.settings;
+        const replacesItself = autoReplace + diskLosses > 0 && target.isDamaged && !target.isGone;
         if (isLosing || replacesItself || !mayLoseData(this.#cluster, target)) return undefined;
         void this.#operator.replace(target);
         return () => {};
@@ -305,9 +305,12 @@ export class FaultInjector {
       trouble.slowMsMax = 0;
       disk.hasSlowReads = false;
       const reads = disk.slowReads - before;
-      if (this.#cluster.settings.databaseCacheBytes < fetchCacheBytesMin(this.#cluster.settings)) return;
+      const { databaseCacheBytes, keysMax } = this.#cluster.settings;
+      if (databaseCacheBytes < fetchCacheBytesMin) return;
+      // Older versions may each be in another page, and a few reads of them evict what they have fetched.
+      const evictedMax = databaseCacheBytes < keysMax * 4096 ? keysMax : 0;
       // A start reads synchronously, and holds up nobody.
-      if (reads <= slowReadsMax || !member || machine.member !== member) return;
+      if (reads <= slowReadsMax + evictedMax || !member || machine.member !== member) return;
       this.#cluster.violations.add('a member does not stand still while it reads', `${name} did so ${reads} times`);
     };
   }
