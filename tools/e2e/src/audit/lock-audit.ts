@@ -70,15 +70,20 @@ export class LockAudit {
         // the processor late.
         await sleep(1);
         this.#got(turn);
-        await this.#write(client, `${name}-written`, turn);
+        // The turn must end after a failed write too, or its session would keep all contenders waiting for ever.
+        await this.#write(client, `${name}-written`, turn).catch((error) => this.#failed(error));
         await sleep(heldMs);
         if (this.#holder === turn) this.#holder = undefined;
         await turn.end();
       } catch (error) {
-        if (!isEtcdError(error)) this.#faults.push(String(error));
+        this.#failed(error);
         await sleep(50); // There is no leader, or the lease was lost. Queue again.
       }
     }
+  }
+
+  #failed(error: unknown): void {
+    if (!isEtcdError(error)) this.#faults.push(String(error));
   }
 
   /** Writes on the condition that the lock is still held, since another contender may have taken over. */
