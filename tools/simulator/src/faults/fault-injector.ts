@@ -307,8 +307,8 @@ export class FaultInjector {
       const reads = disk.slowReads - before;
       const { databaseCacheBytes, keysMax } = this.#cluster.settings;
       if (databaseCacheBytes < fetchCacheBytesMin) return;
-      // Older versions may each be in another page, and a few reads of them evict what they have fetched.
-      const evictedMax = databaseCacheBytes < keysMax * 4096 ? keysMax : 0;
+      // A range of older versions may need a page for every two keys, and then evicts what it has fetched.
+      const evictedMax = databaseCacheBytes < (keysMax / 2) * 4096 ? keysMax / 2 : 0;
       // A start reads synchronously, and holds up nobody.
       if (reads <= slowReadsMax + evictedMax || !member || machine.member !== member) return;
       this.#cluster.violations.add('a member does not stand still while it reads', `${name} did so ${reads} times`);

@@ -3,7 +3,7 @@ import { type Edit, fewClients, type Mutant } from './mutant.ts';
 /** Enough for bugs that show quickly. */
 const small = { members: 3, faultsMs: 12_000 };
 
-const manyReads = { busy: 1, readers: 1, txnClients: 1, callsPerSecond: 160, keysMax: 200, valueBytesMax: 300 };
+const manyReads = { busy: 1, readers: 1, txnClients: 1, burstClients: 1, callsPerSecond: 160, keysMax: 200 };
 
 /** Makes request ids start with the same value on every member. */
 const equalIds: readonly Edit[] = [
@@ -111,9 +111,9 @@ export const stressMutants: readonly Mutant[] = [
     known: 'our own review',
     edits: [{ file: 'packages/mvcc-store/src/backend/backend.ts', find: 'this.database.isSlow', replace: 'false' }],
     scenario: {
-      seed: 7,
+      seed: 5,
       kinds: ['slow-disk'],
-      settings: { ...fewClients, ...manyReads, databaseCacheBytes: 65_536 },
+      settings: { ...fewClients, ...manyReads, faultsMs: 20_000, valueBytesMax: 1000, databaseCacheBytes: 65_536 },
       promises: ['a member does not stand still while it reads'],
     },
   },
