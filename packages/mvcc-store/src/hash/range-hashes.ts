@@ -2,7 +2,6 @@ import { crc32c } from '@quorate/crc32c';
 import type { Clock } from '@quorate/ports';
 import { mainOf, revisionKey, subOf } from '@quorate/protocol';
 import { Gate, type Turns } from '@quorate/sharing';
-import { keyOf } from '../history/record-reader.ts';
 import type { StoreState } from '../state/store-state.ts';
 import { StoreError } from '../store-error.ts';
 import { WrittenSums } from './written-sums.ts';
@@ -113,7 +112,8 @@ export class RangeHashes {
     return part;
   }
 
-  async #read({ backend, index }: StoreState, { from, to, floor }: RevisionRange, costBytesMax: number) {
+  async #read(state: StoreState, { from, to, floor }: RevisionRange, costBytesMax: number) {
+    const { backend, index } = state;
     const pace = this.#turns.pace({ requireWanted: this.#state, msMin: quietTurnMs });
     using transaction = await backend.beginRead();
     let [last, hash, costBytes] = [from, 0, 0];
@@ -131,10 +131,11 @@ export class RangeHashes {
           last = main;
           costBytes += recordCostBytes + end - start;
           if (main <= floor) {
-            const key = keyOf(leaf.value(at));
+            const sub = subOf(bytes, start);
+            const key = state.keyOfRecord(main, sub, leaf.value(at));
             // `--bump-revision` leaves a record without a key.
             const entry = key.length > 0 ? index.find(key) : 0;
-            if (entry === 0 || !index.entries.isKept(entry, main, subOf(bytes, start), floor, false)) continue;
+            if (entry === 0 || !index.entries.isKept(entry, main, sub, floor, false)) continue;
           }
           // In a leaf, a value follows its key.
           hash = (hash + crc32c(bytes, 0, start, end)) >>> 0;

@@ -3,6 +3,7 @@ import { DecodeError, mainOf, revisionKey, revisionKeyBytes, subOf, writeRevisio
 import type { Backend } from '../backend/backend.ts';
 import type { WrittenSums } from '../hash/written-sums.ts';
 import { RecordCounts } from '../history/record-counts.ts';
+import { keyOf } from '../history/record-reader.ts';
 import { StoreError } from '../store-error.ts';
 import { keyBytes, keyText } from '../tree-index/key-text.ts';
 import type { TreeIndex } from '../tree-index/tree-index.ts';
@@ -186,13 +187,26 @@ export class StoreState {
       try {
         if (!visit(key, cursor.value as Uint8Array)) return;
       } catch (error) {
-        // Pages that etcd wrote have no checksums, so a damaged record can get this far.
-        if (!(error instanceof DecodeError)) throw error;
-        throw this.#damaged(`revision ${main}/${subOf(key)} cannot be decoded: ${error.reason}`);
+        throw this.#undecodable(error, main, subOf(key));
       }
     }
     this.#requireLast(lastMain, lastSub);
     if (lastMain < this.revision) throw this.missing(lastMain + 1, 0);
+  }
+
+  /** The key in a stored record. @throws StoreError `corrupt` if it cannot be decoded */
+  keyOfRecord(main: number, sub: number, kv: Uint8Array): Uint8Array {
+    try {
+      return keyOf(kv);
+    } catch (error) {
+      throw this.#undecodable(error, main, sub);
+    }
+  }
+
+  /** Pages that etcd wrote have no checksums, so a damaged record can get as far as a decoder. */
+  #undecodable(error: unknown, main: number, sub: number): unknown {
+    if (!(error instanceof DecodeError)) return error;
+    return this.#damaged(`revision ${main}/${sub} cannot be decoded: ${error.reason}`);
   }
 
   #requireLast(main: number, sub: number): void {

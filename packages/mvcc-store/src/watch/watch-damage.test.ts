@@ -4,7 +4,7 @@ import { SimulatedDisk } from '@quorate/simulated-ports';
 import { expect, it } from 'vitest';
 import { Listener } from '../testdata/listener.ts';
 import { put } from '../testdata/requests.ts';
-import { openTestStore } from '../testdata/test-store.ts';
+import { openTestStore, settle } from '../testdata/test-store.ts';
 import { WatchHub } from './watch-hub.ts';
 
 const path = 'd/db';
@@ -123,9 +123,9 @@ it('many watchers of damaged history do not block the turn: each is served in it
   expect(new Set(visits.map((visit) => visit.turn)).size).toBe(visits.length);
 });
 
-it('a record that cannot be decoded, on a page whose checksum is right, cancels its watcher and is reported', async () => {
+it('a record that cannot be decoded, on a page whose checksum is right, fails its readers and is reported', async () => {
   const { store, clock } = await openTestStore();
-  store.put(put('a', '1'));
+  for (const key of 'ab') store.put(put(key, '1'));
   store.backend.bucket('key').put(revisionKey(2, 0), Uint8Array.of(0x0a, 0x7f));
   const reported: Error[] = [];
   store.backend.damageListener = (error) => reported.push(error);
@@ -133,5 +133,9 @@ it('a record that cannot be decoded, on a page whose checksum is right, cancels 
   listener.watch(0, 'a', 'z', { startRevision: 2 });
   await clock.runTurns();
   expect(listener.take()).toEqual([expect.stringMatching(/^0 failed: .*revision 2\/0 cannot be decoded/)]);
-  expect(reported).toMatchObject([{ code: 'corrupt' }]);
+  void store.compact(2).done.catch(() => {});
+  for (const hash of [() => store.hashRange({ from: 0, to: 3, floor: 2 }), () => store.hashKv(3)]) {
+    await expect(settle<unknown>(clock, hash())).rejects.toThrow('revision 2/0 cannot be decoded');
+  }
+  expect(reported).toMatchObject(Array(3).fill({ code: 'corrupt' }));
 });
