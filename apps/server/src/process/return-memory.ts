@@ -1,3 +1,4 @@
+import type { FunctionDefinitions } from 'node:ffi';
 import { getHeapStatistics } from 'node:v8';
 import { loadFfi } from '@quorate/node-ports';
 
@@ -9,6 +10,9 @@ const spareLooksMin = 30;
 
 /** Less is not worth the page faults that follow, in bytes. */
 const unusedBytesMin = 16 * 1024 ** 2;
+
+/** `PR_SET_THP_DISABLE` and `PR_GET_THP_DISABLE` */
+const [setDisabled, getDisabled] = [41, 42];
 
 /**
  * Returns a function to call with the resident bytes that are neither heap nor buffers. It calls `trim`, which returns
@@ -33,7 +37,7 @@ export function unusedMemoryWatch(
  * itself, glibc returns only the end of its heap. Does nothing with another C library, or before Node 26.
  */
 export function memoryReturner(spareBytes: number): (isAfterBurst: boolean) => void {
-  const trim = findTrim();
+  const trim = fromLibc({ malloc_trim: { arguments: ['u64'], return: 'i32' } })?.malloc_trim;
   const note = unusedMemoryWatch(() => {
     trim?.(0n);
     return otherBytes();
@@ -47,9 +51,24 @@ export function memoryReturner(spareBytes: number): (isAfterBurst: boolean) => v
   };
 }
 
-function findTrim() {
+/**
+ * Returns a function that allows or forbids transparent huge pages in this process. They save CPU time, but the kernel
+ * fills the gaps in them again when memory has been returned. It does nothing if the process began without them, on
+ * another system than Linux, or before Node 26.
+ */
+export function hugePageSwitch(): (areAllowed: boolean) => void {
+  const prctl = fromLibc({ prctl: { arguments: ['i32', 'u64', 'u64', 'u64', 'u64'], return: 'i32' } })?.prctl;
+  if (prctl?.(getDisabled, 0n, 0n, 0n, 0n) !== 0) return () => {};
+  let wereAllowed = true;
+  return (areAllowed) => {
+    if (areAllowed !== wereAllowed) prctl(setDisabled, areAllowed ? 0n : 1n, 0n, 0n, 0n);
+    wereAllowed = areAllowed;
+  };
+}
+
+function fromLibc<const Definitions extends FunctionDefinitions>(definitions: Definitions) {
   try {
-    return loadFfi()?.dlopen(null, { malloc_trim: { arguments: ['u64'], return: 'i32' } }).functions.malloc_trim;
+    return loadFfi()?.dlopen(null, definitions).functions;
   } catch {
     return undefined;
   }

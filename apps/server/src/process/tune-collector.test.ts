@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { Services } from '@quorate/member/internal';
 import { loadFfi } from '@quorate/node-ports';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { hugePageSwitch } from './huge-pages.ts';
+import { hugePageSwitch } from './return-memory.ts';
 import { burstWatch, heapGrowingPercent, upkeepWatch } from './tune-collector.ts';
 
 it.each([
@@ -77,7 +77,7 @@ it.runIf(process.platform === 'linux' && loadFfi() && hasHugePages())('only a bu
   onTestFinished(() => allow(true));
   const { bursts } = watched(undefined, allow);
   expect([await bursts([1, 1, 1]), hasHugePages()]).toEqual(['...', false]);
-  hugePageSwitch()(true);
+  [false, true].forEach(hugePageSwitch());
   expect(hasHugePages(), 'they stay off in a process that began without them').toBe(false);
   expect([await bursts([1]), hasHugePages()]).toEqual(['B', true]);
 });

@@ -2,9 +2,8 @@ import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { measureMemory } from 'node:vm';
 import type { Services } from '@quorate/member/internal';
 import { bytesAllowed, limits } from '@quorate/sharing';
-import { hugePageSwitch } from './huge-pages.ts';
 import { processMemoryBytes } from './process-memory.ts';
-import { memoryReturner } from './return-memory.ts';
+import { hugePageSwitch, memoryReturner } from './return-memory.ts';
 
 /** Interval between looks at the heap, in milliseconds. */
 const periodMs = 500;
