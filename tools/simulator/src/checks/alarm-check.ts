@@ -7,10 +7,7 @@ export function checkNoFalseAlarm({ members, violations, hasDecoy }: SimulatedCl
     const found = machine.member?.state.damage.found;
     machine.wasWrong ||= hasDecoy && found?.kind === 'content' && hasWrongRecord(machine) !== false;
     // Damaged notes say the worst.
-    const isTrue =
-      found?.kind === 'content'
-        ? machine.wasWrong || machine.isDamaged
-        : machine.mayLackData || machine.hadFailingReads;
+    const isTrue = found?.kind === 'content' ? machine.wasWrong || machine.isDamaged : machine.mayNeedRepair;
     if (found && !isTrue) violations.add('good data raises no alarm', `${machine.name}: ${found.problem}`);
     for (const [part, ids] of Object.entries(machine.member?.agreement.differingIn ?? {})) {
       if (ids.size > 0) violations.add('good data raises no alarm', `${machine.name}: others have other ${part}`);

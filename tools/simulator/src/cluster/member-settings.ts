@@ -7,6 +7,8 @@ import { simulatedPasswords, simulatedSignedTokens } from './simulated-passwords
 /** Keys of the clients that the operator never needs to write. */
 const limitedPrefixes = ['q/', 'r/a'];
 
+export const hasAutoReplace = ({ autoReplace, diskLosses }: Settings): boolean => autoReplace > 0 || diskLosses > 0;
+
 /** The flags of a simulated member. Times and sizes are small, so that everything happens within a run. */
 export function memberSettings(
   settings: Settings,
@@ -51,7 +53,7 @@ export function memberSettings(
     repairsMax: Number.POSITIVE_INFINITY,
     prefixQuotas: limitBytes > 0 ? limitedPrefixes.map((prefix) => ({ prefix: Buffer.from(prefix), limitBytes })) : [],
     holdsClusterVersion: settings.versionHold > 0 || undefined,
-    autoReplace: settings.autoReplace > 0 || settings.diskLosses > 0,
+    autoReplace: hasAutoReplace(settings),
     updatesPeerUrls: settings.updatePeerUrls > 0,
     initialCorruptCheck: settings.initialCorruptCheck > 0,
     corruptCheckMs,

@@ -148,6 +148,11 @@ export class SimulatedMember {
     return this.isDamaged || this.hasDamagedPages || this.hasLostDisk;
   }
 
+  /** The same, or its database could not be read. That is replaced, and the member abstains until it has caught up. */
+  get mayNeedRepair(): boolean {
+    return this.mayLackData || this.hadFailingReads;
+  }
+
   get isRunning(): boolean {
     return this.#life?.member !== undefined && this.#life.clock.isRunning;
   }

@@ -4,6 +4,7 @@ import { checkNoFalseAlarm } from '../checks/alarm-check.ts';
 import { HungLogCheck } from '../checks/hung-log-check.ts';
 import { LeaderCheck } from '../checks/leader-check.ts';
 import { between, fairWeather, type Weather } from '../cluster/link-weather.ts';
+import { hasAutoReplace } from '../cluster/member-settings.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { SimulatedMember } from '../cluster/simulated-member.ts';
 import { BadDisks } from './bad-disks.ts';
@@ -260,8 +261,7 @@ export class FaultInjector {
         // first. One that replaces itself, or may have done so, is left alone.
         const [target = machine] = this.#badDisks.damaged;
         const isLosing = this.#operator.isBusy || this.#cluster.members.some(({ hasLostDisk }) => hasLostDisk);
-        const { autoReplace, diskLosses } = this.#cluster.settings;
-        const replacesItself = autoReplace + diskLosses > 0 && target.isDamaged && !target.isGone;
+        const replacesItself = hasAutoReplace(this.#cluster.settings) && target.isDamaged && !target.isGone;
         if (isLosing || replacesItself || !mayLoseData(this.#cluster, target)) return undefined;
         void this.#operator.replace(target);
         return () => {};

@@ -18,12 +18,10 @@ export function dispensableOf(cluster: SimulatedCluster): SimulatedMember[] {
     view.length === machines.length && view.every((each) => hasRun(each) && !each.isLearner);
   if (cluster.hasDecoy || views.length === 0 || !views.every(isSettled)) return [];
   const { leader } = cluster;
-  // A database that cannot be read is replaced, and its member then abstains until it has caught up.
-  const mayHaveLost = (machine: SimulatedMember) => machine.mayLackData || machine.hadFailingReads;
   const rank = (machine: SimulatedMember) =>
-    mayHaveLost(machine) ? 0 : !machine.member ? 1 : machine === leader ? 2 : 3;
+    machine.mayNeedRepair ? 0 : !machine.member ? 1 : machine === leader ? 2 : 3;
   const minority = machines.toSorted((one, other) => rank(one) - rank(other)).slice(0, (machines.length - 1) >> 1);
-  return machines.some((machine) => mayHaveLost(machine) && !minority.includes(machine)) ? [] : minority;
+  return machines.some((machine) => machine.mayNeedRepair && !minority.includes(machine)) ? [] : minority;
 }
 
 /**
