@@ -49,6 +49,8 @@ export class RangeScan {
   #looked = 0;
   #bytesRead = 0;
   #isEstimated = false;
+  /** Bytes that will be read at least, as far as the index has been asked. */
+  #bytesMin = 0;
   #packed: PackedVersions | undefined;
   /** What has been read, if the answer's order is not that of the keys. */
   #sortable: SortableVersions | undefined;
@@ -178,9 +180,26 @@ export class RangeScan {
     return this.#bytesRead;
   }
 
+  /** Asks the index whether the first keys alone fill a slice. If so, {@link mayExceed} knows without a read. */
+  lookAhead(): boolean {
+    const { key, rangeEnd, countOnly } = this.request;
+    if (countOnly || !this.#readsValues || rangeEnd.length === 0) return false;
+    const { index } = this.#state;
+    const { entries } = index;
+    let keysLeft = Math.min(rangeSliceKeys.max, this.#fetchMax);
+    let bytes = 0;
+    index.visit(key, this.#end, (entry) => {
+      const position = entries.positionAt(entry, this.revision);
+      if (position >= 0 && !entries.isTombstoneAt(entry, position)) bytes += entries.valueBytesAt(entry, position);
+      return --keysLeft > 0;
+    });
+    this.#bytesMin = bytes;
+    return bytes > rangeSliceBytes.max;
+  }
+
   /** Whether more than `bytesMax` have been read, or will be if the other keys are like those of the first step. */
   mayExceed(bytesMax: number): boolean {
-    if (this.#bytesRead > bytesMax) return true;
+    if (Math.max(this.#bytesRead, this.#bytesMin) > bytesMax) return true;
     if (this.#next === undefined || this.#bytesRead === 0 || this.#isEstimated) return false;
     this.#isEstimated = true;
     const keysMax = (bytesMax * this.#versions) / this.#bytesRead;

@@ -3,7 +3,7 @@ import type { RangeRequest } from '@quorate/protocol';
 import type { Account, HeldBytes, Reads, Slices } from '@quorate/sharing';
 import type { RangeResult } from '../result/results.ts';
 import type { StoreState } from '../state/store-state.ts';
-import { hasFilters, isReordered, isStreamable } from './range-order.ts';
+import { hasFilters, isInKeyOrder, isReordered, isStreamable } from './range-order.ts';
 import { RangeScan, rangeSliceBytes, rangeSliceKeys, requireKnownOrder } from './range-scan.ts';
 import { scanUpTo } from './scan-in-slices.ts';
 import { type StreamContext, StreamedResponse } from './streamed-response.ts';
@@ -42,7 +42,9 @@ export function rangeInSlices<Result>(
     isRead = scan.step(rangeSliceKeys.max, rangeSliceBytes.max);
     return !isRead;
   };
-  if (!isSlow) reads.tryStep(readOnce, account);
+  // A slice that is read in vain before a response is streamed is most of the work for each later page of a list.
+  const isLargePage = request.revision > 0 && request.limit > 0 && isInKeyOrder(request) && scan.lookAhead();
+  if (!isSlow && !isLargePage) reads.tryStep(readOnce, account);
   if (isRead && (scan.keysRead <= sortedAtOnce.max || !isReordered(request))) return scan.result();
   const result = reads.run((held) => finish(scan, held, state), account, requireWanted);
   return result instanceof Promise ? result.finally(state.pins.pin(scan.revision)) : result;

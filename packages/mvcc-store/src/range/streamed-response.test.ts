@@ -255,6 +255,9 @@ it.each([false, true])('values in the file are streamed intact while pages are r
   await filled.database.close();
   const opened = await openTestStore({}, await open());
   disk.hasSlowReads = slow;
+  const { pageReads } = opened.database;
+  (await begin(opened, { ...everything, revision: opened.store.revision, limit: 60 })).close();
+  expect(opened.database.pageReads, 'a later page of a list is measured without a read').toBe(pageReads);
   const response = await begin(opened, everything);
   const parts: Uint8Array[] = [];
   disk.slowReads = 0;
