@@ -6,6 +6,7 @@ import { type EncodedMessage, isStreamed, joinMessage, type StreamedMessage } fr
 import type { StreamCall } from '../../rpc/call.ts';
 import { RpcError } from '../../status/rpc-error.ts';
 import { StatusCode } from '../../status/status-code.ts';
+import { Http2Call } from '../../transport/http2-call.ts';
 import type { KvBackend } from '../backend.ts';
 import type { EtcdServiceOptions } from '../service-options.ts';
 import { encodeRangePiece, type RangePage, readRangePage } from './range-page.ts';
@@ -68,13 +69,15 @@ function refuseUnsupported(request: RangeRequest): void {
   }
 }
 
-/** Reads pages, and adapts their number of keys to the size of the values. */
+/** Reads pages, and adapts their number of keys to the size of the values. A page is valid until the next is read. */
 class Pages {
   readonly #kv: KvBackend;
   readonly #call: StreamCall;
   readonly #targetBytes: number;
   readonly #collecting: Gate;
   #limit = firstLimit;
+  /** Weak, because nothing counts it while the next page waits for its turn. */
+  #lastMemory: WeakRef<Uint8Array> | undefined;
 
   constructor(kv: KvBackend, call: StreamCall, targetBytes: number, collecting: Gate) {
     this.#collecting = collecting;
@@ -106,7 +109,7 @@ class Pages {
   async #collect(message: StreamedMessage): Promise<Uint8Array> {
     using _place = await this.#collecting.enter(this.#call.peer.account);
     if (this.#call.ended) throw new RpcError(StatusCode.Canceled, 'context canceled');
-    const bytes = Buffer.allocUnsafeSlow(message.length);
+    const bytes = this.#memoryFor(message.length).subarray(0, message.length);
     let at = 0;
     for (let chunk = await message.read(0); chunk; chunk = await message.read(0)) {
       for (const part of chunk) {
@@ -116,6 +119,17 @@ class Pages {
     }
     assert(at === bytes.length, 'a streamed message is as long as announced');
     return bytes;
+  }
+
+  /** New memory for each page would cause a full garbage collection every few dozen pages. */
+  #memoryFor(length: number): Uint8Array {
+    // HTTP/2 copies what it sends. A caller in this process may keep the bytes.
+    if (!(this.#call instanceof Http2Call)) return Buffer.allocUnsafeSlow(length);
+    const last = this.#call.queuedBytes === 0 ? this.#lastMemory?.deref() : undefined;
+    if (last !== undefined && last.length >= length) return last;
+    const memory = Buffer.allocUnsafeSlow(length);
+    this.#lastMemory = new WeakRef(memory);
+    return memory;
   }
 
   async #ask(page: RangeRequest): Promise<EncodedMessage | StreamedMessage> {

@@ -176,16 +176,28 @@ it('a piece of RangeStream that cannot be read ends the call with its error, and
   expect(message.isClosed).toBe(true);
 });
 
-it('large values after small ones do not make a piece of RangeStream huge', async () => {
-  const backend = new FakeBackend();
+it('pieces of RangeStream are not huge after small values, nor overwritten before the client has them', async () => {
+  await using server = await TestServer.start({ address: { host: '127.0.0.1', port } });
+  const { backend } = server;
   const streamedRange: KvBackend['streamedRange'] = async (page, raw, call, responder) =>
     responder.stream?.(new Chunks(Buffer.concat([await backend.kv.range(page, raw, call)].flat())));
   const client = new LocalClient({ maxRequestBytes: 10_000 }, backend);
-  for (let index = 100; index < 400; index++) {
-    await client.call(Put, { key: Buffer.from(`k${index}`), value: Buffer.alloc(index < 300 ? 1 : 5000) });
+  const values = Array.from({ length: 1400 }, (_, index) => `${index}`.padEnd(index < 200 ? 1 : 5000, `${index}`));
+  for (const [at, value] of values.entries()) {
+    await client.call(Put, { key: Buffer.from(`k${1000 + at}`), value: Buffer.from(value) });
   }
   Object.assign(backend.kv, { streamedRange });
-  const pieces = await client.stream(RangeStream, { key: Buffer.from('k'), rangeEnd: Buffer.from('l') }).rest();
-  expect(pieces.flatMap(({ rangeResponse }) => rangeResponse?.kvs)).toHaveLength(300);
-  expect(Math.max(...pieces.map((piece) => RangeStream.response.size(piece)))).toBeLessThan(21_000);
+  const all = RangeRequest.create({ key: Buffer.from('k'), rangeEnd: Buffer.from('l') });
+  const local = await client.stream(RangeStream, { ...all, limit: 300 }).rest();
+  expect(Math.max(...local.map((piece) => RangeStream.response.size(piece)))).toBeLessThan(21_000);
+  const remote = new Client(`127.0.0.1:${port}`, credentials.createInsecure());
+  onTestFinished(() => remote.close());
+  const encode = () => Buffer.from(RangeRequest.encode(all));
+  const sent = await remote.makeServerStreamRequest(RangeStream.path, encode, RangeStream.response.decode, 0).toArray();
+  for (const pieces of [local, sent as typeof local]) {
+    const read = pieces.flatMap(({ rangeResponse }) => rangeResponse?.kvs ?? []);
+    expect(read.map(({ value }) => Buffer.from(value).toString())).toEqual(
+      pieces === local ? values.slice(0, 300) : values,
+    );
+  }
 });
