@@ -1,7 +1,8 @@
 import { execFile } from 'node:child_process';
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { connect } from 'node:net';
+import { connect, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connect as connectTls } from 'node:tls';
@@ -109,6 +110,8 @@ it('handshakes that end with the connection are reported once, with the address 
     await expect.poll(() => rejected).toEqual(left);
   }
   for (const leave of ['end', 'resetAndDestroy'] as const) {
+    const accepted = Promise.withResolvers<unknown>();
+    subscribe('net.server.socket', accepted.resolve);
     const client = connect(port, '127.0.0.1').on('error', () => {});
     await once(client, 'connect');
     const reason =
@@ -116,7 +119,9 @@ it('handshakes that end with the connection are reported once, with the address 
     left.push(`127.0.0.1:${client.localPort} ${reason}`);
     // The start of a record that contains a ClientHello.
     client.write(Buffer.from([22, 3, 1, 0, 200]));
-    await new Promise((resolve) => setTimeout(resolve, 50));
+    const { socket } = (await accepted.promise) as { socket: Socket };
+    unsubscribe('net.server.socket', accepted.resolve);
+    await expect.poll(() => socket.bytesRead).toBe(5);
     client[leave]();
     await expect.poll(() => rejected).toEqual(left);
   }

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { MemberProcess } from '../../process/member-process.ts';
 import { call, eventually, holds, put, writes } from '../suite/gateway.ts';
@@ -84,9 +84,8 @@ export const disks: readonly Scenario[] = [
       member.start([member]);
       await writes([member]);
       for (const key of 'abcdef') await eventually('large write', () => put(member, key, 'x'.repeat(1_000_000)));
-      // Both programs have committed their database by then.
       await call(member, 'maintenance/hash');
-      await sleep(1_000);
+      await eventually('commit', () => statSync(`${member.dataDir}/member/snap/db`).blocks * 512 > 6_000_000);
       const filler = `${member.dataDir}/filler`;
       world.shell(`cat /dev/zero > ${filler} || truncate -s -2M ${filler}`);
       await assert.rejects(call(member, 'maintenance/defragment'));
