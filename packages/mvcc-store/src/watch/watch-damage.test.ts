@@ -133,6 +133,7 @@ it('a record that cannot be decoded, on a page whose checksum is right, fails it
   listener.watch(0, 'a', 'z', { startRevision: 2 });
   await clock.runTurns();
   expect(listener.take()).toEqual([expect.stringMatching(/^0 failed: .*revision 2\/0 cannot be decoded/)]);
+  expect(reported).toMatchObject([{ code: 'corrupt' }]);
   void store.compact(2).done.catch(() => {});
   for (const hash of [() => store.hashRange({ from: 0, to: 3, floor: 2 }), () => store.hashKv(3)]) {
     await expect(settle<unknown>(clock, hash())).rejects.toThrow('revision 2/0 cannot be decoded');

@@ -188,7 +188,7 @@ it('pieces of RangeStream are not huge after small values, nor overwritten befor
   }
   Object.assign(backend.kv, { streamedRange });
   const all = RangeRequest.create({ key: Buffer.from('k'), rangeEnd: Buffer.from('l') });
-  const local = await client.stream(RangeStream, { ...all, limit: 300 }).rest();
+  const local = await client.stream(RangeStream, { ...all, rangeEnd: Buffer.from('k1300') }).rest();
   expect(Math.max(...local.map((piece) => RangeStream.response.size(piece)))).toBeLessThan(21_000);
   const remote = new Client(`127.0.0.1:${port}`, credentials.createInsecure());
   onTestFinished(() => remote.close());
