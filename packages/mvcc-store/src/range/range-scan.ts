@@ -7,6 +7,7 @@ import { encodeKeyOnly } from '../state/key-value.ts';
 import type { StoreState } from '../state/store-state.ts';
 import { StoreError } from '../store-error.ts';
 import { rangeEndOf } from '../tree-index/key-text.ts';
+import { visibleBytes } from '../tree-index/visible-bytes.ts';
 import { findFirstCreated } from './first-created.ts';
 import { hasFilters, isReordered, needsAll } from './range-order.ts';
 import { SortableVersions } from './sortable-versions.ts';
@@ -185,12 +186,10 @@ export class RangeScan {
     const { key, rangeEnd, countOnly } = this.request;
     if (countOnly || !this.#readsValues || rangeEnd.length === 0) return false;
     const { index } = this.#state;
-    const { entries } = index;
     let keysLeft = Math.min(rangeSliceKeys.max, this.#fetchMax);
     let bytes = 0;
     index.visit(key, this.#end, (entry) => {
-      const position = entries.positionAt(entry, this.revision);
-      if (position >= 0 && !entries.isTombstoneAt(entry, position)) bytes += entries.valueBytesAt(entry, position);
+      bytes += visibleBytes(index.entries, entry, this.revision);
       return --keysLeft > 0;
     });
     this.#bytesMin = bytes;

@@ -12,6 +12,7 @@ import { requireKnownOrder } from '../range/range-scan.ts';
 import type { StoreState } from '../state/store-state.ts';
 import { StoreError } from '../store-error.ts';
 import { rangeEndOf } from '../tree-index/key-text.ts';
+import { visibleBytes } from '../tree-index/visible-bytes.ts';
 
 /** Bytes that a txn may read. It holds all of them in memory. */
 const bytesReadMax = 200 * 1024 * 1024;
@@ -95,7 +96,7 @@ class ReadBudget {
     const { index } = this.#state;
     if (rangeEnd.length === 0) {
       const entry = readMax > 0 ? index.find(key) : 0;
-      if (entry !== 0) this.#spend(0, this.#bytesOf(entry, revision));
+      if (entry !== 0) this.#spend(0, visibleBytes(this.#state.index.entries, entry, revision));
       return;
     }
     const end = rangeEndOf(key, rangeEnd);
@@ -103,23 +104,13 @@ class ReadBudget {
     if (readMax === 0) return;
     let read = 0;
     index.visit(key, end, (entry) => {
-      const bytes = this.#bytesOf(entry, revision);
+      const bytes = visibleBytes(this.#state.index.entries, entry, revision);
       if (bytes > 0) {
         this.#spend(keyCost, bytes);
         read++;
       }
       return read < readMax;
     });
-  }
-
-  /** Size of the version that a read at a revision finds; 0 if there is none. */
-  #bytesOf(entry: number, revision: number): number {
-    const { entries } = this.#state.index;
-    if (revision <= 0 || entries.main(entry) <= revision) {
-      return entries.isDeleted(entry) ? 0 : entries.valueBytes(entry);
-    }
-    const position = entries.positionAt(entry, revision);
-    return position < 0 || entries.isTombstoneAt(entry, position) ? 0 : entries.valueBytesAt(entry, position);
   }
 
   #spend(keys: number, bytes = 0): void {
