@@ -4,6 +4,7 @@ import { keyText } from '../tree-index/key-text.ts';
 // Tags of mvccpb.KeyValue: field number and wire type.
 const keyTag = 0x0a;
 const createRevisionTag = 0x10;
+const modRevisionTag = 0x18;
 const versionTag = 0x20;
 const valueTag = 0x2a;
 const leaseTag = 0x30;
@@ -52,6 +53,9 @@ export class RecordReader {
         case createRevisionTag:
           this.createRevision = readInt64(kv, at, end);
           break;
+        case modRevisionTag:
+          readInt64(kv, at, end);
+          break;
         case versionTag:
           this.version = readInt64(kv, at, end);
           break;
@@ -64,6 +68,8 @@ export class RecordReader {
           this.lease = readInt64Bigint(kv, at, end);
           break;
         default:
+          // Throws for a known field of the wrong type.
+          KeyValue.decode(kv, start, end);
           cursor.position = skipField(kv, at, end, tag);
       }
     }

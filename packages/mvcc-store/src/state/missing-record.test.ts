@@ -76,11 +76,15 @@ it.each([0, 1])('so does the last record of a revision since the start, with %i 
   expect(await watchAll(opened, 11)).toEqual([expect.stringMatching('^0 failed: .*revision 12/1 ')]);
 });
 
-it('a read reports a record of another size than was written', async () => {
+it.each([
+  ['another size than was written', '0a0178', 'of the key "k5" has 3 bytes instead of'],
+  ['a value beyond its end', '0a026b351005180520012a0276', 'cannot be decoded'],
+  ['a field of the wrong type', '0a026b3510051a0020012a0176', 'cannot be decoded'],
+])('a read reports a record with %s', async (_, hex, problem) => {
   const opened = await (await filledStore()).reopen();
   const reports = reportsOf(opened);
-  opened.store.backend.put('key', revisionKey(5, 0), Uint8Array.of(0x0a, 0x01, 0x78));
-  expect(() => opened.store.range(range('k5'))).toThrow('revision 5/0 of the key "k5" has 3 bytes instead of');
+  opened.store.backend.put('key', revisionKey(5, 0), Buffer.from(hex, 'hex'));
+  expect(() => opened.store.range(range('k5'))).toThrow(`revision 5/0 ${problem}`);
   expect(reports).toHaveLength(1);
 });
 

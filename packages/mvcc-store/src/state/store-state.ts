@@ -3,7 +3,7 @@ import { DecodeError, mainOf, revisionKey, revisionKeyBytes, subOf, writeRevisio
 import type { Backend } from '../backend/backend.ts';
 import type { WrittenSums } from '../hash/written-sums.ts';
 import { RecordCounts } from '../history/record-counts.ts';
-import { keyOf } from '../history/record-reader.ts';
+import { keyOf, RecordReader } from '../history/record-reader.ts';
 import { StoreError } from '../store-error.ts';
 import { keyBytes, keyText } from '../tree-index/key-text.ts';
 import type { TreeIndex } from '../tree-index/tree-index.ts';
@@ -20,6 +20,7 @@ const readAheadShareMin = 1 / 6;
 const readAheadEveryMs = 30_000;
 
 const scratchKey = new Uint8Array(revisionKeyBytes);
+const reader = new RecordReader();
 
 interface VersionsWanted {
   readonly keysMax: number;
@@ -226,10 +227,20 @@ export class StoreState {
   #read(entry: number, main: number, sub: number, bytes: number, isTransient: boolean): Uint8Array {
     writeRevisionKey(scratchKey, main, sub);
     const kv = this.backend.bucket('key').get(scratchKey, isTransient);
-    if (kv?.length === bytes) return kv;
+    if (kv?.length === bytes) return this.#decodable(main, sub, kv);
     const shown = JSON.stringify(keyText(this.index.entries.key(entry)));
     const problem = kv === undefined ? 'is not in it' : `has ${kv.length} bytes instead of ${bytes}`;
     throw this.#damaged(`revision ${main}/${sub} of the key ${shown} ${problem}`);
+  }
+
+  /** Checked here once, since most records go into a response without being decoded. */
+  #decodable(main: number, sub: number, kv: Uint8Array): Uint8Array {
+    try {
+      reader.read(kv, 0, kv.length);
+      return kv;
+    } catch (error) {
+      throw this.#undecodable(error, main, sub);
+    }
   }
 
   /** Every read that finds wrong content gets its error here, so that each of them starts a repair. */
