@@ -1,4 +1,5 @@
 import type { Pace } from '@quorate/sharing';
+import { keyOf } from '../history/record-reader.ts';
 import type { HashKvResult } from '../result/results.ts';
 import type { StoreState } from '../state/store-state.ts';
 import { StoreError } from '../store-error.ts';
@@ -20,7 +21,7 @@ export async function hashKv(state: StoreState, pace: Pace, requested: number): 
     using transaction = await state.backend.beginRead();
     const { index: keys } = state;
     const isKept = (main: number, sub: number, kv: Uint8Array) => {
-      const entry = keys.find(state.keyOfRecord(main, sub, kv));
+      const entry = keys.find(keyOf(state.checked(main, sub, kv)));
       return entry !== 0 && keys.entries.isKept(entry, main, sub, revision, false);
     };
     const hasher = new KvHasher({ compactRevision, revision, isKept: keepsAny ? isKept : undefined });

@@ -2,6 +2,7 @@ import { crc32c } from '@quorate/crc32c';
 import type { Clock } from '@quorate/ports';
 import { mainOf, revisionKey, subOf } from '@quorate/protocol';
 import { Gate, type Turns } from '@quorate/sharing';
+import { keyOf } from '../history/record-reader.ts';
 import type { StoreState } from '../state/store-state.ts';
 import { StoreError } from '../store-error.ts';
 import { WrittenSums } from './written-sums.ts';
@@ -132,7 +133,7 @@ export class RangeHashes {
           costBytes += recordCostBytes + end - start;
           if (main <= floor) {
             const sub = subOf(bytes, start);
-            const key = state.keyOfRecord(main, sub, leaf.value(at));
+            const key = keyOf(state.checked(main, sub, leaf.value(at)));
             // `--bump-revision` leaves a record without a key.
             const entry = key.length > 0 ? index.find(key) : 0;
             if (entry === 0 || !index.entries.isKept(entry, main, sub, floor, false)) continue;

@@ -1,4 +1,13 @@
-import { cursor, KeyValue, readInt64, readInt64Bigint, readLength, readTag, skipField } from '@quorate/protocol';
+import {
+  cursor,
+  DecodeError,
+  KeyValue,
+  readInt64,
+  readInt64Bigint,
+  readLength,
+  readTag,
+  skipField,
+} from '@quorate/protocol';
 import { keyText } from '../tree-index/key-text.ts';
 
 // Tags of mvccpb.KeyValue: field number and wire type.
@@ -22,6 +31,12 @@ export function keyTextOf(kv: Uint8Array): string {
   if (kv[0] !== keyTag) return keyText(keyOf(kv));
   const length = readLength(kv, 1, kv.length);
   return keyText(kv, cursor.position, cursor.position + length);
+}
+
+/** What is wrong with the record of a revision, by the error of its decoder. Throws any other error. */
+export function undecodable(error: unknown, main: number, sub: number): string {
+  if (!(error instanceof DecodeError)) throw error;
+  return `revision ${main}/${sub} cannot be decoded: ${error.reason}`;
 }
 
 /** Reads the fields that the index needs from encoded versions, one at a time, and skips their values. */
@@ -68,8 +83,7 @@ export class RecordReader {
           this.lease = readInt64Bigint(kv, at, end);
           break;
         default:
-          // Throws for a known field of the wrong type.
-          KeyValue.decode(kv, start, end);
+          if (tag >>> 3 <= leaseTag >>> 3) throw new DecodeError('WRONG_WIRE_TYPE', at, `no field has the tag ${tag}`);
           cursor.position = skipField(kv, at, end, tag);
       }
     }

@@ -79,8 +79,7 @@ export class SortedCursor {
     const hasReadEnough = backend.beginSlice();
     while (!this.isRead && !isSliceFull(use) && !hasReadEnough()) {
       const key = this.#keyAt(this.#versionsRead);
-      const kv = backend.bucket('key').get(key, true);
-      if (kv === undefined) throw state.missing(mainOf(key), subOf(key));
+      const kv = state.checked(mainOf(key), subOf(key), backend.bucket('key').get(key, true));
       copy(kv);
       this.#versionsRead++;
       use.keys++;

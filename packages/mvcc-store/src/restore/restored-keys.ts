@@ -1,11 +1,12 @@
 import type { Leaf, OpeningScan } from '@quorate/bbolt';
 import { crc32c } from '@quorate/crc32c';
-import type { Clock } from '@quorate/ports';
+import { type Clock, recoveryAdvice } from '@quorate/ports';
 import { isRevisionKey, mainOf, revisionKeyBytes, subOf } from '@quorate/protocol';
+import { startRevisionMax } from '@quorate/protocol/internal';
 import { type Pace, Turns } from '@quorate/sharing';
 import type { Backend } from '../backend/backend.ts';
 import { RecordCounts } from '../history/record-counts.ts';
-import { RecordReader } from '../history/record-reader.ts';
+import { RecordReader, undecodable } from '../history/record-reader.ts';
 import { StoreError } from '../store-error.ts';
 import { IndexBuilder } from '../tree-index/index-builder.ts';
 import { keyText } from '../tree-index/key-text.ts';
@@ -71,7 +72,13 @@ export class RestoredKeys implements OpeningScan {
     this.recordCounts.set(main, sub + 1);
     this.recordSum = (this.recordSum + crc32c(bytes, 0, start, end)) | 0;
     const reader = this.#reader;
-    reader.read(bytes, kvStart, end);
+    try {
+      reader.read(bytes, kvStart, end);
+    } catch (error) {
+      // A sound record cannot be decoded either if its revision is too high.
+      checkRevision(main);
+      throw new StoreError('corrupt', `${undecodable(error, main, sub)}; ${recoveryAdvice}`);
+    }
     const { keyStart, keyEnd, lease } = reader;
     const isTombstone = kvStart - start > revisionKeyBytes;
     const { createRevision, version } = reader;
@@ -79,4 +86,13 @@ export class RestoredKeys implements OpeningScan {
     if (lease !== 0n && !isTombstone) this.leases.set(keyText(bytes.subarray(keyStart, keyEnd)), lease);
     else if (this.leases.size > 0) this.leases.delete(keyText(bytes.subarray(keyStart, keyEnd)));
   }
+}
+
+/** This is no damage, so the error must not lead to a repair. */
+export function checkRevision(revision: number): void {
+  if (revision <= startRevisionMax) return;
+  throw new RangeError(
+    `the database has a revision of about ${revision}, and Quorate supports at most ${startRevisionMax}. ` +
+      'Keep running etcd on it, or restore an older snapshot with a smaller --bump-revision, such as 1000000000',
+  );
 }

@@ -86,6 +86,15 @@ it.each([
   opened.store.backend.put('key', revisionKey(5, 0), Buffer.from(hex, 'hex'));
   expect(() => opened.store.range(range('k5'))).toThrow(`revision 5/0 ${problem}`);
   expect(reports).toHaveLength(1);
+  if (problem !== 'cannot be decoded') return;
+  expect(await watchAll(opened)).toEqual([expect.stringContaining(problem)]);
+  await expect(opened.reopen()).rejects.toMatchObject({ code: 'corrupt', message: expect.stringContaining(problem) });
+});
+
+it('a record whose revision is too high to be decoded is not damage', async () => {
+  const opened = await filledStore();
+  opened.store.backend.put('key', revisionKey(5, 0).with(0, 1), Buffer.from('0a016b18858080808080808001', 'hex'));
+  await expect(opened.reopen()).rejects.toThrow('a smaller --bump-revision');
 });
 
 it('a gap that the database had when it was opened is not damage, because tools may leave one', async () => {

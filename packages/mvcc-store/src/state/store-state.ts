@@ -1,9 +1,9 @@
 import { recoveryAdvice } from '@quorate/ports';
-import { DecodeError, mainOf, revisionKey, revisionKeyBytes, subOf, writeRevisionKey } from '@quorate/protocol';
+import { mainOf, revisionKey, revisionKeyBytes, subOf, writeRevisionKey } from '@quorate/protocol';
 import type { Backend } from '../backend/backend.ts';
 import type { WrittenSums } from '../hash/written-sums.ts';
 import { RecordCounts } from '../history/record-counts.ts';
-import { keyOf, RecordReader } from '../history/record-reader.ts';
+import { RecordReader, undecodable } from '../history/record-reader.ts';
 import { StoreError } from '../store-error.ts';
 import { keyBytes, keyText } from '../tree-index/key-text.ts';
 import type { TreeIndex } from '../tree-index/tree-index.ts';
@@ -166,8 +166,8 @@ export class StoreState {
   /**
    * Calls `visit` for each record from a revision on, in order, until it returns false.
    *
-   * @throws StoreError `corrupt` at a gap in the history, which would make a watcher miss an event, or if `visit`
-   *   cannot decode a record
+   * @throws StoreError `corrupt` at a gap in the history, which would make a watcher miss an event, or at a record
+   *   that cannot be decoded
    */
   visitRecords(revision: number, visit: (recordKey: Uint8Array, kv: Uint8Array) => boolean): void {
     const cursor = this.backend.bucket('key').cursor();
@@ -180,42 +180,39 @@ export class StoreState {
       if (main >= checkedFrom) {
         const sub = subOf(key);
         if (main > lastMain) this.#requireLast(lastMain, lastSub);
-        if (main === lastMain && sub !== lastSub + 1) throw this.missing(main, lastSub + 1);
-        if (main > lastMain && (main > lastMain + 1 || sub > 0)) throw this.missing(lastMain + 1, 0);
+        if (main === lastMain && sub !== lastSub + 1) throw this.#missing(main, lastSub + 1);
+        if (main > lastMain && (main > lastMain + 1 || sub > 0)) throw this.#missing(lastMain + 1, 0);
         lastMain = main;
         lastSub = sub;
       }
-      try {
-        if (!visit(key, cursor.value as Uint8Array)) return;
-      } catch (error) {
-        throw this.#undecodable(error, main, subOf(key));
-      }
+      if (!visit(key, this.checked(main, subOf(key), cursor.value))) return;
     }
     this.#requireLast(lastMain, lastSub);
-    if (lastMain < this.revision) throw this.missing(lastMain + 1, 0);
+    if (lastMain < this.revision) throw this.#missing(lastMain + 1, 0);
   }
 
-  /** The key in a stored record. @throws StoreError `corrupt` if it cannot be decoded */
-  keyOfRecord(main: number, sub: number, kv: Uint8Array): Uint8Array {
+  /**
+   * Returns a record that was read from the database. Pages that etcd wrote have no checksums, and most records go into
+   * a response without being decoded.
+   *
+   * @throws StoreError `corrupt` if it is missing or cannot be decoded
+   */
+  checked(main: number, sub: number, kv: Uint8Array | undefined): Uint8Array {
+    if (kv === undefined) throw this.#missing(main, sub);
     try {
-      return keyOf(kv);
+      reader.read(kv, 0, kv.length);
+      return kv;
     } catch (error) {
-      throw this.#undecodable(error, main, sub);
+      throw this.#damaged(undecodable(error, main, sub));
     }
-  }
-
-  /** Pages that etcd wrote have no checksums, so a damaged record can get as far as a decoder. */
-  #undecodable(error: unknown, main: number, sub: number): unknown {
-    if (!(error instanceof DecodeError)) return error;
-    return this.#damaged(`revision ${main}/${sub} cannot be decoded: ${error.reason}`);
   }
 
   #requireLast(main: number, sub: number): void {
-    if (sub + 1 < this.recordCounts.of(main)) throw this.missing(main, sub + 1);
+    if (sub + 1 < this.recordCounts.of(main)) throw this.#missing(main, sub + 1);
   }
 
   /** Reports that a record is missing, and returns the error to throw. */
-  missing(main: number, sub: number): StoreError {
+  #missing(main: number, sub: number): StoreError {
     return this.#damaged(`revision ${main}/${sub} is not in it`);
   }
 
@@ -227,20 +224,10 @@ export class StoreState {
   #read(entry: number, main: number, sub: number, bytes: number, isTransient: boolean): Uint8Array {
     writeRevisionKey(scratchKey, main, sub);
     const kv = this.backend.bucket('key').get(scratchKey, isTransient);
-    if (kv?.length === bytes) return this.#decodable(main, sub, kv);
+    if (kv?.length === bytes) return this.checked(main, sub, kv);
     const shown = JSON.stringify(keyText(this.index.entries.key(entry)));
     const problem = kv === undefined ? 'is not in it' : `has ${kv.length} bytes instead of ${bytes}`;
     throw this.#damaged(`revision ${main}/${sub} of the key ${shown} ${problem}`);
-  }
-
-  /** Checked here once, since most records go into a response without being decoded. */
-  #decodable(main: number, sub: number, kv: Uint8Array): Uint8Array {
-    try {
-      reader.read(kv, 0, kv.length);
-      return kv;
-    } catch (error) {
-      throw this.#undecodable(error, main, sub);
-    }
   }
 
   /** Every read that finds wrong content gets its error here, so that each of them starts a repair. */

@@ -1,8 +1,8 @@
 import { silentLogger } from '@quorate/ports';
-import { readCompactMarks, startRevisionMax } from '@quorate/protocol/internal';
+import { readCompactMarks } from '@quorate/protocol/internal';
 import type { Pace, Turns } from '@quorate/sharing';
 import { Compactor } from '../compaction/compactor.ts';
-import type { RestoredKeys } from '../restore/restored-keys.ts';
+import { checkRevision, type RestoredKeys } from '../restore/restored-keys.ts';
 import { StoreState } from '../state/store-state.ts';
 import type { TreeIndex } from '../tree-index/tree-index.ts';
 import { PrefixMeters } from '../usage/prefix-meters.ts';
@@ -54,13 +54,4 @@ export function loadState(
     compactor.schedule(scheduled).catch(() => {});
   }
   return [state, compactor];
-}
-
-/** This is no damage, so the error must not lead to a repair. */
-function checkRevision(revision: number): void {
-  if (revision <= startRevisionMax) return;
-  throw new RangeError(
-    `the database has a revision of about ${revision}, and Quorate supports at most ${startRevisionMax}. ` +
-      'Keep running etcd on it, or restore an older snapshot with a smaller --bump-revision, such as 1000000000',
-  );
 }

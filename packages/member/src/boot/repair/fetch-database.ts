@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { Database, type ReadTransaction } from '@quorate/bbolt';
+import { RestoredKeys } from '@quorate/mvcc-store';
 import { assert, type Disk, pause } from '@quorate/ports';
 import { ConfChange, EntryType, hexId } from '@quorate/protocol';
 import { repairsMaxDefault } from '@quorate/protocol/internal';
@@ -157,7 +158,7 @@ async function fetchFrom(donor: Donor, sent: AsyncIterable<Uint8Array>, options:
   }
 }
 
-/** Reads another member's database, with `checksAll` every page. Rejects if this member cannot continue from it. */
+/** Reads another member's database, with `checksAll` each record. Rejects if this member cannot continue from it. */
 export async function readUsable(disk: Disk, path: string, memberId: bigint, indexMin: number, checksAll = false) {
   const members: ClusterMember[] = [];
   let isVersioned = false;
@@ -182,7 +183,7 @@ export async function readPosition(
   checksAll = false,
   more?: (read: ReadTransaction) => void,
 ) {
-  const scan = checksAll ? { bucket: 'key', onLeaf() {} } : undefined;
+  const scan = checksAll ? new RestoredKeys() : undefined;
   const database = await Database.open({ disk, path, readOnly: true }, scan);
   try {
     using transaction = database.beginRead();
