@@ -1,6 +1,8 @@
 import type { Histogram } from '@quorate/ports';
 import { formatGoFloat } from './go-float.ts';
 
+const needsEscape = /[\\"\n]/;
+
 export type MetricType = 'counter' | 'gauge' | 'histogram' | 'summary';
 
 /**
@@ -94,5 +96,6 @@ function labelText(labels: Labels): string {
 }
 
 function escapeLabel(value: string): string {
+  if (!needsEscape.test(value)) return value;
   return value.replaceAll('\\', '\\\\').replaceAll('"', '\\"').replaceAll('\n', '\\n');
 }
