@@ -39,7 +39,7 @@ export class Prometheus {
     const flags = [`--config.file=${world.file('prometheus.yml', JSON.stringify(settings))}`];
     spawn('prometheus', [...flags, `--web.listen-address=${address}`, `--storage.tsdb.path=${world.folder}/tsdb`], {
       stdio: 'ignore',
-      env: { ...process.env, GOMAXPROCS: '1' },
+      env: { ...process.env, GOMAXPROCS: '1', GOGC: '400' },
     });
     await eventually('scrape', async () => (await prometheus.query('up == 1')).length === targets.length);
     return prometheus;

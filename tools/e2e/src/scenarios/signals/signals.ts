@@ -7,8 +7,8 @@ import { eventually } from '../suite/gateway.ts';
 import type { World } from '../suite/world.ts';
 import { Prometheus } from './prometheus.ts';
 
-/** Backups pause for up to a minute after a failure. */
-const patienceMs = 150_000;
+/** Backups pause for up to a minute after a failure. Each look is costly, and alerts change only once a second. */
+const poll = <T>(what: string, look: () => Promise<T>) => eventually(what, look, 150_000, 800);
 
 interface Finding {
   readonly level: string;
@@ -87,7 +87,7 @@ export class Signals {
       for (const alert of (await this.#prometheus?.firing()) ?? missing) missing.delete(alert);
       assert.deepEqual([...missing], []);
     };
-    await eventually('alert', look, patienceMs);
+    await poll('alert', look);
     this.hasFired = true;
   }
 
@@ -100,7 +100,7 @@ export class Signals {
       if (finding.level !== 'note') assert.equal(status, 1);
       return finding;
     };
-    const finding = await eventually(`finding ${text}`, look, patienceMs);
+    const finding = await poll(`finding ${text}`, look);
     this.wasNamed = true;
     return finding;
   }
@@ -108,14 +108,14 @@ export class Signals {
   /** Waits until no alert fires, and `doctor` has found no problems. */
   async quiet(): Promise<void> {
     const noAlert = async () => assert.deepEqual((await this.#prometheus?.firing()) ?? [], []);
-    await eventually('end of the alerts', noAlert, patienceMs);
+    await poll('end of the alerts', noAlert);
     const isWell = async () => {
       const { status, findings } = await this.#doctor();
       // Before a fault, a note may warn of it.
       const isNamed = this.wasNamed && findings.some(({ condition }) => condition === this.#expected.condition);
       assert.ok(status === 0 && !isNamed, JSON.stringify(findings));
     };
-    await eventually('clean bill from doctor', isWell, patienceMs);
+    await poll('clean bill from doctor', isWell);
   }
 
   /** Expects `doctor --can-stop` to say yes only for these members. It cannot tell for etcd's leader. */

@@ -15,10 +15,14 @@ export interface Target {
 const patienceMs = 90_000;
 /** A put that is lost with a leader fails only after seconds, which would count as part of the outage. */
 const putMsMax = 5_000;
-const pauseMs = 200;
 
 /** Repeats `attempt` until it neither throws nor returns false. Then fails with "no WHAT", and the last error. */
-export async function eventually<T>(what: string, attempt: () => T | Promise<T>, msMax = patienceMs): Promise<T> {
+export async function eventually<T>(
+  what: string,
+  attempt: () => T | Promise<T>,
+  msMax = patienceMs,
+  pauseMs = 200,
+): Promise<T> {
   let reason = '';
   for (const endMs = performance.now() + msMax; performance.now() < endMs; await sleep(pauseMs)) {
     try {
