@@ -48,60 +48,49 @@ export const ci: readonly Stage[] = [
   ],
 ];
 
-/** Each of these keeps both processors busy. */
-const busy: Stage = [
+const rarePaths = "-t 'no false alarm|npx starts|3.6 takes over.*configuration file'";
+const clientTests = tests('long.test --project=@quorate/client');
+
+/**
+ * The first two lanes get about one processor each. The earlier releases' tests are the least patient, so parts that
+ * mostly wait run beside them. Both lanes end with a part that can use what the other leaves.
+ */
+const shared: Stage = [
   [
-    { name: 'artifacts', minutes: 5, command: tests(...files(artifacts)) },
-    { name: 'slow-faults', minutes: 2, command: tests(...files([...slowFaults, 'src/mutants'])) },
-    { name: 'slow-stories', minutes: 2, command: tests(...files(slowStories)) },
-    { name: 'earlier-releases', minutes: 10, command: many(tests('earlier-programs.long')) },
-    { name: 'costliest', minutes: 4, command: many(tests(...files(costliest))) },
+    { name: 'earlier-releases', minutes: 16, command: many(tests('earlier-programs.long')) },
+    { name: 'kubernetes-api', minutes: 2, command: 'tools/e2e/kubernetes-api/run.sh bin/quorate' },
+    { name: 'etcd-3-4', minutes: 1, command: `QUORATE_CLIENT_SERVERS=etcd-3.4 ${clientTests}` },
+    { name: 'power-cuts', minutes: 1, command: 'npm run --silent torture -- --power-cuts --seed 1 --rounds 10' },
+    { name: 'costliest', minutes: 8, command: many(tests(...files(costliest))) },
+    { name: 'slow-faults', minutes: 8, command: tests(...files([...slowFaults, 'src/mutants'])) },
+    { name: 'artifacts', minutes: 9, command: tests(...files(artifacts)) },
+    { name: 'slow-stories', minutes: 5, command: tests(...files(slowStories)) },
+  ],
+  [
+    { name: 'helm-chart', minutes: 9, command: 'tools/e2e/helm-chart.sh' },
+    { name: 'shadow', minutes: 7, command: many(tests('shadow.long')) },
+    { name: 'kubernetes-storage', minutes: 5, command: 'tools/e2e/kubernetes-storage/run.sh' },
+    { name: 'shadow-kubernetes', minutes: 2, command: 'tools/e2e/kubernetes.sh shadow' },
+    {
+      name: 'rare-paths',
+      minutes: 3,
+      command: many(tests(...files(['agreement', 'git-install', 'held-version']), rarePaths)),
+    },
+    { name: 'signals', minutes: 16, command: scenarios("--only quorate '^signal '") },
+    { name: 'scenarios-deployed', minutes: 8, command: scenarios("--only quorate 'flags of the chart|kubeadm patch'") },
   ],
   // These members are idle most of the time.
   [{ name: 'long-leases', minutes: 7, command: 'npm run --silent histories -- --seed 3,63 --linger' }],
 ];
 
-/** These wait much of the time, and no lane needs more than one processor. */
-const light: Stage = [
-  [
-    {
-      name: 'etcd-3-4',
-      minutes: 1,
-      command: `QUORATE_CLIENT_SERVERS=etcd-3.4 ${tests('long.test --project=@quorate/client')}`,
-    },
-    {
-      name: 'rare-paths',
-      minutes: 2,
-      command: many(
-        tests(
-          ...files(['agreement', 'git-install', 'held-version']),
-          "-t 'no false alarm|npx starts|3.6 takes over.*configuration file'",
-        ),
-      ),
-    },
-    { name: 'shadow', minutes: 4, command: many(tests('shadow.long')) },
-    { name: 'power-cuts', minutes: 2, command: 'npm run --silent torture -- --power-cuts --seed 1 --rounds 10' },
-    { name: 'kubernetes-api', minutes: 2, command: 'tools/e2e/kubernetes-api/run.sh bin/quorate' },
-  ],
-  [
-    { name: 'helm-chart', minutes: 8, command: 'tools/e2e/helm-chart.sh' },
-    { name: 'shadow-kubernetes', minutes: 4, command: 'tools/e2e/kubernetes.sh shadow' },
-  ],
-];
-
-/** The first lane fails beside other work, or makes it fail. */
+/** Three clusters of Kubernetes starve any servers beside them. */
 const alone: Stage = [
-  [
-    { name: 'kubeadm', minutes: 14, command: 'tools/e2e/kubeadm.sh' },
-    { name: 'scenarios-deployed', minutes: 2, command: scenarios("--only quorate 'flags of the chart|kubeadm patch'") },
-    { name: 'signals', minutes: 9, command: scenarios("--only quorate '^signal '") },
-    { name: 'kubernetes-storage', minutes: 3, command: 'tools/e2e/kubernetes-storage/run.sh' },
-  ],
-  [{ name: 'fixed-seeds', minutes: 28, command: simulate('--seed fixed'), yields: true }],
+  [{ name: 'kubeadm', minutes: 15, command: 'tools/e2e/kubeadm.sh' }],
+  [{ name: 'fixed-seeds', minutes: 14, command: simulate('--seed fixed'), yields: true }],
 ];
 
 /** What `npm run qualify` runs, one stage after the other. */
-export const verdict: readonly Stage[] = [short, ...ci, busy, light, alone];
+export const verdict: readonly Stage[] = [short, ...ci, alone, shared];
 
 /** How long stages are planned to take together. */
 export function plannedMinutes(stages: readonly Stage[]): number {
