@@ -269,7 +269,9 @@ export class Transport {
       state.endpoint?.rejectedAsLearner(this.#nowMs);
       if (!this.endpoints.areLearners(options.endpoint)) return;
     }
-    if (!isTransient(error.code)) throw this.#final(error, state);
+    // A member that has waited for a leader in vain gives up with this code, although the call may have seconds left.
+    const hasGivenUp = error.code === 'timeout' && this.#remainingMs(state) > 1_000;
+    if (!isTransient(error.code) && !hasGivenUp) throw this.#final(error, state);
     state.endpoint?.failed(this.#nowMs);
     state.mayHaveExecuted ||= error.mayHaveExecuted;
     const isSafe = kind === 'read' || options.idempotent === true || !error.mayHaveExecuted;

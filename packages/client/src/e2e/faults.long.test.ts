@@ -259,7 +259,6 @@ describe.each(servers)('with faults, on %s', (kind) => {
     await interrupted;
     await expect(client.kv.put('cluster/none', 'x', { requireLeader: true, timeoutMs: 500 })).rejects.toThrow();
     for (const member of members.slice(1)) member.spawn();
-    await Promise.all(members.map((member) => member.ready()));
     await client.kv.put('cluster/again', 'x', { idempotent: true });
     for await (const { key } of waiting) {
       expect(text(key)).toBe('cluster/again');

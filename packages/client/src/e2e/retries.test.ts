@@ -13,6 +13,7 @@ const header = ResponseHeader.create({ revision: 7 });
 const putDone = { messages: [{ header, prevKv: undefined }] };
 const rangeDone = { messages: [RangeResponse.create({ header })] };
 const unavailable = { status: 14, text: 'transport is closing' };
+const gaveUp = { status: 4, text: 'context deadline exceeded' };
 
 describe('retries', () => {
   let server: FakeServer;
@@ -46,6 +47,7 @@ describe('retries', () => {
   it.each([
     ['the connection breaks', 'drop'],
     ['the server is not able to say', { status: 14, text: 'etcdserver: request timed out' }],
+    ['the server has waited too long for a leader', gaveUp],
     ['the server stops', { status: 14, text: 'etcdserver: server stopped' }],
     ['the leader changes', { status: 14, text: 'etcdserver: leader changed' }],
     ['the reason is not known', { status: 2, text: 'something new' }],
@@ -68,8 +70,8 @@ describe('retries', () => {
   });
 
   it('a write marked as idempotent; once it may have been executed, the error says so', async () => {
-    server.on(kv.Put, ({ before }) => (before === 0 ? 'drop' : putDone));
-    expect((await client.kv.put('k', 'v', { idempotent: true })).revision).toBe(7);
+    server.on(kv.Put, ({ before }) => (['drop', gaveUp] as const)[before] ?? putDone);
+    expect((await client.kv.put('k', 'v', { idempotent: true, timeoutMs: 60_000 })).revision).toBe(7);
     server.on(kv.Txn, ({ before }) =>
       before === 0 ? 'drop' : { status: 5, text: 'etcdserver: requested lease not found' },
     );
