@@ -1,8 +1,7 @@
 import { createHash } from 'node:crypto';
-import { Database, type ReadTransaction } from '@quorate/bbolt';
-import { RestoredKeys } from '@quorate/mvcc-store';
+import { Database, type OpeningScan, type ReadTransaction } from '@quorate/bbolt';
 import { assert, type Disk, pause } from '@quorate/ports';
-import { ConfChange, EntryType, hexId } from '@quorate/protocol';
+import { ConfChange, EntryType, hexId, KeyValue } from '@quorate/protocol';
 import { repairsMaxDefault } from '@quorate/protocol/internal';
 import {
   type ClusterMember,
@@ -176,6 +175,14 @@ export async function readUsable(disk: Disk, path: string, memberId: bigint, ind
   return { index, term, confState, members, isVersioned };
 }
 
+/** Keeps nothing, since a running member has its own index in memory. */
+const decodeRecords: OpeningScan = {
+  bucket: 'key',
+  onLeaf(leaf) {
+    for (let at = 0; at < leaf.count; at++) KeyValue.decode(leaf.bytes, leaf.valueStart(at), leaf.valueEnd(at));
+  },
+};
+
 /** Reads the last entry and the last commit of a database, and changes nothing. */
 export async function readPosition(
   disk: Disk,
@@ -183,8 +190,7 @@ export async function readPosition(
   checksAll = false,
   more?: (read: ReadTransaction) => void,
 ) {
-  const scan = checksAll ? new RestoredKeys() : undefined;
-  const database = await Database.open({ disk, path, readOnly: true }, scan);
+  const database = await Database.open({ disk, path, readOnly: true }, checksAll ? decodeRecords : undefined);
   try {
     using transaction = database.beginRead();
     const position = new ConsistentIndex();

@@ -1,4 +1,5 @@
 import { silentLogger } from '@quorate/ports';
+import { revisionKey } from '@quorate/protocol';
 import type { SimulatedDisk } from '@quorate/simulated-ports';
 import { expect, it, vi } from 'vitest';
 import {
@@ -63,6 +64,8 @@ it('takes no database that is damaged too, or cut short', async () => {
   damageColdValue(victim);
   await expect(victim.start()).rejects.toThrow('does not match its hash');
   cluster.repair = {};
+  for (const { member } of cluster.running) member.state.backend.put('key', revisionKey(1, 0), Uint8Array.of(0x0a, 9));
+  await expect(victim.start()).rejects.toThrow(/no other member has sent its own.*KeyValue/);
   for (const other of cluster.running) damageColdValue(other);
   await expect(victim.start()).rejects.toThrow(/no other member has sent its own.*damaged/);
 });
