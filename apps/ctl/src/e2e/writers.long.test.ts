@@ -202,6 +202,7 @@ interface Scene {
 }
 
 const timedOut = { code: 14, message: 'etcdserver: request timed out' };
+const noLeaderCame = { code: 4, message: 'context deadline exceeded' };
 
 /** What happens to the first transaction that writes the chosen key. Returns the status that the writer gets. */
 const faults = {
@@ -224,7 +225,7 @@ const faults = {
     await send();
     return timedOut;
   },
-  'its own late write': async () => timedOut,
+  'its own late write': async ({ key }) => (key === 'to/100' ? timedOut : noLeaderCame),
 } satisfies Record<string, (scene: Scene) => Promise<Status | undefined>>;
 
 async function storedKeys(): Promise<readonly string[]> {

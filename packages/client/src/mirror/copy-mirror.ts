@@ -1,6 +1,6 @@
-import { isTransient } from '@quorate/client-core';
 import { batchesOf, type Change, Overwriter, type RepeatingStore, txnOpsMax } from '@quorate/protocol/internal/writing';
 import type { CallOptions } from '../connection/call-options.ts';
+import { isOutage } from '../connection/until-answered.ts';
 import { keyId, toBytes } from '../kv/bytes.ts';
 import type { Kv } from '../kv/kv.ts';
 import { op } from '../kv/op.ts';
@@ -70,7 +70,7 @@ function storeOf(kv: Kv, options: CallOptions): RepeatingStore {
       const commit = (idempotent: boolean) => guarded.commit({ ...options, idempotent });
       const { header, succeeded } = await commit(false).catch((error) => {
         const { idempotent = compare.length > 0 } = options;
-        if (!idempotent || !error.mayHaveExecuted || !isTransient(error.code)) throw error;
+        if (!idempotent || !error.mayHaveExecuted || !isOutage(error)) throw error;
         onRepeat();
         return commit(true).catch((last) => Promise.reject(last.possiblyExecuted?.() ?? last));
       });
