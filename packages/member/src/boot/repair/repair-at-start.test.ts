@@ -50,7 +50,7 @@ it('refuses a database from before the beginning of its log, names the restore, 
   );
 });
 
-it('takes no database that is damaged too, or cut short', async () => {
+it.each(['page', 'KeyValue'])('takes no database that is cut short, or has a damaged %s', async (what) => {
   const cluster = await RepairingCluster.started(3);
   const victim = await stoppedFollower(cluster);
   const source = cluster.leader.member;
@@ -64,10 +64,11 @@ it('takes no database that is damaged too, or cut short', async () => {
   damageColdValue(victim);
   await expect(victim.start()).rejects.toThrow('does not match its hash');
   cluster.repair = {};
-  for (const { member } of cluster.running) member.state.backend.put('key', revisionKey(1, 0), Uint8Array.of(0x0a, 9));
-  await expect(victim.start()).rejects.toThrow(/no other member has sent its own.*KeyValue/);
-  for (const other of cluster.running) damageColdValue(other);
-  await expect(victim.start()).rejects.toThrow(/no other member has sent its own.*damaged/);
+  for (const other of cluster.running) {
+    if (what === 'page') damageColdValue(other);
+    else other.member.state.backend.put('key', revisionKey(1, 0), Uint8Array.of(0x0a, 9));
+  }
+  await expect(victim.start()).rejects.toThrow(new RegExp(`no other member has sent its own(?=.*damaged).*${what}`));
 });
 
 it.each([
