@@ -55,7 +55,8 @@ function quietPnpm(what, args) {
   console.error(`quorate: ${what}`);
   const result = spawnSync('npx', ['-y', pnpmPackage, ...args], {
     cwd: root,
-    env: { ...scriptEnvironment(), [installingVariable]: '1' },
+    // TypeScript's compiler is a Go program, which would spend a third of its time on collecting garbage.
+    env: { ...scriptEnvironment(), GOGC: '400', [installingVariable]: '1' },
     encoding: 'utf8',
   });
   if (result.error) throw result.error;
