@@ -54,10 +54,11 @@ export async function runPart(part: Part, { root, folder, print, msMax, signal }
   writeFileSync(logPath, '');
   const startMs = performance.now();
   const path = [join(root, 'node_modules/.bin'), process.env.PATH].join(delimiter);
+  const env = { NODE_COMPILE_CACHE: join(root, 'build/compiled'), ...process.env, PATH: path };
   // In a process group of its own, so that the servers it starts end with it.
   const child = spawn('bash', ['-eo', 'pipefail', '-c', `${part.yields ? lowerPriority : ''}\n${part.command}`], {
     cwd: root,
-    env: { ...process.env, PATH: path, QUORATE_PART: part.name, QUORATE_SEED: undefined, QUORATE_CASES: undefined },
+    env: { ...env, QUORATE_PART: part.name, QUORATE_SEED: undefined, QUORATE_CASES: undefined },
     stdio: ['ignore', 'pipe', 'pipe'],
     detached: true,
   });

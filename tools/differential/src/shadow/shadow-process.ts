@@ -47,7 +47,8 @@ export class ShadowProcess {
       ...['shadow', `--endpoints=${member.endpoint}`, `--data-dir=${member.dataDir}`, `--scratch-dir=${this.scratch}`],
       ...['--interval=500ms', '--write-out=json', ...flags],
     ];
-    this.child = spawn(program, words, { env: { PATH: process.env.PATH, PLANTED_BUG: bug } });
+    const { PATH, NODE_COMPILE_CACHE } = process.env;
+    this.child = spawn(program, words, { env: { PATH, NODE_COMPILE_CACHE, PLANTED_BUG: bug } });
     for (const name of ['stdout', 'stderr'] as const) {
       this.child[name]?.setEncoding('utf8').on('data', (text: string) => {
         this[name] += text;

@@ -6,15 +6,7 @@ import { join } from 'node:path';
 import { servePackages } from './registry.ts';
 import { runDocument } from './run-document.ts';
 
-const {
-  REPOSITORY = '',
-  ETCD_PROGRAMS = '',
-  ETCD = join(ETCD_PROGRAMS, 'etcd'),
-  PACKAGES,
-  PATH = '',
-  npm_config_cache,
-  NODE_EXTRA_CA_CERTS,
-} = process.env;
+const { REPOSITORY = '', ETCD_PROGRAMS = '', ETCD = join(ETCD_PROGRAMS, 'etcd'), PACKAGES, PATH = '' } = process.env;
 const home = '/mnt/home';
 for (const name of ['quorate', 'quoratectl']) symlinkSync(join(REPOSITORY, 'bin', name), `/mnt/bin/${name}`);
 symlinkSync(ETCD, '/mnt/bin/etcd');
@@ -38,8 +30,9 @@ try {
       PATH: `${home}/global/bin:/mnt/bin:${REPOSITORY}/tools/documents/bin:${PATH}`,
       HOME: home,
       LANG: 'C.UTF-8',
-      npm_config_cache,
-      NODE_EXTRA_CA_CERTS,
+      npm_config_cache: process.env.npm_config_cache,
+      NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE,
+      NODE_EXTRA_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS,
     },
   });
   process.exit(0);

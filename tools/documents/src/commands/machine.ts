@@ -58,6 +58,7 @@ export async function runOnOwnMachine(document: string, installed: Installed, et
       ETCD: etcd,
       PACKAGES: installed.packages,
       npm_config_cache: npmCache,
+      NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE,
       NODE_EXTRA_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS,
     },
     stdio: ['ignore', 'pipe', 'pipe'],

@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { cpSync, readdirSync } from 'node:fs';
 import { freePort } from '@quorate/real-etcd';
 import { expect } from 'vitest';
+import { bareEnvironment } from '../programs/bare-environment.ts';
 import { inRepository } from '../programs/repository.ts';
 import type { EmptyProject } from './empty-project.ts';
 
@@ -49,7 +50,7 @@ class CounterNode {
     const args = [`data-${this.id}`, this.#port, this.id, ...founders.map(({ id }) => id)].map(String);
     this.#child = spawn(process.execPath, ['--import=./crash.mjs', 'raft-counter/node.ts', ...args], {
       cwd: this.#project.path(),
-      env: { CRASH_AFTER: String(crashAfter) },
+      env: { ...bareEnvironment(), CRASH_AFTER: String(crashAfter) },
       stdio: 'inherit',
     });
   }
