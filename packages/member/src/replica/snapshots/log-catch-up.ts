@@ -45,8 +45,8 @@ export class LogCatchUp {
   readonly #options: LogCatchUpOptions;
   /** Entries on disk up to this index may be left over from before a snapshot. */
   #snapshotIndex: number;
-  /** The index of each member's last probe, until it rejects that. Other rejections may be older than its database. */
-  readonly #probes = new Map<bigint, number>();
+  /** The indexes of each member's probes, until it rejects one. Other rejections may be older than its database. */
+  readonly #probes = new Map<bigint, Set<number>>();
   /** The index that each member has acknowledged since it was last asked for it. */
   readonly #acknowledged = new Map<bigint, number>();
   /** The request for a snapshot that each member is being served for. */
@@ -63,7 +63,7 @@ export class LogCatchUp {
   received({ type, reject, from, index }: RaftMessage): void {
     if (type !== MessageType.MsgAppResp) return;
     if (!reject) this.#acknowledged.set(from, index);
-    else if (this.#probes.get(from) === index) this.#probes.delete(from);
+    else if (this.#probes.get(from)?.has(index)) this.#probes.delete(from);
   }
 
   /** Called when a leader's snapshot replaces the log up to an index. */
@@ -118,10 +118,12 @@ export class LogCatchUp {
   async #installed(request: RaftMessage): Promise<number | undefined> {
     const { transport, storage, state, electionMs } = this.#options;
     const probesMax = installProbesMax + state.sizeBytes / installedBytesPerMsMin / (electionsMax * electionMs);
+    const probed = new Set<number>();
+    this.#probes.set(request.to, probed);
     const hasRejected = () => !this.#probes.has(request.to);
     for (let probes = 0; probes < probesMax && this.#matchIndex(request) !== undefined; probes++) {
       const index = storage.firstIndex() - 1;
-      this.#probes.set(request.to, index);
+      probed.add(index);
       this.#append(request, { index, term: storage.term(index) ?? 0 }, []);
       await this.#until(request, hasRejected);
       if (hasRejected() || transport.activeSinceMs(request.to) === undefined) break;
