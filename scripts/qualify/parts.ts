@@ -27,7 +27,7 @@ const costliest = ['memory', 'site', ...browser.map((name) => `console${name}`)]
 const artifacts = ['release', 'acceptance', 'git-install', 'publish', 'drop-in-image', 'deploy', 'examples'];
 const slowFaults = ['failpoints', 'src/damage', 'bad-input', 'replacement', 'backup-s3'];
 const slowStories = ['upgrade', 'held-version', 'histories', 'e2e/keys', 'coming-from-etcd3', 'interop-cluster'];
-const elsewhere = [...costliest, ...artifacts, ...slowFaults, ...slowStories, 'mutants', 'src/shadow'].map(
+const elsewhere = [...costliest, ...artifacts, ...slowFaults, ...slowStories, 'mutants'].map(
   (name) => `'--exclude=**/${name}.long.test.ts'`,
 );
 
