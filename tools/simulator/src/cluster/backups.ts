@@ -80,11 +80,14 @@ export class Backups {
     };
     const { target } = this;
     let listedRevision = 0;
+    let sawBase = false;
     let sawKeysMs = Number.POSITIVE_INFINITY;
     const put = (name: string, content: Uint8Array): Promise<void> => {
       const [, timeline = ''] = name.split('/');
       // Without the last stored record, nothing may be left to prove that a timeline is the cluster's own.
-      const mayLackRecord = this.forgottenAt.length > 0 && member.state.store.compactRevision >= listedRevision;
+      // Nor does a writer wait for a silent member's proof while nothing could be restored anyway.
+      const mayLackProof =
+        this.forgottenAt.length > 0 && (member.state.store.compactRevision >= listedRevision || !sawBase);
       // What arrives after a writer has begun its timeline cannot have stopped it.
       const sawKeys = sawKeysMs <= Number(timeline.split('-')[1]);
       const isWritten = name.includes('/segments/') || !this.timelines.has(timeline);
@@ -94,13 +97,14 @@ export class Backups {
         // writer settles that with another one, and with a second if objects arrive late again.
         const numbers = this.#written.map((id) => Number.parseInt(id, 10));
         const isConcurrent = numbers.slice(-4).some((number, at, last) => number <= (last[at - 1] ?? 0));
-        this.timelines.set(timeline, sawKeys && !mayLackRecord && !isConcurrent);
+        this.timelines.set(timeline, sawKeys && !mayLackProof && !isConcurrent);
       }
       return target.put(name, content);
     };
     const list: BackupTarget['list'] = async (prefix) => {
       const objects = await reach(() => target.list(prefix));
       for (const { name } of objects) listedRevision = Math.max(listedRevision, endRevisionOf(name));
+      sawBase ||= objects.some(({ name }) => name.endsWith('.last'));
       if (listedRevision > this.#firstRevision) sawKeysMs = Math.min(sawKeysMs, life.clock.wallMs());
       return objects;
     };
