@@ -21,8 +21,8 @@ interface Lagging {
   /** When it was last reachable; monotonic milliseconds. */
   reachableMs: number;
   isSending: boolean;
-  /** Whether a database has reached it since it began to lag. */
-  hasDatabase: boolean;
+  /** Set once a database has reached it since it began to lag. */
+  databaseIndex: number | undefined;
 }
 
 /**
@@ -45,19 +45,24 @@ export class LaggingMembers {
   /** Called when this member starts sending a snapshot at `index` to another one. */
   sending(id: bigint, index: number): void {
     const nowMs = this.#clock.monotonicMs();
-    const hasDatabase = this.hasDatabase(id);
-    this.#lagging.set(id, { index, aliveMs: nowMs, reachableMs: nowMs, isSending: true, hasDatabase });
+    const databaseIndex = this.databaseIndex(id);
+    this.#lagging.set(id, { index, aliveMs: nowMs, reachableMs: nowMs, isSending: true, databaseIndex });
   }
 
   /** Called when a member has received the whole database. It installs it afterwards. */
   delivered(id: bigint): void {
     const member = this.#lagging.get(id);
-    if (member) member.hasDatabase = true;
+    if (member) member.databaseIndex = member.index;
   }
 
   /** Whether a member has received a database and has not caught up since. */
   hasDatabase(id: bigint): boolean {
-    return this.#lagging.get(id)?.hasDatabase ?? false;
+    return this.databaseIndex(id) !== undefined;
+  }
+
+  /** @internal An index that this database includes. */
+  databaseIndex(id: bigint): number | undefined {
+    return this.#lagging.get(id)?.databaseIndex;
   }
 
   /** Whether one of these is out of reach, and so falls behind. */

@@ -45,8 +45,6 @@ export class LogCatchUp {
   readonly #options: LogCatchUpOptions;
   /** Entries on disk up to this index may be left over from before a snapshot. */
   #snapshotIndex: number;
-  /** The indexes of each member's probes, until it rejects one. Other rejections may be older than its database. */
-  readonly #probes = new Map<bigint, Set<number>>();
   /** The index that each member has acknowledged since it was last asked for it. */
   readonly #acknowledged = new Map<bigint, number>();
   /** The request for a snapshot that each member is being served for. */
@@ -61,9 +59,7 @@ export class LogCatchUp {
 
   /** Called with each message from another member. */
   received({ type, reject, from, index }: RaftMessage): void {
-    if (type !== MessageType.MsgAppResp) return;
-    if (!reject) this.#acknowledged.set(from, index);
-    else if (this.#probes.get(from)?.has(index)) this.#probes.delete(from);
+    if (type === MessageType.MsgAppResp && !reject) this.#acknowledged.set(from, index);
   }
 
   /** Called when a leader's snapshot replaces the log up to an index. */
@@ -87,7 +83,8 @@ export class LogCatchUp {
     lagging.sending(to, storage.firstIndex() - 1);
     let hasStalled = false;
     try {
-      if (lagging.hasDatabase(to)) matchIndex = (await this.#installed(request)) ?? matchIndex;
+      const databaseIndex = lagging.databaseIndex(to);
+      if (databaseIndex !== undefined) matchIndex = (await this.#installed(request, databaseIndex)) ?? matchIndex;
       matchIndex = Math.max(matchIndex, await this.#commitIndex(request));
       const segments =
         matchIndex > this.#snapshotIndex ? await segmentsWith(disk, layout.walDirectory, matchIndex) : [];
@@ -115,18 +112,16 @@ export class LogCatchUp {
   }
 
   /** Waits until a member has installed or refused its database. Resolves with its match index. */
-  async #installed(request: RaftMessage): Promise<number | undefined> {
-    const { transport, storage, state, electionMs } = this.#options;
+  async #installed(request: RaftMessage, databaseIndex: number): Promise<number | undefined> {
+    const { clock, transport, state, electionMs } = this.#options;
     const probesMax = installProbesMax + state.sizeBytes / installedBytesPerMsMin / (electionsMax * electionMs);
-    const probed = new Set<number>();
-    this.#probes.set(request.to, probed);
-    const hasRejected = () => !this.#probes.has(request.to);
-    for (let probes = 0; probes < probesMax && this.#matchIndex(request) !== undefined; probes++) {
-      const index = storage.firstIndex() - 1;
-      probed.add(index);
-      this.#append(request, { index, term: storage.term(index) ?? 0 }, []);
-      await this.#until(request, hasRejected);
-      if (hasRejected() || transport.activeSinceMs(request.to) === undefined) break;
+    const isOver = () => (this.#matchIndex(request) ?? databaseIndex) >= databaseIndex;
+    // The database may have overtaken responses, so those that come at first do not mean that it was refused.
+    const drainedMs = clock.monotonicMs() + electionMs;
+    await this.#until(request, () => isOver() || clock.monotonicMs() >= drainedMs);
+    for (let probes = 0; probes < probesMax && !isOver(); probes++) {
+      await this.#commitIndex(request);
+      if (this.#acknowledged.has(request.to) || transport.activeSinceMs(request.to) === undefined) break;
     }
     return this.#matchIndex(request);
   }
