@@ -21,8 +21,10 @@ interface Lagging {
   /** When it was last reachable; monotonic milliseconds. */
   reachableMs: number;
   isSending: boolean;
-  /** Set once a database has reached it since it began to lag. */
-  databaseIndex: number | undefined;
+  /** Whether a database has reached it since it began to lag. */
+  hasDatabase: boolean;
+  /** Index of the last database that it was sent, or 0. */
+  readonly databaseIndex: number;
 }
 
 /**
@@ -43,26 +45,26 @@ export class LaggingMembers {
   }
 
   /** Called when this member starts sending a snapshot at `index` to another one. */
-  sending(id: bigint, index: number): void {
+  sending(id: bigint, index: number, databaseIndex: number = this.databaseIndex(id)): void {
     const nowMs = this.#clock.monotonicMs();
-    const databaseIndex = this.databaseIndex(id);
-    this.#lagging.set(id, { index, aliveMs: nowMs, reachableMs: nowMs, isSending: true, databaseIndex });
+    const hasDatabase = this.hasDatabase(id);
+    this.#lagging.set(id, { index, aliveMs: nowMs, reachableMs: nowMs, isSending: true, hasDatabase, databaseIndex });
   }
 
   /** Called when a member has received the whole database. It installs it afterwards. */
   delivered(id: bigint): void {
     const member = this.#lagging.get(id);
-    if (member) member.databaseIndex = member.index;
+    if (member) member.hasDatabase = true;
   }
 
   /** Whether a member has received a database and has not caught up since. */
   hasDatabase(id: bigint): boolean {
-    return this.databaseIndex(id) !== undefined;
+    return this.#lagging.get(id)?.hasDatabase ?? false;
   }
 
-  /** @internal An index that this database includes. */
-  databaseIndex(id: bigint): number | undefined {
-    return this.#lagging.get(id)?.databaseIndex;
+  /** @internal Index of the last database that a member was sent while it lags, or 0. */
+  databaseIndex(id: bigint): number {
+    return this.#lagging.get(id)?.databaseIndex ?? 0;
   }
 
   /** Whether one of these is out of reach, and so falls behind. */
@@ -102,7 +104,8 @@ export class LaggingMembers {
       // Raft has no progress for it if this member stopped leading or the other one was removed.
       const { matchIndex = 0, state } = progress.find((each) => each.id === id) ?? {};
       if (matchIndex > member.index) Object.assign(member, { index: matchIndex, aliveMs: nowMs });
-      const isLevel = state === 'replicate' && matchIndex >= wanted;
+      // A late acknowledgement ends raft's wait, but the member installs the database unless it has all of that.
+      const isLevel = state === 'replicate' && matchIndex >= Math.max(wanted, member.databaseIndex);
       if (member.isSending || this.#isReachable(id)) member.reachableMs = nowMs;
       const isStuck = !member.isSending && nowMs - member.aliveMs > patienceMs;
       const isAbandoned = isStuck || nowMs - member.reachableMs > absenceMs;

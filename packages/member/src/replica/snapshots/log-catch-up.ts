@@ -83,8 +83,7 @@ export class LogCatchUp {
     lagging.sending(to, storage.firstIndex() - 1);
     let hasStalled = false;
     try {
-      const databaseIndex = lagging.databaseIndex(to);
-      if (databaseIndex !== undefined) matchIndex = (await this.#installed(request, databaseIndex)) ?? matchIndex;
+      if (lagging.hasDatabase(to)) matchIndex = (await this.#installed(request)) ?? matchIndex;
       matchIndex = Math.max(matchIndex, await this.#commitIndex(request));
       const segments =
         matchIndex > this.#snapshotIndex ? await segmentsWith(disk, layout.walDirectory, matchIndex) : [];
@@ -112,8 +111,9 @@ export class LogCatchUp {
   }
 
   /** Waits until a member has installed or refused its database. Resolves with its match index. */
-  async #installed(request: RaftMessage, databaseIndex: number): Promise<number | undefined> {
-    const { clock, transport, state, electionMs } = this.#options;
+  async #installed(request: RaftMessage): Promise<number | undefined> {
+    const { clock, transport, state, lagging, electionMs } = this.#options;
+    const databaseIndex = lagging.databaseIndex(request.to);
     const probesMax = installProbesMax + state.sizeBytes / installedBytesPerMsMin / (electionsMax * electionMs);
     const isOver = () => (this.#matchIndex(request) ?? databaseIndex) >= databaseIndex;
     // The database may have overtaken responses, so those that come at first do not mean that it was refused.

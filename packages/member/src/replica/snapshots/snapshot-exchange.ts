@@ -76,7 +76,7 @@ export class SnapshotExchange {
   async send(message: RaftMessage): Promise<void> {
     const { state, transport, logger, lagging } = this.#options;
     // Raft continues after the snapshot it chose until it learns that the member has more.
-    lagging.sending(message.to, message.snapshot?.metadata.index ?? 0);
+    lagging.sending(message.to, message.snapshot?.metadata.index ?? 0, state.consistentIndex.index);
     try {
       const kinds = transport.entryKindsOf?.(message.to);
       const skipsCheck = kinds !== 'etcd' && kinds?.has(checksSnapshots) === true && !this.#unconfirmed.has(message.to);
