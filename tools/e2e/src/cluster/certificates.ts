@@ -19,18 +19,7 @@ export class Authority implements Disposable {
 
   constructor() {
     const subject = ['-subj', '/CN=e2e authority', '-days', '30'];
-    this.#openssl([
-      'req',
-      '-x509',
-      '-newkey',
-      'rsa:2048',
-      '-nodes',
-      ...subject,
-      '-keyout',
-      this.#path('ca.key'),
-      '-out',
-      this.caFile,
-    ]);
+    this.#request(this.#path('ca.key'), this.caFile, ['-x509', ...subject]);
   }
 
   /**
@@ -43,17 +32,9 @@ export class Authority implements Disposable {
     const extensions = this.#path(`${name}.ext`);
     const alternatives = names === '' ? '' : `subjectAltName=${names}\n`;
     writeFileSync(extensions, `${alternatives}extendedKeyUsage=serverAuth,clientAuth\n`);
-    this.#openssl([
-      'req',
-      '-newkey',
-      'rsa:2048',
-      '-nodes',
+    this.#request(key, request, [
       '-subj',
       `${organization === undefined ? '' : `/O=${organization}`}/CN=${commonName}`,
-      '-keyout',
-      key,
-      '-out',
-      request,
     ]);
     const signedBy = ['-CA', this.caFile, '-CAkey', this.#path('ca.key'), '-set_serial', String(1000 + this.#issued)];
     this.#openssl(['x509', '-req', '-in', request, ...signedBy, '-days', '30', '-extfile', extensions, '-out', cert]);
@@ -66,6 +47,10 @@ export class Authority implements Disposable {
 
   #path(name: string): string {
     return join(this.#folder, name);
+  }
+
+  #request(key: string, out: string, words: readonly string[]): void {
+    this.#openssl(['req', '-newkey', 'rsa:2048', '-nodes', ...words, '-keyout', key, '-out', out]);
   }
 
   #openssl(words: readonly string[]): void {
