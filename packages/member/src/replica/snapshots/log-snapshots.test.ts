@@ -60,6 +60,13 @@ function setUp(
   return { clock, storage, steps, keptSegments, snapshots };
 }
 
+it('is not idle while a forced snapshot waits for another', async () => {
+  const { clock, snapshots } = setUp(1);
+  const ends = [snapshots.force(), snapshots.force(), snapshots.idle()].map((it) => it.then(() => clock.monotonicMs()));
+  await clock.advance(10);
+  expect(await Promise.all(ends)).toEqual([4, 5, 5]);
+});
+
 it.each([
   [1, 11],
   [3, 8],

@@ -92,7 +92,7 @@ export class LogSnapshots {
 
   /** Resolves when no snapshot is being created. */
   async idle(): Promise<void> {
-    await this.#running;
+    while (this.#running) await this.#running;
   }
 
   #start(): Promise<boolean> {
