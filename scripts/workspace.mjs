@@ -55,7 +55,7 @@ function quietPnpm(what, args) {
   console.error(`quorate: ${what}`);
   const result = spawnSync('npx', ['-y', pnpmPackage, ...args], {
     cwd: root,
-    // TypeScript's compiler is a Go program, which would spend a third of its time on collecting garbage.
+    // TypeScript's compiler is a Go program, which is faster if it collects garbage less often.
     env: { ...scriptEnvironment(), GOGC: '400', [installingVariable]: '1' },
     encoding: 'utf8',
   });

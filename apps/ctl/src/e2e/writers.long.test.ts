@@ -202,7 +202,6 @@ interface Scene {
 }
 
 const timedOut = { code: 14, message: 'etcdserver: request timed out' };
-const noLeaderCame = { code: 4, message: 'context deadline exceeded' };
 
 /** What happens to the first transaction that writes the chosen key. Returns the status that the writer gets. */
 const faults = {
@@ -225,7 +224,8 @@ const faults = {
     await send();
     return timedOut;
   },
-  'its own late write': async ({ key }) => (key === 'to/100' ? timedOut : noLeaderCame),
+  'its own late write': async () => timedOut,
+  'its own late write without a leader': async () => ({ code: 4, message: 'context deadline exceeded' }),
 } satisfies Record<string, (scene: Scene) => Promise<Status | undefined>>;
 
 async function storedKeys(): Promise<readonly string[]> {
@@ -269,8 +269,8 @@ describe.each(writers)('$name', (writer) => {
     const { keys, key, account, interrupt, sendAgain } = await begin(writer, fault, index);
     const endOfStep = Math.min(keyCount, (Math.floor(index / stepKeys) + 1) * stepKeys);
     const isConflict = name === "somebody else's late write";
-    const goesOn =
-      onConflict === 'overwrites' && (isConflict || name === 'a lost response' || name === 'its own late write');
+    const isLate = name.startsWith('its own late write');
+    const goesOn = onConflict === 'overwrites' && (isConflict || name === 'a lost response' || isLate);
     if (goesOn) {
       await expect.poll(storedKeys, { interval: 10 }).toEqual(keys);
       await client.kv.put(key.replace('to/', 'from/'), 'newer');
@@ -284,7 +284,7 @@ describe.each(writers)('$name', (writer) => {
     const { code, written, hasDoubt, named } = await account;
     const stored = await storedKeys();
     // Only a mirror does not look what an error has left.
-    expect(hasDoubt).toBe(name === 'its own late write' || (name === 'a full quota' && onConflict === 'overwrites'));
+    expect(hasDoubt).toBe(isLate || (name === 'a full quota' && onConflict === 'overwrites'));
     if (hasDoubt) expect(written).toBeLessThanOrEqual(stored.length);
     else expect(written).toBe(stored.length);
     if (named) expect(named.toSorted()).toEqual(keys.filter((each) => !stored.includes(each)));

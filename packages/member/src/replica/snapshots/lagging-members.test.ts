@@ -4,8 +4,9 @@ import { LaggingMembers } from './lagging-members.ts';
 
 it.each([
   [0, 30, { matchIndex: 0, state: 'snapshot' }],
+  [20, 430, { matchIndex: 0, state: 'snapshot' }],
   [20, 430, { matchIndex: 100, state: 'replicate' }],
-])('the log is kept while a member installs %i GB, for %i s', async (gigabytes, seconds, progress) => {
+])('the log is kept while a member installs %i GB, for %i s, at %j', async (gigabytes, seconds, progress) => {
   const clock = new VirtualClock();
   const node = { id: 1n, status: () => ({ progress: [{ id: 2n, ...progress }] }) };
   const lagging = new LaggingMembers(clock, node as never, () => true);
