@@ -102,6 +102,8 @@ export class SimulatedCluster implements MachineHost {
   readonly #once: OnceCheck;
   /** The flags of each machine that was told which cluster it belongs to. */
   readonly #initialClusters = new Map<SimulatedMember, InitialCluster>();
+  /** Those whose `--initial-cluster` was edited: that asks `--update-peer-urls` to act, once. */
+  readonly #edited = new Set<SimulatedMember>();
   #nextId = 1n;
   /** When a member last ended in the middle of a large request. */
   #changeCutOffMs = Number.NEGATIVE_INFINITY;
@@ -171,6 +173,7 @@ export class SimulatedCluster implements MachineHost {
 
   #tell(machine: SimulatedMember, members: readonly ClusterMember[], founding?: MemberBootstrap): void {
     const named = members.map(({ peerUrls }) => [this.byUrls(peerUrls)?.name ?? '', peerUrls] as const);
+    if (String([...(this.#initialClusters.get(machine)?.members ?? named)]) !== `${named}`) this.#edited.add(machine);
     this.#initialClusters.set(machine, { members: new Map(named), founding });
   }
 
@@ -279,7 +282,7 @@ export class SimulatedCluster implements MachineHost {
         this.violations.add('healthy members agree', `${machine.name} logs "${message}" ${JSON.stringify(fields)}`);
       }
       // No machine changes its address. Damage may take the note that the list was applied.
-      if (message === 'the cluster has the peer URLs of --initial-cluster' && !machine.isDamaged) {
+      if (message.startsWith('the cluster has the peer URLs') && !this.#edited.delete(machine) && !machine.isDamaged) {
         this.violations.add('a flag that was left in place does nothing', `${machine.name} logs "${message}"`);
       }
       if (Array.isArray(fields['waits-for'])) life.waitsFor = fields['waits-for'].map((id) => BigInt(`0x${id}`));
