@@ -1,5 +1,8 @@
 import { fewClients, type Mutant } from './mutant.ts';
 
+const urlUpdate = 'packages/member/src/tasks/before-serving/peer-url-update.ts';
+const leftInPlace = 'a flag that was left in place does nothing';
+
 /** Bugs that any system of this kind may have, and one that this one had. */
 export const otherMutants: readonly Mutant[] = [
   {
@@ -299,5 +302,12 @@ export const otherMutants: readonly Mutant[] = [
       settings: fewClients,
       promises: ['a restored snapshot is hashed as in etcd'],
     },
+  },
+  {
+    name: 'peer-urls-applied-again',
+    bug: '--update-peer-urls forgets the list that it has applied, and undoes a later `member update`',
+    known: 'our own review',
+    edits: [{ file: urlUpdate, find: 'return applied !== undefined &&', replace: 'return false &&' }],
+    scenario: { seed: 1, kinds: ['kill'], settings: { ...fewClients, updatePeerUrls: 1 }, promises: [leftInPlace] },
   },
 ];
