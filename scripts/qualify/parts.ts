@@ -27,7 +27,8 @@ const costliest = ['memory', 'site', ...browser.map((name) => `console${name}`)]
 const artifacts = ['release', 'acceptance', 'git-install', 'publish', 'drop-in-image', 'deploy', 'examples'];
 const slowFaults = ['failpoints', 'src/damage', 'bad-input', 'replacement', 'backup-s3'];
 const slowStories = ['upgrade', 'held-version', 'histories', 'e2e/keys', 'coming-from-etcd3', 'interop-cluster'];
-const elsewhere = [...costliest, ...artifacts, ...slowFaults, ...slowStories, 'mutants'].map(
+const periphery = ['e2e/usage', 'src/metrics', 'every-field', 'compare-proxy', 'open-files', 'tracing', 'src/top'];
+const elsewhere = [...costliest, ...artifacts, ...slowFaults, ...slowStories, ...periphery, 'mutants'].map(
   (name) => `'--exclude=**/${name}.long.test.ts'`,
 );
 
@@ -62,7 +63,7 @@ const shared: Stage = [
     { name: 'etcd-3-4', minutes: 1, command: `QUORATE_CLIENT_SERVERS=etcd-3.4 ${clientTests}` },
     { name: 'power-cuts', minutes: 1, command: 'npm run --silent torture -- --power-cuts --seed 1 --rounds 10' },
     { name: 'costliest', minutes: 8, command: many(tests(...files(costliest))) },
-    { name: 'slow-faults', minutes: 8, command: tests(...files([...slowFaults, 'src/mutants'])) },
+    { name: 'slow-faults', minutes: 7, command: tests(...files(slowFaults)) },
     { name: 'artifacts', minutes: 9, command: tests(...files(artifacts)) },
     { name: 'slow-stories', minutes: 5, command: tests(...files(slowStories)) },
   ],
@@ -85,7 +86,10 @@ const shared: Stage = [
 
 /** Three clusters of Kubernetes starve any servers beside them. */
 const alone: Stage = [
-  [{ name: 'kubeadm', minutes: 15, command: 'tools/e2e/kubeadm.sh' }],
+  [
+    { name: 'periphery', minutes: 2, command: tests(...files(periphery)) },
+    { name: 'kubeadm', minutes: 13, command: 'tools/e2e/kubeadm.sh' },
+  ],
   [{ name: 'fixed-seeds', minutes: 14, command: simulate('--seed fixed'), yields: true }],
 ];
 

@@ -36,7 +36,7 @@ export const searches: readonly Search[] = [
     command: (seed) => manyCases(seed, 13, "npm run test:all -- long.test '--exclude=**/{earlier-programs,mutants}.*'"),
   },
   { name: 'etcd-in-scenarios', command: () => 'npm run scenarios -- --only etcd' },
-  { name: 'known-bugs', command: () => 'QUORATE_CASES=many npm run test:all -- src/mutants/mutants.long' },
+  { name: 'known-bugs', command: () => 'QUORATE_CASES=many npm run test:all -- mutants.long' },
   {
     name: 'mutations',
     onlyHints: true,
