@@ -67,11 +67,6 @@ export class ClientNetwork {
     return { name, clock: new ProcessClock(clock, skew), random, beside: members[random.below(2 * members.length)] };
   }
 
-  /** How many connections a process has open. */
-  connectionsOf({ name }: ClientProcess): number {
-    return [...this.#open].filter(({ from }) => from === name).length;
-  }
-
   /** Closes the connections of a process, as the kernel does when it dies. */
   disconnect({ name }: ClientProcess): void {
     for (const { from, client } of [...this.#open]) if (from === name) client.destroy();
