@@ -353,7 +353,8 @@ describe('an earlier timeline', () => {
     expect((await cluster.restore()).content).toEqual(cluster.content);
   });
 
-  it.each([-200, 200])('is no rival if it arrives late, from a clock that is %i s off', async (seconds) => {
+  const arrivals = [-200, 200].flatMap((seconds) => ['same', 'next'].map((leader) => ({ seconds, leader })));
+  it.each(arrivals)('is no rival if it arrives late: $seconds s off, $leader leader', async ({ seconds, leader }) => {
     const cluster = await LoggedCluster.create();
     const { clock, target } = cluster;
     const wallMs = () => clock.wallMs() + seconds * second;
@@ -365,12 +366,15 @@ describe('an earlier timeline', () => {
     former.stop();
     const late = new Map(target.objects);
     target.objects.clear();
-    const writer = cluster.start();
+    let writer = cluster.start();
     await cluster.write(3);
+    if (leader === 'next') writer.stop();
     for (const [name, content] of late) target.objects.set(name, content);
+    if (leader === 'next') writer = cluster.start();
     await cluster.write(90);
     await clock.advance(10 * second);
-    expect(writer.status).toMatchObject({ missingMs: 0, restarts: 1 });
+    // The next leader continues a timeline that seems newer.
+    expect(writer.status).toMatchObject({ missingMs: 0, restarts: leader === 'next' && seconds > 0 ? 0 : 1 });
     expect((await cluster.restore()).content).toEqual(cluster.content);
   });
 });

@@ -13,7 +13,13 @@ import type { BackupTarget } from '../target/backup-target.ts';
 import { Audit, type Coverage, coverageOf, endedBytesOf } from './audit.ts';
 import type { BackupStatus } from './backup-status.ts';
 import { BaseBackups } from './base-backups.ts';
-import { beginShipping, rememberMilestones, shippingFromHead, shippingFromNow } from './begin-shipping.ts';
+import {
+  beginShipping,
+  overlapsWithItself,
+  rememberMilestones,
+  shippingFromHead,
+  shippingFromNow,
+} from './begin-shipping.ts';
 import { Job } from './job.ts';
 import { KnownTarget } from './known-target.ts';
 import { Marks } from './marks.ts';
@@ -339,7 +345,10 @@ export class BackupWriter {
     const mayWait = this.#jobs.ship.consecutiveFailures < beginAttemptsMax;
     const { shipping, reason } = await beginShipping(this.#context, catalogs, left, mayWait);
     if (reason !== undefined) this.#reportRestart(reason);
-    this.#recordRivals(catalogs, shipping);
+    // The audit ends an overlap with a new timeline, which would inherit a rival that was recorded here.
+    const overlaps = await overlapsWithItself(this.#context, catalogs, shipping, left).catch(() => false);
+    if (overlaps) this.#rivals.onListed(catalogs, shipping);
+    else this.#recordRivals(catalogs, shipping);
     const own = catalogs.find(({ history }) => history.id === shipping.history.id);
     // Only the audit reads the segments beside the branch.
     const unread = own && newestBranchesOf(own).strays.length > 0 ? { isListed: false, isInDoubt: true } : {};
