@@ -165,6 +165,7 @@ export class DiskCheck {
     const disk = machine.disk.copy();
     const promised = promises.of(machine.id);
     const random = this.#random.fork(`copy ${this.#random.word()}`);
+    let hasMadeLog = false;
     const recover = async (how: string, crashed: SimulatedDisk) => {
       const who = `${machine.name}, ${how} at ${(atMs / 1000).toFixed(6)} s ${when},`;
       this.recoveries++;
@@ -180,7 +181,8 @@ export class DiskCheck {
           if (!mayLackData) throw new Violation('a member starts again', `${who} does not: ${String(error)}`);
         },
       );
-      if (!recovered || (mayLackData && (recovered.isNew || recovered.memberId !== id))) return;
+      hasMadeLog = mayLackData && recovered?.isNew === true;
+      if (!recovered || hasMadeLog || (mayLackData && recovered.memberId !== id)) return;
       checkPromises(who, recovered, promised);
       checkLog(who, recovered, safety);
       checkDatabase(who, recovered, history);
@@ -189,6 +191,8 @@ export class DiskCheck {
     const atMs = clock.monotonicMs();
     return async () => {
       const killed = survival === 'some' && random.oneIn(3) ? await recover('killed', disk) : undefined;
+      // That start asks no other member, so a log that it has made in place of lost files is not the member's.
+      if (hasMadeLog) return undefined;
       disk.crash(survival, random);
       const later = await recover(killed ? 'started and without power after a kill' : 'without power', disk);
       if (killed && later && !mayLackData) checkKept(killed.who, killed.recovered, later.recovered);
