@@ -304,3 +304,18 @@ it('the writes after a first leader that was killed within seconds are a gap, wh
   await expect(cluster.restore({ atMs })).rejects.toMatchObject({ code: 'unreachable' });
   expect((await cluster.restore()).content).toEqual(cluster.content);
 });
+
+it('early milestones do not vouch for a timeline that reaches past the start of a clone’s', async () => {
+  const { original, clone, target } = await cloned();
+  const dying = original.start();
+  await original.write(10);
+  dying.stop();
+  const unseen = new Map(target.objects);
+  target.objects.clear();
+  clone.start();
+  await clone.write(15);
+  clone.forgetPast();
+  for (const [name, content] of unseen) target.objects.set(name, content);
+  await clone.write(90);
+  await expect(clone.restore()).rejects.toMatchObject({ code: 'ambiguous' });
+});

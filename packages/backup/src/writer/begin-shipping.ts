@@ -15,6 +15,7 @@ import { ignoreUnlessMissing, ignoreUnreadable } from '../backup-error.ts';
 import { type Catalog, isSuspect, newestKnown, newestRunMs } from '../catalog/catalog.ts';
 import { chosenNoteName, type History, isFormat1, newTimeline, notesPrefix, numberOf } from '../catalog/names.ts';
 import { reportDamage } from '../catalog/notes.ts';
+import { isBefore } from '../catalog/position.ts';
 import { currentTimelines } from '../catalog/spans.ts';
 import { readHeads, timelinesMax } from '../object/head.ts';
 import type { Milestones } from '../object/segment.ts';
@@ -160,10 +161,13 @@ export async function overlapsWithItself(
   const settled = (left?.overlaps ?? overlapsMax) < overlapsMax ? undefined : left;
   const others = currentTimelines(catalogs).filter((each) => each.history.id !== history.id);
   if (!hasStored || !others.some((each) => isLater(each.history, settled))) return false;
+  const begun = catalogs.find((each) => each.history.id === history.id)?.changes[0]?.start;
   for (const catalog of others) {
-    const end = await readEnd(catalog, context).catch(ignoreUnreadable);
+    const end = await readEnd(catalog, context).catch(ignoreUnlessMissing);
     if (end === undefined || end.summary?.rivals?.some((id) => !tail.rivals?.includes(id))) return false;
     const evidence = await evidenceOn(context, catalog, end, tail, false);
+    // A clone has the early milestones too. They vouch only for what could have been there when this timeline began.
+    if (evidence.relation === 'unknown' && (!begun || isBefore(begun, newestKnown(catalog).end))) return false;
     // Just after a snapshot, the log has no entry for a stamp.
     const hasStamps = end.summary?.stamp !== undefined && tail.stamp !== undefined;
     // A clone may remember its original's timeline too, so only proof counts.
