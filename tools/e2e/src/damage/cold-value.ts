@@ -1,7 +1,8 @@
-import assert from 'node:assert/strict';
 import { open, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { setTimeout } from 'node:timers/promises';
+import { Database, type Leaf } from '@quorate/bbolt';
+import { NodeDisk } from '@quorate/node-ports';
+import { eventually } from '../scenarios/suite/gateway.ts';
 
 /** Large enough for a page of its own, which later writes leave alone. */
 export const coldValue = 'a cold value '.repeat(1000);
@@ -15,13 +16,14 @@ export async function putColdValue(put: (key: string, value: string) => Promise<
 /** Overwrites four bytes of the cold value in a member's database. The member may be running. */
 export async function damageColdValue({ dataDir }: { readonly dataDir: string }): Promise<void> {
   const path = join(dataDir, 'member/snap/db');
-  let bytes = await readFile(path);
-  // The database is committed a little later than the log.
-  for (let attempt = 0; !bytes.includes('filler 7'); attempt++) {
-    assert(attempt < 600, `${path} gets the cold value`);
-    await setTimeout(100);
-    bytes = await readFile(path);
-  }
+  // The database is committed later than the log. During a commit, the file may have the filler but not yet the value.
+  await eventually(`cold value in ${path}`, async () => {
+    const leaves: Buffer[] = [];
+    const onLeaf = ({ bytes }: Leaf) => leaves.push(Buffer.from(bytes));
+    await Database.scanAhead(new NodeDisk(), path, { bucket: 'key', onLeaf });
+    return leaves.some((leaf) => leaf.includes('filler 7'));
+  });
+  const bytes = await readFile(path);
   await using file = await open(path, 'r+');
   for (let at = bytes.indexOf(coldValue); at >= 0; at = bytes.indexOf(coldValue, at + coldValue.length)) {
     await file.write('XXXX', at + 100);
