@@ -47,7 +47,9 @@ export async function checkBackups(backups: Backups, history: AgreedHistory, ran
     const mayBeOfClone = (catalog: ListedCatalog) => history.firstRevision > 1 || isUnprovable(catalog);
     const mustChoose = earlier.some(mayBeOfClone) && error instanceof BackupError && error.code === 'ambiguous';
     if (!mustChoose || latest === undefined) throw error;
-    const point = pointId({ revision: newest, step: lastStep, timeline: shortIdOf(latest.history) });
+    // The last window may begin at a later entry, which has no request.
+    const step = Math.max(lastStep, windowsOf(latest).at(-1)?.from.step ?? 0);
+    const point = pointId({ revision: newest, step, timeline: shortIdOf(latest.history) });
     return checkPoint(backups, history, lastStep, point);
   });
 }
