@@ -23,6 +23,19 @@ it.each(['follower', 'leader'])('a %s finds damage that nobody reads, and repair
   expect(victim.disk.paths()).toContain(`${databasePath}.damaged`);
 });
 
+it('with --update-peer-urls, stored URLs are asked only once its list has been applied', async () => {
+  const cluster = await RepairingCluster.started(3);
+  const victim = cluster.followers[0] as TestMember;
+  cluster.repair = { ignoresStoredUrls: true, knownPeerUrls: [['http://listed']] };
+  await victim.stop();
+  await victim.start();
+  damageColdValue(victim);
+  await expect(cluster.restartDamaged(victim)).rejects.toThrow();
+  await cluster.finish(victim.member.databaseNotes.note({ updatedTo: '[["other",["http://listed"]]]' }));
+  await cluster.restartDamaged(victim);
+  expect(await victim.get('cold')).toBe(coldValue);
+});
+
 it('a damaged leader that cannot be repaired hands over, passes its database to nobody, and keeps voting', async () => {
   const cluster = await RepairingCluster.started(3);
   const victim = cluster.leader;
