@@ -56,7 +56,14 @@ export class Member extends Replica {
     const declareUnfit = (reason: string) => this.declareUnfitToLead(reason);
     const damageResponse = new DamageResponse(
       { clock, disk, logger, electionMs, repair },
-      { booted, snapshots, declareUnfit, countConnected, onEnd: lifecycle.end },
+      {
+        booted,
+        snapshots,
+        declareUnfit,
+        countConnected,
+        isRedirected: () => parts.peers.isRedirected,
+        onEnd: lifecycle.end,
+      },
     );
     const scrubber = scrubBytesPerSecond ? new Scrubber(booted.state, clock, logger, scrubBytesPerSecond) : undefined;
     lifecycle.run('started', damageResponse, scrubber, new SelfPromotion({ ...changing, isHealthy }));

@@ -52,12 +52,8 @@ export interface FetchOptions extends MemberFiles, Pick<BootOptions, 'disk' | 'l
 export async function fetchDatabase(known: readonly Donor[], options: FetchOptions): Promise<void> {
   const { repair, recovery, log, logger, indexMin, voters, signal } = options;
   assert(repair !== undefined, 'only a member that repairs itself fetches a database');
-  const listed = repair.knownPeerUrls?.map(String) ?? [];
-  const isListed = ({ peerUrls }: Donor) => listed.includes(peerUrls.join());
-  // Once the cluster has stored the list, its URLs are its own, and a `member update` may have changed them since.
-  const applied = [...new Map(JSON.parse(recovery.notes.updatedTo ?? '[]')).values()].map(String);
-  const isApplied = listed.length > 0 && listed.every((urls) => applied.includes(urls));
-  const peers = repair.ignoresStoredUrls && !isApplied ? known.filter(isListed) : known;
+  const isListed = ({ peerUrls }: Donor) => repair.knownPeerUrls?.some((urls) => urls.join() === peerUrls.join());
+  const peers = repair.ignoresStoredUrls ? known.filter(isListed) : known;
   const request = { memberId: log.memberId, clusterId: log.clusterId, fingerprint: startingFingerprint(log), indexMin };
   const repairs = await recovery.countRepairs();
   if (repairs >= (repair.repairsMax ?? repairsMaxDefault)) {

@@ -41,7 +41,7 @@ export interface RepairOptions {
   readonly damage?: Damage | undefined;
   /** The peer URLs of other members, in case the member's own files name none that responds. */
   readonly knownPeerUrls?: readonly (readonly string[])[];
-  /** Whether only `knownPeerUrls` are asked until they are stored: the URLs before may be another cluster's. */
+  /** Whether only `knownPeerUrls` are asked, because the stored URLs may be those of another cluster by now. */
   readonly ignoresStoredUrls?: boolean;
   /** Repairs within 24 hours; 3 by default. A disk that keeps damaging data needs an operator. */
   readonly repairsMax?: number;

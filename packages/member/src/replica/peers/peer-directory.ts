@@ -42,6 +42,11 @@ export class PeerDirectory {
     this.#urlsOf = urlsOf;
   }
 
+  /** @internal */
+  get isRedirected(): boolean {
+    return this.#urlsOf !== storedUrls;
+  }
+
   /** Applies a membership change; `member` is the member after the change, or the removed member. */
   follow(change: MembershipChange, member: ClusterMember): void {
     if (change.kind === 'remove') this.#remove(member.id);

@@ -29,9 +29,10 @@ it('with --update-peer-urls, stored URLs are asked only once its list has been a
   cluster.repair = { ignoresStoredUrls: true, knownPeerUrls: [['http://listed']] };
   await victim.stop();
   await victim.start();
+  victim.member.redirectPeers(({ peerUrls }) => peerUrls);
   damageColdValue(victim);
   await expect(cluster.restartDamaged(victim)).rejects.toThrow();
-  await cluster.finish(victim.member.databaseNotes.note({ updatedTo: '[["other",["http://listed"]]]' }));
+  victim.member.redirectPeers();
   await cluster.restartDamaged(victim);
   expect(await victim.get('cold')).toBe(coldValue);
 });

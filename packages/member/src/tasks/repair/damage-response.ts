@@ -24,6 +24,8 @@ export interface DamageResponseParts {
   readonly declareUnfit: (reason: string) => () => void;
   /** How many of these members have been connected for a while. */
   readonly countConnected: (members: readonly ClusterMember[]) => number;
+  /** Whether Raft still avoids the stored peer URLs, which may be another cluster's. */
+  readonly isRedirected: () => boolean;
   readonly onEnd: (end: MemberEnd) => void;
 }
 
@@ -120,6 +122,7 @@ export class DamageResponse {
     // The trusted members may all have been replaced since, with their own data.
     const peers = trusted.length > 0 ? trusted : others;
     const place = { indexMin: snapshots.snapshotIndex, voters: membership.voters().length };
-    await fetchDatabase(peers, { ...this.#options, ...booted, ...place, signal: this.#stopped.signal });
+    const repair = this.#options.repair && { ...this.#options.repair, ignoresStoredUrls: this.#parts.isRedirected() };
+    await fetchDatabase(peers, { ...this.#options, ...booted, ...place, repair, signal: this.#stopped.signal });
   }
 }
