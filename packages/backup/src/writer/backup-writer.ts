@@ -346,8 +346,7 @@ export class BackupWriter {
     const { shipping, reason } = await beginShipping(this.#context, catalogs, left, mayWait);
     if (reason !== undefined) this.#reportRestart(reason);
     // The audit ends an overlap with a new timeline, which would inherit a rival that was recorded here.
-    // It also decides if the target fails now.
-    const overlaps = await overlapsWithItself(this.#context, catalogs, shipping, left).catch(() => true);
+    const overlaps = await overlapsWithItself(this.#context, catalogs, shipping, left).catch(() => false);
     if (overlaps) this.#rivals.onListed(catalogs, shipping);
     else this.#recordRivals(catalogs, shipping);
     const own = catalogs.find(({ history }) => history.id === shipping.history.id);

@@ -15,7 +15,7 @@ import { ignoreUnlessMissing, ignoreUnreadable } from '../backup-error.ts';
 import { type Catalog, isSuspect, newestKnown, newestRunMs } from '../catalog/catalog.ts';
 import { chosenNoteName, type History, isFormat1, newTimeline, notesPrefix, numberOf } from '../catalog/names.ts';
 import { reportDamage } from '../catalog/notes.ts';
-import { isBefore } from '../catalog/position.ts';
+import { comparePositions, isBefore } from '../catalog/position.ts';
 import { currentTimelines } from '../catalog/spans.ts';
 import { readHeads, timelinesMax } from '../object/head.ts';
 import type { Milestones } from '../object/segment.ts';
@@ -161,9 +161,11 @@ export async function overlapsWithItself(
   const settled = (left?.overlaps ?? overlapsMax) < overlapsMax ? undefined : left;
   const others = currentTimelines(catalogs).filter((each) => each.history.id !== history.id);
   if (!hasStored || !others.some((each) => isLater(each.history, settled))) return false;
-  const begun = catalogs.find((each) => each.history.id === history.id)?.changes[0]?.start;
+  const own = catalogs.find((each) => each.history.id === history.id);
+  // An outline has all base backups, but only the later segments.
+  const [begun] = [own?.changes[0]?.start ?? [], own?.copies[0]?.position ?? []].flat().sort(comparePositions);
   for (const catalog of others) {
-    const end = await readEnd(catalog, context).catch(ignoreUnlessMissing);
+    const end = await readEnd(catalog, context).catch(ignoreUnreadable);
     if (end === undefined || end.summary?.rivals?.some((id) => !tail.rivals?.includes(id))) return false;
     const evidence = await evidenceOn(context, catalog, end, tail, false);
     // A clone has the early milestones too. They vouch only for what could have been there when this timeline began.
