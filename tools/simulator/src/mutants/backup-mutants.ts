@@ -11,7 +11,7 @@ function mutant(
   ...promises: string[]
 ): Mutant {
   const edits = [{ file: `packages/backup/src/${file}.ts`, find, replace }];
-  return { name, bug, known: 'our own review', edits, scenario: { seed: 1, ...run, promises } };
+  return { name, bug, known: 'our own review', edits, scenario: { ...run, promises } };
 }
 
 const wrongState = 'a recovery point has its users, roles and leases';

@@ -6,7 +6,7 @@ const plain = { busy: 1, members: 3, faultsMs: 12_000, firstIndex: 0, backups: 0
 
 /** The default search finds these too. Their scenarios only leave out what would take time. */
 function mutant(name: string, bug: string, promise: string, more: Scenario['settings'], ...edits: Edit[]): Mutant {
-  const scenario = { seed: 1, kinds: ['comebacks'], settings: { ...plain, ...more }, promises: [promise] } as const;
+  const scenario = { kinds: ['comebacks'], settings: { ...plain, ...more }, promises: [promise] } as const;
   return { name, bug, known: 'our own review', edits, scenario };
 }
 

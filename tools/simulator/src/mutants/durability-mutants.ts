@@ -45,7 +45,6 @@ export const durabilityMutants: readonly Mutant[] = [
       { file: replay, find: 'entry !== undefined && this.#continuesReceived(entry)', replace: 'false' },
     ],
     scenario: {
-      seed: 1,
       kinds: ['eager-leaders', 'bad-streams'],
       settings: {
         ...fewClients,
@@ -89,6 +88,6 @@ export const durabilityMutants: readonly Mutant[] = [
         replace: 'false',
       },
     ],
-    scenario: { seed: 1, kinds: ['older-log'], settings: fewClients, promises: ['a copied log is doubted'] },
+    scenario: { kinds: ['older-log'], settings: fewClients, promises: ['a copied log is doubted'] },
   },
 ];

@@ -19,7 +19,6 @@ export const etcdMutants: readonly Mutant[] = [
       },
     ],
     scenario: {
-      seed: 1,
       kinds: ['power-cut', 'power-cut-of-all'],
       settings: undefined,
       promises: ['a member starts again'],
@@ -37,7 +36,6 @@ export const etcdMutants: readonly Mutant[] = [
       },
     ],
     scenario: {
-      seed: 1,
       kinds: ['kill', 'power-cut'],
       settings: undefined,
       promises: ['state machine safety', 'a member starts again', 'revisions'],
@@ -55,7 +53,6 @@ export const etcdMutants: readonly Mutant[] = [
       },
     ],
     scenario: {
-      seed: 1,
       kinds: ['kill', 'power-cut'],
       settings: undefined,
       promises: ['a member starts again', 'state machine safety'],
@@ -72,7 +69,7 @@ export const etcdMutants: readonly Mutant[] = [
         replace: 'return this.#store.revision + (waiting === undefined ? 1 : 0);',
       },
     ],
-    scenario: { seed: 1, kinds: undefined, settings: undefined, promises: ['watch: ordered and unique'] },
+    scenario: { kinds: undefined, settings: undefined, promises: ['watch: ordered and unique'] },
   },
   {
     name: 'watch-goes-back',
@@ -87,7 +84,6 @@ export const etcdMutants: readonly Mutant[] = [
       },
     ],
     scenario: {
-      seed: 1,
       kinds: ['isolate', 'one-way'],
       settings: { snapshotEntries: 20, catchUpEntries: 5 },
       promises: ['watch: ordered and unique'],
@@ -154,7 +150,6 @@ export const etcdMutants: readonly Mutant[] = [
       },
     ],
     scenario: {
-      seed: 1,
       kinds: ['compact', 'power-cut'],
       settings: undefined,
       promises: ['a member has the state of the model'],
@@ -172,7 +167,6 @@ export const etcdMutants: readonly Mutant[] = [
       },
     ],
     scenario: {
-      seed: 1,
       kinds: ['compact', 'isolate'],
       settings: { watchers: 5 },
       promises: ['a member has the state of the model'],
@@ -190,7 +184,6 @@ export const etcdMutants: readonly Mutant[] = [
       },
     ],
     scenario: {
-      seed: 1,
       kinds: ['isolate', 'split', 'bad-weather'],
       settings: undefined,
       promises: ['no stale answer'],
@@ -220,7 +213,6 @@ export const etcdMutants: readonly Mutant[] = [
     known: 'etcd #14571, for leases',
     edits: [{ file: 'packages/member/src/state/member-state.ts', find: 'this.lessor.restore(backend);', replace: '' }],
     scenario: {
-      seed: 1,
       kinds: ['isolate', 'pause'],
       settings: { snapshotEntries: 20, catchUpEntries: 5, leaseHolders: 4 },
       promises: ['a member goes on'],
@@ -271,7 +263,6 @@ export const etcdMutants: readonly Mutant[] = [
       },
     ],
     scenario: {
-      seed: 1,
       kinds: ['compact'],
       settings: { pastReaders: 3 },
       promises: ['a request is refused exactly if it must be', 'a member goes on'],
@@ -355,7 +346,6 @@ export const etcdMutants: readonly Mutant[] = [
       },
     ],
     scenario: {
-      seed: 1,
       kinds: undefined,
       settings: { leaseHolders: 4, thinkMsMax: 50 },
       promises: ['a request is refused exactly if it must be'],

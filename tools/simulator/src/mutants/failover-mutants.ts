@@ -6,7 +6,7 @@ const succession = 'packages/member/src/replica/leadership/succession.ts';
 const known = 'our own review';
 
 const busy = { ...fewClients, keyClients: 4, thinkMsMax: 50 };
-const lateProposals: Scenario = { seed: 1, kinds: ['late-proposals'], settings: busy, promises: ['at most once'] };
+const lateProposals: Scenario = { kinds: ['late-proposals'], settings: busy, promises: ['at most once'] };
 
 function drills(promise: string, more: Scenario['settings'] = {}): Scenario {
   const shortLog = { snapshotEntries: 50, catchUpEntries: 5, walSegmentBytes: 8192 };
@@ -20,7 +20,7 @@ function drills(promise: string, more: Scenario['settings'] = {}): Scenario {
     faultsMs: 0,
     ...more,
   };
-  return { seed: 1, kinds: undefined, settings, promises: [promise] };
+  return { kinds: undefined, settings, promises: [promise] };
 }
 
 /** Bugs in proposing writes again, and in handing over leadership. */

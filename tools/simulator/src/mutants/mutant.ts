@@ -14,7 +14,8 @@ export interface Edit {
  * guarantees hold.
  */
 export interface Scenario {
-  readonly seed: number;
+  /** Default: 1. */
+  readonly seed?: number;
   readonly kinds: readonly FaultKind[] | undefined;
   readonly settings: Partial<Settings> | undefined;
   /** The guarantees that may break. Which one does depends on the run, and any of them counts. */
@@ -81,7 +82,7 @@ export function recoveryDrill(
   };
   const flags = { autoReplace: 0, initialCorruptCheck: 0, corruptCheckMs: 0, priorities: 0 };
   const only = { faultsMs: 0, thinkMsMax: 500, recoveryDrill: recoveryDrills.indexOf(drill) + 1 };
-  return { seed: 1, kinds: undefined, settings: { ...fewClients, ...log, ...flags, ...only, ...more }, promises };
+  return { kinds: undefined, settings: { ...fewClients, ...log, ...flags, ...only, ...more }, promises };
 }
 
 /** A bug to introduce into our code. */

@@ -55,7 +55,7 @@ const kills = new Map<string, Kill>();
  * must keep them all.
  */
 it.concurrent.for(quick)('$name is found', { timeout: 300_000 }, async (mutant, { expect }) => {
-  const { seed, promises } = mutant.scenario;
+  const { seed = 1, promises } = mutant.scenario;
   const kill = await runMutant(mutant, seed, ['--seeds', seedsMax]);
   expect(kill).toBeDefined();
   if (kill?.promise === 'no exception') expect(promises).toContain(kill.promise);
@@ -63,7 +63,7 @@ it.concurrent.for(quick)('$name is found', { timeout: 300_000 }, async (mutant, 
 });
 
 it.for(quick)('without the bug of $name the same run keeps every promise', async ({ name, scenario }) => {
-  const { seed, kinds, settings } = scenario;
+  const { seed = 1, kinds, settings } = scenario;
   const { violation } = await simulate({ seed: kills.get(name)?.seed ?? seed, kinds, settings });
   expect(violation).toBeUndefined();
 });

@@ -17,7 +17,6 @@ export const otherMutants: readonly Mutant[] = [
       },
     ],
     scenario: {
-      seed: 1,
       kinds: ['isolate', 'one-way', 'bad-weather'],
       settings: { readers: 6, thinkMsMax: 30 },
       promises: ['no stale answer'],
@@ -53,7 +52,6 @@ export const otherMutants: readonly Mutant[] = [
       },
     ],
     scenario: {
-      seed: 1,
       kinds: ['one-way', 'kill'],
       settings: { ...fewClients, keyClients: 6, readers: 6, thinkMsMax: 10, electionMs: 500 },
       promises: ['no stale answer'],
@@ -71,7 +69,6 @@ export const otherMutants: readonly Mutant[] = [
       },
     ],
     scenario: {
-      seed: 1,
       kinds: ['kill', 'move-leader'],
       settings: { ...fewClients, leaseHolders: 8 },
       promises: ['no lease expires early', 'no live lease is denied'],
@@ -89,7 +86,6 @@ export const otherMutants: readonly Mutant[] = [
       },
     ],
     scenario: {
-      seed: 1,
       kinds: undefined,
       settings: undefined,
       promises: ['no lease expires early', 'no live lease is denied'],
@@ -107,7 +103,6 @@ export const otherMutants: readonly Mutant[] = [
       },
     ],
     scenario: {
-      seed: 1,
       kinds: ['power-cut-of-all', 'slow-disk'],
       settings: undefined,
       promises: ['a member starts again', 'state machine safety'],
@@ -119,7 +114,6 @@ export const otherMutants: readonly Mutant[] = [
     known: 'not seen yet',
     edits: [{ file: 'packages/bbolt/src/storage/commit-queue.ts', find: 'await this.writeAhead?.();', replace: '' }],
     scenario: {
-      seed: 1,
       kinds: ['power-cut', 'kill', 'slow-disk'],
       settings: undefined,
       promises: ['a member starts again', 'a member goes on'],
@@ -191,7 +185,6 @@ export const otherMutants: readonly Mutant[] = [
       },
     ],
     scenario: {
-      seed: 1,
       kinds: ['move-leader', 'bad-weather'],
       settings: {
         members: 3,
@@ -220,7 +213,6 @@ export const otherMutants: readonly Mutant[] = [
       },
     ],
     scenario: {
-      seed: 1,
       kinds: ['slow-disk', 'pause'],
       settings: { leaseHolders: 12, keyClients: 6, thinkMsMax: 20 },
       promises: ['answers tell their own revision', 'a response is that of its entry'],
@@ -237,7 +229,7 @@ export const otherMutants: readonly Mutant[] = [
         replace: '',
       },
     ],
-    scenario: { seed: 1, kinds: ['stranger'], settings: undefined, promises: ['a member goes on'] },
+    scenario: { kinds: ['stranger'], settings: undefined, promises: ['a member goes on'] },
   },
   {
     name: 'refused-database-stays',
@@ -279,7 +271,6 @@ export const otherMutants: readonly Mutant[] = [
       },
     ],
     scenario: {
-      seed: 1,
       kinds: ['old-member'],
       settings: fewClients,
       promises: ['members get only entries that they can apply'],
@@ -297,7 +288,6 @@ export const otherMutants: readonly Mutant[] = [
       },
     ],
     scenario: {
-      seed: 1,
       kinds: ['compact'],
       settings: fewClients,
       promises: ['a restored snapshot is hashed as in etcd'],
@@ -308,6 +298,6 @@ export const otherMutants: readonly Mutant[] = [
     bug: '--update-peer-urls forgets the list that it has applied, and undoes a later `member update`',
     known: 'our own review',
     edits: [{ file: urlUpdate, find: 'return applied !== undefined &&', replace: 'return false &&' }],
-    scenario: { seed: 1, kinds: ['kill'], settings: { ...fewClients, updatePeerUrls: 1 }, promises: [leftInPlace] },
+    scenario: { kinds: ['kill'], settings: { ...fewClients, updatePeerUrls: 1 }, promises: [leftInPlace] },
   },
 ];

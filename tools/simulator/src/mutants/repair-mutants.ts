@@ -36,7 +36,7 @@ export const repairMutants: readonly Mutant[] = [
     bug: 'a fetched database that is ahead of the log is not recorded there',
     known: 'our own review',
     edits: [{ file: install, find: record, replace: '' }],
-    scenario: { seed: 1, kinds, settings, promises: stuck },
+    scenario: { kinds, settings, promises: stuck },
   },
   {
     name: 'repair-renames-first',
@@ -93,7 +93,6 @@ export const repairMutants: readonly Mutant[] = [
       },
     ],
     scenario: {
-      seed: 1,
       kinds: ['power-cut-of-all', 'power-cut-in-operation'],
       settings: { ...fewClients, burstClients: 1, valueBytesMax: 1500 },
       promises: ['a member starts again'],
@@ -161,7 +160,6 @@ export const repairMutants: readonly Mutant[] = [
       },
     ],
     scenario: {
-      seed: 1,
       kinds,
       settings: { ...settings, burstClients: 1 },
       promises: ['a database reads back as it was written', 'a member starts again'],
@@ -205,7 +203,7 @@ export const repairMutants: readonly Mutant[] = [
     bug: 'a second repair deletes the database that the first has set aside, which may be the last good copy',
     known: earlier,
     edits: [{ file: 'packages/member/src/boot/repair/fetch-database.ts', find: 'recovery.copy ? [] : ', replace: '' }],
-    scenario: { seed: 1, kinds, settings, promises: ['what was set aside stays until the copy is confirmed'] },
+    scenario: { kinds, settings, promises: ['what was set aside stays until the copy is confirmed'] },
   },
   {
     name: 'etcd-member-goes-unnoticed',
@@ -228,7 +226,6 @@ export const repairMutants: readonly Mutant[] = [
       },
     ],
     scenario: {
-      seed: 1,
       kinds: ['wrong-record'],
       settings: { ...fewClients, autoReplace: 0, corruptCheckMs: 0, initialCorruptCheck: 0 },
       promises: ['members find out that they differ'],

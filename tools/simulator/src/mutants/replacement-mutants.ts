@@ -4,7 +4,7 @@ const folder = 'packages/member/src';
 const earlier = 'earlier releases of Quorate';
 
 function losses(promises: readonly string[], kinds: Scenario['kinds'] = ['compact']): Scenario {
-  return { seed: 1, kinds, settings: { ...fewClients, thinkMsMax: 500, diskLosses: 3 }, promises };
+  return { kinds, settings: { ...fewClients, thinkMsMax: 500, diskLosses: 3 }, promises };
 }
 
 /** Bugs of members that replace themselves. */
@@ -41,7 +41,6 @@ export const replacementMutants: readonly Mutant[] = [
     known: earlier,
     edits: [{ file: 'packages/member/src/assembly/start-member.ts', find: 'second.calledBy(id, urls)', replace: '{}' }],
     scenario: {
-      seed: 1,
       kinds: undefined,
       settings: { ...fewClients, faultsMs: 0 },
       promises: ['a second cluster stops'],
@@ -59,7 +58,6 @@ export const replacementMutants: readonly Mutant[] = [
       },
     ],
     scenario: {
-      seed: 1,
       kinds: undefined,
       settings: { ...fewClients, faultsMs: 0 },
       promises: ['an old copy does not serve alone'],

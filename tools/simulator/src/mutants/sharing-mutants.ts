@@ -3,7 +3,7 @@ import { fewClients, type Mutant } from './mutant.ts';
 const file = (name: string) => `packages/sharing/src/${name}.ts`;
 
 function mutant(name: string, bug: string, edits: Mutant['edits'], ...promises: string[]): Mutant {
-  const scenario = { seed: 1, kinds: ['pause'], settings: fewClients, promises } as const;
+  const scenario = { kinds: ['pause'], settings: fewClients, promises } as const;
   return { name, bug, known: 'our own review', edits, scenario };
 }
 

@@ -33,7 +33,6 @@ export const stressMutants: readonly Mutant[] = [
       },
     ],
     scenario: {
-      seed: 1,
       kinds: ['backlog'],
       settings: { ...small, snapshotEntries: 10_000 },
       promises: ['no attempt is repeated without a pause'],
@@ -75,7 +74,6 @@ export const stressMutants: readonly Mutant[] = [
       },
     ],
     scenario: {
-      seed: 1,
       kinds: ['hung-disk'],
       settings: { ...small, keyClients: 4 },
       promises: ['a leader whose log hangs gives way'],
@@ -99,7 +97,6 @@ export const stressMutants: readonly Mutant[] = [
       },
     ],
     scenario: {
-      seed: 1,
       kinds: ['failing-read'],
       settings: { ...small, databaseCacheBytes: 16_384 },
       promises: ['state machine safety', 'revisions', 'a member starts again'],
@@ -130,7 +127,6 @@ export const stressMutants: readonly Mutant[] = [
       },
     ],
     scenario: {
-      seed: 1,
       kinds: ['kill'],
       settings: small,
       promises: ['state machine safety', 'all know the same members'],
