@@ -62,23 +62,38 @@ it('a writer rules out no rival if the segments of the timeline before cannot be
   await expect(empty.restore()).rejects.toMatchObject({ code: 'ambiguous' });
 });
 
-it('a timeline that arrives late is no rival for a leader whose log is too short for a stamp', async () => {
-  const cluster = await LoggedCluster.create();
-  const { target } = cluster;
-  const former = cluster.start();
-  await cluster.write(20);
-  former.stop();
-  const late = new Map(target.objects);
-  target.objects.clear();
-  cluster.requestAt = () => undefined;
-  const writer = cluster.start();
-  await cluster.write(3);
-  for (const [name, content] of late) target.objects.set(name, content);
-  await cluster.write(90);
-  await cluster.clock.advance(10_000);
-  expect(writer.status).toMatchObject({ missingMs: 0, rivalTimelines: 0, restarts: 1 });
-  expect((await cluster.restore()).content).toEqual(cluster.content);
-});
+it.each(['a stamp', 'a proof'])(
+  'a late timeline is no rival for a leader whose log is too short for %s',
+  async (what) => {
+    const cluster = await LoggedCluster.create();
+    const { target } = cluster;
+    const former = cluster.start();
+    await cluster.write(20);
+    former.stop();
+    const late = new Map(target.objects);
+    target.objects.clear();
+    if (what === 'a stamp') cluster.requestAt = () => undefined;
+    else {
+      const backMs = cluster.clock.monotonicMs() + minute;
+      const othersMilestones = async () => [cluster.clock.monotonicMs() > backMs ? former.milestones : undefined];
+      cluster.forgetPast();
+      cluster.restart({
+        memberId: 'a',
+        memberIds: () => ['a'],
+        suspects: () => [],
+        confirm: async () => true,
+        othersMilestones,
+      });
+    }
+    const writer = cluster.start();
+    await cluster.write(3);
+    for (const [name, content] of late) target.objects.set(name, content);
+    await cluster.write(90);
+    await cluster.clock.advance(10_000);
+    expect(writer.status).toMatchObject({ missingMs: 0, rivalTimelines: 0, restarts: 1 });
+    expect((await cluster.restore()).content).toEqual(cluster.content);
+  },
+);
 
 /** Two clusters with the same log so far, all of which is stored. No writer runs. */
 async function cloned() {
@@ -305,17 +320,27 @@ it('the writes after a first leader that was killed within seconds are a gap, wh
   expect((await cluster.restore()).content).toEqual(cluster.content);
 });
 
-it('early milestones do not vouch for a timeline that reaches past the start of a clone’s', async () => {
+it.each([
+  { ahead: 0, restarts: false },
+  { ahead: 15, restarts: false },
+  { ahead: 0, restarts: true },
+  { ahead: 0, restarts: true, lost: '/bases/' },
+])('early milestones do not vouch for a timeline beside a clone’s: %o', async ({ ahead, restarts, lost }) => {
   const { original, clone, target } = await cloned();
   const dying = original.start();
   await original.write(10);
   dying.stop();
   const unseen = new Map(target.objects);
   target.objects.clear();
-  clone.start();
-  await clone.write(15);
-  clone.forgetPast();
+  await clone.write(ahead);
+  const writer = clone.start();
+  await clone.write(16 - ahead);
+  if (restarts) writer.stop();
+  if (lost) for (const name of target.named(lost)) target.objects.delete(name);
+  clone.forgetPast(5);
   for (const [name, content] of unseen) target.objects.set(name, content);
+  if (restarts) clone.restart();
+  if (restarts) clone.start();
   await clone.write(90);
   await expect(clone.restore()).rejects.toMatchObject({ code: 'ambiguous' });
 });

@@ -65,7 +65,8 @@ export interface Coverage {
  */
 export type Finding = 'damaged' | 'forked' | 'suspect' | 'overlap' | 'chosen';
 
-type OnListed = (catalogs: readonly Catalog[], finding: Finding | undefined) => void;
+/** `isPending` says that a silent member may know an overlapping timeline to be the cluster's own. */
+type OnListed = (catalogs: readonly Catalog[], finding: Finding | undefined, isPending: boolean) => void;
 
 /** Lists the target from time to time. Only what a listing shows counts as restorable. */
 export class Audit {
@@ -160,7 +161,7 @@ export class Audit {
       const isLeft = isChosen ? 'chosen' : own && isSuspect(own) ? 'suspect' : overlaps ? 'overlap' : undefined;
       // In a timeline that two clusters share, a request does not say which of them is meant.
       const end = branches === 'forked' ? branches : isLeft;
-      this.#onListed(catalogs, end ?? (hasBroken ? 'damaged' : undefined));
+      this.#onListed(catalogs, end ?? (hasBroken ? 'damaged' : undefined), overlaps === undefined);
       return catalogs;
     });
   }

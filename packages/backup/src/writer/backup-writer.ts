@@ -13,13 +13,7 @@ import type { BackupTarget } from '../target/backup-target.ts';
 import { Audit, type Coverage, coverageOf, endedBytesOf } from './audit.ts';
 import type { BackupStatus } from './backup-status.ts';
 import { BaseBackups } from './base-backups.ts';
-import {
-  beginShipping,
-  overlapsWithItself,
-  rememberMilestones,
-  shippingFromHead,
-  shippingFromNow,
-} from './begin-shipping.ts';
+import { beginShipping, rememberMilestones, shippingFromHead, shippingFromNow } from './begin-shipping.ts';
 import { Job } from './job.ts';
 import { KnownTarget } from './known-target.ts';
 import { Marks } from './marks.ts';
@@ -41,6 +35,8 @@ const handedOverMsMax = 10_000;
 const listingMsMax = 1000;
 /** How often it tries again, in about a minute, while only a silent member could say whose a timeline is. */
 const beginAttemptsMax = 5;
+/** How long such a member keeps a running writer from recording a rival, in milliseconds. */
+const silenceMsMax = 10 * 60_000;
 
 const minuteMs = 60_000;
 const dayMs = 24 * 60 * minuteMs;
@@ -345,10 +341,8 @@ export class BackupWriter {
     const mayWait = this.#jobs.ship.consecutiveFailures < beginAttemptsMax;
     const { shipping, reason } = await beginShipping(this.#context, catalogs, left, mayWait);
     if (reason !== undefined) this.#reportRestart(reason);
-    // The audit ends an overlap with a new timeline, which would inherit a rival that was recorded here.
-    const overlaps = await overlapsWithItself(this.#context, catalogs, shipping, left).catch(() => false);
-    if (overlaps) this.#rivals.onListed(catalogs, shipping);
-    else this.#recordRivals(catalogs, shipping);
+    // Only the audit records them, because it tells them from a former leader's timeline.
+    this.#rivals.onListed(catalogs, shipping);
     const own = catalogs.find(({ history }) => history.id === shipping.history.id);
     // Only the audit reads the segments beside the branch.
     const unread = own && newestBranchesOf(own).strays.length > 0 ? { isListed: false, isInDoubt: true } : {};
@@ -358,26 +352,29 @@ export class BackupWriter {
   #use(shipping: Shipping, coverage: Coverage): void {
     // It was deposed while it started.
     if (this.#state.is === 'following') return;
-    const { memory, clock } = this.#context;
-    const audit: Audit = new Audit(this.#context, shipping, coverage, this.#state.left, (catalogs, finding) => {
+    const [{ memory, clock }, { left }] = [this.#context, this.#state];
+    const audit: Audit = new Audit(this.#context, shipping, coverage, left, (catalogs, finding, isPending) => {
       if (audit !== this.#audit) return;
       if (finding === 'damaged') this.#reportRestart(finding);
       else if (finding !== undefined) this.#restart(audit, finding, catalogs[0]?.history);
       const others = catalogs.filter(({ history }) => history.id !== shipping.history.id);
       this.#endedBytes = endedBytesOf(others, clock.wallMs());
       if (audit.isCovered) memory.update({ timelineId: shipping.history.id });
-      if (audit === this.#audit) this.#findExpired(catalogs, shipping, this.#recordRivals(catalogs, shipping));
+      if (audit !== this.#audit) return;
+      const rivals = this.#rivals.onListed(catalogs, shipping);
+      this.#findExpired(catalogs, shipping, rivals);
+      // A record is final. Until something expires, the overlap itself makes a restore ask.
+      const waits = isPending && this.#expired === undefined && (this.#rivals.ageMs ?? 0) < silenceMsMax;
+      if (!waits) this.#recordRivals(catalogs, shipping, rivals);
     });
     this.#step({ is: 'begun', audit });
   }
 
   /** That an earlier timeline was written beside this one shows only until the first objects of this one expire. */
-  #recordRivals(catalogs: readonly Catalog[], shipping: Shipping): readonly Catalog[] {
-    const rivals = this.#rivals.onListed(catalogs, shipping);
+  #recordRivals(catalogs: readonly Catalog[], shipping: Shipping, rivals: readonly Catalog[]): void {
     const at = catalogs.findIndex(({ history, copies }) => history.id === shipping.history.id && copies.length > 0);
     if (at >= 0)
       shipping.addRivals(rivals.filter((each) => catalogs.indexOf(each) > at).map(({ history }) => history.id));
-    return rivals;
   }
 
   #reportRestart(reason: keyof typeof restartReasons, savedRevision?: number): void {

@@ -15,7 +15,6 @@ import { ignoreUnlessMissing, ignoreUnreadable } from '../backup-error.ts';
 import { type Catalog, isSuspect, newestKnown, newestRunMs } from '../catalog/catalog.ts';
 import { chosenNoteName, type History, isFormat1, newTimeline, notesPrefix, numberOf } from '../catalog/names.ts';
 import { reportDamage } from '../catalog/notes.ts';
-import { comparePositions, isBefore } from '../catalog/position.ts';
 import { currentTimelines } from '../catalog/spans.ts';
 import { readHeads, timelinesMax } from '../object/head.ts';
 import type { Milestones } from '../object/segment.ts';
@@ -149,32 +148,28 @@ export async function rememberMilestones({ source, memory }: WriterContext, inhe
 
 /**
  * Whether a restore would take other timelines of this very cluster for those of a clone. That happens when a former
- * leader's objects arrive after the next one has listed the target. Only a new timeline settles it.
+ * leader's objects arrive after the next one has listed the target. Only a new timeline settles it. Undefined while
+ * only a silent member could tell.
  */
 export async function overlapsWithItself(
   context: WriterContext,
   catalogs: readonly Catalog[],
   shipping: Shipping,
   left: Left | undefined,
-): Promise<boolean> {
+): Promise<boolean | undefined> {
   const { history, tail, hasStored } = shipping;
   const settled = (left?.overlaps ?? overlapsMax) < overlapsMax ? undefined : left;
   const others = currentTimelines(catalogs).filter((each) => each.history.id !== history.id);
   if (!hasStored || !others.some((each) => isLater(each.history, settled))) return false;
-  const own = catalogs.find((each) => each.history.id === history.id);
-  // An outline has all base backups, but only the later segments.
-  const [begun] = [own?.changes[0]?.start ?? [], own?.copies[0]?.position ?? []].flat().sort(comparePositions);
   for (const catalog of others) {
     const end = await readEnd(catalog, context).catch(ignoreUnreadable);
     if (end === undefined || end.summary?.rivals?.some((id) => !tail.rivals?.includes(id))) return false;
-    const evidence = await evidenceOn(context, catalog, end, tail, false);
-    // A clone has the early milestones too. They vouch only for what could have been there when this timeline began.
-    if (evidence.relation === 'unknown' && (!begun || isBefore(begun, newestKnown(catalog).end))) return false;
+    const evidence = await evidenceOn(context, catalog, end, { own: tail, overlaps: true });
     // Just after a snapshot, the log has no entry for a stamp.
     const hasStamps = end.summary?.stamp !== undefined && tail.stamp !== undefined;
     // A clone may remember its original's timeline too, so only proof counts.
     const proof = { ...evidence, isRemembered: false, mayBeRestored: false };
-    if (!(hasStamps || evidence.isAlike) || !descends(proof)) return false;
+    if (!(hasStamps || evidence.isAlike) || !descends(proof)) return evidence.isPending ? undefined : false;
   }
   return true;
 }
@@ -195,10 +190,16 @@ async function lineageOf(
     const before = (restorable[0] && (await readAnyEnd(context, restorable[0])))?.summary?.restoredFrom;
     return { rivals: [], restoredFrom: { ...before, ...(await context.memory.restoredFrom(context.clock.wallMs())) } };
   }
+  // Timelines that have ended before their first base backup show an overlap too.
+  const latest = catalogs.slice(0, catalogs.findIndex((each) => restorable.includes(each)) + 1);
+  const overlaps = latest.some((_, at) => currentTimelines(catalogs.slice(at)).length > 1);
   const current = [];
   for (const catalog of currentTimelines(restorable)) {
     const end = await readAnyEnd(context, catalog);
-    const evidence = await evidenceOn(context, catalog, end, own?.summary, mayWait);
+    const evidence = await evidenceOn(context, catalog, end, { own: own?.summary, overlaps });
+    if (mayWait && evidence.isPending) {
+      throw new Error('a member that may know whether the last timeline is of this cluster does not respond');
+    }
     // The next leader may have only the early ones.
     if (descends(evidence) && evidence.isAlike) await rememberMilestones(context, end?.summary?.milestones);
     current.push({ catalog, descent: descentOf(end), evidence });
@@ -222,14 +223,16 @@ function readAnyEnd({ target, format }: WriterContext, catalog: Catalog): Promis
   return readEnd(catalog, { target, format: { ...format, allowsUnencrypted: true } }).catch(ignoreUnlessMissing);
 }
 
-/** `end` is undefined if it cannot be read. `own` is of a timeline that the source continues, if there is one. */
+/**
+ * `end` is undefined if it cannot be read. `own` is of a timeline that the source continues, if there is one. With
+ * `overlaps`, timelines were written side by side. The evidence is pending while a silent member may know more.
+ */
 async function evidenceOn(
   context: WriterContext,
   catalog: Catalog,
   end: SegmentEnd | undefined,
-  own: Lineage | undefined,
-  mayWait: boolean,
-): Promise<Evidence> {
+  { own, overlaps }: { readonly own: Lineage | undefined; readonly overlaps: boolean },
+): Promise<Evidence & { readonly isPending: boolean }> {
   const { source, memory } = context;
   const { stamp, rivals = [], chosen } = end?.summary ?? {};
   const isBehind = () => source.revision < newestKnown(catalog).end.revision;
@@ -242,20 +245,20 @@ async function evidenceOn(
   await rememberMilestones(context);
   const { isAlike, isAnyoneSilent } = await compareMilestones(context, end?.summary?.milestones);
   // A copy of a data directory has the memory and the early milestones of its original. A polling writer has no data.
-  const mayBeCopy = relation === 'unknown' && memory.hasMoved && source.step !== undefined;
-  // After an outage of the target, the member that has stored the last segment still knows its entry of the log.
-  const hasWaited = mayBeCopy && stamp !== undefined && memory.value.unsavedSinceMs !== undefined;
-  const last = hasWaited ? await compareMilestones(context, { [stamp.index]: stamp.crc }) : undefined;
+  const needsProof = overlaps && !isFormat1(catalog.history) && end?.segment.kind !== 'polled';
+  const mayBeCopy = relation === 'unknown' && (needsProof || memory.hasMoved) && source.step !== undefined;
+  const hasWaited = memory.hasMoved && memory.value.unsavedSinceMs !== undefined;
+  // After a change of leader or an outage of the target, the last segment's writer still knows its entry of the log.
+  const asks = mayBeCopy && stamp !== undefined && (needsProof || hasWaited);
+  const last = asks ? await compareMilestones(context, { [stamp.index]: stamp.crc }) : undefined;
   const isOpen = isAlike === undefined && isAnyoneSilent && isUnproven && !isRemembered;
-  if (mayWait && (isOpen || (last?.isAnyoneSilent && last.isAlike === undefined))) {
-    throw new Error('a member that may know whether the last timeline is of this cluster does not respond');
-  }
   return {
-    relation: mayBeCopy ? (last?.isAlike ? 'related' : 'foreign') : relation,
-    isAlike,
+    isPending: isOpen || (last?.isAnyoneSilent === true && last.isAlike === undefined),
+    relation: mayBeCopy && !last?.isAlike ? 'foreign' : mayBeCopy && hasWaited ? 'related' : relation,
+    isAlike: isAlike ?? last?.isAlike,
     isRemembered: isRemembered || canRemember ? isRemembered : undefined,
     isContested: rivals.length > 0 || chosen !== own?.chosen,
     isOverruled: own !== undefined && chosen !== undefined && chosen !== own.chosen,
-    mayBeRestored: isUnstamped && !source.beganEmpty && !isBehind(),
+    mayBeRestored: isUnstamped && !needsProof && !source.beganEmpty && !isBehind(),
   };
 }

@@ -4,8 +4,8 @@ import type { Lineage } from '../ancestry/rivals.ts';
 import type { LogStamp, Milestones } from '../object/segment.ts';
 import { restoredFromFile } from '../restore/restore-backup.ts';
 
-/** The last segment in the target may be followed by some that were encoded and never arrived. */
-const stampsMax = 8;
+/** A timeline's last segment may be followed by some that never arrived, or by those of another timeline. */
+const stampsMax = 64;
 
 export interface MemoryOptions {
   readonly disk: Disk;
