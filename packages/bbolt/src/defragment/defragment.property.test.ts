@@ -39,6 +39,12 @@ it('a database with many deleted keys shrinks, and has the same content after re
   expect(result.sizeBytesBefore).toBe(before);
   expect(result.sizeBytesAfter).toBe(db.sizeBytes());
   expect(db.sizeBytes()).toBeLessThan(before / 10);
+  const flipPages = () => {
+    for (let at = 2.5 * db.pageSize; at < db.sizeBytes(); at += db.pageSize) disk.flipBit(path, at, 0);
+  };
+  flipPages();
+  await expect(db.copy()).rejects.toThrow(`${path}: page`);
+  flipPages();
   expect(db.transactionId).toBeGreaterThanOrEqual(number);
   expect(disk.paths()).toEqual(['/d/db', '/d/other']);
   expect(old.get('key', toKey('0'.repeat(17)))?.length).toBe(100);

@@ -4,14 +4,12 @@ import { DiskError, type DiskFile } from '@quorate/ports';
 const attemptsMax = 2;
 
 /** The same file, but a read that fails with an I/O error is repeated before anybody takes the file for damaged. */
-export function rereading(file: DiskFile): DiskFile {
+export function rereading(file: DiskFile): DiskFile & { path: string } {
   const throwIfFinal = (error: unknown, attempt: number) => {
     if (attempt === attemptsMax || !(error instanceof DiskError) || error.code !== 'io') throw error;
   };
   return {
-    get path() {
-      return file.path;
-    },
+    path: file.path,
     get isSlow() {
       return file.isSlow === true;
     },
