@@ -1,6 +1,6 @@
 import { fewClients, type Mutant, type Scenario } from './mutant.ts';
 
-const days = { kinds: undefined, settings: { backupDays: 0.2 } } as const;
+const days = { settings: { backupDays: 0.2 } } as const;
 const cluster = { kinds: ['kill'], settings: { ...fewClients, users: 1, backups: 1 } } as const;
 
 function mutant(

@@ -3,7 +3,7 @@ import type { Edit, Mutant } from './mutant.ts';
 const wrongState = 'a member has the state of the model';
 
 function mutant(name: string, bug: string, edit: Edit, promise: string): Mutant {
-  const scenario = { seed: 32_000, kinds: undefined, settings: undefined, promises: [promise] };
+  const scenario = { seed: 32_000, promises: [promise] };
   return { name, bug, known: 'written without knowing the simulator', edits: [edit], scenario };
 }
 

@@ -5,7 +5,7 @@ const leasedKeys = 'packages/client-core/src/leasing/leased-keys.ts';
 
 /** The applications find these with the settings and faults that each seed draws. */
 function inClient(name: string, bug: string, promises: readonly string[], ...edits: Edit[]): Mutant {
-  const scenario = { kinds: undefined, settings: { workload: 'sdk' }, promises } as const;
+  const scenario = { settings: { workload: 'sdk' }, promises } as const;
   return { name, bug, known: 'an earlier release', edits, scenario };
 }
 

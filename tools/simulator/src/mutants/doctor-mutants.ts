@@ -4,7 +4,7 @@ const file = 'packages/browsing/src/checks/stop-answers.ts';
 const settings = { ...fewClients, faultsMs: 0, thinkMsMax: 1_000, recoveryOdds: 40, stopDrills: 6 };
 
 function mutant(name: string, bug: string, promise: string, find: string, replace: string): Mutant {
-  const scenario = { kinds: undefined, settings, promises: [promise] };
+  const scenario = { settings, promises: [promise] };
   return { name, bug, known: 'our own review', edits: [{ file, find, replace }], scenario };
 }
 

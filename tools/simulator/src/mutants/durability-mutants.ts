@@ -6,7 +6,7 @@ const known = 'earlier releases of Quorate';
 
 /** No kinds and no settings: the search as it runs by default has to find these. */
 function anyRun(seed: number, ...promises: string[]): Mutant['scenario'] {
-  return { seed, kinds: undefined, settings: undefined, promises };
+  return { seed, promises };
 }
 
 /** Bugs that show only after several rare events in a row, unless the disks themselves are checked. */

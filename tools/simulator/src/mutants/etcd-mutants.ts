@@ -18,11 +18,7 @@ export const etcdMutants: readonly Mutant[] = [
         replace: '',
       },
     ],
-    scenario: {
-      kinds: ['power-cut', 'power-cut-of-all'],
-      settings: undefined,
-      promises: ['a member starts again'],
-    },
+    scenario: { kinds: ['power-cut', 'power-cut-of-all'], promises: ['a member starts again'] },
   },
   {
     name: 'index-behind-data',
@@ -37,7 +33,6 @@ export const etcdMutants: readonly Mutant[] = [
     ],
     scenario: {
       kinds: ['kill', 'power-cut'],
-      settings: undefined,
       promises: ['state machine safety', 'a member starts again', 'revisions'],
     },
   },
@@ -52,11 +47,7 @@ export const etcdMutants: readonly Mutant[] = [
         replace: 'encodeCounter(this.index + 1));',
       },
     ],
-    scenario: {
-      kinds: ['kill', 'power-cut'],
-      settings: undefined,
-      promises: ['a member starts again', 'state machine safety'],
-    },
+    scenario: { kinds: ['kill', 'power-cut'], promises: ['a member starts again', 'state machine safety'] },
   },
   {
     name: 'progress-ahead-of-events',
@@ -69,7 +60,7 @@ export const etcdMutants: readonly Mutant[] = [
         replace: 'return this.#store.revision + (waiting === undefined ? 1 : 0);',
       },
     ],
-    scenario: { kinds: undefined, settings: undefined, promises: ['watch: ordered and unique'] },
+    scenario: { promises: ['watch: ordered and unique'] },
   },
   {
     name: 'watch-goes-back',
@@ -100,7 +91,7 @@ export const etcdMutants: readonly Mutant[] = [
         replace: 'watcher.nextRevision = lastRevision + 1; void firstRevision;',
       },
     ],
-    scenario: { seed: 2, kinds: undefined, settings: undefined, promises: ['watch: ordered and unique'] },
+    scenario: { seed: 2, promises: ['watch: ordered and unique'] },
   },
   {
     name: 'watch-from-the-future',
@@ -131,7 +122,7 @@ export const etcdMutants: readonly Mutant[] = [
         replace: 'return new Delivery(this.#count - count > 1 ? [...parts, ...parts] : parts,',
       },
     ],
-    scenario: { seed: 2, kinds: undefined, settings: undefined, promises: ['watch: ordered and unique'] },
+    scenario: { seed: 2, promises: ['watch: ordered and unique'] },
   },
   {
     name: 'revision-goes-back',
@@ -149,11 +140,7 @@ export const etcdMutants: readonly Mutant[] = [
         replace: '',
       },
     ],
-    scenario: {
-      kinds: ['compact', 'power-cut'],
-      settings: undefined,
-      promises: ['a member has the state of the model'],
-    },
+    scenario: { kinds: ['compact', 'power-cut'], promises: ['a member has the state of the model'] },
   },
   {
     name: 'tombstone-at-compaction-goes',
@@ -183,11 +170,7 @@ export const etcdMutants: readonly Mutant[] = [
         replace: 'return Promise.resolve();',
       },
     ],
-    scenario: {
-      kinds: ['isolate', 'split', 'bad-weather'],
-      settings: undefined,
-      promises: ['no stale answer'],
-    },
+    scenario: { kinds: ['isolate', 'split', 'bad-weather'], promises: ['no stale answer'] },
   },
   {
     name: 'lease-ended-by-old-leader',
@@ -346,7 +329,6 @@ export const etcdMutants: readonly Mutant[] = [
       },
     ],
     scenario: {
-      kinds: undefined,
       settings: { leaseHolders: 4, thinkMsMax: 50 },
       promises: ['a request is refused exactly if it must be'],
     },
@@ -362,12 +344,7 @@ export const etcdMutants: readonly Mutant[] = [
         replace: 'startRevision === 0 ? 1 : startRevision);',
       },
     ],
-    scenario: {
-      seed: 2,
-      kinds: undefined,
-      settings: undefined,
-      promises: ['watch: ordered and unique', 'watch: reliable'],
-    },
+    scenario: { seed: 2, promises: ['watch: ordered and unique', 'watch: reliable'] },
   },
   {
     name: 'permissions-before-a-snapshot',

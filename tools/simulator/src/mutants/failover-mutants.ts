@@ -20,7 +20,7 @@ function drills(promise: string, more: Scenario['settings'] = {}): Scenario {
     faultsMs: 0,
     ...more,
   };
-  return { kinds: undefined, settings, promises: [promise] };
+  return { settings, promises: [promise] };
 }
 
 /** Bugs in proposing writes again, and in handing over leadership. */

@@ -7,7 +7,7 @@ const known = 'our release 0.2.3';
 
 function drill(name: (typeof leaseDrills)[number]): Scenario {
   const settings = { ...fewClients, faultsMs: 0, leaseDrill: leaseDrills.indexOf(name) + 1 };
-  return { kinds: undefined, settings, promises: ['a renewed lease lives'] };
+  return { settings, promises: ['a renewed lease lives'] };
 }
 
 /** Bugs that cost clients the leases that they renew. */

@@ -16,8 +16,8 @@ export interface Edit {
 export interface Scenario {
   /** Default: 1. */
   readonly seed?: number;
-  readonly kinds: readonly FaultKind[] | undefined;
-  readonly settings: Partial<Settings> | undefined;
+  readonly kinds?: readonly FaultKind[];
+  readonly settings?: Partial<Settings>;
   /** The guarantees that may break. Which one does depends on the run, and any of them counts. */
   readonly promises: readonly string[];
 }
@@ -82,7 +82,7 @@ export function recoveryDrill(
   };
   const flags = { autoReplace: 0, initialCorruptCheck: 0, corruptCheckMs: 0, priorities: 0 };
   const only = { faultsMs: 0, thinkMsMax: 500, recoveryDrill: recoveryDrills.indexOf(drill) + 1 };
-  return { kinds: undefined, settings: { ...fewClients, ...log, ...flags, ...only, ...more }, promises };
+  return { settings: { ...fewClients, ...log, ...flags, ...only, ...more }, promises };
 }
 
 /** A bug to introduce into our code. */

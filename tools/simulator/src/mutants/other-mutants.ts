@@ -85,11 +85,7 @@ export const otherMutants: readonly Mutant[] = [
         replace: '    const takenBack',
       },
     ],
-    scenario: {
-      kinds: undefined,
-      settings: undefined,
-      promises: ['no lease expires early', 'no live lease is denied'],
-    },
+    scenario: { promises: ['no lease expires early', 'no live lease is denied'] },
   },
   {
     name: 'answer-before-durable',
@@ -102,22 +98,14 @@ export const otherMutants: readonly Mutant[] = [
         replace: 'this.#last.catch(() => {});\n    Promise.resolve().then(',
       },
     ],
-    scenario: {
-      kinds: ['power-cut-of-all', 'slow-disk'],
-      settings: undefined,
-      promises: ['a member starts again', 'state machine safety'],
-    },
+    scenario: { kinds: ['power-cut-of-all', 'slow-disk'], promises: ['a member starts again', 'state machine safety'] },
   },
   {
     name: 'database-ahead-of-log',
     bug: "a follower's database becomes durable with entries that its log does not have yet",
     known: 'not seen yet',
     edits: [{ file: 'packages/bbolt/src/storage/commit-queue.ts', find: 'await this.writeAhead?.();', replace: '' }],
-    scenario: {
-      kinds: ['power-cut', 'kill', 'slow-disk'],
-      settings: undefined,
-      promises: ['a member starts again', 'a member goes on'],
-    },
+    scenario: { kinds: ['power-cut', 'kill', 'slow-disk'], promises: ['a member starts again', 'a member goes on'] },
   },
   {
     name: 'vote-forgotten',
@@ -229,7 +217,7 @@ export const otherMutants: readonly Mutant[] = [
         replace: '',
       },
     ],
-    scenario: { kinds: ['stranger'], settings: undefined, promises: ['a member goes on'] },
+    scenario: { kinds: ['stranger'], promises: ['a member goes on'] },
   },
   {
     name: 'refused-database-stays',
@@ -287,11 +275,7 @@ export const otherMutants: readonly Mutant[] = [
         replace: 'const isTombstone = kvStart - start > revisionKeyBytes || reader.version === 0;',
       },
     ],
-    scenario: {
-      kinds: ['compact'],
-      settings: fewClients,
-      promises: ['a restored snapshot is hashed as in etcd'],
-    },
+    scenario: { kinds: ['compact'], settings: fewClients, promises: ['a restored snapshot is hashed as in etcd'] },
   },
   {
     name: 'peer-urls-applied-again',

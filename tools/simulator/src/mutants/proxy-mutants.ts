@@ -5,7 +5,7 @@ const leasedKeys = 'packages/client-core/src/leasing/leased-keys.ts';
 
 /** Any seeds of the proxy's workload find these. None has a scenario of its own. */
 function mutant(name: string, bug: string, promises: readonly string[], ...edits: Edit[]): Mutant {
-  const scenario = { kinds: undefined, settings: { workload: 'proxy' }, promises } as const;
+  const scenario = { settings: { workload: 'proxy' }, promises } as const;
   return { name, bug, known: 'ours, in the gRPC proxy or the services behind it', edits, scenario };
 }
 

@@ -40,11 +40,7 @@ export const replacementMutants: readonly Mutant[] = [
     bug: "kubeadm's first member founds a second cluster on an empty disk, and goes on when its former peers call",
     known: earlier,
     edits: [{ file: 'packages/member/src/assembly/start-member.ts', find: 'second.calledBy(id, urls)', replace: '{}' }],
-    scenario: {
-      kinds: undefined,
-      settings: { ...fewClients, faultsMs: 0 },
-      promises: ['a second cluster stops'],
-    },
+    scenario: { settings: { ...fewClients, faultsMs: 0 }, promises: ['a second cluster stops'] },
   },
   {
     name: 'old-copy-serves-alone',
@@ -57,11 +53,7 @@ export const replacementMutants: readonly Mutant[] = [
         replace: 'true',
       },
     ],
-    scenario: {
-      kinds: undefined,
-      settings: { ...fewClients, faultsMs: 0 },
-      promises: ['an old copy does not serve alone'],
-    },
+    scenario: { settings: { ...fewClients, faultsMs: 0 }, promises: ['an old copy does not serve alone'] },
   },
   {
     name: 'older-directory-stops',
