@@ -39,6 +39,17 @@ it('finds damage in every page in use, although the cache has them all', async (
   await db.close();
 });
 
+it('reads large leaves one at a time', async () => {
+  const db = await Database.open({ disk: new SimulatedDisk(), path: '/db' });
+  const transaction = db.beginWrite();
+  for (let at = 0; at < 20; at++) transaction.createBucketIfMissing('large').put(key(at), new Uint8Array(300_000));
+  await transaction.commit();
+  const steps = await Array.fromAsync(db.scrub());
+  expect(Math.max(...steps)).toBeLessThan(1.3e6);
+  expect(steps.reduce((sum, bytes) => sum + bytes)).toBeGreaterThan(6e6);
+  await db.close();
+});
+
 it('keeps no page from being reused between its steps, and follows a tree that changes', async () => {
   const db = await filled(new SimulatedDisk());
   const rewrite = async () => {
