@@ -1,4 +1,5 @@
 import { Readable } from 'node:stream';
+import { hostTimerMsMax } from '@quorate/ports';
 import {
   AuthRoleListRequest,
   AuthUserListRequest,
@@ -20,7 +21,7 @@ export interface Candidate {
   readonly description: string;
 }
 
-/** How long a person waits for completion before it is in the way, in milliseconds. */
+/** How long a person waits for completion before it is in the way, in milliseconds, unless the line says so. */
 const waitMsMax = 1_500;
 
 /** More candidates than this fit on no screen. */
@@ -54,7 +55,10 @@ const searches: Readonly<Record<Exclude<InCluster, 'keys'>, (cluster: Cluster) =
  */
 export async function lookUp(context: CommandContext, what: InCluster, typed: string): Promise<readonly Candidate[]> {
   const stdin = new Readable({ read: () => stdin.destroy(new Error('nobody can answer')) });
-  const io = { ...context.io, stdin, stdout: noOutput, stderr: noOutput, interrupted: AbortSignal.timeout(waitMsMax) };
+  const { flags } = context;
+  const waitMs = flags.isGiven('command-timeout') ? flags.milliseconds('command-timeout') : waitMsMax;
+  const interrupted = AbortSignal.timeout(Math.min(Math.ceil(waitMs), hostTimerMsMax));
+  const io = { ...context.io, stdin, stdout: noOutput, stderr: noOutput, interrupted };
   const quiet = { ...context, io };
   const keys = new Set<string>();
   let names: Names = new Map();
