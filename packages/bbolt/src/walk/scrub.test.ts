@@ -44,7 +44,8 @@ it('reads large leaves one at a time', async () => {
   const transaction = db.beginWrite();
   for (let at = 0; at < 20; at++) transaction.createBucketIfMissing('large').put(key(at), new Uint8Array(300_000));
   await transaction.commit();
-  const steps = await Array.fromAsync(db.scrub());
+  const steps: number[] = [];
+  for await (const bytes of db.scrub()) steps.push(bytes);
   expect(Math.max(...steps)).toBeLessThan(1.3e6);
   expect(steps.reduce((sum, bytes) => sum + bytes)).toBeGreaterThan(6e6);
   await db.close();
