@@ -35,7 +35,7 @@ const handedOverMsMax = 10_000;
 const listingMsMax = 1000;
 /** How often it tries again, in about a minute, while only a silent member could say whose a timeline is. */
 const beginAttemptsMax = 5;
-/** How long such a member keeps a running writer from recording a rival, in milliseconds. */
+/** Such a member keeps a rival from being recorded until the newest timeline is this old, in milliseconds. */
 const silenceMsMax = 10 * 60_000;
 
 const minuteMs = 60_000;
