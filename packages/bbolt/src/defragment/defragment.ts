@@ -145,14 +145,14 @@ function catchUpAndSwitch(host: DefragmentHost, catchUp: CatchUp): void {
 }
 
 /** Replaces the old file with the new one. Commits are acknowledged only after that. */
-async function replaceFile(host: DefragmentHost, { store, file }: Target, tempPath: string): Promise<void> {
+async function replaceFile(host: DefragmentHost, { store }: Target, tempPath: string): Promise<void> {
   try {
     const { disk, path, failpoints } = host;
     await store.commits.flushed();
     await failpoints?.hit('defragBeforeRename');
-    if (disk !== undefined && path !== undefined && file !== undefined) {
+    if (disk !== undefined && path !== undefined) {
       await disk.rename(tempPath, path);
-      file.path = path;
+      if (store.file) store.file.path = path;
       await disk.syncDirectory(directoryOf(path));
     }
     store.openGate();

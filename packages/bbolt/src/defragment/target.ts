@@ -25,17 +25,14 @@ const fillPercent = 0.9;
  */
 export class Target implements DifferenceTarget {
   readonly store: PageStore;
-  /** Errors name this path. */
-  readonly file: { path: string } | undefined;
   #writer: Writer | undefined;
   #commits = 0;
   /** The latest sync beside the copying. Its failure is recorded in `store.commits.failure`. */
   #syncing: Promise<void> | undefined;
   readonly #buckets = new Map<string, WritableBucket>();
 
-  private constructor(store: PageStore, file?: { path: string }) {
+  private constructor(store: PageStore) {
     this.store = store;
-    this.file = file;
   }
 
   static inMemory(pageSize: number): Target {
@@ -53,7 +50,7 @@ export class Target implements DifferenceTarget {
       const fileBytes = await file.size();
       const store = new PageStore(meta, { file, fileBytes, cacheBytes: fillingCacheBytes, noSync: true });
       store.freelistSpan = 1;
-      return new Target(store, file);
+      return new Target(store);
     } catch (error) {
       await file.close();
       await disk.remove(path).catch(() => undefined);

@@ -22,7 +22,8 @@ export class PageStore {
   readonly cache: PageCache;
   readonly free: FreePages;
   readonly commits: CommitQueue;
-  readonly file: DiskFile | undefined;
+  /** Errors name its path, which follows a rename. */
+  readonly file: (DiskFile & { path: string }) | undefined;
   /** Whether `free` is filled. For a file opened for reading only, the tree is not walked to find the free pages. */
   knowsFreePages = true;
   /** Number of pages taken by the list of free pages that the file contained when it was opened. */
