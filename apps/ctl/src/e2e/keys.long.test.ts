@@ -143,6 +143,14 @@ it('shows what a deletion would delete', async () => {
   expect((await run(['get', 'd/1'])).stdout).toBe('d/1\nx\n');
 });
 
+it('gives up completing if the cluster is silent, whatever timeouts the environment has', async () => {
+  const env = { ETCDCTL_COMMAND_TIMEOUT: '1h', ETCDCTL_DIAL_TIMEOUT: '1h' };
+  member.signal('SIGSTOP');
+  onTestFinished(() => member.signal('SIGCONT'));
+  const words = ['__complete', '--', '--endpoints', member.endpoint, 'get', ''];
+  expect(await run(words, env)).toEqual({ code: 0, stdout: '', stderr: '' });
+});
+
 it('completes keys folder by folder', async () => {
   for (const key of ['c/pods/a', 'c/pods/b', 'c/nodes/a', 'c/z']) await run(['put', key, 'x']);
   const complete = async (typed: string) => {
