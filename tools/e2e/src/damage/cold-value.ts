@@ -17,12 +17,13 @@ export async function putColdValue(put: (key: string, value: string) => Promise<
 export async function damageColdValue({ dataDir }: { readonly dataDir: string }): Promise<void> {
   const path = join(dataDir, 'member/snap/db');
   // The database is committed later than the log. During a commit, the file may have the filler but not yet the value.
-  await eventually(`cold value in ${path}`, async () => {
+  const isCommitted = async () => {
     const leaves: Buffer[] = [];
     const onLeaf = ({ bytes }: Leaf) => leaves.push(Buffer.from(bytes));
     await Database.scanAhead(new NodeDisk(), path, { bucket: 'key', onLeaf });
     return leaves.some((leaf) => leaf.includes('filler 7'));
-  });
+  };
+  await eventually(`cold value in ${path}`, isCommitted, 60_000);
   const bytes = await readFile(path);
   await using file = await open(path, 'r+');
   for (let at = bytes.indexOf(coldValue); at >= 0; at = bytes.indexOf(coldValue, at + coldValue.length)) {
