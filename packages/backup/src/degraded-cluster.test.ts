@@ -18,7 +18,7 @@ async function started(verdict: boolean | undefined, options: Partial<BackupWrit
       majority.verdict ?? Promise.reject(Object.assign(new Error('no majority'), { isDisputed: majority.isDisputed }))
     );
   };
-  cluster.restart({ memberId: 'a', memberIds: () => ['a'], suspects: () => [], confirm });
+  cluster.restart({ confirm });
   cluster.put('first', 'value');
   const writer = cluster.start(options);
   await cluster.write(20);
@@ -94,7 +94,7 @@ it('a restore does not fall back on the segments of a member that was replaced, 
   await clock.advance(10_000);
   writer.stop();
   const confirm = () => Promise.reject(new Error('no majority'));
-  cluster.restart({ memberId: 'b', memberIds: () => ['b'], suspects: () => [], confirm });
+  cluster.restart({ memberId: 'b', memberIds: () => ['b'], confirm });
   cluster.start();
   await cluster.write(20);
   await clock.advance(3 * minute);

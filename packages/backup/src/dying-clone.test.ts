@@ -154,9 +154,7 @@ it.each(['the leader', 'another member', 'a late member', 'a silent member'])(
     if (who !== 'the leader') {
       const answerMs =
         empty.clock.monotonicMs() + (who === 'another member' ? 0 : who === 'a late member' ? 8 : 999) * second;
-      const others = { memberId: 'a', memberIds: () => ['a'], suspects: () => [], confirm: async () => true };
       empty.restart({
-        ...others,
         othersMilestones: async () => [empty.clock.monotonicMs() >= answerMs ? milestones : undefined],
       });
     }

@@ -308,9 +308,7 @@ describe('an earlier timeline', () => {
     const remembered = others === 'same' ? former.milestones : { ...former.milestones, 8: 1 };
     let answer: typeof remembered | undefined;
     cluster.forgetPast(40);
-    cluster.restart();
-    const peers = { memberId: 'new', memberIds: () => undefined, suspects: () => [], confirm: async () => true };
-    cluster.restart({ ...peers, othersMilestones: async () => [{}, answer] });
+    cluster.restart({ memberId: 'new', memberIds: () => undefined, othersMilestones: async () => [{}, answer] });
     const writer = cluster.start({ memory: await memory() });
     await cluster.clock.advance(10 * second);
     expect(writer.status.problem).toContain('does not respond');

@@ -305,13 +305,7 @@ it.each([
   }
   target.list = list;
   const othersMilestones = async () => [other === 'leader' ? leader?.milestones : {}];
-  moved.restart({
-    memberId: 'a',
-    memberIds: () => ['a'],
-    suspects: () => [],
-    confirm: async () => true,
-    othersMilestones,
-  });
+  moved.restart({ othersMilestones });
   const writer = moved.start({ memory, host: 'pod-3:/data' });
   await clock.advance(10_000);
   expect(writer.status).toMatchObject({ rivalTimelines, isWriting: true });

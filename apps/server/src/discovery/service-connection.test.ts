@@ -10,15 +10,10 @@ import {
 } from '@quorate/grpc-server';
 import { silentLogger } from '@quorate/ports';
 import { AuthenticateResponse, Event, KeyValue, RangeResponse, services, WatchResponse } from '@quorate/protocol';
-import { afterEach, expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import type { DiscoveryService } from '../config/discovery-settings.ts';
 import { Registry } from './registry.ts';
 import { ServiceConnection } from './service-connection.ts';
-
-const cleanups: (() => unknown)[] = [];
-afterEach(async () => {
-  for (const cleanup of cleanups.splice(0).reverse()) await cleanup();
-});
 
 const { Authenticate } = services['etcdserverpb.Auth'];
 const { Range } = services['etcdserverpb.KV'];
@@ -29,7 +24,7 @@ async function serve(methods: readonly AnyMethod[]): Promise<string> {
   const grpc = new GrpcServer({ receiveBytesMax: 1_000_000, methods });
   const listener = new ClientListener({ grpc });
   const { port } = (await listener.listen({ host: '127.0.0.1', port: 0 })) as AddressInfo;
-  cleanups.push(async () => {
+  onTestFinished(async () => {
     const closed = listener.shutdown(0);
     grpc.close();
     await closed;
@@ -55,7 +50,7 @@ function connect(endpoint: string, settings: Partial<DiscoveryService> = {}): Re
     ...settings,
   };
   const connection = new ServiceConnection(service, silentLogger);
-  cleanups.push(() => connection[Symbol.dispose]());
+  onTestFinished(() => connection[Symbol.dispose]());
   return new Registry(connection, 'token', 1n);
 }
 

@@ -1,14 +1,9 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 import { silentLogger } from '@quorate/ports';
-import { afterEach, expect, it, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { Backends } from './backends.ts';
 import { TcpGateway } from './tcp-gateway.ts';
-
-const cleanups: (() => unknown)[] = [];
-afterEach(async () => {
-  for (const cleanup of cleanups.splice(0).reverse()) await cleanup();
-});
 
 /** Reads until the other side has ended. Unlike a stream's iterator, this leaves the socket open for answers. */
 async function textOf(socket: Socket): Promise<string> {
@@ -28,7 +23,7 @@ async function startServer(name: string, port = 0): Promise<{ server: Server; po
   });
   server.listen(port, '127.0.0.1');
   await once(server, 'listening');
-  cleanups.push(() => server.close());
+  onTestFinished(() => void server.close());
   return { server, port: (server.address() as AddressInfo).port };
 }
 
@@ -37,7 +32,7 @@ async function startGateway(ports: readonly number[], retryDelayMs = 60_000, adm
   const addresses = ports.map((port) => ({ host: '127.0.0.1', port, priority: 0, weight: 0 }));
   const backends = new Backends(addresses, Math.random);
   const gateway = new TcpGateway({ backends, retryDelayMs, admit, logger: { ...silentLogger, warn } });
-  cleanups.push(() => gateway.close());
+  onTestFinished(() => gateway.close());
   return { port: await gateway.listen({ host: '127.0.0.1', port: 0 }), backends, warn };
 }
 
@@ -60,7 +55,7 @@ async function ask(port: number, question: string): Promise<string> {
 it('passes on a reset, which tells a client that its response is incomplete', async () => {
   const server = createServer((socket) => socket.on('data', () => socket.resetAndDestroy())).listen(0, '127.0.0.1');
   await once(server, 'listening');
-  cleanups.push(() => server.close());
+  onTestFinished(() => void server.close());
   const { port } = await startGateway([(server.address() as AddressInfo).port]);
   const socket = connect(port, '127.0.0.1');
   socket.write('question');

@@ -4,15 +4,11 @@ import { type EndpointAddress, hostRuntime, readEndpoint } from '@quorate/client
 import { type Call, ClientListener, etcdError, GrpcServer, type StreamCall, unary } from '@quorate/grpc-server';
 import { type Logger, silentLogger } from '@quorate/ports';
 import { services } from '@quorate/protocol';
-import { afterEach, expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { callerOf, thisProcess, Upstream } from './upstream.ts';
 import { UpstreamMember } from './upstream-member.ts';
 
 const { Status } = services['etcdserverpb.Maintenance'];
-const cleanups: (() => unknown)[] = [];
-afterEach(async () => {
-  for (const cleanup of cleanups.splice(0).reverse()) await cleanup();
-});
 
 const asBytes = { decode: (bytes: Uint8Array) => bytes };
 const streams: StreamCall[] = [];
@@ -65,7 +61,7 @@ async function startServer(
     grpc.close();
     await closed;
   };
-  cleanups.push(stop);
+  onTestFinished(stop);
   return { port: bound.port, stop };
 }
 
@@ -81,7 +77,7 @@ function connect(
   });
   const settings = { tls: () => undefined, keepaliveMs, keepaliveTimeoutMs: 0, pingsIdle: false, logger, runtime };
   const upstream = new Upstream(addresses, settings, { sendBytesMax: 5_000_000, receiveBytesMax: 5_000_000 });
-  cleanups.push(() => upstream.close());
+  onTestFinished(() => upstream.close());
   return upstream;
 }
 
@@ -109,7 +105,7 @@ it('uses the members that are up, and those that come back', async () => {
   // This server accepts connections and closes them. It is not a member, but it does no harm.
   const stranger = createServer((socket) => socket.destroy()).listen(0, '127.0.0.1');
   await once(stranger, 'listening');
-  cleanups.push(() => stranger.close());
+  onTestFinished(() => void stranger.close());
   const upstream = connect([one.port, two.port, (stranger.address() as AddressInfo).port]);
   const ask = () => upstream.unary(echo, Uint8Array.of(1), thisProcess);
   await ask();
@@ -183,7 +179,7 @@ it('waits with the question about its role while the connection to a learner is 
   const settings = { tls: () => undefined, keepaliveMs: 0, keepaliveTimeoutMs: 0, pingsIdle: false };
   const address = readEndpoint(`127.0.0.1:${port}`, false) as EndpointAddress;
   const member = new UpstreamMember(address, { ...settings, logger: silentLogger, runtime }, () => {});
-  cleanups.push(() => member.close());
+  onTestFinished(() => member.close());
   await expect.poll(() => member.isReady).toBe(true);
   Object.defineProperty(member.connection, 'availableStreams', { value: 0 });
   timers.shift()?.();

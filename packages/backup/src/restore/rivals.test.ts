@@ -77,13 +77,7 @@ it.each(['a stamp', 'a proof'])(
       const backMs = cluster.clock.monotonicMs() + minute;
       const othersMilestones = async () => [cluster.clock.monotonicMs() > backMs ? former.milestones : undefined];
       cluster.forgetPast();
-      cluster.restart({
-        memberId: 'a',
-        memberIds: () => ['a'],
-        suspects: () => [],
-        confirm: async () => true,
-        othersMilestones,
-      });
+      cluster.restart({ othersMilestones });
     }
     const writer = cluster.start();
     await cluster.write(3);

@@ -52,7 +52,8 @@ export class LoggedCluster implements AppliedLog {
     return writer;
   }
 
-  restart(peers?: Peers): void {
+  restart(given?: Partial<Peers>): void {
+    const peers = given && { memberId: 'a', memberIds: () => ['a'], suspects: () => [], confirm: async () => true, ...given };
     this.source = new DatabaseSource({ clusterId, store: this.store, log: this, ...(peers && { peers }) });
   }
 

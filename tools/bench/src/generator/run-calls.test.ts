@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { encodeHeaderBlock, type HeaderBlock, Http2ServerConnection, SocketTransport } from '@quorate/http2';
 import { PutResponse, ResponseHeader } from '@quorate/protocol';
-import { afterEach, describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { frameMessage } from '../servers/etcd-call.ts';
 import type { GeneratorTask } from './generator-task.ts';
 import { runCalls } from './run-calls.ts';
@@ -19,11 +19,6 @@ const unavailable = encodeHeaderBlock([
 const header = ResponseHeader.create({ revision: 7 });
 const putAnswer = frameMessage(PutResponse.encode(PutResponse.create({ header })));
 
-const cleanups: (() => void)[] = [];
-afterEach(() => {
-  for (const cleanup of cleanups.splice(0)) cleanup();
-});
-
 /** Gives every call the same answer. Returns the task that calls it. */
 async function serve(
   answer: Uint8Array,
@@ -31,7 +26,7 @@ async function serve(
   work: 'put-many' | 'mixed',
 ): Promise<Extract<GeneratorTask, { kind: 'calls' }>> {
   const server = createServer((socket) => {
-    cleanups.push(() => socket.destroy());
+    onTestFinished(() => void socket.destroy());
     new Http2ServerConnection(new SocketTransport(socket), {
       onStream: () => ({
         onData(stream, bytes, endStream) {
@@ -44,7 +39,7 @@ async function serve(
       }),
     });
   }).listen(0, '127.0.0.1');
-  cleanups.push(() => server.close());
+  onTestFinished(() => void server.close());
   await once(server, 'listening');
   const { port } = server.address() as AddressInfo;
   const shape = { connections: 2, streams: 3 };

@@ -64,6 +64,15 @@ async function asked(member: MemberProcess, ask: (client: EtcdClient) => Promise
   await ask(client);
 }
 
+function killDuring(ask: (client: EtcdClient, victims: Victims) => Promise<unknown>): FaultType {
+  return async (victims) => {
+    const [member] = one(victims);
+    const request = asked(member, (client) => ask(client, victims)).catch(() => {});
+    await end(victims, [member], 'SIGKILL');
+    await request;
+  };
+}
+
 /** Faults of a single member. */
 export const ofOne: Readonly<Record<string, FaultType>> = {
   kill: (victims) => end(victims, victims.members, 'SIGKILL'),
@@ -80,18 +89,8 @@ export const ofOne: Readonly<Record<string, FaultType>> = {
   },
   stop: (victims) => end(victims, victims.members, 'SIGTERM'),
   freeze: (victims) => freeze(victims, one(victims)[0]),
-  'kill in a defragmentation': async (victims) => {
-    const [member] = one(victims);
-    const defragmenting = asked(member, (client) => client.maintenance.defragment()).catch(() => {});
-    await end(victims, [member], 'SIGKILL');
-    await defragmenting;
-  },
-  'kill in a compaction': async (victims) => {
-    const [member] = one(victims);
-    const compacting = asked(member, (client) => client.kv.compact(victims.oldRevision)).catch(() => {});
-    await end(victims, [member], 'SIGKILL');
-    await compacting;
-  },
+  'kill in a defragmentation': killDuring((client) => client.maintenance.defragment()),
+  'kill in a compaction': killDuring((client, { oldRevision }) => client.kv.compact(oldRevision)),
 };
 
 /** Faults of a cluster. */
@@ -148,16 +147,6 @@ export const ofSeveral: Readonly<Record<string, FaultType>> = {
   'defragment all': async ({ members }) => {
     for (const member of members) await asked(member, (client) => client.maintenance.defragment());
   },
-  'kill in a defragmentation': async (victims) => {
-    const [member] = one(victims);
-    const defragmenting = asked(member, (client) => client.maintenance.defragment()).catch(() => {});
-    await end(victims, [member], 'SIGKILL');
-    await defragmenting;
-  },
-  'compact, and kill one': async (victims) => {
-    const [member] = one(victims);
-    const compacting = asked(member, (client) => client.kv.compact(victims.oldRevision)).catch(() => {});
-    await end(victims, [member], 'SIGKILL');
-    await compacting;
-  },
+  'kill in a defragmentation': killDuring((client) => client.maintenance.defragment()),
+  'compact, and kill one': killDuring((client, { oldRevision }) => client.kv.compact(oldRevision)),
 };
