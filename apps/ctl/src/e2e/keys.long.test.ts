@@ -19,10 +19,6 @@ async function run(words: readonly string[], env: Readonly<Record<string, string
   return { code: result.code, stdout: result.stdout.toString(), stderr: result.stderr };
 }
 
-function completing(...words: string[]) {
-  return ['__complete', '--', '--endpoints', member.endpoint, '--command-timeout=1m', ...words];
-}
-
 it('shows the history of a key, before and after a compaction', async () => {
   for (const words of [
     ['put', 'h', 'one'],
@@ -148,19 +144,22 @@ it('gives up completing if the cluster is silent, whatever timeouts the environm
   member.signal('SIGSTOP');
   onTestFinished(() => member.signal('SIGCONT'));
   const words = ['__complete', '--', '--endpoints', member.endpoint, 'get', ''];
+  const startMs = performance.now();
   expect(await run(words, env)).toEqual({ code: 0, stdout: '', stderr: '' });
+  expect(performance.now() - startMs, 'an error ends it at once').toBeGreaterThan(1500);
 });
 
 it('completes keys folder by folder', async () => {
   for (const key of ['c/pods/a', 'c/pods/b', 'c/nodes/a', 'c/z']) await run(['put', key, 'x']);
   const complete = async (typed: string) => {
-    const { stdout } = await runTool('ours', 'quoratectl', completing('get', typed));
+    const words = ['__complete', '--', '--endpoints', member.endpoint, 'get', typed];
+    const { stdout } = await runTool('ours', 'quoratectl', words);
     return stdout.toString().split('\t\n').filter(Boolean);
   };
   expect(await complete('c/')).toEqual(['c/nodes/', 'c/pods/', 'c/z']);
   expect(await complete('c/pods/')).toEqual(['c/pods/a', 'c/pods/b']);
   expect(await complete('nothing')).toEqual([]);
-  const members = await run(completing('member', 'remove', ''));
+  const members = await run(['__complete', '--', '--endpoints', member.endpoint, 'member', 'remove', '']);
   expect(members.stdout).toMatch(/^[0-9a-f]+\t\w+\n$/);
 });
 
@@ -198,7 +197,7 @@ it('starts at the keys that a user may read', async () => {
   const { stdout, stderr } = await run(['--user', 'dev:d', 'tree', '--separator', '//']);
   const difference = await run(['--user', 'dev:d', 'diff', '/app', '/motd', '--keys-only']);
   const refused = await run(['--user', 'dev:d', 'tree', '/z']);
-  const completed = await run(completing('--dial-timeout=1m', '--user', 'dev:d', 'get', '/app/'));
+  const completed = await run(['__complete', '--', '--endpoints', member.endpoint, '--user', 'dev:d', 'get', '/app/']);
   await run(['--user', 'root:r', 'auth', 'disable']);
   expect([stdout, stderr]).toEqual([
     '.\n├── /app/two/y\n├── /app/two/z\n└── /motd\n',

@@ -1,5 +1,4 @@
 import { Readable } from 'node:stream';
-import { hostTimerMsMax } from '@quorate/ports';
 import {
   AuthRoleListRequest,
   AuthUserListRequest,
@@ -21,8 +20,14 @@ export interface Candidate {
   readonly description: string;
 }
 
-/** How long a person waits for completion before it is in the way, in milliseconds, unless the line says so. */
+/** How long a person waits for completion before it is in the way, in milliseconds. */
 const waitMsMax = 1_500;
+
+/**
+ * The same with a login, which loads the whole client and waits for a hash that is slow on purpose. If the cluster is
+ * down, the timeout for dialing ends it earlier.
+ */
+const loginMsMax = 5_000;
 
 /** More candidates than this fit on no screen. */
 const candidatesMax = 200;
@@ -55,15 +60,15 @@ const searches: Readonly<Record<Exclude<InCluster, 'keys'>, (cluster: Cluster) =
  */
 export async function lookUp(context: CommandContext, what: InCluster, typed: string): Promise<readonly Candidate[]> {
   const stdin = new Readable({ read: () => stdin.destroy(new Error('nobody can answer')) });
-  const { flags } = context;
-  const waitMs = flags.isGiven('command-timeout') ? flags.milliseconds('command-timeout') : waitMsMax;
-  const interrupted = AbortSignal.timeout(Math.min(Math.ceil(waitMs), hostTimerMsMax));
-  const io = { ...context.io, stdin, stdout: noOutput, stderr: noOutput, interrupted };
-  const quiet = { ...context, io };
+  const io = { ...context.io, stdin, stdout: noOutput, stderr: noOutput };
+  const until = (interrupted: AbortSignal) => ({ ...context, io: { ...io, interrupted } });
+  let quiet = until(AbortSignal.timeout(waitMsMax));
   const keys = new Set<string>();
   let names: Names = new Map();
   try {
-    using cluster = await Cluster.connectWith(quiet, await connectionSettings(quiet));
+    const settings = await connectionSettings(quiet);
+    if (settings.credentials && 'username' in settings.credentials) quiet = until(AbortSignal.timeout(loginMsMax));
+    using cluster = await Cluster.connectWith(quiet, settings);
     if (what === 'keys') await findLevel(quiet, cluster, typed, keys, candidatesMax);
     else names = await searches[what](cluster);
   } catch {
