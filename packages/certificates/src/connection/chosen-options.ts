@@ -20,8 +20,10 @@ const ciphers = allowShortKeys([...tls13Suites, ...tls12Suites].join(':'));
 /** HTTP/2 forbids the suites with CBC (RFC 9113, appendix A), so gRPC clients do not offer them. */
 const http2Ciphers = `${ciphers}:!SHA1`;
 
+const [major = 0, minor = 0] = process.versions.openssl.split('.').map(Number);
+
 /** OpenSSL has ML-KEM and ML-DSA from 3.5 on. There, `?` skips what a build lacks. */
-const isPostQuantum = process.versions.openssl.localeCompare('3.5', 'en', { numeric: true }) >= 0;
+const isPostQuantum = major > 3 || (major === 3 && minor >= 5);
 
 /** Go's key exchanges. A client sends a key for those with `*`, and a server prefers those before the `/`. */
 const groups = isPostQuantum
