@@ -52,6 +52,15 @@ type course struct {
 	LastP99Ms    map[string]float64 `json:"lastP99Ms"`
 }
 
+// takeRequests counts the failures since the last call, and returns the latencies.
+func (c *course) takeRequests() map[string][]float64 {
+	ms, errors := seen.take()
+	for what, n := range errors {
+		c.Failures[what] += n
+	}
+	return ms
+}
+
 // A recorder looks at the members ten times a second.
 type recorder struct {
 	sync.Mutex
@@ -103,10 +112,7 @@ func (r *recorder) endSample(nextRound int) {
 	r.look()
 	r.Lock()
 	defer r.Unlock()
-	ms, errors := seen.take()
-	for what, n := range errors {
-		r.Failures[what] += n
-	}
+	ms := r.takeRequests()
 	var all []float64
 	for _, what := range judgedRequests {
 		all = append(all, ms[what]...)

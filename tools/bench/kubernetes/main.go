@@ -111,7 +111,6 @@ func main() {
 		*phases, known = cmp.Or(*phases, quietPhases), quietPhases+",aged"
 	}
 	if *endurance > 0 {
-		// The restore shows that the backups are whole.
 		*phases = "endurance,restore-backup"
 		known = *phases
 	}
@@ -223,6 +222,7 @@ func run(c *cluster, start func(*member, string)) {
 		end := time.Now().Add(length)
 		crowd(callers, func() bool { return time.Now().Before(end) }, k.write)
 	}
+	restore := []string{"backup", "restore", "--from=" + c.dir + "/backups", "--data-dir=" + c.dir + "/restored"}
 	all := map[string]func(){
 		"steady": func() { time.Sleep(length) },
 		"compact": func() {
@@ -294,9 +294,7 @@ func run(c *cluster, start func(*member, string)) {
 			seen.take()
 			c.leadWithBackups(follower)
 		},
-		"restore-backup": func() {
-			c.command("restore", "backup", "restore", "--from="+c.dir+"/backups", "--data-dir="+c.dir+"/restored")
-		},
+		"restore-backup": func() { c.command("restore", restore...) },
 		"failover": func() {
 			leader, _ := c.roles()
 			c.survive(leader, func() {
@@ -307,7 +305,12 @@ func run(c *cluster, start func(*member, string)) {
 			})
 		},
 		"endurance": func() {
-			result = endure(c, []*kind{pod, lease}, func(m *member) { m.stop(); start(m, "existing"); back(m) })
+			run := endure(c, []*kind{pod, lease}, func(m *member) { m.stop(); start(m, "existing"); back(m) })
+			// The backups must reach the end, and requests that are still under way must succeed.
+			restore = append(restore, fmt.Sprint("--revision=", c.status(c.members[0]).Header.Revision))
+			time.Sleep(writeTimeout)
+			run.takeRequests()
+			result = run
 		},
 		"rolling":     func() { c.roll(start, back) },
 		"damage":      func() { c.damage(back) },

@@ -34,6 +34,7 @@ it.each<[string, Partial<Course>]>([
   ['a compaction adds', { compactionMB: [] }],
   ['growth of memory', { samples: samples((minute) => ({ memoryMB: [150, 120 + minute, 170] })) }],
   ['growth of memory', { samples: samples(() => ({ memoryMB: [0, 0, 0] })) }],
+  ['growth of memory', { samples: samples((minute) => ({ memoryMB: [150, 160, minute < 45 ? 170 : 0] })) }],
   ['growth of descriptors', { samples: samples((minute) => ({ descriptors: [40, 40, 40 + minute / 5] })) }],
   ['growth of disk', { samples: samples((minute) => ({ diskMB: [900 + 10 * minute, 900, 900] })) }],
   ['no request fails', { failures: { 'list: context deadline exceeded': 1 } }],
