@@ -23,13 +23,18 @@ export async function runVitest(name, args) {
     `--outputFile.json=${path}`,
     ...args,
   ]);
-  if (!existsSync(path)) return { status: status || 1, passed: 0, failed: 1, skipped: [] };
+  if (!existsSync(path)) return { status: status || 1, passed: 0, failed: 1 };
   const { numPassedTests, numFailedTests, numFailedTestSuites, testResults } = JSON.parse(readFileSync(path, 'utf8'));
   const files = testResults.map(({ name, assertionResults, startTime, endTime }) => ({
     file: relative(root, name),
     seconds: (endTime - startTime) / 1000,
-    count: assertionResults.filter(isSkipped).length,
+    tests: assertionResults,
   }));
+  for (const { file, tests } of files) {
+    const count = tests.filter(isSkipped).length;
+    // Vitest also counts the tests that -t does not select as skipped.
+    if (args.includes('-t') ? count === tests.length : count > 0) console.log(`LEFT OUT: ${file}: ${count} skipped`);
+  }
   const lines = files
     .sort((a, b) => b.seconds - a.seconds)
     .map(({ file, seconds }) => `${seconds.toFixed(1)}\t${file}\n`);
@@ -40,6 +45,5 @@ export async function runVitest(name, args) {
     passed: numPassedTests,
     // A file that cannot be loaded has no tests that could fail.
     failed: numFailedTests || Math.min(numFailedTestSuites, 1),
-    skipped: files.filter(({ count }) => count > 0),
   };
 }

@@ -43,12 +43,10 @@ for (const { names, purpose } of programs) {
   if (!isThere) leaveOut(purpose, `there is no ${names[0]}`);
 }
 
-const { status, passed, failed, skipped } = await runVitest(process.env.QUORATE_PART ?? 'long', [
+const { status, passed, failed } = await runVitest(process.env.QUORATE_PART ?? 'long', [
   ...(selection.length > 0 ? selection : ['long.test']),
   '--config=vitest.long.config.ts',
   ...excluded.map((name) => `--project=!@quorate/${name}`),
 ]);
-// Vitest also counts the tests that -t does not select as skipped.
-for (const { file, count } of selection.includes('-t') ? [] : skipped) leaveOut(file, `${count} skipped`);
 console.log(`${passed} passed, ${failed} failed`);
 process.exitCode = status === 0 && failed === 0 && passed > 0 ? 0 : 1;

@@ -20,13 +20,14 @@ const isChosen = ({ name }: { name: string }) => words.length === 0 || words.inc
 const stages = isCi ? ci : verdict.map((lanes) => lanes.map((lane) => lane.filter(isChosen)));
 
 const setting = settingFor('build/qualify');
-const commit = execFileSync('git', ['describe', '--always', '--dirty', '--abbrev=8', '--exclude=*'], {
-  cwd: setting.root,
-  encoding: 'utf8',
-}).trim();
+const describe = ['describe', '--always', '--dirty', '--abbrev=8', '--exclude=*'];
+const readCommit = () => execFileSync('git', describe, { cwd: setting.root, encoding: 'utf8' }).trim();
+const commit = readCommit();
 const startMs = performance.now();
-const { isGreen, table } = await runStages(stages, setting);
+const { isGreen: hasPassed, table } = await runStages(stages, setting);
+const change = words.length > 0 || readCommit() === commit ? '' : '- The checkout has changed meanwhile.\n';
+const isGreen = hasPassed && change === '';
 const minutes = ((performance.now() - startMs) / 60_000).toFixed(1);
 const subject = words.length === 0 ? `The verdict on ${commit} is` : `On ${commit}, these parts are`;
-console.log(`\n${table}${subject} ${isGreen ? 'green' : 'RED'}, after ${minutes} minutes.`);
+console.log(`\n${table}${change}${subject} ${isGreen ? 'green' : 'RED'}, after ${minutes} minutes.`);
 process.exitCode = isGreen ? 0 : 1;

@@ -54,11 +54,13 @@ export async function runPart(part: Part, { root, folder, print, msMax, signal }
   writeFileSync(logPath, '');
   const startMs = performance.now();
   const path = [join(root, 'node_modules/.bin'), process.env.PATH].join(delimiter);
-  const env = { NODE_COMPILE_CACHE: join(root, 'build/compiled'), ...process.env, PATH: path };
+  // These variables choose servers, seeds and cases, which is up to the part.
+  const inherited = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith('QUORATE_')));
+  const env = { NODE_COMPILE_CACHE: join(root, 'build/compiled'), ...inherited, PATH: path };
   // In a process group of its own, so that the servers it starts end with it.
   const child = spawn('bash', ['-eo', 'pipefail', '-c', `${part.yields ? lowerPriority : ''}\n${part.command}`], {
     cwd: root,
-    env: { ...env, QUORATE_PART: part.name, QUORATE_SEED: undefined, QUORATE_CASES: undefined },
+    env: { ...env, QUORATE_PART: part.name },
     stdio: ['ignore', 'pipe', 'pipe'],
     detached: true,
   });

@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { ci, type Part, plannedMinutes, type Stage, short, verdict } from './parts.ts';
 import type { Setting } from './run-part.ts';
 import { runStages } from './run-stages.ts';
@@ -58,6 +58,12 @@ it('is red if it is interrupted', async () => {
 it('fails a part that takes too long, even if it then exits with 0', async () => {
   const result = await qualify([[[part('a', 'trap "exit 0" TERM; sleep 60 & wait')]]], { msMax: () => 120 });
   expect(result).toEqual({ isGreen: false, table: expect.stringContaining('- a: stopped after 0.002 minutes') });
+});
+
+it('keeps the settings of the caller’s tests from a part', async () => {
+  vi.stubEnv('QUORATE_E2E_SERVER', 'etcd');
+  await qualify([[[part('a', 'env | grep ^QUORATE_')]]]).finally(vi.unstubAllEnvs);
+  expect(read('a.log')).toBe('QUORATE_PART=a\n');
 });
 
 it('lowers the priority of a part that yields', async () => {

@@ -1,7 +1,7 @@
 // `npm run search`: looks for new faults with fresh seeds, by the searches in `searches.ts`.
 import { randomInt } from 'node:crypto';
 import { join } from 'node:path';
-import { parseArgs } from 'node:util';
+import { parseArgs, stripVTControlCharacters } from 'node:util';
 import { runPart, settingFor } from './run-part.ts';
 import { searches } from './searches.ts';
 
@@ -19,7 +19,8 @@ if (!(budgetMs > 0 && budgetMs < 2 ** 31) || chosen.length < new Set(positionals
 
 const usual = settingFor('build/search');
 const signal = AbortSignal.any([usual.signal, AbortSignal.timeout(budgetMs)]);
-const setting = { ...usual, signal, print() {} };
+/** How the simulator, histories, scenarios and vitest report a failure before they end. */
+const failure = /^(seed \d+ (broke a promise|failed)|FAILED| +×)/m;
 const finished = new Set<string>();
 const finds: string[] = [];
 let hasFault = false;
@@ -29,13 +30,19 @@ for (let turn = randomInt(chosen.length); !signal.aborted; turn++) {
   if (search === undefined) break;
   const seed = randomInt(2 ** 30);
   const part = { name: `${search.name}-${seed}`, command: search.command(seed), minutes: 10 };
-  const { outcome, notes, seconds } = await runPart(part, setting);
-  if (notes.includes('interrupted')) break;
+  const log = join(usual.folder, `${part.name}.log`);
+  let output = '';
+  // Tests that lose their servers at the end of the budget fail too.
+  const print = (text: string | Buffer) => (output += signal.aborted ? '' : text);
+  const { outcome, notes, seconds } = await runPart(part, { ...usual, signal, print });
+  if (notes.includes('interrupted') && !failure.test(stripVTControlCharacters(output))) {
+    console.log(`${part.name}: cut off after ${Math.round(seconds)} s, see ${log}`);
+    break;
+  }
   finished.add(search.name);
   console.log([`${part.name}: ${outcome} in ${Math.round(seconds)} s`, ...notes].join('\n  '));
   if (outcome !== 'FAILED') continue;
   hasFault ||= !search.onlyHints;
-  const log = join(setting.folder, `${part.name}.log`);
   finds.push(`${search.onlyHints ? 'HINT' : 'FOUND'}: see ${log}, and repeat it with\n  ${part.command}`);
 }
 
