@@ -13,9 +13,14 @@ provisioner: quorate.test/folders
 reclaimPolicy: Delete
 END
 
-while sleep 0.5; do
-  claims=$(kubectl get persistentvolumeclaims --all-namespaces --no-headers \
-    --output='custom-columns=P:.status.phase,N:.metadata.namespace,C:.metadata.name,U:.metadata.uid' 2>/dev/null) || continue
+# Prints fields of the objects of a kind, and again with each change. Usage: follow KIND FIELDS
+follow() { while sleep 1; do kubectl get "$1" --all-namespaces --watch --output="jsonpath=$2{'\n'}" || true; done; }
+
+follow persistentvolumes '{.status.phase} {.metadata.name}' | while read -r phase volume; do
+  [ "$phase" = Released ] && kubectl delete persistentvolume --ignore-not-found "$volume" && rm -rf "${folder:?}/$volume"
+done &
+
+follow persistentvolumeclaims '{.status.phase} {.metadata.namespace} {.metadata.name} {.metadata.uid}' |
   while read -r phase namespace claim uid; do
     [ "$phase" = Pending ] && [ ! -e "$folder/$uid" ] || continue
     mkdir -p "$folder/$uid"
@@ -33,8 +38,4 @@ spec:
   nodeAffinity:
     required: { nodeSelectorTerms: [{ matchExpressions: [{ key: kubernetes.io/hostname, operator: In, values: [node] }] }] }
 END
-  done <<<"$claims"
-  for volume in $(kubectl get persistentvolumes --output='jsonpath={.items[?(@.status.phase=="Released")].metadata.name}'); do
-    kubectl delete persistentvolume "$volume" && rm -rf "${folder:?}/$volume"
   done
-done
