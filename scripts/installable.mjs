@@ -76,7 +76,7 @@ if (!isInstalling()) {
   for (const published of all.filter(({ manifest }) => !(manifest.name in optional))) {
     copyPublished(published);
     const { name, publishConfig } = published.manifest;
-    for (const entry of Object.keys(publishConfig.exports).filter((path) => path !== './internal')) {
+    for (const entry of Object.keys(publishConfig.exports).filter((path) => !path.startsWith('./internal'))) {
       writeEntry(posix.join(basename(name), entry), [posix.join(name, entry)]);
     }
   }
