@@ -18,6 +18,7 @@ export type Stage = readonly (readonly Part[])[];
 
 const tests = (...words: string[]) => `npm run --silent test:all -- ${words.join(' ')}`;
 const files = (names: readonly string[]) => names.map((name) => `${name}.long`);
+const without = (name: string) => `'--exclude=**/${name}.long.test.ts'`;
 const many = (command: string) => `QUORATE_CASES=many ${command}`;
 const simulate = (words: string) => `npm run --silent simulate -- ${words} --jobs 2`;
 const scenarios = (words: string) => `npm run --silent scenarios -- ${words}`;
@@ -28,29 +29,37 @@ const artifacts = ['release', 'acceptance', 'git-install', 'publish', 'drop-in-i
 const slowFaults = ['failpoints', 'src/damage', 'bad-input', 'replacement', 'backup-s3'];
 const slowStories = ['upgrade', 'held-version', 'histories', 'e2e/keys', 'coming-from-etcd3', 'interop-cluster'];
 const periphery = ['e2e/usage', 'src/metrics', 'every-field', 'compare-proxy', 'open-files', 'tracing', 'src/top'];
-const elsewhere = [...costliest, ...artifacts, ...slowFaults, ...slowStories, ...periphery, 'mutants'].map(
-  (name) => `'--exclude=**/${name}.long.test.ts'`,
-);
+const elsewhere = [...costliest, ...artifacts, ...slowFaults, ...slowStories, ...periphery, 'mutants'];
 
 /** What `.ci/run` begins with. */
 export const short: Stage = [[{ name: 'short', minutes: 5, command: 'npm test' }]];
 
-/** The rest of `.ci/run`. */
-export const ci: readonly Stage[] = [
-  [[{ name: 'long', minutes: 24, command: tests('long.test', ...elsewhere) }]],
+const long = (...later: string[]): Stage => [
+  [{ name: 'long', minutes: 24, command: tests('long.test', ...[...elsewhere, ...later].map(without)) }],
+];
+
+const users = (...more: Part[]): Stage => [
+  [{ name: 'kubernetes', minutes: 5, command: 'tools/e2e/kubernetes.sh' }],
+  [{ name: 'patroni', minutes: 4, command: 'tools/e2e/patroni.sh' }],
   [
-    [{ name: 'kubernetes', minutes: 5, command: 'tools/e2e/kubernetes.sh' }],
-    [{ name: 'patroni', minutes: 4, command: 'tools/e2e/patroni.sh' }],
-    [
-      { name: 'simulator', minutes: 3, command: tests('simulate.property --testTimeout=900000'), yields: true },
-      { name: 'first-seeds', minutes: 1, command: simulate('--seed 700000 --seeds 6'), yields: true },
-      { name: 'packages', minutes: 1, command: 'node scripts/check-packages.mjs', yields: true },
-    ],
+    { name: 'simulator', minutes: 3, command: tests('simulate.property --testTimeout=900000'), yields: true },
+    { name: 'packages', minutes: 1, command: 'node scripts/check-packages.mjs', yields: true },
+    ...more,
   ],
 ];
 
+const firstSeeds: Part = {
+  name: 'first-seeds',
+  minutes: 1,
+  command: simulate('--seed 700000 --seeds 6'),
+  yields: true,
+};
+
+/** The rest of `.ci/run`. The verdict runs the newest release's tests and the first seeds later, with all others. */
+export const ci: readonly Stage[] = [long(), users(firstSeeds)];
+
 const rarePaths = "-t 'no false alarm|npx starts|3.6 takes over.*configuration file'";
-const clientTests = tests('long.test --project=@quorate/client');
+const clientTests = tests('long.test --project=@quorate/client', without('coming-from-etcd3'));
 
 /**
  * The first two lanes get about one processor each. The earlier releases' tests are the least patient, so parts that
@@ -94,7 +103,7 @@ const alone: Stage = [
 ];
 
 /** What `npm run qualify` runs, one stage after the other. */
-export const verdict: readonly Stage[] = [short, ...ci, alone, shared];
+export const verdict: readonly Stage[] = [short, long('earlier-programs'), users(), alone, shared];
 
 /** How long stages are planned to take together. */
 export function plannedMinutes(stages: readonly Stage[]): number {
