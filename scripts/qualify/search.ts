@@ -19,8 +19,8 @@ if (!(budgetMs > 0 && budgetMs < 2 ** 31) || chosen.length < new Set(positionals
 
 const usual = settingFor('build/search');
 const signal = AbortSignal.any([usual.signal, AbortSignal.timeout(budgetMs)]);
-/** How the simulator, histories, scenarios and vitest report a failure before they end. */
-const failure = /^(seed \d+ (broke a promise|failed)|FAILED| +×)/m;
+/** How the searches report a failure before they end. */
+const failure = /^([Ss]eed \d+ (broke a promise|failed|is different)|FAILED| +×)/m;
 const finished = new Set<string>();
 const finds: string[] = [];
 let hasFault = false;

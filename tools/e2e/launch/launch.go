@@ -34,6 +34,7 @@ func MutualTLS(cert, key, authority string) (flags []string) {
 // Process is a program that was started. It is killed when the thread that started it ends.
 type Process struct {
 	Pid  int
+	Log  string
 	cmd  *exec.Cmd
 	done chan struct{}
 }
@@ -51,7 +52,7 @@ func Start(log, program string, args ...string) (*Process, error) {
 	if err := cmd.Start(); err != nil {
 		return nil, err
 	}
-	p := &Process{cmd.Process.Pid, cmd, make(chan struct{})}
+	p := &Process{cmd.Process.Pid, log, cmd, make(chan struct{})}
 	go func() { cmd.Wait(); close(p.done) }()
 	return p, nil
 }
