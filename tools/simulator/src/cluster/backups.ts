@@ -29,7 +29,7 @@ export class Backups {
   readonly states: Map<number, { readonly revision: number; readonly state: readonly string[] }> = new Map();
   /** The timelines that were begun, and whether their writers could have continued another one. */
   readonly timelines: Map<string, boolean> = new Map();
-  /** The timelines in the order in which they got segments, again after each change to another. */
+  /** The timelines in the order in which they got data, again after each change to another. */
   readonly #written: string[] = [];
   readonly #seen = new Set<bigint>();
   readonly #clock: VirtualClock;
@@ -90,7 +90,8 @@ export class Backups {
         this.forgottenAt.length > 0 && (member.state.store.compactRevision >= listedRevision || !sawBase);
       // What arrives after a writer has begun its timeline cannot have stopped it.
       const sawKeys = sawKeysMs <= Number(timeline.split('-')[1]);
-      const isWritten = name.includes('/segments/') || !this.timelines.has(timeline);
+      // A former leader's late base backup makes timelines overlap, just as a late segment does.
+      const isWritten = name.includes('/segments/') || name.endsWith('.last') || !this.timelines.has(timeline);
       if (isWritten && this.#written.at(-1) !== timeline) this.#written.push(timeline);
       if (!this.timelines.has(timeline)) {
         // While one leader begins a timeline, another may continue the last one, or begin one with the same number. A
