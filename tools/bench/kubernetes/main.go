@@ -223,6 +223,7 @@ func run(c *cluster, start func(*member, string)) {
 		crowd(callers, func() bool { return time.Now().Before(end) }, k.write)
 	}
 	restore := []string{"backup", "restore", "--from=" + c.dir + "/backups", "--data-dir=" + c.dir + "/restored"}
+	restores := [][]string{restore}
 	all := map[string]func(){
 		"steady": func() { time.Sleep(length) },
 		"compact": func() {
@@ -294,7 +295,12 @@ func run(c *cluster, start func(*member, string)) {
 			seen.take()
 			c.leadWithBackups(follower)
 		},
-		"restore-backup": func() { c.command("restore", restore...) },
+		"restore-backup": func() {
+			for _, args := range restores {
+				os.RemoveAll(c.dir + "/restored")
+				c.command("restore", args...)
+			}
+		},
 		"failover": func() {
 			leader, _ := c.roles()
 			c.survive(leader, func() {
@@ -307,7 +313,7 @@ func run(c *cluster, start func(*member, string)) {
 		"endurance": func() {
 			run := endure(c, []*kind{pod, lease}, func(m *member) { m.stop(); start(m, "existing"); back(m) })
 			// The backups must reach the end, and requests that are still under way must succeed.
-			restore = append(restore, fmt.Sprint("--revision=", c.status(c.members[0]).Header.Revision))
+			restores = append(restores, append(restore, fmt.Sprint("--revision=", c.status(c.members[0]).Header.Revision)))
 			time.Sleep(writeTimeout)
 			run.takeRequests()
 			result = run

@@ -57,7 +57,9 @@ function growthVerdict({ samples }: Course, { name, key, unit, noise }: (typeof 
   }));
   return {
     must: `no growth of ${name} in the second half`,
-    isMet: members.length > 0 && members.every(({ before, after }) => after > 0 && after <= before + noise(before)),
+    isMet:
+      members.length > 0 &&
+      members.every(({ before, after }) => before > 0 && after > 0 && after <= before + noise(before)),
     found: members.map(({ before, after }) => `${before.toFixed(0)} → ${after.toFixed(0)}`).join(', ') + unit,
   };
 }
