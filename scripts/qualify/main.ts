@@ -1,10 +1,12 @@
 // `npm run qualify`: the verdict on a commit, by the parts in `parts.ts`.
 import { execFileSync } from 'node:child_process';
-import { ci, verdict } from './parts.ts';
+import { ci, type Part, verdict } from './parts.ts';
 import { settingFor } from './run-part.ts';
 import { runStages } from './run-stages.ts';
 
-const names = verdict.flat(2).map(({ name }) => name);
+const isInVerdict = ({ name }: Part) => verdict.flat(2).some((part) => part.name === name);
+const all = [...verdict, [ci.flat(2).filter((part) => !isInVerdict(part))]];
+const names = all.flat(2).map(({ name }) => name);
 const usage = `usage: npm run qualify              runs all parts
        npm run qualify -- PART...   runs these parts
        npm run qualify -- --ci      runs those that .ci/run has after npm test
@@ -16,8 +18,8 @@ if (!isCi && !words.every((word) => names.includes(word))) {
   console.error(usage);
   process.exit(2);
 }
-const isChosen = ({ name }: { name: string }) => words.length === 0 || words.includes(name);
-const stages = isCi ? ci : verdict.map((lanes) => lanes.map((lane) => lane.filter(isChosen)));
+const chosen = all.map((lanes) => lanes.map((lane) => lane.filter(({ name }) => words.includes(name))));
+const stages = isCi ? ci : words.length === 0 ? verdict : chosen;
 
 const setting = settingFor('build/qualify');
 const describe = ['describe', '--always', '--dirty', '--abbrev=8', '--exclude=*'];
