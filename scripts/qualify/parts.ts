@@ -58,7 +58,7 @@ const firstSeeds: Part = {
 /** The rest of `.ci/run`. The verdict runs the newest release's tests and the first seeds later, with all others. */
 export const ci: readonly Stage[] = [long(), users(firstSeeds)];
 
-const rarePaths = "-t 'no false alarm|npx starts|3.6 takes over.*configuration file'";
+const rarePaths = "-t 'no false alarm|npx starts|3.6 takes over.*configuration file|lost their power'";
 const clientTests = tests('long.test --project=@quorate/client', without('coming-from-etcd3'));
 
 /**
@@ -84,7 +84,7 @@ const shared: Stage = [
     {
       name: 'rare-paths',
       minutes: 3,
-      command: many(tests(...files(['agreement', 'git-install', 'held-version']), rarePaths)),
+      command: many(tests(...files(['agreement', 'cluster-failures', 'git-install', 'held-version']), rarePaths)),
     },
     { name: 'signals', minutes: 16, command: scenarios("--only quorate '^signal '") },
     { name: 'scenarios-deployed', minutes: 8, command: scenarios("--only quorate 'flags of the chart|kubeadm patch'") },
