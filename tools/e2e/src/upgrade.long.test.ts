@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { describe, expect, it } from 'vitest';
+import { describe, it } from 'vitest';
 import { ClusterView } from './cluster/cluster-view.ts';
 import { WriteLoad } from './load/write-load.ts';
 import { Cluster } from './process/cluster.ts';
@@ -7,17 +7,12 @@ import type { MemberProcess } from './process/member-process.ts';
 import { findEarlierRelease } from './programs/earlier-release.ts';
 import { inRepository } from './programs/repository.ts';
 import { serverProgram } from './programs/server-program.ts';
+import { call } from './scenarios/suite/gateway.ts';
 
 const formats = inRepository('packages/member/src/testdata/stored-formats');
 const commits = readdirSync(formats)
   .filter((name) => name.endsWith('.json'))
   .map((name) => (JSON.parse(readFileSync(`${formats}/${name}`, 'utf8')) as { commit: string }).commit);
-
-/** Calls a member through the JSON gateway. */
-async function ask(member: MemberProcess, path: string, body: object): Promise<void> {
-  const answer = await fetch(`${member.endpoint}/v3/${path}`, { method: 'POST', body: JSON.stringify(body) });
-  expect(answer.ok, `${path} on ${member.name}: ${await answer.clone().text()}`).toBe(true);
-}
 
 /** Replaces a member's program while the others serve. */
 async function runAs(member: MemberProcess, program: string, cluster: Cluster, load: WriteLoad): Promise<void> {
@@ -39,14 +34,14 @@ describe.each(commits)('members of %s', (commit) => {
     await using cluster = await Cluster.start([1, 2, 3].map(() => ({ kind: 'quorate', program: [old] })));
     using view = new ClusterView();
     await using load = new WriteLoad({ endpoints: cluster.endpoints, perSecond: 100 });
-    await ask(cluster.members[0] as MemberProcess, 'auth/user/add', { name: 'first', options: { no_password: true } });
+    await call(cluster.members[0] as MemberProcess, 'auth/user/add', { name: 'first', options: { no_password: true } });
     const steps = [...cluster.members, ...cluster.members].map((member, at) => ({ member, isUpgrade: at < 3 }));
     for (const [number, { member, isUpgrade }] of steps.entries()) {
       await runAs(member, isUpgrade ? serverProgram('quorate') : old, cluster, load);
       for (const asked of cluster.members) {
         const name = `${number}-${asked.name}`;
-        await ask(asked, 'auth/user/add', { name, options: { no_password: true } });
-        await ask(asked, 'lease/grant', { TTL: 600 });
+        await call(asked, 'auth/user/add', { name, options: { no_password: true } });
+        await call(asked, 'lease/grant', { TTL: 600 });
       }
     }
     await load.stop();

@@ -29,11 +29,6 @@ export class RecordedWatches {
     this.#stream.on('end', () => this.#waiting.fail(new Error('the watch stream ended')));
   }
 
-  /** The ids of watches that have been created and not canceled. */
-  get live(): ReadonlySet<bigint> {
-    return this.#live;
-  }
-
   /** Requests a watch, and resolves with the response that says it was created or rejected. */
   create(request: Extract<WatchRequestRequestUnion, { case: 'createRequest' }>['value']): Promise<WatchResponse> {
     this.#send({ case: 'createRequest', value: request });

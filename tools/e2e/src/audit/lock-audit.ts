@@ -10,8 +10,6 @@ const heldMs = 20;
 
 /** How the contenders compete. */
 export interface LockAuditOptions {
-  /** The number of contenders. Defaults to 3. */
-  readonly contenders?: number;
   /** Defaults to a lock. */
   readonly by?: TakeTurn;
   readonly client?: Omit<ClientOptions, 'endpoints'>;
@@ -24,7 +22,7 @@ interface FencedWrite {
 }
 
 /**
- * Lets several contenders compete for a lock or an election. There must never be two holders at once, unless one has
+ * Lets three contenders compete for a lock or an election. There must never be two holders at once, unless one has
  * been told that it lost the lock. Fencing tokens must only increase, and a holder must not write after a later holder
  * has.
  */
@@ -39,9 +37,9 @@ export class LockAudit {
   #acquisitions = 0;
 
   constructor(endpoints: readonly string[], name: string, options: LockAuditOptions = {}) {
-    const { contenders = 3, by = byLock, client = {} } = options;
+    const { by = byLock, client = {} } = options;
     this.#clients = Array.from(
-      { length: contenders },
+      { length: 3 },
       () => new EtcdClient({ callTimeoutMs: 5000, connectTimeoutMs: Number.POSITIVE_INFINITY, ...client, endpoints }),
     );
     this.#running = this.#clients.map((each) => this.#contend(each, name, by));

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { EtcdClient, prefix as keysWith, text, type Watcher } from '@quorate/client';
 import type { AcknowledgedWrite } from '../history/recorded-clients.ts';
 import type { MemberProcess } from '../process/member-process.ts';
+import { eventually } from '../scenarios/suite/gateway.ts';
 
 /** How long a watch may take to report a change, in milliseconds. */
 const toldMsMax = 30_000;
@@ -54,7 +54,8 @@ export class WatchAudit implements AsyncDisposable {
    */
   async expectWhole(members: readonly MemberProcess[], acknowledged: readonly AcknowledgedWrite[]): Promise<void> {
     const { revision } = await this.#client.kv.put(`${this.#prefix}end`, 'end');
-    await until(() => this.#lastRevision >= revision || this.#failure !== undefined, 'the watch saw the last change');
+    const hasEnded = () => this.#lastRevision >= revision || this.#failure !== undefined;
+    await eventually('event of the last change', hasEnded, toldMsMax, 10);
     if (this.#failure) throw this.#failure;
     const revisions = this.#lines.map((line) => Number(line.split(' ')[0]));
     assert.ok(
@@ -85,7 +86,7 @@ export class WatchAudit implements AsyncDisposable {
     collect(watcher, lines, (at) => {
       last = at;
     });
-    await until(() => last >= revision, `${member.name} told its record`);
+    await eventually(`complete record of ${member.name}`, () => last >= revision, toldMsMax, 10);
     await watcher.close();
     return lines;
   }
@@ -98,11 +99,4 @@ function collect(watcher: Watcher, lines: Line[], reached: (revision: number) =>
     lines.push(`${event.revision} ${text(event.key)} ${value} ${before}`);
     reached(event.revision);
   });
-}
-
-async function until(holds: () => boolean, what: string): Promise<void> {
-  for (const endMs = performance.now() + toldMsMax; !holds(); ) {
-    if (performance.now() > endMs) throw new Error(`${what}: not within ${toldMsMax} ms`);
-    await sleep(10);
-  }
 }

@@ -6,10 +6,10 @@ import { deepStrictEqual } from 'node:assert';
 import { execFile } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { say } from '../process/say.ts';
 import { inRepository } from '../programs/repository.ts';
+import { eventually } from '../scenarios/suite/gateway.ts';
 import { Writer } from './writer.ts';
 
 const [work = ''] = process.argv.slice(2);
@@ -20,16 +20,7 @@ async function run(program: string, ...args: string[]): Promise<string> {
 }
 const kubectl = (line: string) => run('kubectl', ...line.split(' '));
 const quoratectl = (pod: string, line: string) => kubectl(`exec ${pod} -- quoratectl ${line}`);
-
-async function until<T>(what: string, attempt: () => Promise<T>, secondsMax = 180): Promise<T> {
-  for (const endMs = performance.now() + secondsMax * 1000; ; await sleep(1000)) {
-    try {
-      return await attempt();
-    } catch (error) {
-      if (performance.now() > endMs) throw new Error(`${what} failed for ${secondsMax} s`, { cause: error });
-    }
-  }
-}
+const until = <T>(what: string, attempt: () => Promise<T>) => eventually(`success of ${what}`, attempt, 180_000, 1000);
 
 const rolledOut = (release = 'quorate') => kubectl(`rollout status statefulset/${release} --timeout=300s`);
 

@@ -4,8 +4,8 @@ import { existsSync, openSync } from 'node:fs';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { homedir, tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { freePort } from '@quorate/real-etcd';
+import { eventually } from '../scenarios/suite/gateway.ts';
 
 const cache = join(process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache'), 'quorate/seaweedfs');
 const readyMsMax = 60_000;
@@ -75,15 +75,8 @@ export class SeaweedServer implements AsyncDisposable {
 
   /** Repeats a request until it succeeds. */
   async #ready(url: string, method: string): Promise<void> {
-    for (const endMs = performance.now() + readyMsMax; ; ) {
-      const isDone = await fetch(url, { method }).then(
-        ({ ok }) => ok,
-        () => false,
-      );
-      if (isDone) return;
-      if (performance.now() > endMs) throw new Error(`SeaweedFS does not answer: see ${this.#folder}/log`);
-      await sleep(200);
-    }
+    const isDone = async () => (await fetch(url, { method })).ok;
+    await eventually(`response of SeaweedFS (see ${this.#folder}/log)`, isDone, readyMsMax);
   }
 
   /** Removes all objects below a prefix of the bucket. */

@@ -1,5 +1,6 @@
 import type { HeaderField } from '@quorate/http2';
 import { Event } from '@quorate/protocol';
+import { SeededRandom } from '@quorate/simulated-ports';
 import { describe, expect, it } from 'vitest';
 import { ClusterView } from '../cluster-view.ts';
 import { FakeMember } from '../testdata/fake-member.ts';
@@ -182,21 +183,11 @@ describe('watches of a range', () => {
   });
 });
 
-/** Mulberry32: a small generator that is good enough for making choices. */
-function random(seed: number): () => number {
-  let state = seed;
-  return () => {
-    state = (state + 0x6d2b79f5) | 0;
-    let mixed = Math.imul(state ^ (state >>> 15), state | 1);
-    mixed ^= mixed + Math.imul(mixed ^ (mixed >>> 7), mixed | 61);
-    return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32;
-  };
-}
-
 const seeds = Array.from({ length: 5 }, (_, at) => Number(process.env.QUORATE_SEED || 1) + at);
 
 it.each(seeds)('every watcher gets each event once and in order: QUORATE_SEED=%i', async (seed) => {
-  const choose = random(seed);
+  const random = new SeededRandom(seed);
+  const choose = () => random.word() / 2 ** 32;
   const { member, hub, join, settle } = setUp();
   member.valueBytes = 100;
   const listeners: { readonly start: number; readonly listener: Listener }[] = [];
