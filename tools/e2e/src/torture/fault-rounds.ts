@@ -62,7 +62,7 @@ export async function faultRounds({
     }
     for (const each of cluster.members) if (each.kind === 'quorate') each.assertCleanLog();
   } catch (error) {
-    console.log(error);
+    console.log('FAILED:', error);
     for (const each of cluster.members) {
       each.keep();
       writeFileSync(join(each.folder, 'log.txt'), each.log.raw.join('\n'));

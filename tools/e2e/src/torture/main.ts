@@ -49,4 +49,5 @@ const task = {
 };
 const kinds = { '': faultRounds, 'bad-input': badInput, damage: damageFiles };
 if (!(what in kinds)) throw new Error(`there is no torture ${what}; there are ${Object.keys(kinds).join(' ')}`);
-if ((await kinds[what as keyof typeof kinds](task)) === false) process.exitCode = 1;
+// The clients of a failed round would wait for their members for ever.
+if ((await kinds[what as keyof typeof kinds](task)) === false) process.exit(1);
