@@ -79,6 +79,7 @@ export const usage = `Measures Quorate beside etcd with the same loads.
   --delay N              microseconds one way between the members of the loads "quiet" (default: 500)
   --aged                 these also measure members that have run for ten minutes
   --endurance MINUTES    only runs Kubernetes' steady load for this long on each server, with 15000 pods by default.
+                         Needs --against, and takes longer if its twelve compactions do.
                          Writes endurance.json and endurance.svg, and exits with 1 unless all verdicts are met
   --pod-rate N           its updates of pods a second, which the other rates follow (default: 100)
   --members 1|3          members of each cluster (default: 1). "kubernetes" has 3, except with --gigabytes and --members 1
