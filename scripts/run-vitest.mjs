@@ -30,10 +30,15 @@ export async function runVitest(name, args) {
     seconds: (endTime - startTime) / 1000,
     tests: assertionResults,
   }));
+  // Vitest also counts the tests that -t does not select as skipped.
+  const selection = new RegExp(args.includes('-t') ? args[args.indexOf('-t') + 1] : '');
   for (const { file, tests } of files) {
-    const count = tests.filter(isSkipped).length;
-    // Vitest also counts the tests that -t does not select as skipped.
-    if (args.includes('-t') ? count === tests.length : count > 0) console.log(`LEFT OUT: ${file}: ${count} skipped`);
+    const selected = tests.filter(({ fullName }) => selection.test(fullName));
+    const count = (selected.length > 0 ? selected : tests).filter(isSkipped).length;
+    if (count > 0) console.log(`LEFT OUT: ${file}: ${count} skipped`);
+  }
+  for (const filter of args.filter((word) => /^[^-].*\.long$/.test(word))) {
+    if (!files.some(({ file }) => file.includes(filter))) console.log(`LEFT OUT: ${filter}: no such file has run`);
   }
   const lines = files
     .sort((a, b) => b.seconds - a.seconds)

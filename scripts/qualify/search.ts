@@ -6,12 +6,12 @@ import { runPart, settingFor } from './run-part.ts';
 import { searches } from './searches.ts';
 
 const { values, positionals } = parseArgs({
-  options: { minutes: { type: 'string', default: '60' } },
+  options: { minutes: { type: 'string', default: '60' }, help: { type: 'boolean' } },
   allowPositionals: true,
 });
 const chosen = searches.filter(({ name }) => positionals.length === 0 || positionals.includes(name));
 const budgetMs = Math.round(Number(values.minutes) * 60_000);
-if (!(budgetMs > 0 && budgetMs < 2 ** 31) || chosen.length < new Set(positionals).size) {
+if (values.help || !(budgetMs > 0 && budgetMs < 2 ** 31) || chosen.length < new Set(positionals).size) {
   console.error('usage: npm run search -- [--minutes 60] [SEARCH...]');
   console.error(`Searches: ${searches.map(({ name }) => name).join(' ')}`);
   process.exit(2);
@@ -48,5 +48,7 @@ for (let turn = randomInt(chosen.length); !signal.aborted; turn++) {
 
 const missed = chosen.filter(({ name }) => !finished.has(name)).map(({ name }) => name);
 if (missed.length > 0) console.log(`The time did not last for: ${missed.join(' ')}`);
-console.log(finds.join('\n') || 'Nothing was found.');
-process.exitCode = hasFault ? 1 : 0;
+console.log(
+  finds.join('\n') || (finished.size > 0 ? 'Nothing was found.' : 'No search has ended. Each takes minutes.'),
+);
+process.exitCode = hasFault || finished.size === 0 ? 1 : 0;
