@@ -9,7 +9,6 @@ import { readWal, validSnapshotRecords, Wal } from '@quorate/wal';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { databaseSnapshotStatus, loadNewestSnapFile, restoreSnapshot } from './index.ts';
 import { base64, RealEtcd, runTool } from './testdata/real-etcd.ts';
-import { readAll } from './testdata/small-database.ts';
 
 const etcdProgram = findRealEtcd('etcd', '3.5');
 const folder = 'path' in etcdProgram ? dirname(etcdProgram.path) : '';
@@ -197,8 +196,18 @@ testBesideEtcd('a snapshot with a flipped bit is rejected by both', async () => 
 });
 
 /** Every pair in every bucket, except the voters, which etcd 3.5 leaves as they were in the old cluster. */
-async function contentOf(path: string) {
-  const content = await readAll(disk, path);
-  delete content.meta?.confState;
-  return content;
+async function contentOf(path: string): Promise<string[]> {
+  const database = await Database.open({ disk, path, readOnly: true });
+  const pairs: string[] = [];
+  {
+    using transaction = database.beginRead();
+    for (const name of transaction.bucketNames()) {
+      transaction.bucket(name)?.forEach((key, value = new Uint8Array(0)) => {
+        const pair = [name, key, value].map((bytes) => Buffer.from(bytes).toString('latin1')).join('|');
+        if (!pair.startsWith('meta|confState|')) pairs.push(pair);
+      });
+    }
+  }
+  await database.close();
+  return pairs;
 }

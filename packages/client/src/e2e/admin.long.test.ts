@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { AlarmType, DowngradeAction } from '@quorate/protocol';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { EtcdClient } from '../client.ts';
 import { ServerProcess } from './server-process.ts';
 import { serversUnderTest } from './server-program.ts';
@@ -11,8 +11,12 @@ describe.each(serversUnderTest())('upkeep of %s', (kind) => {
 
   beforeAll(async () => {
     server = await ServerProcess.start(kind, { name: 'alone' });
-    client = server.connect();
-    return () => server[Symbol.asyncDispose]();
+    client = new EtcdClient({ endpoints: server.endpoint });
+  });
+
+  afterAll(async () => {
+    await client.close();
+    await server[Symbol.asyncDispose]();
   });
 
   it('a member reports its status', async () => {

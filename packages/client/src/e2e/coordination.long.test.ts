@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { setTimeout as delay } from 'node:timers/promises';
-import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { EtcdClient } from '../client.ts';
 import { text } from '../kv/bytes.ts';
 import { prefix } from '../kv/key-range.ts';
@@ -18,12 +18,16 @@ describe.each(serversUnderTest())('coordination on %s', (kind) => {
 
   beforeAll(async () => {
     server = await ServerProcess.start(kind);
-    client = server.connect();
-    return () => server[Symbol.asyncDispose]();
+    client = new EtcdClient({ endpoints: server.endpoint });
   });
 
   beforeEach(() => {
     name = `name-${number++}`;
+  });
+
+  afterAll(async () => {
+    await client.close();
+    await server[Symbol.asyncDispose]();
   });
 
   describe('a lock', () => {

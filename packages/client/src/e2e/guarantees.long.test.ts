@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { EtcdClient } from '../client.ts';
 import { prefix } from '../kv/key-range.ts';
 import { op } from '../kv/op.ts';
@@ -25,8 +25,7 @@ describe.each(serversUnderTest())('guarantees on %s', (kind) => {
 
   beforeAll(async () => {
     server = await ServerProcess.start(kind);
-    other = server.connect();
-    return () => server[Symbol.asyncDispose]();
+    other = new EtcdClient({ endpoints: server.endpoint });
   });
 
   beforeEach(async () => {
@@ -38,6 +37,11 @@ describe.each(serversUnderTest())('guarantees on %s', (kind) => {
   afterEach(async () => {
     await client.close();
     await link[Symbol.asyncDispose]();
+  });
+
+  afterAll(async () => {
+    await other.close();
+    await server[Symbol.asyncDispose]();
   });
 
   // This comes first, because leases that other tests leave behind raise the revision when they expire.

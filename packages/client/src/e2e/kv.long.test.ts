@@ -1,5 +1,5 @@
-import { beforeAll, describe, expect, it } from 'vitest';
-import type { EtcdClient } from '../client.ts';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { EtcdClient } from '../client.ts';
 import { text } from '../kv/bytes.ts';
 import { compare } from '../kv/compare.ts';
 import { allKeys, between, fromKey, prefix } from '../kv/key-range.ts';
@@ -14,8 +14,12 @@ describe.each(serversUnderTest(true))('keys on %s', (kind) => {
 
   beforeAll(async () => {
     server = await ServerProcess.start(kind);
-    client = server.connect();
-    return () => server[Symbol.asyncDispose]();
+    client = new EtcdClient({ endpoints: server.endpoint });
+  });
+
+  afterAll(async () => {
+    await client.close();
+    await server[Symbol.asyncDispose]();
   });
 
   const texts = (kvs: readonly { readonly key: Uint8Array }[]) => kvs.map(({ key }) => text(key));

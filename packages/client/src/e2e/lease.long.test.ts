@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { setTimeout as delay } from 'node:timers/promises';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { EtcdClient } from '../client.ts';
 import { text } from '../kv/bytes.ts';
 import { ServerProcess } from './server-process.ts';
@@ -12,8 +12,12 @@ describe.each(serversUnderTest())('leases on %s', (kind) => {
 
   beforeAll(async () => {
     server = await ServerProcess.start(kind);
-    client = server.connect();
-    return () => server[Symbol.asyncDispose]();
+    client = new EtcdClient({ endpoints: server.endpoint });
+  });
+
+  afterAll(async () => {
+    await client.close();
+    await server[Symbol.asyncDispose]();
   });
 
   it('a lease lives beyond its time to live while it is kept alive', async () => {

@@ -1,7 +1,7 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { services } from '@quorate/protocol';
-import { beforeAll, describe, expect, it } from 'vitest';
-import type { EtcdClient } from '../client.ts';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { EtcdClient } from '../client.ts';
 import { type CallEvent, callChannelName } from '../connection/call-events.ts';
 import { prefix } from '../kv/key-range.ts';
 import { op } from '../kv/op.ts';
@@ -14,8 +14,12 @@ describe.each(serversUnderTest())('leasing on %s', (kind) => {
 
   beforeAll(async () => {
     server = await ServerProcess.start(kind);
-    client = server.connect();
-    return () => server[Symbol.asyncDispose]();
+    client = new EtcdClient({ endpoints: server.endpoint });
+  });
+
+  afterAll(async () => {
+    await client.close();
+    await server[Symbol.asyncDispose]();
   });
 
   async function callsDuring(work: () => Promise<unknown>): Promise<string[]> {

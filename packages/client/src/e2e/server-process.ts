@@ -25,7 +25,6 @@ export class ServerProcess implements AsyncDisposable {
   readonly #member: MemberProcess;
   readonly #processes: readonly MemberProcess[];
   readonly #client: ServerOptions['client'];
-  readonly #connected: EtcdClient[] = [];
 
   private constructor(member: MemberProcess, proxy: MemberProcess | undefined, client: ServerOptions['client']) {
     this.endpoint = (proxy ?? member).endpoint;
@@ -77,13 +76,6 @@ export class ServerProcess implements AsyncDisposable {
     return new ServerProcess(member, proxy, client);
   }
 
-  /** A client that is closed with the server. */
-  connect(): EtcdClient {
-    const client = new EtcdClient({ endpoints: this.endpoint });
-    this.#connected.push(client);
-    return client;
-  }
-
   /** Starts it again after `kill`. */
   spawn(): void {
     for (const each of this.#processes) each.restart();
@@ -120,7 +112,6 @@ export class ServerProcess implements AsyncDisposable {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    for (const client of this.#connected) await client.close();
     await Promise.all(this.#processes.map((each) => each[Symbol.asyncDispose]()));
   }
 }

@@ -1,5 +1,5 @@
-import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import type { EtcdClient } from '../client.ts';
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { EtcdClient } from '../client.ts';
 import { text } from '../kv/bytes.ts';
 import { prefix } from '../kv/key-range.ts';
 import { op } from '../kv/op.ts';
@@ -29,12 +29,16 @@ describe.each(serversUnderTest())('software transactions on %s', (kind) => {
 
   beforeAll(async () => {
     server = await ServerProcess.start(kind);
-    client = server.connect();
-    return () => server[Symbol.asyncDispose]();
+    client = new EtcdClient({ endpoints: server.endpoint });
   });
 
   beforeEach(() => {
     name = `name-${number++}`;
+  });
+
+  afterAll(async () => {
+    await client.close();
+    await server[Symbol.asyncDispose]();
   });
 
   describe('as a whole', () => {

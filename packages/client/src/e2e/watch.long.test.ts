@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { once } from 'node:events';
 import { setTimeout as delay } from 'node:timers/promises';
-import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { EtcdClient } from '../client.ts';
 import { noticeChannelName } from '../connection/call-events.ts';
 import { text } from '../kv/bytes.ts';
@@ -20,12 +20,16 @@ describe.each(serversUnderTest(true))('watches on %s', (kind) => {
 
   beforeAll(async () => {
     server = await ServerProcess.start(kind);
-    client = server.connect();
-    return () => server[Symbol.asyncDispose]();
+    client = new EtcdClient({ endpoints: server.endpoint });
   });
 
   beforeEach(() => {
     range = `watch-${number++}/`;
+  });
+
+  afterAll(async () => {
+    await client.close();
+    await server[Symbol.asyncDispose]();
   });
 
   const summary = (event: WatchEvent) =>
