@@ -6,7 +6,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../.."
 if [ -z "${SANDBOX_GROUP:-}" ]; then
   # The first time, this needs the network.
-  built=$(node --conditions=@quorate/source --print "require('./tools/e2e/src/programs/executables.ts').builtExecutables()")
+  built=$(node_modules/.bin/node --conditions=@quorate/source --print "require('./tools/e2e/src/programs/executables.ts').builtExecutables()")
   mkdir -p "$1" && cp -aT "$built" "$1/executable"
   exec tools/e2e/sandbox.sh tools/e2e/images.sh "$@"
 fi

@@ -13,6 +13,7 @@ import { Cluster } from './process/cluster.ts';
 import { MemberProcess } from './process/member-process.ts';
 import { TlsFiles } from './process/tls-files.ts';
 import { inRepository } from './programs/repository.ts';
+import { call } from './scenarios/suite/gateway.ts';
 
 async function ctl(member: MemberProcess, ...words: string[]): Promise<{ code?: number; stdout: string }> {
   return promisify(execFile)(inRepository('bin/quoratectl'), [`--endpoints=${member.endpoint}`, ...words]).catch(
@@ -173,12 +174,7 @@ describe.concurrent('quoratectl doctor', () => {
     expect(member.log.raw.filter((line) => line.includes('hunter2') && !line.includes('sessions/'))).toEqual([]);
 
     const { token } = await post('auth/authenticate', { name: 'root', password: 'hunter2' });
-    const body = JSON.stringify({ action: 'ACTIVATE', memberID: '1', alarm: 'NOSPACE' });
-    await fetch(`${member.endpoint}/v3/maintenance/alarm`, {
-      method: 'POST',
-      body,
-      headers: { authorization: String(token) },
-    });
+    await call(member, 'maintenance/alarm', { action: 'ACTIVATE', memberID: '1', alarm: 'NOSPACE' }, String(token));
     expect(await doctor(member, root)).toEqual([
       1,
       like(/^critical: All writes are rejected.* --user root alarm disarm$/),

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { KeyValueOperation, KeyValueResponse, Observation } from '@quorate/linearizability';
+import { eventually } from '../scenarios/suite/gateway.ts';
 import { GrpcConnection, type HistoryConnection } from './history-connection.ts';
 import { OperationMaker } from './operation-maker.ts';
 
@@ -64,12 +65,7 @@ export class RecordedClients implements AsyncDisposable {
   /** Resolves after this many more operations have been answered. Rejects after `msMax`. */
   async more(count: number, msMax = 30_000): Promise<void> {
     const wanted = this.#answered + count;
-    for (const endMs = performance.now() + msMax; this.#answered < wanted; ) {
-      if (performance.now() > endMs) {
-        throw new Error(`${this.#answered - wanted + count} of ${count} operations were answered in ${msMax} ms`);
-      }
-      await sleep(10);
-    }
+    await eventually(`${count} more responses`, () => this.#answered >= wanted, msMax, 10);
   }
 
   /** Starts no more operations, and resolves once the last one has ended. */
