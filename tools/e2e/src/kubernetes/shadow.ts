@@ -53,6 +53,8 @@ try {
   plane = await ControlPlane.start({ programs, work }, authority, cluster.endpoints);
   nodes = await StandInNodes.register(plane.api, 5);
   await plane.kubectl('create', 'deployment', 'web', '--image=none', '--replicas=60');
+  // The controller manager exits if a request fails while it starts. It makes pods only afterwards.
+  await plane.kubectl('rollout', 'status', 'deployment/web', '--timeout=180s');
   for (const member of cluster.members) {
     await plane.kubectl('set', 'env', 'deployment/web', `KILLED=${member.name}`);
     await member.stop('SIGKILL');
