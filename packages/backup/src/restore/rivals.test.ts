@@ -89,6 +89,28 @@ it.each(['a stamp', 'a proof'])(
   },
 );
 
+it.each([false, true])(
+  'a late timeline without any request is a rival only if its writer goes on: %s',
+  async (goesOn) => {
+    const empty = await LoggedCluster.create();
+    const cluster = await LoggedCluster.create({ beside: empty });
+    const writer = cluster.start();
+    await cluster.write(20);
+    empty.requestAt = () => new Uint8Array(0);
+    const hidden = new Map(empty.target.objects);
+    empty.target.objects.clear();
+    const other = empty.start();
+    await cluster.clock.advance(1500);
+    if (!goesOn) other.stop();
+    for (const [name, content] of hidden) empty.target.objects.set(name, content);
+    await cluster.write(300);
+    await cluster.clock.advance(10_000);
+    expect(writer.status.rivalTimelines > 0).toBe(goesOn);
+    const restored = await cluster.restore().catch((error) => error);
+    expect(restored).toMatchObject(goesOn ? { code: 'ambiguous' } : { content: cluster.content });
+  },
+);
+
 /** Two clusters with the same log so far, all of which is stored. No writer runs. */
 async function cloned() {
   const original = await LoggedCluster.create();

@@ -164,6 +164,9 @@ export async function overlapsWithItself(
   for (const catalog of others) {
     const end = await readEnd(catalog, context).catch(ignoreUnreadable);
     if (end === undefined || end.summary?.rivals?.some((id) => !tail.rivals?.includes(id))) return false;
+    // Nothing can prove whose a timeline without any request is, and a restore loses nothing if it passes over it.
+    const isBlank = newestKnown(catalog).end.revision === 1 && !end.summary?.stamp && !end.summary?.chosen;
+    if (isBlank && tail.end.revision > 1) continue;
     const evidence = await evidenceOn(context, catalog, end, { own: tail, overlaps: true });
     // Just after a snapshot, the log has no entry for a stamp.
     const hasStamps = end.summary?.stamp !== undefined && tail.stamp !== undefined;
