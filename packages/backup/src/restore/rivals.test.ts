@@ -111,6 +111,24 @@ it.each([false, true])(
   },
 );
 
+it('a late timeline without any request is settled when the first keys come', async () => {
+  const cluster = await LoggedCluster.create();
+  const { requestAt, clock, target } = cluster;
+  cluster.requestAt = (index) => (index > 1 ? requestAt(index) : new Uint8Array(0));
+  const former = cluster.start();
+  await clock.advance(40_000);
+  former.stop();
+  const late = new Map(target.objects);
+  target.objects.clear();
+  cluster.start();
+  await clock.advance(3000);
+  for (const [name, content] of late) target.objects.set(name, content);
+  await clock.advance(2 * minute);
+  await cluster.write(90);
+  await clock.advance(10_000);
+  expect((await cluster.restore()).content).toEqual(cluster.content);
+});
+
 /** Two clusters with the same log so far, all of which is stored. No writer runs. */
 async function cloned() {
   const original = await LoggedCluster.create();

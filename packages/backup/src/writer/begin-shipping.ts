@@ -149,7 +149,7 @@ export async function rememberMilestones({ source, memory }: WriterContext, inhe
 /**
  * Whether a restore would take other timelines of this very cluster for those of a clone. That happens when a former
  * leader's objects arrive after the next one has listed the target. Only a new timeline settles it. Undefined while
- * only a silent member could tell.
+ * only a silent member could tell, or neither timeline has keys.
  */
 export async function overlapsWithItself(
   context: WriterContext,
@@ -164,9 +164,11 @@ export async function overlapsWithItself(
   for (const catalog of others) {
     const end = await readEnd(catalog, context).catch(ignoreUnreadable);
     if (end === undefined || end.summary?.rivals?.some((id) => !tail.rivals?.includes(id))) return false;
-    // Nothing can prove whose a timeline without any request is, and a restore loses nothing if it passes over it.
-    const isBlank = newestKnown(catalog).end.revision === 1 && !end.summary?.stamp && !end.summary?.chosen;
-    if (isBlank && tail.end.revision > 1) continue;
+    if (isBlank(end) && !tail.rivals?.includes(catalog.history.id)) {
+      // Two clusters without keys would pass over each other in turn.
+      if (tail.end.revision === 1) return undefined;
+      continue;
+    }
     const evidence = await evidenceOn(context, catalog, end, { own: tail, overlaps: true });
     // Just after a snapshot, the log has no entry for a stamp.
     const hasStamps = end.summary?.stamp !== undefined && tail.stamp !== undefined;
@@ -175,6 +177,12 @@ export async function overlapsWithItself(
     if (!(hasStamps || evidence.isAlike) || !descends(proof)) return evidence.isPending ? undefined : false;
   }
   return true;
+}
+
+/** Whether a member's timeline has neither keys that a restore could miss, nor a stamp that could prove whose it is. */
+function isBlank({ catalog, segment, summary, damaged }: TimelineEnd): boolean {
+  if (summary === undefined || segment.kind === 'polled' || damaged.length + catalog.damaged.length > 0) return false;
+  return newestKnown(catalog).end.revision === 1 && !summary.stamp && !summary.chosen;
 }
 
 /**
