@@ -5,6 +5,7 @@ import { MaintenanceClient } from '../client/maintenance-client.ts';
 import type { ClientCertificates } from '../client/unary-call.ts';
 import type { WriteLoad } from '../load/write-load.ts';
 import type { MemberProcess } from '../process/member-process.ts';
+import { eventually } from '../scenarios/suite/gateway.ts';
 
 /** How often to ask the members, in milliseconds. */
 const lookMs = 20;
@@ -54,7 +55,13 @@ export class ClusterView implements Disposable {
     const statuses = await Promise.all(members.map((member) => this.status(member)));
     const revision = Math.max(...statuses.map((status) => status.header?.revision ?? 0));
     await this.#caughtUp(members, revision);
-    const hashes = await this.hashes(members, revision);
+    let hashes = await this.hashes(members, revision);
+    // A compaction may have reached only some of them.
+    await eventually('common compaction', async () => {
+      if (new Set(hashes.map(({ compactRevision }) => compactRevision)).size === 1) return true;
+      hashes = await this.hashes(members, revision);
+      return false;
+    });
     const said = hashes.map(
       ({ hash, compactRevision }, at) => `${members[at]?.name}: ${hash} since ${compactRevision}`,
     );

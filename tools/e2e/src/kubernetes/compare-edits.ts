@@ -50,6 +50,7 @@ export async function compareEdits(plane: ControlPlane, client: EtcdClient, work
   const kubectl = (...words: readonly string[]) => plane.kubectl('--namespace=shop', ...words);
   await kubectl('create', 'quota', 'edited', '--hard=pods=100');
   await kubectl('create', 'secret', 'generic', 'edited', '--from-literal=user=admin');
+  let conflicts = 0;
   for (const edit of [...accepted, ...refused]) {
     const [object, from, to, field] = edit;
     const key = `/registry/${keys[object]}`;
@@ -59,13 +60,17 @@ export async function compareEdits(plane: ControlPlane, client: EtcdClient, work
     const file = join(work, 'edited.yaml');
     writeFileSync(file, yaml);
     const output = `--output=jsonpath={${field}}`;
-    const tried = kubectl('replace', `--filename=${file}`, '--dry-run=server', ...(field === '' ? [] : [output]));
+    // A controller may write the object between kubectl's read and its request.
+    const tried = (): Promise<string> =>
+      kubectl('replace', `--filename=${file}`, '--dry-run=server', ...(field === '' ? [] : [output])).catch((error) =>
+        String(error).includes('(Conflict)') && conflicts++ < 20 ? tried() : Promise.reject(error),
+      );
     if (refused.includes(edit)) {
-      await assert.rejects(tried, to);
+      await assert.rejects(tried(), to);
       assert.throws(() => yamlToObject(yaml, value), ObjectYamlError, to);
       continue;
     }
-    const expected = await tried;
+    const expected = await tried();
     await client.kv.put(key, yamlToObject(yaml, value));
     assert.equal(await kubectl('get', object, output), expected, to);
   }
