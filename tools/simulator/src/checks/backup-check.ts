@@ -64,9 +64,11 @@ async function checkTakeovers(backups: Backups, history: AgreedHistory, catalog:
     if (writer === catalog.changes[at - 1]?.writer || !isRestorable) continue;
     const [before, after] = [start, end].map((position) => backups.states.get(stepAt(position))?.state.join());
     if (kind === 'gap' && at > 0 && before !== after) mark('a writer of backups has missed changes of leases or users');
-    // A segment that was split ends within an entry: after its keys, and before its other changes.
+    // A segment that was split ends at step 0: after the entry that made its last revision, which may revoke a lease.
+    const split =
+      end.step === 0 ? [...backups.states].find(([, { revision }]) => revision === end.revision) : undefined;
     const point = pointId({ ...end, timeline: shortIdOf(catalog.history) });
-    await checkPoint(backups, history, stepAt(end), point, end.step === 0 ? end.revision : undefined);
+    await checkPoint(backups, history, split?.[0] ?? stepAt(end), point);
   }
 }
 
@@ -91,18 +93,12 @@ function checkGaps(catalogs: readonly ListedCatalog[], forgottenAt: readonly num
 }
 
 /** Restores the state after an entry of the log. Without a point, that is the newest one. */
-async function checkPoint(
-  backups: Backups,
-  history: AgreedHistory,
-  index: number,
-  point: string | undefined,
-  keysRevision?: number,
-) {
+async function checkPoint(backups: Backups, history: AgreedHistory, index: number, point: string | undefined) {
   const { target, states, forgottenAt } = backups;
   const { revision = 0, state = [] } = states.get(index) ?? {};
   const found = await restoreContent({ target, compression: compressionNow, ...(point ? { point } : {}) });
   const fail = (promise: string, detail: string) => new Violation(promise, `${point ?? 'the newest state'} ${detail}`);
-  const wrongKeys = differenceOf(keyLinesAt(history, keysRevision ?? revision), found.keys);
+  const wrongKeys = differenceOf(keyLinesAt(history, revision), found.keys);
   if (wrongKeys !== undefined) throw fail('a recovery point has its keys', wrongKeys);
   if (found.missingLeases.length > 0) throw fail('no key outlives its lease', `lacks ${found.missingLeases.join()}`);
   if (!found.hasExactState && (point === undefined || forgottenAt.length === 0)) {
