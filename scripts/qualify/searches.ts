@@ -21,6 +21,7 @@ export const searches: readonly Search[] = [
   { name: 'sdk', command: simulate('--seeds 10 --workload sdk') },
   { name: 'proxy', command: simulate('--seeds 10 --workload proxy') },
   { name: 'backups', command: simulate('--seeds 4 --with backups=1') },
+  { name: 'backup-writers', command: simulate('--seeds 100 --with backups=1,faultsMs=7000,busy=0,keyClients=1') },
   { name: 'backup-months', command: simulate('--seeds 2 --with backupDays=30') },
   { name: 'histories', command: run('histories', '--seeds 8') },
   { name: 'long-leases', command: run('histories', '--seeds 4 --linger') },

@@ -1,3 +1,4 @@
+import { SimulatedDisk } from '@quorate/simulated-ports';
 import { describe, expect, it } from 'vitest';
 import { readCatalogs } from '../catalog/catalog.ts';
 import { suspectNoteName } from '../catalog/names.ts';
@@ -128,6 +129,24 @@ it('a late timeline without any request is settled when the first keys come', as
   await clock.advance(10_000);
   expect((await cluster.restore()).content).toEqual(cluster.content);
 });
+
+it.each([true, false])(
+  'a timeline without milestones is no rival if a member knows its last entry: %s',
+  async (knows) => {
+    const cluster = await LoggedCluster.create();
+    cluster.appliedIndex = 1100;
+    cluster.forgetPast();
+    cluster.restart();
+    const former = cluster.start();
+    await cluster.write(20);
+    former.stop();
+    cluster.forgetPast();
+    cluster.restart({ othersMilestones: async () => [knows ? former.milestones : {}] });
+    const writer = cluster.start({ memory: { disk: new SimulatedDisk(), path: '/state' } });
+    await cluster.write(20);
+    expect(writer.status.rivalTimelines).toBe(knows ? 0 : 1);
+  },
+);
 
 /** Two clusters with the same log so far, all of which is stored. No writer runs. */
 async function cloned() {

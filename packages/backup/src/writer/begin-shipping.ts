@@ -260,11 +260,12 @@ async function evidenceOn(
   const mayBeCopy = relation === 'unknown' && (needsProof || memory.hasMoved) && source.step !== undefined;
   const hasWaited = memory.hasMoved && memory.value.unsavedSinceMs !== undefined;
   // After a change of leader or an outage of the target, the last segment's writer still knows its entry of the log.
-  const asks = mayBeCopy && stamp !== undefined && (needsProof || hasWaited);
-  const last = asks ? await compareMilestones(context, { [stamp.index]: stamp.crc }) : undefined;
+  // That entry also stands in for milestones, which a writer lacks if its log had passed them.
+  const asks = mayBeCopy ? needsProof || hasWaited : relation === 'unknown' && isAlike === undefined && !isRemembered;
+  const last = asks && stamp ? await compareMilestones(context, { [stamp.index]: stamp.crc }) : undefined;
   const isOpen = isAlike === undefined && isAnyoneSilent && isUnproven && !isRemembered;
   return {
-    isPending: isOpen || (last?.isAnyoneSilent === true && last.isAlike === undefined),
+    isPending: isOpen || (mayBeCopy && last?.isAnyoneSilent === true && last.isAlike === undefined),
     relation: mayBeCopy && !last?.isAlike ? 'foreign' : mayBeCopy && hasWaited ? 'related' : relation,
     isAlike: isAlike ?? last?.isAlike,
     isRemembered: isRemembered || canRemember ? isRemembered : undefined,

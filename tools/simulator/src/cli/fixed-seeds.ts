@@ -15,6 +15,16 @@ const largeSegments = { walSegmentBytes: 512 * 1024 };
 const shortLog = { snapshotEntries: 0, catchUpEntries: 0, retentionMs: 0, retentionRevisions: 0, autoDefragRatio: 0 };
 const manySnapshots = { snapshotEntries: 5, walSegmentsMax: 5, snapshotFilesMax: 5 };
 
+/** Short runs with few requests, in which the writer of backups changes often. */
+const changingWriters: Omit<RunOptions, 'seed'> = {
+  kinds: ['comebacks', 'kill', 'pause', 'isolate', 'move-leader', 'jump-wall', 'compact', 'hold-ups', 'stalled-links'],
+  settings: {
+    ...{ backups: 1, faultsMs: 7000, busy: 0, drills: 0, stopDrills: 0, leaseDrill: 0, recoveryDrill: 0 },
+    ...{ keyClients: 1, watchers: 0, lockers: 0, queueClients: 0, readers: 0, pastReaders: 0 },
+    ...{ txnClients: 0, burstClients: 0, stalkers: 0 },
+  },
+};
+
 /** By the mark that each is for, which few other runs reach. */
 const rare: Record<string, Omit<RunOptions, 'seed'>> = {
   'a copied database is behind the snapshot of its log': {
@@ -54,6 +64,7 @@ export const fixedSeeds: readonly RunOptions[] = [
   ...runs([5200023, 6002065, 6003093, 6009222, 6015103, 6022149, 6027261, 6034341]),
   ...runs([7000163, 7021265, 7041756, 7050883, 9000685, 9010229, 9031201, 9061056, 9080493, 9090650]),
   ...runs([9101721, 9110240, 9130660, 9140212, 9150337, 9201885, 9210978]),
+  ...[9300301, 9301039, 9302151, 9303047, 9304148].map((seed) => ({ seed, ...changingWriters })),
   // These reach their marks whichever course they take.
   ...drills('recoveryDrill', recoveryDrills, { autoReplace: 0, diskLosses: 0 }),
   ...drills('recoveryDrill', recoveryDrills, { autoReplace: 1 }),
