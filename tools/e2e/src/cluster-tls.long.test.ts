@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { request } from 'node:https';
 import { describe, expect, it } from 'vitest';
-import { Authority, clientCertificates, etcdctlFlags, tlsFlags } from './cluster/certificates.ts';
+import { Authority, clientCertificates, etcdctlFlags, secured, tlsFlags } from './cluster/certificates.ts';
 import { ClusterView } from './cluster/cluster-view.ts';
 import { Etcdctl } from './etcdctl/etcdctl.ts';
 import { WriteLoad } from './load/write-load.ts';
@@ -29,14 +29,9 @@ describe('three members with certificates for clients and for each other', () =>
   it('serve clients with a certificate, survive the loss of the leader, and reject and log all others', async () => {
     using authority = new Authority();
     using stranger = new Authority();
-    const secured = (): MemberOptions => ({
-      scheme: 'https',
-      peerScheme: 'https',
-      flags: tlsFlags(authority.issue('member')),
-    });
     const files = authority.issue('client');
     const certificates = clientCertificates(files);
-    await using cluster = await Cluster.start([secured(), secured(), secured()]);
+    await using cluster = await Cluster.start([secured(authority), secured(authority), secured(authority)]);
     using view = new ClusterView(certificates);
     await using load = new WriteLoad({ endpoints: cluster.endpoints, perSecond: 500, certificates });
     await load.more(300);

@@ -6,6 +6,7 @@ import { promisify } from 'node:util';
 import { PutRequest, RangeRequest } from '@quorate/protocol';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { MemberProcess } from './process/member-process.ts';
+import { call } from './scenarios/suite/gateway.ts';
 
 const run = promisify(execFile);
 const folder = mkdtempSync(join(tmpdir(), 'quorate-h2load-'));
@@ -57,12 +58,9 @@ it('a thousand calls at a time over twenty connections are all answered, and eve
   expect(await load(member.endpoint, '/etcdserverpb.KV/Put', put, requests)).toContain(all);
   const range = RangeRequest.encode(RangeRequest.create({ key }));
   expect(await load(member.endpoint, '/etcdserverpb.KV/Range', range, requests)).toContain(all);
-  const response = await fetch(`${member.endpoint}/v3/kv/range`, {
-    method: 'POST',
-    body: JSON.stringify({ key: key.toString('base64') }),
-  });
+  const response = await call(member, 'kv/range', { key: key.toString('base64') });
   const puts = await executedPuts(member.endpoint);
   expect(puts).toBeGreaterThan(requests / 2);
-  expect(await response.json()).toMatchObject({ kvs: [{ version: String(puts), mod_revision: String(puts + 1) }] });
+  expect(response).toMatchObject({ kvs: [{ version: String(puts), mod_revision: String(puts + 1) }] });
   member.assertCleanLog();
 });

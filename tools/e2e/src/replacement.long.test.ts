@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { findRealEtcd } from '@quorate/real-etcd';
 import { describe, expect, it, vi } from 'vitest';
-import { Authority, clientCertificates, tlsFlags } from './cluster/certificates.ts';
+import { Authority, clientCertificates, secured } from './cluster/certificates.ts';
 import { ClusterView } from './cluster/cluster-view.ts';
 import { WriteLoad } from './load/write-load.ts';
 import { Cluster } from './process/cluster.ts';
@@ -36,10 +36,6 @@ async function votes(view: ClusterView, member: MemberProcess): Promise<bigint |
     if (isLearner) throw new Error(`${member.name} is still a learner`);
     return header?.memberId;
   }, patience);
-}
-
-function secured(authority: Authority, ...flags: string[]): MemberOptions {
-  return { scheme: 'https', peerScheme: 'https', flags: [...tlsFlags(authority.issue('member')), ...flags] };
 }
 
 describe('with --auto-replace and mutual TLS', { timeout: 300_000 }, () => {

@@ -28,10 +28,14 @@ async function fillAndThin(db: Database): Promise<void> {
   await second.commit();
 }
 
-it('a database with many deleted keys shrinks, and has the same content after reopening', async () => {
-  const disk = newDisk();
+async function thinned(disk = newDisk()) {
   const db = await Database.open({ disk, path });
   await fillAndThin(db);
+  return { disk, db };
+}
+
+it('a database with many deleted keys shrinks, and has the same content after reopening', async () => {
+  const { disk, db } = await thinned();
   const old = db.beginRead();
   const number = db.transactionId;
   const before = db.sizeBytes();
@@ -91,9 +95,7 @@ it('a write transaction without changes survives the switch, and one with change
 });
 
 it('closing the database during a defragmentation removes the temporary file and fails the call', async () => {
-  const disk = newDisk();
-  const db = await Database.open({ disk, path });
-  await fillAndThin(db);
+  const { disk, db } = await thinned();
   const done = db.defragment({ clock: new HastyClock(), tempPath });
   const outcome = expect(done).rejects.toMatchObject({ code: 'closed' });
   await expect(db.defragment({ clock: new HastyClock(), tempPath })).rejects.toMatchObject({
@@ -105,9 +107,7 @@ it('closing the database during a defragmentation removes the temporary file and
 });
 
 it('a defragmentation that waits for a write transaction does not delay the replacement of the file', async () => {
-  const disk = newDisk();
-  const db = await Database.open({ disk, path });
-  await fillAndThin(db);
+  const { disk, db } = await thinned();
   const tx = db.beginWrite();
   tx.createBucketIfMissing('still');
   const defragmentation = db.defragment({ clock: new HastyClock(), tempPath }).catch((error: unknown) => error);
@@ -120,9 +120,7 @@ it('a defragmentation that waits for a write transaction does not delay the repl
 });
 
 it('a database whose file is about to be replaced cannot be defragmented', async () => {
-  const disk = newDisk();
-  const db = await Database.open({ disk, path });
-  await fillAndThin(db);
+  const { disk, db } = await thinned();
   const defragmentation = db.defragment({ clock: new HastyClock(), tempPath }).catch((error: unknown) => error);
   await db.releasePath();
   const other = new Uint8Array(10).fill(1);
@@ -138,9 +136,7 @@ it('a database whose file is about to be replaced cannot be defragmented', async
 });
 
 it('the copy gets the name of the database only after its last write and sync', async () => {
-  const disk = newDisk();
-  const db = await Database.open({ disk, path });
-  await fillAndThin(db);
+  const { disk, db } = await thinned();
   const kinds: string[] = [];
   disk.hangs = ({ kind }) => void kinds.push(kind);
   await db.defragment({ clock: new HastyClock(), tempPath });
@@ -151,9 +147,7 @@ it('the copy gets the name of the database only after its last write and sync', 
 });
 
 it('compact copies a closed file without its free pages and leaves it as it is', async () => {
-  const disk = newDisk();
-  const db = await Database.open({ disk, path });
-  await fillAndThin(db);
+  const { disk, db } = await thinned();
   const size = db.sizeBytes();
   await expect(compact({ disk, clock: new HastyClock(), from: path, to: 'd/small' })).rejects.toMatchObject({
     code: 'locked',
@@ -173,9 +167,7 @@ it('compact copies a closed file without its free pages and leaves it as it is',
 });
 
 it('continuous writes do not keep it from finishing', async () => {
-  const disk = newDisk();
-  const db = await Database.open({ disk, path });
-  await fillAndThin(db);
+  const { db } = await thinned();
   let isDone = false;
   const done = db.defragment({ clock: new HastyClock(), tempPath }).finally(() => {
     isDone = true;
@@ -258,9 +250,7 @@ it(`writes during a defragmentation are in its result (seed ${seed})`, async () 
 
 it('whichever write of the copy finds the disk full, the error says so and the database stays usable', async () => {
   for (let spared = 0; ; spared++) {
-    const disk = newDisk();
-    const db = await Database.open({ disk, path });
-    await fillAndThin(db);
+    const { disk, db } = await thinned();
     let writes = 0;
     disk.faults = (operation) => {
       // Only the last meta page is written after the switch, and its space has been taken before.

@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { ClientCertificates } from '../client/unary-call.ts';
+import type { MemberOptions } from '../process/member-process.ts';
 
 /** The files of a certificate, its key, and the authority that signed it. */
 export interface CertificateFiles {
@@ -77,4 +78,9 @@ export function tlsFlags({ ca, cert, key }: CertificateFiles): string[] {
 /** The flags with which etcdctl uses this certificate. */
 export function etcdctlFlags({ ca, cert, key }: CertificateFiles): string[] {
   return [`--cacert=${ca}`, `--cert=${cert}`, `--key=${key}`];
+}
+
+/** A member with a certificate of its own, for clients and peers. */
+export function secured(authority: Authority, ...flags: string[]): MemberOptions {
+  return { scheme: 'https', peerScheme: 'https', flags: [...tlsFlags(authority.issue('member')), ...flags] };
 }

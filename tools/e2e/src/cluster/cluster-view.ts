@@ -54,7 +54,10 @@ export class ClusterView implements Disposable {
   async expectSame(members: readonly MemberProcess[]): Promise<void> {
     const statuses = await Promise.all(members.map((member) => this.status(member)));
     const revision = Math.max(...statuses.map((status) => status.header?.revision ?? 0));
-    await this.#caughtUp(members, revision);
+    for (const member of members) {
+      const hasCaughtUp = async () => ((await this.status(member)).header?.revision ?? 0) >= revision;
+      await eventually(`revision ${revision} at ${member.name}`, hasCaughtUp, 120_000, lookMs);
+    }
     let hashes = await this.hashes(members, revision);
     // A compaction may have reached only some of them.
     await eventually('common compaction', async () => {
@@ -86,17 +89,6 @@ export class ClusterView implements Disposable {
 
   [Symbol.dispose](): void {
     for (const client of this.#clients.values()) client.close();
-  }
-
-  async #caughtUp(members: readonly MemberProcess[], revision: number): Promise<void> {
-    for (const member of members) {
-      for (const endMs = performance.now() + 120_000; ; ) {
-        const at = (await this.status(member)).header?.revision ?? 0;
-        if (at >= revision) break;
-        if (performance.now() > endMs) throw new Error(`${member.name} stays at revision ${at} of ${revision}`);
-        await sleep(lookMs);
-      }
-    }
   }
 
   #client(member: MemberProcess): MaintenanceClient {

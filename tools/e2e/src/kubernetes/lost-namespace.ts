@@ -10,9 +10,8 @@ import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { Authority, tlsFlags } from '../cluster/certificates.ts';
+import { Authority, secured } from '../cluster/certificates.ts';
 import { Cluster } from '../process/cluster.ts';
-import type { MemberOptions } from '../process/member-process.ts';
 import { say } from '../process/say.ts';
 import { inRepository } from '../programs/repository.ts';
 import { ControlPlane } from './control-plane.ts';
@@ -28,28 +27,9 @@ const settledMsMax = 180_000;
 const [programs = '', work = ''] = process.argv.slice(2);
 const kinds = ['/api/v1/pods', '/api/v1/configmaps', '/api/v1/services', '/apis/apps/v1/replicasets'];
 
-const deployment = {
-  apiVersion: 'apps/v1',
-  kind: 'Deployment',
-  metadata: { name: 'checkout', namespace: 'shop' },
-  spec: {
-    replicas: podCount,
-    selector: { matchLabels: { app: 'checkout' } },
-    template: {
-      metadata: { labels: { app: 'checkout' } },
-      spec: { containers: [{ name: 'checkout', image: 'none' }] },
-    },
-  },
-};
-
 using authority = new Authority();
 const place = `--backup-to=${join(work, 'backups')}`;
-const secured = (): MemberOptions => ({
-  scheme: 'https',
-  peerScheme: 'https',
-  flags: [...tlsFlags(authority.issue('member')), place],
-});
-await using cluster = await Cluster.start([secured()]);
+await using cluster = await Cluster.start([secured(authority, place)]);
 const client = authority.issue('client');
 const plane = await ControlPlane.start({ programs, work }, authority, cluster.endpoints);
 const informers = kinds.map((path) => new Informer(plane.api, path));
@@ -78,7 +58,7 @@ try {
   await plane.kubectl('create', 'namespace', 'shop');
   await inShop('create', 'configmap', 'prices', '--from-literal=tea=3');
   await inShop('create', 'secret', 'generic', 'payment', '--from-literal=key=1234');
-  await plane.apply(deployment);
+  await inShop('create', 'deployment', 'checkout', '--image=none', `--replicas=${podCount}`);
   await inShop('expose', 'deployment/checkout', '--port=80');
   await inShop('rollout', 'status', 'deployment/checkout', '--timeout=180s');
   const before = await objects();

@@ -6,10 +6,9 @@
 
 import assert from 'node:assert/strict';
 import { setTimeout as wait } from 'node:timers/promises';
-import { Authority, clientCertificates, tlsFlags } from '../cluster/certificates.ts';
+import { Authority, clientCertificates, secured } from '../cluster/certificates.ts';
 import { ClusterView } from '../cluster/cluster-view.ts';
 import { Cluster } from '../process/cluster.ts';
-import type { MemberOptions } from '../process/member-process.ts';
 import { say } from '../process/say.ts';
 import { hasManyCases } from '../programs/cases.ts';
 import { ControlPlane } from './control-plane.ts';
@@ -21,29 +20,10 @@ const podCount = 300;
 const frozenMs = 15_000;
 
 const [programs = '', work = ''] = process.argv.slice(2);
-
-const deployment = {
-  apiVersion: 'apps/v1',
-  kind: 'Deployment',
-  metadata: { name: 'web', namespace: 'default' },
-  spec: {
-    replicas: podCount,
-    selector: { matchLabels: { app: 'web' } },
-    strategy: { rollingUpdate: { maxSurge: '50%', maxUnavailable: '50%' } },
-    template: {
-      metadata: { labels: { app: 'web' } },
-      spec: { containers: [{ name: 'web', image: 'none' }] },
-    },
-  },
-};
+const strategy = { rollingUpdate: { maxSurge: '50%', maxUnavailable: '50%' } };
 
 using authority = new Authority();
-const secured = (): MemberOptions => ({
-  scheme: 'https',
-  peerScheme: 'https',
-  flags: tlsFlags(authority.issue('member')),
-});
-await using cluster = await Cluster.start([secured(), secured(), secured()]);
+await using cluster = await Cluster.start([secured(authority), secured(authority), secured(authority)]);
 using view = new ClusterView(clientCertificates(authority.issue('client')));
 const plane = await ControlPlane.start({ programs, work }, authority, cluster.endpoints);
 let nodes: StandInNodes | undefined;
@@ -82,7 +62,8 @@ try {
   say('the API server is ready');
   nodes = await StandInNodes.register(plane.api, nodeCount);
   writer = new ObjectWriter(plane.api);
-  await plane.apply(deployment);
+  await plane.kubectl('create', 'deployment', 'web', '--image=none', `--replicas=${podCount}`);
+  await plane.kubectl('patch', 'deployment/web', `--patch=${JSON.stringify({ spec: { strategy } })}`);
   await plane.kubectl('expose', 'deployment/web', '--port=80');
   await plane.kubectl('rollout', 'status', 'deployment/web', '--timeout=180s');
   say(`${podCount} pods run on ${nodeCount} nodes`);

@@ -14,7 +14,7 @@ import { compare, EtcdClient, op, prefix } from '@quorate/client';
 import { isKubernetesObject, metadataOf, type ObjectMetadata } from '@quorate/kubernetes-objects';
 import { objectToYaml, yamlToObject } from '@quorate/kubernetes-objects/yaml';
 import { parse, parseAllDocuments } from 'yaml';
-import { Authority, clientCertificates, tlsFlags } from '../cluster/certificates.ts';
+import { Authority, clientCertificates, secured } from '../cluster/certificates.ts';
 import { Cluster } from '../process/cluster.ts';
 import { say } from '../process/say.ts';
 import { compareEdits } from './compare-edits.ts';
@@ -38,9 +38,7 @@ interface Answer {
 }
 
 using authority = new Authority();
-await using cluster = await Cluster.start([
-  { scheme: 'https', peerScheme: 'https', flags: tlsFlags(authority.issue('member')) },
-]);
+await using cluster = await Cluster.start([secured(authority)]);
 const { ca, cert, key } = clientCertificates(authority.issue('client'));
 await using client = new EtcdClient({ endpoints: cluster.endpoints, tls: { ca, cert, key } });
 const plane = await ControlPlane.start({ programs, work }, authority, cluster.endpoints, [

@@ -11,7 +11,7 @@ import { readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { freePort, realEtcdProgram } from '@quorate/real-etcd';
 import { parse } from 'yaml';
-import { Authority, tlsFlags } from '../cluster/certificates.ts';
+import { Authority, secured } from '../cluster/certificates.ts';
 import { Cluster } from '../process/cluster.ts';
 import type { MemberOptions } from '../process/member-process.ts';
 import { say } from '../process/say.ts';
@@ -26,9 +26,7 @@ using authority = new Authority();
 const etcd = (): MemberOptions => ({
   kind: 'etcd',
   program: [realEtcdProgram('etcd', release as '3.7')],
-  scheme: 'https',
-  peerScheme: 'https',
-  flags: tlsFlags(authority.issue('member')),
+  ...secured(authority),
 });
 await using cluster = await Cluster.start([etcd(), etcd(), etcd()]);
 const client = authority.issue('client');
