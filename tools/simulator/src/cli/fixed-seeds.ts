@@ -19,9 +19,22 @@ const manySnapshots = { snapshotEntries: 5, walSegmentsMax: 5, snapshotFilesMax:
 const changingWriters: Omit<RunOptions, 'seed'> = {
   kinds: ['comebacks', 'kill', 'pause', 'isolate', 'move-leader', 'jump-wall', 'compact', 'hold-ups', 'stalled-links'],
   settings: {
-    ...{ backups: 1, faultsMs: 7000, busy: 0, drills: 0, stopDrills: 0, leaseDrill: 0, recoveryDrill: 0 },
-    ...{ keyClients: 1, watchers: 0, lockers: 0, queueClients: 0, readers: 0, pastReaders: 0 },
-    ...{ txnClients: 0, burstClients: 0, stalkers: 0 },
+    backups: 1,
+    faultsMs: 7000,
+    busy: 0,
+    drills: 0,
+    stopDrills: 0,
+    leaseDrill: 0,
+    recoveryDrill: 0,
+    keyClients: 1,
+    watchers: 0,
+    lockers: 0,
+    queueClients: 0,
+    readers: 0,
+    pastReaders: 0,
+    txnClients: 0,
+    burstClients: 0,
+    stalkers: 0,
   },
 };
 
