@@ -54,10 +54,7 @@ export class ClusterView implements Disposable {
   async expectSame(members: readonly MemberProcess[]): Promise<void> {
     const statuses = await Promise.all(members.map((member) => this.status(member)));
     const revision = Math.max(...statuses.map((status) => status.header?.revision ?? 0));
-    for (const member of members) {
-      const hasCaughtUp = async () => ((await this.status(member)).header?.revision ?? 0) >= revision;
-      await eventually(`revision ${revision} at ${member.name}`, hasCaughtUp, 120_000, lookMs);
-    }
+    await this.#caughtUp(members, revision);
     let hashes = await this.hashes(members, revision);
     // A compaction may have reached only some of them.
     await eventually('common compaction', async () => {
@@ -89,6 +86,17 @@ export class ClusterView implements Disposable {
 
   [Symbol.dispose](): void {
     for (const client of this.#clients.values()) client.close();
+  }
+
+  async #caughtUp(members: readonly MemberProcess[], revision: number): Promise<void> {
+    for (const member of members) {
+      for (const endMs = performance.now() + 120_000; ; ) {
+        const at = (await this.status(member)).header?.revision ?? 0;
+        if (at >= revision) break;
+        if (performance.now() > endMs) throw new Error(`${member.name} stays at revision ${at} of ${revision}`);
+        await sleep(lookMs);
+      }
+    }
   }
 
   #client(member: MemberProcess): MaintenanceClient {
