@@ -1,3 +1,5 @@
+import { changingWriters } from '../../tools/simulator/src/cli/fixed-seeds.ts';
+
 /** A kind of search. */
 export interface Search {
   readonly name: string;
@@ -11,6 +13,7 @@ const run = (script: string, words: string) => (seed: number) => `npm run ${scri
 const simulate = (words: string) => run('simulate', `--jobs 2 ${words}`);
 const manyCases = (seed: number, shards: number, command: string) =>
   `QUORATE_CASES=many QUORATE_SEED=${seed} ${command} --shard=${(seed % shards) + 1}/${shards}`;
+const writerSettings = Object.entries(changingWriters.settings ?? {}).map((setting) => setting.join('='));
 
 /** Packages whose own short tests are meant to notice each change. */
 const mutated = ['raft', 'wal', 'bbolt', 'snapshot', 'mvcc-store', 'lease', 'auth', 'backup'];
@@ -21,7 +24,10 @@ export const searches: readonly Search[] = [
   { name: 'sdk', command: simulate('--seeds 10 --workload sdk') },
   { name: 'proxy', command: simulate('--seeds 10 --workload proxy') },
   { name: 'backups', command: simulate('--seeds 4 --with backups=1') },
-  { name: 'backup-writers', command: simulate('--seeds 100 --with backups=1,faultsMs=7000,busy=0,keyClients=1') },
+  {
+    name: 'backup-writers',
+    command: simulate(`--seeds 200 --kinds ${changingWriters.kinds} --with ${writerSettings}`),
+  },
   { name: 'backup-months', command: simulate('--seeds 2 --with backupDays=30') },
   { name: 'histories', command: run('histories', '--seeds 8') },
   { name: 'long-leases', command: run('histories', '--seeds 4 --linger') },

@@ -16,7 +16,7 @@ const shortLog = { snapshotEntries: 0, catchUpEntries: 0, retentionMs: 0, retent
 const manySnapshots = { snapshotEntries: 5, walSegmentsMax: 5, snapshotFilesMax: 5 };
 
 /** Short runs with few requests, in which the writer of backups changes often. */
-const changingWriters: Omit<RunOptions, 'seed'> = {
+export const changingWriters: Omit<RunOptions, 'seed'> = {
   kinds: ['comebacks', 'kill', 'pause', 'isolate', 'move-leader', 'jump-wall', 'compact', 'hold-ups', 'stalled-links'],
   settings: {
     backups: 1,
