@@ -362,12 +362,11 @@ describe('an earlier timeline', () => {
     const former = cluster.start({ clock: skewed });
     await cluster.write(10);
     former.stop();
-    const late = new Map(target.objects);
-    target.objects.clear();
+    const arrive = target.holdBack();
     let writer = cluster.start();
     await cluster.write(3);
     if (leader === 'next') writer.stop();
-    for (const [name, content] of late) target.objects.set(name, content);
+    arrive();
     if (leader === 'next') writer = cluster.start();
     await cluster.write(90);
     await clock.advance(10 * second);

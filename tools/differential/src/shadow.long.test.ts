@@ -201,9 +201,7 @@ describe.runIf(newest)('a shadow', () => {
     await using member = await MemberProcess.single({ kind: 'etcd', program: [newest] });
     await using shadow = await ShadowProcess.start(member, { flags: ['--interval=1h'] });
     await shadow.says(/1 comparison/, 0);
-    await member.stop();
-    member.restart('quorate');
-    await member.ready();
+    await member.bounce('SIGTERM', 'quorate');
     expect(await shadow.result()).toMatchObject({ status: 2, summary: expect.stringContaining('now runs Quorate') });
     await using second = new ShadowProcess(member);
     expect((await second.result()).status).toBe(128);

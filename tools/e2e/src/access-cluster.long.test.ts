@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { findRealEtcd, realEtcdProgram } from '@quorate/real-etcd';
 import { expect, it } from 'vitest';
-import { Authority, etcdctlFlags, tlsFlags } from './cluster/certificates.ts';
+import { Authority, etcdctlFlags, secured } from './cluster/certificates.ts';
 import { Etcdctl } from './etcdctl/etcdctl.ts';
 import { Cluster } from './process/cluster.ts';
 import { type MemberOptions, MemberProcess } from './process/member-process.ts';
@@ -77,9 +77,7 @@ it(`a data directory with users moves from etcd to ours and back, and keeps them
   await tool.guard();
   for (const kind of ['quorate', 'etcd', 'quorate'] as const) {
     if (kind === 'etcd' && etcd === undefined) continue;
-    await member.stop();
-    member.restart(kind);
-    await member.ready();
+    await member.bounce('SIGTERM', kind);
     await tool.expectGuarded();
     expect(await tool.as('root:pw', `user add by-${kind}${member.starts}:pw`)).toContain('created');
     expect(await tool.as('root:pw', 'user list')).toContain(`by-${kind}${member.starts}`);
@@ -130,13 +128,7 @@ it('members of etcd and ours agree on users, tokens and rights, whichever of the
 
 it('the common name of a certificate is a user, unless a token says otherwise or the call comes through the gateway', async () => {
   using authority = new Authority();
-  const secured = (): MemberOptions => ({
-    kind: 'quorate',
-    scheme: 'https',
-    peerScheme: 'https',
-    flags: [cheap, ...tlsFlags(authority.issue('member'))],
-  });
-  await using cluster = await Cluster.start([secured(), secured(), secured()]);
+  await using cluster = await Cluster.start([1, 2, 3].map(() => ({ ...secured(authority, cheap), kind: 'quorate' })));
   const flagsOf = (name: string) => etcdctlFlags(authority.issue(name));
   const [anybody, certified] = [
     new Tool(cluster.members, flagsOf('stranger')),

@@ -19,8 +19,8 @@ beforeAll(async () => {
 });
 afterAll(() => rm(folder, { recursive: true, force: true }));
 
-function until<Found>(probe: () => Found | Promise<Found>, check: (found: Found) => void): Promise<void> {
-  return vi.waitFor(async () => check(await probe()), patience);
+function until(probe: () => string | Promise<string>, wanted: string | RegExp): Promise<void> {
+  return vi.waitFor(async () => expect(await probe()).toMatch(wanted), patience);
 }
 
 /** Everything that the command prints. */
@@ -37,10 +37,7 @@ const logOf = ({ log }: MemberProcess) =>
 
 async function lead(member: MemberProcess, { endpoints }: Cluster): Promise<void> {
   const [, id = ''] = (await at(member, 'endpoint', 'status')).split(', ');
-  await until(
-    () => ctl(`--endpoints=${endpoints}`, 'move-leader', id),
-    (found) => expect(found).toContain('transferred'),
-  );
+  await until(() => ctl(`--endpoints=${endpoints}`, 'move-leader', id), 'transferred');
 }
 
 /** How the keys of a recovery point, by default the newest, differ from a member's. */
@@ -59,20 +56,12 @@ it.concurrent(
     odd.restart('quorate', [`--backup-to=${target}`]);
     await odd.ready();
     await lead(odd, cluster);
-    await until(
-      () => logOf(odd),
-      (found) => expect(found).toContain('a majority has other keys'),
-    );
+    await until(() => logOf(odd), 'a majority has other keys');
     expect(await (await fetch(`${odd.endpoint}/metrics`)).text()).toContain('quorate_database_damaged 1');
     expect(await diff(target, sound)).toContain('no complete base backup');
-    await sound.stop();
-    sound.restart('quorate', [`--backup-to=${target}`]);
-    await sound.ready();
+    await sound.bounce('SIGTERM', 'quorate', [`--backup-to=${target}`]);
     await lead(sound, cluster);
-    await until(
-      () => logOf(sound),
-      (found) => expect(found).toContain('backed up the whole database'),
-    );
+    await until(() => logOf(sound), 'backed up the whole database');
     expect(await diff(target, sound)).not.toMatch(/changed k|Error/);
     expect(await at(odd, 'get', 'k')).toContain('its keys differ');
   },
@@ -101,10 +90,7 @@ it.concurrent(
       printed += text;
     });
     try {
-      await until(
-        () => printed,
-        (found) => expect(found).toContain('backed up the whole database'),
-      );
+      await until(() => printed, 'backed up the whole database');
     } finally {
       child.kill('SIGINT');
       await ended;
@@ -124,19 +110,13 @@ it.concurrent(
     await using original = await MemberProcess.single({ flags });
     await using clone = await MemberProcess.prepare({ flags });
     await at(original, 'put', 'shared', 'value');
-    await until(
-      () => ctl('backup', 'list', `--from=${target}`),
-      (found) => expect(found).toMatch(/, [12], 2, /),
-    );
+    await until(() => ctl('backup', 'list', `--from=${target}`), /, [12], 2, /);
     original.signal('SIGSTOP');
     await cp(original.dataDir, clone.dataDir, { recursive: true }).finally(() => original.signal('SIGCONT'));
     clone.start([clone]);
     await clone.ready();
     await Promise.all([at(original, 'put', 'of', 'the original'), at(clone, 'put', 'of', 'the clone')]);
-    await until(
-      () => logOf(original) + logOf(clone),
-      (found) => expect(found).toContain('writes to the same timeline'),
-    );
+    await until(() => logOf(original) + logOf(clone), 'writes to the same timeline');
     for (const member of [original, clone]) {
       const differences = async () => {
         const points = (await diff(target, member)).match(/[\da-f]{8}-\d+-\d+/g) ?? [];
@@ -144,7 +124,7 @@ it.concurrent(
           points.map(async (point) => / of$|Error/m.test(await diff(target, member, `--point=${point}`))),
         );
       };
-      await until(differences, (found) => expect(found).toEqual(expect.arrayContaining([true, false])));
+      await vi.waitFor(async () => expect(new Set(await differences())).toEqual(new Set([true, false])), patience);
     }
   },
   testMsMax,
@@ -158,10 +138,7 @@ it.concurrent(
     const backup = (...words: string[]) => ctl('backup', ...words, `--from=${target}`);
     for (const key of ['a', 'b', 'c']) await at(member, 'put', key, 'old');
     // A stop waits only seconds for the target, which a busy machine can exceed.
-    await until(
-      () => backup('base'),
-      (found) => expect(found).toContain('revision 4'),
-    );
+    await until(() => backup('base'), 'revision 4');
     await member.stop();
     await member.wipe();
     member.restart('quorate', [`--backup-to=${target}-elsewhere`]);
@@ -169,29 +146,20 @@ it.concurrent(
     await at(member, 'put', 'new', 'value');
     await member.stop();
     member.restart();
-    await until(
-      async () => (await backup('list')).match(/^[\da-f]{16}, /gm)?.length,
-      (found) => expect(found).toBe(2),
-    );
+    await vi.waitFor(async () => expect((await backup('list')).match(/^[\da-f]{16}, /gm)).toHaveLength(2), patience);
     const restore = () => backup('restore', `--data-dir=${join(member.folder, 'restored')}`);
     // The new timeline has a point only once its base backup is stored, but no restore may succeed before that either.
     expect(await restore()).toContain('choose one with --point');
-    await until(restore, (found) => expect(found).toMatch(/choose one with --point: .*revision 2,.*revision 4,/));
+    await until(restore, /choose one with --point: .*revision 2,.*revision 4,/);
     const refusal = await restore();
     expect(refusal).toContain(`:${member.dataDir}"`);
     const [current, old] = refusal.match(/[\da-f]{8}(?=-\d+-\d+)/g) ?? [];
     expect(await backup('remove', `--timeline=${current}`, '--yes')).toContain('is still in use');
     expect(await backup('base', '--make-default=00000000')).toContain('has no timeline 00000000');
-    await until(
-      () => logOf(member),
-      (found) => expect(found).toContain(`--make-default ${current}`),
-    );
+    await until(() => logOf(member), `--make-default ${current}`);
     expect(await backup('base', `--make-default=${current}`)).toContain('in the new timeline');
     expect(await restore()).toContain('Restored revision 2');
-    await until(
-      () => backup('list'),
-      (found) => expect(found).toMatch(new RegExp(`is kept until .* backup remove --timeline ${old}`)),
-    );
+    await until(() => backup('list'), new RegExp(`is kept until .* backup remove --timeline ${old}`));
     expect(await backup('remove', `--timeline=${old}`, '--yes')).toContain('Removed');
   },
   testMsMax,

@@ -2,6 +2,7 @@ import { execFile } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { put } from './browser/gateway.ts';
 import { gaugeOf } from './metrics/scrape.ts';
 import { FaultyStore, type StoreFault } from './object-store/faulty-store.ts';
 import { findSeaweed, SeaweedServer } from './object-store/seaweed.ts';
@@ -44,12 +45,8 @@ describe.runIf(program)(`backups in S3${program ? '' : ' (SKIPPED: no SeaweedFS 
 
   /** Writes until `endMs`, and at least a hundred times. */
   async function write(endMs: number): Promise<void> {
-    const value = Buffer.alloc(10_000, 'x').toString('base64');
     for (let n = 0; n < 100 || performance.now() < endMs; n++) {
-      const key = Buffer.from(`key-${n % 50}`).toString('base64');
-      const body = JSON.stringify({ key, value });
-      const { status } = await fetch(`${member.endpoint}/v3/kv/put`, { method: 'POST', body });
-      expect(status).toBe(200);
+      await put(member.endpoint, `key-${n % 50}`, 'x'.repeat(10_000));
       await sleep(20);
     }
   }

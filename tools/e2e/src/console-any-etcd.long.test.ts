@@ -81,9 +81,7 @@ describe.runIf(hasBrowser)('quoratectl console', () => {
     await page.evaluate("setInterval(() => document.dispatchEvent(new Event('visibilitychange')), 500)");
     await page.getByText('The cluster version is 3.5.').waitFor();
     await chart('Memory').getByText(/m1 \d/).waitFor();
-    await member.stop();
-    member.restart('etcd', ['--metrics=extensive']);
-    await member.ready();
+    await member.bounce('SIGTERM', 'etcd', ['--metrics=extensive']);
     const latency = () => put(member.endpoint, 'k', 'v').then(() => chart('Write latency').textContent());
     await expect.poll(latency, { timeout: 60_000, interval: 500 }).toMatch(/m1 [\d.]+ m?s/);
     expect(await hint.count()).toBe(0);

@@ -4,6 +4,7 @@ import { accessibilityProblems, hasBrowser, openConsole, startBrowser } from './
 import { ConsoleProcess } from './browser/console-process.ts';
 import { base64, gateway } from './browser/gateway.ts';
 import { MemberProcess } from './process/member-process.ts';
+import { call } from './scenarios/suite/gateway.ts';
 
 const tokenSeconds = 4;
 
@@ -67,11 +68,7 @@ describe.runIf(hasBrowser)('a user with few rights', () => {
     const filter = page.getByLabel('Show only keys that contain');
     await filter.fill('typed by hand');
     const { token } = await gateway(member.endpoint, 'auth/authenticate', { name: 'root', password: 'r' });
-    await fetch(`${member.endpoint}/v3/auth/user/changepw`, {
-      method: 'POST',
-      headers: { authorization: String(token) },
-      body: JSON.stringify({ name: 'ada', password: 'second' }),
-    });
+    await call(member, 'auth/user/changepw', { name: 'ada', password: 'second' }, String(token));
     await page.getByText('Your login has ended.').waitFor();
     expect(await accessibilityProblems(page)).toEqual([]);
     await page.keyboard.press('Escape');

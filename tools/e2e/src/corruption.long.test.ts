@@ -147,9 +147,7 @@ describe('a member whose data differs', () => {
       const all = new Etcdctl('3.5', cluster.endpoints);
       for (let put = 0; put < 10; put++) await all.output(['put', 'k', `value ${put}`]);
       for (const member of [sound, odd]) {
-        await member.stop();
-        member.restart(member.kind, initialCheck[member.kind]);
-        await member.ready();
+        await member.bounce('SIGTERM', member.kind, initialCheck[member.kind]);
       }
       await stopAndChange(odd);
       odd.restart(odd.kind, initialCheck[odd.kind]);

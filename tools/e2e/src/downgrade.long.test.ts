@@ -1,5 +1,6 @@
 import { findRealEtcd } from '@quorate/real-etcd';
 import { expect, it } from 'vitest';
+import { gateway } from './browser/gateway.ts';
 import { Etcdctl } from './etcdctl/etcdctl.ts';
 import { Cluster } from './process/cluster.ts';
 import type { MemberProcess } from './process/member-process.ts';
@@ -14,9 +15,7 @@ it.each([1, 3])(`%i of our members are downgraded, replaced by etcd 3.6 and rest
   );
   const etcdctl = new Etcdctl('3.5', cluster.endpoints);
   await etcdctl.output(['put', 'written by', 'ours']);
-  const body = JSON.stringify({ action: 'ENABLE', version: '3.6' });
-  const enabled = await fetch(`${cluster.endpoints[0]}/v3/maintenance/downgrade`, { method: 'POST', body });
-  expect(enabled.status).toBe(200);
+  await gateway(cluster.endpoints[0] ?? '', 'maintenance/downgrade', { action: 'ENABLE', version: '3.6' });
   for (const member of cluster.members) {
     await member.log.waitFor('The server is ready to downgrade', 20_000);
     member.assertCleanLog();
@@ -32,9 +31,7 @@ it.each([1, 3])(`%i of our members are downgraded, replaced by etcd 3.6 and rest
   const isDowngrading = async ({ peerUrl }: MemberProcess) => (await fetch(`${peerUrl}/downgrade/enabled`)).json();
   for (const member of cluster.members) await expect.poll(() => isDowngrading(member), { timeout: 60_000 }).toBe(false);
   for (const member of cluster.members) {
-    await member.stop('SIGTERM');
-    member.restart('quorate');
-    await member.ready();
+    await member.bounce('SIGTERM', 'quorate');
   }
   expect(await etcdctl.output(['get', 'written by'])).toBe('written by\netcd 3.6\n');
   for (const member of cluster.members) await member.log.waitFor('holding the cluster version', 20_000);

@@ -39,9 +39,7 @@ async function write(members: readonly MemberProcess[], prefix: string, count: n
 /** Replaces the program of one member after the other, and changes nothing else. */
 async function switchTo(kind: ServerKind, members: readonly MemberProcess[], signal: NodeJS.Signals = 'SIGTERM') {
   for (const member of members) {
-    await member.stop(signal);
-    member.restart(kind);
-    await member.ready();
+    await member.bounce(signal, kind);
   }
 }
 

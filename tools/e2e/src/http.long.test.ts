@@ -26,13 +26,9 @@ describe('HTTP', () => {
     await using member = await MemberProcess.single({ flags: ['--console=read-only'] });
     const page = async () => (await fetch(`${member.endpoint}/console`)).text();
     expect(await page()).toContain('data-access="read-only"');
-    await member.stop();
-    member.restart('quorate', ['--console=read-write']);
-    await member.ready();
+    await member.bounce('SIGTERM', 'quorate', ['--console=read-write']);
     expect(await page()).toContain('data-access="read-write"');
-    await member.stop();
-    member.restart('quorate', ['--console=off']);
-    await member.ready();
+    await member.bounce('SIGTERM', 'quorate', ['--console=off']);
     expect(await page()).toBe('404 page not found\n');
     member.assertCleanLog();
   });

@@ -114,9 +114,7 @@ describe.each(hasManyCases ? mixes : mixes.slice(0, 2))('$title', ({ release, ki
       await slow.log.waitFor('"msg":"applied snapshot"', 60_000, from);
       await load.more(100);
       // The data it received must survive a crash.
-      await slow.stop('SIGKILL');
-      slow.restart();
-      await slow.ready();
+      await slow.bounce('SIGKILL');
       load.target(cluster.endpoints);
       await load.more(100);
     }
@@ -137,9 +135,7 @@ describe.each(releases)('three members of etcd $name', (release) => {
     await load.more(800);
     const become = async (member: MemberProcess, kind: ServerKind) => {
       load.target(endpointsOf(members.filter((other) => other !== member)));
-      await member.stop('SIGTERM');
-      member.restart(kind);
-      await member.ready();
+      await member.bounce('SIGTERM', kind);
       load.target(cluster.endpoints);
       await load.more(800);
     };

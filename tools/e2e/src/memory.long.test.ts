@@ -39,9 +39,7 @@ it.runIf(process.platform === 'linux')(
       for (const client of clients) client.close();
     });
     expect(peakMebibytes(member)).toBeLessThan(230);
-    await member.stop();
-    member.restart();
-    await member.ready();
+    await member.bounce();
     expect(peakMebibytes(member)).toBeLessThan(200);
   },
   180_000,

@@ -66,9 +66,7 @@ it('it has every acknowledged write after it was killed', async () => {
   await using load = new WriteLoad({ endpoints: [member.endpoint], perSecond: 100 });
   for (let kill = 1; kill <= 3; kill++) {
     await load.more(50);
-    await member.stop('SIGKILL');
-    member.restart();
-    await member.ready();
+    await member.bounce('SIGKILL');
   }
   await load.stop();
   expect(await load.lostAt(member.endpoint)).toEqual([]);

@@ -41,9 +41,7 @@ describe.concurrent('a member', () => {
   it('finds a leaf that has lost its trailer, and gives its database to nobody', async ({ expect }) => {
     await using member = await MemberProcess.single({ kind: 'quorate' });
     await putCold(member);
-    await member.stop();
-    member.restart();
-    await member.ready();
+    await member.bounce();
     // The member has committed since it has published itself, and has nothing more to write.
     const etcdctl = new Etcdctl('3.5', [member.endpoint]);
     await etcdctl.output(['snapshot', 'save', join(member.folder, 'before.db')]);

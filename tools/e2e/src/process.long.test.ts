@@ -79,9 +79,7 @@ describe('a running member', () => {
     const etcdctl = new Etcdctl('3.5', [member.endpoint]);
     const before = (await etcdctl.output(['member', 'list'])).trim();
     await etcdctl.output(['put', 'k', 'v']);
-    await member.stop('SIGTERM');
-    member.restart();
-    await member.ready();
+    await member.bounce('SIGTERM');
     expect(await etcdctl.output(['get', 'k', '-w', 'fields'])).toMatch(/"Revision" : 2\n"RaftTerm" : 3\n"Key" : "k"/);
     expect((await etcdctl.output(['member', 'list'])).trim()).toBe(before);
     await member.stop('SIGTERM');

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { findRealEtcd } from '@quorate/real-etcd';
 import { describe, it } from 'vitest';
 import { KvClient } from './client/kv-client.ts';
-import { Authority, clientCertificates, tlsFlags } from './cluster/certificates.ts';
+import { Authority, clientCertificates, secured, tlsFlags } from './cluster/certificates.ts';
 import { ClusterView } from './cluster/cluster-view.ts';
 import { coldValue, damageColdValue, putColdValue } from './damage/cold-value.ts';
 import { stopAndChange } from './damage/stop-and-change.ts';
@@ -105,11 +105,9 @@ describe.concurrent('a damaged database', () => {
 
   it.for(releases)('is repaired beside members of etcd $name, over TLS', async ({ options }) => {
     using authority = new Authority();
-    const secured = () =>
-      ({ scheme: 'https', peerScheme: 'https', flags: tlsFlags(authority.issue('member')) }) as const;
-    const etcd = () => ({ ...secured(), ...options, kind: 'etcd' }) as const;
+    const etcd = () => ({ ...secured(authority), ...options, kind: 'etcd' }) as const;
     const certificates = clientCertificates(authority.issue('client'));
-    await using cluster = await Cluster.start([secured(), etcd(), etcd()]);
+    await using cluster = await Cluster.start([secured(authority), etcd(), etcd()]);
     using view = new ClusterView(certificates);
     const [member] = cluster.members as [MemberProcess];
     await withColdValue(member.endpoint, certificates);
@@ -156,9 +154,7 @@ it.concurrent('an outvoted member that gets no database refuses key-value calls,
   }
   odd.restart();
   await odd.log.waitFor('cannot repair the damaged database yet', waitMs);
-  await odd.stop();
-  odd.restart(odd.kind, ['--feature-gates=InitialCorruptCheck=false']);
-  await odd.ready();
+  await odd.bounce('SIGTERM', odd.kind, ['--feature-gates=InitialCorruptCheck=false']);
   expect(await (await fetch(`${odd.endpoint}/readyz`)).text()).toContain('its keys differ');
   for (const command of ['get k', 'put k other', 'watch k']) {
     expect((await etcdctl.run(['--user=root:secret', ...command.split(' ')])).stderr).toContain('its keys differ');

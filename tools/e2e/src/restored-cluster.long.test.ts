@@ -103,9 +103,7 @@ it('etcd and a member that etcdutl restored serve together with ours', async () 
   await restore(late, members, 'one-again', realEtcdProgram('etcdutl', '3.5'));
   late.start(members);
   await late.ready();
-  await etcd.stop();
-  etcd.restart('quorate');
-  await etcd.ready();
+  await etcd.bounce('SIGTERM', 'quorate');
   expect(await Promise.all(members.map(valueAt))).toEqual(['1', '1', '1']);
 });
 

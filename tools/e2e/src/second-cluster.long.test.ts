@@ -25,11 +25,7 @@ async function grown() {
   return { first, other, [Symbol.asyncDispose]: () => members.disposeAsync() };
 }
 
-async function restart(member: MemberProcess, ...flags: string[]): Promise<void> {
-  await member.stop();
-  member.restart(member.kind, flags);
-  await member.ready();
-}
+const restart = (member: MemberProcess, ...flags: string[]) => member.bounce('SIGTERM', member.kind, flags);
 
 /** Resolves when the former peer has called for a second, ten times or so. */
 async function calledBy(first: MemberProcess, other: MemberProcess): Promise<void> {

@@ -10,6 +10,7 @@ import { accessibilityProblems, hasBrowser, openConsole, startBrowser } from './
 import { base64, gateway } from './browser/gateway.ts';
 import { MemberProcess } from './process/member-process.ts';
 import { inRepository } from './programs/repository.ts';
+import { call } from './scenarios/suite/gateway.ts';
 
 const lister = '<b>\x1b[31mlister';
 const shownLister = '<b>\\x1b[31mlister';
@@ -41,11 +42,7 @@ async function watchWithoutReading(token: string): Promise<void> {
 /** Lists through the JSON gateway, on a new connection each time. */
 async function listGreedily(): Promise<void> {
   const { token } = await gateway(member.endpoint, 'auth/authenticate', { name: lister, password: 'l' });
-  const list = async () => {
-    const headers = { authorization: String(token), connection: 'close' };
-    const body = JSON.stringify({ key: base64('jobs/'), range_end: base64('jobs0') });
-    await (await fetch(`${member.endpoint}/v3/kv/range`, { method: 'POST', headers, body })).arrayBuffer();
-  };
+  const list = () => call(member, 'kv/range', { key: base64('jobs/'), range_end: base64('jobs0') }, String(token));
   await list();
   let isWanted = true;
   const listing = (async () => {

@@ -37,9 +37,7 @@ describe.each([
     await load.more(100);
     const [first, ...others] = cluster.members as [MemberProcess, MemberProcess, MemberProcess];
     load.target(others.map(({ endpoint }) => endpoint));
-    await first.stop('SIGKILL');
-    first.restart();
-    await first.ready();
+    await first.bounce('SIGKILL');
     await load.more(100);
     await load.stop();
     await view.expectNothingLost(load, cluster.members);
@@ -56,9 +54,7 @@ describe('a member whose clients use a unix socket', () => {
     });
     const etcdctl = new Etcdctl('3.5', [url]);
     await etcdctl.output(['put', 'a', '1']);
-    await member.stop('SIGKILL');
-    member.restart();
-    await member.ready();
+    await member.bounce('SIGKILL');
     expect(await etcdctl.output(['get', 'a'])).toBe('a\n1\n');
     expect(await etcdctl.output(['member', 'list'])).toContain(url);
     const status = await new Promise((resolve, reject) => {

@@ -21,11 +21,7 @@ async function afterLostDisk() {
 }
 
 function flipSegments({ target }: LoggedCluster, part: string): void {
-  for (const name of target.named('/segments/').filter((each) => each.includes(part))) {
-    const content = Buffer.from(target.objects.get(name) ?? []);
-    content[content.length - 1] = (content.at(-1) ?? 0) ^ 1;
-    target.objects.set(name, content);
-  }
+  for (const name of target.named('/segments/').filter((each) => each.includes(part))) target.flip(name, -1);
 }
 
 it('the gauge counts beside a rival, through a restart, until the cluster is made the default', async () => {
@@ -71,8 +67,7 @@ it.each(['a stamp', 'a proof'])(
     const former = cluster.start();
     await cluster.write(20);
     former.stop();
-    const late = new Map(target.objects);
-    target.objects.clear();
+    const arrive = target.holdBack();
     if (what === 'a stamp') cluster.requestAt = () => undefined;
     else {
       const backMs = cluster.clock.monotonicMs() + minute;
@@ -82,7 +77,7 @@ it.each(['a stamp', 'a proof'])(
     }
     const writer = cluster.start();
     await cluster.write(3);
-    for (const [name, content] of late) target.objects.set(name, content);
+    arrive();
     await cluster.write(90);
     await cluster.clock.advance(10_000);
     expect(writer.status).toMatchObject({ missingMs: 0, rivalTimelines: 0, restarts: 1 });
@@ -98,12 +93,11 @@ it.each([false, true])(
     const writer = cluster.start();
     await cluster.write(20);
     empty.requestAt = () => new Uint8Array(0);
-    const hidden = new Map(empty.target.objects);
-    empty.target.objects.clear();
+    const arrive = empty.target.holdBack();
     const other = empty.start();
     await cluster.clock.advance(1500);
     if (!goesOn) other.stop();
-    for (const [name, content] of hidden) empty.target.objects.set(name, content);
+    arrive();
     await cluster.write(300);
     await cluster.clock.advance(10_000);
     expect(writer.status.rivalTimelines > 0).toBe(goesOn);
@@ -119,11 +113,10 @@ it('a late timeline without any request is settled when the first keys come', as
   const former = cluster.start();
   await clock.advance(40_000);
   former.stop();
-  const late = new Map(target.objects);
-  target.objects.clear();
+  const arrive = target.holdBack();
   cluster.start();
   await clock.advance(3000);
-  for (const [name, content] of late) target.objects.set(name, content);
+  arrive();
   await clock.advance(2 * minute);
   await cluster.write(90);
   await clock.advance(10_000);
@@ -383,15 +376,14 @@ it.each([
   const dying = original.start();
   await original.write(10);
   dying.stop();
-  const unseen = new Map(target.objects);
-  target.objects.clear();
+  const arrive = target.holdBack();
   await clone.write(ahead);
   const writer = clone.start();
   await clone.write(16 - ahead);
   if (restarts) writer.stop();
   if (lost) for (const name of target.named(lost)) target.objects.delete(name);
   clone.forgetPast(5);
-  for (const [name, content] of unseen) target.objects.set(name, content);
+  arrive();
   if (restarts) clone.restart();
   if (restarts) clone.start();
   await clone.write(90);

@@ -32,6 +32,15 @@ export class FaultyTarget implements BackupTarget {
     this.objects.set(name, content);
   }
 
+  /** Takes all objects away, as if they were still being uploaded. Returns a function that lets them arrive. */
+  holdBack(): () => void {
+    const late = new Map(this.objects);
+    this.objects.clear();
+    return () => {
+      for (const [name, content] of late) this.objects.set(name, content);
+    };
+  }
+
   truncate(name = ''): void {
     this.objects.set(name, this.objects.get(name)?.subarray(0, 30) ?? new Uint8Array(0));
   }

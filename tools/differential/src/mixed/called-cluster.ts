@@ -45,9 +45,7 @@ export class CalledCluster {
   async crash(member: MemberProcess): Promise<void> {
     this.#channels.get(member)?.close();
     this.#channels.delete(member);
-    await member.stop('SIGKILL');
-    member.restart();
-    await member.ready();
+    await member.bounce('SIGKILL');
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

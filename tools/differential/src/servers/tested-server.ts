@@ -72,9 +72,7 @@ export class TestedServer {
   /** Shuts the server down cleanly and restarts it. The client gets new streams. */
   async restart(): Promise<void> {
     this.#close();
-    await this.#member.stop();
-    this.#member.restart();
-    await this.#member.ready();
+    await this.#member.bounce();
     this.#channel = openChannel(this.#member.endpoint);
     this.#keepAlives = this.#openStreams();
   }

@@ -54,9 +54,7 @@ export async function storm({ cluster, random, goesOn }: StormOptions) {
   await view.expectNothingLost(load, members);
   for (const member of members) member.assertCleanLog();
   for (const member of members) {
-    await member.stop('SIGKILL');
-    member.restart();
-    await member.ready();
+    await member.bounce('SIGKILL');
   }
   await view.leader(members);
   await view.expectNothingLost(load, members);

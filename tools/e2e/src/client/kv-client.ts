@@ -45,4 +45,8 @@ export class KvClient {
   close(): void {
     this.#channel.close();
   }
+
+  [Symbol.dispose](): void {
+    this.close();
+  }
 }

@@ -111,14 +111,10 @@ function refusedBy(member: MemberProcess): Outcome {
 
 /** A member's keys, and the hash of everything up to a revision. */
 export async function contentOf(member: MemberProcess, view: ClusterView, revision: number) {
-  const client = new KvClient(member.endpoint);
-  try {
-    const keys = await client.range(prefix);
-    const [hash] = await view.hashes([member], revision);
-    return { keys, hash: hash?.hash, compactRevision: hash?.compactRevision };
-  } finally {
-    client.close();
-  }
+  using client = new KvClient(member.endpoint);
+  const keys = await client.range(prefix);
+  const [hash] = await view.hashes([member], revision);
+  return { keys, hash: hash?.hash, compactRevision: hash?.compactRevision };
 }
 
 /** Counts the results for each kind of damage. */

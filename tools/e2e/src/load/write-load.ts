@@ -80,16 +80,12 @@ export class WriteLoad {
 
   /** The acknowledged puts that are missing or different on a member. */
   async lostAt(endpoint: string): Promise<AcknowledgedPut[]> {
-    const client = new KvClient(endpoint, this.#certificates);
-    try {
-      const found = await client.range(this.#prefix);
-      return [...this.acknowledged.values()].filter((put) => {
-        const there = found.get(put.key);
-        return there?.value !== put.value || there.revision !== put.revision;
-      });
-    } finally {
-      client.close();
-    }
+    using client = new KvClient(endpoint, this.#certificates);
+    const found = await client.range(this.#prefix);
+    return [...this.acknowledged.values()].filter((put) => {
+      const there = found.get(put.key);
+      return there?.value !== put.value || there.revision !== put.revision;
+    });
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

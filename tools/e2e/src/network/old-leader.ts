@@ -25,12 +25,12 @@ export async function askOldLeader(
 ): Promise<string> {
   const { member: old } = await view.leader(members);
   const rest = members.filter((member) => member !== old);
-  const asking = new KvClient(old.endpoint);
+  using asking = new KvClient(old.endpoint);
   await asking.put(key, 'old');
   network.isolate([old]);
   old.signal('SIGSTOP');
   await view.leader(rest);
-  const writing = new KvClient(rest[0]?.endpoint ?? '');
+  using writing = new KvClient(rest[0]?.endpoint ?? '');
   await writing.put(key, 'new');
   // The operating system accepts the request, because the connection already exists.
   const answer = asking.range(key).then(
@@ -40,8 +40,5 @@ export async function askOldLeader(
   old.signal('SIGCONT');
   await sleep(aloneMs);
   network.heal();
-  const value = await answer;
-  asking.close();
-  writing.close();
-  return value;
+  return await answer;
 }

@@ -274,6 +274,13 @@ export class MemberProcess {
     return this.#ended;
   }
 
+  /** Stops the process, restarts it, and resolves once it is ready. */
+  async bounce(signal?: NodeJS.Signals, as?: ServerKind, flags?: readonly string[]): Promise<void> {
+    await this.stop(signal);
+    this.restart(as, flags);
+    await this.ready();
+  }
+
   /** Resolves once the process has ended by itself. */
   ended(): Promise<ProcessEnd> {
     return this.#ended;
