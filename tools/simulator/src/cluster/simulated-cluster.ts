@@ -93,6 +93,8 @@ export class SimulatedCluster implements MachineHost {
   mayStop = false;
   /** Whether the key of `spoilRecord` was written. */
   hasDecoy = false;
+  /** The members that existed when that record was written. */
+  idsBeforeDecoy: readonly bigint[] = [];
   /** The ids of the members whose files were damaged. */
   readonly damagedIds: Set<bigint> = new Set();
   /** Called when a member reaches a mark, or a fault hits it. */

@@ -18,6 +18,7 @@ export function spoilRecord(cluster: SimulatedCluster, machine: SimulatedMember)
   // A single voter is always right.
   if (cluster.hasDecoy || !cluster.leader || cluster.settings.members < 3) return undefined;
   cluster.hasDecoy = true;
+  cluster.idsBeforeDecoy = cluster.members.map(({ id }) => id);
   const put = PutRequest.create({ key: Buffer.from(decoyKey) });
   cluster.leader.call((leader) => leader.propose('put', put, PutRequest.encode(put), asRoot(leader))).catch(() => {});
   return () => {
