@@ -124,7 +124,7 @@ func main() {
 	listsAndRevisions(s, a, d, *objects)
 	watches(d)
 	informersUnderFire(s, a, d, *seconds)
-	metrics(a, !strings.Contains(*gates, "EtcdRangeStream=false"))
+	metrics(a, d, !strings.Contains(*gates, "EtcdRangeStream=false"))
 	cpu, rss := s.usage()
 	noted("the store used %.1f s of CPU and has %d MB", cpu.Seconds(), rss)
 	a.end(15)
