@@ -42,13 +42,11 @@ describe.runIf(hasBrowser)('quoratectl console', () => {
   afterAll(() => browser?.close());
 
   it('works with etcd 3.4, also where its own JSON gateway is off', async () => {
-    await using member = await MemberProcess.prepare({
+    await using member = await MemberProcess.single({
       kind: 'etcd',
       program: [realEtcdProgram('etcd', '3.4')],
       flags: ['--enable-grpc-gateway=false', '--logger=zap'],
     });
-    member.start([member]);
-    await member.log.waitFor('serving client traffic insecurely', 30_000);
     await using served = await ConsoleProcess.start([member.endpoint]);
     await put(served.endpoint, '/a/b', 'one');
     await put(served.endpoint, '/a/b', 'two');

@@ -130,9 +130,7 @@ describe.runIf('path' in findRealEtcd('etcd', '3.5.16'))('what a bug of etcd has
 
   it('permissions on empty ranges allow nothing, and an alarm of no kind stops nothing (before 3.5.8)', async () => {
     const program = [realEtcdProgram('etcd', '3.4')];
-    await using member = await MemberProcess.prepare({ kind: 'etcd', program, flags });
-    member.start([member]);
-    await member.log.waitFor('serving client traffic', 120_000);
+    await using member = await MemberProcess.single({ kind: 'etcd', program, flags });
     for (const name of ['root', 'user']) {
       await call(member, auth.UserAdd, { name, password: name });
       await call(member, auth.RoleAdd, { name });

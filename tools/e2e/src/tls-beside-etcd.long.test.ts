@@ -19,7 +19,7 @@ const differences: readonly (readonly [probe: RegExp, ours: string, listed: stri
   [/^(clients|peers|proxy): certificate ML-DSA/, 'refused served', 'ML-DSA works'],
   [/: ML-DSA$/, 'true', 'ML-DSA works'],
   [/^server with ML-DSA/, 'served', 'ML-DSA works'],
-  [/^server with (Ed448|P-224)/, 'does not start', 'Unusable keys, such as Ed448 or P-224, stop the start'],
+  [/^server with P-224/, 'does not start', 'A P-224 key stops the start'],
   [/^(clients|peers|proxy): certificate P-224/, 'refused refused', 'TLS 1.2 refuses P-224 keys'],
   [/^(clients|peers|proxy): certificates sent/, 'with the authority', 'Chains are completed from the CA file'],
   [/^peers: ALPN h2/, 'refused', 'The peer port has no HTTP/2'],

@@ -93,13 +93,11 @@ it('a member, its snapshot and etcd give the same counts, and a user sees only r
 const oldEtcd = findRealEtcd('etcd', '3.4');
 
 it.runIf('path' in oldEtcd)('gets all history from an etcd that reports progress too early', async () => {
-  await using etcd = await MemberProcess.prepare({
+  await using etcd = await MemberProcess.single({
     kind: 'etcd',
     program: [realEtcdProgram('etcd', '3.4')],
     flags: ['--logger=zap'],
   });
-  etcd.start([etcd]);
-  await etcd.log.waitFor('serving client traffic insecurely', 30_000);
   await plant(etcd);
   expect(await counts(etcd, 'many/')).toMatchObject({ total: { versions: 1_501 } });
   expect((await run(etcd, 'history', 'many/same')).stdout).toMatch(/version 1500\nx\nrevision \d+: deleted\n$/);

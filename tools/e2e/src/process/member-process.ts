@@ -259,7 +259,9 @@ export class MemberProcess {
     const early = this.#ended.then(({ code, signal }) => {
       throw new Error(`${this.name} ended (${signal ?? code}) before it was ready:\n${this.log.tail()}`);
     });
-    await Promise.race([this.log.waitFor('ready to serve client requests', readyMsMax, this.#logFrom), early]);
+    // etcd says that it is ready before it reads its certificate, and ends if the file is being replaced then.
+    const line = this.#kind === 'etcd' ? 'serving client traffic' : 'ready to serve client requests';
+    await Promise.race([this.log.waitFor(line, readyMsMax, this.#logFrom), early]);
     early.catch(() => {});
   }
 
