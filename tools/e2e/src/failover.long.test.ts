@@ -80,7 +80,7 @@ const servers = [
 
 // Proposing a write again is safe beside these servers only because of this.
 it.for(servers)('$name takes a proposal only in the term that it carries', { timeout: 240_000 }, async (server) => {
-  await using cluster = await Cluster.start([{ kind: server.kind, program: server.program }]);
+  await using cluster = await Cluster.start([{ kind: server.kind, program: server.program, flags: ['--logger=zap'] }]);
   using view = new ClusterView();
   const { member, term } = await view.leader(cluster.members);
   const { clusterId = 0n, memberId = 0n } = (await view.status(member)).header ?? {};
