@@ -59,6 +59,10 @@ it('a member that never started has no version yet', async () => {
   for (const member of cluster.members.slice(0, 2)) await member.start();
   [upgraded] = cluster.members as [TestMember];
   await cluster.clock.advance(5_000);
+  // One that is catching up has connected, but its start is not in the log yet.
+  cluster.network.entryKinds.set(3n, new Set());
+  await expect(addUser('a')).rejects.toThrow('runs an older version');
+  cluster.network.entryKinds.delete(3n);
   await addUser('a');
 });
 

@@ -144,9 +144,10 @@ export class EntrySupport {
     // Without the method, all members are of one version.
     if (newer === undefined || transport.entryKindsOf === undefined || newer.isInUse(state)) return undefined;
     return state.membership.list().find((member) => {
-      if (member.id === memberId || !isStarted(member)) return false;
+      if (member.id === memberId) return false;
       const known = transport.entryKindsOf?.(member.id);
-      return known === 'etcd' ? !newer.isEtcds : !known?.has(kind);
+      if (known === undefined) return isStarted(member);
+      return known === 'etcd' ? !newer.isEtcds : !known.has(kind);
     });
   }
 }
