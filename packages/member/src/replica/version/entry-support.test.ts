@@ -61,7 +61,7 @@ it('a member that never started has no version yet', async () => {
   await cluster.clock.advance(5_000);
   // One that is catching up has connected, but its start is not in the log yet.
   cluster.network.entryKinds.set(3n, new Set());
-  await expect(addUser('a')).rejects.toThrow('runs an older version');
+  await expect(addUser('a')).rejects.toThrow('the member 3 runs an older version');
   cluster.network.entryKinds.delete(3n);
   await addUser('a');
 });

@@ -131,7 +131,8 @@ export class EntrySupport {
           ? 'runs an older version: upgrade it first'
           : 'cannot be reached: start or remove it first';
         logger.warn('refused a request that not every member can apply', { kind, 'member-id': hexId(old.id), reason });
-        throw new MemberError('not-capable', { detail: `the member ${old.name} (${hexId(old.id)}) ${reason}` });
+        const who = old.name ? `${old.name} (${hexId(old.id)})` : hexId(old.id);
+        throw new MemberError('not-capable', { detail: `the member ${who} ${reason}` });
       }
       await pause(clock, lookMs);
     }
