@@ -134,7 +134,10 @@ export class RaftRules {
 
   /** A member has served a read or a renewal, for which a quorum must have followed a leader since then (section 8). */
   checkConfirmed(member: Member, sinceMs: number): void {
-    this.#noteConfig(member.term, member);
+    // The only voter answers a forwarded call about a lease without any message of raft.
+    for (const each of [member, this.#memberOf(this.#offices.get(member.term)?.leader ?? 0n)]) {
+      if (each) this.#noteConfig(each.term, each);
+    }
     for (const { leader, configs, confirmedMs, aloneUntilMs } of this.#offices.values()) {
       const confirms = (id: bigint) => id === leader || (confirmedMs.get(id) ?? -Infinity) >= sinceMs;
       if (aloneUntilMs >= sinceMs || configs.some((voters) => voters.length > 1 && isQuorum(voters, confirms))) return;
