@@ -31,6 +31,13 @@ it('written pages that are not read are evicted after a while; others stay', () 
   expect(cache.peek(pages - 1)).toBeDefined();
 });
 
+it('keeps a quarter of its size for other pages while unwritten ones fill it', () => {
+  const cache = new PageCache(pageSize, undefined, mib);
+  cache.install(new Page(new Uint8Array(2 * mib), (2 * mib) / pageSize, 1));
+  for (let id = 1000; id < 2000; id++) writePage(cache, id);
+  expect(cache.evictablePages).toBe(mib / 4 / pageSize);
+});
+
 it.each([
   ['nobody has', true, () => undefined],
   ['one was read', false, (cache: PageCache) => cache.page(7, 0)],

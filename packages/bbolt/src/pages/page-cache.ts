@@ -20,6 +20,12 @@ const scratchBytes = 1024 * 1024;
 /** A leaf with more records than this is cached even by a transient read, which will probably want the others too. */
 const transientRecordsMax = 8;
 
+/**
+ * The share of the cache that remains for reading when unwritten pages fill it, as they do on a slow disk. Otherwise
+ * each lookup would read its whole path from that disk, the root included.
+ */
+const evictableShareMin = 1 / 4;
+
 function isLargeLeaf({ isLeaf, count }: Page): boolean {
   return isLeaf && count <= transientRecordsMax;
 }
@@ -60,6 +66,8 @@ export class PageCache implements PageSource {
   /** Pages that may be evicted, in no particular order, and the hand of the clock algorithm. */
   readonly #evictable: Page[] = [];
   #hand = 0;
+  /** An upper bound of their memory: a block counts once for each of its pages. */
+  #evictableBytes = 0;
   /** Written pages in the order of their writes, from index `#oldestUnread` on. */
   #unread: (Page | undefined)[] = [];
   #oldestUnread = 0;
@@ -192,6 +200,7 @@ export class PageCache implements PageSource {
 
   #makeEvictable(page: Page): void {
     page.evictionIndex = this.#evictable.push(page) - 1;
+    this.#evictableBytes += page.memory.buffer.byteLength;
     this.#evict();
   }
 
@@ -204,6 +213,7 @@ export class PageCache implements PageSource {
         last.evictionIndex = page.evictionIndex;
       }
       page.evictionIndex = -1;
+      this.#evictableBytes -= page.memory.buffer.byteLength;
     }
     this.#pages.delete(page.id);
     this.#bytes -= pageOverheadBytes;
@@ -270,7 +280,8 @@ export class PageCache implements PageSource {
   }
 
   #evict(): void {
-    while (this.#bytes > this.bytesMax && this.#evictable.length > 1) {
+    const keptBytes = this.bytesMax * evictableShareMin;
+    while (this.#bytes > this.bytesMax && this.#evictableBytes > keptBytes && this.#evictable.length > 1) {
       this.#hand = this.#hand < this.#evictable.length ? this.#hand : 0;
       const page = this.#evictable[this.#hand] as Page;
       assert(!page.unwritten && !page.dropped, 'a page is evicted once, and only when the file has it');
