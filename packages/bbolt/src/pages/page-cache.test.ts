@@ -34,8 +34,10 @@ it('written pages that are not read are evicted after a while; others stay', () 
 it('keeps a quarter of its size for other pages while unwritten ones fill it', () => {
   const cache = new PageCache(pageSize, undefined, mib);
   cache.install(new Page(new Uint8Array(2 * mib), (2 * mib) / pageSize, 1));
-  for (let id = 1000; id < 2000; id++) writePage(cache, id);
-  expect(cache.evictablePages).toBe(mib / 4 / pageSize);
+  for (let id = 2; id < 66; id++) writePage(cache, id, cache.allocator);
+  expect(cache.evictablePages).toBe(64);
+  for (let id = 66; id < 1000; id++) writePage(cache, id, cache.allocator);
+  expect(cache.bytes).toBeLessThan(2.3 * mib);
 });
 
 it.each([

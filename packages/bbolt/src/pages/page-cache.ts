@@ -47,7 +47,7 @@ export class PageCache implements PageSource {
   /** One more than the highest page id that a tree may refer to. */
   highWater = 0;
   readonly #file: DiskFile | undefined;
-  /** Maximum of `bytes`, enforced by eviction. */
+  /** Maximum of `bytes`, enforced by eviction down to `evictableShareMin`. */
   bytesMax: number;
   /** Called with every damaged page. */
   onDamage: ((error: DatabaseError) => void) | undefined;
@@ -66,7 +66,7 @@ export class PageCache implements PageSource {
   /** Pages that may be evicted, in no particular order, and the hand of the clock algorithm. */
   readonly #evictable: Page[] = [];
   #hand = 0;
-  /** An upper bound of their memory: a block counts once for each of its pages. */
+  /** The size of the buffers that hold them. */
   #evictableBytes = 0;
   /** Written pages in the order of their writes, from index `#oldestUnread` on. */
   #unread: (Page | undefined)[] = [];
@@ -200,7 +200,7 @@ export class PageCache implements PageSource {
 
   #makeEvictable(page: Page): void {
     page.evictionIndex = this.#evictable.push(page) - 1;
-    this.#evictableBytes += page.memory.buffer.byteLength;
+    if (page.memory.pagesEvictable++ === 0) this.#evictableBytes += page.memory.buffer.byteLength;
     this.#evict();
   }
 
@@ -213,7 +213,7 @@ export class PageCache implements PageSource {
         last.evictionIndex = page.evictionIndex;
       }
       page.evictionIndex = -1;
-      this.#evictableBytes -= page.memory.buffer.byteLength;
+      if (--page.memory.pagesEvictable === 0) this.#evictableBytes -= page.memory.buffer.byteLength;
     }
     this.#pages.delete(page.id);
     this.#bytes -= pageOverheadBytes;

@@ -17,6 +17,8 @@ export interface PageMemory {
   readonly pages: number;
   /** Number of its pages in the cache. */
   pagesHeld: number;
+  /** How many of these may be evicted. */
+  pagesEvictable: number;
   /** Number of its pages that the cache has dropped before anybody could see them. */
   pagesUnseen: number;
 }
@@ -89,5 +91,5 @@ export class PageAllocator {
 }
 
 export function memoryOf(buffer: ArrayBuffer, pages = 1): PageMemory {
-  return { buffer, pages, pagesHeld: 0, pagesUnseen: 0 };
+  return { buffer, pages, pagesHeld: 0, pagesEvictable: 0, pagesUnseen: 0 };
 }
