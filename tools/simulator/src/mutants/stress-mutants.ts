@@ -108,7 +108,7 @@ export const stressMutants: readonly Mutant[] = [
     known: 'our own review',
     edits: [{ file: 'packages/mvcc-store/src/backend/backend.ts', find: 'this.database.isSlow', replace: 'false' }],
     scenario: {
-      seed: 5,
+      seed: 18,
       kinds: ['slow-disk'],
       settings: { ...fewClients, ...manyReads, faultsMs: 20_000, valueBytesMax: 1000, databaseCacheBytes: 65_536 },
       promises: ['a member does not stand still while it reads'],
