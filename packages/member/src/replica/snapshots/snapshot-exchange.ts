@@ -47,6 +47,8 @@ export class SnapshotExchange {
   /** Members that have not confirmed the last database sent to them. They may have found it damaged. */
   readonly #unconfirmed = new Set<bigint>();
   #installed = Promise.withResolvers<void>();
+  /** Of the last installed snapshot. Raft reports it as pending a little longer, also to a duplicate. */
+  #installedIndex = 0;
 
   constructor(options: SnapshotExchangeOptions) {
     this.#options = options;
@@ -133,7 +135,7 @@ export class SnapshotExchange {
       );
       logger.info('received and saved database snapshot', { 'snapshot-index': index });
       const checked = this.#taken.get(index) ?? (await this.#check(path, message.from));
-      if (handOver()) this.#taken.set(index, checked);
+      if (handOver() && index > this.#installedIndex) this.#taken.set(index, checked);
     } finally {
       await this.#removeUnlessTaken(index).finally(() => this.#receiving.delete(index));
     }
@@ -153,7 +155,7 @@ export class SnapshotExchange {
 
   async #removeUnlessTaken(index: number): Promise<void> {
     const { disk, layout } = this.#options;
-    if (this.#taken.has(index)) return;
+    if (this.#taken.has(index) && index > this.#installedIndex) return;
     const refused = await findReceivedDatabase(disk, layout.snapDirectory, index);
     if (refused) await disk.remove(refused);
   }
@@ -198,6 +200,7 @@ export class SnapshotExchange {
     const stored = { ...storedMembers(state), isBucketInForce: false };
     if (!isJoint(confState)) correctMembers(state, loggedMembers({ confState, listed, entries: [] }, stored), logger);
     addPublished(state, listed, []);
+    this.#installedIndex = index;
     // The same database may have been received again in the meantime.
     await purgeReceivedDatabases(disk, layout.snapDirectory, index + 1);
     for (const taken of this.#taken.keys()) if (taken <= index) this.#taken.delete(taken);
