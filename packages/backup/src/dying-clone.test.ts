@@ -189,6 +189,13 @@ it('milestones that have outlived a member’s data do not make its new cluster 
   expect((await cluster.restore()).content).toEqual(cluster.content);
 });
 
+it('a member keeps the milestones that its log passes while no key is written', async () => {
+  const cluster = await LoggedCluster.create();
+  for (let count = 0; count < 40; count++) cluster.setRole(`${count}`);
+  cluster.forgetPast(0);
+  expect(cluster.source.milestones()).toHaveProperty('32');
+});
+
 it('a listing during the storing of a segment keeps a rival that it has found', async () => {
   const { original, clock } = await cloned();
   const { source, target } = original;

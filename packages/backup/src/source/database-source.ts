@@ -253,6 +253,7 @@ export class DatabaseSource implements BackupSource {
     backend.recordListener = recordListener;
     backend.stateListener = (bucket, key, value) => {
       if (StateJournal.isState(bucket)) journal.add(this.#positionOfChange(), bucket, key, value);
+      this.milestones();
     };
     backend.metaListener = (key, value) => {
       if (Buffer.compare(key, scheduledCompactionKey) !== 0) return;
