@@ -241,7 +241,7 @@ export const otherMutants: readonly Mutant[] = [
       },
     ],
     scenario: {
-      seed: 23,
+      seed: 12,
       kinds: ['isolate'],
       settings: { ...fewClients, snapshotEntries: 20, catchUpEntries: 5, keyClients: 4, thinkMsMax: 50 },
       promises: ['no received database is left'],
