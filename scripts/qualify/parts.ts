@@ -34,8 +34,8 @@ const elsewhere = [...costliest, ...artifacts, ...slowFaults, ...slowStories, ..
 /** What `.ci/run` begins with. */
 export const short: Stage = [[{ name: 'short', minutes: 5, command: 'npm test' }]];
 
-const long = (...later: string[]): Stage => [
-  [{ name: 'long', minutes: 24, command: tests('long.test', ...[...elsewhere, ...later].map(without)) }],
+const long = (minutes: number, ...later: string[]): Stage => [
+  [{ name: 'long', minutes, command: tests('long.test', ...[...elsewhere, ...later].map(without)) }],
 ];
 
 const users = (...more: Part[]): Stage => [
@@ -55,8 +55,15 @@ const firstSeeds: Part = {
   yields: true,
 };
 
+/** Only the verdict has time for these, because CI also has to install programs and compile etcd. */
+const beyondCi = [
+  ...['documents', 'backup-story', 'console-backups', 'writers', 'terminal', 'log-lines', 'profiles'],
+  ...['compare-plain', 'compare-etcdutl', 'compare-flag-positions', 'chain/real-etcd', 'mixed', 'shadow'],
+  ...['applications', 'backup-days', 'proxy-workload', 'torture', 'network-faults', 'proxies', 'unix-sockets'],
+];
+
 /** The rest of `.ci/run`. The verdict runs the newest release's tests and the first seeds later, with all others. */
-export const ci: readonly Stage[] = [long(), users(firstSeeds)];
+export const ci: readonly Stage[] = [long(19, ...beyondCi), users(firstSeeds)];
 
 const rarePaths = "-t 'no false alarm|npx starts|3.6 takes over.*configuration file|lost their power'";
 const clientTests = tests('long.test --project=@quorate/client', without('coming-from-etcd3'));
@@ -103,7 +110,7 @@ const alone: Stage = [
 ];
 
 /** What `npm run qualify` runs, one stage after the other. */
-export const verdict: readonly Stage[] = [short, long('earlier-programs'), users(), alone, shared];
+export const verdict: readonly Stage[] = [short, long(24, 'earlier-programs'), users(), alone, shared];
 
 /** How long stages are planned to take together. */
 export function plannedMinutes(stages: readonly Stage[]): number {
