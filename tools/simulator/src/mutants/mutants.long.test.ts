@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { simulate } from '../run/simulate.ts';
+import { comebackMutants } from './comeback-mutants.ts';
 import { mutants } from './mutants.ts';
 import { type Kill, runMutant } from './run-mutant.ts';
 import { sharingMutants } from './sharing-mutants.ts';
@@ -40,7 +41,7 @@ const quickNames: ReadonlySet<string> = new Set([
   'watch-from-zero-tells-the-past',
   'watch-loses-when-slow',
   'watch-repeats-itself',
-  ...sharingMutants.map(({ name }) => name),
+  ...[...comebackMutants, ...sharingMutants].map(({ name }) => name),
 ]);
 const isNightly = process.env.QUORATE_CASES === 'many';
 const quick = mutants.filter(
