@@ -239,7 +239,7 @@ function applyingParts(options: MemberOptions, { state, bootstrap }: BootedMembe
     joinedIds: bootstrap.state === 'existing' ? bootstrap.members.map(({ id }) => id) : [],
     slowApplies,
     onClusterVersion,
-    applier: new Applier({ state, permissions, quota, logger, onClusterVersion }),
+    applier: new Applier({ state, permissions, quota, proposeAlarm: writes.proposeAlarm, logger, onClusterVersion }),
     writes: pending,
     onApplied: options.onApplied,
     // A leader has now applied all earlier entries, so it may renew and expire leases. Until then it may still have to

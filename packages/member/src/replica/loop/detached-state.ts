@@ -60,7 +60,8 @@ export async function openDetachedState(path: string, options: DetachedStateOpti
   storage.applySnapshot({ data: new Uint8Array(0), metadata: { index, term, confState } });
   const permissions = new Permissions(state.auth, state.lessor);
   const quota = new SpaceQuota({ ...basics, quotaBytes: unlimited, state });
-  const requests = new Applier({ ...basics, state, permissions, quota, onClusterVersion: nothing });
+  const proposeAlarm = () => Promise.resolve();
+  const requests = new Applier({ ...basics, state, permissions, quota, proposeAlarm, onClusterVersion: nothing });
   const applier = new EntryApplier({
     ...basics,
     state,

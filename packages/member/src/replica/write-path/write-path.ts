@@ -43,13 +43,12 @@ export class WritePath {
   readonly #acceptance: Acceptance;
   readonly #queue: ProposalQueue;
   #isStopped = false;
+  /** Proposes an alarm on behalf of the member itself. */
+  readonly proposeAlarm: AcceptanceOptions['proposeAlarm'] = (request, raw) => this.propose('alarm', request, raw);
 
   constructor(options: WritePathOptions) {
     this.#options = options;
-    this.#acceptance = new Acceptance({
-      ...options,
-      proposeAlarm: (request, raw) => this.propose('alarm', request, raw),
-    });
+    this.#acceptance = new Acceptance({ ...options, proposeAlarm: this.proposeAlarm });
     this.#queue = new ProposalQueue(options.fence, (write, code) =>
       options.pending.failed(write, new MemberError(code)),
     );

@@ -86,3 +86,12 @@ it('a txn with an unknown sort order is applied by no member', async () => {
   await expect(proposed).rejects.toMatchObject({ code: 'invalid-sort-option' });
   expect(await readAll(cluster, ({ state }) => state.store.revision)).toEqual([1, 1, 1]);
 });
+
+it('a write that finds the database full only when it is applied raises the alarm', async () => {
+  const [cluster, first] = await started();
+  const accepted = first.put('k', 'v');
+  Object.defineProperty(first.member.state, 'sizeBytes', { value: 2 ** 40 });
+  await expect(accepted).rejects.toMatchObject({ code: 'no-space' });
+  await first.delete('k');
+  expect(await readAll(cluster, ({ state }) => state.alarms.isRaised(1n, AlarmType.Nospace))).not.toContain(false);
+});

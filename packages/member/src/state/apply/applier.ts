@@ -6,13 +6,14 @@ import { MemberError } from '../member-error.ts';
 import type { MemberState } from '../member-state.ts';
 import type { Permissions } from './permissions.ts';
 import { reportAlarm } from './report-alarm.ts';
-import { costOf, type SpaceQuota } from './space-quota.ts';
+import { costOf, type ProposeAlarm, type SpaceQuota } from './space-quota.ts';
 
 /** The parts of the member that entries change or depend on. */
 export interface ApplierTargets {
   readonly state: MemberState;
   readonly permissions: Permissions;
   readonly quota: SpaceQuota;
+  readonly proposeAlarm: ProposeAlarm;
   readonly logger: Logger;
   /** Called after the cluster version was set. */
   readonly onClusterVersion: (version: string) => void;
@@ -39,10 +40,12 @@ export class Applier {
    */
   apply(logged: LoggedRequest, index: number, isAwaited: boolean): AppliedResults[RequestKind] | undefined {
     const result = this.#rest === undefined ? this.#begin(logged, index, isAwaited) : this.#continue(this.#rest);
+    if (result === undefined || this.#hadRoom) return result;
+    // Only the member that tells a client raises it. Another may merely have a file that awaits defragmentation.
+    if (isAwaited) void this.#targets.quota.raiseAlarm(this.#targets.proposeAlarm);
     // As in etcd, requests accepted before the alarm are applied even if they exceed the quota, and their callers get
     // the error as a warning.
-    if (result !== undefined && !this.#hadRoom) throw new MemberError('no-space');
-    return result;
+    throw new MemberError('no-space');
   }
 
   #continue(slices: Generator<void, AppliedResults[RequestKind]>): AppliedResults[RequestKind] | undefined {

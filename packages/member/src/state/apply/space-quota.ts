@@ -56,11 +56,12 @@ export class SpaceQuota {
   admits(bytes: number, propose: ProposeAlarm): boolean {
     if (this.#options.sharing.isShortOfMemory) return false;
     if (this.hasRoomFor(bytes)) return true;
-    void this.#raiseAlarm(propose);
+    void this.raiseAlarm(propose);
     return false;
   }
 
-  async #raiseAlarm(propose: ProposeAlarm): Promise<void> {
+  /** Raises this member's NOSPACE alarm, unless it is raised or on its way. Never rejects. */
+  async raiseAlarm(propose: ProposeAlarm): Promise<void> {
     const { memberId, state } = this.#options;
     if (this.#isRaisingAlarm || state.alarms.isRaised(memberId, AlarmType.Nospace)) return;
     this.#isRaisingAlarm = true;
