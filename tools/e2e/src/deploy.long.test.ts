@@ -97,12 +97,12 @@ describe('on Kubernetes', () => {
       const founders = [first, second, third];
       // The host names have to resolve before the pods start.
       for (const [at, each] of founders.entries()) network.setAddress(each.host, `127.77.0.${at + 1}`);
-      for (const [at, each] of founders.entries()) each.start(`127.77.0.${at + 1}`);
+      for (const [at, each] of founders.entries()) await each.start(`127.77.0.${at + 1}`);
       for (const each of founders) await isReady(each);
       expect(await first.exec(['quoratectl', 'put', 'greeting', 'hello'])).toBe('OK\n');
 
       await second.stop();
-      second.start('127.77.0.22');
+      await second.start('127.77.0.22');
       await isReady(second);
       expect(await second.exec(['quoratectl', 'get', 'greeting', '--print-value-only'])).toBe('hello\n');
 
@@ -113,13 +113,13 @@ describe('on Kubernetes', () => {
         const add = ['quoratectl', 'member', 'add', each.name, `--peer-urls=https://${each.host}:2380`];
         // Refused with "unhealthy cluster" until all members have been connected for five seconds.
         await expect.poll(() => first.exec(add).catch(String), { timeout: clusterMsMax }).toContain('added to cluster');
-        each.start(`127.77.0.${at + 4}`);
+        await each.start(`127.77.0.${at + 4}`);
         await isReady(each);
       }
       expect((await fifth.exec(['quoratectl', 'member', 'list'])).match(/started/g)).toHaveLength(5);
 
       await third.stop('SIGKILL');
-      third.start('127.77.0.33', 'a new one');
+      await third.start('127.77.0.33', 'a new one');
       await isReady(third);
       expect(await third.exec(['quoratectl', 'get', 'greeting', '--print-value-only'])).toBe('hello\n');
     },
@@ -138,7 +138,7 @@ describe('on Kubernetes', () => {
       mountSecret(join(own, 'secrets/member'), member);
       mountSecret(join(own, 'secrets/client'), client);
       await using pod = new Pod(0, manifests, new PodNetwork(own, join(own, 'secrets')));
-      pod.start('127.77.1.1');
+      await pod.start('127.77.1.1');
       await expect.poll(() => pod.passes('readinessProbe'), { timeout: clusterMsMax }).toBe(true);
       const listMembers = (files: CertificateFiles) =>
         new Promise((resolve) => {

@@ -1,7 +1,8 @@
-import { type ChildProcess, execFile, spawn } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { MemberProcess } from '../process/member-process.ts';
 import { inRepository } from '../programs/repository.ts';
 import type { Manifest } from './manifests.ts';
 
@@ -35,9 +36,8 @@ export class PodNetwork {
 export class Pod implements AsyncDisposable {
   readonly name: string;
   readonly host: string;
-  log = '';
   #address = '';
-  #child: ChildProcess | undefined;
+  #member: MemberProcess | undefined;
   readonly #manifests: readonly Manifest[];
   readonly #network: PodNetwork;
 
@@ -50,7 +50,7 @@ export class Pod implements AsyncDisposable {
   }
 
   /** Starts the container. As in Kubernetes, the address may change with every start. */
-  start(address: string, volume: 'its own' | 'a new one' = 'its own'): void {
+  async start(address: string, volume: 'its own' | 'a new one' = 'its own'): Promise<void> {
     this.#address = address;
     this.#network.setAddress(this.host, address);
     const data = join(this.#network.folder, this.name);
@@ -58,18 +58,14 @@ export class Pod implements AsyncDisposable {
     const { args } = this.#container();
     const words = args.map((arg: string) => this.#here(arg).replace('/var/lib/quorate', data));
     const mount = volume === 'a new one' ? ['sh', '-c', 'mount -t tmpfs volume "$0" && exec "$@"', data] : [];
-    this.#child = this.#spawn([...mount, inRepository('bin/quorate'), ...words]);
-    this.#child.stderr?.setEncoding('utf8').on('data', (text: string) => {
-      this.log += text;
-    });
+    this.#member = await MemberProcess.prepare({ kind: 'quorate', name: this.name, environment: this.#environment() });
+    this.#member.startThrough(this.#inNamespace(mount));
+    this.#member.startWithOnly(words);
   }
 
   async stop(signal: NodeJS.Signals = 'SIGTERM'): Promise<void> {
-    const child = this.#child;
-    if (!child || child.exitCode !== null || child.signalCode !== null) return;
-    const ended = new Promise((resolve) => child.once('close', resolve));
-    child.kill(signal);
-    await ended;
+    await this.#member?.stop(signal);
+    await this.#member?.[Symbol.asyncDispose]();
   }
 
   /** Whether one of the manifest's probes succeeds. */
@@ -114,11 +110,6 @@ export class Pod implements AsyncDisposable {
       .replace('//0.0.0.0:', `//${this.#address}:`)
       .replace('//localhost:', `//${this.host}:`)
       .replace('/etc/quorate', this.#network.secrets);
-  }
-
-  #spawn(words: readonly string[]): ChildProcess {
-    const [program = '', ...args] = this.#inNamespace(words);
-    return spawn(program, args, { env: this.#environment(), stdio: ['ignore', 'ignore', 'pipe'] });
   }
 
   #inNamespace(words: readonly string[]): string[] {
