@@ -85,9 +85,12 @@ export class EarlierTests implements Disposable {
       `export default ${inspect(configOf(files), { depth: null, maxArrayLength: null })};`,
     );
     const vitest = [inRepository('node_modules/vitest/vitest.mjs'), 'run', '--config=earlier.config.mjs'];
-    const output = await this.#run([...vitest, '--reporter=json', `--outputFile=${report}`], env);
+    const output = await this.#run([...vitest, '--reporter=json', '--reporter=dot', `--outputFile=${report}`], env);
     if (!fs.existsSync(report)) throw new Error(`the tests did not run:\n${output}`);
     const { testResults }: Report = JSON.parse(fs.readFileSync(report, 'utf8'));
+    // These belong to no test, so the report lacks them.
+    const [unhandled] = /Unhandled Errors.*/s.exec(output) ?? [];
+    if (unhandled) failures.set('outside of the tests', unhandled);
     for (const file of files) {
       const result = testResults.find(({ name }) => relative(this.#folder, name) === file);
       const failed = result?.assertionResults.filter(({ status }) => status === 'failed') ?? [];
