@@ -38,7 +38,7 @@ export QUORATE_PROGRAM QUORATE_STARTS=$work/starts GOWORK=off
 touch "$QUORATE_STARTS"
 status=0
 go test -v -vet=off -count=1 -p=1 -timeout=40m "${packages[@]/#/./}" >"$work/output" 2>&1 || status=$?
-grep -aE '^(ok|FAIL|panic:| *--- FAIL|--- SKIP)' "$work/output" || tail -n 20 "$work/output"
+grep -aE '^(ok|FAIL|panic:| *--- (FAIL|SKIP))' "$work/output" || tail -n 20 "$work/output"
 [ "$status" = 0 ] || fail "go test exited with $status"
 passed=$(grep -ac '^--- PASS' "$work/output" || true)
 [ "$passed" -ge "$expected" ] || fail "only $passed of $expected tests passed"
