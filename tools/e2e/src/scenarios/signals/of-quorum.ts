@@ -79,13 +79,15 @@ export const ofQuorum: readonly Fault[] = [
       const [, , member] = await leaderFirst(await signals.watch(await world.cluster()));
       for (let starts = 1; starts <= 4; starts++) {
         await member.stop('SIGKILL');
-        if (starts === 1) await signals.named(/is not responding/);
         member.restart();
         await member.ready();
         const seen = `process_start_time_seconds == ${await metricAt(member, 'process_start_time_seconds')}`;
         await eventually('scrape', async () => (await signals.prometheus?.query(seen))?.length === 1);
       }
       await signals.fired();
+      await member.stop('SIGKILL');
+      await signals.named(/is not responding/);
+      member.restart();
     },
   },
   {
