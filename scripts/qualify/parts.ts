@@ -27,8 +27,11 @@ const browser = ['', '-any-etcd', '-cluster', '-editor', '-login', '-many-keys',
 const costliest = ['memory', 'site', ...browser.map((name) => `console${name}`)];
 const artifacts = ['release', 'acceptance', 'git-install', 'publish', 'drop-in-image', 'deploy', 'examples'];
 const slowFaults = ['failpoints', 'src/damage', 'bad-input', 'replacement', 'backup-s3'];
-const slowStories = ['upgrade', 'held-version', 'histories', 'e2e/keys', 'coming-from-etcd3', 'interop-cluster'];
-const periphery = ['e2e/usage', 'src/metrics', 'every-field', 'compare-proxy', 'open-files', 'tracing', 'src/top'];
+const slowStories = ['upgrade', 'held-version', 'histories', 'e2e/keys', 'interop-cluster'];
+const periphery = [
+  ...['e2e/usage', 'src/metrics', 'every-field', 'compare-proxy'],
+  ...['open-files', 'tracing', 'src/top', 'coming-from-etcd3'],
+];
 const elsewhere = [...costliest, ...artifacts, ...slowFaults, ...slowStories, ...periphery, 'mutants'];
 
 /** What `.ci/run` begins with. */
@@ -65,8 +68,18 @@ const beyondCi = [
 /** The rest of `.ci/run`. The verdict runs the newest release's tests and the first seeds later, with all others. */
 export const ci: readonly Stage[] = [long(19, ...beyondCi), users(firstSeeds)];
 
-const rarePaths = "-t 'no false alarm|npx starts|3.6 takes over.*configuration file|lost their power'";
+const withRarePaths = ['agreement', 'cluster-failures', 'held-version'];
+const rarePaths = "-t 'no false alarm|3.6 takes over.*configuration file|lost their power'";
 const clientTests = tests('long.test --project=@quorate/client', without('coming-from-etcd3'));
+
+/** Members that wait for a processor raise alerts, rightly. So only one small test at a time runs beside them. */
+const calm: Stage = [
+  [{ name: 'signals', minutes: 11, command: scenarios("--only quorate '^signal '") }],
+  [
+    { name: 'kubernetes-storage', minutes: 6, command: 'tools/e2e/kubernetes-storage/run.sh' },
+    { name: 'shadow', minutes: 6, command: many(tests('shadow.long')) },
+  ],
+];
 
 /**
  * The first two lanes get about one processor each. The earlier releases' tests are the least patient, so parts that
@@ -75,29 +88,24 @@ const clientTests = tests('long.test --project=@quorate/client', without('coming
 const shared: Stage = [
   [
     { name: 'earlier-releases', minutes: 16, command: many(tests('earlier-programs.long')) },
+    { name: 'costliest', minutes: 9, command: many(tests(...files(costliest))) },
+    { name: 'slow-stories', minutes: 10, command: tests(...files(slowStories)) },
+  ],
+  [
+    { name: 'helm-chart', minutes: 8, command: 'tools/e2e/helm-chart.sh' },
     { name: 'kubernetes-api', minutes: 2, command: 'tools/e2e/kubernetes-api/run.sh bin/quorate' },
     { name: 'etcd-3-4', minutes: 1, command: `QUORATE_CLIENT_SERVERS=etcd-3.4 ${clientTests}` },
     { name: 'power-cuts', minutes: 1, command: 'npm run --silent torture -- --power-cuts --seed 1 --rounds 10' },
-    { name: 'costliest', minutes: 8, command: many(tests(...files(costliest))) },
-    { name: 'slow-faults', minutes: 7, command: tests(...files(slowFaults)) },
-    { name: 'artifacts', minutes: 9, command: tests(...files(artifacts)) },
-    { name: 'slow-stories', minutes: 5, command: tests(...files(slowStories)) },
-  ],
-  [
-    { name: 'helm-chart', minutes: 9, command: 'tools/e2e/helm-chart.sh' },
-    { name: 'shadow', minutes: 7, command: many(tests('shadow.long')) },
-    { name: 'kubernetes-storage', minutes: 5, command: 'tools/e2e/kubernetes-storage/run.sh' },
-    { name: 'shadow-kubernetes', minutes: 2, command: 'tools/e2e/kubernetes.sh shadow' },
-    {
-      name: 'rare-paths',
-      minutes: 3,
-      command: many(tests(...files(['agreement', 'cluster-failures', 'git-install', 'held-version']), rarePaths)),
-    },
-    { name: 'signals', minutes: 16, command: scenarios("--only quorate '^signal '") },
-    { name: 'scenarios-deployed', minutes: 8, command: scenarios("--only quorate 'flags of the chart|kubeadm patch'") },
+    { name: 'shadow-kubernetes', minutes: 2, command: 'tools/e2e/kubernetes.sh shadow 3.6' },
+    { name: 'rare-paths', minutes: 1, command: many(tests(...files(withRarePaths), rarePaths)) },
+    { name: 'slow-faults', minutes: 10, command: tests(...files(slowFaults)) },
+    { name: 'artifacts', minutes: 11, command: tests(...files(artifacts)) },
   ],
   // These members are idle most of the time.
-  [{ name: 'long-leases', minutes: 7, command: 'npm run --silent histories -- --seed 3,63 --linger' }],
+  [
+    { name: 'long-leases', minutes: 7, command: 'npm run --silent histories -- --seed 3,63 --linger' },
+    { name: 'scenarios-deployed', minutes: 9, command: scenarios("--only quorate --jobs 1 'flags of the chart'") },
+  ],
 ];
 
 /** Three clusters of Kubernetes starve any servers beside them. */
@@ -110,7 +118,7 @@ const alone: Stage = [
 ];
 
 /** What `npm run qualify` runs, one stage after the other. */
-export const verdict: readonly Stage[] = [short, long(24, 'earlier-programs'), users(), alone, shared];
+export const verdict: readonly Stage[] = [short, long(24, 'earlier-programs', 'shadow'), users(), alone, calm, shared];
 
 /** How long stages are planned to take together. */
 export function plannedMinutes(stages: readonly Stage[]): number {

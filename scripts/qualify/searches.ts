@@ -42,6 +42,7 @@ export const searches: readonly Search[] = [
     name: 'long-tests',
     command: (seed) => manyCases(seed, 13, "npm run test:all -- long.test '--exclude=**/{earlier-programs,mutants}.*'"),
   },
+  { name: 'shadow', command: (seed) => `tools/e2e/kubernetes.sh shadow 3.${5 + (seed % 3)}` },
   { name: 'etcd-in-scenarios', command: () => 'npm run scenarios -- --only etcd' },
   { name: 'known-bugs', command: () => 'QUORATE_CASES=many npm run test:all -- mutants.long' },
   {

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The control plane of Kubernetes keeps its promises while the members of its cluster are killed and frozen. Then an
 # object of each kind is read from the store and edited there, and a deleted namespace is recovered from a backup.
-# With the argument `shadow`, the control plane runs on each release of etcd instead, beside a shadow.
+# With the arguments `shadow RELEASE`, the control plane runs on that etcd instead, beside a shadow.
 # Takes its programs from PATH, or from conda-forge if there is micromamba. Says so when it cannot run.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
@@ -25,7 +25,7 @@ fi
 
 run() { node --conditions=@quorate/source "tools/e2e/src/kubernetes/$1.ts" "$programs" "${@:2}"; }
 if [ "${1:-}" = shadow ]; then
-  for release in 3.5 3.6 3.7; do mkdir "$work/$release" && run shadow "$work/$release" $release; done
+  run shadow "$work" "${2:-3.6}"
 else
   for name in main objects lost-namespace; do run $name "$work"; done
 fi
