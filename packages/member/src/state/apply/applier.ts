@@ -41,7 +41,7 @@ export class Applier {
   apply(logged: LoggedRequest, index: number, isAwaited: boolean): AppliedResults[RequestKind] | undefined {
     const result = this.#rest === undefined ? this.#begin(logged, index, isAwaited) : this.#continue(this.#rest);
     if (result === undefined || this.#hadRoom) return result;
-    // Only the member that tells a client raises it. Another may merely have a file that awaits defragmentation.
+    // Only the member that tells a client raises the alarm. Another may merely have a file that awaits defragmentation.
     if (isAwaited) void this.#targets.quota.raiseAlarm(this.#targets.proposeAlarm);
     // As in etcd, requests accepted before the alarm are applied even if they exceed the quota, and their callers get
     // the error as a warning.
