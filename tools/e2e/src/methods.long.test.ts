@@ -12,7 +12,7 @@ import { Authority, clientCertificates } from './cluster/certificates.ts';
 import { change } from './cluster/membership.ts';
 import { PeerNetwork } from './network/peer-network.ts';
 import { type MemberOptions, MemberProcess } from './process/member-process.ts';
-import { ProxyProcess } from './process/proxy-process.ts';
+import { startProxy } from './process/start-proxy.ts';
 
 const etcd = findRealEtcd('etcd', '3.7');
 const stack = new AsyncDisposableStack();
@@ -295,7 +295,7 @@ it('calls that wait end when their right is revoked, and at no other change of u
 
 it('a watch through the proxy ends with its right, although it shares its events with another user', async () => {
   await first.addUser('paula', 'red');
-  await using proxy = await ProxyProcess.start('grpc-proxy', [`--endpoints=${first.process.endpoint}`]);
+  await using proxy = await startProxy('grpc-proxy', [`--endpoints=${first.process.endpoint}`]);
   const channel = stack.adopt(openChannel(proxy.endpoint), (opened) => opened.close());
   const { method, request } = sampleOf('Watch.Watch');
   using kept = new AnyCall(channel, method, request(), await first.login('rita'));

@@ -5,7 +5,7 @@ import { Etcdctl } from './etcdctl/etcdctl.ts';
 import { DnsZone, missingForDnsZone } from './network/dns-zone.ts';
 import { Cluster } from './process/cluster.ts';
 import { MemberProcess } from './process/member-process.ts';
-import { ProxyProcess } from './process/proxy-process.ts';
+import { startProxy } from './process/start-proxy.ts';
 
 const newer = findRealEtcd('etcd', '3.7');
 
@@ -15,11 +15,11 @@ const kinds = [
   ...('path' in newer ? ([{ behind: 'etcd 3.7', kind: 'etcd', program: [newer.path] }] as const) : []),
 ] as const;
 
-function through(proxy: ProxyProcess): Etcdctl {
+function through(proxy: MemberProcess): Etcdctl {
   return new Etcdctl('3.5', [proxy.endpoint]);
 }
 
-async function metric(proxy: ProxyProcess, name: string): Promise<number> {
+async function metric(proxy: MemberProcess, name: string): Promise<number> {
   const text = await (await fetch(`${proxy.endpoint}/proxy/metrics`)).text();
   return Number(new RegExp(`^${name} (\\S+)$`, 'm').exec(text)?.[1]);
 }
@@ -29,7 +29,7 @@ it('the gateway skips a member that is down, and returns to it', async () => {
   const [first, second] = members;
   await using _first = first;
   await using _second = second;
-  await using gateway = await ProxyProcess.start('gateway', [
+  await using gateway = await startProxy('gateway', [
     `--endpoints=${first.endpoint},${second.endpoint}`,
     '--retry-delay=100ms',
   ]);
@@ -65,12 +65,8 @@ it.each(kinds)(
       '--resolver-prefix=proxies',
       '--resolver-ttl=5',
     ];
-    await using one = await ProxyProcess.start('grpc-proxy', [
-      ...shared,
-      '--advertise-client-url=one:1',
-      '--enable-pprof',
-    ]);
-    await using two = await ProxyProcess.start('grpc-proxy', [...shared, '--advertise-client-url=two:2']);
+    await using one = await startProxy('grpc-proxy', [...shared, '--advertise-client-url=one:1', '--enable-pprof']);
+    await using two = await startProxy('grpc-proxy', [...shared, '--advertise-client-url=two:2']);
     for (const proxy of [one, two]) await proxy.log.waitFor('registered session with lease', 60_000);
     expect((await fetch(`${one.endpoint}/debug/pprof/heap`)).status).toBe(200);
     expect((await fetch(`${two.endpoint}/debug/pprof/heap`)).status).toBe(404);
@@ -102,10 +98,10 @@ it.each(kinds)(
 it('with a leasing prefix, a proxy serves the keys it has leased, and releases them for writes', async () => {
   await using member = await MemberProcess.single();
   const flags = [`--endpoints=${member.endpoint}`, '--experimental-leasing-prefix=leasing/'];
-  await using one = await ProxyProcess.start('grpc-proxy', flags);
-  await using two = await ProxyProcess.start('grpc-proxy', flags);
+  await using one = await startProxy('grpc-proxy', flags);
+  await using two = await startProxy('grpc-proxy', flags);
   const direct = new Etcdctl('3.5', [member.endpoint]);
-  const read = (proxy: ProxyProcess) => through(proxy).output(['get', 'k', '--print-value-only']);
+  const read = (proxy: MemberProcess) => through(proxy).output(['get', 'k', '--print-value-only']);
   await through(two).output(['put', 'k', 'old']);
   const holds = async () => [await read(one), await direct.output(['get', 'leasing/', '--prefix', '--keys-only'])];
   await expect.poll(holds, { timeout: 30_000 }).toEqual(['old\n', 'leasing/k\n\n']);
@@ -131,9 +127,9 @@ it('a proxy uses TLS with members and clients, and members check permissions', a
     `--cert=${files.cert}`,
     `--key=${files.key}`,
   ];
-  await expect(ProxyProcess.start('grpc-proxy', toMembers(certificates))).rejects.toThrow(/non empty Common Name/);
+  await expect(startProxy('grpc-proxy', toMembers(certificates))).rejects.toThrow(/non empty Common Name/);
   const toClients = [`--cert-file=${certificates.cert}`, `--key-file=${certificates.key}`];
-  await using proxy = await ProxyProcess.start('grpc-proxy', [...toMembers(nameless), ...toClients], {
+  await using proxy = await startProxy('grpc-proxy', [...toMembers(nameless), ...toClients], {
     scheme: 'https',
   });
   const ask = (...words: string[]) => through(proxy).run([`--cacert=${certificates.ca}`, ...words]);
@@ -167,7 +163,7 @@ it('a proxy that requires certificates of its clients is healthy in its own eyes
     `--key-file=${key}`,
     `--trusted-ca-file=${ca}`,
   ];
-  await using _proxy = await ProxyProcess.start('grpc-proxy', flags, { scheme: 'https', port });
+  await using _proxy = await startProxy('grpc-proxy', flags, { scheme: 'https', ports: [port, metricsPort] });
   const health = async () => (await fetch(`http://127.0.0.1:${metricsPort}/proxy/health`)).text();
   await expect.poll(health, { timeout: 30_000 }).toContain('"health":"true"');
 });
@@ -176,7 +172,7 @@ it('the proxy finds the other members, and goes on without the one it was given'
   await using cluster = await Cluster.start([{}, {}, {}]);
   const [given] = cluster.members;
   if (given === undefined) throw new Error('no member');
-  await using proxy = await ProxyProcess.start('grpc-proxy', [
+  await using proxy = await startProxy('grpc-proxy', [
     `--endpoints=${given.endpoint}`,
     '--endpoints-auto-sync-interval=100ms',
   ]);
@@ -187,7 +183,7 @@ it('the proxy finds the other members, and goes on without the one it was given'
 
 it('a watch through the proxy misses nothing when its member is killed', async () => {
   await using cluster = await Cluster.start([{}, {}, {}]);
-  await using proxy = await ProxyProcess.start('grpc-proxy', [`--endpoints=${cluster.endpoints.join(',')}`]);
+  await using proxy = await startProxy('grpc-proxy', [`--endpoints=${cluster.endpoints.join(',')}`]);
   const direct = new Etcdctl('3.5', cluster.endpoints);
   await direct.output(['put', 'n', 'first']);
   const watch = through(proxy).start(['watch', 'n', '--rev=1']);
@@ -215,10 +211,10 @@ it(`both proxies find the cluster through DNS${missing === undefined ? '' : ` (n
   await using zone = await DnsZone.start({ '_etcd-client-blue._tcp': [member.clientPort] });
   const flags = [`--discovery-srv=${zone.domain}`, '--discovery-srv-name=blue'];
   for (const kind of ['gateway', 'grpc-proxy'] as const) {
-    await expect(ProxyProcess.start(kind, flags, zone)).rejects.toThrow(
+    await expect(startProxy(kind, flags, zone)).rejects.toThrow(
       /is insecure. To use them anyway, add --insecure-discovery/,
     );
-    await using proxy = await ProxyProcess.start(kind, [...flags, '--insecure-discovery'], zone);
+    await using proxy = await startProxy(kind, [...flags, '--insecure-discovery'], zone);
     expect(await through(proxy).output(['put', 'by', kind])).toBe('OK\n');
   }
 });

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { findRealEtcd, freePort, realEtcdProgram } from '@quorate/real-etcd';
 import { afterAll, describe, expect, it, vi } from 'vitest';
 import { type MemberOptions, MemberProcess } from './process/member-process.ts';
-import { ProxyProcess } from './process/proxy-process.ts';
+import { startProxy } from './process/start-proxy.ts';
 import { hasManyCases } from './programs/cases.ts';
 import { inRepository } from './programs/repository.ts';
 import type { ServerKind } from './programs/server-program.ts';
@@ -99,13 +99,18 @@ describe.runIf('path' in findRealEtcd('etcd', '3.7'))('TLS differs from that of 
       const flags = [...mutual, ...ofPeers, '--client-cert-auth', '--peer-client-cert-auth'];
       await using member = await MemberProcess.single({ ...optionsOf(kind, flags), peerScheme: 'https' });
       const start = (own: readonly string[]) =>
-        ProxyProcess.start('grpc-proxy', [`--endpoints=${member.endpoint}`, ...toMember, ...own], {
-          program: programOf(kind),
+        startProxy('grpc-proxy', [`--endpoints=${member.endpoint}`, ...toMember, ...own], {
+          program: [programOf(kind)],
         });
       await using proxy = await start(mutual);
       await using open = await MemberProcess.single(optionsOf(kind, withoutCa));
       const found: Findings = {};
-      const ports = { clients: member.clientPort, peers: member.peerPort, proxy: proxy.port, open: open.clientPort };
+      const ports = {
+        clients: member.clientPort,
+        peers: member.peerPort,
+        proxy: proxy.clientPort,
+        open: open.clientPort,
+      };
       for (const [title, port] of Object.entries(ports)) {
         const prober = new Prober(port, good);
         Object.assign(

@@ -1,4 +1,4 @@
-import { type CertificateFiles, Cluster, MemberProcess, ProxyProcess, tlsFlags } from './harness.ts';
+import { type CertificateFiles, Cluster, MemberProcess, startProxy, tlsFlags } from './harness.ts';
 import type { Whose } from './run-tool.ts';
 
 /** The servers of one tool. */
@@ -74,7 +74,7 @@ export async function alone(kind: 'etcd' | 'quorate', certificates?: Certificate
 /** A single etcd member that the tool reaches through our gRPC proxy. The proxy reports the member list unchanged. */
 export async function behindProxy(): Promise<ToolServers> {
   const member = await MemberProcess.single({ kind: 'etcd', name: 'default' });
-  const proxy = await ProxyProcess.start('grpc-proxy', [`--endpoints=${member.endpoint}`, '--advertise-client-url=']);
+  const proxy = await startProxy('grpc-proxy', [`--endpoints=${member.endpoint}`, '--advertise-client-url=']);
   return {
     members: [member],
     flags: ['--endpoints', proxy.endpoint],

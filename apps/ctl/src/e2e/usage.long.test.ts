@@ -4,7 +4,7 @@ import { createConnection } from '@quorate/client/raw';
 import { services } from '@quorate/protocol';
 import { findRealEtcd, realEtcdProgram } from '@quorate/real-etcd';
 import { expect, it } from 'vitest';
-import { MemberProcess, ProxyProcess } from './harness.ts';
+import { MemberProcess, startProxy } from './harness.ts';
 import { runTool } from './run-tool.ts';
 
 const widget = JSON.stringify({
@@ -105,7 +105,7 @@ it.runIf('path' in oldEtcd)('gets all history from an etcd that reports progress
 
 it('through a proxy, counts only the keys in its namespace', async () => {
   await using member = await MemberProcess.single({ kind: 'quorate' });
-  await using proxy = await ProxyProcess.start('grpc-proxy', [`--endpoints=${member.endpoint}`, '--namespace=team/']);
+  await using proxy = await startProxy('grpc-proxy', [`--endpoints=${member.endpoint}`, '--namespace=team/']);
   await Promise.all([run(member, 'put', 'team/own/key', 'x'), run(member, 'put', 'other/key', 'x')]);
   expect(await counts(proxy)).toMatchObject({ total: { keys: 1, prefixes: [{ name: 'own/' }] } });
   // The log and the settings in a report name keys outside of it.

@@ -1,7 +1,6 @@
-import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { freePort } from '@quorate/real-etcd';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { startProxy } from '../../../../tools/e2e/src/process/start-proxy.ts';
 import { EtcdClient } from '../client.ts';
 import { text } from '../kv/bytes.ts';
 import { prefix } from '../kv/key-range.ts';
@@ -126,11 +125,10 @@ describe.each(servers)('after %s has repeated the last write at the same revisio
 if (servers.includes('etcd')) {
   it("a watch that etcd's proxy has joined to another resumes on an idle cluster", async () => {
     await using server = await ServerProcess.start('etcd');
-    const port = await freePort();
-    const args = ['grpc-proxy', 'start', `--endpoints=${server.endpoint}`, `--listen-addr=127.0.0.1:${port}`];
-    const grpcProxy = spawn(serverProgram('etcd'), args, { stdio: 'ignore' });
-    onTestFinished(() => void grpcProxy.kill('SIGKILL'));
-    await using proxy = await TcpProxy.start(port);
+    // The proxy ends after a few seconds if nothing answers at the address that it advertises.
+    const flags = [`--endpoints=${server.endpoint}`, '--advertise-client-url='];
+    await using grpcProxy = await startProxy('grpc-proxy', flags, { program: [serverProgram('etcd')] });
+    await using proxy = await TcpProxy.start(grpcProxy.clientPort);
     await using client = new EtcdClient({ endpoints: proxy.endpoint });
     const { revision } = await client.kv.range('a', { connectTimeoutMs: 60_000, timeoutMs: 60_000 });
     await client.watch('a', { startRevision: revision + 1 }).created;

@@ -35,6 +35,8 @@ export interface MemberOptions {
   readonly workingDirectory?: string;
   /** The program and its first arguments, to use in place of the default for `kind`. */
   readonly program?: readonly string[];
+  /** The signal with which it is disposed of. Default: SIGKILL. */
+  readonly lastSignal?: NodeJS.Signals;
   /** Additional flags. */
   readonly flags?: readonly string[];
   /** Gives the member its own disk, which can fail. */
@@ -254,14 +256,14 @@ export class MemberProcess {
     this.#ended.catch(() => {});
   }
 
-  /** Resolves once the member serves clients. Rejects if it ends first. */
-  async ready(): Promise<void> {
+  /** Resolves once the member serves clients, or has logged `text` if that is given. Rejects if it ends first. */
+  async ready(text?: string): Promise<void> {
     const early = this.#ended.then(({ code, signal }) => {
       throw new Error(`${this.name} ended (${signal ?? code}) before it was ready:\n${this.log.tail()}`);
     });
     // etcd says that it is ready before it reads its certificate, and ends if the file is being replaced then.
     const line = this.#kind === 'etcd' ? 'serving client traffic' : 'ready to serve client requests';
-    await Promise.race([this.log.waitFor(line, readyMsMax, this.#logFrom), early]);
+    await Promise.race([this.log.waitFor(text ?? line, readyMsMax, this.#logFrom), early]);
     early.catch(() => {});
   }
 
@@ -320,7 +322,7 @@ export class MemberProcess {
   /** Kills the process if it is running, and removes the directory. */
   async [Symbol.asyncDispose](): Promise<void> {
     existing.delete(this);
-    if (this.isRunning) await this.stop('SIGKILL');
+    if (this.isRunning) await this.stop(this.#options.lastSignal ?? 'SIGKILL');
     await this.#disk?.[Symbol.asyncDispose]();
     if (!this.#isKept) await rm(this.folder, { recursive: true, force: true });
   }

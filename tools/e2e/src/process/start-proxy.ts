@@ -1,0 +1,14 @@
+import { type MemberOptions, MemberProcess } from './member-process.ts';
+
+/** Runs `quorate gateway` or `quorate grpc-proxy`, and waits until it accepts connections on its client port. */
+export async function startProxy(
+  name: 'gateway' | 'grpc-proxy',
+  flags: readonly string[],
+  options: Pick<MemberOptions, 'scheme' | 'ports' | 'program'> & { readonly through?: readonly string[] } = {},
+): Promise<MemberProcess> {
+  const proxy = await MemberProcess.prepare({ ...options, kind: 'quorate', name, lastSignal: 'SIGTERM' });
+  proxy.startThrough(options.through ?? []);
+  proxy.startWithOnly([name, 'start', `--listen-addr=127.0.0.1:${proxy.clientPort}`, ...flags]);
+  await proxy.ready(name === 'gateway' ? 'ready to proxy client requests' : 'started gRPC proxy');
+  return proxy;
+}
