@@ -221,6 +221,8 @@ const writer = new Writer({
 for (const [name, step] of Object.entries(steps)) {
   say(name);
   await step();
+  const endMs = performance.now();
+  await until('put', async () => writer.expectWriteAfter(endMs));
   await writer.expectAll(() => until('get', () => quoratectl('quorate-0', 'get --prefix written/ --keys-only')));
   say(`  longest write ${writer.takeLongestMs()} ms`);
 }

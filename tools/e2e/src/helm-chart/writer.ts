@@ -25,6 +25,11 @@ export class Writer {
     return Math.round(longestMs);
   }
 
+  /** Checks that a write has succeeded after a time of `performance.now()`, unless the writer was stopped. */
+  expectWriteAfter(timeMs: number): void {
+    if (!this.#stopped && this.#lastMs <= timeMs) throw new Error('no write succeeds');
+  }
+
   /** Checks that a listing with one key on each line has all that were acknowledged before it began. */
   async expectAll(listKeys: () => Promise<string>): Promise<void> {
     const written = Array.from({ length: this.#written }, (_, at) => `written/${at}`);
