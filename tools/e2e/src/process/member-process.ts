@@ -257,13 +257,13 @@ export class MemberProcess {
   }
 
   /** Resolves once the member serves clients, or has logged `text` if that is given. Rejects if it ends first. */
-  async ready(text?: string): Promise<void> {
+  async ready(text?: string, timeoutMs = readyMsMax): Promise<void> {
     const early = this.#ended.then(({ code, signal }) => {
       throw new Error(`${this.name} ended (${signal ?? code}) before it was ready:\n${this.log.tail()}`);
     });
     // etcd says that it is ready before it reads its certificate, and ends if the file is being replaced then.
     const line = this.#kind === 'etcd' ? 'serving client traffic' : 'ready to serve client requests';
-    await Promise.race([this.log.waitFor(text ?? line, readyMsMax, this.#logFrom), early]);
+    await Promise.race([this.log.waitFor(text ?? line, timeoutMs, this.#logFrom), early]);
     early.catch(() => {});
   }
 
