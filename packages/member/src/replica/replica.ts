@@ -280,6 +280,15 @@ export abstract class Replica {
     return this.#parts.quota.hasRoomFor(bytes);
   }
 
+  /**
+   * Whether this member has asked for its own NOSPACE alarm since the last call.
+   *
+   * @internal
+   */
+  takeAskedForAlarm(): boolean {
+    return this.#parts.quota.takeAskedForAlarm();
+  }
+
   /** The timeout of requests, in milliseconds. */
   get requestTimeoutMs(): number {
     return this.#parts.basics.requestTimeoutMs;

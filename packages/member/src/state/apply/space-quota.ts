@@ -32,6 +32,7 @@ export type ProposeAlarm = (request: AlarmRequest, raw: Uint8Array) => Promise<u
 export class SpaceQuota {
   readonly #options: SpaceQuotaOptions;
   #isRaisingAlarm = false;
+  #hasAskedForAlarm = false;
 
   constructor(options: SpaceQuotaOptions) {
     this.#options = options;
@@ -65,6 +66,7 @@ export class SpaceQuota {
     const { memberId, state } = this.#options;
     if (this.#isRaisingAlarm || state.alarms.isRaised(memberId, AlarmType.Nospace)) return;
     this.#isRaisingAlarm = true;
+    this.#hasAskedForAlarm = true;
     const request = AlarmRequest.create({ action: AlarmAction.Activate, memberId, alarm: AlarmType.Nospace });
     try {
       await propose(request, AlarmRequest.encode(request));
@@ -73,5 +75,12 @@ export class SpaceQuota {
     } finally {
       this.#isRaisingAlarm = false;
     }
+  }
+
+  /** Whether `raiseAlarm` has been at work since the last call. */
+  takeAskedForAlarm(): boolean {
+    const hasAsked = this.#hasAskedForAlarm;
+    this.#hasAskedForAlarm = this.#isRaisingAlarm;
+    return hasAsked;
   }
 }

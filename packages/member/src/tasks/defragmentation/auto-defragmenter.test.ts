@@ -1,6 +1,6 @@
 import { silentLogger } from '@quorate/ports';
 import { AlarmAction, AlarmRequest, AlarmType } from '@quorate/protocol';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { TestCluster } from '../../testdata/test-cluster.ts';
 import { AutoDefragmenter } from './auto-defragmenter.ts';
 import { Defragmenter } from './defragmenter.ts';
@@ -50,8 +50,16 @@ it.each([
   await leader.put('key', value);
 });
 
-it('an alarm that was raised by hand stays', async () => {
-  const { cluster, member, isRaised } = await started(1e10);
+it('its own alarm is disarmed although the file has shrunk before the next look, and one raised by hand stays', async () => {
+  const { cluster, leader, member, isRaised } = await started(1e10);
+  const size = vi.spyOn(member.state, 'sizeBytes', 'get').mockReturnValue(quotaBytes);
+  const refused = leader.put('key', value.repeat(6));
+  size.mockRestore();
+  await expect(refused).rejects.toMatchObject({ code: 'no-space' });
+  await leader.delete('key');
+  expect(isRaised()).toBe(true);
+  await cluster.clock.advance(10_000);
+  expect(isRaised()).toBe(false);
   const raise = AlarmRequest.create({ action: AlarmAction.Activate, memberId: member.id, alarm: AlarmType.Nospace });
   await cluster.finish(member.propose('alarm', raise, AlarmRequest.encode(raise)));
   await cluster.clock.advance(10_000);

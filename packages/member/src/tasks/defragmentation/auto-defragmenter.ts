@@ -97,7 +97,9 @@ export class AutoDefragmenter {
     const { member, logger, quotaBytes, gainBytesMin } = this.#options;
     const { alarms, sizeBytes, sizeInUseBytes: bytesInUse } = member.state;
     const isRaised = alarms.isRaised(member.id, AlarmType.Nospace);
-    this.#wasFull = isRaised && (this.#wasFull || sizeBytes > quotaBytes * fullShare);
+    // A defragmentation may have shrunk the file since. After a restart, only its size tells.
+    const isOwn = member.takeAskedForAlarm() || sizeBytes > quotaBytes * fullShare;
+    this.#wasFull = isRaised && (this.#wasFull || isOwn);
     if (!this.#wasFull || !hasFreedEnough({ bytesInUse, quotaBytes, gainBytesMin })) return;
     if (!member.hasRoomFor(quotaBytes * roomShareMin)) return;
     const request = AlarmRequest.create({
