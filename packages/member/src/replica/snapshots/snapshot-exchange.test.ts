@@ -2,6 +2,7 @@ import { expect, it, vi } from 'vitest';
 import { coldValue, damageColdValue, RepairingCluster, stoppedFollower } from '../../testdata/repairing-cluster.ts';
 import type { TestMember } from '../../testdata/test-cluster.ts';
 import type { MemberOptions } from '../member-options.ts';
+import { SnapshotExchange } from './snapshot-exchange.ts';
 
 /** Nobody finds damage by scrubbing, so that only a transfer can. */
 class UnscrubbedCluster extends RepairingCluster {
@@ -49,6 +50,20 @@ it('refuses a database that was damaged on the way, keeps its own, and takes the
   expect(await cluster.hashes()).toHaveLength(1);
   expect(laggard.peek('cold')).toBe(coldValue);
   expect(laggard.starts).toBe(2);
+});
+
+it('says why a transfer failed, although a purge has removed its file first', async () => {
+  const { cluster, laggard } = await withLaggard();
+  const remove = laggard.disk.remove.bind(laggard.disk);
+  vi.spyOn(laggard.disk, 'remove').mockImplementation(async (path) => {
+    if (path.endsWith('.snap.db')) await remove(path);
+    await remove(path);
+  });
+  using receive = vi.spyOn(SnapshotExchange.prototype, 'receive');
+  damageColdValue(cluster.leader);
+  await laggard.start();
+  await cluster.clock.runUntil(() => receive.mock.settledResults[0]?.type === 'rejected', 10_000);
+  expect(String(receive.mock.settledResults[0]?.value)).toContain('failed its check');
 });
 
 it.each([

@@ -1,4 +1,4 @@
-import { mark } from '@quorate/ports';
+import { DiskError, mark } from '@quorate/ports';
 import { emptyBytes, hexId, type RaftMessage, RaftSnapshot } from '@quorate/protocol';
 import type { KnownMembers } from '@quorate/snapshot';
 import {
@@ -157,7 +157,12 @@ export class SnapshotExchange {
     const { disk, layout } = this.#options;
     if (this.#taken.has(index) && index > this.#installedIndex) return;
     const refused = await findReceivedDatabase(disk, layout.snapDirectory, index);
-    if (refused) await disk.remove(refused);
+    try {
+      if (refused) await disk.remove(refused);
+    } catch (error) {
+      // A purge has removed it in the meantime.
+      if (!(error instanceof DiskError) || error.code !== 'not-found') throw error;
+    }
   }
 
   /**
