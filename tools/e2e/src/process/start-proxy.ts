@@ -12,6 +12,10 @@ export async function startProxy(
   const proxy = await MemberProcess.prepare({ ...options, kind: 'quorate', name, lastSignal: 'SIGTERM' });
   proxy.startThrough(options.through ?? []);
   proxy.startWithOnly([name, 'start', `--listen-addr=127.0.0.1:${proxy.clientPort}`, ...flags]);
-  await proxy.ready(name === 'gateway' ? 'ready to proxy client requests' : 'started gRPC proxy', readyMsMax);
+  const line = name === 'gateway' ? 'ready to proxy client requests' : 'started gRPC proxy';
+  await proxy.ready(line, readyMsMax).catch(async (error) => {
+    await proxy[Symbol.asyncDispose]();
+    throw error;
+  });
   return proxy;
 }
