@@ -99,6 +99,9 @@ describe.runIf('path' in oldEtcd)('a cluster in which etcd 3.5.16 has promoted a
     async () => {
       await using stack = new AsyncDisposableStack();
       const { members, founder, second, moved } = await grownOnOldEtcd(stack);
+      // That release takes the right roles from a snapshot if no entry follows it.
+      await second.log.waitFor('saved snapshot', patience.timeout);
+      await etcdctl(second).output(['put', 'after', 'the snapshot', '--command-timeout=30s']);
       await switchTo((earlier as { path: string }).path, second);
       await expect.poll(() => doctor(founder), patience).toMatch(/The members disagree about m2/);
       await switchTo(serverProgram('quorate'), founder);
