@@ -1,6 +1,7 @@
 import { findRealEtcd } from '@quorate/real-etcd';
 import { describe, expect, it } from 'vitest';
 import { ClusterView } from './cluster/cluster-view.ts';
+import { droppedEntries } from './cluster/dropped-entries.ts';
 import { Etcdctl } from './etcdctl/etcdctl.ts';
 import { WriteLoad } from './load/write-load.ts';
 import { Cluster } from './process/cluster.ts';
@@ -107,7 +108,9 @@ describe.each(hasManyCases ? mixes : mixes.slice(0, 2))('$title', ({ release, ki
       await view.moveLeader(cluster.members, leader);
       load.target(endpointsOf(cluster.members.filter((member) => member !== slow)));
       await slow.stop('SIGKILL');
-      await load.more(1500);
+      // Up to 2,000 puts were under way, and may be in its log.
+      await load.more(3000);
+      await droppedEntries(cluster.members);
       const from = slow.log.raw.length;
       slow.restart();
       await slow.ready();

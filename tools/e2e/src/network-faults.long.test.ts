@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { WatchAudit } from './audit/watch-audit.ts';
 import { KvClient } from './client/kv-client.ts';
 import { ClusterView } from './cluster/cluster-view.ts';
+import { droppedEntries } from './cluster/dropped-entries.ts';
 import { expectLinearizable } from './history/expect-linearizable.ts';
 import { randomOf } from './history/random.ts';
 import { RecordedClients } from './history/recorded-clients.ts';
@@ -120,6 +121,7 @@ describe('three members under clients, when the network fails between them', () 
     network.isolate([behind]);
     // Its clients have moved to other members, so the log grows by more than the leader keeps.
     await clients.more(1200);
+    await droppedEntries(members.filter((member) => member !== behind));
     const from = behind.log.raw.length;
     network.heal();
     await behind.log.waitFor('applied snapshot', 30_000, from);
