@@ -65,3 +65,11 @@ it('its own alarm is disarmed although the file has shrunk before the next look,
   await cluster.clock.advance(10_000);
   expect(isRaised()).toBe(true);
 });
+
+it('an alarm that was raised by hand stays', async () => {
+  const { cluster, member, isRaised } = await started(1e10);
+  const raise = AlarmRequest.create({ action: AlarmAction.Activate, memberId: member.id, alarm: AlarmType.Nospace });
+  await cluster.finish(member.propose('alarm', raise, AlarmRequest.encode(raise)));
+  await cluster.clock.advance(10_000);
+  expect(isRaised()).toBe(true);
+});
