@@ -267,8 +267,7 @@ it.each([
   ['0123456789ab:/data', 'ba9876543210:/data', 0],
 ])('data from %s that has outrun its timeline on %s has %i rivals', async (first, second, rivalTimelines) => {
   const cluster = await LoggedCluster.create();
-  const memory = { disk: new SimulatedDisk(), path: '/data/place' };
-  await memory.disk.makeDirectory('/data');
+  const memory = { disk: new SimulatedDisk(), path: '/place' };
   await backUp(cluster, () => cluster.write(3), { memory, host: first });
   cluster.forgetPast();
   cluster.restart();
@@ -287,8 +286,7 @@ it.each([
   // A compaction removes this record, which would prove whose timeline it is.
   for (const cluster of [original, moved]) cluster.put('counter', 'first');
   passMilestones(original, moved);
-  const memory = { disk: new SimulatedDisk(), path: '/data/place' };
-  await memory.disk.makeDirectory('/data');
+  const memory = { disk: new SimulatedDisk(), path: '/place' };
   await backUp(original, undefined, { memory, host: 'pod-1:/data' });
   const leader = other === 'none' ? undefined : original.start();
   for (const cluster of other === 'leader' ? [original, moved] : leader ? [original] : []) cluster.put('counter', '2');
@@ -310,4 +308,24 @@ it.each([
   await clock.advance(10_000);
   expect(writer.status).toMatchObject({ rivalTimelines, isWriting: true });
   if (rivalTimelines === 0) expect((await moved.restore()).content).toEqual(moved.content);
+});
+
+it.each([
+  ['is a rival if its writer is a member, and none remembers it', 'b', { 3: 3 }, 1],
+  ['is no rival if its writer was removed', 'c', { 3: 3 }, 0],
+  ['is no rival if its writer may run etcd now', 'b', {}, 0],
+  ['is no rival for its writer, whose database was behind its log after a crash', 'a', { 3: 3 }, 0],
+])('a timeline that the data has outrun %s', async (_, memberId, ofOther, rivalTimelines) => {
+  const cluster = await LoggedCluster.create();
+  const memory = { disk: new SimulatedDisk(), path: '/place' };
+  await backUp(cluster, () => cluster.write(20), { memory });
+  cluster.restart({ memberId });
+  await backUp(cluster, () => cluster.write(3), memberId === 'a' ? { memory } : {});
+  cluster.forgetPast();
+  cluster.restart({ memberIds: () => ['a', 'b'], othersMilestones: async () => [ofOther] });
+  const log = Object.assign(cluster, { appliedIndex: 0, syncedIndex: cluster.appliedIndex });
+  const writer = cluster.start({ memory });
+  log.appliedIndex = log.syncedIndex;
+  await cluster.clock.advance(10_000);
+  expect(writer.status).toMatchObject({ rivalTimelines, isWriting: true });
 });

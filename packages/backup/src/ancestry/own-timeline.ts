@@ -110,12 +110,17 @@ export function knownMilestones({ source, memory }: Member): Milestones {
 
 /**
  * Whether stored milestones show that their cluster began as this one did; undefined if they have none in common. A
- * member that has caught up by snapshot lacks them, and asks the others.
+ * member that has caught up by snapshot lacks them, and asks the others. One of those is blank if it is silent, runs
+ * etcd or takes no backups.
  */
 export async function compareMilestones(
   own: Member,
   stored: Milestones = {},
-): Promise<{ readonly isAlike: boolean | undefined; readonly isAnyoneSilent: boolean }> {
+): Promise<{
+  readonly isAlike: boolean | undefined;
+  readonly isAnyoneSilent: boolean;
+  readonly isAnyoneBlank: boolean;
+}> {
   const known = knownMilestones(own);
   const matchesOf = (other: Milestones = {}) =>
     Object.entries(stored).flatMap(([index, crc]) => (index in other ? [other[index] === crc] : []));
@@ -123,7 +128,8 @@ export async function compareMilestones(
   const responses = asks ? ((await own.source.othersMilestones?.()) ?? []) : [];
   const matches = [known, ...responses].flatMap((each) => matchesOf(each));
   const isAlike = matches.length > 0 ? !matches.includes(false) : undefined;
-  return { isAlike, isAnyoneSilent: responses.includes(undefined) };
+  const isAnyoneBlank = responses.some((each = {}) => Object.keys(each).length === 0);
+  return { isAlike, isAnyoneSilent: responses.includes(undefined), isAnyoneBlank };
 }
 
 async function relationNow(own: Member, { history, segment, summary, lastRecord }: SegmentEnd): Promise<Relation> {

@@ -27,6 +27,8 @@ const stampEntriesMax = 32;
 export interface AppliedLog {
   /** The index of the last entry that was applied to the store. */
   readonly appliedIndex: number;
+  /** @internal The index of the last entry that is on disk. */
+  readonly syncedIndex?: number;
   /** Identifies the data that the cluster was restored from; undefined if it began empty, or that is not known. */
   readonly origin?: string | undefined;
   /** Whether the member is known to have begun without data. */
@@ -89,6 +91,11 @@ export class DatabaseSource implements BackupSource {
 
   get step(): number {
     return this.#log?.appliedIndex ?? this.#countedStep;
+  }
+
+  /** @internal */
+  get syncedStep(): number {
+    return this.#log?.syncedIndex ?? 0;
   }
 
   get compactRevision(): number {

@@ -121,7 +121,7 @@ export class BackupWriter {
     const remembered = new WriterMemory(memory, `${source.clusterId} ${target.url}`, logger, host);
     const own = { tag, host, writer, begunBases: new Set<string>(), memory: remembered, marks: new Marks(clock) };
     this.#context = { source, target, clock, logger, isResponsible, format: { compression, random, key }, ...own };
-    this.#context.memory.startAt(source.step ?? 0);
+    this.#context.memory.startAt(Math.max(source.step ?? 0, source.syncedStep ?? 0));
     this.#known = memory && new KnownTarget(memory, this.#context);
     this.#saved = new SavedPoint(this.#context);
     this.#suspects = new Suspects(this.#context);

@@ -13,7 +13,15 @@ import {
 import { descends, type Evidence, type Lineage, lineageAfter } from '../ancestry/rivals.ts';
 import { ignoreUnlessMissing, ignoreUnreadable } from '../backup-error.ts';
 import { type Catalog, isSuspect, newestKnown, newestRunMs } from '../catalog/catalog.ts';
-import { chosenNoteName, type History, isFormat1, newTimeline, notesPrefix, numberOf } from '../catalog/names.ts';
+import {
+  chosenNoteName,
+  type History,
+  isFormat1,
+  memberTagOf,
+  newTimeline,
+  notesPrefix,
+  numberOf,
+} from '../catalog/names.ts';
 import { reportDamage } from '../catalog/notes.ts';
 import { currentTimelines } from '../catalog/spans.ts';
 import { readHeads, timelinesMax } from '../object/head.ts';
@@ -261,12 +269,16 @@ async function evidenceOn(
   const hasWaited = memory.hasMoved && memory.value.unsavedSinceMs !== undefined;
   // After a change of leader or an outage of the target, the last segment's writer still knows its entry of the log.
   // That entry also stands in for milestones, which a writer lacks if its log had passed them.
-  const asks = mayBeCopy ? needsProof || hasWaited : relation === 'unknown' && isAlike === undefined && !isRemembered;
+  const asks = mayBeCopy ? needsProof || hasWaited : relation === 'unknown';
   const last = asks && stamp ? await compareMilestones(context, { [stamp.index]: stamp.crc }) : undefined;
+  // If that writer is a member and does not know it, this is an older copy with the same host names and paths.
+  const isOfMember = source.memberIds?.()?.some((id) => end?.segment.writer.startsWith(memberTagOf(id)));
+  const isUnknownToAll = last !== undefined && !last.isAlike && !last.isAnyoneBlank && memory.isDurable;
+  const isDisowned = mayBeCopy ? !last?.isAlike : isOfMember && isUnknownToAll;
   const isOpen = isAlike === undefined && isAnyoneSilent && isUnproven && !isRemembered;
   return {
     isPending: isOpen || (mayBeCopy && last?.isAnyoneSilent === true && last.isAlike === undefined),
-    relation: mayBeCopy && !last?.isAlike ? 'foreign' : mayBeCopy && hasWaited ? 'related' : relation,
+    relation: isDisowned ? 'foreign' : mayBeCopy && hasWaited ? 'related' : relation,
     isAlike: isAlike ?? last?.isAlike,
     isRemembered: isRemembered || canRemember ? isRemembered : undefined,
     isContested: rivals.length > 0 || chosen !== own?.chosen,
