@@ -108,6 +108,7 @@ export class AutoDefragmenter {
       alarm: AlarmType.Nospace,
     });
     await member.propose('alarm', request, AlarmRequest.encode(request));
+    this.#wasFull = false;
     logger.info('disarmed the NOSPACE alarm, because the database has room again', {
       'current-db-size-in-use-bytes': bytesInUse,
       'quota-size-bytes': quotaBytes,
