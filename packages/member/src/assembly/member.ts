@@ -50,6 +50,7 @@ export class Member extends Replica {
       isReachable,
       isDamaged: () => damage.found !== undefined,
       isCorrupt: (id) => alarms.isRaised(id, AlarmType.Corrupt),
+      mayBeRight: (id) => this.agreement.differingIds.includes(id) && !this.agreement.isBacked,
       countConnected,
     });
     const isHealthy = () => loop.logStalledMs < electionMs && damage.found === undefined;

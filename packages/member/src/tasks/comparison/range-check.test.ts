@@ -47,6 +47,12 @@ function compact(cluster: RepairingCluster, revision: number): Promise<unknown> 
   return cluster.finish(cluster.leader.member.propose('compaction', request, CompactionRequest.encode(request)));
 }
 
+async function replace(cluster: RepairingCluster, lost: TestMember): Promise<unknown> {
+  await lost.stop();
+  await cluster.clock.advance(11_000);
+  return cluster.finish(cluster.leader.member.replacements.replace(memberOf(lost.id)));
+}
+
 const outvotedOf = (cluster: RepairingCluster) => cluster.running.filter(({ member }) => member.state.damage.found);
 const agreedOf = (cluster: RepairingCluster) => cluster.running.map(({ member }) => member.agreement.revision);
 
@@ -98,6 +104,7 @@ it('a leader whose new write differs steps down and gives its database to nobody
   expect(cluster.leader).not.toBe(odd);
   expect(cluster.leader.member.state.alarms.list(AlarmType.None)).toEqual([]);
   await cluster.leader.put('k', 'taken');
+  await replace(cluster, odd);
 });
 
 it('a difference in old data is found later, and after a repair all agree again', async () => {
@@ -150,7 +157,7 @@ it('two members that differ wait for the third', async () => {
   expect(outvotedOf(cluster)).toEqual([odd]);
 });
 
-it('a wrong member and its copy neither outvote the right one nor keep it from starting', async () => {
+it('a wrong member and its copy neither outvote the right one nor keep it from starting, nor replace it', async () => {
   const cluster = await RepairingCluster.started(3);
   const [copy, odd, right] = cluster.members as Three;
   changeRecord(odd);
@@ -164,6 +171,7 @@ it('a wrong member and its copy neither outvote the right one nor keep it from s
   expect(outvotedOf(cluster)).toEqual([]);
   expect(copy.member.databaseNotes.copy).toBeDefined();
   expect(right.member.agreement.differingIds).toEqual([copy.id, odd.id]);
+  await expect(replace(cluster, right)).rejects.toThrow('had other keys, and no quorum says who is right');
 });
 
 it('a start compares running sums, and has the databases read only if they differ', async () => {

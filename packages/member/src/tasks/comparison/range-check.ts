@@ -153,6 +153,7 @@ export class RangeCheck {
       agreement.differingIds = [...differingIds, ...silent];
       if (agreement.differingIds.length === 0) this.#disputed = undefined;
     }
+    if (this.#disputed === range || this.#disputed === wanted) agreement.isBacked = compared.majorityIds.includes(id);
     agreement.revision = this.#agreed.upTo;
     // If nobody has answered, as while a compaction is being applied, the range is asked for again.
     return comparedIds.length > 1 ? range.to : range.from;

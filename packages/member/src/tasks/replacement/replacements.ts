@@ -26,6 +26,8 @@ export interface ReplacementsOptions
   readonly isDamaged: () => boolean;
   /** Whether the alarm CORRUPT is raised for a member or, with id 0, for the whole cluster. */
   readonly isCorrupt: (id: bigint) => boolean;
+  /** Whether a member was found to have other keys than this one, and no majority has outvoted it. */
+  readonly mayBeRight?: (id: bigint) => boolean;
   /** How many of the members have been connected for some seconds, this one included. */
   readonly countConnected: (members: readonly ClusterMember[]) => number;
 }
@@ -124,10 +126,15 @@ export class Replacements {
 
   /** An alarm for the lost member itself is no obstacle: replacing it is the cure. */
   #requireIntact(lost: ClusterMember): void {
-    const { membership, isDamaged, isCorrupt } = this.#options;
+    const { membership, isDamaged, isCorrupt, mayBeRight } = this.#options;
     if (isDamaged()) throw new MemberError('unhealthy', { detail: 'the responding member has a damaged database' });
     if (isCorrupt(0n) || membership.list().some(({ id }) => id !== lost.id && isCorrupt(id))) {
       throw new MemberError('unhealthy', { detail: 'the alarm CORRUPT is raised' });
+    }
+    // Without it all voters would agree, and their keys would pass for right.
+    if (mayBeRight?.(lost.id) && !isCorrupt(lost.id)) {
+      const detail = `${labelOf(lost)} had other keys, and no quorum says who is right: find that out before you use "member remove"`;
+      throw new MemberError('unhealthy', { detail });
     }
   }
 }
