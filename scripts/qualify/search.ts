@@ -39,7 +39,7 @@ for (let turn = randomInt(chosen.length); !signal.aborted; turn++) {
     console.log(`${part.name}: cut off after ${Math.round(seconds)} s, see ${log}`);
     break;
   }
-  finished.add(search.name);
+  if (outcome !== 'INCOMPLETE') finished.add(search.name);
   console.log([`${part.name}: ${outcome} in ${Math.round(seconds)} s`, ...notes].join('\n  '));
   if (outcome !== 'FAILED') continue;
   hasFault ||= !search.onlyHints;
@@ -47,8 +47,8 @@ for (let turn = randomInt(chosen.length); !signal.aborted; turn++) {
 }
 
 const missed = chosen.filter(({ name }) => !finished.has(name)).map(({ name }) => name);
-if (missed.length > 0) console.log(`The time did not last for: ${missed.join(' ')}`);
+if (missed.length > 0) console.log(`Incomplete, or the time did not last: ${missed.join(' ')}`);
 console.log(
-  finds.join('\n') || (finished.size > 0 ? 'Nothing was found.' : 'No search has ended. Each takes minutes.'),
+  finds.join('\n') || (finished.size > 0 ? 'Nothing was found.' : 'No search was completed. Each takes minutes.'),
 );
 process.exitCode = hasFault || finished.size === 0 ? 1 : 0;
