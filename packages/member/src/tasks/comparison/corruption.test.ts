@@ -3,6 +3,7 @@ import { AlarmAction, AlarmRequest, AlarmType, CompactionRequest, DeleteRangeReq
 import { describe, expect, it, vi } from 'vitest';
 import { changeRecord } from '../../testdata/repairing-cluster.ts';
 import { memberOf, TestCluster, type TestMember } from '../../testdata/test-cluster.ts';
+import type { ComparisonOptions } from './comparison.ts';
 import { CorruptionChecks } from './corruption-checks.ts';
 
 interface Intervals {
@@ -56,6 +57,15 @@ async function compact(cluster: TestCluster, revision: number): Promise<void> {
 async function disarm(cluster: TestCluster, memberId: bigint): Promise<void> {
   const request = AlarmRequest.create({ action: AlarmAction.Deactivate, memberId, alarm: AlarmType.Corrupt });
   await cluster.finish(cluster.leader.member.propose('alarm', request, AlarmRequest.encode(request)));
+}
+
+const checkAsLeader = ({ leader, clock }: TestCluster, hashOf: ComparisonOptions['hashOf']) =>
+  new CorruptionChecks(leader.member, { clock, logger: silentLogger, hashOf, periodicMs: 1000 }).start();
+
+function warningChecks({ clock }: TestCluster, { member }: TestMember, hashOf: ComparisonOptions['hashOf']) {
+  const log: string[] = [];
+  const logger = { ...silentLogger, warn: (message: string) => log.push(message) };
+  return { checks: new CorruptionChecks(member, { clock, logger, hashOf }), log };
 }
 
 describe('a majority', () => {
@@ -144,12 +154,7 @@ describe('the periodic comparison', () => {
       throw new Error('no response');
     };
     let isChanging = false;
-    new CorruptionChecks(leader.member, {
-      clock: cluster.clock,
-      logger: silentLogger,
-      hashOf,
-      periodicMs: 1000,
-    }).start();
+    checkAsLeader(cluster, hashOf);
     await cluster.clock.advance(1500);
     expect(alarmsOf(leader)).toEqual([]);
     isChanging = true;
@@ -164,12 +169,7 @@ describe('the periodic comparison', () => {
       ...(await leader.member.state.store.hashKv(revision)),
       ...(memberOf(odd.id).peerUrls[0] === url && { [field]: revision + 1 }),
     });
-    new CorruptionChecks(leader.member, {
-      clock: cluster.clock,
-      logger: silentLogger,
-      hashOf,
-      periodicMs: 1000,
-    }).start();
+    checkAsLeader(cluster, hashOf);
     await cluster.clock.advance(3000);
     expect(alarmsOf(leader)).toMatchObject([{ memberId: odd.id, alarm: AlarmType.Corrupt }]);
   });
@@ -273,12 +273,9 @@ describe('the comparison at start', () => {
     const { cluster, odd } = await startedCluster({});
     cluster.network.isolate(odd.id);
     await compact(cluster, 3);
-    const log: string[] = [];
-    const checks = new CorruptionChecks(odd.member, {
-      clock: cluster.clock,
-      logger: { ...silentLogger, warn: (message) => log.push(message) },
-      hashOf: (_urls, revision) => cluster.leader.member.state.store.hashKv(revision),
-    });
+    const { checks, log } = warningChecks(cluster, odd, (_urls, revision) =>
+      cluster.leader.member.state.store.hashKv(revision),
+    );
     await cluster.finish(checks.compareWithPeers());
     expect(log).toContain(comparedNothing);
   });
@@ -293,12 +290,7 @@ describe('the comparison at start', () => {
 
   it('says so when it gives up', async () => {
     const { cluster, odd } = await startedCluster({});
-    const log: string[] = [];
-    const checks = new CorruptionChecks(odd.member, {
-      clock: cluster.clock,
-      logger: { ...silentLogger, warn: (message) => log.push(message) },
-      hashOf: () => Promise.reject(new Error('refused')),
-    });
+    const { checks, log } = warningChecks(cluster, odd, () => Promise.reject(new Error('refused')));
     await cluster.finish(checks.compareWithPeers());
     checks.start();
     await cluster.clock.advance(90_000);

@@ -94,10 +94,8 @@ it.each([
 });
 
 it('replaces the member for which the alarm CORRUPT is raised', async () => {
-  const { membership, replacements } = cluster(voters(3), [3n], 1, {
-    isCorrupt: (id) => id === 3n,
-    mayBeRight: () => true,
-  });
+  const isThird = (id: bigint) => id === 3n;
+  const { membership, replacements } = cluster(voters(3), [3n], 1, { isCorrupt: isThird, mayBeRight: isThird });
   await replacements.replace(member(3n));
   expect(membership.removedIds()).toEqual([3n]);
 });
