@@ -216,6 +216,9 @@ importers:
       '@quorate/backup-s3':
         specifier: workspace:*
         version: link:../../packages/backup-s3
+      '@quorate/real-etcd':
+        specifier: workspace:*
+        version: link:../../tools/real-etcd
       '@quorate/tracing':
         specifier: workspace:*
         version: link:../../packages/tracing

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { Client, credentials } from '@grpc/grpc-js';
 import { type HealthCheckRequest, ServingStatus, services } from '@quorate/protocol';
+import { freePort } from '@quorate/real-etcd';
 import { expect, it, onTestFinished } from 'vitest';
 import { foundingText } from '../compose/remote-peers.ts';
 import { ConfigError } from '../config/config-error.ts';
@@ -95,7 +96,7 @@ async function expectFree(...urls: string[]): Promise<void> {
 }
 
 async function freeUrls(count: number): Promise<[string, string, string, ...string[]]> {
-  const ports = await freePorts(Array(count).fill(0));
+  const ports = await Promise.all(Array.from({ length: count }, freePort));
   return ports.map((port) => `http://127.0.0.1:${port}`) as [string, string, string];
 }
 

@@ -1,14 +1,14 @@
 import { mkdtemp, open, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { freePort } from '@quorate/real-etcd';
 import { expect, it } from 'vitest';
-import { freePorts } from '../embed/free-ports.ts';
 import { startMember } from '../embed/start-member.ts';
 
 it('an embedded member repairs its database without ending', { timeout: 120_000 }, async () => {
   const folder = await mkdtemp(join(tmpdir(), 'quorate-repair-'));
   await using _folder = { [Symbol.asyncDispose]: () => rm(folder, { recursive: true }) };
-  const peerUrls = (await freePorts([0, 0])).map((port) => `http://127.0.0.1:${port}`);
+  const peerUrls = [await freePort(), await freePort()].map((port) => `http://127.0.0.1:${port}`);
   const start = (at: number) =>
     startMember({
       dataDir: join(folder, `m${at}`),
