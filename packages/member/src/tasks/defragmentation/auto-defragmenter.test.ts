@@ -58,7 +58,7 @@ it('its own alarm is disarmed although the file has shrunk before the next look,
   await expect(refused).rejects.toMatchObject({ code: 'no-space' });
   await leader.delete('key');
   expect(isRaised()).toBe(true);
-  for (let waitedMs = 0; waitedMs < 10_000 && isRaised(); waitedMs += 100) await cluster.clock.advance(100);
+  await cluster.clock.runUntil(() => !isRaised(), 10_000);
   expect(isRaised()).toBe(false);
   const raise = AlarmRequest.create({ action: AlarmAction.Activate, memberId: member.id, alarm: AlarmType.Nospace });
   await cluster.finish(member.propose('alarm', raise, AlarmRequest.encode(raise)));
