@@ -38,6 +38,8 @@ interface OtherNotes {
   readonly isForced?: boolean | undefined;
   /** The list that `--update-peer-urls` has stored, as JSON. */
   readonly updatedTo?: string | undefined;
+  /** @internal The revisions in which members had other keys, by id, while no majority has said who is right. */
+  readonly disputed?: Readonly<Record<string, readonly { readonly from: number; readonly to: number }[]>> | undefined;
 }
 
 interface Notes extends LogNotes, DatabaseNotes, OtherNotes {
@@ -123,7 +125,7 @@ export class RecoveryState {
   /** Voids what was noted about an earlier log and database in the same place. */
   beginAgain(doubt?: Doubt): Promise<void> {
     const voided = { copy: undefined, wrong: undefined, acknowledged: undefined, firstCluster: undefined };
-    return this.#store({ ...voided, isNew: true, doubt });
+    return this.#store({ ...voided, disputed: undefined, isNew: true, doubt });
   }
 
   note(changes: OtherNotes): Promise<void> {

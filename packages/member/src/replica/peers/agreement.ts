@@ -26,8 +26,6 @@ export class Agreement {
   revision = 0;
   /** The members that were found to have other keys than this one. */
   differingIds: readonly bigint[] = [];
-  /** @internal Whether a majority backs this member against those. */
-  isBacked = false;
   /** The members that were found to differ from this one in something else. */
   readonly differingIn: Readonly<Record<StatePart, Set<bigint>>> = {
     members: new Set(),

@@ -48,7 +48,7 @@ function compact(cluster: RepairingCluster, revision: number): Promise<unknown> 
 }
 
 async function replace(cluster: RepairingCluster, lost: TestMember): Promise<unknown> {
-  await lost.stop();
+  if (cluster.running.includes(lost)) await lost.stop();
   await cluster.clock.advance(11_000);
   return cluster.finish(cluster.leader.member.replacements.replace(memberOf(lost.id)));
 }
@@ -155,6 +155,7 @@ it('two members that differ wait for the third', async () => {
   await third.start();
   await cluster.clock.advance(11_000);
   expect(outvotedOf(cluster)).toEqual([odd]);
+  expect(cluster.running.filter(({ member }) => member.databaseNotes.notes.disputed)).toEqual([]);
 });
 
 it('a wrong member and its copy neither outvote the right one nor keep it from starting, nor replace it', async () => {
@@ -172,6 +173,45 @@ it('a wrong member and its copy neither outvote the right one nor keep it from s
   expect(copy.member.databaseNotes.copy).toBeDefined();
   expect(right.member.agreement.differingIds).toEqual([copy.id, odd.id]);
   await expect(replace(cluster, right)).rejects.toThrow('had other keys, and no quorum says who is right');
+  for (const member of [copy, odd]) {
+    await member.stop();
+    await member.start();
+    compare(cluster, member);
+  }
+  await expect(replace(cluster, right)).rejects.toThrow('had other keys, and no quorum says who is right');
+});
+
+it('a member may be right until it agrees wherever it has differed, and a note that fails is repeated', async () => {
+  const cluster = await started();
+  const [odd, third] = cluster.followers as [TestMember, TestMember];
+  const { databaseNotes } = cluster.leader.member;
+  await third.stop();
+  vi.spyOn(databaseNotes, 'note').mockRejectedValueOnce(new Error('no space'));
+  compare(cluster, cluster.leader);
+  const counts: unknown[] = [];
+  // The second change of a record undoes the first. Hashes are reused for 20 seconds.
+  for (const revision of [7, 8, 7, 8]) {
+    await cluster.leader.put('k', 'value');
+    await cluster.clock.advance(500);
+    changeRecord(odd, revision);
+    await cluster.clock.advance(30_000);
+    counts.push(databaseNotes.notes.disputed?.[odd.id.toString(16)]?.length);
+  }
+  expect(counts).toEqual([1, 2, 1, undefined]);
+});
+
+it('a second member that differs is noticed while the first one is silent', async () => {
+  const cluster = await started();
+  const [{ leader }, first, second] = [cluster, ...cluster.followers];
+  compare(cluster, leader);
+  for (const odd of [first, second] as TestMember[]) {
+    await leader.put('k', 'value');
+    await cluster.clock.advance(500);
+    changeRecord(odd);
+    await cluster.clock.advance(6000);
+    await odd.stop();
+  }
+  expect(leader.member.agreement.differingIds).toEqual([first?.id, second?.id]);
 });
 
 it('a start compares running sums, and has the databases read only if they differ', async () => {

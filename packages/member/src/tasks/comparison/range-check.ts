@@ -1,10 +1,10 @@
-import type { RevisionRange } from '@quorate/mvcc-store';
 import type { Logger } from '@quorate/ports';
 import type { ClusterMember } from '@quorate/snapshot';
 import type { RangeQuestion } from '../../replica/peers/agreement.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { MemberHash } from '../../state/hash-comparison.ts';
 import { type Comparison, differenceFields } from './comparison.ts';
+import { Disputes, type Range } from './disputes.ts';
 
 /** Time between two rounds, in milliseconds. */
 export const roundMs = 5_000;
@@ -27,8 +27,6 @@ export interface RangeCheckOptions {
   readonly canAnswer: (memberId: bigint) => boolean;
   readonly hashOf: (urls: readonly string[], question: RangeQuestion, timeoutMs?: number) => Promise<MemberHash>;
 }
-
-type Range = Pick<RevisionRange, 'from' | 'to'>;
 
 /** The revisions for which something has been shown: all up to `upTo`, and the latest unbroken run after a gap. */
 class Coverage {
@@ -65,8 +63,7 @@ export class RangeCheck {
   #newest: number;
   /** What is left of the current pass over the old data. */
   #pass: Range = { from: 0, to: 0 };
-  /** A range in which members differ. It is compared in every round, until they agree or are removed. */
-  #disputed: Range | undefined;
+  readonly #disputes: Disputes;
   #wasUnanimous = true;
   #otherIds: readonly bigint[] = [];
 
@@ -79,7 +76,8 @@ export class RangeCheck {
     this.#logger = logger;
     this.#firstRevision = store.revision;
     this.#newest = Math.max(0, store.revision - recentRevisions);
-    Object.assign(member.agreement, { revision: 0, differingIds: [] });
+    this.#disputes = new Disputes(member, logger);
+    member.agreement.revision = 0;
   }
 
   async round(): Promise<void> {
@@ -89,16 +87,14 @@ export class RangeCheck {
     // Nothing is known about a member that has just been added.
     if (others.some((other) => !this.#otherIds.includes(other.id))) this.#agreed.forgetAfter(0);
     this.#otherIds = others.map((other) => other.id);
-    if (others.length === 0) {
-      Object.assign(agreement, { revision: state.store.revision, differingIds: [] });
-      return databaseNotes.confirm(copy);
-    }
-    agreement.revision = this.#agreed.upTo;
+    agreement.revision = others.length === 0 ? state.store.revision : this.#agreed.upTo;
+    await this.#disputes.publish();
+    if (others.length === 0) return databaseNotes.confirm(copy);
     if (!others.some((other) => this.#options.canAnswer(other.id))) return;
     const { doubted } = agreement;
     agreement.doubted = undefined;
-    if (this.#disputed) await this.#compare(this.#disputed, newBytesMax);
-    else if (doubted) await this.#compare(doubted, newBytesMax);
+    for (const range of this.#disputes.ranges) await this.#compare(range, newBytesMax);
+    if (doubted) await this.#compare(doubted, newBytesMax);
     const written = { from: this.#newest, to: state.store.revision };
     if (written.from !== written.to) this.#newest = await this.#compare(written, newBytesMax);
     await this.#compareOld(copy !== undefined);
@@ -108,7 +104,7 @@ export class RangeCheck {
   /** Closes the first gap in what all members agree on, if they all respond. Otherwise continues the pass. */
   async #compareOld(isCopy: boolean): Promise<void> {
     const bytes = Math.max(isCopy ? copyBytesMin : oldBytesMin, this.#member.state.store.hashCostBytes / roundsPerPass);
-    if (this.#wasUnanimous && !this.#disputed && this.#agreed.upTo < this.#newest) {
+    if (this.#wasUnanimous && this.#disputes.ranges.length === 0 && this.#agreed.upTo < this.#newest) {
       await this.#compare({ from: this.#agreed.upTo, to: this.#newest }, bytes);
       return;
     }
@@ -139,22 +135,14 @@ export class RangeCheck {
     if (isUnanimous) this.#agreed.add(range);
     if (compared.independentIds.includes(id)) this.#confirmed.add(range);
     if (differingIds.length > 0) this.#agreed.forgetAfter(range.from);
-    if (differingIds.length > 0 && !this.#disputed) {
+    if (differingIds.some((other) => !this.#disputes.has(other))) {
       this.#logger.error('members have different keys', {
         ...differenceFields(compared),
         'after-revision': range.from,
       });
-      this.#disputed = range;
-      agreement.differingIds = differingIds;
-    } else if (wanted === this.#disputed) {
-      const silent = agreement.differingIds.filter(
-        (other) => state.membership.get(other) && !comparedIds.includes(other),
-      );
-      agreement.differingIds = [...differingIds, ...silent];
-      if (agreement.differingIds.length === 0) this.#disputed = undefined;
     }
-    if (this.#disputed === range || this.#disputed === wanted) agreement.isBacked = compared.majorityIds.includes(id);
     agreement.revision = this.#agreed.upTo;
+    await this.#disputes.record(wanted, range, compared);
     // If nobody has answered, as while a compaction is being applied, the range is asked for again.
     return comparedIds.length > 1 ? range.to : range.from;
   }
