@@ -322,7 +322,7 @@ it.each([
   cluster.restart({ memberId });
   await backUp(cluster, () => cluster.write(3), memberId === 'a' ? { memory } : {});
   cluster.forgetPast();
-  cluster.restart({ memberIds: () => ['a', 'b'], othersMilestones: async () => [ofOther] });
+  cluster.restart({ memberIds: () => ['down', 'a', 'b'], othersMilestones: async () => [undefined, ofOther] });
   const log = Object.assign(cluster, { appliedIndex: 0, syncedIndex: cluster.appliedIndex });
   const writer = cluster.start({ memory });
   log.appliedIndex = log.syncedIndex;

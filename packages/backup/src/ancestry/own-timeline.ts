@@ -110,8 +110,8 @@ export function knownMilestones({ source, memory }: Member): Milestones {
 
 /**
  * Whether stored milestones show that their cluster began as this one did; undefined if they have none in common. A
- * member that has caught up by snapshot lacks them, and asks the others. One of those is blank if it is silent, runs
- * etcd or takes no backups.
+ * member that has caught up by snapshot lacks them, and asks the others. `blankIds` are those that are silent, run
+ * etcd or take no backups.
  */
 export async function compareMilestones(
   own: Member,
@@ -119,17 +119,18 @@ export async function compareMilestones(
 ): Promise<{
   readonly isAlike: boolean | undefined;
   readonly isAnyoneSilent: boolean;
-  readonly isAnyoneBlank: boolean;
+  readonly blankIds: readonly string[];
 }> {
   const known = knownMilestones(own);
   const matchesOf = (other: Milestones = {}) =>
     Object.entries(stored).flatMap(([index, crc]) => (index in other ? [other[index] === crc] : []));
   const asks = matchesOf(known).length === 0 && Object.keys(stored).length > 0;
+  const otherIds = own.source.memberIds?.()?.filter((id) => id !== own.source.memberId) ?? [];
   const responses = asks ? ((await own.source.othersMilestones?.()) ?? []) : [];
   const matches = [known, ...responses].flatMap((each) => matchesOf(each));
   const isAlike = matches.length > 0 ? !matches.includes(false) : undefined;
-  const isAnyoneBlank = responses.some((each = {}) => Object.keys(each).length === 0);
-  return { isAlike, isAnyoneSilent: responses.includes(undefined), isAnyoneBlank };
+  const blankIds = otherIds.filter((_, at) => asks && Object.keys(responses[at] ?? {}).length === 0);
+  return { isAlike, isAnyoneSilent: responses.includes(undefined), blankIds };
 }
 
 async function relationNow(own: Member, { history, segment, summary, lastRecord }: SegmentEnd): Promise<Relation> {

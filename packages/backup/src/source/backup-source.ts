@@ -34,7 +34,7 @@ export interface BackupSource {
   hasApplied?(stamp: LogStamp): boolean | undefined;
   /** Those that it has seen since it started. */
   milestones?(): Milestones;
-  /** Those that each other member remembers; undefined for one that does not respond. */
+  /** Those that each other member remembers, in the order of `memberIds`; undefined for one that does not respond. */
   othersMilestones?(): Promise<readonly (Milestones | undefined)[]>;
   /** Resolves when the source has everything that its cluster has committed so far. */
   catchUp?(): Promise<void>;

@@ -272,9 +272,9 @@ async function evidenceOn(
   const asks = mayBeCopy ? needsProof || hasWaited : relation === 'unknown';
   const last = asks && stamp ? await compareMilestones(context, { [stamp.index]: stamp.crc }) : undefined;
   // If that writer is a member and does not know it, this is an older copy with the same host names and paths.
-  const isOfMember = source.memberIds?.()?.some((id) => end?.segment.writer.startsWith(memberTagOf(id)));
-  const isUnknownToAll = last !== undefined && !last.isAlike && !last.isAnyoneBlank && memory.isDurable;
-  const isDisowned = mayBeCopy ? !last?.isAlike : isOfMember && isUnknownToAll;
+  const writerId = source.memberIds?.()?.find((id) => end?.segment.writer.startsWith(memberTagOf(id)));
+  const wouldKnow = writerId !== undefined && last?.blankIds.includes(writerId) === false && memory.isDurable;
+  const isDisowned = (mayBeCopy || wouldKnow) && !last?.isAlike;
   const isOpen = isAlike === undefined && isAnyoneSilent && isUnproven && !isRemembered;
   return {
     isPending: isOpen || (mayBeCopy && last?.isAnyoneSilent === true && last.isAlike === undefined),
