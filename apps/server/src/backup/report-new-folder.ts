@@ -8,9 +8,9 @@ export async function reportNewFolder(place: string, dataDir: string, logger: Pi
   const folder = place.startsWith('/') ? place : fileURLToPath(place);
   const found = await stat(folder).catch(() => undefined);
   if (found === undefined) {
-    logger.warn('the folder for backups does not exist, so it is created', {
+    logger.warn('the folder for backups does not exist, so it is created unless it has had backups', {
       folder,
-      'what-to-do': 'if it belongs to another disk, stop the member, delete the new folder and mount the disk',
+      'what-to-do': 'if it belongs to another disk, stop the member, delete any new folder and mount the disk',
     });
   } else if (found.dev === (await stat(dataDir)).dev) {
     logger.warn('the folder for backups is on the same disk as the data, so both may be lost at once', {
