@@ -42,6 +42,8 @@ grep -aE '^(ok|FAIL|panic:| *--- (FAIL|SKIP))' "$work/output" || tail -n 20 "$wo
 [ "$status" = 0 ] || fail "go test exited with $status"
 passed=$(grep -ac '^--- PASS' "$work/output" || true)
 [ "$passed" -ge "$expected" ] || fail "only $passed of $expected tests passed"
+# Kubernetes skips four subtests with its watch cache, whatever the store.
+[ "$(grep -ac '^ *--- SKIP' "$work/output")" -le 4 ] || fail "more than four tests were skipped"
 for package in "${packages[@]}"; do
   grep -q "/$package\$" "$QUORATE_STARTS" || fail "no test in $package started Quorate"
 done

@@ -93,9 +93,9 @@ export class EarlierTests implements Disposable {
     if (unhandled) failures.set('outside of the tests', unhandled);
     for (const file of files) {
       const result = testResults.find(({ name }) => relative(this.#folder, name) === file);
-      const failed = result?.assertionResults.filter(({ status }) => status === 'failed') ?? [];
-      for (const { fullName, failureMessages } of failed)
-        failures.set(`${file}: ${fullName}`, failureMessages[0] ?? '');
+      const failed = result?.assertionResults.filter(isFailure) ?? [];
+      for (const { fullName, failureMessages, status } of failed)
+        failures.set(`${file}: ${fullName}`, failureMessages[0] ?? status);
       if (result?.status !== 'passed' && failed.length === 0) failures.set(file, result?.message ?? output);
     }
     return failures;
@@ -182,6 +182,14 @@ export class EarlierTests implements Disposable {
     }
     for (const path of ['node_modules/node', 'tools/e2e/node_modules', 'examples/node_modules']) link(path);
   }
+}
+
+/** A skipped test counts as failed, except those that we skip, and one that runs only against etcd. */
+function isFailure({ status, fullName }: { readonly status: string; readonly fullName: string }): boolean {
+  const isExcused =
+    expectedFailures.some(({ skips }) => skips && fullName.startsWith(skips)) ||
+    /^a watch that etcd's proxy/.test(fullName);
+  return status === 'failed' || (status !== 'passed' && !isExcused);
 }
 
 /** Whether a file has checks, commands or data. Other helpers only start programs, or carry requests. */
