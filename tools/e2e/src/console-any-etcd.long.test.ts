@@ -1,7 +1,7 @@
 import { realEtcdProgram } from '@quorate/real-etcd';
-import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { accessibilityProblems, hasBrowser, openConsole, picture, startBrowser } from './browser/browser.ts';
+import type { Page } from 'playwright-core';
+import { describe, expect, it } from 'vitest';
+import { accessibilityProblems, hasBrowser, openConsole, picture } from './browser/browser.ts';
 import { ConsoleProcess } from './browser/console-process.ts';
 import { base64, gateway, put, readValue } from './browser/gateway.ts';
 import { MemberProcess } from './process/member-process.ts';
@@ -34,13 +34,6 @@ async function logIn(page: Page, name: string, password: string): Promise<void> 
 }
 
 describe.runIf(hasBrowser)('quoratectl console', () => {
-  let browser: Browser;
-
-  beforeAll(async () => {
-    browser = await startBrowser();
-  });
-  afterAll(() => browser?.close());
-
   it('works with etcd 3.4, also where its own JSON gateway is off', async () => {
     await using member = await MemberProcess.single({
       kind: 'etcd',
@@ -50,7 +43,7 @@ describe.runIf(hasBrowser)('quoratectl console', () => {
     await using served = await ConsoleProcess.start([member.endpoint]);
     await put(served.endpoint, '/a/b', 'one');
     await put(served.endpoint, '/a/b', 'two');
-    await using window = await openConsole(browser, served.endpoint, 'cluster');
+    await using window = await openConsole(served.endpoint, 'cluster');
     const { page, complaints } = window;
     await page.getByRole('row').filter({ hasText: '3.4.' }).getByText('Leader', { exact: true }).waitFor();
     await page.goto(`${served.endpoint}/console/#/keys?key=/a/b`);
@@ -70,7 +63,7 @@ describe.runIf(hasBrowser)('quoratectl console', () => {
   it('draws the latency of requests if etcd measures it, and a hidden tab unlike an outage', async () => {
     await using member = await MemberProcess.single({ kind: 'etcd' });
     await using served = await ConsoleProcess.start([member.endpoint]);
-    await using window = await openConsole(browser, served.endpoint, 'cluster');
+    await using window = await openConsole(served.endpoint, 'cluster');
     const { page } = window;
     const chart = (title: string) => page.getByRole('figure').filter({ hasText: title });
     const hint = page.getByText('The latency of requests is not measured at m1.');
@@ -99,7 +92,7 @@ describe.runIf(hasBrowser)('quoratectl console', () => {
     const served = command ?? member;
     await put(served.endpoint, '/app/colour', 'green');
     await put(served.endpoint, '/secret', 'hidden');
-    await using window = await openConsole(browser, served.endpoint, 'users');
+    await using window = await openConsole(served.endpoint, 'users');
     const { page, complaints } = window;
     const row = (name: string) =>
       page.getByRole('row').filter({ has: page.getByRole('rowheader', { name, exact: true }) });
@@ -175,7 +168,7 @@ describe.runIf(hasBrowser)('quoratectl console', () => {
     await requireRoot(member.endpoint);
     await using served = await ConsoleProcess.start([member.endpoint], ['--user', 'root:r', '--read-only']);
     await expect(readValue(served.endpoint, '/a')).rejects.toThrow('401');
-    await using window = await openConsole(browser, served.endpoint, 'keys?key=/a');
+    await using window = await openConsole(served.endpoint, 'keys?key=/a');
     const { page } = window;
     await page.getByLabel('Code').fill(served.code);
     await page.getByRole('button', { name: 'Open the console' }).click();

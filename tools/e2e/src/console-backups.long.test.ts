@@ -1,7 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Browser } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { accessibilityProblems, hasBrowser, openConsole, picture, startBrowser } from './browser/browser.ts';
+import { describe, expect, it } from 'vitest';
+import { accessibilityProblems, hasBrowser, openConsole, picture } from './browser/browser.ts';
 import { base64, gateway, put, readValue } from './browser/gateway.ts';
 import { MemberProcess } from './process/member-process.ts';
 
@@ -14,13 +13,6 @@ async function backedUpUntilMs(endpoint: string): Promise<number> {
 }
 
 describe.runIf(hasBrowser)('the backups in the console', () => {
-  let browser: Browser;
-
-  beforeAll(async () => {
-    browser = await startBrowser();
-  });
-  afterAll(() => browser?.close());
-
   it('shows the keys of a moment, what has changed since, and recovers some', async () => {
     await using member = await MemberProcess.prepare();
     member.startWith([`--initial-cluster=m1=${member.peerUrl}`, `--backup-to=file://${member.folder}/backups`]);
@@ -41,7 +33,7 @@ describe.runIf(hasBrowser)('the backups in the console', () => {
     const changedMs = Date.now();
     await expect.poll(() => backedUpUntilMs(endpoint), patience).toBeGreaterThan(changedMs);
 
-    await using window = await openConsole(browser, endpoint, 'backups');
+    await using window = await openConsole(endpoint, 'backups');
     const { page, complaints } = window;
     await page.getByText('Drag to a moment, or type it').waitFor();
     await page.getByLabel('Moment', { exact: true }).fill(localTime(momentMs));
@@ -88,7 +80,7 @@ describe.runIf(hasBrowser)('the backups in the console', () => {
 
   it('says how to switch backups on', async () => {
     await using member = await MemberProcess.single();
-    await using window = await openConsole(browser, member.endpoint, 'backups');
+    await using window = await openConsole(member.endpoint, 'backups');
     const { page, complaints } = window;
     await page.getByText('quorate --backup-to file:///mnt/backups').waitFor();
     expect(await accessibilityProblems(page)).toEqual([]);

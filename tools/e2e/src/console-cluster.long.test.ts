@@ -1,6 +1,6 @@
-import type { Browser, Page } from 'playwright-core';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { accessibilityProblems, hasBrowser, openConsole, startBrowser } from './browser/browser.ts';
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { accessibilityProblems, hasBrowser, openConsole } from './browser/browser.ts';
 import { gateway, put } from './browser/gateway.ts';
 import { change, removeMember } from './cluster/membership.ts';
 import { Cluster } from './process/cluster.ts';
@@ -22,7 +22,6 @@ const rowOf = (page: Page, name: string) =>
 
 describe.runIf(hasBrowser)('the console of a cluster that changes or fails', () => {
   let cluster: Cluster;
-  let browser: Browser;
   let endpoint: string;
 
   beforeAll(async () => {
@@ -31,13 +30,9 @@ describe.runIf(hasBrowser)('the console of a cluster that changes or fails', () 
     for (let i = 0; i < 20; i++) await put(endpoint, '/counter', String(i));
   });
   afterAll(() => cluster?.[Symbol.asyncDispose]());
-  beforeEach(async () => {
-    browser = await startBrowser();
-  });
-  afterEach(() => browser.close());
 
   it('says when the member that serves the page is gone, and leads to the others', async () => {
-    await using window = await openConsole(browser, endpoint, 'keys?key=/counter');
+    await using window = await openConsole(endpoint, 'keys?key=/counter');
     const { page } = window;
     await page.getByRole('region', { name: 'Value' }).getByText('19').waitFor();
     const [first, second] = cluster.members;
@@ -58,7 +53,7 @@ describe.runIf(hasBrowser)('the console of a cluster that changes or fails', () 
 
   it('adds a learner, says that it was never started, promotes it and removes it', async () => {
     await using added = await MemberProcess.prepare({ name: 'm4' });
-    await using window = await openConsole(browser, endpoint, 'cluster');
+    await using window = await openConsole(endpoint, 'cluster');
     const { page, complaints } = window;
     await page.getByRole('button', { name: 'Add member' }).click();
     await page.getByLabel('Peer URL').fill(added.peerUrl);
@@ -79,7 +74,7 @@ describe.runIf(hasBrowser)('the console of a cluster that changes or fails', () 
   });
 
   it('replaces a member that has lost its disk', async () => {
-    await using window = await openConsole(browser, endpoint, 'cluster');
+    await using window = await openConsole(endpoint, 'cluster');
     const { page } = window;
     const lost = cluster.members[2] as MemberProcess;
     await lost.stop('SIGKILL');
@@ -100,7 +95,7 @@ describe.runIf(hasBrowser)('the console of a cluster that changes or fails', () 
   });
 
   it('deletes the history, and says when a member has been defragmented', async () => {
-    await using window = await openConsole(browser, endpoint, 'cluster');
+    await using window = await openConsole(endpoint, 'cluster');
     const { page, complaints } = window;
     await rowOf(page, 'm2')
       .getByText(/^Quorate \d\S+ \([\da-f]{8}/)
@@ -115,7 +110,7 @@ describe.runIf(hasBrowser)('the console of a cluster that changes or fails', () 
   it('clears an alarm', async () => {
     const { member_id } = (await gateway(endpoint, 'maintenance/status')).header as { member_id: string };
     await gateway(endpoint, 'maintenance/alarm', { action: 'ACTIVATE', memberID: member_id, alarm: 'NOSPACE' });
-    await using window = await openConsole(browser, endpoint, 'cluster');
+    await using window = await openConsole(endpoint, 'cluster');
     const { page, complaints } = window;
     await page.getByText(`quoratectl --endpoints ${endpoint} alarm disarm`).waitFor();
     await act(page, 'Clear the alarm', 'Clear the alarm');
@@ -128,13 +123,13 @@ describe.runIf(hasBrowser)('the console of a cluster that changes or fails', () 
     await expect
       .poll(async () => (await fetch(`${endpoint}/metrics/history`)).text(), { timeout: 60_000 })
       .toMatch(/"rows":\[\[.*\],\[/);
-    await using window = await openConsole(browser, endpoint, 'cluster');
+    await using window = await openConsole(endpoint, 'cluster');
     const { page } = window;
     await expect.poll(() => page.locator('.chart .line[d*="L"]').count(), { timeout: 20_000 }).toBeGreaterThan(0);
   });
 
   it('cuts off no action at 768 pixels', async () => {
-    await using window = await openConsole(browser, endpoint, 'cluster');
+    await using window = await openConsole(endpoint, 'cluster');
     const { page } = window;
     await page.setViewportSize({ width: 768, height: 900 });
     for (const button of await page.getByRole('button', { name: 'Remove' }).all()) {

@@ -1,28 +1,23 @@
-import type { Browser, Page } from 'playwright-core';
+import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { accessibilityProblems, hasBrowser, openConsole, startBrowser } from './browser/browser.ts';
+import { accessibilityProblems, hasBrowser, openConsole } from './browser/browser.ts';
 import { gateway, put, readValue } from './browser/gateway.ts';
 import { MemberProcess } from './process/member-process.ts';
 
 describe.runIf(hasBrowser)('the editor of the web console', () => {
   let member: MemberProcess;
-  let browser: Browser;
 
   beforeAll(async () => {
     member = await MemberProcess.single();
-    browser = await startBrowser();
   });
-  afterAll(async () => {
-    await browser?.close();
-    await member?.[Symbol.asyncDispose]();
-  });
+  afterAll(() => member?.[Symbol.asyncDispose]());
 
   const field = (page: Page) => page.getByRole('textbox', { name: 'Value' });
   const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
   it('asks before it closes, keeps a draft, and offers it again', async () => {
     await put(member.endpoint, '/motd', 'hello');
-    await using window = await openConsole(browser, member.endpoint, 'keys?key=/motd');
+    await using window = await openConsole(member.endpoint, 'keys?key=/motd');
     const { page, complaints } = window;
     await button(page, 'Edit').click();
     await field(page).waitFor();
@@ -63,7 +58,7 @@ describe.runIf(hasBrowser)('the editor of the web console', () => {
 
   it('keeps every character, however quickly it is typed', async () => {
     await put(member.endpoint, '/typed', '[1, 2]');
-    await using window = await openConsole(browser, member.endpoint, 'keys?key=/typed');
+    await using window = await openConsole(member.endpoint, 'keys?key=/typed');
     const { page, complaints } = window;
     await button(page, 'Edit').click();
     await button(page, 'Indent').click();
@@ -82,7 +77,7 @@ describe.runIf(hasBrowser)('the editor of the web console', () => {
 
   it('says when somebody else changes the open key', async () => {
     await put(member.endpoint, '/shared', 'one');
-    await using window = await openConsole(browser, member.endpoint, 'keys?key=/shared');
+    await using window = await openConsole(member.endpoint, 'keys?key=/shared');
     const { page, complaints } = window;
     await page.getByRole('region', { name: 'Value' }).getByText('one').waitFor();
     await put(member.endpoint, '/shared', 'two');
@@ -111,7 +106,7 @@ describe.runIf(hasBrowser)('the editor of the web console', () => {
     const text = `[\n${rows.join(',\n')}\n]`;
     await put(member.endpoint, '/rows', text.replace(/\n/g, ''));
     expect(text.length).toBeGreaterThan(600_000);
-    await using window = await openConsole(browser, member.endpoint, 'keys?key=/rows');
+    await using window = await openConsole(member.endpoint, 'keys?key=/rows');
     const { page, complaints } = window;
     await button(page, 'Edit').click();
     await button(page, 'Indent').click();
@@ -139,7 +134,7 @@ describe.runIf(hasBrowser)('the editor of the web console', () => {
     ] as const) {
       await gateway(locked.endpoint, path, request);
     }
-    await using window = await openConsole(browser, locked.endpoint, `keys?key=/a&edit=key`);
+    await using window = await openConsole(locked.endpoint, `keys?key=/a&edit=key`);
     const { page, complaints } = window;
     const logIn = async (name: string, password: string) => {
       await page.getByLabel('User').fill(name);

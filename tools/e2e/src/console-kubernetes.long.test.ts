@@ -2,9 +2,8 @@ import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { EtcdClient } from '@quorate/client';
 import { objectToYaml } from '@quorate/kubernetes-objects/yaml';
-import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { hasBrowser, openConsole, startBrowser } from './browser/browser.ts';
+import { hasBrowser, openConsole } from './browser/browser.ts';
 import { MemberProcess } from './process/member-process.ts';
 import { inRepository } from './programs/repository.ts';
 
@@ -17,24 +16,21 @@ const recorded = gunzipSync(readFileSync(inRepository('packages/kubernetes-objec
 
 describe.runIf(hasBrowser)('Kubernetes objects in the web console', () => {
   let member: MemberProcess;
-  let browser: Browser;
   let client: EtcdClient;
 
   beforeAll(async () => {
     member = await MemberProcess.single();
-    browser = await startBrowser();
     client = new EtcdClient({ endpoints: member.endpoint });
     for (const { key, value } of recorded) await client.kv.put(key, Buffer.from(value, 'base64'));
   });
   afterAll(async () => {
     await client?.close();
-    await browser?.close();
     await member?.[Symbol.asyncDispose]();
   });
 
   it('are shown and edited as YAML', async () => {
     const key = '/registry/deployments/shop/checkout';
-    await using window = await openConsole(browser, member.endpoint, `keys?key=${key}`);
+    await using window = await openConsole(member.endpoint, `keys?key=${key}`);
     const { page, complaints } = window;
     const button = (name: string) => page.getByRole('button', { name, exact: true });
     const field = page.getByRole('textbox', { name: 'Kubernetes object, as YAML' });

@@ -1,6 +1,6 @@
-import type { Browser, Page } from 'playwright-core';
+import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { accessibilityProblems, hasBrowser, openConsole, startBrowser } from './browser/browser.ts';
+import { accessibilityProblems, hasBrowser, openConsole } from './browser/browser.ts';
 import { ConsoleProcess } from './browser/console-process.ts';
 import { base64, gateway } from './browser/gateway.ts';
 import { MemberProcess } from './process/member-process.ts';
@@ -15,7 +15,6 @@ async function logIn(page: Page, password: string): Promise<void> {
 
 describe.runIf(hasBrowser)('a user with few rights', () => {
   let member: MemberProcess;
-  let browser: Browser;
 
   beforeAll(async () => {
     member = await MemberProcess.single({ flags: [`--auth-token-ttl=${tokenSeconds}`] });
@@ -42,16 +41,12 @@ describe.runIf(hasBrowser)('a user with few rights', () => {
     ] as const) {
       await gateway(endpoint, `auth/${path}`, request);
     }
-    browser = await startBrowser();
   });
 
-  afterAll(async () => {
-    await browser?.close();
-    await member?.[Symbol.asyncDispose]();
-  });
+  afterAll(() => member?.[Symbol.asyncDispose]());
 
   it('starts where they may read, stays logged in, and loses nothing if a login ends', async () => {
-    await using window = await openConsole(browser, member.endpoint, 'live');
+    await using window = await openConsole(member.endpoint, 'live');
     const { page, complaints } = window;
     await page.getByLabel('User').fill('ada');
     await logIn(page, 'first');
@@ -80,7 +75,7 @@ describe.runIf(hasBrowser)('a user with few rights', () => {
   });
 
   it('is offered only what they may do', async () => {
-    await using window = await openConsole(browser, member.endpoint, 'keys?key=/app/colour');
+    await using window = await openConsole(member.endpoint, 'keys?key=/app/colour');
     const { page, complaints } = window;
     const button = (name: string) => page.getByRole('button', { name, exact: true });
     await page.getByLabel('User').fill('ada');
@@ -113,7 +108,7 @@ describe.runIf(hasBrowser)('a user with few rights', () => {
   });
 
   it('sees the leases of the keys that they may read', async () => {
-    await using window = await openConsole(browser, member.endpoint, 'leases');
+    await using window = await openConsole(member.endpoint, 'leases');
     const { page, complaints } = window;
     await page.getByLabel('User').fill('ada');
     await logIn(page, 'second');
@@ -125,7 +120,7 @@ describe.runIf(hasBrowser)('a user with few rights', () => {
 
   it('starts where they may read if quoratectl console was given their name', async () => {
     await using served = await ConsoleProcess.start([member.endpoint], ['--user', 'ada:second']);
-    await using window = await openConsole(browser, served.endpoint, 'keys');
+    await using window = await openConsole(served.endpoint, 'keys');
     const { page } = window;
     await page.getByLabel('Code').fill(served.code);
     await page.getByRole('button', { name: 'Open the console' }).click();

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
-import type { Browser, Page } from 'playwright-core';
+import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { accessibilityProblems, hasBrowser, openConsole, startBrowser } from './browser/browser.ts';
+import { accessibilityProblems, hasBrowser, openConsole } from './browser/browser.ts';
 import { ConsoleProcess } from './browser/console-process.ts';
 import { base64, gateway, put, readValue } from './browser/gateway.ts';
 import { MemberProcess } from './process/member-process.ts';
@@ -13,7 +13,6 @@ describe.runIf(hasBrowser).each(['quorate', 'etcd'] as const)('the web console c
   let member: MemberProcess;
   let command: ConsoleProcess | undefined;
   let endpoint: string;
-  let browser: Browser;
 
   beforeAll(async () => {
     member = await MemberProcess.single({ kind });
@@ -24,10 +23,8 @@ describe.runIf(hasBrowser).each(['quorate', 'etcd'] as const)('the web console c
     await put(endpoint, '/shop/b', 'two');
     await put(endpoint, '/shop/c', 'three');
     for (let i = 0; i < logsTotal; i++) await put(endpoint, `/logs/${String(i).padStart(3, '0')}`, `line ${i}`);
-    browser = await startBrowser();
   });
   afterAll(async () => {
-    await browser?.close();
     await command?.[Symbol.asyncDispose]();
     await member?.[Symbol.asyncDispose]();
   });
@@ -39,7 +36,7 @@ describe.runIf(hasBrowser).each(['quorate', 'etcd'] as const)('the web console c
   };
 
   it('exports, deletes and imports the ticked ones', async () => {
-    await using window = await openConsole(browser, endpoint, 'keys?find=/shop/');
+    await using window = await openConsole(endpoint, 'keys?find=/shop/');
     const { page, complaints } = window;
     await button(page, 'Choose several').click();
     for (const key of ['/shop/a', '/shop/b']) await page.getByRole('checkbox', { name: `Choose ${key}` }).check();
@@ -70,7 +67,7 @@ describe.runIf(hasBrowser).each(['quorate', 'etcd'] as const)('the web console c
   });
 
   it('copies a folder, and says what was done if it ends half-way', async () => {
-    await using window = await openConsole(browser, endpoint, 'keys');
+    await using window = await openConsole(endpoint, 'keys');
     const { page, complaints } = window;
     await button(page, 'Choose several').click();
     await page.getByRole('checkbox', { name: 'Choose /logs/' }).check();

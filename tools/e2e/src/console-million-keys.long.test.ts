@@ -1,6 +1,6 @@
 import { PutRequest, services, TxnRequest } from '@quorate/protocol';
 import { describe, expect, it } from 'vitest';
-import { hasBrowser, openConsole, startBrowser } from './browser/browser.ts';
+import { hasBrowser, openConsole } from './browser/browser.ts';
 import { put } from './browser/gateway.ts';
 import { callUnary, openChannel } from './client/unary-call.ts';
 import { MemberProcess } from './process/member-process.ts';
@@ -32,8 +32,7 @@ describe.runIf(hasBrowser)('the web console of a store with a million keys', () 
   it('opens with a handful of small requests, and finds its way to a single key', async () => {
     await using member = await MemberProcess.single({ flags: [`--max-txn-ops=${keysPerTransaction}`] });
     await fill(member.endpoint);
-    await using browser = await startBrowser();
-    await using window = await openConsole(browser, member.endpoint, 'keys');
+    await using window = await openConsole(member.endpoint, 'keys');
     const { page, complaints } = window;
     await page.getByText('1,000,000 keys at revision').waitFor();
     // There is only one folder at the top, so the console shows the folders inside it right away.

@@ -1,6 +1,5 @@
-import type { Browser } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { accessibilityProblems, hasBrowser, openConsole, startBrowser } from './browser/browser.ts';
+import { describe, expect, it } from 'vitest';
+import { accessibilityProblems, hasBrowser, openConsole } from './browser/browser.ts';
 import { ConsoleProcess } from './browser/console-process.ts';
 import { put } from './browser/gateway.ts';
 import { MemberProcess } from './process/member-process.ts';
@@ -13,17 +12,10 @@ async function plant(endpoint: string): Promise<void> {
 }
 
 describe.runIf(hasBrowser)('the page on usage', () => {
-  let browser: Browser;
-
-  beforeAll(async () => {
-    browser = await startBrowser();
-  });
-  afterAll(() => browser?.close());
-
   it('leads from the largest prefix to the key, and shows names as text', async () => {
     await using member = await MemberProcess.single({ kind: 'quorate', flags: ['--quota-prefix=jobs/=600KiB'] });
     await plant(member.endpoint);
-    await using window = await openConsole(browser, member.endpoint, 'usage');
+    await using window = await openConsole(member.endpoint, 'usage');
     const { page, complaints } = window;
     const prefixes = page.getByRole('region', { name: 'Prefixes' });
     await page.getByText('jobs/ takes 489 KiB, 81 % of its quota').waitFor();
@@ -42,7 +34,7 @@ describe.runIf(hasBrowser)('the page on usage', () => {
     await using member = await MemberProcess.single({ kind: 'etcd' });
     await using served = await ConsoleProcess.start([member.endpoint]);
     await plant(served.endpoint);
-    await using window = await openConsole(browser, served.endpoint, 'usage');
+    await using window = await openConsole(served.endpoint, 'usage');
     await window.page.getByRole('button', { name: 'Read all keys' }).click();
     await window.page.getByText('391 KiB of history that a compaction would free').waitFor();
   });

@@ -2,8 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { realEtcdProgram } from '@quorate/real-etcd';
-import type { Browser } from 'playwright-core';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import {
   accessibilityProblems,
   hasBrowser,
@@ -20,7 +19,6 @@ const patience = { timeout: 20_000 };
 
 describe.runIf(hasBrowser)('the web console of a cluster of three', () => {
   let cluster: Cluster;
-  let browser: Browser;
   let endpoint: string;
 
   beforeAll(async () => {
@@ -37,15 +35,8 @@ describe.runIf(hasBrowser)('the web console of a cluster of three', () => {
 
   afterAll(() => cluster?.[Symbol.asyncDispose]());
 
-  // A browser that hangs must not spoil the tests after it.
-  beforeEach(async () => {
-    browser = await startBrowser();
-  });
-
-  afterEach(() => browser.close());
-
   it('shows the members, moves the leader, defragments, and saves a snapshot that etcdutl reads', async () => {
-    await using window = await openConsole(browser, endpoint, 'cluster');
+    await using window = await openConsole(endpoint, 'cluster');
     const { page, complaints } = window;
     await page.getByText(/every member is responding/i).waitFor();
     const leader = page.getByRole('row').filter({ has: page.getByText('Leader', { exact: true }) });
@@ -73,7 +64,7 @@ describe.runIf(hasBrowser)('the web console of a cluster of three', () => {
   });
 
   it('reports a member that is down, and its return', async () => {
-    await using window = await openConsole(browser, endpoint, 'cluster');
+    await using window = await openConsole(endpoint, 'cluster');
     const { page, complaints } = window;
     await page.getByText(/every member is responding/i).waitFor();
     const [, , third] = cluster.members;
@@ -96,7 +87,7 @@ describe.runIf(hasBrowser)('the web console of a cluster of three', () => {
   it('shows the data of a single member without a quorum', async () => {
     const others = cluster.members.slice(1);
     await Promise.all(others.map((member) => member.stop('SIGKILL')));
-    await using window = await openConsole(browser, endpoint, 'keys?key=/flags/maintenance');
+    await using window = await openConsole(endpoint, 'keys?key=/flags/maintenance');
     const { page, complaints } = window;
     await page.getByRole('button', { name: "Show this member's copy" }).click();
     await page.getByText('may be out of date.').waitFor();
@@ -110,7 +101,7 @@ describe.runIf(hasBrowser)('the web console of a cluster of three', () => {
   });
 
   it('finds keys in folders, shows values in their format, and keeps its state on reload', async () => {
-    await using window = await openConsole(browser, endpoint, 'keys');
+    await using window = await openConsole(endpoint, 'keys');
     const { page, complaints } = window;
     await page.getByRole('button', { name: '/config/ 6' }).click();
     await page.getByRole('button', { name: 'checkout/ 2' }).click();
@@ -131,7 +122,7 @@ describe.runIf(hasBrowser)('the web console of a cluster of three', () => {
   });
 
   it('can be used with the keyboard alone', async () => {
-    await using window = await openConsole(browser, endpoint, 'keys');
+    await using window = await openConsole(endpoint, 'keys');
     const { page, complaints } = window;
     await page.getByRole('button', { name: '/config/ 6' }).focus();
     await page.keyboard.press('ArrowRight');
@@ -145,7 +136,7 @@ describe.runIf(hasBrowser)('the web console of a cluster of three', () => {
   });
 
   it('changes a key after showing the difference, and never overwrites another change', async () => {
-    await using window = await openConsole(browser, endpoint, 'keys?key=/flags/maintenance');
+    await using window = await openConsole(endpoint, 'keys?key=/flags/maintenance');
     const { page, complaints } = window;
     await page.getByRole('button', { name: 'Edit' }).click();
     await page.getByRole('textbox', { name: 'Value' }).fill('on');
@@ -174,7 +165,7 @@ describe.runIf(hasBrowser)('the web console of a cluster of three', () => {
 
   it('shows the history of a key, and restores an old value, even after a deletion', async () => {
     for (const limit of [100, 200, 300]) await put(endpoint, '/config/limits', JSON.stringify({ limit, burst: 20 }));
-    await using window = await openConsole(browser, endpoint, 'keys?key=/config/limits');
+    await using window = await openConsole(endpoint, 'keys?key=/config/limits');
     const { page, complaints } = window;
     await page.getByRole('button', { name: 'History' }).click();
     await page.getByRole('region', { name: 'Difference' }).getByText('− "limit": 200').waitFor();
@@ -203,7 +194,7 @@ describe.runIf(hasBrowser)('the web console of a cluster of three', () => {
       header: { revision: string };
     };
     await put(endpoint, '/then', 'new');
-    await using window = await openConsole(browser, endpoint, `keys?at=${header.revision}&key=/then`);
+    await using window = await openConsole(endpoint, `keys?at=${header.revision}&key=/then`);
     const { page, complaints } = window;
     await page.getByText(`The keys as of revision ${header.revision}.`).waitFor();
     await page.getByRole('region', { name: 'Value' }).getByText('old').waitFor();
@@ -214,7 +205,7 @@ describe.runIf(hasBrowser)('the web console of a cluster of three', () => {
   });
 
   it('follows a prefix live, and misses nothing while paused', async () => {
-    await using window = await openConsole(browser, endpoint, 'live?in=/live/');
+    await using window = await openConsole(endpoint, 'live?in=/live/');
     const { page, complaints } = window;
     await page.getByText('Waiting for changes below /live/').waitFor();
     await put(endpoint, '/elsewhere', 'x');
@@ -240,7 +231,7 @@ describe.runIf(hasBrowser)('the web console of a cluster of three', () => {
     }
     await gateway(endpoint, 'lock/lock', { name: base64('/locks/deploy'), lease: leases[0] });
     const waiting = gateway(endpoint, 'lock/lock', { name: base64('/locks/deploy'), lease: leases[1] });
-    await using window = await openConsole(browser, endpoint, 'leases');
+    await using window = await openConsole(endpoint, 'leases');
     const { page, complaints } = window;
     const places = page.getByRole('listitem').filter({ hasText: 'since revision' });
     await expect.poll(() => places.count(), patience).toBe(2);
@@ -270,7 +261,7 @@ describe.runIf(hasBrowser)('the web console of a cluster of three', () => {
     await put(endpoint, Buffer.from([...Buffer.from('/hostile/'), 0xff, 0xfe]), Buffer.alloc(1000, 0xff));
     await put(endpoint, '/hostile/megabytes', `{"text":"${'<b>x</b>'.repeat(150_000)}"}`);
     await put(endpoint, '/hostile/nested', '['.repeat(100_000) + ']'.repeat(100_000));
-    await using window = await openConsole(browser, endpoint, 'keys?find=%2Fhostile%2F&by=');
+    await using window = await openConsole(endpoint, 'keys?find=%2Fhostile%2F&by=');
     const { page, complaints } = window;
     const names = page.getByRole('navigation', { name: 'Keys' }).getByRole('button');
     await page.getByText('8 keys at revision').waitFor();
@@ -308,6 +299,7 @@ describe.runIf(hasBrowser)('the web console of a cluster of three', () => {
     const site = createServer((_request, response) => response.setHeader('content-type', 'text/html').end(attack));
     await new Promise<void>((resolve) => site.listen(0, '127.0.0.1', resolve));
     try {
+      await using browser = await startBrowser();
       const page = await browser.newPage();
       await page.goto(`http://127.0.0.1:${(site.address() as AddressInfo).port}/`);
       await expect.poll(() => page.title(), patience).toBe('cors failed,no-cors answered,refused');
@@ -333,7 +325,7 @@ describe.runIf(hasBrowser)('the web console of a cluster of three', () => {
       'backups',
     ];
     it.each(places)('%s', async (place) => {
-      await using window = await openConsole(browser, endpoint, place, options);
+      await using window = await openConsole(endpoint, place, options);
       const { page, complaints } = window;
       await page.getByRole('heading', { level: 1 }).waitFor();
       await page.waitForTimeout(500);

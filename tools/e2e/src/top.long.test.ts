@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { WatchCreateRequest, WatchRequest } from '@quorate/protocol';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { accessibilityProblems, hasBrowser, openConsole, startBrowser } from './browser/browser.ts';
+import { accessibilityProblems, hasBrowser, openConsole } from './browser/browser.ts';
 import { base64, gateway } from './browser/gateway.ts';
 import { MemberProcess } from './process/member-process.ts';
 import { inRepository } from './programs/repository.ts';
@@ -128,12 +128,11 @@ it('has the metrics of the dashboard', async () => {
 });
 
 it.runIf(hasBrowser)('shows both in the console', async () => {
-  await using browser = await startBrowser();
   for (const [user, password] of [
     [lister, 'l'],
     ['root', 'r'],
   ] as const) {
-    await using window = await openConsole(browser, member.endpoint, 'clients');
+    await using window = await openConsole(member.endpoint, 'clients');
     const { page, complaints } = window;
     await page.getByLabel('User').fill(user);
     await page.getByLabel('Password').fill(password);

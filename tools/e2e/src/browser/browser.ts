@@ -36,14 +36,14 @@ export interface WindowOptions {
   readonly scheme?: 'light' | 'dark';
 }
 
-/** Opens a page of the console, such as `keys?key=/a`, in its own window. */
+/** Opens a page of the console, such as `keys?key=/a`, in its own browser: one that hangs spoils no other test. */
 export async function openConsole(
-  browser: Browser,
   endpoint: string,
   place: string,
   { isNarrow = false, scheme = 'light' }: WindowOptions = {},
 ): Promise<ConsoleWindow> {
   const viewport = isNarrow ? { width: 390, height: 780 } : { width: 1280, height: 800 };
+  const browser = await startBrowser();
   const context = await browser.newContext({ viewport, colorScheme: scheme, acceptDownloads: true });
   const page = await context.newPage();
   page.setDefaultTimeout(20_000);
@@ -62,7 +62,7 @@ export async function openConsole(
     if (!request.url().startsWith(endpoint) && !request.url().startsWith('blob:')) complaints.push(request.url());
   });
   await page.goto(`${endpoint}/console/#/${place}`);
-  return { page, complaints, [Symbol.asyncDispose]: () => context.close() };
+  return { page, complaints, [Symbol.asyncDispose]: () => browser.close() };
 }
 
 /** Describes the accessibility problems that axe finds on a page in its current state. */
