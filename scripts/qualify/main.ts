@@ -14,9 +14,10 @@ Parts: ${names.join(' ')}`;
 
 const words = process.argv.slice(2);
 const isCi = words.join() === '--ci';
-if (!isCi && !words.every((word) => names.includes(word))) {
-  console.error(usage);
-  process.exit(2);
+const unknown = isCi ? undefined : words.find((word) => !names.includes(word));
+if (unknown !== undefined) {
+  console.error(unknown === '--help' ? usage : `There is no part "${unknown}".\n${usage}`);
+  process.exit(unknown === '--help' ? 0 : 2);
 }
 const chosen = all.map((lanes) => lanes.map((lane) => lane.filter(({ name }) => words.includes(name))));
 const stages = isCi ? ci : words.length === 0 ? verdict : chosen;

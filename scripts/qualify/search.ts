@@ -14,7 +14,7 @@ const budgetMs = Math.round(Number(values.minutes) * 60_000);
 if (values.help || !(budgetMs > 0 && budgetMs < 2 ** 31) || chosen.length < new Set(positionals).size) {
   console.error('usage: npm run search -- [--minutes 60] [SEARCH...]');
   console.error(`Searches: ${searches.map(({ name }) => name).join(' ')}`);
-  process.exit(2);
+  process.exit(values.help ? 0 : 2);
 }
 
 const usual = settingFor('build/search');
