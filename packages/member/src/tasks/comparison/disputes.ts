@@ -33,6 +33,7 @@ export class Disputes {
       this.#byId.set(BigInt(`0x${id}`), { ranges, isDecided: false });
       this.#noted = '';
     }
+    member.agreement.differingIds = [...this.#byId.keys()];
   }
 
   /** What must be compared again in every round. After a crash, the database may not have reached a range yet. */
@@ -51,10 +52,13 @@ export class Disputes {
     const range = { from: hashed.from, to: hashed.to };
     for (const id of differingIds) if (!this.has(id)) this.#byId.set(id, { ranges: [range], isDecided: false });
     for (const [id, dispute] of this.#byId) {
-      const { ranges } = dispute;
+      const { ranges, isDecided: wasDecided } = dispute;
       const differs = differingIds.includes(id);
       if (!differs && comparedIds.includes(id)) dispute.ranges = ranges.filter((each) => each !== wanted);
       else if (differs || ranges.includes(wanted)) dispute.isDecided ||= majorityIds.length > 0;
+      if (dispute.isDecided && !wasDecided && !differs && majorityIds.includes(this.#member.id)) {
+        this.#logger.warn('a majority has outvoted a member that does not respond', { 'member-id': hexId(id) });
+      }
       const isElsewhere = differs && ranges.every(({ from, to }) => to <= range.from || from >= range.to);
       if (isElsewhere && ranges.length < rangesMax) dispute.ranges = [...ranges, range];
     }

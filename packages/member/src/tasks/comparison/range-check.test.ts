@@ -177,6 +177,7 @@ it('a wrong member and its copy neither outvote the right one nor keep it from s
     await member.stop();
     await member.start();
     compare(cluster, member);
+    expect(member.member.agreement.differingIds).toEqual([right.id]);
   }
   await expect(replace(cluster, right)).rejects.toThrow('had other keys, and no quorum says who is right');
 });
