@@ -1,4 +1,4 @@
-import { AlarmType, hexId } from '@quorate/protocol';
+import { AlarmType } from '@quorate/protocol';
 import type { ClusterMember } from '@quorate/snapshot';
 import { bootMember } from '../boot/boot-member.ts';
 import type { BootedMember } from '../boot/open-state.ts';
@@ -50,7 +50,7 @@ export class Member extends Replica {
       isReachable,
       isDamaged: () => damage.found !== undefined,
       isCorrupt: (id) => alarms.isRaised(id, AlarmType.Corrupt),
-      mayBeRight: (id) => this.databaseNotes.notes.disputed?.[hexId(id)] !== undefined,
+      mayBeRight: (id) => this.agreement.mayBeRight(id),
       countConnected,
     });
     const isHealthy = () => loop.logStalledMs < electionMs && damage.found === undefined;

@@ -1,6 +1,6 @@
 import type { RangeHash } from '@quorate/mvcc-store';
 import { type Clock, pause } from '@quorate/ports';
-import { parseHexId } from '@quorate/protocol';
+import { hexId, parseHexId } from '@quorate/protocol';
 import type { RecoveryState } from '../../boot/recovery-state.ts';
 import type { MemberHash, Provenance } from '../../state/hash-comparison.ts';
 import type { MemberState } from '../../state/member-state.ts';
@@ -20,6 +20,8 @@ export interface RangeQuestion extends RangeHash {
 export const stateParts = ['members', 'users', 'leases'] as const;
 export type StatePart = (typeof stateParts)[number];
 
+type Notes = Pick<RecoveryState, 'copy' | 'notes'>;
+
 /** What a member knows about how its keys compare with those of the others, and what it tells them. */
 export class Agreement {
   /** Up to this revision, all members were found to have the same keys; 0 if that is not known for any. */
@@ -36,11 +38,13 @@ export class Agreement {
   doubted: RangeHash | undefined;
   /** The latest compaction that another member has asked with. It fails on a member that has lost revisions. */
   askedFloor = 0;
+  /** @internal Asks the reachable members for their {@link digests}. */
+  othersDigests = async (): Promise<readonly (string | undefined)[]> => [];
   readonly #state: MemberState;
   readonly #clock: Clock;
-  readonly #notes: Pick<RecoveryState, 'copy'>;
+  readonly #notes: Notes;
 
-  constructor(state: MemberState, clock: Clock, notes: Pick<RecoveryState, 'copy'>) {
+  constructor(state: MemberState, clock: Clock, notes: Notes) {
     this.#state = state;
     this.#clock = clock;
     this.#notes = notes;
@@ -52,10 +56,20 @@ export class Agreement {
     return { isCopy: copy !== undefined, sourceId: parseHexId(copy?.from ?? ''), isOutvoted };
   }
 
-  /** Checksums of the users and leases, for the other members: `users=…&leases=…`. */
+  /** Checksums of the users and leases, for the other members: `users=…&leases=…`, and any `&disputed=ID`. */
   get digests(): string {
     const { auth, lessor } = this.#state;
-    return `users=${auth.digest}&leases=${lessor.count}-${lessor.digest}`;
+    const disputed = Object.keys(this.#notes.notes.disputed ?? {}).map((id) => `&disputed=${id}`);
+    return `users=${auth.digest}&leases=${lessor.count}-${lessor.digest}${disputed.join('')}`;
+  }
+
+  /**
+   * @internal Whether a member was found to have other keys, and no majority has outvoted it. A copy asks the others,
+   * because it may have the keys of one that has found that.
+   */
+  async mayBeRight(id: bigint): Promise<boolean> {
+    const others = this.#notes.copy ? await this.othersDigests() : [];
+    return [this.digests, ...others].some((digests) => new URLSearchParams(digests).has('disputed', hexId(id)));
   }
 
   /** Hashes a range for another member. Rejects if this one lags behind, or is compacted further. */

@@ -145,8 +145,7 @@ export class CorruptionChecks {
   start(): void {
     const { ranges, states, periodicMs, compactionMs, repairsDivergence } = this.#options;
     if (ranges) this.#compareRanges(ranges);
-    const stateComparison = states && new StateComparison(this.#member, states);
-    if (stateComparison) this.#repeat(this.#staggered(stateRoundMs), () => stateComparison.round());
+    if (states) this.#compareStates(new StateComparison(this.#member, states));
     if (this.#isInitialCheckOpen) this.#finishInitialCheck();
     if (periodicMs !== undefined) this.#comparePeriodically(periodicMs);
     if (compactionMs !== undefined) this.#compareCompactionsAsLeader(compactionMs);
@@ -178,6 +177,11 @@ export class CorruptionChecks {
       if (check.backend !== this.#member.state.store.backend) check = create();
       return check.round();
     });
+  }
+
+  #compareStates(comparison: StateComparison): void {
+    this.#member.agreement.othersDigests = () => comparison.othersDigests();
+    this.#repeat(this.#staggered(stateRoundMs), () => comparison.round());
   }
 
   /** A difference raises the alarm: if the member exited instead, it would serve the same data after each restart. */

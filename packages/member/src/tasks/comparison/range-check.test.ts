@@ -12,11 +12,13 @@ function compare(cluster: RepairingCluster, { member }: TestMember): CorruptionC
   const running = (id: bigint) => cluster.running.find((other) => other.id === id && !cluster.isCutOff(id));
   const at = ([url]: readonly string[]) =>
     (cluster.running.find(({ id }) => memberOf(id).peerUrls[0] === url) as TestMember).member;
+  const viewOf = async (urls: readonly string[]) => ({ members: [], digests: at(urls).agreement.digests });
   const checks = new CorruptionChecks(member, {
     clock: cluster.clock,
     logger: silentLogger,
     hashOf: async (urls, revision) => at(urls).hashForPeer(revision),
     responds: async ([url]) => cluster.running.some(({ id }) => memberOf(id).peerUrls[0] === url),
+    states: { logger: silentLogger, isReachable: (id) => !!running(id), viewOf, catchUp: async () => {} },
     ranges: {
       canAnswer: (id) => running(id) !== undefined,
       hashOf: async (urls, question) => at(urls).agreement.answer(question),
@@ -180,6 +182,8 @@ it('a wrong member and its copy neither outvote the right one nor keep it from s
     expect(member.member.agreement.differingIds).toEqual([right.id]);
   }
   await expect(replace(cluster, right)).rejects.toThrow('had other keys, and no quorum says who is right');
+  await cluster.finish(copy.member.databaseNotes.note({ disputed: undefined }));
+  await expect(cluster.finish(copy.member.replacements.replace(memberOf(right.id)))).rejects.toThrow('had other keys');
 });
 
 it('a member may be right until it agrees wherever it has differed, and a note that fails is repeated', async () => {

@@ -34,13 +34,23 @@ export class StateComparison {
   }
 
   async round(): Promise<void> {
-    const { id, state, agreement } = this.#member;
+    const { state, agreement } = this.#member;
     for (const ids of Object.values(agreement.differingIn)) {
       for (const other of ids) if (!state.membership.get(other)) ids.delete(other);
     }
-    const others = state.membership.list().filter((other) => other.id !== id && this.#options.isReachable(other.id));
     // What is known about a member stays while it does not respond.
-    await Promise.allSettled(others.map((other) => this.#compareWith(other)));
+    await Promise.allSettled(this.#others.map((other) => this.#compareWith(other)));
+  }
+
+  /** The digests of the members that respond. */
+  async othersDigests(): Promise<readonly (string | undefined)[]> {
+    const asked = this.#others.map(({ peerUrls }) => this.#options.viewOf(peerUrls).catch(() => undefined));
+    return (await Promise.all(asked)).map((view) => view?.digests);
+  }
+
+  get #others(): readonly ClusterMember[] {
+    const { id, state } = this.#member;
+    return state.membership.list().filter((other) => other.id !== id && this.#options.isReachable(other.id));
   }
 
   async #compareWith({ id, peerUrls }: ClusterMember): Promise<void> {

@@ -27,7 +27,7 @@ export interface ReplacementsOptions
   /** Whether the alarm CORRUPT is raised for a member or, with id 0, for the whole cluster. */
   readonly isCorrupt: (id: bigint) => boolean;
   /** Whether a member was found to have other keys than this one, and no majority has outvoted it. */
-  readonly mayBeRight?: (id: bigint) => boolean;
+  readonly mayBeRight?: (id: bigint) => boolean | Promise<boolean>;
   /** How many of the members have been connected for some seconds, this one included. */
   readonly countConnected: (members: readonly ClusterMember[]) => number;
 }
@@ -73,6 +73,7 @@ export class Replacements {
 
   async #replace(claimed: ClusterMember): Promise<ClusterMember> {
     const { membership, barrier, logger, propose } = this.#options;
+    const mayBeRight = await this.#options.mayBeRight?.(claimed.id);
     await barrier();
     const lost = { ...claimed, isLearner: (membership.get(claimed.id) ?? claimed).isLearner };
     const successor = successorOf(lost);
@@ -83,7 +84,7 @@ export class Replacements {
     this.#requireRoom(lost, successor);
     if (membership.get(lost.id)) {
       this.#requireLost(lost);
-      this.#requireIntact(lost);
+      this.#requireIntact(lost, mayBeRight);
       logger.warn('replacing a lost member', { 'member-id': hexId(lost.id), 'new-member-id': hexId(successor.id) });
       await propose(removalOf(lost.id)).catch(unless('member-not-found'));
     }
@@ -125,14 +126,14 @@ export class Replacements {
   }
 
   /** An alarm for the lost member itself is no obstacle: replacing it is the cure. */
-  #requireIntact(lost: ClusterMember): void {
-    const { membership, isDamaged, isCorrupt, mayBeRight } = this.#options;
+  #requireIntact(lost: ClusterMember, mayBeRight = false): void {
+    const { membership, isDamaged, isCorrupt } = this.#options;
     if (isDamaged()) throw new MemberError('unhealthy', { detail: 'the responding member has a damaged database' });
     if (isCorrupt(0n) || membership.list().some(({ id }) => id !== lost.id && isCorrupt(id))) {
       throw new MemberError('unhealthy', { detail: 'the alarm CORRUPT is raised' });
     }
     // Without it all voters would agree, and their keys would pass for right.
-    if (mayBeRight?.(lost.id) && !isCorrupt(lost.id)) {
+    if (mayBeRight && !isCorrupt(lost.id)) {
       const detail = `${labelOf(lost)} had other keys, and no quorum says who is right: find that out before you use "member remove"`;
       throw new MemberError('unhealthy', { detail });
     }
