@@ -25,6 +25,8 @@ export interface AgreedRevision {
   readonly encoded: readonly Uint8Array[];
 }
 
+type EntryId = Pick<AgreedRevision, 'index' | 'term'>;
+
 /**
  * The cluster's history, as its members apply it. The first member to apply a revision records it here. Every other
  * member must produce the same bytes, and so must a member that applies it again after a crash (state machine safety).
@@ -92,13 +94,7 @@ export class AgreedHistory {
   }
 
   /** A member applied a revision. */
-  applied(
-    who: string,
-    revision: number,
-    changes: readonly Change[],
-    entry: { readonly index: number; readonly term: number },
-    nowMs: number,
-  ): void {
+  applied(who: string, revision: number, changes: readonly Change[], entry: EntryId, nowMs: number): void {
     const known = this.at(revision);
     if (known === undefined) {
       this.#record(who, revision, changes, entry, nowMs);
@@ -121,13 +117,7 @@ export class AgreedHistory {
     }
   }
 
-  #record(
-    who: string,
-    revision: number,
-    changes: readonly Change[],
-    entry: { readonly index: number; readonly term: number },
-    nowMs: number,
-  ): void {
+  #record(who: string, revision: number, changes: readonly Change[], entry: EntryId, nowMs: number): void {
     if (revision !== this.lastRevision + 1) {
       this.#violations.add('revisions', `${who} applies ${revision} when the newest of all is ${this.lastRevision}`);
       return;
