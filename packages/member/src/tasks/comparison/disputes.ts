@@ -9,11 +9,8 @@ export type Range = Pick<RevisionRange, 'from' | 'to'>;
 /** Ranges for one member. A compaction can remove the difference from one, but each is hashed again in every round. */
 const rangesMax = 4;
 
-interface Dispute {
-  ranges: readonly Range[];
-  /** Whether a majority has said who is right. */
-  isDecided: boolean;
-}
+/** The ranges in which a member differs, and for each whether a majority has said who is right. */
+type Dispute = Map<Range, boolean>;
 
 /**
  * Where each member was found to have other keys than this one, until it agrees there or is removed. While no majority
@@ -30,7 +27,7 @@ export class Disputes {
     this.#member = member;
     this.#logger = logger;
     for (const [id, ranges] of Object.entries(member.databaseNotes.notes.disputed ?? {})) {
-      this.#byId.set(BigInt(`0x${id}`), { ranges, isDecided: false });
+      this.#byId.set(BigInt(`0x${id}`), new Map(ranges.map((range) => [range, false])));
       this.#noted = '';
     }
     member.agreement.differingIds = [...this.#byId.keys()];
@@ -39,7 +36,7 @@ export class Disputes {
   /** What must be compared again in every round. After a crash, the database may not have reached a range yet. */
   get ranges(): readonly Range[] {
     const { state, lifecycle } = this.#member;
-    const all = new Set([...this.#byId.values()].flatMap(({ ranges }) => ranges));
+    const all = new Set([...this.#byId.values()].flatMap((dispute) => [...dispute.keys()]));
     return [...all].filter(({ to }) => to <= state.store.revision || lifecycle.isAt('published'));
   }
 
@@ -50,17 +47,20 @@ export class Disputes {
   /** Takes the comparison of `hashed`, which is the beginning of `wanted`. */
   record(wanted: Range, hashed: Range, { comparedIds, differingIds, majorityIds }: Compared): Promise<void> {
     const range = { from: hashed.from, to: hashed.to };
-    for (const id of differingIds) if (!this.has(id)) this.#byId.set(id, { ranges: [range], isDecided: false });
+    const hasMajority = majorityIds.length > 0;
+    for (const id of differingIds) {
+      const dispute: Dispute = this.#byId.get(id) ?? new Map();
+      const isElsewhere = [...dispute.keys()].every(({ from, to }) => to <= range.from || from >= range.to);
+      if (isElsewhere && dispute.size < rangesMax) this.#byId.set(id, dispute.set(range, hasMajority));
+    }
     for (const [id, dispute] of this.#byId) {
-      const { ranges, isDecided: wasDecided } = dispute;
-      const differs = differingIds.includes(id);
-      if (!differs && comparedIds.includes(id)) dispute.ranges = ranges.filter((each) => each !== wanted);
-      else if (differs || ranges.includes(wanted)) dispute.isDecided ||= majorityIds.length > 0;
-      if (dispute.isDecided && !wasDecided && !differs && majorityIds.includes(this.#member.id)) {
+      if (!dispute.has(wanted)) continue;
+      const isSilent = !comparedIds.includes(id);
+      if (isSilent && !isDecided(dispute) && majorityIds.includes(this.#member.id)) {
         this.#logger.warn('a majority has outvoted a member that does not respond', { 'member-id': hexId(id) });
       }
-      const isElsewhere = differs && ranges.every(({ from, to }) => to <= range.from || from >= range.to);
-      if (isElsewhere && ranges.length < rangesMax) dispute.ranges = [...ranges, range];
+      if (!isSilent && !differingIds.includes(id)) dispute.delete(wanted);
+      else if (hasMajority) dispute.set(wanted, true);
     }
     return this.publish();
   }
@@ -68,12 +68,10 @@ export class Disputes {
   /** Forgets members that agree or are removed, and updates this member's agreement and notes. */
   async publish(): Promise<void> {
     const { state, agreement, databaseNotes, lifecycle } = this.#member;
-    for (const [id, { ranges }] of this.#byId)
-      if (ranges.length === 0 || !state.membership.get(id)) this.#byId.delete(id);
+    for (const [id, { size }] of this.#byId) if (size === 0 || !state.membership.get(id)) this.#byId.delete(id);
     agreement.differingIds = [...this.#byId.keys()];
-    const open = [...this.#byId].filter(([, { isDecided }]) => !isDecided);
-    const disputed =
-      open.length > 0 ? Object.fromEntries(open.map(([id, { ranges }]) => [hexId(id), ranges])) : undefined;
+    const open = [...this.#byId].flatMap(([id, each]) => (isDecided(each) ? [] : [[hexId(id), [...each.keys()]]]));
+    const disputed = open.length > 0 ? Object.fromEntries(open) : undefined;
     const json = JSON.stringify(disputed);
     // An answer may arrive when the file already belongs to the member's next start.
     if (json === this.#noted || lifecycle.isAt('stopped')) return;
@@ -85,4 +83,8 @@ export class Disputes {
       this.#logger.warn('cannot record the state of the database', { path: databaseNotes.path, error: String(error) });
     }
   }
+}
+
+function isDecided(dispute: Dispute): boolean {
+  return [...dispute.values()].includes(true);
 }

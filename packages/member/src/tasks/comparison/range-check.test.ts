@@ -184,13 +184,14 @@ it('a wrong member and its copy neither outvote the right one nor keep it from s
   await expect(replace(cluster, right)).rejects.toThrow('had other keys, and no quorum says who is right');
   await cluster.finish(copy.member.databaseNotes.note({ disputed: undefined }));
   await expect(cluster.finish(copy.member.replacements.replace(memberOf(right.id)))).rejects.toThrow('had other keys');
+  vi.spyOn(odd.member.agreement, 'digests', 'get').mockImplementation(() => expect.unreachable());
+  await expect(cluster.finish(copy.member.replacements.replace(memberOf(right.id)))).rejects.toThrow('has not said');
 });
 
-it('a member may be right until it agrees wherever it has differed, and a note that fails is repeated', async () => {
+it('a member may be right once it agrees where it was outvoted, and a note of that is repeated if it fails', async () => {
   const cluster = await started();
   const [odd, third] = cluster.followers as [TestMember, TestMember];
   const { databaseNotes } = cluster.leader.member;
-  await third.stop();
   vi.spyOn(databaseNotes, 'note').mockRejectedValueOnce(new Error('no space'));
   compare(cluster, cluster.leader);
   const counts: unknown[] = [];
@@ -200,9 +201,10 @@ it('a member may be right until it agrees wherever it has differed, and a note t
     await cluster.clock.advance(500);
     changeRecord(odd, revision);
     await cluster.clock.advance(30_000);
+    if (counts.length === 0) await third.stop();
     counts.push(databaseNotes.notes.disputed?.[odd.id.toString(16)]?.length);
   }
-  expect(counts).toEqual([1, 2, 1, undefined]);
+  expect(counts).toEqual([undefined, undefined, 1, undefined]);
 });
 
 it('a second member that differs is noticed while the first one is silent', async () => {

@@ -4,6 +4,7 @@ import type { ClusterMember } from '@quorate/snapshot';
 import type { ClusterView } from '../../boot/join/joiner.ts';
 import { type StatePart, stateParts } from '../../replica/peers/agreement.ts';
 import type { Replica } from '../../replica/replica.ts';
+import { MemberError } from '../../state/member-error.ts';
 
 /** Time between two rounds, in milliseconds. */
 export const stateRoundMs = 10_000;
@@ -42,9 +43,15 @@ export class StateComparison {
     await Promise.allSettled(this.#others.map((other) => this.#compareWith(other)));
   }
 
-  /** The digests of the members that respond. */
+  /** The digests of the members that respond. Rejects if the source of this one's copy is reachable, but silent. */
   async othersDigests(): Promise<readonly (string | undefined)[]> {
-    const asked = this.#others.map(({ peerUrls }) => this.#options.viewOf(peerUrls).catch(() => undefined));
+    const { sourceId } = this.#member.agreement.provenance;
+    const asked = this.#others.map(({ id, peerUrls }) =>
+      this.#options.viewOf(peerUrls).catch(() => {
+        if (id !== sourceId) return undefined;
+        throw new MemberError('unhealthy', { detail: `member ${hexId(id)} has not said whether members differ` });
+      }),
+    );
     return (await Promise.all(asked)).map((view) => view?.digests);
   }
 

@@ -73,8 +73,8 @@ export class Replacements {
 
   async #replace(claimed: ClusterMember): Promise<ClusterMember> {
     const { membership, barrier, logger, propose } = this.#options;
-    const mayBeRight = await this.#options.mayBeRight?.(claimed.id);
     await barrier();
+    const mayBeRight = membership.get(claimed.id) && (await this.#options.mayBeRight?.(claimed.id));
     const lost = { ...claimed, isLearner: (membership.get(claimed.id) ?? claimed).isLearner };
     const successor = successorOf(lost);
     const added = membership.get(successor.id);
