@@ -186,6 +186,8 @@ it('a wrong member and its copy neither outvote the right one nor keep it from s
   await expect(cluster.finish(copy.member.replacements.replace(memberOf(right.id)))).rejects.toThrow('had other keys');
   vi.spyOn(odd.member.agreement, 'digests', 'get').mockImplementation(() => expect.unreachable());
   await expect(cluster.finish(copy.member.replacements.replace(memberOf(right.id)))).rejects.toThrow('has not said');
+  await cluster.finish(copy.member.databaseNotes.noteCopy());
+  await expect(cluster.finish(copy.member.replacements.replace(memberOf(right.id)))).rejects.toThrow('has not said');
 });
 
 it('a member may be right once it agrees where it was outvoted, and a note of that is repeated if it fails', async () => {

@@ -43,16 +43,14 @@ export class StateComparison {
     await Promise.allSettled(this.#others.map((other) => this.#compareWith(other)));
   }
 
-  /** The digests of the members that respond. Rejects if the source of this one's copy is reachable, but silent. */
+  /** The digests of the reachable members. Rejects if one of them does not respond. */
   async othersDigests(): Promise<readonly (string | undefined)[]> {
-    const { sourceId } = this.#member.agreement.provenance;
     const asked = this.#others.map(({ id, peerUrls }) =>
       this.#options.viewOf(peerUrls).catch(() => {
-        if (id !== sourceId) return undefined;
         throw new MemberError('unhealthy', { detail: `member ${hexId(id)} has not said whether members differ` });
       }),
     );
-    return (await Promise.all(asked)).map((view) => view?.digests);
+    return (await Promise.all(asked)).map((view) => view.digests);
   }
 
   get #others(): readonly ClusterMember[] {
