@@ -30,6 +30,9 @@ importers:
       '@quorate/browsing':
         specifier: workspace:*
         version: link:../../packages/browsing
+      '@quorate/diagnosis':
+        specifier: workspace:*
+        version: link:../../packages/diagnosis
       '@quorate/grpc-server':
         specifier: workspace:^
         version: link:../../packages/grpc-server
@@ -91,6 +94,9 @@ importers:
       '@quorate/ctl':
         specifier: workspace:^
         version: link:../../packages/ctl
+      '@quorate/diagnosis':
+        specifier: workspace:*
+        version: link:../../packages/diagnosis
       '@quorate/discovery':
         specifier: workspace:*
         version: link:../../packages/discovery
@@ -345,6 +351,9 @@ importers:
 
   packages/browsing:
     dependencies:
+      '@quorate/diagnosis':
+        specifier: workspace:*
+        version: link:../diagnosis
       '@quorate/kubernetes-objects':
         specifier: workspace:^
         version: link:../kubernetes-objects
@@ -440,6 +449,9 @@ importers:
       '@quorate/client-core':
         specifier: workspace:^
         version: link:../client-core
+      '@quorate/diagnosis':
+        specifier: workspace:*
+        version: link:../diagnosis
       '@quorate/discovery':
         specifier: workspace:*
         version: link:../discovery
@@ -473,6 +485,12 @@ importers:
       yaml:
         specifier: 2.9.1
         version: 2.9.1
+
+  packages/diagnosis:
+    dependencies:
+      '@quorate/protocol':
+        specifier: workspace:*
+        version: link:../protocol
 
   packages/discovery:
     dependencies:
@@ -925,15 +943,15 @@ importers:
       '@quorate/bbolt':
         specifier: workspace:*
         version: link:../../packages/bbolt
-      '@quorate/browsing':
-        specifier: workspace:*
-        version: link:../../packages/browsing
       '@quorate/certificates':
         specifier: workspace:*
         version: link:../../packages/certificates
       '@quorate/client':
         specifier: workspace:*
         version: link:../../packages/client
+      '@quorate/diagnosis':
+        specifier: workspace:*
+        version: link:../../packages/diagnosis
       '@quorate/kubernetes-objects':
         specifier: workspace:*
         version: link:../../packages/kubernetes-objects
@@ -987,9 +1005,6 @@ importers:
       '@quorate/bbolt':
         specifier: workspace:*
         version: link:../../packages/bbolt
-      '@quorate/browsing':
-        specifier: workspace:*
-        version: link:../../packages/browsing
       '@quorate/client':
         specifier: workspace:*
         version: link:../../packages/client
@@ -999,6 +1014,9 @@ importers:
       '@quorate/crc32c':
         specifier: workspace:*
         version: link:../../packages/crc32c
+      '@quorate/diagnosis':
+        specifier: workspace:*
+        version: link:../../packages/diagnosis
       '@quorate/grpc-server':
         specifier: workspace:*
         version: link:../../packages/grpc-server

@@ -1,5 +1,5 @@
 # Alerts for Quorate. Scrape each cluster in a job or namespace of its own, with quorate or etcd in the job's name.
-# Generated from packages/browsing/src/conditions. To update it, run `vitest run conditions -u` there.
+# Generated from packages/diagnosis/src/conditions. To update it, run `vitest run conditions -u` there.
 groups:
   - name: quorate
     rules:

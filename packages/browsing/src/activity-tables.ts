@@ -1,12 +1,19 @@
 import {
+  formatBytes,
+  formatCount,
+  formatDuration,
+  formatMs,
+  formatTime,
+  heldMany,
+  laggingRevisions,
+} from '@quorate/diagnosis/internal';
+import {
   type ActivityCaller,
   type ActivityLoad,
   type ActivityPrefix,
   type ActivityStatusResponse,
   weightOf,
 } from '@quorate/protocol/internal';
-import { heldMany, laggingRevisions } from './checks/client-findings.ts';
-import { formatBytes, formatCount, formatDuration, formatMs, formatTime } from './checks/format.ts';
 
 export type MemberActivity = Omit<ActivityStatusResponse, 'header'>;
 

@@ -1,7 +1,7 @@
+import { formatBytes, formatCount, formatDuration, formatShare, plural } from '@quorate/diagnosis/internal';
 import { lastWriterOf, metadataOf } from '@quorate/kubernetes-objects';
 import type { KeyUsage, UsageResponse } from '@quorate/protocol';
 import { spaceAdvice } from '@quorate/protocol/internal/space-advice';
-import { formatBytes, formatCount, formatDuration, formatShare, plural } from './checks/format.ts';
 
 /** From this share of a quota on, the view gives advice. */
 const fullShare = 0.8;

@@ -4,7 +4,7 @@ import {
   quantileBetween,
   readMetrics,
   type Sample,
-} from '@quorate/browsing/internal/metrics';
+} from '@quorate/diagnosis/internal/metrics';
 
 /** The values shown as charts. */
 export const chartNames = [

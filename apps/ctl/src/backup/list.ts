@@ -11,8 +11,8 @@ import {
   spansOf,
   windowsOf,
 } from '@quorate/backup/internal';
-import { quoted } from '@quorate/browsing/internal/checks';
 import { type CommandContext, print } from '@quorate/ctl/extend';
+import { quoted } from '@quorate/diagnosis/internal';
 import { type BackupPlace, backupPlace, chosenCluster, explained, unconfirmedBase } from './backup-place.ts';
 import { cautionOn, describe, hasEnded, megabytes } from './remove.ts';
 

@@ -1,5 +1,5 @@
 import { timeText } from '@quorate/backup';
-import { doubtOfLocalTime } from '@quorate/browsing/internal/checks';
+import { doubtOfLocalTime } from '@quorate/browsing/internal/views';
 import { badArguments } from '@quorate/ctl/extend';
 
 const dayMs = 86_400_000;

@@ -1,4 +1,4 @@
-import { formatCount, formatDuration, plural } from '@quorate/browsing/internal/checks';
+import { formatCount, formatDuration, plural } from '@quorate/diagnosis/internal';
 import type { UnsafeWrite } from '@quorate/protocol/internal';
 import type { Difference } from './differences.ts';
 

@@ -1,4 +1,4 @@
-import type { ClusterSource } from '@quorate/browsing/internal/checks';
+import type { ClusterSource } from '@quorate/diagnosis/internal';
 import type { Member } from '@quorate/member';
 import { AlarmRequest, AlarmTypeTable, etcdVersion, hexId } from '@quorate/protocol';
 import { MetricRegistry, progressMetrics } from '@quorate/server/internal';

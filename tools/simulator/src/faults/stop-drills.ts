@@ -1,4 +1,4 @@
-import { readCluster, stopAnswersOf } from '@quorate/browsing/internal/checks';
+import { readCluster, stopAnswersOf } from '@quorate/diagnosis/internal';
 import { hexId, MessageType, PutRequest } from '@quorate/protocol';
 import type { SeededRandom } from '@quorate/simulated-ports';
 import { doctorSource } from '../bridge/doctor-source.ts';

@@ -1,6 +1,6 @@
 import { fewClients, type Mutant } from './mutant.ts';
 
-const file = 'packages/browsing/src/checks/stop-answers.ts';
+const file = 'packages/diagnosis/src/checks/stop-answers.ts';
 const settings = { ...fewClients, faultsMs: 0, thinkMsMax: 1_000, recoveryOdds: 40, stopDrills: 6 };
 
 function mutant(name: string, bug: string, promise: string, find: string, replace: string): Mutant {

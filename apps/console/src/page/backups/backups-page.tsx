@@ -1,4 +1,4 @@
-import { quoted } from '@quorate/browsing/internal/checks';
+import { quoted } from '@quorate/diagnosis/internal';
 import { useState } from 'preact/hooks';
 import { commandFlags, loadCommandFlags } from '../cluster/command-flags.ts';
 import { memberList } from '../gateway/members.ts';

@@ -1,4 +1,4 @@
-import { doubtOfLocalTime } from '@quorate/browsing/internal/checks';
+import { doubtOfLocalTime } from '@quorate/browsing/internal/views';
 import { useState } from 'preact/hooks';
 import type { RecoveryWindow } from './backups.ts';
 import { sharesOf, toTimeField } from './moments-in-spans.ts';

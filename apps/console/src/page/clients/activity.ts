@@ -1,4 +1,5 @@
-import { holderOf, type MemberActivity } from '@quorate/browsing/internal/checks';
+import type { MemberActivity } from '@quorate/browsing/internal/views';
+import { holderOf } from '@quorate/diagnosis/internal';
 import type { ActivityCaller } from '@quorate/protocol/internal';
 import { fromBase64 } from '../gateway/bytes.ts';
 import { type CallOptions, call } from '../gateway/call.ts';

@@ -1,4 +1,5 @@
-import { type ActivityTable, activitySummary, activityTables, callerText } from '@quorate/browsing/internal/checks';
+import { type ActivityTable, activitySummary, activityTables } from '@quorate/browsing/internal/views';
+import { callerText } from '@quorate/diagnosis/internal';
 import { useState } from 'preact/hooks';
 import { utf8 } from '../gateway/bytes.ts';
 import { GatewayError, permissionDenied } from '../gateway/call.ts';

@@ -5,7 +5,7 @@ import {
   isInCluster,
   stopAnswersOf,
   wayBackOf,
-} from '@quorate/browsing/internal/checks';
+} from '@quorate/diagnosis/internal';
 import { useState } from 'preact/hooks';
 import { hasRequestTimes } from '../../measurements/measurement.ts';
 import { lostSinceMs } from '../gateway/connection.ts';

@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals';
-import { type ClusterSource, type ClusterView, readCluster } from '@quorate/browsing/internal/checks';
+import { type ClusterSource, type ClusterView, readCluster } from '@quorate/diagnosis/internal';
 import { type CallOptions, call, fetchText } from '../gateway/call.ts';
 import { listMembers } from '../gateway/members.ts';
 import { noteRevision } from '../gateway/revision-clock.ts';
@@ -15,7 +15,7 @@ export {
   nameOf,
   quorumOf,
   votersOf,
-} from '@quorate/browsing/internal/checks';
+} from '@quorate/diagnosis/internal';
 
 /** The state of the cluster; `undefined` until the first response. */
 export const cluster = signal<ClusterView | undefined>(undefined);

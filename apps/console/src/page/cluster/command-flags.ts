@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals';
-import { withUser } from '@quorate/browsing/internal/checks';
+import { withUser } from '@quorate/diagnosis/internal';
 import { fetchText } from '../gateway/call.ts';
 import { session } from '../gateway/session.ts';
 import { servedBy } from '../shell/access.ts';

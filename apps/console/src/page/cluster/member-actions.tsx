@@ -1,4 +1,4 @@
-import { damageOf, isInCluster } from '@quorate/browsing/internal/checks';
+import { damageOf, isInCluster } from '@quorate/diagnosis/internal';
 import { useState } from 'preact/hooks';
 import { mayAdminister, ownRights } from '../users/own-rights.ts';
 import { type ClusterView, leaderOf, type MemberView } from './cluster-state.ts';

@@ -1,4 +1,4 @@
-import { quoratectl } from '@quorate/browsing/internal/checks';
+import { quoratectl } from '@quorate/diagnosis/internal';
 import { call, GatewayError } from '../gateway/call.ts';
 import { plural } from '../parts/format.ts';
 import { Confirm } from '../parts/parts.tsx';

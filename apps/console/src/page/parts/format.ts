@@ -6,4 +6,4 @@ export {
   formatTime,
   hexId,
   plural,
-} from '@quorate/browsing/internal/checks';
+} from '@quorate/diagnosis/internal';

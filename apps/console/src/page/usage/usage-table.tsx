@@ -1,4 +1,4 @@
-import type { UsageRow } from '@quorate/browsing/internal/checks';
+import type { UsageRow } from '@quorate/browsing/internal/views';
 import { formatBytes, formatCount } from '../parts/format.ts';
 import { addressOf, keyToAddress } from '../shell/location.ts';
 

@@ -1,4 +1,4 @@
-import { type UsageView, usageView } from '@quorate/browsing/internal/checks';
+import { type UsageView, usageView } from '@quorate/browsing/internal/views';
 import type { KeyUsage, UsageResponse } from '@quorate/protocol';
 import { fromBase64, toBase64 } from '../gateway/bytes.ts';
 import { call } from '../gateway/call.ts';

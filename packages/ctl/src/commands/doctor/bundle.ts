@@ -6,7 +6,7 @@ import {
   isUnknownMethod,
   type MemberView,
   nameOf,
-} from '@quorate/browsing/internal/checks';
+} from '@quorate/diagnosis/internal';
 
 /** Text files by their paths in the bundle. */
 export type Files = readonly (readonly [path: string, text: string])[];

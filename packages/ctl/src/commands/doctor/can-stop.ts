@@ -1,4 +1,4 @@
-import { readCluster, stopAnswersOf } from '@quorate/browsing/internal/checks';
+import { readCluster, stopAnswersOf } from '@quorate/diagnosis/internal';
 import type { CommandContext } from '../../command-spec.ts';
 import { badArguments, CtlError, exitCode } from '../../ctl-error.ts';
 import { print } from '../../printing/print.ts';

@@ -1,4 +1,4 @@
-import type { ClusterSource, ClusterView } from '@quorate/browsing/internal/checks';
+import type { ClusterSource, ClusterView } from '@quorate/diagnosis/internal';
 import { expect, it } from 'vitest';
 import { compareWithEtcd } from './compare-with-etcd.ts';
 

@@ -1,10 +1,4 @@
-import {
-  type ClusterSource,
-  type ClusterView,
-  type Finding,
-  nameOf,
-  quoratectl,
-} from '@quorate/browsing/internal/checks';
+import { type ClusterSource, type ClusterView, type Finding, nameOf, quoratectl } from '@quorate/diagnosis/internal';
 
 type Json = { readonly header: { readonly revision?: string }; readonly hash?: number; compact_revision?: string };
 

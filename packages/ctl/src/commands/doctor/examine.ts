@@ -8,7 +8,7 @@ import {
   readCluster,
   readMetrics,
   recoveryFindingsIn,
-} from '@quorate/browsing/internal/checks';
+} from '@quorate/diagnosis/internal';
 import { compareWithEtcd } from './compare-with-etcd.ts';
 import type { EndpointMetrics, MemberSource } from './member-source.ts';
 

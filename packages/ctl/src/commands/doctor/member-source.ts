@@ -1,5 +1,5 @@
-import type { Certificate, ClusterSource, GivenEndpoint, MemberView } from '@quorate/browsing/internal/checks';
 import type { ClientOptions } from '@quorate/client/raw';
+import type { Certificate, ClusterSource, GivenEndpoint, MemberView } from '@quorate/diagnosis/internal';
 import { fromJson, gatewayMethod, toJson } from '@quorate/grpc-server/internal';
 import { hostTimerMsMax } from '@quorate/ports';
 import { keyText } from '@quorate/ports/internal';

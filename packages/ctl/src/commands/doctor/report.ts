@@ -8,7 +8,7 @@ import {
   plural,
   stopAnswersOf,
   wayBackOf,
-} from '@quorate/browsing/internal/checks';
+} from '@quorate/diagnosis/internal';
 import { visibleText } from '@quorate/ports/internal';
 import type { GoJson } from '../../format/go-json.ts';
 import type { Examination } from './examine.ts';

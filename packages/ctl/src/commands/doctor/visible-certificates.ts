@@ -1,9 +1,9 @@
 import { once } from 'node:events';
-import type { Certificate } from '@quorate/browsing/internal/checks';
 import { connectTls, presentedCertificates } from '@quorate/certificates';
 import { expiriesIn, expiryOf } from '@quorate/certificates/internal';
 import { parseEndpoint, type TlsOptions } from '@quorate/client/raw';
 import { placeOf } from '@quorate/client-core';
+import type { Certificate } from '@quorate/diagnosis/internal';
 import { serverNameOf } from '@quorate/ports/internal';
 
 /**

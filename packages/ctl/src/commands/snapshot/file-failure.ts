@@ -1,5 +1,5 @@
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
-import { quoted } from '@quorate/browsing/internal/checks';
+import { quoted } from '@quorate/diagnosis/internal';
 import { DiskError, recoveryAdvice } from '@quorate/ports';
 import { SnapshotError } from '@quorate/snapshot';
 import { CtlError, exitCode } from '../../ctl-error.ts';

@@ -1,4 +1,4 @@
-import { type ActivityTable, activitySummary, activityTables } from '@quorate/browsing/internal/checks';
+import { type ActivityTable, activitySummary, activityTables } from '@quorate/browsing/internal/views';
 import { keyText } from '@quorate/ports/internal';
 import type { ActivityStatusResponse } from '@quorate/protocol/internal';
 import type { CtlError } from '../../ctl-error.ts';

@@ -1,4 +1,5 @@
-import { formatBytes, formatCount, type UsageRow, type UsageView } from '@quorate/browsing/internal/checks';
+import type { UsageRow, UsageView } from '@quorate/browsing/internal/views';
+import { formatBytes, formatCount } from '@quorate/diagnosis/internal';
 import { keyText } from '@quorate/ports/internal';
 import { KeyUsage, type UsageResponse } from '@quorate/protocol';
 import type { GoJson } from '../../format/go-json.ts';

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { usageView } from '@quorate/browsing/internal/checks';
+import { usageView } from '@quorate/browsing/internal/views';
 import { type KeyRange, prefix } from '@quorate/client/raw';
 import { keyText } from '@quorate/ports/internal';
 import { RangeRequest, services, UsageRequest, type UsageResponse } from '@quorate/protocol';

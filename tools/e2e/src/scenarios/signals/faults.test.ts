@@ -1,4 +1,4 @@
-import { conditions } from '@quorate/browsing/internal/checks';
+import { conditions } from '@quorate/diagnosis/internal';
 import { expect, it } from 'vitest';
 import { faults } from './faults.ts';
 

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { conditions } from './conditions.ts';
 
 const inRepository = (path: string) => fileURLToPath(new URL(`../../../../${path}`, import.meta.url));
-const origin = 'Generated from packages/browsing/src/conditions. To update it, run `vitest run conditions -u` there.';
+const origin = 'Generated from packages/diagnosis/src/conditions. To update it, run `vitest run conditions -u` there.';
 const quoted = (text: string) => (text.includes('"') ? `'${text.replaceAll("'", "''")}'` : JSON.stringify(text));
 
 it('the alert rules are those of the conditions', async () => {

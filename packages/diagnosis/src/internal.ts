@@ -1,8 +1,7 @@
-/** The checks of the console and of `quoratectl doctor`. Unlike `internal`, this entry point loads no library. */
+/** The checks of the console and of `quoratectl doctor`. */
 
-export { type ActivityTable, activitySummary, activityTables, type MemberActivity } from './activity-tables.ts';
 export { agreementOf } from './checks/agreement-findings.ts';
-export { callerText, holderOf } from './checks/client-findings.ts';
+export { callerText, heldMany, holderOf, laggingRevisions } from './checks/client-findings.ts';
 export { type ClusterSource, isUnknownMethod } from './checks/cluster-source.ts';
 export {
   type Alarm,
@@ -39,5 +38,3 @@ export { recoveryFindingsIn } from './checks/recovery-findings.ts';
 export { stopAnswersOf } from './checks/stop-answers.ts';
 export { wayBackOf } from './checks/way-back.ts';
 export { type ConditionName, conditions } from './conditions/conditions.ts';
-export { doubtOfLocalTime } from './local-time.ts';
-export { type UsageRow, type UsageView, usageView } from './usage-view.ts';

@@ -1,4 +1,4 @@
-import { type ConditionName, conditions } from '../conditions/conditions.ts';
+import { type AdviceKey, adviceOf, type ConditionName, conditionOf, conditions } from '../conditions/conditions.ts';
 import type { Alarm } from './cluster-view.ts';
 
 /** Something that an operator should know, with advice on how to fix it. */
@@ -16,8 +16,8 @@ type Grade =
   | { readonly level: 'unchecked' | 'note'; readonly condition?: ConditionName | undefined };
 
 /** A finding that says what was seen, followed by the consequence and the advice of its condition. */
-export function found(level: Finding['level'], condition: ConditionName, seen: string, command?: string): Finding {
-  const { consequence, advice } = conditions[condition];
-  const text = `${seen} ${consequence} ${advice}`.replaceAll('`', '"');
+export function found(level: Finding['level'], key: AdviceKey, seen: string, command?: string): Finding {
+  const condition = conditionOf(key);
+  const text = `${seen} ${conditions[condition].consequence} ${adviceOf(key)}`.replaceAll('`', '"');
   return { level, condition, text, ...(command !== undefined && { command }) };
 }

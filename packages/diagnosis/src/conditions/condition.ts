@@ -14,6 +14,8 @@ export interface Condition {
   readonly evidence: string;
   readonly consequence: string;
   readonly advice: string;
+  /** The advice for each case that needs other steps. Its key is `condition/case`. */
+  readonly cases?: Readonly<Record<string, string>>;
   /** Or the condition whose alerts fire, because the member serves no metrics meanwhile. */
   readonly alerts: readonly Alert[] | 'member-down';
 }

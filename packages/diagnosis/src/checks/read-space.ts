@@ -1,5 +1,4 @@
 import { spaceAdvice } from '@quorate/protocol/internal/space-advice';
-import { fromBase64 } from '../base64.ts';
 import { type ClusterSource, isUnknownMethod } from './cluster-source.ts';
 import type { ClusterView, CountedSpace, MemberView, PrefixQuota } from './cluster-view.ts';
 import { formatBytes } from './format.ts';
@@ -69,4 +68,8 @@ export async function readSpace(
 
 function sizesOf({ name, live_bytes = '0', history_bytes = '0' }: SizesJson) {
   return { name: fromBase64(name ?? ''), liveBytes: Number(live_bytes), historyBytes: Number(history_bytes) };
+}
+
+function fromBase64(text: string): Uint8Array<ArrayBuffer> {
+  return Uint8Array.from(atob(text), (char) => char.charCodeAt(0));
 }
