@@ -5,6 +5,7 @@ import { checkH2load } from './load/h2load.ts';
 import { LoadError } from './load/load-result.ts';
 import { type BenchOptions, parseOptions, usage } from './options/bench-options.ts';
 import { OptionError } from './options/option-error.ts';
+import { cliffFailures } from './report/cliffs-table.ts';
 import { drawEndurance } from './report/endurance-picture.ts';
 import { enduranceVerdicts } from './report/endurance-verdicts.ts';
 import { describeMachine, doubtsAbout, type Machine } from './report/machine.ts';
@@ -38,8 +39,7 @@ process.exit();
 
 async function main(options: BenchOptions): Promise<void> {
   const isEndurance = options.enduranceMinutes > 0;
-  if (options.ceiling || (!isEndurance && options.scenarios.some(({ kind }) => kind !== 'kubernetes')))
-    await checkH2load();
+  if (options.ceiling || (!isEndurance && options.scenarios.some(({ kind }) => kind === 'fixed'))) await checkH2load();
   if (options.ceiling) {
     say(await runCeiling(options));
     return;
@@ -60,6 +60,7 @@ async function runLoads(run: Run): Promise<void> {
   writeResults('results', run, { summary, measurements }, (title, subtitle) =>
     drawPicture(title, `requests/s; ${subtitle}`, summary),
   );
+  if (cliffFailures(measurements).length > 0) process.exitCode = 1;
 }
 
 async function runEndurance(run: Run): Promise<void> {

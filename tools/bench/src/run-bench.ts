@@ -1,14 +1,14 @@
 import { measureCeiling } from './load/measure-ceiling.ts';
 import type { BenchOptions } from './options/bench-options.ts';
 import type { LoadMeasurement, Measurement } from './report/measurement.ts';
-import { memoryText, millisText, rateText } from './report/number-text.ts';
+import { millisText, rateText } from './report/number-text.ts';
 import { measureBulk } from './scenarios/measure-bulk.ts';
+import { measureCliffs } from './scenarios/measure-cliffs.ts';
 import { measureElection } from './scenarios/measure-election.ts';
-import { measureIdle } from './scenarios/measure-idle.ts';
 import { type KubernetesFigures, measureKubernetes } from './scenarios/measure-kubernetes.ts';
 import { prepare, runShape } from './scenarios/run-scenario.ts';
 import type { Scenario } from './scenarios/scenario.ts';
-import { type Shape, shapeName } from './scenarios/shape.ts';
+import { shapeName } from './scenarios/shape.ts';
 import { Cluster } from './servers/cluster.ts';
 import type { ServerProgram, SideName } from './servers/server-program.ts';
 
@@ -52,17 +52,10 @@ async function* runTurn(
   round: number,
   options: BenchOptions,
 ): AsyncGenerator<Measurement> {
-  const start = () =>
-    Cluster.start(program, {
-      members: scenario.members ?? options.members,
-      tls: options.tls,
-      cpus: options.serverCpus,
-      directory: options.directory,
-      firstPort: firstPorts[program.side],
-    });
   const about = { side: program.side, round, scenario: scenario.name };
-  if (scenario.kind === 'idle') {
-    yield { kind: 'idle', ...about, ...(await measureIdle(options.idle, start)) };
+  if (scenario.kind === 'cliffs') {
+    for (const scale of options.scales)
+      yield { kind: 'cliffs', ...about, scale, steps: await measureCliffs(program.program, scale, options) };
     return;
   }
   if (scenario.kind === 'kubernetes') {
@@ -70,7 +63,13 @@ async function* runTurn(
     yield { kind: 'kubernetes', ...about, figures };
     return;
   }
-  const cluster = await start();
+  const cluster = await Cluster.start(program, {
+    members: options.members,
+    tls: options.tls,
+    cpus: options.serverCpus,
+    directory: options.directory,
+    firstPort: firstPorts[program.side],
+  });
   try {
     if (scenario.kind === 'bulk') {
       yield { kind: 'bulk', ...about, ...(await measureBulk(cluster, options)) };
@@ -81,7 +80,7 @@ async function* runTurn(
       return;
     }
     await prepare(scenario, cluster, options);
-    for (const shape of shapesOf(scenario, options)) {
+    for (const shape of scenario.shape ? [scenario.shape] : options.shapes) {
       // The seed depends on the round but not on the server, so both servers get the same requests.
       yield {
         kind: 'load',
@@ -95,11 +94,6 @@ async function* runTurn(
   }
 }
 
-function shapesOf({ kind, shape }: Scenario, { idle, shapes }: BenchOptions): readonly Shape[] {
-  if (kind === 'events') return [{ connections: idle, streams: 1 }];
-  return shape === undefined ? shapes : [shape];
-}
-
 function lineOf(measurement: Measurement, { rounds }: BenchOptions): string {
   const head = `${measurement.round}/${rounds}  ${measurement.side.padEnd(7)}  ${measurement.scenario}`;
   switch (measurement.kind) {
@@ -109,8 +103,8 @@ function lineOf(measurement: Measurement, { rounds }: BenchOptions): string {
       return `${head}  ${kubernetesLine(measurement.figures)}`;
     case 'bulk':
       return `${head}  ${rateText(measurement.putsPerSecond)} puts/s, restart ${measurement.restartSeconds.toFixed(1)} s`;
-    case 'idle':
-      return `${head}  ${memoryText(measurement.connectionsBytes)} with connections, ${memoryText(measurement.watchesBytes)} with watches`;
+    case 'cliffs':
+      return `${head}  ${measurement.steps.length} steps at scale ${measurement.scale}`;
     case 'election':
       return `${head}  leader after ${Math.round(measurement.leaderMs)} ms, write after ${Math.round(measurement.writeMs)} ms`;
   }

@@ -30,12 +30,11 @@ export type GeneratorTask =
       /** Seeds the random choice of keys and of reads. */
       readonly seed: number;
     })
-  | (TaskBase & { readonly kind: 'watch'; readonly warmUpSeconds: number; readonly seconds: number })
-  | (TaskBase & { readonly kind: 'idle-connections' | 'idle-watches' | 'greedy' });
+  | (TaskBase & { readonly kind: 'greedy' });
 
 /**
- * The report that the generator prints as one line of JSON when it has finished. Idle and greedy ones print it once
- * everything is open, and run until their input closes.
+ * The report that the generator prints as one line of JSON when it has finished. A greedy one prints it once
+ * its connections are open, and runs until its input closes.
  */
 export interface GeneratorReport {
   readonly requests: number;

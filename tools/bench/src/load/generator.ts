@@ -20,7 +20,7 @@ export async function runGenerator(task: GeneratorTask, cpus: string | undefined
 }
 
 /** The result that a generator has printed. Throws a `LoadError` if it failed. */
-export function loadResultOf(name: string, outcome: ProcessOutcome): LoadResult {
+function loadResultOf(name: string, outcome: ProcessOutcome): LoadResult {
   if (outcome.status !== 0) throw new LoadError(`the generator failed (${name}):\n${outcome.stdout}${outcome.stderr}`);
   const { requests, seconds, p50Micros, p99Micros, maxMicros }: GeneratorReport = JSON.parse(outcome.stdout);
   if (requests === 0) throw new LoadError(`no answer in ${seconds} s (${name})`);
@@ -34,11 +34,8 @@ export function loadResultOf(name: string, outcome: ProcessOutcome): LoadResult 
   };
 }
 
-/**
- * Starts a generator that opens connections or watches and holds them. Returns once all are open, with a function that
- * releases them.
- */
-export async function holdIdle(task: GeneratorTask): Promise<{ readonly seconds: number; release(): Promise<void> }> {
+/** Starts a generator that runs until it is released. Returns once its connections are open. */
+export async function startGenerator(task: GeneratorTask): Promise<{ release(): Promise<void> }> {
   const child = startProcess(process.execPath, argumentsFor(task));
   let problem = '';
   child.stderr?.setEncoding('utf8').on('data', (part: string) => {
@@ -46,15 +43,13 @@ export async function holdIdle(task: GeneratorTask): Promise<{ readonly seconds:
   });
   const ended = once(child, 'exit');
   if (child.stdout === null) throw new LoadError('the generator has no output');
-  const [line] = await Promise.race([
-    once(createInterface(child.stdout), 'line') as Promise<[string]>,
+  await Promise.race([
+    once(createInterface(child.stdout), 'line'),
     ended.then(() => {
       throw new LoadError(`the generator failed (${task.kind}):\n${problem}`);
     }),
   ]);
-  const { seconds }: GeneratorReport = JSON.parse(line);
   return {
-    seconds,
     async release() {
       if (child.exitCode !== null) throw new LoadError(`the generator broke off (${task.kind}):\n${problem}`);
       child.stdin?.end();

@@ -5,7 +5,7 @@ import { promisify } from 'node:util';
 import { LoadError } from './load-result.ts';
 
 /** Compiles one of this package's load generators in Go into `directory`, and returns the program's path. */
-export async function buildGoProgram(name: 'events' | 'kubernetes', directory: string): Promise<string> {
+export async function buildGoProgram(name: 'cliffs' | 'kubernetes', directory: string): Promise<string> {
   const source = fileURLToPath(new URL(`../../${name}`, import.meta.url));
   const program = join(directory, name);
   await promisify(execFile)('go', ['build', '-C', source, '-o', program, '.']).catch((error: Error) => {

@@ -14,7 +14,7 @@ function options(argv: readonly string[]): BenchOptions {
 
 describe('the command line of the benchmark', () => {
   it('by default runs every load for which one member is enough, in four shapes, three times', () => {
-    expect(options([])).toMatchObject({ rounds: 3, seconds: 5, members: 1, tls: false, idle: 0, keys: 100_000 });
+    expect(options([])).toMatchObject({ rounds: 3, seconds: 5, members: 1, tls: false, keys: 100_000 });
     expect(options([]).shapes.map(shapeName)).toEqual(['1×1', '10×10', '10×100', '100×10']);
     expect(names([])).toEqual([
       'put-one',
@@ -23,12 +23,11 @@ describe('the command line of the benchmark', () => {
       'range-serializable',
       'mixed',
       'neighbours',
-      'watch',
-      'cluster-put',
       'kubernetes',
       'quiet-empty',
       'quiet-full',
       'bulk',
+      'cliffs',
     ]);
   });
 
@@ -38,14 +37,6 @@ describe('the command line of the benchmark', () => {
     expect(names(['--only', 'put', '--members', '3'])).toEqual(['put-one', 'put-many', 'put-all']);
     expect(() => options(['--only', 'election'])).toThrow('no load "election" with 1 member(s)');
     expect(() => options(['--only', 'pu'])).toThrow('no load "pu"');
-  });
-
-  it('adds idle connections only when asked', () => {
-    expect(names(['--only', 'watch', '--idle', '50'])).toEqual(['watch', 'idle']);
-    expect(names(['--only', 'idle', '--idle', '50'])).toEqual(['idle']);
-    expect(names(['--only', 'events', '--idle', '50'])).toEqual(['events-same', 'events-own']);
-    expect(() => options(['--only', 'idle'])).toThrow('--idle');
-    expect(() => options(['--only', 'events-own'])).toThrow('--idle');
   });
 
   it('takes one short round when it is to be quick, but what is stated counts', () => {
@@ -58,6 +49,7 @@ describe('the command line of the benchmark', () => {
 
   it.each([
     [['--rounds', '0'], '--rounds is a whole number above 0'],
+    [['--scales', '1,x'], '--scales is a whole number above 0'],
     [['--seconds', 'x'], '--seconds is a number'],
     [['--members', '2'], '--members is 1 or 3'],
     [['--shapes', '0x1'], 'is no connections×streams'],

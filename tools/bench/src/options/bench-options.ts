@@ -1,6 +1,6 @@
 import { availableParallelism, tmpdir } from 'node:os';
 import { parseArgs } from 'node:util';
-import { allScenarios, needsIdle, type Scenario } from '../scenarios/scenario.ts';
+import { allScenarios, type Scenario } from '../scenarios/scenario.ts';
 import { parseShape, type Shape } from '../scenarios/shape.ts';
 import { OptionError } from './option-error.ts';
 
@@ -41,8 +41,9 @@ export interface BenchOptions {
   /** Whether `--members 1` was given, which also applies to a database of `gigabytes`. */
   readonly isAlone: boolean;
   readonly tls: boolean;
-  /** How many idle connections, idle watch streams, and connections that watch to open. 0 skips these loads. */
-  readonly idle: number;
+  /** The cases of the load `cliffs`, separated by commas, and the factors of their sizes. */
+  readonly cases: string;
+  readonly scales: readonly number[];
   /** The processors for the servers, in `taskset`'s format. All of them if undefined. */
   readonly serverCpus: string | undefined;
   /** The processors for the load. */
@@ -84,8 +85,8 @@ export const usage = `Measures Quorate beside etcd with the same loads.
   --pod-rate N           its updates of pods a second, which the other rates follow (default: 100)
   --members 1|3          members of each cluster (default: 1). "kubernetes" has 3, except with --gigabytes and --members 1
   --tls                  clients speak TLS
-  --idle N               also measures memory with N idle connections and N idle watch streams, and the delay of
-                         events for N connections that watch (needs Go)
+  --cases NAME[,NAME]    cases of the load "cliffs", which needs Go; * is a wildcard (default: all)
+  --scales N[,N]         multiplies their sizes; two scales show how costs grow (default: 1,10; with --quick 1)
   --fast-cpu-affinity one|both
                          one: servers on processor 0, the load on the others; both: everything anywhere (default)
   --ceiling              only measures what the load generators themselves can do
@@ -103,7 +104,6 @@ export function parseOptions(argv: readonly string[]): BenchOptions | undefined 
   const quick = values.quick === true;
   const members = count('--members', values.members ?? '1');
   if (members !== 1 && members !== 3) throw new OptionError(`--members is 1 or 3, not ${members}`);
-  const idle = values.idle === undefined ? 0 : count('--idle', values.idle);
   const gigabytes = Number(values.gigabytes ?? 0);
   if (values.gigabytes !== undefined && !(gigabytes >= 0.01 && gigabytes <= 50))
     throw new OptionError(`--gigabytes is a number from 0.01 to 50, not ${values.gigabytes}`);
@@ -116,7 +116,7 @@ export function parseOptions(argv: readonly string[]): BenchOptions | undefined 
     rounds: count('--rounds', values.rounds ?? (quick ? '1' : '3')),
     seconds: duration('--seconds', values.seconds ?? (quick ? '1' : '5')),
     warmUpSeconds: quick ? 0.5 : 1,
-    scenarios: chooseScenarios(values.only, members, idle),
+    scenarios: chooseScenarios(values.only, members),
     shapes: (values.shapes ?? (quick ? '1x1,100x10' : '1x1,10x10,10x100,100x10')).split(',').map(parseShape),
     keys: count('--keys', values.keys ?? '100000'),
     bulkKeys: count('--bulk-keys', values['bulk-keys'] ?? (quick ? '100000' : '1000000')),
@@ -132,7 +132,8 @@ export function parseOptions(argv: readonly string[]): BenchOptions | undefined 
     members,
     isAlone: values.members === '1',
     tls: values.tls === true,
-    idle,
+    cases: values.cases ?? '*',
+    scales: (values.scales ?? (quick ? '1' : '1,10')).split(',').map((scale) => count('--scales', scale)),
     ...affinity(values['fast-cpu-affinity'] ?? 'both'),
     ceiling: values.ceiling === true,
     out: values.out ?? 'bench-results',
@@ -164,7 +165,8 @@ function parse(argv: readonly string[]) {
         'pod-rate': { type: 'string' },
         members: { type: 'string' },
         tls: { type: 'boolean' },
-        idle: { type: 'string' },
+        cases: { type: 'string' },
+        scales: { type: 'string' },
         'fast-cpu-affinity': { type: 'string' },
         ceiling: { type: 'boolean' },
         dir: { type: 'string' },
@@ -190,10 +192,9 @@ function duration(option: string, text: string): number {
   return value;
 }
 
-function chooseScenarios(only: string | undefined, members: number, idle: number): Scenario[] {
+function chooseScenarios(only: string | undefined, members: number): Scenario[] {
   const possible = allScenarios.filter((scenario) => members >= scenario.membersMin);
-  const runnable = possible.filter((scenario) => idle > 0 || !needsIdle(scenario));
-  if (only === undefined) return runnable;
+  if (only === undefined) return possible;
   const wanted = only.split(',');
   for (const name of wanted) {
     if (!possible.some((scenario) => matches(scenario, name))) {
@@ -202,11 +203,7 @@ function chooseScenarios(only: string | undefined, members: number, idle: number
       );
     }
   }
-  const chosen = possible.filter((scenario) => wanted.some((name) => matches(scenario, name)));
-  const lacking = chosen.find((scenario) => !runnable.includes(scenario));
-  if (lacking !== undefined) throw new OptionError(`the load "${lacking.name}" needs --idle N`);
-  if (idle > 0 && !chosen.some(needsIdle)) return [...chosen, ...possible.filter(({ kind }) => kind === 'idle')];
-  return chosen;
+  return possible.filter((scenario) => wanted.some((name) => matches(scenario, name)));
 }
 
 function matches(scenario: Scenario, name: string): boolean {

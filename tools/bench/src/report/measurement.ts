@@ -1,7 +1,7 @@
 import type { LoadResult } from '../load/load-result.ts';
 import type { BulkFigures } from '../scenarios/measure-bulk.ts';
+import type { CliffStep } from '../scenarios/measure-cliffs.ts';
 import type { ElectionTime } from '../scenarios/measure-election.ts';
-import type { IdleMemory } from '../scenarios/measure-idle.ts';
 import type { KubernetesFigures } from '../scenarios/measure-kubernetes.ts';
 import type { ServerUse } from '../scenarios/run-scenario.ts';
 import type { SideName } from '../servers/server-program.ts';
@@ -23,5 +23,5 @@ export type Measurement =
   | LoadMeasurement
   | (MeasurementBase & { readonly kind: 'kubernetes'; readonly figures: KubernetesFigures })
   | (MeasurementBase & { readonly kind: 'bulk' } & BulkFigures)
-  | (MeasurementBase & { readonly kind: 'idle' } & IdleMemory)
+  | (MeasurementBase & { readonly kind: 'cliffs'; readonly scale: number; readonly steps: readonly CliffStep[] })
   | (MeasurementBase & { readonly kind: 'election' } & ElectionTime);

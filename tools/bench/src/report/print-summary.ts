@@ -2,6 +2,7 @@ import type { BulkFigures } from '../scenarios/measure-bulk.ts';
 import { allScenarios } from '../scenarios/scenario.ts';
 import type { SideName } from '../servers/server-program.ts';
 import { median } from '../statistics/median.ts';
+import { cliffsTable } from './cliffs-table.ts';
 import { kubernetesTable } from './kubernetes-table.ts';
 import type { Measurement } from './measurement.ts';
 import { memoryText, millisText, rateText, ratioText } from './number-text.ts';
@@ -19,8 +20,8 @@ export function summaryText(measurements: readonly Measurement[]): string {
     loadTable(summarize(measurements)),
     kubernetesTable(measurements),
     bulkTable(measurements),
-    idleTable(measurements),
     electionTable(measurements),
+    cliffsTable(measurements),
   ]
     .filter((part) => part !== '')
     .join('\n\n');
@@ -81,22 +82,6 @@ function bulkTable(measurements: readonly Measurement[]): string {
     'CPU seconds',
     'peak memory',
   ];
-  return layOut([head, ...lines], 1);
-}
-
-function idleTable(measurements: readonly Measurement[]): string {
-  const idle = measurements.filter((measurement) => measurement.kind === 'idle');
-  const [first] = idle;
-  if (first === undefined) return '';
-  const count = first.count.toLocaleString('en');
-  const lines = [...Map.groupBy(idle, ({ side }) => side)].map(([side, rounds]) => {
-    const rest = median(rounds.map(({ restBytes }) => restBytes));
-    const connections = median(rounds.map(({ connectionsBytes }) => connectionsBytes));
-    const watches = median(rounds.map(({ watchesBytes }) => watchesBytes));
-    const each = (bytes: number) => `${((bytes - rest) / first.count / 1024).toFixed(1)} KiB`;
-    return [side, memoryText(rest), memoryText(connections), each(connections), memoryText(watches), each(watches)];
-  });
-  const head = ['idle', 'at rest', `${count} connections`, 'each', `${count} watch streams`, 'each'];
   return layOut([head, ...lines], 1);
 }
 

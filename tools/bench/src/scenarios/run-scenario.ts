@@ -1,8 +1,7 @@
 import { PutRequest, PutResponse, RangeRequest, services } from '@quorate/protocol';
 import { keyOf, theKey, value } from '../generator/keys.ts';
 import { checkAnswer } from '../generator/request-maker.ts';
-import { runEvents } from '../load/events.ts';
-import { holdIdle, runGenerator } from '../load/generator.ts';
+import { runGenerator, startGenerator } from '../load/generator.ts';
 import { type LoadPlan, runH2load } from '../load/h2load.ts';
 import type { LoadResult } from '../load/load-result.ts';
 import type { BenchOptions } from '../options/bench-options.ts';
@@ -73,12 +72,12 @@ export async function runShape(
   const plan: LoadPlan = {
     shape,
     seconds: options.seconds,
-    warmUpSeconds: scenario.warmUpSeconds ?? options.warmUpSeconds,
+    warmUpSeconds: options.warmUpSeconds,
     cpus: options.loadCpus,
   };
   const { greedyClients } = scenario;
   const neighbours = greedyClients
-    ? await holdIdle({ kind: 'greedy', endpoints, connections: greedyClients, streams: 1 })
+    ? await startGenerator({ kind: 'greedy', endpoints, connections: greedyClients, streams: 1 })
     : undefined;
   const before = cluster.sample();
   const startedMs = performance.now();
@@ -109,12 +108,8 @@ function runLoad(
     }
     case 'generated':
       return runGenerator({ kind: 'calls', work: scenario.work, keys: options.keys, seed, ...task }, cpus);
-    case 'watch':
-      return runGenerator({ kind: 'watch', ...task }, cpus);
-    case 'events':
-      return runEvents(endpoints[0] as ClientUrl, scenario.keys, plan);
     case 'bulk':
-    case 'idle':
+    case 'cliffs':
     case 'election':
     case 'kubernetes':
       throw new Error(`${scenario.name} has no shapes`);

@@ -13,12 +13,8 @@ interface ScenarioBase {
   readonly title: string;
   /** The load makes no sense with fewer members than this. */
   readonly membersMin: number;
-  /** The size of its cluster, regardless of the command line. */
-  readonly members?: 3;
   /** The only shape it runs in, regardless of the command line. */
   readonly shape?: Shape;
-  /** The warm-up time, if the default of one second is too short. */
-  readonly warmUpSeconds?: number;
   /** How many greedy clients ask for all keys again and again during the load. */
   readonly greedyClients?: number;
   /** Whether the keys must be written before the load starts. */
@@ -30,9 +26,7 @@ export type Scenario = ScenarioBase &
   (
     | { readonly kind: 'fixed'; readonly request: FixedRequest }
     | { readonly kind: 'generated'; readonly work: GeneratedWork }
-    /** Connections with one watch each, on the same key or each on its own. */
-    | { readonly kind: 'events'; readonly keys: 'same' | 'own' }
-    | { readonly kind: 'watch' | 'bulk' | 'idle' | 'election' }
+    | { readonly kind: 'bulk' | 'cliffs' | 'election' }
     /** With `quiet`, one light client runs instead, on databases that are empty or have the pods. */
     | { readonly kind: 'kubernetes'; readonly quiet?: 'empty' | 'full' }
   );
@@ -94,48 +88,13 @@ export const allScenarios: readonly Scenario[] = [
     greedyClients: 8,
     filled: true,
   },
-  { name: 'watch', title: 'watch fan-out, events', kind: 'watch', membersMin: 1, filled: false },
-  {
-    name: 'cluster-put',
-    title: 'put, three members, one at a time',
-    kind: 'fixed',
-    request: 'put',
-    membersMin: 1,
-    members: 3,
-    shape: { connections: 1, streams: 1 },
-    // At a few hundred requests per second, the JavaScript engine needs several seconds to compile the code that runs
-    // once per request.
-    warmUpSeconds: 6,
-    filled: false,
-  },
   { name: 'kubernetes', title: 'Kubernetes’ load', kind: 'kubernetes', membersMin: 1, filled: false },
   { name: 'quiet-empty', title: 'quiet, empty', kind: 'kubernetes', quiet: 'empty', membersMin: 1, filled: false },
   { name: 'quiet-full', title: 'quiet, with pods', kind: 'kubernetes', quiet: 'full', membersMin: 1, filled: false },
   { name: 'bulk', title: 'bulk txns, restart', kind: 'bulk', membersMin: 1, filled: false },
   { name: 'election', title: 'election after the leader’s kill', kind: 'election', membersMin: 3, filled: false },
-  {
-    name: 'events-same',
-    title: 'delay of an event for all connections',
-    kind: 'events',
-    keys: 'same',
-    membersMin: 1,
-    filled: false,
-  },
-  {
-    name: 'events-own',
-    title: 'delay of an event for one of many connections',
-    kind: 'events',
-    keys: 'own',
-    membersMin: 1,
-    filled: false,
-  },
-  { name: 'idle', title: 'idle connections and watches', kind: 'idle', membersMin: 1, filled: false },
+  { name: 'cliffs', title: 'small workloads of other users', kind: 'cliffs', membersMin: 1, filled: false },
 ];
-
-/** Whether the load needs `--idle`. */
-export function needsIdle({ kind }: Scenario): boolean {
-  return kind === 'idle' || kind === 'events';
-}
 
 /** Whether the load's requests go to all members and not just to the leader. */
 export function goesToAll(scenario: Scenario): boolean {

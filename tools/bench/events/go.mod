@@ -1,3 +1,0 @@
-module quorate.dev/bench/events
-
-go 1.24
