@@ -1,5 +1,5 @@
 import { StatusCode, type StreamCall, type WatchSink } from '@quorate/grpc-server';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { ClusterView } from '../cluster-view.ts';
 import { FakeMember } from '../testdata/fake-member.ts';
 import { WatchClient } from '../testdata/watch-client.ts';
@@ -67,5 +67,28 @@ it.each([
   expect(client.heard).toEqual([]);
   await expect.poll(() => client.heard[0]).toBe(heard);
   client.source.close();
+  hub.close();
+});
+
+it('an event costs each watcher the same, also if their client keeps pausing', async () => {
+  const member = new FakeMember();
+  const hub = new SharedWatches(member.upstream, new ClusterView(), undefined);
+  const resume = vi.spyOn(hub, 'resume');
+  const served: bigint[] = [];
+  const sink = { events: (id: bigint) => served.push(id) % 10 !== 0 } as unknown as WatchSink;
+  const source = clientWatches(hub, { header: () => undefined } as unknown as StreamCall).open(sink);
+  const ids = Array.from({ length: 500 }, (_, id) => BigInt(id));
+  for (const watchId of ids) source.add({ watchId, ...range, ...all, startRevision: member.revision + 1 });
+  await expect.poll(() => member.streams.size).toBe(1);
+  resume.mockClear();
+  member.revision++;
+  member.sendAll();
+  for (let pause = 0; pause < ids.length / 10; pause++) {
+    source.resume();
+    await Promise.resolve();
+  }
+  expect(served).toEqual(ids);
+  expect(resume.mock.calls.length).toBeLessThan(ids.length);
+  source.close();
   hub.close();
 });

@@ -75,6 +75,8 @@ class ClientWatches implements WatchSource {
   readonly #call: StreamCall;
   readonly #credentials: readonly HeaderField[];
   readonly #watchers = new Map<bigint, ClientWatcher>();
+  /** The watchers that have to be resumed, in the order in which they stalled. */
+  readonly stalled = new Set<ClientWatcher>();
   readonly progress: StreamProgress;
   /** Whether the client is reading. */
   isOpen = true;
@@ -130,6 +132,7 @@ class ClientWatches implements WatchSource {
     const watcher = this.#watchers.get(watchId);
     if (watcher === undefined) return;
     this.#watchers.delete(watchId);
+    this.stalled.delete(watcher);
     this.#hub.leave(watcher);
     if (watcher.guard) this.#hub.leave(watcher.guard);
     this.progress.reported(watcher, true);
@@ -148,9 +151,12 @@ class ClientWatches implements WatchSource {
   }
 
   #feed(): void {
-    for (const watcher of this.#watchers.values()) {
-      if (!this.isOpen) return;
-      this.#hub.resume(watcher);
+    // One that stalls again moves to the end, and waits for the next time.
+    let left = this.stalled.size;
+    for (const watcher of this.stalled) {
+      if (!this.isOpen || left-- === 0) return;
+      this.stalled.delete(watcher);
+      if (this.#watchers.get(watcher.watchId) === watcher) this.#hub.resume(watcher);
     }
   }
 
@@ -228,6 +234,10 @@ class ClientWatcher implements Follower {
 
   events(revision: number, events: readonly Uint8Array[]): void {
     this.#client.events(this.watchId, revision, events);
+  }
+
+  stalled(): void {
+    this.#client.stalled.add(this);
   }
 
   progressed(revision: number): void {

@@ -40,6 +40,8 @@ export interface Follower {
   /** Whether it currently accepts events. */
   readonly isOpen: boolean;
   events(revision: number, events: readonly Uint8Array[]): void;
+  /** Events wait for it, or its watch does. It has to be resumed when it accepts them again. */
+  stalled?(): void;
   /** It has received everything up to this revision, and nothing later. */
   progressed(revision: number): void;
   /** Events that it needs have been compacted, so it is no longer served. */

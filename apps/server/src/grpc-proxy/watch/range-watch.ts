@@ -89,7 +89,7 @@ export class RangeWatch implements FollowedWatch {
 
   feed(follower: Follower): void {
     this.#deliver(follower);
-    if (follower.isOpen) this.#trim();
+    if (follower.isOpen) this.#trim(follower.watch === this);
   }
 
   askProgress(): void {
@@ -202,13 +202,14 @@ export class RangeWatch implements FollowedWatch {
 
   #deliver(follower: Follower): void {
     // Delivering to another follower may have ended this one's call.
-    if (!follower.isOpen || follower.watch !== this) return;
-    if (follower.next >= this.recent.coveredFrom) {
-      this.recent.feed(follower);
+    if (follower.watch !== this) return;
+    if (follower.isOpen && follower.next < this.recent.coveredFrom) {
+      this.remove(follower);
+      this.#context.join(follower);
       return;
     }
-    this.remove(follower);
-    this.#context.join(follower);
+    if (follower.isOpen) this.recent.feed(follower);
+    if (follower.next < this.next) follower.stalled?.();
   }
 
   #progressed(memberRevision: number): void {
@@ -227,12 +228,14 @@ export class RangeWatch implements FollowedWatch {
    * Drops old events. If some followers are reading, the others must catch up on their own later. If none is, the
    * member is paused.
    */
-  #trim(): void {
-    const isRead = [...this.followers].some(({ isOpen }) => isOpen);
-    if (isRead || !this.recent.isFull) {
+  #trim(isRead = false): void {
+    if (isRead || !this.recent.isFull || [...this.followers].some(({ isOpen }) => isOpen)) {
       while (this.recent.isFull) this.recent.drop();
       this.#hold(false);
-    } else if (this.#isHeld || this.#context.heldWatches < limits.proxyPausedWatches.max) {
+      return;
+    }
+    for (const follower of this.followers) follower.stalled?.();
+    if (this.#isHeld || this.#context.heldWatches < limits.proxyPausedWatches.max) {
       this.#hold(true);
     } else {
       // They join again when they resume reading.
