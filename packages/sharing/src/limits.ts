@@ -67,8 +67,8 @@ export const limits = {
   keysRead: places(500_000, 'keys that one transaction, or all pending writes together, may read: half a second'),
 
   snapshots: places(16, 'snapshots being sent to clients'),
-  logins: places(16_384, 'logins that wait for their password to be checked; further ones are refused'),
-  loginsOfAddress: places(256, 'such logins from one address'),
+  logins: places(32_768, 'logins that wait for their password to be checked; further ones are refused'),
+  loginsOfAddress: places(256, 'such logins from one address, once half of those places are taken'),
   forwarded: places(64, 'requests passed on to other members, each with a connection of its own'),
   renewalsAtEtcd: places(192, 'renewals sent to an etcd leader, which takes one on each connection'),
   renewalsAtEarlier: places(80, 'the same for an earlier release, which closes connections beyond 100'),

@@ -26,7 +26,9 @@ export function createAuthBackend(pipeline: Pipeline): AuthBackend {
     disable: logged(auth.AuthDisable),
     status: logged(auth.AuthStatus),
     authenticate: pipeline.operation(auth.Authenticate, async ({ request: { name, password }, call }) =>
-      AuthenticateResponse.create({ token: await logins.login(name, password, hostOf(call.peer.address)) }),
+      AuthenticateResponse.create({
+        token: await logins.login(name, password, hostOf(call.peer.address), call.signal),
+      }),
     ),
     userAdd: logged(auth.UserAdd, async ({ name, password, options }) => {
       requireStorableName(name);

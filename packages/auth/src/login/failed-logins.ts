@@ -43,6 +43,11 @@ export class FailedLogins {
     return this.#entry(key)?.nextMs ?? 0;
   }
 
+  /** Failures since the last success. */
+  count(key: string): number {
+    return this.#entry(key)?.failures ?? 0;
+  }
+
   /** Whether the last attempt succeeded; false if it has been forgotten. */
   isKnown(key: string): boolean {
     return this.#entry(key)?.failures === 0;

@@ -1,3 +1,4 @@
+import { limits } from '@quorate/sharing';
 import { VirtualClock } from '@quorate/simulated-ports';
 import { expect, it } from 'vitest';
 import { LoginGate } from './login-gate.ts';
@@ -58,5 +59,34 @@ it('serves addresses in turn, however many logins one of them sends', async () =
   const guest = gate.check('guest', 'guest', check('guest'));
   const results = await Promise.allSettled([...flood, guest]);
   expect(order.indexOf('guest')).toBeLessThan(3);
-  expect(results.filter(({ status }) => status === 'rejected')).toHaveLength(300 - 1 - 256);
+  expect(results.filter(({ status }) => status === 'rejected')).toEqual([]);
+});
+
+it('leaves places to other addresses when a crowd has taken half of them', async () => {
+  const gate = new LoginGate({ clock: new VirtualClock(), checksMax: 1 });
+  const crowd = Array.from({ length: limits.logins.max / 2 }, () => gate.check('u', 'crowd', right));
+  await expect(gate.check('u', 'crowd', right)).rejects.toThrow('too many requests');
+  expect(await gate.check('u', 'guest', right)).toBe(true);
+  expect(new Set(await Promise.all(crowd))).toEqual(new Set([true]));
+});
+
+it('ends a login when its client gives up, and never checks its password', async () => {
+  const gate = new LoginGate({ clock: new VirtualClock(), checksMax: 1 });
+  const slow = Promise.withResolvers<boolean>();
+  const first = gate.check('u', 'here', () => slow.promise);
+  const client = new AbortController();
+  const late = gate.check('u', 'here', () => Promise.reject(new Error('checked')), client.signal);
+  const last = gate.check('u', 'here', right);
+  client.abort(new Error('deadline'));
+  await expect(late).rejects.toThrow('deadline');
+  slow.resolve(true);
+  expect([await first, await last, gate.failures]).toEqual([true, true, 0]);
+});
+
+it('checks only so many guesses that are sent at once, and still lets known users in', async () => {
+  const gate = new LoginGate({ clock: new VirtualClock(), checksMax: 1 });
+  await gate.check('known', 'here', right);
+  const guesses = Promise.allSettled(Array.from({ length: 1000 }, () => gate.check('root', 'here', wrong)));
+  expect(await gate.check('known', 'here', right)).toBe(true);
+  expect((await guesses).filter(({ status }) => status === 'fulfilled')).toHaveLength(256);
 });

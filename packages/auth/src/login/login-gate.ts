@@ -1,12 +1,16 @@
 import { type Clock, pause } from '@quorate/ports';
-import { Gate, limits } from '@quorate/sharing';
+import { Gate, limits, type Place } from '@quorate/sharing';
 import { AuthError } from '../auth-error.ts';
 import { FailedLogins } from './failed-logins.ts';
 
-/**
- * A login that would have to wait longer than this is rejected at once, because clients give up after a few seconds.
- */
+/** A login that wrong passwords would delay for longer than this is rejected at once. */
 const holdMsMax = 3_000;
+
+/**
+ * Wrong passwords from an address that a login may wait behind. Guesses that are sent all at once would otherwise be
+ * checked at full speed, because none had failed when they arrived.
+ */
+const failuresAheadMax = 256;
 
 /**
  * Limits for wrong passwords for one user from one address. The pause is short enough that clients still get the
@@ -36,14 +40,11 @@ export class LoginGate {
   readonly #byUser: FailedLogins;
   readonly #byAddress: FailedLogins;
   #failures = 0;
+  #waiting = 0;
 
   constructor({ clock, checksMax }: LoginGateOptions) {
     this.#clock = clock;
-    this.#checks = new Gate({
-      sizeMax: checksMax,
-      waitingMax: limits.logins.max,
-      waitingPerAccountMax: limits.loginsOfAddress.max,
-    });
+    this.#checks = new Gate({ sizeMax: checksMax, waitingPerAccountMax: limits.loginsOfAddress.max });
     this.#byUser = new FailedLogins(clock, perUser);
     this.#byAddress = new FailedLogins(clock, perAddress);
   }
@@ -55,11 +56,11 @@ export class LoginGate {
 
   /**
    * Runs `check`, which verifies name and password, as soon as it is this login's turn. `address` is the client's
-   * address without the port.
+   * address without the port. The login waits until `signal` aborts.
    *
-   * @throws AuthError `too-many-logins`
+   * @throws AuthError `too-many-logins`, or the reason of `signal`
    */
-  async check(name: string, address: string, check: () => Promise<boolean>): Promise<boolean> {
+  async check(name: string, address: string, check: () => Promise<boolean>, signal?: AbortSignal): Promise<boolean> {
     const user = `${address} ${name}`;
     const nowMs = this.#clock.monotonicMs();
     // A user who has logged in from this address before does not have to wait because of others at the same address.
@@ -72,7 +73,11 @@ export class LoginGate {
       this.#byUser.reserve(user, startMs);
       await pause(this.#clock, startMs - nowMs);
     }
-    if (await this.#checkInTurn(address, check)) {
+    const failuresBefore = this.#byAddress.count(address);
+    using _place = await this.#enter(address, signal);
+    const failuresAhead = this.#byAddress.count(address) - failuresBefore;
+    if (failuresAhead >= failuresAheadMax && !this.#byUser.isKnown(user)) this.#refuse();
+    if (await check()) {
       this.#byUser.succeeded(user);
       return true;
     }
@@ -87,10 +92,20 @@ export class LoginGate {
     throw new AuthError('too-many-logins');
   }
 
-  async #checkInTurn(address: string, check: () => Promise<boolean>): Promise<boolean> {
-    const entered = this.#checks.tryEnter(address);
-    if (entered === undefined && !this.#checks.mayWait(address)) this.#refuse();
-    using _place = entered ?? (await this.#checks.enter(address));
-    return await check();
+  async #enter(address: string, signal: AbortSignal | undefined): Promise<Place> {
+    signal?.throwIfAborted();
+    // A crowd at one address leaves half of the places to the others.
+    if (this.#waiting >= limits.logins.max / (this.#checks.mayWait(address) ? 1 : 2)) this.#refuse();
+    const { promise, resolve } = Promise.withResolvers<void>();
+    const wake = () => resolve();
+    const place = this.#checks.request(address, 1, wake);
+    signal?.addEventListener('abort', wake);
+    this.#waiting++;
+    await promise;
+    this.#waiting--;
+    signal?.removeEventListener('abort', wake);
+    if (signal?.aborted) place.leave();
+    signal?.throwIfAborted();
+    return place;
   }
 }

@@ -45,15 +45,16 @@ export class Logins {
   }
 
   /**
-   * Logs a user in; resolves with its token. `address` is the client's, without a port.
+   * Logs a user in; resolves with its token. `address` is the client's, without a port. Its password is not
+   * checked once `signal` has aborted.
    *
    * @throws AuthError `not-enabled`, `auth-failed`, `no-password-user`, `too-many-logins`, `verify-only-key`
    */
-  async login(name: string, password: string, address: string): Promise<string> {
+  async login(name: string, password: string, address: string, signal?: AbortSignal): Promise<string> {
     const { auth, tokens, barrier, logger, propose } = this.#options;
     await barrier();
     for (;;) {
-      const checkedRevision = await this.#checkPassword(name, password, address);
+      const checkedRevision = await this.#checkPassword(name, password, address, signal);
       const simpleToken = 'drawLetters' in tokens ? tokens.drawLetters() : '';
       const request = InternalAuthenticateRequest.create({ name, simpleToken });
       const { token, authRevision } = await propose(request, InternalAuthenticateRequest.encode(request));
@@ -74,24 +75,24 @@ export class Logins {
   }
 
   /** Resolves with the auth revision at which the password was correct. */
-  async #checkPassword(name: string, password: string, address: string): Promise<number> {
+  async #checkPassword(name: string, password: string, address: string, signal?: AbortSignal): Promise<number> {
     const { auth, logger, passwords } = this.#options;
     if (!auth.isEnabled) throw new AuthError('not-enabled');
     if (name.length > textLengthMax || password.length > textLengthMax) throw new AuthError('auth-failed');
     let revision = 0;
     try {
-      const isRight = await this.#gate.check(name, address, async () => {
+      const check = async () => {
         this.#decoy ??= await passwords.hash('');
         revision = auth.revision;
         const hash = auth.passwordOf(name);
         const matches = await passwords.matches(password, hash ?? this.#decoy);
         return matches && hash !== undefined;
-      });
-      if (!isRight) throw new AuthError('auth-failed');
+      };
+      if (!(await this.#gate.check(name, address, check, signal))) throw new AuthError('auth-failed');
       return revision;
     } catch (error) {
       // Not logged, because a flood of logins would fill the log.
-      if ((error as AuthError).code === 'too-many-logins') throw error;
+      if ((error as AuthError).code === 'too-many-logins' || error === signal?.reason) throw error;
       logger.warn('invalid authentication was requested', { user: name, error: (error as Error).message });
       throw error;
     }
