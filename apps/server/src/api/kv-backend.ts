@@ -1,6 +1,7 @@
-import type { KvBackend, Responder } from '@quorate/grpc-server';
+import { accountOf, type Call, type KvBackend, type Responder } from '@quorate/grpc-server';
 import type { AppliedResults, LoggedRequests, Member } from '@quorate/member';
 import { deleteRangeAnswer, encodePutResponse, txnAnswer } from '@quorate/mvcc-store';
+import { largeAnswerInSlices } from '@quorate/mvcc-store/internal';
 import type { Clock, Logger } from '@quorate/ports';
 import { services } from '@quorate/protocol';
 import { rowFor, rowOf } from '@quorate/protocol/internal';
@@ -29,12 +30,12 @@ export function createKvBackend(pipeline: Pipeline, clock: Clock, logger: Logger
     streamedRange,
     range: (request, raw, call) => new Promise((respond, fail) => streamedRange(request, raw, call, { respond, fail })),
     put: (request, raw, call, responder) =>
-      pipeline.enter(rows.put, request, call, new KeyWrite(member, 'put', raw, responder)),
+      pipeline.enter(rows.put, request, call, new KeyWrite(member, 'put', raw, call, responder)),
     deleteRange: (request, raw, call, responder) =>
-      pipeline.enter(rows.deleteRange, request, call, new KeyWrite(member, 'deleteRange', raw, responder)),
+      pipeline.enter(rows.deleteRange, request, call, new KeyWrite(member, 'deleteRange', raw, call, responder)),
     txn(request, raw, call, responder) {
       const work = rowFor(rows.txn, request).entry
-        ? new KeyWrite(member, 'txn', raw, responder)
+        ? new KeyWrite(member, 'txn', raw, call, responder)
         : new KeyRead(reader, 'readonlyTxn', request, call, responder);
       pipeline.enter(rows.txn, request, call, work);
     },
@@ -48,11 +49,13 @@ class KeyWrite<K extends keyof typeof encoders> implements Work<LoggedRequests[K
   readonly #kind: K;
   readonly #responder: Responder;
   readonly #raw: Uint8Array;
+  readonly #call: Call;
 
-  constructor(member: Member, kind: K, raw: Uint8Array, responder: Responder) {
+  constructor(member: Member, kind: K, raw: Uint8Array, call: Call, responder: Responder) {
     this.#member = member;
     this.#kind = kind;
     this.#raw = raw;
+    this.#call = call;
     this.#responder = responder;
   }
 
@@ -64,7 +67,14 @@ class KeyWrite<K extends keyof typeof encoders> implements Work<LoggedRequests[K
   applied(result: AppliedResults[K]): void {
     // This runs while log entries are being applied, and an answer that cannot be encoded must not interrupt that.
     try {
-      this.#responder.respond(encoders[this.#kind](headerOf(this.#member), result as never));
+      const header = headerOf(this.#member);
+      const slices = largeAnswerInSlices(header, result);
+      if (slices === undefined) this.#responder.respond(encoders[this.#kind](header, result as never));
+      else {
+        Promise.resolve(this.#member.state.store.sharing.turns.run(accountOf(this.#call), slices))
+          .then((parts) => this.#responder.respond(parts))
+          .catch((error) => this.#responder.fail(error));
+      }
     } catch (error) {
       this.#responder.fail(error);
     }

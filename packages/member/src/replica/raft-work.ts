@@ -44,12 +44,13 @@ export class RaftWork implements RaftLoopDelegate {
     const { applier, readQueues, snapshots, state } = this.#parts;
     const isDone = applier.apply(entries);
     for (const listener of [...readQueues, snapshots]) listener.applied(state.consistentIndex.index);
-    state.watchHub.flush();
+    state.watchHub.beginFlush();
     return isDone;
   }
 
   roomToApply(entries: readonly Entry[]): Promise<void> | undefined {
-    return this.#parts.state.roomForChanges() ?? this.#records.fetch(entries);
+    const { state } = this.#parts;
+    return state.watchHub.busy ?? state.roomForChanges() ?? this.#records.fetch(entries);
   }
 
   readState(context: Uint8Array, index: number): void {

@@ -1,9 +1,9 @@
 import { DeleteRangeRequest } from '@quorate/protocol';
-import { Account, Gate, HeldBytes } from '@quorate/sharing';
+import { Account, allAtOnce, Gate, HeldBytes } from '@quorate/sharing';
 import { expect, it } from 'vitest';
-import type { StoreState } from '../state/store-state.ts';
+import type { WorkSlice } from '../state/work-slice.ts';
 import { remove } from '../testdata/requests.ts';
-import { requireSendableDeletion } from './answer-size.ts';
+import { type AnswerRoom, requireSendableDeletion } from './answer-size.ts';
 import type { RangeScan } from './range-scan.ts';
 import { scanInSlices } from './scan-in-slices.ts';
 
@@ -30,23 +30,24 @@ it('a range ends as soon as it has read more than a client can receive', () => {
 });
 
 it('a deletion that would answer with more than a client can receive is refused', () => {
-  const sizes = [gibibyte, gibibyte, gibibyte];
-  const state = {
-    index: {
-      find: () => 1,
-      visit: (_start: Uint8Array, _end: Uint8Array, visit: (entry: number) => boolean) => {
-        for (const entry of sizes.keys()) visit(entry);
-      },
-      entries: { isDeleted: (entry: number) => entry === 2, valueBytes: (entry: number) => sizes[entry] },
+  const sizes = [gibibyte, gibibyte];
+  const slice: Pick<WorkSlice, 'measure'> = {
+    *measure(_, add) {
+      for (const size of sizes) {
+        add(size);
+        yield;
+      }
     },
-  } as unknown as StoreState;
+  };
+  const check = (request: DeleteRangeRequest, memory?: AnswerRoom) =>
+    allAtOnce(requireSendableDeletion(request, slice, memory));
   const everything = DeleteRangeRequest.create({ ...remove('a', 'b'), prevKv: true });
-  expect(() => requireSendableDeletion(state, everything)).toThrow(tooLarge);
-  requireSendableDeletion(state, { ...everything, prevKv: false });
-  requireSendableDeletion(state, { ...everything, rangeEnd: new Uint8Array(0) });
+  expect(() => check(everything)).toThrow(tooLarge);
+  check({ ...everything, prevKv: false });
+  check({ ...everything, rangeEnd: new Uint8Array(0) });
   sizes[1] = 0;
-  requireSendableDeletion(state, everything);
+  check(everything);
   const memory = (free: number) => ({ shareOfAnswer: (bytes: number) => bytes / free });
-  expect(() => requireSendableDeletion(state, everything, memory(gibibyte))).toThrow('needs more memory');
-  expect(requireSendableDeletion(state, everything, memory(4 * gibibyte))).toBe(250_000);
+  expect(() => check(everything, memory(gibibyte))).toThrow('needs more memory');
+  expect(check(everything, memory(4 * gibibyte))).toBe(250_000);
 });

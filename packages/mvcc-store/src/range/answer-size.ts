@@ -1,16 +1,13 @@
 import type { DeleteRangeRequest } from '@quorate/protocol';
 import { type HeldBytes, limits, type Sharing } from '@quorate/sharing';
-import type { StoreState } from '../state/store-state.ts';
+import type { StoreSlices, WorkSlice } from '../state/work-slice.ts';
 import { StoreError } from '../store-error.ts';
 import { rangeEndOf } from '../tree-index/key-text.ts';
 
 /** The largest answer that gRPC clients can receive, in bytes. */
 const answerBytesMax = 2 ** 31 - 1;
 
-/**
- * Keys that a txn may read while nothing else can happen, which takes about half a second. All members apply a txn that
- * writes in one piece, and the leader must not miss its heartbeats meanwhile. Kubernetes reads one key.
- */
+/** Keys that a txn may read while all other writes wait, which takes about half a second. Kubernetes reads one key. */
 export const keysReadMax: number = limits.keysRead.max;
 
 export type AnswerRoom = Pick<Sharing, 'shareOfAnswer'>;
@@ -38,15 +35,15 @@ export function hold(held: HeldBytes, bytes: number): void {
  *
  * @throws StoreError `answer-too-large`, `answer-beyond-memory`
  */
-export function requireSendableDeletion(
-  { index }: Pick<StoreState, 'index'>,
+export function* requireSendableDeletion(
   { key, rangeEnd, prevKv }: DeleteRangeRequest,
+  slice: Pick<WorkSlice, 'measure'>,
   memory?: AnswerRoom,
-): number {
+): StoreSlices<number> {
   if (!prevKv || rangeEnd.length === 0) return 0;
   let bytes = 0;
-  index.visit(key, rangeEndOf(key, rangeEnd), (entry) => {
-    if (!index.entries.isDeleted(entry)) bytes += index.entries.valueBytes(entry);
+  yield* slice.measure({ start: key, end: rangeEndOf(key, rangeEnd), revision: 0 }, (more) => {
+    bytes += more;
     return true;
   });
   requireSendable(bytes);

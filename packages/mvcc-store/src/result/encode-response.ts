@@ -99,7 +99,9 @@ export function encodeTxnResponse(header: AnswerHeader, result: TxnResult): Uint
 export function deleteRangeAnswer(header: AnswerHeader, result: DeleteRangeResult): Uint8Array | Uint8Array[] {
   const full = headerOf(header, result.revision);
   const size = deleteRangeSize(full, result);
-  return size > encodedSliceBytes.max ? deleteRangeParts(full, result) : wholeDeleteRange(full, result, size);
+  return size > encodedSliceBytes.max
+    ? allAtOnce(deleteRangeParts(full, result))
+    : wholeDeleteRange(full, result, size);
 }
 
 /** The same as {@link encodeTxnResponse}, but in consecutive parts if it is large. */
@@ -107,7 +109,37 @@ export function txnAnswer(header: AnswerHeader, result: TxnResult): Uint8Array |
   const full = headerOf(header, result.revision);
   const sizes: number[] = [];
   const size = txnSize(full, result, sizes);
-  return size > encodedSliceBytes.max ? txnParts(full, result) : wholeTxn(full, result, size, sizes);
+  return size > encodedSliceBytes.max ? allAtOnce(txnParts(full, result)) : wholeTxn(full, result, size, sizes);
+}
+
+/** The parts of either answer in slices; undefined if it is so small that it needs none. */
+export function largeAnswerInSlices(
+  header: AnswerHeader,
+  result: PutResult | DeleteRangeResult | TxnResult,
+): Slices<Uint8Array[]> | undefined {
+  if ('responses' in result)
+    return bytesLeftAfter(result.responses, encodedSliceBytes.max) < 0
+      ? txnParts(headerOf(header, result.revision), result)
+      : undefined;
+  const isLarge = 'prevKvs' in result && bytesLeftAfterAll(result.prevKvs, encodedSliceBytes.max) < 0;
+  return isLarge ? deleteRangeParts(headerOf(header, result.revision), result) : undefined;
+}
+
+/** Subtracts the sizes of the versions that have to be copied, until nothing is left. */
+function bytesLeftAfter(responses: readonly OperationResult[], bytes: number): number {
+  let left = bytes;
+  for (const response of responses) {
+    if (response.case === 'txn') left = bytesLeftAfter(response.value.responses, left);
+    else if (response.case === 'put') left -= response.value.prevKv?.length ?? 0;
+    else left = bytesLeftAfterAll(response.case === 'range' ? response.value.kvs : response.value.prevKvs, left);
+  }
+  return left;
+}
+
+function bytesLeftAfterAll(kvs: readonly Uint8Array[], bytes: number): number {
+  let left = bytes;
+  for (let at = 0; at < kvs.length && left >= 0; at++) left -= (kvs[at] as Uint8Array).length;
+  return left;
 }
 
 /** The bytes of an encoded response with nothing but the revision in its header. */
@@ -129,31 +161,33 @@ function wholeTxn(header: ResponseHeader, result: TxnResult, size: number, sizes
 }
 
 // Parts fit into memory that earlier answers have used. One large array needs new memory from the system.
-function txnParts(header: ResponseHeader, result: TxnResult): Uint8Array[] {
-  const start = encodeTxnResponse(header, { ...result, revision: header.revision, responses: [] });
-  const fields = result.responses.flatMap((response) =>
-    delimitedParts(responsesTag, delimitedParts(operationTags[response.case], operationParts(response))),
-  );
-  return [start, ...fields];
+function* txnParts(header: ResponseHeader, result: TxnResult): Slices<Uint8Array[]> {
+  const parts = [encodeTxnResponse(header, { ...result, revision: header.revision, responses: [] })];
+  for (const response of result.responses) {
+    const operation = delimitedParts(operationTags[response.case], yield* operationParts(response));
+    for (const part of delimitedParts(responsesTag, operation)) parts.push(part);
+  }
+  return parts;
 }
 
-function operationParts(response: OperationResult): Uint8Array[] {
+function* operationParts(response: OperationResult): Slices<Uint8Array[]> {
   const header = innerHeader(response.case === 'txn' ? 0 : response.value.revision);
   switch (response.case) {
     case 'range':
-      return rangeResponseParts(header, response.value);
+      return yield* rangeResponseInSlices(header, response.value);
     case 'put':
+      if (response.value.prevKv !== undefined) yield;
       return [encodePutResponse(header, response.value)];
     case 'deleteRange':
-      return deleteRangeParts(header, response.value);
+      return yield* deleteRangeParts(header, response.value);
     case 'txn':
-      return txnParts(header, response.value);
+      return yield* txnParts(header, response.value);
   }
 }
 
-function deleteRangeParts(header: ResponseHeader, result: DeleteRangeResult): Uint8Array[] {
+function* deleteRangeParts(header: ResponseHeader, result: DeleteRangeResult): Slices<Uint8Array[]> {
   const packed = new PackedVersions(deletedPrevKvsTag);
-  for (let at = 0; at < result.prevKvs.length; ) at = packed.push(result.prevKvs, at, encodedSliceBytes.max);
+  for (let at = 0; at < result.prevKvs.length; yield) at = packed.push(result.prevKvs, at, encodedSliceBytes.max);
   return [encodeDeleteRangeResponse(header, { ...result, prevKvs: [] }), ...packed.parts];
 }
 

@@ -48,6 +48,8 @@ export class StoreState {
   recordSum = 0;
   /** Kept from the first comparison with other members on. */
   writtenSums: WrittenSums | undefined = undefined;
+  /** Resolves when the pages that the next slice of a write reads are in memory; undefined if they are. */
+  fetchForWrite: Promise<void> | undefined = undefined;
   #readAheadMs = Number.NEGATIVE_INFINITY;
 
   constructor(backend: Backend, index: TreeIndex, valueCacheBytesMax: number) {
@@ -111,9 +113,12 @@ export class StoreState {
     return this.#read(entry, entries.mainAt(entry, position), entries.subAt(entry, position), bytes, isTransient);
   }
 
-  /** The encoded KeyValue of a key at a revision; undefined if the key did not exist or the revision is compacted. */
-  readKeyAt(key: string, revision: number, isTransient = false): Uint8Array | undefined {
-    if (revision < this.compactRevision) return undefined;
+  /**
+   * The encoded KeyValue of a key at a revision; undefined if the key did not exist, or the revision is below `floor`.
+   * Only a caller that has pinned history may pass an earlier compaction's revision for that.
+   */
+  readKeyAt(key: string, revision: number, isTransient = false, floor = this.compactRevision): Uint8Array | undefined {
+    if (revision < floor) return undefined;
     const entry = this.index.find(keyBytes(key));
     if (entry === 0) return undefined;
     const position = this.index.entries.positionAt(entry, revision);
@@ -164,17 +169,18 @@ export class StoreState {
   }
 
   /**
-   * Calls `visit` for each record from a revision on, in order, until it returns false.
+   * Calls `visit` for each record from a revision and `firstSub` on, in order, until it returns false.
    *
    * @throws StoreError `corrupt` at a gap in the history, which would make a watcher miss an event, or at a record
    *   that cannot be decoded
    */
-  visitRecords(revision: number, visit: (recordKey: Uint8Array, kv: Uint8Array) => boolean): void {
+  visitRecords(revision: number, visit: (recordKey: Uint8Array, kv: Uint8Array) => boolean, firstSub = 0): void {
     const cursor = this.backend.bucket('key').cursor();
     const checkedFrom = Math.max(revision, this.gaplessFrom, this.compactRevision + 1);
-    let lastMain = checkedFrom - 1;
-    let lastSub = Number.POSITIVE_INFINITY;
-    for (let isThere = cursor.seek(revisionKey(revision, 0)); isThere; isThere = cursor.next()) {
+    const isWithin = firstSub > 0 && checkedFrom === revision;
+    let lastMain = isWithin ? revision : checkedFrom - 1;
+    let lastSub = isWithin ? firstSub - 1 : Number.POSITIVE_INFINITY;
+    for (let isThere = cursor.seek(revisionKey(revision, firstSub)); isThere; isThere = cursor.next()) {
       const { key } = cursor;
       const main = mainOf(key);
       if (main >= checkedFrom) {

@@ -29,6 +29,7 @@ import type {
   TxnResult,
 } from '../result/results.ts';
 import type { StoreState } from '../state/store-state.ts';
+import { type StoreSlices, WorkSlice } from '../state/work-slice.ts';
 import { StoreError } from '../store-error.ts';
 import { keyBytes } from '../tree-index/key-text.ts';
 import type { TreeIndex } from '../tree-index/tree-index.ts';
@@ -207,10 +208,15 @@ export class Store {
    */
   *writeTxnSliced(request: TxnRequest, isAwaited = true): Generator<void, TxnResult> {
     const state = this.#state;
-    const decided = decideTxn(state, request);
-    checkTxn(state, this.#leases, decided, isAwaited);
-    const result = yield* this.#write((writing) => runTxn(state, writing, decided, isAwaited));
-    this.#counters.countTxn(decided.operations, result.responses);
+    const leases = this.#leases;
+    let operations: readonly RequestOp[] = [];
+    const result = yield* this.#write(function* decideAndRun(writing) {
+      const decided = yield* decideTxn(state, request, state.revision, writing.slice);
+      checkTxn(state, leases, decided, isAwaited);
+      operations = decided.operations;
+      return yield* runTxn(state, writing, decided, isAwaited);
+    });
+    this.#counters.countTxn(operations, result.responses);
     return result;
   }
 
@@ -249,26 +255,32 @@ export class Store {
   ): Slices<TxnResult | StreamedResult> {
     const fetched = fetchCompared(this.#state, request);
     if (fetched) yield fetched;
-    // The comparisons look at the latest version of each key, which a large write may be changing.
+    // While a large write is changing keys, comparisons would have to read their earlier versions from the database.
     while (this.#state.backend.unfinishedChange !== undefined) yield this.#state.backend.unfinishedChange;
-    this.#state.backend.requireRunning();
-    requireFewReads(this.#state, request, false);
-    const decided = decideTxn(this.#state, request);
-    checkTxn(this.#state, this.#leases, decided);
-    this.#counters.countTxn(decided.operations, []);
-    return yield* readTxn(this.#state, decided, held, packs, stream);
+    const state = this.#state;
+    const { revision } = state;
+    state.backend.requireRunning();
+    const slice = new WorkSlice(state);
+    const release = state.pins.pin(revision);
+    try {
+      yield* requireFewReads(state, request, false, slice);
+      const decided = yield* decideTxn(state, request, revision, slice);
+      checkTxn(state, this.#leases, decided);
+      this.#counters.countTxn(decided.operations, []);
+      return yield* readTxn(state, decided, revision, held, packs, stream);
+    } finally {
+      release();
+    }
   }
 
   /**
-   * Checks a txn that writes before it enters the log, since all members apply it in one piece. Returns the time that
-   * its reads take, or their share of memory, as a number of keys.
+   * Checks a txn that writes before it enters the log, since all other writes wait while it is applied. Returns the time
+   * that its reads take, or their share of memory, as a number of keys.
    *
    * @throws StoreError `too-many-operations`, `answer-beyond-memory`, `deletion-beyond-memory`
    */
   requireFewReads(request: TxnRequest): number {
-    const reads = requireFewReads(this.#state, request, true, this.sharing);
-    requireMemoryToDelete(this.#state, { case: 'requestTxn', value: request }, this.sharing);
-    return reads;
+    return allAtOnce(this.#checkWrite({ case: 'requestTxn', value: request }));
   }
 
   /**
@@ -277,8 +289,44 @@ export class Store {
    * @throws StoreError `answer-too-large`, `answer-beyond-memory`, `deletion-beyond-memory`
    */
   requireSendableDeletion(request: DeleteRangeRequest): number {
-    requireMemoryToDelete(this.#state, { case: 'requestDeleteRange', value: request }, this.sharing);
-    return requireSendableDeletion(this.#state, request, this.sharing);
+    return allAtOnce(this.#checkWrite({ case: 'requestDeleteRange', value: request }));
+  }
+
+  /**
+   * Makes either check without blocking the event loop. Only a long one returns a promise, and is charged to `account`.
+   *
+   * @internal
+   */
+  checkWrite(request: RequestOp['request'], account?: Account): number | Promise<number> {
+    const slices = this.#checkWrite(request);
+    const { done, value } = slices.next();
+    return done
+      ? value
+      : this.sharing.reads.run(
+          () => slices,
+          account,
+          () => this.#requireWanted(),
+        );
+  }
+
+  *#checkWrite(request: RequestOp['request']): StoreSlices<number> {
+    const state = this.#state;
+    const slice = new WorkSlice(state);
+    const isTxn = request?.case === 'requestTxn';
+    const reads = isTxn ? yield* requireFewReads(state, request.value, true, slice, this.sharing) : 0;
+    yield* requireMemoryToDelete(state, request, slice, this.sharing);
+    if (request?.case !== 'requestDeleteRange') return reads;
+    return yield* requireSendableDeletion(request.value, slice, this.sharing);
+  }
+
+  /**
+   * Resolves when the pages that the next slice of a write reads are in memory; undefined if they are. A caller that
+   * does not wait for it gets the same result, but blocks on the disk.
+   *
+   * @internal
+   */
+  get fetchForWrite(): Promise<void> | undefined {
+    return this.#state.fetchForWrite;
   }
 
   /** Deletes a revoked lease's keys in one revision, and returns it. Keys have one character for each byte. */
@@ -292,11 +340,10 @@ export class Store {
     const counters = this.#counters;
     yield* this.#write(function* deleteAll(writing) {
       for (const key of keys) {
+        if (writing.slice.isOver) yield* writing.slice.pause();
         counters.deletes++;
         const entry = index.findAlive(keyBytes(key));
-        if (entry === 0) continue;
-        writing.delete(entry);
-        if (writing.isSliceFull) yield;
+        if (entry !== 0) writing.delete(entry);
       }
     });
     return this.#state.revision;
@@ -404,6 +451,25 @@ export class Store {
     return fetchFor(this.#state, operations, withPrevious);
   }
 
+  /**
+   * Keeps history from a revision on, with the versions that it replaces, until `release` is called. That must happen
+   * when the store is restored or closed, at the latest.
+   *
+   * @internal
+   */
+  pinHistory(revision: number): { readonly state: StoreState; readonly release: () => void } {
+    return { state: this.#state, release: this.#state.pins.pin(revision - 1) };
+  }
+
+  /**
+   * Begins to count work on the current database.
+   *
+   * @internal
+   */
+  beginSlice(recordsMax: number): WorkSlice {
+    return new WorkSlice(this.#state, recordsMax);
+  }
+
   /** Call it before {@link visitHistory}. If the disk is slow, the promise resolves when some records are in memory. */
   fetchHistory(revision: number): Promise<void> | undefined {
     return this.#state.fetchRecords(revisionKey(revision, 0));
@@ -411,10 +477,10 @@ export class Store {
 
   /**
    * Calls `visit` with each record from `revision` on, in order and as stored in the database, until it returns false.
-   * Used to catch watchers up.
+   * Used to catch watchers up. The first `firstSub` records of that revision are left out.
    */
-  visitHistory(revision: number, visit: (recordKey: Uint8Array, kv: Uint8Array) => boolean): void {
-    this.#state.visitRecords(revision, visit);
+  visitHistory(revision: number, visit: (recordKey: Uint8Array, kv: Uint8Array) => boolean, firstSub = 0): void {
+    this.#state.visitRecords(revision, visit, firstSub);
   }
 
   /** Stops background work. The backend stays open; its owner closes it. */
@@ -428,8 +494,8 @@ export class Store {
   }
 
   /** Runs a request that has been checked, in slices. The generator returns the result. */
-  #write<Result>(run: (writing: Writing) => Generator<void, Result>): Generator<void, Result> {
-    return writeInSlices(this.#beginWriting(), this.#state.backend, run, (writing) => this.#publish(writing));
+  #write<Result>(run: (writing: Writing) => StoreSlices<Result>): Generator<void, Result> {
+    return writeInSlices(this.#beginWriting(), this.#state, run, (writing) => this.#publish(writing));
   }
 
   #beginWriting(): Writing {

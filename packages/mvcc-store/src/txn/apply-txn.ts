@@ -6,8 +6,9 @@ import { isStreamable } from '../range/range-order.ts';
 import { RangeScan, rangeSliceBytes, rangeSliceKeys, requireKnownOrder } from '../range/range-scan.ts';
 import { scanUpTo } from '../range/scan-in-slices.ts';
 import { type StreamContext, StreamedResponse } from '../range/streamed-response.ts';
-import type { OperationResult, TxnResult } from '../result/results.ts';
+import type { OperationResult, RangeResult, TxnResult } from '../result/results.ts';
 import type { StoreState } from '../state/store-state.ts';
+import type { StoreSlices, WorkSlice } from '../state/work-slice.ts';
 import type { LeaseKeeper } from '../store/store-options.ts';
 import { StoreError } from '../store-error.ts';
 import { applyDeleteRange, applyPut, requireKeyToKeep, requireLease } from '../write/apply-write.ts';
@@ -22,13 +23,18 @@ export interface DecidedTxn {
   readonly nested: readonly DecidedTxn[];
 }
 
-/** Evaluates all comparisons, including those of nested txns, against the state before anything runs. */
-export function decideTxn(state: StoreState, request: TxnRequest): DecidedTxn {
-  const succeeded = allHold(state, request.compare);
+/** Evaluates all comparisons, including those of nested txns, at the revision before anything runs. */
+export function* decideTxn(
+  state: StoreState,
+  request: TxnRequest,
+  revision: number,
+  slice: WorkSlice,
+): StoreSlices<DecidedTxn> {
+  const succeeded = yield* allHold(state, request.compare, revision, slice);
   const operations = succeeded ? request.success : request.failure;
   const nested: DecidedTxn[] = [];
   for (const { request: operation } of operations) {
-    if (operation?.case === 'requestTxn') nested.push(decideTxn(state, operation.value));
+    if (operation?.case === 'requestTxn') nested.push(yield* decideTxn(state, operation.value, revision, slice));
   }
   return { succeeded, operations, nested };
 }
@@ -67,20 +73,20 @@ function checkRangeRevision(state: StoreState, { revision }: RangeRequest): void
 
 /**
  * Runs a txn that only reads, in slices; the generator returns the result. Everything comes from the revision at which
- * the comparisons were evaluated, whatever is written or compacted in the meantime. With `stream`, a large
- * response is only measured.
+ * the comparisons were evaluated and which the caller has pinned, whatever is written or compacted in the meantime.
+ * With `stream`, a large response is only measured.
  */
 export function* readTxn(
   state: StoreState,
   { succeeded, operations }: DecidedTxn,
+  revision: number,
   held: HeldBytes,
   packs: boolean,
   stream: StreamContext | undefined,
 ): Slices<TxnResult | StreamedResponse> {
-  const { revision } = state;
   const scans = operations.map(({ request }) => {
     assert(request?.case === 'requestRange', 'the txn only reads');
-    return new RangeScan(state, request.value, revision);
+    return new RangeScan(state, request.value, revision, request.value.revision <= 0);
   });
   const release = state.pins.pin(scans.reduce((oldest, scan) => Math.min(oldest, scan.revision), revision));
   try {
@@ -119,12 +125,15 @@ export function* runTxn(
   writing: Writing,
   txn: DecidedTxn,
   readsRanges: boolean,
-): Generator<void, TxnResult> {
+): StoreSlices<TxnResult> {
   const responses: OperationResult[] = [];
   let nestedSeen = 0;
   /** Shared by all puts that return nothing else, because they have the same revision. */
   let plainPut: OperationResult | undefined;
+  const { slice } = writing;
   for (const { request } of txn.operations) {
+    if (slice.isOver) yield* slice.pause();
+    slice.spend(1);
     switch (request?.case) {
       case 'requestRange': {
         if (!readsRanges) {
@@ -132,8 +141,7 @@ export function* runTxn(
           break;
         }
         const scan = new RangeScan(state, request.value, writing.readRevision);
-        scan.step(Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY);
-        responses.push({ case: 'range', value: scan.result() });
+        responses.push({ case: 'range', value: yield* readWithin(scan, slice) });
         break;
       }
       case 'requestPut': {
@@ -155,4 +163,22 @@ export function* runTxn(
     }
   }
   return { revision: writing.readRevision, succeeded: txn.succeeded, responses };
+}
+
+/** Reads a range as part of a write. Nothing else is written meanwhile, so it needs no pin. */
+function* readWithin(scan: RangeScan, slice: WorkSlice): StoreSlices<RangeResult> {
+  for (let isRead = false; !isRead; ) {
+    if (slice.isOver) yield* slice.pause();
+    yield* slice.fetch(() => scan.fetch(rangeSliceKeys.max, undefined));
+    const { keysRead, bytesRead } = scan;
+    isRead = scan.step(rangeSliceKeys.max, rangeSliceBytes.max);
+    // A step that has only passed deleted keys has read none.
+    slice.spend(isRead ? scan.keysRead - keysRead : rangeSliceKeys.max, scan.bytesRead - bytesRead);
+  }
+  const sorting = scan.resultInSlices();
+  for (;;) {
+    const { done, value } = sorting.next();
+    if (done) return value;
+    yield* slice.pause();
+  }
 }

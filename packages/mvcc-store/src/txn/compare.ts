@@ -1,30 +1,40 @@
 import { type Compare, CompareResult, CompareTarget, emptyBytes, KeyValue } from '@quorate/protocol';
+import { readVersion } from '../range/range-scan.ts';
 import type { StoreState } from '../state/store-state.ts';
+import type { StoreSlices, WorkSlice } from '../state/work-slice.ts';
 import { rangeEndOf } from '../tree-index/key-text.ts';
 
 /** Stands in for a missing key in comparisons. */
 const missing: KeyValue = KeyValue.create();
 
-/** Whether all comparisons hold; true if there are none. */
-export function allHold(state: StoreState, compares: readonly Compare[]): boolean {
+/** Whether all comparisons hold at a revision, which no compaction may pass meanwhile; true if there are none. */
+export function* allHold(
+  state: StoreState,
+  compares: readonly Compare[],
+  revision: number,
+  slice: WorkSlice,
+): StoreSlices<boolean> {
   for (const compare of compares) {
-    if (!holds(state, compare)) return false;
+    if (slice.isOver) yield* slice.pause();
+    slice.spend(1);
+    const holds =
+      compare.rangeEnd.length === 0
+        ? keyHolds(state, compare, state.index.find(compare.key), revision, slice)
+        : yield* rangeHolds(state, compare, revision, slice);
+    if (!holds) return false;
   }
   return true;
 }
 
 /** Whether a comparison holds for every key in its range. An empty range counts as a missing key. */
-function holds(state: StoreState, compare: Compare): boolean {
-  if (compare.rangeEnd.length === 0) {
-    const entry = state.index.findAlive(compare.key);
-    return entry === 0 ? missingHolds(compare) : entryHolds(state, compare, entry);
-  }
+function* rangeHolds(state: StoreState, compare: Compare, revision: number, slice: WorkSlice): StoreSlices<boolean> {
+  const { key, rangeEnd, target } = compare;
+  const readsValues = target === CompareTarget.Value || target === CompareTarget.Lease;
   let isEmpty = true;
   let allHeld = true;
-  state.index.visit(compare.key, rangeEndOf(compare.key, compare.rangeEnd), (entry) => {
-    if (state.index.entries.isDeleted(entry)) return true;
+  yield* slice.visit({ start: key, end: rangeEndOf(key, rangeEnd), revision }, readsValues, (entry) => {
     isEmpty = false;
-    allHeld = entryHolds(state, compare, entry);
+    allHeld = keyHolds(state, compare, entry, revision, slice);
     return allHeld;
   });
   return isEmpty ? missingHolds(compare) : allHeld;
@@ -35,19 +45,23 @@ function missingHolds(compare: Compare): boolean {
   return compare.target !== CompareTarget.Value && resultHolds(compare, orderOf(compare, missing));
 }
 
-/** Compares an existing key. Only values and leases have to be read; the rest is in the index. */
-function entryHolds(state: StoreState, compare: Compare, entry: number): boolean {
+/** Compares the key of an entry, which may be 0. The index has all about a latest version but its value and lease. */
+function keyHolds(state: StoreState, compare: Compare, entry: number, revision: number, slice: WorkSlice): boolean {
   const { entries } = state.index;
-  switch (compare.target) {
-    case CompareTarget.Version:
-      return resultHolds(compare, entries.version(entry) - wantedNumber(compare, 'version'));
-    case CompareTarget.Create:
-      return resultHolds(compare, entries.created(entry) - wantedNumber(compare, 'createRevision'));
-    case CompareTarget.Mod:
-      return resultHolds(compare, entries.main(entry) - wantedNumber(compare, 'modRevision'));
-    default:
-      return resultHolds(compare, orderOf(compare, KeyValue.decode(state.readLatest(entry))));
+  if (entry !== 0 && entries.main(entry) <= revision && !entries.isDeleted(entry)) {
+    switch (compare.target) {
+      case CompareTarget.Version:
+        return resultHolds(compare, entries.version(entry) - wantedNumber(compare, 'version'));
+      case CompareTarget.Create:
+        return resultHolds(compare, entries.created(entry) - wantedNumber(compare, 'createRevision'));
+      case CompareTarget.Mod:
+        return resultHolds(compare, entries.main(entry) - wantedNumber(compare, 'modRevision'));
+    }
   }
+  const kv = entry === 0 ? undefined : readVersion(state, entry, revision, true);
+  if (kv === undefined) return missingHolds(compare);
+  slice.spend(1, kv.length);
+  return resultHolds(compare, orderOf(compare, KeyValue.decode(kv)));
 }
 
 /** Negative, zero or positive if the key's value is less than, equal to or greater than the one in the request. */

@@ -10,6 +10,7 @@ import { type AnswerRoom, costOfAnswer, keysReadMax } from '../range/answer-size
 import { isReordered, needsAll } from '../range/range-order.ts';
 import { requireKnownOrder } from '../range/range-scan.ts';
 import type { StoreState } from '../state/store-state.ts';
+import type { StoreSlices, WorkSlice } from '../state/work-slice.ts';
 import { StoreError } from '../store-error.ts';
 import { rangeEndOf } from '../tree-index/key-text.ts';
 import { visibleBytes } from '../tree-index/visible-bytes.ts';
@@ -27,22 +28,41 @@ const passedPerRead = 20;
 const bytesPerRead = 2 * 1024;
 
 /**
- * Limits what a txn reads in one piece: its comparisons, and its operations if it writes. Without a limit, a single txn
- * with a hundred reads of all keys would occupy all members for minutes, or fill their memory.
+ * Limits what a txn reads: its comparisons, and its operations if it writes. Without a limit, a single txn
+ * with a hundred reads of all keys would hold up all other writes for minutes, or fill the members' memory.
  * Returns the time that the reads take, as a number of keys. With `memory`, the cost of the answer if that is more.
  *
  * @throws StoreError `too-many-operations`, `answer-beyond-memory`, `invalid-sort-option`
  */
-export function requireFewReads(state: StoreState, request: TxnRequest, writes: boolean, memory?: AnswerRoom): number {
+export function* requireFewReads(
+  state: StoreState,
+  request: TxnRequest,
+  writes: boolean,
+  slice: WorkSlice,
+  memory?: AnswerRoom,
+): StoreSlices<number> {
   const budget = new ReadBudget(state);
   budget.charge(request, writes);
+  for (const range of budget.ranges) yield* budget.chargeKeys(range, slice);
   return Math.max(budget.keysSpent, costOfAnswer(budget.answerBytes, memory));
+}
+
+/** A range whose first `readMax` keys are read. */
+interface ReadRange {
+  readonly start: Uint8Array;
+  readonly end: Uint8Array | undefined;
+  readonly revision: number;
+  readonly readMax: number;
+  readonly keyCost: number;
+  readonly isAnswered: boolean;
 }
 
 /** Counts what a txn reads, and stops as soon as it is too much. */
 class ReadBudget {
   /** What the operations of both branches would answer with. */
   answerBytes = 0;
+  /** Ranges whose keys have not been charged for yet. */
+  readonly ranges: ReadRange[] = [];
   readonly #state: StoreState;
   #keysLeft = keysReadMax;
   #bytesLeft = bytesReadMax;
@@ -64,7 +84,7 @@ class ReadBudget {
 
   #chargeCompare({ key, rangeEnd, target }: Compare): void {
     const readsValues = target === CompareTarget.Value || target === CompareTarget.Lease;
-    this.#chargeRange(key, rangeEnd, readsValues ? Number.POSITIVE_INFINITY : 0);
+    this.#chargeRange(key, rangeEnd, readsValues ? Number.POSITIVE_INFINITY : 0, false);
   }
 
   #chargeOperation({ request }: RequestOp): void {
@@ -72,7 +92,6 @@ class ReadBudget {
       this.charge(request.value, true);
       return;
     }
-    const bytesLeft = this.#bytesLeft;
     if (request?.case === 'requestRange') this.#chargeRead(request.value);
     else if (request?.case === 'requestPut' && request.value.prevKv)
       this.#chargeRange(request.value.key, emptyBytes, 1);
@@ -80,7 +99,6 @@ class ReadBudget {
       const { key, rangeEnd, prevKv } = request.value;
       this.#chargeRange(key, rangeEnd, prevKv ? Number.POSITIVE_INFINITY : 0);
     }
-    this.answerBytes += bytesLeft - this.#bytesLeft;
   }
 
   #chargeRead(request: RangeRequest): void {
@@ -88,32 +106,47 @@ class ReadBudget {
     requireKnownOrder(request);
     const { key, rangeEnd, limit, countOnly, revision } = request;
     const readMax = countOnly ? 0 : limit > 0 && !needsAll(request) ? limit : Number.POSITIVE_INFINITY;
-    this.#chargeRange(key, rangeEnd, readMax, isReordered(request) ? sortedKeyCost : 1, revision);
+    this.#chargeRange(key, rangeEnd, readMax, true, isReordered(request) ? sortedKeyCost : 1, revision);
   }
 
   /** Charges for passing all keys of a range, and for reading up to `readMax` of them at a revision (0: the latest). */
-  #chargeRange(key: Uint8Array, rangeEnd: Uint8Array, readMax: number, keyCost = 1, revision = 0): void {
+  #chargeRange(
+    key: Uint8Array,
+    rangeEnd: Uint8Array,
+    readMax: number,
+    isAnswered = true,
+    keyCost = 1,
+    revision = 0,
+  ): void {
     const { index } = this.#state;
     if (rangeEnd.length === 0) {
       const entry = readMax > 0 ? index.find(key) : 0;
-      if (entry !== 0) this.#spend(0, visibleBytes(this.#state.index.entries, entry, revision));
+      if (entry !== 0) this.#spend(0, visibleBytes(index.entries, entry, revision), isAnswered);
       return;
     }
     const end = rangeEndOf(key, rangeEnd);
     this.#spend((index.span(key, end) / passedPerRead) * keyCost);
     if (readMax === 0) return;
-    let read = 0;
-    index.visit(key, end, (entry) => {
-      const bytes = visibleBytes(this.#state.index.entries, entry, revision);
-      if (bytes > 0) {
-        this.#spend(keyCost, bytes);
-        read++;
-      }
-      return read < readMax;
+    this.ranges.push({
+      start: key,
+      end,
+      revision: revision > 0 ? revision : this.#state.revision,
+      readMax,
+      keyCost,
+      isAnswered,
     });
   }
 
-  #spend(keys: number, bytes = 0): void {
+  *chargeKeys(range: ReadRange, slice: WorkSlice): StoreSlices<void> {
+    let read = 0;
+    yield* slice.measure(range, (bytes) => {
+      this.#spend(range.keyCost, bytes, range.isAnswered);
+      return ++read < range.readMax;
+    });
+  }
+
+  #spend(keys: number, bytes = 0, isAnswered = false): void {
+    if (isAnswered) this.answerBytes += bytes;
     this.#keysLeft -= keys + bytes / bytesPerRead;
     this.#bytesLeft -= bytes;
     if (this.#keysLeft < 0 || this.#bytesLeft < 0) throw new StoreError('too-many-operations');

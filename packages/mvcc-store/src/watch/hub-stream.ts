@@ -9,6 +9,8 @@ export interface StreamOwner {
   remove(watcher: Watcher): void;
   /** The revision up to which a watcher has received everything. */
   heardRevision(watcher: Watcher): number;
+  /** Whether the stream's progress is not known yet. Its sink is then told later. */
+  defersProgress(stream: HubStream): boolean;
   /** The store's current revision. */
   revision(): number;
   nowMs(): number;
@@ -49,6 +51,7 @@ export class HubStream implements WatchSource, WatcherStream {
       const watcher = this.#watchers.get(watchId);
       return watcher && this.#progressOf(watcher);
     }
+    if (this.#owner.defersProgress(this)) return undefined;
     let revision: number | undefined;
     for (const watcher of this.#watchers.values()) {
       const progress = this.#progressOf(watcher);

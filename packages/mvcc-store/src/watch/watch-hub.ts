@@ -1,16 +1,13 @@
 import { type Clock, knob } from '@quorate/ports';
 import type { WatcherOptions, WatchSink, WatchSource } from '@quorate/protocol';
 import type { Store } from '../store/store.ts';
-import type { Change } from '../write/writing.ts';
 import { HistorySection } from './catch-up.ts';
+import { isDamage } from './history-reader.ts';
 import { HubStream, type StreamOwner } from './hub-stream.ts';
-import { type KeyAt, WatchEvent } from './watch-event.ts';
-import { deliver, Watcher, type WatcherSet } from './watcher.ts';
+import { Publisher } from './publisher.ts';
+import { deliver, Watcher } from './watcher.ts';
 import { WatcherIndex } from './watcher-index.ts';
 
-/** Events gathered in a turn are delivered early once there are this many, or this many bytes of them. */
-const gatheredEvents = knob('gatheredEvents', 1_000, 1);
-const gatheredBytesMax = 1024 * 1024;
 /** Watchers that history is read for at the same time, which costs little more than reading it for one. */
 const watchersPerSection = knob('watchersPerSection', 10_000, 1);
 /** Watchers that receive history in a turn. The number is etcd's. */
@@ -44,7 +41,7 @@ export interface WatchCounts {
 export class WatchHub {
   readonly #store: Store;
   readonly #clock: Clock;
-  readonly #keyAt: KeyAt;
+  readonly #publisher: Publisher;
   readonly #owner: StreamOwner;
   readonly #stopListening: (() => void)[];
   readonly #streams = new Set<HubStream>();
@@ -52,39 +49,41 @@ export class WatchHub {
   readonly #behind = new Set<Watcher>();
   /** Watchers that have fallen behind although their clients have been reading promptly. */
   readonly #promptBehind = new Set<Watcher>();
-  readonly #dirty = new Set<WatcherSet>();
   #watcherCount = 0;
-  #syncedCount = 0;
-  #previousCount = 0;
   #eventCount = 0;
-  #gatheredEvents = 0;
-  #gatheredBytes = 0;
-  #flushIsDue = false;
   #isCatchingUp = false;
   /** The section of history that is being read. */
   #section: HistorySection | undefined;
   /** How many more passes handle a single watcher each, after a pass over several ran into a damaged page. */
   #passesOfOne = 0;
-  /** The revision up to which every synced watcher has received all events or is about to. */
-  #seenRevision: number;
+  /** Streams that have asked for their progress while the publisher was busy. */
+  readonly #awaitingProgress = new Set<HubStream>();
 
   constructor({ store, clock }: WatchHubOptions) {
     this.#store = store;
     this.#clock = clock;
-    this.#seenRevision = store.revision;
-    this.#keyAt = (key, revision) => this.#store.keyAt(key, revision, true);
+    this.#publisher = new Publisher(store, clock, this.#synced, {
+      missed: (watcher) => this.#missed(watcher),
+      failed: (watcher, error) => this.#giveUp(watcher, error),
+      lostTrack: () => this.#startOver(),
+      finished: () => this.#reportProgress(),
+    });
     this.#owner = {
       add: (stream, options) => this.#add(stream, options),
       remove: (watcher) => this.#remove(watcher),
-      heardRevision: (watcher) => this.#heardRevision(watcher),
+      heardRevision: (watcher) => this.#publisher.heardRevision(watcher),
+      defersProgress: (stream) => this.#defersProgress(stream),
       revision: () => store.revision,
       nowMs: () => clock.monotonicMs(),
       catchUp: (watcher) => this.#catchUp(watcher),
       closed: (stream) => this.#streams.delete(stream),
     };
     this.#stopListening = [
-      store.onChange((revision, changes) => this.#note(revision, changes)),
-      store.onRestore(() => this.#startOver()),
+      store.onChange((revision, changes) => this.#publisher.note(revision, changes)),
+      store.onRestore(() => {
+        this.#dropSection();
+        this.#startOver();
+      }),
     ];
   }
 
@@ -92,15 +91,15 @@ export class WatchHub {
     return {
       streams: this.#streams.size,
       watchers: this.#watcherCount,
-      slowWatchers: this.#watcherCount - this.#syncedCount,
-      pendingEvents: this.#gatheredEvents,
-      events: this.#eventCount,
+      slowWatchers: this.#watcherCount - this.#synced.size,
+      pendingEvents: this.#publisher.gatheredEvents,
+      events: this.#eventCount + this.#publisher.deliveredEvents,
     };
   }
 
   /** Whether watchers that are up to date want the versions that changes replace. */
   get wantsPrevious(): boolean {
-    return this.#previousCount > 0;
+    return this.#synced.previousCount > 0;
   }
 
   /**
@@ -136,38 +135,36 @@ export class WatchHub {
     return stream;
   }
 
-  /** Delivers the events gathered in this turn. */
+  /** Delivers the events gathered in this turn. Those of a large revision are gathered over several, and follow then. */
   flush(): void {
-    const sets = [...this.#dirty];
-    this.#dirty.clear();
-    this.#gatheredEvents = 0;
-    this.#gatheredBytes = 0;
-    for (const set of sets) {
-      const { revisions, eventCount } = set;
-      const firstRevision = revisions[0] as number;
-      const lastRevision = revisions.at(-1) as number;
-      for (const watcher of set.inTurn()) {
-        // A sink may have closed its stream or another one in the meantime.
-        if (watcher.set !== set || watcher.nextRevision > lastRevision) continue;
-        this.#eventCount += eventCount;
-        if (deliver(set, watcher) === 'heard') {
-          watcher.nextRevision = lastRevision + 1;
-        } else {
-          watcher.nextRevision = Math.max(watcher.nextRevision, firstRevision);
-          watcher.fellBehindMs = this.#clock.monotonicMs();
-          this.#promptBehind.add(watcher);
-          this.#leaveSynced(watcher);
-          watcher.stream.stall(watcher);
-        }
-      }
-      set.clear();
-    }
+    this.#publisher.flush(Number.POSITIVE_INFINITY);
+  }
+
+  /**
+   * The same, but leaves what is too much for one turn to the next ones.
+   *
+   * @internal
+   */
+  beginFlush(): void {
+    this.#publisher.flush();
+  }
+
+  /**
+   * Resolves when watchers that are up to date have all changes so far; undefined unless that takes several turns.
+   * Writes are safe meanwhile, but a writer that never waits makes these watchers lag, and holds up compactions.
+   *
+   * @internal
+   */
+  get busy(): Promise<void> | undefined {
+    return this.#publisher.busy;
   }
 
   /** Closes all streams without notifying their sinks. */
   close(): void {
     for (const stop of this.#stopListening) stop();
     for (const stream of [...this.#streams]) stream.close();
+    this.#dropSection();
+    this.#publisher.reset();
   }
 
   #add(stream: HubStream, options: WatcherOptions): Watcher {
@@ -192,71 +189,40 @@ export class WatchHub {
     watcher.fellBehindMs = undefined;
     this.#promptBehind.delete(watcher);
     this.#synced.add(watcher);
-    this.#syncedCount++;
-    if (watcher.prevKv) this.#previousCount++;
   }
 
   #leaveSynced(watcher: Watcher): void {
     watcher.state = 'behind';
     this.#synced.remove(watcher);
-    this.#syncedCount--;
-    if (watcher.prevKv) this.#previousCount--;
   }
 
-  #heardRevision({ set, nextRevision }: Watcher): number {
-    const waiting = set?.revisions.find((revision) => revision >= nextRevision);
-    return waiting === undefined ? this.#store.revision : waiting - 1;
+  #missed(watcher: Watcher): void {
+    watcher.fellBehindMs = this.#clock.monotonicMs();
+    this.#promptBehind.add(watcher);
+    this.#leaveSynced(watcher);
+    watcher.stream.stall(watcher);
   }
 
-  #note(revision: number, changes: readonly Change[]): void {
-    if (this.#gatheredEvents >= gatheredEvents.max || this.#gatheredBytes >= gatheredBytesMax) this.flush();
-    this.#seenRevision = revision;
-    if (this.#syncedCount === 0) return;
-    for (const change of changes) this.#gather(revision, change);
+  /** As in etcd, the response to a request for progress follows the events of all writes before it. */
+  #defersProgress(stream: HubStream): boolean {
+    if (this.#publisher.busy === undefined || stream.sink.progressed === undefined) return false;
+    this.#awaitingProgress.add(stream);
+    return true;
   }
 
-  #gather(revision: number, change: Change): void {
-    const { key, isDelete, before } = change;
-    let event: WatchEvent | undefined;
-    let damage: Damage | undefined;
-    this.#synced.visit(key, (set) => {
-      if (event === undefined) {
-        const { kv } = change;
-        event = new WatchEvent(key, revision, isDelete, kv);
-        this.#gatheredBytes += kv.length + (before?.length ?? 0);
-      }
-      // Look up the previous value now, because a compaction may remove it before the event is delivered.
-      if (set.wantsPrevious) {
-        const error = damage?.error ?? this.#lookUpPrevious(event, before);
-        if (error !== undefined) damage = { error, watchers: [...(damage?.watchers ?? []), ...withPrevious(set)] };
-      }
-      set.append(event, this.#keyAt);
-      this.#dirty.add(set);
-    });
-    // Wait until the visit is over, because cancelling watchers changes the index.
-    if (damage !== undefined) for (const watcher of damage.watchers) this.#giveUp(watcher, damage.error);
-    if (event === undefined) return;
-    this.#gatheredEvents++;
-    if (this.#flushIsDue) return;
-    this.#flushIsDue = true;
-    this.#clock.nextTurn(() => {
-      this.#flushIsDue = false;
-      this.flush();
-    });
-  }
-
-  /**
-   * Looks up the previous version, which may be on a damaged page. The change goes ahead anyway; only the watchers that
-   * want the previous value are cancelled.
-   */
-  #lookUpPrevious(event: WatchEvent, before: Uint8Array | undefined): Error | undefined {
-    try {
-      event.prevKv(this.#keyAt, before);
-      return undefined;
-    } catch (error) {
-      if (!isDamage(error)) throw error;
-      return error;
+  #reportProgress(): void {
+    const streams = [...this.#awaitingProgress];
+    this.#awaitingProgress.clear();
+    for (const stream of streams) {
+      const revision = stream.progressRevision();
+      if (revision !== undefined) stream.sink.progressed?.(revision);
     }
+  }
+
+  /** Its watchers are still behind, and get another one. */
+  #dropSection(): void {
+    this.#section?.finish();
+    this.#section = undefined;
   }
 
   #catchUp(watcher: Watcher): void {
@@ -324,8 +290,7 @@ export class WatchHub {
     try {
       return section.read();
     } catch (error) {
-      section.finish();
-      this.#section = undefined;
+      this.#dropSection();
       if (!isDamage(error)) throw error;
       const [first, ...others] = section.watchers;
       if (others.length > 0) this.#passesOfOne = section.watchers.length;
@@ -370,13 +335,11 @@ export class WatchHub {
   }
 
   /**
-   * Called when the store has switched to another database. Every watcher continues after the last revision it
-   * received.
+   * Called when the store has switched to another database, or changes cannot be read back. Every watcher continues
+   * after the last revision it received.
    */
   #startOver(): void {
-    this.flush();
-    const next = this.#seenRevision + 1;
-    this.#seenRevision = Math.max(this.#seenRevision, this.#store.revision);
+    const next = this.#publisher.reset();
     for (const stream of this.#streams) {
       for (const watcher of stream.watchers()) {
         if (watcher.state !== 'synced') continue;
@@ -386,20 +349,4 @@ export class WatchHub {
       }
     }
   }
-}
-
-/** A damaged page, and the watchers that need it. */
-interface Damage {
-  readonly error: Error;
-  readonly watchers: readonly Watcher[];
-}
-
-function withPrevious(set: WatcherSet): Watcher[] {
-  return set.watchers.filter(({ prevKv }) => prevKv);
-}
-
-/** Whether a database page is unreadable or damaged, or a record is missing or wrong. */
-function isDamage(error: unknown): error is Error {
-  if (!(error instanceof Error)) return false;
-  return error.name === 'DiskError' || ('code' in error && error.code === 'corrupt');
 }

@@ -3,6 +3,9 @@ import { type Watcher, WatcherSet } from './watcher.ts';
 
 /** Finds watchers by key. Watchers of single keys are in a hash map, those of ranges in an interval index. */
 export class WatcherIndex {
+  /** Number of watchers, and of those that want previous values. */
+  size = 0;
+  previousCount = 0;
   readonly #byKey = new Map<string, WatcherSet>();
   readonly #byRange = new IntervalIndex<WatcherSet>();
 
@@ -16,14 +19,27 @@ export class WatcherIndex {
       else this.#byRange.add(start, end, set);
     }
     set.add(watcher);
+    this.size++;
+    if (watcher.prevKv) this.previousCount++;
   }
 
   remove(watcher: Watcher): void {
     const { start, end, isExact, set } = watcher;
     set?.remove(watcher);
+    this.size--;
+    if (watcher.prevKv) this.previousCount--;
     if (set === undefined || set.watchers.length > 0) return;
     if (isExact) this.#byKey.delete(start);
     else this.#byRange.delete(start, end);
+  }
+
+  /** Whether a watcher of the key wants previous values. */
+  wantsPrevious(key: string): boolean {
+    let isWanted = false;
+    this.visit(key, (set) => {
+      isWanted ||= set.wantsPrevious;
+    });
+    return isWanted;
   }
 
   /** Calls `visit` with every set that watches the key. */

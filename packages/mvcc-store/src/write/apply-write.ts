@@ -2,8 +2,10 @@ import type { DeleteRangeRequest, PutRequest } from '@quorate/protocol';
 import { withoutPage } from '../result/allocate-answer.ts';
 import type { DeleteRangeResult, PutResult } from '../result/results.ts';
 import type { StoreState } from '../state/store-state.ts';
+import type { StoreSlices } from '../state/work-slice.ts';
 import type { LeaseKeeper } from '../store/store-options.ts';
 import { StoreError } from '../store-error.ts';
+import { rangeEndOf } from '../tree-index/key-text.ts';
 import { valueAndLease, type Writing } from './writing.ts';
 
 /** @throws StoreError `lease-not-found` */
@@ -28,6 +30,7 @@ export function applyPut(state: StoreState, writing: Writing, request: PutReques
     !state.index.entries.isDeleted(entry)
   ) {
     const kv = state.readLatest(entry);
+    writing.slice.spend(1, kv.length);
     if (request.prevKv) prevKv = kv;
     if (request.ignoreValue || request.ignoreLease) {
       const before = valueAndLease(kv);
@@ -45,13 +48,23 @@ export function* applyDeleteRange(
   state: StoreState,
   writing: Writing,
   { key, rangeEnd, prevKv }: DeleteRangeRequest,
-): Generator<void, DeleteRangeResult> {
-  const entries = writing.living(key, rangeEnd);
+): StoreSlices<DeleteRangeResult> {
+  const { slice, changes, revision } = writing;
+  const changesBefore = changes.length;
   const prevKvs: Uint8Array[] = [];
-  for (const entry of entries) {
-    if (prevKv) prevKvs.push(withoutPage(state.readLatest(entry)));
+  const remove = (entry: number) => {
+    if (prevKv) {
+      const kv = withoutPage(state.readLatest(entry));
+      prevKvs.push(kv);
+      slice.spend(0, kv.length);
+    }
     writing.delete(entry);
-    if (writing.isSliceFull) yield;
+    return true;
+  };
+  if (rangeEnd.length > 0) yield* slice.visit({ start: key, end: rangeEndOf(key, rangeEnd), revision }, prevKv, remove);
+  else {
+    const entry = state.index.findAlive(key);
+    if (entry !== 0) remove(entry);
   }
-  return { revision: writing.readRevision, deleted: entries.length, prevKvs };
+  return { revision: writing.readRevision, deleted: changes.length - changesBefore, prevKvs };
 }

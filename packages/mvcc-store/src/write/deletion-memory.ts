@@ -1,6 +1,7 @@
 import type { DeleteRangeRequest, RequestOp } from '@quorate/protocol';
 import type { Sharing } from '@quorate/sharing';
 import type { StoreState } from '../state/store-state.ts';
+import type { StoreSlices, WorkSlice } from '../state/work-slice.ts';
 import { StoreError } from '../store-error.ts';
 import { rangeEndOf } from '../tree-index/key-text.ts';
 
@@ -16,25 +17,35 @@ const sampledKeys = 100;
  *
  * @throws StoreError `deletion-beyond-memory`
  */
-export function requireMemoryToDelete(state: StoreState, request: RequestOp['request'], { clients }: Sharing): void {
-  if (bytesOfAll(state, [{ request }]) > clients.bytesMax) throw new StoreError('deletion-beyond-memory');
+export function* requireMemoryToDelete(
+  state: StoreState,
+  request: RequestOp['request'],
+  slice: WorkSlice,
+  { clients }: Sharing,
+): StoreSlices<void> {
+  if ((yield* bytesOfAll(state, [{ request }], slice)) > clients.bytesMax)
+    throw new StoreError('deletion-beyond-memory');
 }
 
-function bytesOfAll(state: StoreState, operations: readonly RequestOp[]): number {
+function* bytesOfAll(state: StoreState, operations: readonly RequestOp[], slice: WorkSlice): StoreSlices<number> {
   let bytes = 0;
   for (const { request } of operations) {
-    if (request?.case === 'requestDeleteRange') bytes += bytesOf(state, request.value);
-    else if (request?.case === 'requestTxn') {
-      bytes += Math.max(bytesOfAll(state, request.value.success), bytesOfAll(state, request.value.failure));
+    if (request?.case === 'requestDeleteRange' && request.value.rangeEnd.length > 0) {
+      if (slice.isOver) yield* slice.pause();
+      slice.spend(sampledKeys);
+      bytes += bytesOf(state, request.value);
+    } else if (request?.case === 'requestTxn') {
+      const { success, failure } = request.value;
+      bytes += Math.max(yield* bytesOfAll(state, success, slice), yield* bytesOfAll(state, failure, slice));
     }
   }
   return bytes;
 }
 
 function bytesOf({ index, revision }: StoreState, { key, rangeEnd }: DeleteRangeRequest): number {
-  if (rangeEnd.length === 0) return 0;
   const end = rangeEndOf(key, rangeEnd);
-  const { keys } = index.count(key, end, revision);
+  // Includes an unfinished write, whose keys would otherwise be looked at one by one.
+  const { keys } = index.count(key, end, revision + 1);
   if (keys <= sampledKeys) return 0;
   let [sampled, keyBytes] = [0, 0];
   index.visit(key, end, (entry) => {

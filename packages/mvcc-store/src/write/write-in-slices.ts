@@ -1,12 +1,13 @@
 import { mark } from '@quorate/ports';
-import type { Backend } from '../backend/backend.ts';
+import type { StoreState } from '../state/store-state.ts';
+import type { StoreSlices } from '../state/work-slice.ts';
 import type { Writing } from './writing.ts';
 
 /** Runs a request and publishes its changes. The backend commits no part of it on its own. */
 export function* writeInSlices<Result>(
   writing: Writing,
-  backend: Backend,
-  run: (writing: Writing) => Generator<void, Result>,
+  state: StoreState,
+  run: (writing: Writing) => StoreSlices<Result>,
   publish: (writing: Writing) => void,
 ): Generator<void, Result> {
   let complete: (() => void) | undefined;
@@ -15,7 +16,12 @@ export function* writeInSlices<Result>(
     const slices = run(writing);
     let slice = slices.next();
     for (; !slice.done; slice = slices.next()) {
-      complete ??= backend.beginChange();
+      if (writing.changes.length > 0) complete ??= state.backend.beginChange();
+      if (slice.value !== undefined) {
+        state.fetchForWrite = slice.value.then(() => {
+          state.fetchForWrite = undefined;
+        });
+      }
       mark('a write takes another turn');
       yield;
     }

@@ -4,9 +4,10 @@ import { KeyValue, revisionKey, tombstoneKey } from '@quorate/protocol';
 import { recordCostBytes } from '../hash/range-hashes.ts';
 import { encodeDeleted, encodeTombstone, encodeVersion, passingMemory } from '../state/key-value.ts';
 import type { StoreState } from '../state/store-state.ts';
+import { WorkSlice } from '../state/work-slice.ts';
 import type { LeaseKeeper } from '../store/store-options.ts';
 import type { KeyEntries } from '../tree-index/key-entries.ts';
-import { keyText, rangeEndOf } from '../tree-index/key-text.ts';
+import { keyText } from '../tree-index/key-text.ts';
 
 /** Previous versions are kept for this many changes of a request. They are cheap for a few and take memory for many. */
 const keptPreviousVersions = knob('keptPreviousVersions', 1_000, 1);
@@ -77,6 +78,8 @@ export class Writing {
   recordSum = 0;
   /** The work to read them back and hash them. */
   costBytes = 0;
+  /** Counts what the request reads, and is over after `sliceMax` changes at the latest. */
+  readonly slice: WorkSlice;
   readonly #state: StoreState;
   readonly #leases: LeaseKeeper;
   readonly #sliceMax: number;
@@ -86,17 +89,13 @@ export class Writing {
     this.#state = state;
     this.#leases = leases;
     this.#sliceMax = sliceMax;
+    this.slice = new WorkSlice(state);
     this.revision = state.revision + 1;
   }
 
   /** The revision that a read within the request sees: the previous one until the request has changed something. */
   get readRevision(): number {
     return this.changes.length > 0 ? this.revision : this.revision - 1;
-  }
-
-  /** Whether everything else should run before the next change. */
-  get isSliceFull(): boolean {
-    return this.changes.length % this.#sliceMax === 0;
   }
 
   hasLease(lease: bigint): boolean {
@@ -134,6 +133,8 @@ export class Writing {
     this.recordSum = (this.recordSum + crc32c(kv, crc32c(recordKey))) | 0;
     this.costBytes += recordCostBytes + recordKey.length + kv.length;
     this.#state.backend.put('key', recordKey, kv);
+    this.slice.spend(0, kv.length);
+    if ((this.changes.length + 1) % this.#sliceMax === 0) this.slice.end();
   }
 
   #moveToLease(key: string, lease: bigint): void {
@@ -157,21 +158,6 @@ export class Writing {
     this.changes.push(new Deletion(index.entries, entry, before));
     const lease = this.#leases.leaseOf(key);
     if (lease !== 0n) this.#leases.detach(lease, key);
-  }
-
-  /** Entries of the live keys in a range, in order. */
-  living(key: Uint8Array, rangeEnd: Uint8Array): number[] {
-    const { index } = this.#state;
-    if (rangeEnd.length === 0) {
-      const entry = index.findAlive(key);
-      return entry === 0 ? [] : [entry];
-    }
-    const living: number[] = [];
-    index.visit(key, rangeEndOf(key, rangeEnd), (entry) => {
-      if (!index.entries.isDeleted(entry)) living.push(entry);
-      return true;
-    });
-    return living;
   }
 
   /** The key's version before this revision, if it is in memory. */

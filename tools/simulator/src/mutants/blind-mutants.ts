@@ -35,8 +35,8 @@ export const blindMutants: readonly Mutant[] = [
     'only the last key of a range decides a comparison',
     {
       file: 'packages/mvcc-store/src/txn/compare.ts',
-      find: '    allHeld = entryHolds(state, compare, entry);\n    return allHeld;',
-      replace: '    allHeld = entryHolds(state, compare, entry);\n    return true;',
+      find: '    allHeld = keyHolds(state, compare, entry, revision, slice);\n    return allHeld;',
+      replace: '    allHeld = keyHolds(state, compare, entry, revision, slice);\n    return true;',
     },
     'a request writes what it says',
   ),
@@ -65,10 +65,10 @@ export const blindMutants: readonly Mutant[] = [
     'snapshot-skips-events-of-synced-watchers',
     'watchers miss the events that a snapshot includes',
     {
-      file: 'packages/mvcc-store/src/watch/watch-hub.ts',
-      find: '    const next = this.#seenRevision + 1;\n    this.#seenRevision = Math.max(this.#seenRevision, this.#store.revision);',
+      file: 'packages/mvcc-store/src/watch/publisher.ts',
+      find: '    let next = this.#backlog?.revision ?? this.#seenRevision + 1;\n    this.#seenRevision = Math.max(this.#seenRevision, this.#store.revision);',
       replace:
-        '    this.#seenRevision = Math.max(this.#seenRevision, this.#store.revision);\n    const next = this.#seenRevision + 1;',
+        '    this.#seenRevision = Math.max(this.#seenRevision, this.#store.revision);\n    let next = this.#backlog?.revision ?? this.#seenRevision + 1;',
     },
     'watch: bookmarkable',
   ),
@@ -166,7 +166,7 @@ export const blindMutants: readonly Mutant[] = [
     'stalled-watcher-rewinds-to-batch-start',
     'a watcher whose stream is paused goes back before its start',
     {
-      file: 'packages/mvcc-store/src/watch/watch-hub.ts',
+      file: 'packages/mvcc-store/src/watch/publisher.ts',
       find: 'watcher.nextRevision = Math.max(watcher.nextRevision, firstRevision);',
       replace: 'watcher.nextRevision = firstRevision;',
     },

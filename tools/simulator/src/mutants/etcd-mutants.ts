@@ -55,7 +55,7 @@ export const etcdMutants: readonly Mutant[] = [
     known: 'etcd #15220',
     edits: [
       {
-        file: 'packages/mvcc-store/src/watch/watch-hub.ts',
+        file: 'packages/mvcc-store/src/watch/publisher.ts',
         find: 'return waiting === undefined ? this.#store.revision : waiting - 1;',
         replace: 'return this.#store.revision + (waiting === undefined ? 1 : 0);',
       },
@@ -69,9 +69,9 @@ export const etcdMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'packages/mvcc-store/src/watch/watch-hub.ts',
-        find: 'const next = this.#seenRevision + 1;',
+        find: 'const next = this.#publisher.reset();',
         replace:
-          'const next = 1; for (const stream of this.#streams) for (const watcher of stream.watchers()) watcher.nextRevision = 1;',
+          'this.#publisher.reset(); const next = 1; for (const stream of this.#streams) for (const watcher of stream.watchers()) watcher.nextRevision = 1;',
       },
     ],
     scenario: {
@@ -86,7 +86,7 @@ export const etcdMutants: readonly Mutant[] = [
     known: 'etcd #17529',
     edits: [
       {
-        file: 'packages/mvcc-store/src/watch/watch-hub.ts',
+        file: 'packages/mvcc-store/src/watch/publisher.ts',
         find: 'watcher.nextRevision = Math.max(watcher.nextRevision, firstRevision);',
         replace: 'watcher.nextRevision = lastRevision + 1; void firstRevision;',
       },

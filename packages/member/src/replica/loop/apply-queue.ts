@@ -19,8 +19,8 @@ export interface ApplyQueueOptions {
 
 /**
  * Applies committed entries in order. Usually this happens at once. It is delayed if the database is so far behind that
- * changes would pile up in memory, or by a failpoint. The rest of the member continues in the meantime, and raft limits
- * how many entries it hands out.
+ * changes would pile up in memory, while pages are fetched or watchers get a large revision, or by a failpoint. The
+ * rest of the member continues in the meantime, and raft limits how many entries it hands out.
  */
 export class ApplyQueue {
   readonly #options: ApplyQueueOptions;
@@ -84,7 +84,10 @@ export class ApplyQueue {
       this.#held = undefined;
       rest = rest.slice(before.length);
     }
-    while (!apply(rest)) await turns.next();
+    while (!apply(rest)) {
+      await turns.next();
+      for (let wait = room(rest); wait; wait = room(rest)) await wait;
+    }
     this.#waiting--;
   }
 

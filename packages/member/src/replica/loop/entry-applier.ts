@@ -102,7 +102,8 @@ export class EntryApplier {
     let mayPause = true;
     for (const entry of entries) {
       if (entry.index <= consistentIndex.index) continue;
-      if (mayPause && consistentIndex.index > before && clock.monotonicMs() > untilMs) return false;
+      const mayStop = mayPause && consistentIndex.index > before;
+      if (mayStop && (state.watchHub.busy || clock.monotonicMs() > untilMs)) return false;
       mayPause &&= entry.type === EntryType.EntryNormal;
       if (entry.type !== EntryType.EntryNormal) this.#applyConfChange(entry);
       else if (!this.#applyNormal(entry)) return false;

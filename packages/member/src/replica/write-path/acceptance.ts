@@ -1,7 +1,7 @@
 import type { Caller } from '@quorate/auth';
 import type { Store } from '@quorate/mvcc-store';
 import type { DeleteRangeRequest, TxnRequest } from '@quorate/protocol';
-import { limits } from '@quorate/sharing';
+import { type Account, limits } from '@quorate/sharing';
 import type { AlarmRegistry } from '../../state/alarm-registry.ts';
 import type { Permissions } from '../../state/apply/permissions.ts';
 import { costOf, type ProposeAlarm, type SpaceQuota } from '../../state/apply/space-quota.ts';
@@ -37,7 +37,7 @@ export interface AcceptanceOptions {
   readonly barrier: () => Promise<void>;
   readonly support: Pick<EntrySupport, 'admit' | 'mayIncludeEtcd'>;
   readonly state: {
-    readonly store: Pick<Store, 'requireFewReads' | 'requireSendableDeletion'>;
+    readonly store: Pick<Store, 'checkWrite'>;
     readonly alarms: Pick<AlarmRegistry, 'isAnyActive' | 'requireAllowed'>;
   };
   readonly quota: Pick<SpaceQuota, 'admits'>;
@@ -81,28 +81,31 @@ export class Acceptance {
   }
 
   /**
-   * Whether the member has room for a request of this size: in its memory, in the database, and in the time that all
-   * members need to apply it. Returns that time, as a number of keys to read.
+   * The time that all members need to apply a request, as a number of keys to read.
    *
-   * @throws MemberError `no-space`, `too-many-requests`
    * @throws StoreError if the request alone reads or deletes too much
    */
-  requireRoom<K extends RequestKind>(kind: K, request: LoggedRequests[K], bytes: number): number {
+  readsOf(kind: RequestKind, request: unknown, account: Account | undefined): number | Promise<number> {
+    const { store } = this.#options.state;
+    if (kind === 'txn') return store.checkWrite({ case: 'requestTxn', value: request as TxnRequest }, account);
+    if (kind !== 'deleteRange') return 0;
+    return store.checkWrite({ case: 'requestDeleteRange', value: request as DeleteRangeRequest }, account);
+  }
+
+  /**
+   * Whether the member has room for a request of this size: in its memory, in the database, and in the time for its
+   * `reads`.
+   *
+   * @throws MemberError `no-space`, `too-many-requests`
+   */
+  requireRoom<K extends RequestKind>(kind: K, request: LoggedRequests[K], bytes: number, reads: number): void {
     const { pending, quota, proposeAlarm } = this.#options;
-    const reads = this.#readsOf(kind, request);
     // Otherwise a few kilobytes of transactions that compare many keys could delay all other writes until they fail.
     const readsTooMuch = reads > manyReads && pending.heldReads > 0 && pending.heldReads + reads > limits.keysRead.max;
     if (readsTooMuch) throw new MemberError('too-many-requests');
     const cost = costOf(kind, request);
     if (cost > 0 && !quota.admits(cost, proposeAlarm)) throw new MemberError('no-space');
     if (!this.#keepsUpWith(kind, bytes)) throw new MemberError('too-many-requests');
-    return reads;
-  }
-
-  #readsOf(kind: RequestKind, request: unknown): number {
-    const { store } = this.#options.state;
-    if (kind === 'txn') return store.requireFewReads(request as TxnRequest);
-    return kind === 'deleteRange' ? store.requireSendableDeletion(request as DeleteRangeRequest) : 0;
   }
 
   #keepsUpWith(kind: RequestKind, bytes: number): boolean {

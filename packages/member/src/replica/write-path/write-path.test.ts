@@ -45,7 +45,7 @@ function outcomeOf(
   let outcome = 'taken';
   const options: Partial<WritePathOptions> = {
     prioritisesLeaseRevoke,
-    state: stateWith({ requireFewReads: refuse, requireSendableDeletion: refuse }),
+    state: stateWith({ checkWrite: refuse }),
     unappliedEntries: () => unappliedEntries,
   };
   const failed = (error: unknown) => {
@@ -76,7 +76,7 @@ it('transactions and deletions are rejected because of what they read', () => {
 it('transactions that read much are rejected while others like them are pending', () => {
   const outcomes: string[] = [];
   let reads = 90_000;
-  const store = { requireFewReads: () => reads, requireSendableDeletion: () => 0 };
+  const store = { checkWrite: () => reads };
   const path = pathWith({ state: stateWith(store) });
   const write = () =>
     path.write('txn', TxnRequest.create(), new Uint8Array(8), nobody, {

@@ -157,15 +157,24 @@ export class WritePath {
     caller: Caller,
     given: WriteListener<AppliedResults[K]>,
     term?: number,
+    knownReads?: number,
   ): void {
     const { ids, requestBytesMax, prefixQuotas } = this.#options;
     let listener = given;
-    let reads: number;
+    let reads: number | Promise<number>;
     try {
       if (this.#isStopped) throw new MemberError('stopped');
+      reads = knownReads ?? this.#acceptance.readsOf(kind, request, given.account);
+      if (typeof reads !== 'number') {
+        reads.then(
+          (counted) => this.#enter(kind, request, raw, caller, given, term, counted),
+          (error) => given.failed(error),
+        );
+        return;
+      }
       // First, so that a write beyond the quota of its prefix raises no alarm.
       listener = prefixQuotas?.admit(kind, request, given) ?? given;
-      reads = this.#acceptance.requireRoom(kind, request, raw.length);
+      this.#acceptance.requireRoom(kind, request, raw.length, reads);
     } catch (error) {
       listener.failed(error);
       return;

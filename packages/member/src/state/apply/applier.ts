@@ -25,7 +25,7 @@ export interface ApplierTargets {
  */
 export class Applier {
   readonly #targets: ApplierTargets;
-  /** What is left of a request that deletes so many keys that it takes several turns. */
+  /** What is left of a request that reads or changes so many keys that it takes several turns. */
   #rest: Generator<void, AppliedResults[RequestKind]> | undefined;
   #hadRoom = true;
 

@@ -1,0 +1,127 @@
+import { knob } from '@quorate/ports';
+import { isTombstoneKey, mainOf, revisionKey, subOf } from '@quorate/protocol';
+import { keyOf, keyTextOf } from '../history/record-reader.ts';
+import { encodeDeleted } from '../state/key-value.ts';
+import type { StoreState } from '../state/store-state.ts';
+import { WorkSlice } from '../state/work-slice.ts';
+import type { Store } from '../store/store.ts';
+import { type KeyAt, WatchEvent } from './watch-event.ts';
+import type { WatcherIndex } from './watcher-index.ts';
+
+/** The work of one step, in records. It takes a few milliseconds. */
+export const watchStepRecords = knob('watchStepRecords', 4_000, 1);
+
+/** On a slow disk, up to this many previous versions are fetched together, for up to ten times as many records. */
+const versionsAhead = 200;
+
+/**
+ * Reads history for some watchers, in steps that may end in the middle of a revision. Until it is closed, no compaction
+ * removes what it has yet to read, so a revision that it has begun is complete and has its previous values.
+ */
+export class HistoryReader {
+  /** The next record. */
+  revision: number;
+  sub: number;
+  /** Counts the work of a step. */
+  readonly slice: WorkSlice;
+  /** Looks up previous versions, also if they were compacted after this reader was opened. */
+  readonly keyAt: KeyAt;
+  readonly close: () => void;
+  readonly #store: Store;
+  readonly #state: StoreState;
+  readonly #watchers: WatcherIndex;
+  /** For how many records the previous versions have been fetched. */
+  #fetchedRecords = Number.POSITIVE_INFINITY;
+
+  constructor(store: Store, watchers: WatcherIndex, revision: number, sub = 0) {
+    const { state, release } = store.pinHistory(revision);
+    const floor = state.compactRevision;
+    this.revision = revision;
+    this.sub = sub;
+    this.slice = new WorkSlice(state, watchStepRecords.max);
+    this.keyAt = (key, at) => state.readKeyAt(key, at, true, floor);
+    this.close = release;
+    this.#store = store;
+    this.#state = state;
+    this.#watchers = watchers;
+  }
+
+  /** Resolves when what the next step needs is in memory, if the disk is slow. Never rejects. */
+  async fetch(): Promise<void> {
+    const { backend } = this.#state;
+    await this.#state.fetchRecords(revisionKey(this.revision, this.sub));
+    if (!backend.isSlow || this.#watchers.previousCount === 0) return;
+    const keys = this.#nextPreviousVersions();
+    if (keys.length > 0) await backend.fetch('key', { keys, isTransient: true });
+  }
+
+  /** They are anywhere in the file. Read one in each step, they would come more slowly than new events. */
+  #nextPreviousVersions(): Uint8Array[] {
+    const state = this.#state;
+    const keys: Uint8Array[] = [];
+    let records = 0;
+    this.slice.begin();
+    const visit = (recordKey: Uint8Array, kv: Uint8Array) => {
+      const entry = this.#watchers.wantsPrevious(keyTextOf(kv)) ? state.index.find(keyOf(kv)) : 0;
+      const stored = entry === 0 ? undefined : state.storedKeyAt(entry, mainOf(recordKey) - 1);
+      if (stored !== undefined) keys.push(stored);
+      return ++records < 10 * versionsAhead && keys.length < versionsAhead && !this.slice.isOver;
+    };
+    try {
+      state.visitRecords(this.revision, visit, this.sub);
+      this.#fetchedRecords = Math.max(1, records);
+    } catch {
+      // The step gets the same error.
+    }
+    return keys;
+  }
+
+  /**
+   * Calls `add` with the next records. `isWanted` is asked before each revision. Returns false if it has refused one, or
+   * all are read. Throws if a page is damaged.
+   */
+  step(isWanted: (revision: number) => boolean, add: (recordKey: Uint8Array, kv: Uint8Array) => void): boolean {
+    const { slice } = this;
+    const recordsMax = this.#fetchedRecords;
+    this.#fetchedRecords = Number.POSITIVE_INFINITY;
+    // The database may have the beginning of a later revision.
+    const end = this.#state.revision;
+    let records = 0;
+    let stop: 'refused' | 'paused' | undefined;
+    const visit = (recordKey: Uint8Array, kv: Uint8Array) => {
+      const revision = mainOf(recordKey);
+      if (revision > end) return false;
+      if (revision > this.revision) this.#moveTo(revision);
+      if (this.sub === 0 && !isWanted(revision)) stop = 'refused';
+      else if (records > 0 && (records === recordsMax || slice.isOver)) stop = 'paused';
+      if (stop !== undefined) return false;
+      records++;
+      slice.spend(1, kv.length);
+      add(recordKey, kv);
+      this.sub = subOf(recordKey) + 1;
+      return true;
+    };
+    slice.begin();
+    this.#store.visitHistory(this.revision, visit, this.sub);
+    if (stop === undefined && this.revision <= end) this.#moveTo(end + 1);
+    return stop === 'paused';
+  }
+
+  #moveTo(revision: number): void {
+    this.revision = revision;
+    this.sub = 0;
+  }
+}
+
+/** The event of a record in the database. */
+export function eventOf(key: string, recordKey: Uint8Array, kv: Uint8Array): WatchEvent {
+  const revision = mainOf(recordKey);
+  const isDelete = isTombstoneKey(recordKey);
+  return new WatchEvent(key, revision, isDelete, isDelete ? encodeDeleted(keyOf(kv), revision) : kv);
+}
+
+/** Whether a database page is unreadable or damaged, or a record is missing or wrong. */
+export function isDamage(error: unknown): error is Error {
+  if (!(error instanceof Error)) return false;
+  return error.name === 'DiskError' || ('code' in error && error.code === 'corrupt');
+}

@@ -1,0 +1,263 @@
+import { type Clock, knob, mark } from '@quorate/ports';
+import { keyTextOf } from '../history/record-reader.ts';
+import type { WorkSlice } from '../state/work-slice.ts';
+import type { Store } from '../store/store.ts';
+import type { Change } from '../write/writing.ts';
+import { eventOf, HistoryReader, isDamage, watchStepRecords } from './history-reader.ts';
+import { type KeyAt, WatchEvent } from './watch-event.ts';
+import { deliver, type Watcher, type WatcherSet } from './watcher.ts';
+import type { WatcherIndex } from './watcher-index.ts';
+
+/** Events gathered in a turn are delivered early once there are this many, or this many bytes of them. */
+const gatheredEvents = knob('gatheredEvents', 1_000, 1);
+const gatheredBytesMax = 1024 * 1024;
+/** Watchers that receive their events in a turn. Each may cost a write to a socket. */
+const deliveriesPerTurn = knob('deliveriesPerTurn', 1_000, 1);
+/** Handing this many bytes to a sink takes as long as another delivery. It copies only short parts. */
+const bytesPerDelivery = 256 * 1024;
+
+export interface PublisherDelegate {
+  /** A watcher has missed events, because its stream is paused. */
+  missed(watcher: Watcher): void;
+  /** A previous version that a watcher wants cannot be read. */
+  failed(watcher: Watcher, error: Error): void;
+  /** The backlog cannot be read. The delegate calls `reset`. */
+  lostTrack(): void;
+  /** The publisher is no longer busy. */
+  finished(): void;
+}
+
+/**
+ * Brings changes to the watchers that are up to date, in two phases that never overlap: it gathers events in the
+ * watchers' sets, and delivers them. Usually both take part of a turn. If either takes more, the publisher is busy and
+ * continues in later turns. Changes that it has not gathered by then are its backlog, which it reads back from the
+ * database. Events are delivered only between revisions.
+ */
+export class Publisher {
+  /** Events that are gathered and not delivered yet. */
+  gatheredEvents = 0;
+  /** Counted once per watcher. */
+  deliveredEvents = 0;
+  /** Resolves when there is neither a backlog nor a delivery under way; undefined if there is none. */
+  busy: Promise<void> | undefined;
+  readonly #store: Store;
+  readonly #clock: Clock;
+  readonly #watchers: WatcherIndex;
+  readonly #delegate: PublisherDelegate;
+  readonly #keyAt: KeyAt;
+  readonly #dirty = new Set<WatcherSet>();
+  #gatheredBytes = 0;
+  #flushIsDue = false;
+  /** A sink may write, flush or close the hub. */
+  #isInSink = false;
+  #backlog: HistoryReader | undefined;
+  /** A delivery that is under way. Yields the cost of each watcher. */
+  #delivery: Generator<number, void> | undefined;
+  /** The latest revision that the store has reported. */
+  #seenRevision: number;
+
+  constructor(store: Store, clock: Clock, watchers: WatcherIndex, delegate: PublisherDelegate) {
+    this.#store = store;
+    this.#clock = clock;
+    this.#watchers = watchers;
+    this.#delegate = delegate;
+    this.#keyAt = (key, revision) => store.keyAt(key, revision, true);
+    this.#seenRevision = store.revision;
+  }
+
+  /** The revision up to which a watcher has received everything. */
+  heardRevision({ set, nextRevision }: Watcher): number {
+    const backlog = this.#backlog && Math.min(Math.max(this.#backlog.revision, nextRevision), this.#store.revision + 1);
+    const waiting = set?.revisions.find((revision) => revision >= nextRevision) ?? backlog;
+    return waiting === undefined ? this.#store.revision : waiting - 1;
+  }
+
+  /** Takes the changes of the next revision. */
+  note(revision: number, changes: readonly Change[]): void {
+    if (this.#hasGatheredEnough) this.flush();
+    this.#seenRevision = revision;
+    if (this.#watchers.size === 0 || this.#backlog !== undefined) return;
+    const gathered = this.#delivery === undefined ? this.#gatherSome(revision, changes) : 0;
+    if (gathered < changes.length) {
+      mark('changes are published over several turns');
+      this.#backlog = new HistoryReader(this.#store, this.#watchers, revision, gathered);
+      this.busy ??= this.#work();
+    } else if (this.gatheredEvents > 0 && !this.#flushIsDue) {
+      this.#flushIsDue = true;
+      this.#clock.nextTurn(() => {
+        this.#flushIsDue = false;
+        if (this.busy === undefined) this.flush();
+      });
+    }
+  }
+
+  /** Delivers the gathered events to about `deliveriesMax` watchers, and to the others in later turns. */
+  flush(deliveriesMax: number = deliveriesPerTurn.max): void {
+    if (this.#isInSink || this.#isWithinRevision || (this.#delivery === undefined && this.#dirty.size === 0)) return;
+    this.#delivery ??= this.#deliverAll();
+    this.#isInSink = true;
+    try {
+      for (let deliveries = 0; this.#delivery !== undefined && deliveries <= deliveriesMax; ) {
+        const { done, value } = this.#delivery.next();
+        if (done) this.#delivery = undefined;
+        else deliveries += value;
+      }
+    } finally {
+      this.#isInSink = false;
+    }
+    if (this.#delivery !== undefined) this.busy ??= this.#work();
+  }
+
+  /** Delivers what can be delivered, and drops the rest. Returns the first revision that watchers may lack. */
+  reset(): number {
+    this.flush(Number.POSITIVE_INFINITY);
+    let next = this.#backlog?.revision ?? this.#seenRevision + 1;
+    this.#seenRevision = Math.max(this.#seenRevision, this.#store.revision);
+    for (const set of this.#takeGathered()) {
+      next = Math.min(next, set.revisions[0] as number);
+      set.clear();
+    }
+    this.#endBacklog();
+    return next;
+  }
+
+  get #hasGatheredEnough(): boolean {
+    return this.gatheredEvents >= gatheredEvents.max || this.#gatheredBytes >= gatheredBytesMax;
+  }
+
+  get #isWithinRevision(): boolean {
+    return this.#backlog !== undefined && this.#backlog.sub > 0;
+  }
+
+  async #work(): Promise<void> {
+    do {
+      // Writes wait meanwhile, so this is as urgent as applying them.
+      await this.#store.sharing.turns.next();
+      if (this.#delivery === undefined && this.#store.backend.isSlow) await this.#backlog?.fetch();
+      if (this.#delivery === undefined && this.#backlog !== undefined) this.#readBacklog(this.#backlog);
+      this.flush();
+    } while (this.#delivery !== undefined || this.#backlog !== undefined);
+    this.busy = undefined;
+    this.#delegate.finished();
+  }
+
+  #readBacklog(backlog: HistoryReader): void {
+    try {
+      const hasMore = backlog.step(
+        () => true,
+        (recordKey, kv) => {
+          const key = keyTextOf(kv);
+          this.#gather(key, () => eventOf(key, recordKey, kv), undefined, backlog);
+        },
+      );
+      if (!hasMore || this.#watchers.size === 0) this.#endBacklog();
+    } catch (error) {
+      if (!isDamage(error)) throw error;
+      this.#delegate.lostTrack();
+    }
+  }
+
+  #endBacklog(): void {
+    this.#backlog?.close();
+    this.#backlog = undefined;
+  }
+
+  /** Gathers changes for as long as one slice allows. Returns their number. */
+  #gatherSome(revision: number, changes: readonly Change[]): number {
+    const source = {
+      keyAt: this.#keyAt,
+      slice: changes.length > 1 ? this.#store.beginSlice(watchStepRecords.max) : undefined,
+    };
+    let gathered = 0;
+    for (const change of changes) {
+      if (gathered > 0 && source.slice?.isOver) break;
+      const { key, isDelete, before } = change;
+      source.slice?.spend(1);
+      this.#gather(key, () => new WatchEvent(key, revision, isDelete, change.kv), before, source);
+      gathered++;
+    }
+    return gathered;
+  }
+
+  #gather(key: string, create: () => WatchEvent, before: Uint8Array | undefined, { keyAt, slice }: Source): void {
+    let event: WatchEvent | undefined;
+    let damage: Damage | undefined;
+    this.#watchers.visit(key, (set) => {
+      if (event === undefined) {
+        event = create();
+        this.#gatheredBytes += event.kv.length + (before?.length ?? 0);
+        this.gatheredEvents++;
+      }
+      // Look up the previous value now, because a compaction may remove it before the event is delivered.
+      if (set.wantsPrevious) {
+        const error = damage?.error ?? lookUpPrevious(event, keyAt, before);
+        if (error !== undefined) damage = { error, watchers: [...(damage?.watchers ?? []), ...withPrevious(set)] };
+      }
+      const bytes = set.append(event, keyAt);
+      slice?.spend(1, bytes);
+      this.#dirty.add(set);
+    });
+    // Wait until the visit is over, because cancelling watchers changes the index.
+    if (damage !== undefined) for (const watcher of damage.watchers) this.#delegate.failed(watcher, damage.error);
+  }
+
+  #takeGathered(): WatcherSet[] {
+    const sets = [...this.#dirty];
+    this.#dirty.clear();
+    this.gatheredEvents = 0;
+    this.#gatheredBytes = 0;
+    return sets;
+  }
+
+  *#deliverAll(): Generator<number, void> {
+    for (const set of this.#takeGathered()) {
+      const { revisions, eventCount } = set;
+      const firstRevision = revisions[0] as number;
+      const lastRevision = revisions.at(-1) as number;
+      for (const watcher of set.inTurn()) {
+        // A sink may have closed its stream or another one in the meantime.
+        if (watcher.set !== set || watcher.nextRevision > lastRevision) continue;
+        this.deliveredEvents += eventCount;
+        const bytes = set.deliveryFor(watcher)?.byteLength ?? 0;
+        if (deliver(set, watcher) === 'heard') {
+          watcher.nextRevision = lastRevision + 1;
+        } else {
+          watcher.nextRevision = Math.max(watcher.nextRevision, firstRevision);
+          this.#delegate.missed(watcher);
+        }
+        yield 1 + bytes / bytesPerDelivery;
+      }
+      set.clear();
+    }
+  }
+}
+
+/** Where previous versions come from, and what counts the work. */
+interface Source {
+  readonly keyAt: KeyAt;
+  readonly slice: WorkSlice | undefined;
+}
+
+/** A damaged page, and the watchers that need it. */
+interface Damage {
+  readonly error: Error;
+  readonly watchers: readonly Watcher[];
+}
+
+/**
+ * Looks up the previous version, which may be on a damaged page. The change goes ahead anyway; only the watchers that
+ * want the previous value are cancelled.
+ */
+function lookUpPrevious(event: WatchEvent, keyAt: KeyAt, before: Uint8Array | undefined): Error | undefined {
+  try {
+    event.prevKv(keyAt, before);
+    return undefined;
+  } catch (error) {
+    if (!isDamage(error)) throw error;
+    return error;
+  }
+}
+
+function withPrevious(set: WatcherSet): Watcher[] {
+  return set.watchers.filter(({ prevKv }) => prevKv);
+}
