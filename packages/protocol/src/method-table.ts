@@ -32,9 +32,10 @@ export interface MethodRow<Request = never> {
   readonly onlyReads: boolean;
   /**
    * When a member catches up with the leader before it looks at the caller. `with-auth`: while authentication is on.
-   * `if-led`: the same, but it goes on if that fails. An entry with its caller needs neither.
+   * `if-led`: the same, but it goes on if that fails. `patiently`: the same, but it waits for as long as that takes.
+   * An entry with its caller needs none of them.
    */
-  readonly catchesUp: 'always' | 'with-auth' | 'if-led' | 'never';
+  readonly catchesUp: 'always' | 'with-auth' | 'if-led' | 'patiently' | 'never';
   /** Which learners serve it: also those that run etcd, or only ours. */
   readonly learners: 'all' | 'ours' | 'none';
   /** What a proxy with a namespace does with it. It refuses what would show keys outside the namespace. */
@@ -150,7 +151,7 @@ const table: Table = {
       ...ofKeys,
       keys: ({ requestUnion }) => (requestUnion?.case === 'createRequest' ? readOf(requestUnion.value) : []),
       onlyReads: true,
-      catchesUp: 'with-auth',
+      catchesUp: 'patiently',
       gateway: ['watch'],
     },
   },

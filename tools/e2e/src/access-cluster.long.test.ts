@@ -1,11 +1,17 @@
 import { execFileSync } from 'node:child_process';
+import { request } from 'node:http';
 import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { Metadata } from '@grpc/grpc-js';
+import { services, WatchCreateRequest, type WatchRequest } from '@quorate/protocol';
 import { findRealEtcd, realEtcdProgram } from '@quorate/real-etcd';
 import { expect, it } from 'vitest';
+import { openChannel } from './client/unary-call.ts';
 import { Authority, etcdctlFlags, secured } from './cluster/certificates.ts';
 import { Etcdctl } from './etcdctl/etcdctl.ts';
 import { Cluster } from './process/cluster.ts';
 import { type MemberOptions, MemberProcess } from './process/member-process.ts';
+import { startProxy } from './process/start-proxy.ts';
 import { inRepository } from './programs/repository.ts';
 
 const cheap = '--bcrypt-cost=4';
@@ -175,4 +181,60 @@ it('watches and leases respect the permissions of their user', async () => {
   expect(await tool.as('', 'put team/last v')).toBe('OK');
   expect(await watch.printed('team/last')).toContain('PUT');
   await watch.interrupt();
+});
+
+/** Sends creations on one stream, and adds the ids of the watches that get events to `heard`. */
+type Watching = (endpoint: string, token: string, keys: readonly Buffer[], heard: number[]) => Disposable;
+
+const watchByGrpc: Watching = (endpoint, token, keys, heard) => {
+  const { path, request, response } = services['etcdserverpb.Watch'].Watch;
+  const channel = openChannel(endpoint);
+  const encode = (message: WatchRequest) => Buffer.from(request.encode(message));
+  const decode = (bytes: Buffer) => response.decode(bytes);
+  const stream = channel.makeBidiStreamRequest(path, encode, decode, Metadata.fromHttp2Headers({ token }));
+  stream.on('error', () => {}).on('data', ({ watchId, events }) => events.length > 0 && heard.push(Number(watchId)));
+  for (const key of keys) {
+    stream.write({ requestUnion: { case: 'createRequest', value: WatchCreateRequest.create({ key }) } });
+  }
+  return { [Symbol.dispose]: () => channel.close() };
+};
+
+const watchByJson: Watching = (endpoint, token, keys, heard) => {
+  const body = keys.map((key) => JSON.stringify({ create_request: { key: key.toString('base64') } })).join('\n');
+  const sent = request(`${endpoint}/v3/watch`, { method: 'POST', headers: { authorization: token } }, (input) => {
+    createInterface({ input })
+      .on('error', () => {})
+      .on('line', (line) => {
+        const { events, watch_id } = JSON.parse(line).result ?? {};
+        if (events) heard.push(Number(watch_id));
+      });
+  });
+  sent.on('error', () => {}).end(body);
+  return { [Symbol.dispose]: () => void sent.destroy() };
+};
+
+it('watches that wait for a quorum get what is written after them, also through the proxy and the gateway', async () => {
+  await using cluster = await Cluster.start([1, 2, 3].map(() => ({ kind: 'quorate', flags: [cheap] })));
+  const [member, ...others] = cluster.members as [MemberProcess, ...MemberProcess[]];
+  await new Tool([member]).guard();
+  await using proxy = await startProxy('grpc-proxy', [`--endpoints=${member.endpoint}`]);
+  const { token } = (await asUser(member, '/v3/auth/authenticate', { name: 'u', password: 'pw' })) as { token: string };
+  const keys = Array.from({ length: 200 }, (_, index) => Buffer.from(`team/${index}`));
+  const heard = { member: [], proxy: [], gateway: [] };
+  for (const other of others) other.signal('SIGSTOP');
+  using _member = watchByGrpc(member.endpoint, token, keys, heard.member);
+  using _gateway = watchByJson(member.endpoint, token, keys, heard.gateway);
+  using _proxy = watchByGrpc(proxy.endpoint, token, keys, heard.proxy);
+  const received = (service: string, method: string) => async () => {
+    const lines = (await (await fetch(`${member.endpoint}/metrics`)).text()).split('\n');
+    const start = `grpc_server_msg_received_total{grpc_method="${method}",grpc_service="etcdserverpb.${service}"`;
+    return Number(lines.find((line) => line.startsWith(start))?.split(' ')[1]);
+  };
+  // The proxy asks for each permission with a transaction.
+  await expect.poll(received('KV', 'Txn'), { timeout: 30_000 }).toBe(keys.length);
+  await expect.poll(received('Watch', 'Watch'), { timeout: 30_000 }).toBeGreaterThanOrEqual(2 * keys.length);
+  const written = asUser(member, '/v3/kv/put', { key: keys.at(-1)?.toString('base64') }, token);
+  for (const other of others) other.signal('SIGCONT');
+  expect(await written).toHaveProperty('header');
+  await expect.poll(() => heard, { timeout: 30_000 }).toEqual({ member: [199], proxy: [199], gateway: [199] });
 });

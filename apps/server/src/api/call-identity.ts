@@ -44,17 +44,18 @@ export class CallIdentity {
 
   /** The caller, unless its token is invalid or takes time to check. */
   atOnce(call: Call): Caller | undefined {
-    const caller = this.#orUndefined(call);
+    const caller = this.orUndefined(call);
     return caller instanceof Promise ? undefined : caller;
   }
 
   /** Empty if the caller is unknown. */
   nameOf(call: Call): string | Promise<string> {
-    const caller = this.#orUndefined(call);
+    const caller = this.orUndefined(call);
     return caller instanceof Promise ? caller.then((known) => known?.name ?? '') : (caller?.name ?? '');
   }
 
-  #orUndefined(call: Call): Caller | undefined | Promise<Caller | undefined> {
+  /** The caller, unless its token is invalid. */
+  orUndefined(call: Call): Caller | undefined | Promise<Caller | undefined> {
     try {
       const caller = this.of(call);
       return caller instanceof Promise ? caller.catch(() => undefined) : caller;

@@ -1,6 +1,6 @@
 import { AuthError, type Caller, nobody } from '@quorate/auth';
-import type { Call } from '@quorate/grpc-server';
-import type { Member, WriteListener } from '@quorate/member';
+import type { Call, StreamCall } from '@quorate/grpc-server';
+import { type Member, MemberError, type WriteListener } from '@quorate/member';
 import type { MethodDescriptor } from '@quorate/protocol';
 import { type MethodRow, rowFor, rowOf } from '@quorate/protocol/internal';
 import type { Account } from '@quorate/sharing';
@@ -117,10 +117,29 @@ export class Operation<Request> implements WriteListener<unknown> {
   #catchUp(): void {
     const { member } = this.#pipeline;
     this.#mayCatchUp = false;
+    if (this.row.catchesUp === 'patiently') {
+      this.#catchUpPatiently().catch((error) => this.failed(error));
+      return;
+    }
     (this.row.catchesUp === 'if-led' ? catchUpIfLed(member) : member.linearizableBarrier()).then(
       () => (this.call.cancelled ? this.failed(this.call.signal.reason) : this.#identify()),
       (error) => this.failed(error),
     );
+  }
+
+  /** A token that was valid on arrival may expire meanwhile. It still counts, unless users or roles have changed. */
+  async #catchUpPatiently(): Promise<void> {
+    const { member, identity } = this.#pipeline;
+    const rules = this.#rulesNow();
+    const arrived = identity.orUndefined(this.call);
+    for (let isCaughtUp = false; !isCaughtUp; ) {
+      isCaughtUp = await member.linearizableBarrier().then(() => true, falseIfTimedOut);
+      if (this.call.cancelled) throw this.call.signal.reason;
+      if ((this.call as Partial<StreamCall>).ended) return;
+    }
+    const caller = await arrived;
+    if (caller !== undefined && rules === this.#rulesNow()) this.#run(caller);
+    else this.#identify();
   }
 
   #identify(): void {
@@ -187,4 +206,9 @@ async function catchUpIfLed(member: Member): Promise<void> {
   if (!leadership.hasLeader) return;
   const caughtUp = member.linearizableBarrier().catch(() => {});
   await Promise.race([caughtUp, leadership.until(() => !leadership.hasLeader, member.requestTimeoutMs)]);
+}
+
+function falseIfTimedOut(error: unknown): false {
+  if (error instanceof MemberError && error.code.startsWith('timeout')) return false;
+  throw error;
 }

@@ -15,59 +15,115 @@ import { rowOf } from '@quorate/protocol/internal';
 import type { Activity } from '../activity/activity.ts';
 import { mayRead } from './authorize.ts';
 import type { Pipeline } from './pipeline.ts';
+import { type GuardedWatcher, type Keys, WatchRights } from './watch-rights.ts';
 
 const { Watch } = services['etcdserverpb.Watch'];
 
-const creationOf = ({ key, rangeEnd }: Pick<WatcherOptions, 'key' | 'rangeEnd'>): WatchRequest => ({
+const creationOf = ({ key, rangeEnd }: Keys): WatchRequest => ({
   requestUnion: { case: 'createRequest', value: WatchCreateRequest.create({ key, rangeEnd }) },
 });
 
 /** A member's watches. Each lasts for as long as its user may read its keys. */
 export function createWatchBackend(pipeline: Pipeline, activity: Activity | undefined): WatchBackend {
-  const create = pipeline.operation(Watch, () => {});
+  const rights = new WatchRights(pipeline.member);
   return {
-    permit: (range, call) =>
-      create(creationOf(range), call).catch((error) => {
-        // A refusal would be final. After this, the client opens its stream again, here or at another member.
-        if (toEtcdError(error).code === StatusCode.Unavailable) (call as StreamCall).fail(error);
-        throw error;
-      }),
+    permit: (range, call) => permit(pipeline, range, call),
     open(sink, call, waiter) {
-      const source = openGuarded(pipeline, sink, call, call ?? waiter);
+      const source = openGuarded(pipeline, rights, sink, call, call ?? waiter);
       if (call) activity?.addWatchStream(call, source);
       return source;
     },
   };
 }
 
-/** Watchers that end when an entry takes their right away, before any later entry is applied. */
-function openGuarded({ member, records }: Pipeline, sink: WatchSink, stream?: StreamCall, call?: Call): WatchSource {
-  const watchers = new Map<bigint, { options: WatcherOptions; user: string; endSpan: (() => void) | undefined }>();
-  /** False until the watchers have first been checked with authentication on. */
-  let wasEnabled = member.state.auth.isEnabled;
+/** The traced requests of watchers, by their keys. A stream may have received others by the time they are added. */
+const tracedRequests = new WeakMap<Uint8Array, WatchRequest>();
+
+/** Returns nothing if the watch is permitted at once, as it is without authentication. */
+function permit(pipeline: Pipeline, range: Keys, call: Call): Promise<void> | undefined {
+  const record = pipeline.records?.of(call);
+  if (record?.trace) tracedRequests.set(range.key, record.request as WatchRequest);
+  const { promise, resolve, reject } = Promise.withResolvers<void>();
+  let isPermitted = false;
+  pipeline.enter(rowOf(Watch), creationOf(range), call, {
+    handle() {},
+    applied() {
+      isPermitted = true;
+      resolve();
+    },
+    failed(error) {
+      // A refusal would be final. When the member stops, the client opens its stream again at another one.
+      if (toEtcdError(error).code === StatusCode.Unavailable) (call as StreamCall).fail(error);
+      reject(error);
+    },
+  });
+  return isPermitted ? undefined : promise;
+}
+
+interface Watcher extends GuardedWatcher {
+  readonly options: WatcherOptions;
+  readonly endSpan: (() => void) | undefined;
+  /** Whether it has had its right while authentication was on. */
+  wasEntitled: boolean;
+}
+
+/** Watchers that get no event once an entry has taken their right away, and then end. */
+function openGuarded(
+  { member, records }: Pipeline,
+  rights: WatchRights,
+  sink: WatchSink,
+  stream?: StreamCall,
+  call?: Call,
+): WatchSource {
+  const watchers = new Map<bigint, Watcher>();
+  /** Watchers that have lost their right, and are about to end. */
+  const refused = new Set<Watcher>();
   const record = stream && records?.of(stream);
   const forget = (watchId: bigint) => {
-    watchers.get(watchId)?.endSpan?.();
+    const watcher = watchers.get(watchId);
+    if (watcher === undefined) return;
     watchers.delete(watchId);
+    refused.delete(watcher);
+    rights.remove(watcher);
+    watcher.endSpan?.();
   };
   const remove = (watchId: bigint) => {
     forget(watchId);
     source.remove(watchId);
   };
-  const check = (watchId: bigint) => {
-    const watcher = watchers.get(watchId);
-    if (watcher === undefined || mayRead(member, watcher.user, watcher.options)) return;
-    remove(watchId);
+  const end = (watcher: Watcher) => {
+    const { options, user, wasEntitled } = watcher;
+    if (watchers.get(options.watchId) !== watcher) return;
+    remove(options.watchId);
     // A client with a password logs in when it opens its stream again, whatever name its certificate has.
-    const mayLogIn = watcher.user === '' || (stream && !wasEnabled);
+    const mayLogIn = user === '' || (stream && !wasEntitled);
     const refusal = new AuthError(mayLogIn ? 'user-empty' : 'permission-denied');
     if (stream && mayLogIn) return stream.fail(new RpcError(StatusCode.Unavailable, refusal.message));
-    record?.tell(refusal, { row: rowOf(Watch), request: creationOf(watcher.options) });
-    sink.failed(watchId, refusal);
+    record?.tell(refusal, { row: rowOf(Watch), request: creationOf(options) });
+    sink.failed(options.watchId, refusal);
   };
+  const hasRight = (watcher: Watcher) => {
+    if (refused.has(watcher) || !mayRead(member, watcher.user, watcher.options)) return false;
+    watcher.wasEntitled ||= member.state.auth.isEnabled;
+    return true;
+  };
+  /** The store and the sink may be at work, so the watcher ends afterwards. */
+  const refuse = (watcher: Watcher) => {
+    refused.add(watcher);
+    queueMicrotask(() => end(watcher));
+  };
+  const mayReceive = (watchId: bigint) => {
+    const watcher = rights.isChecking || refused.size > 0 ? watchers.get(watchId) : undefined;
+    if (watcher === undefined || hasRight(watcher)) return true;
+    refuse(watcher);
+    return false;
+  };
+  const packedEvents = sink.packedEvents?.bind(sink);
   const source = member.state.watchHub.open({
-    events: sink.events.bind(sink),
-    ...(sink.packedEvents && { packedEvents: sink.packedEvents.bind(sink) }),
+    events: (watchId, revision, events) => !mayReceive(watchId) || sink.events(watchId, revision, events),
+    ...(packedEvents && {
+      packedEvents: (watchId, revision, events) => !mayReceive(watchId) || packedEvents(watchId, revision, events),
+    }),
     ...(sink.progressed && { progressed: sink.progressed.bind(sink) }),
     compacted(watchId, revision) {
       forget(watchId);
@@ -78,25 +134,27 @@ function openGuarded({ member, records }: Pipeline, sink: WatchSink, stream?: St
       sink.failed(watchId, error);
     },
   });
-  const stopChecking = member.state.auth.onChange(() => {
-    [...watchers.keys()].forEach(check);
-    wasEnabled = true;
-  });
   return {
     add(options) {
-      const user = call?.user ?? '';
-      const endSpan = record?.trace?.watcher(options, record.request as WatchRequest);
-      watchers.set(options.watchId, { options, user, endSpan });
-      // The rules may have changed since it was authorized, and the sink must not be called from here.
-      if (mayRead(member, user, options)) source.add(options);
-      else queueMicrotask(() => check(options.watchId));
+      const watcher: Watcher = {
+        options,
+        user: call?.user ?? '',
+        endSpan: record?.trace?.watcher(options, tracedRequests.get(options.key) ?? creationOf(options)),
+        wasEntitled: member.state.auth.isEnabled,
+        check: () => hasRight(watcher) || end(watcher),
+      };
+      watchers.set(options.watchId, watcher);
+      // The rules may have changed since it was authorized.
+      if (!hasRight(watcher)) return refuse(watcher);
+      rights.add(watcher);
+      source.add(options);
     },
     remove,
-    progressRevision: (watchId) => source.progressRevision(watchId),
+    progressRevision: (watchId) => (refused.size > 0 ? undefined : source.progressRevision(watchId)),
     ...(source.lag && { lag: source.lag.bind(source) }),
     resume: () => source.resume(),
     close() {
-      stopChecking();
+      for (const watcher of watchers.values()) rights.remove(watcher);
       watchers.clear();
       source.close();
     },

@@ -17,7 +17,7 @@ export function mockPipeline({ state, ...parts }: { state?: object; [part: strin
     ...parts,
     state: { auth: { isEnabled: false, revision: 1 }, damage: { requireNotOutvoted: pass }, ...state },
   };
-  const identity = { of: () => nobody, atOnce: () => nobody };
+  const identity = { of: () => nobody, atOnce: () => nobody, orUndefined: () => nobody };
   return new Pipeline(member as unknown as Member, identity as unknown as CallIdentity);
 }
 

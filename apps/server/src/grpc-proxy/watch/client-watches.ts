@@ -13,6 +13,7 @@ import {
 import type { HeaderField } from '@quorate/http2';
 import { Compare, CompareResult, CompareTarget, RangeRequest, RequestOp, services } from '@quorate/protocol';
 import { callerOf, headersOf, meaningOf } from '../../upstream/upstream.ts';
+import { headerOf } from '../cluster-view.ts';
 import type { FollowedWatch, Follower, WatchedRange } from './follower.ts';
 import type { SharedWatches } from './shared-watches.ts';
 import { StreamProgress } from './stream-progress.ts';
@@ -39,7 +40,7 @@ async function permit(
   hub: SharedWatches,
   range: Pick<WatchedRange, 'key' | 'rangeEnd'>,
   call: StreamCall,
-): Promise<void> {
+): Promise<number> {
   const keys = hub.enter({ key: range.key, rangeEnd: range.rangeEnd });
   const read = RangeRequest.create({ ...keys, limit: 1, keysOnly: true, serializable: true });
   const never = Compare.create({
@@ -54,11 +55,14 @@ async function permit(
     success: [RequestOp.create({ request: { case: 'requestRange', value: read } })],
   });
   try {
-    hub.view.learn(await hub.upstream.unary(Txn, Txn.request.encode(request), callerOf(call)));
+    const response = await hub.upstream.unary(Txn, Txn.request.encode(request), callerOf(call));
+    hub.view.learn(response);
+    return headerOf(response)?.revision ?? 0;
   } catch (error) {
     if (!isRpcError(error) || concernsCaller(error)) throw error;
     // As if the member had failed: the client reopens its stream and continues where it was.
     call.fail(error);
+    return 0;
   }
 }
 

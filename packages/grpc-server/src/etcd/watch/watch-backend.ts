@@ -12,6 +12,13 @@ export interface WatchBackend {
    * waits for the events, whose caller has just read the keys.
    */
   open(sink: WatchSink, call?: StreamCall, waiter?: Call): WatchSource;
-  /** Throws or rejects if the caller may not read every key in the range. Without this method, everybody may. */
-  permit?(range: { readonly key: Uint8Array; readonly rangeEnd: Uint8Array }, call: Call): void | Promise<void>;
+  /**
+   * Throws or rejects if the caller may not read every key in the range. Without this method, everybody may. Many
+   * checks of one stream can be pending. A watcher "from now" starts after the revision that the member had when its
+   * request arrived, or after a later one that this resolves with.
+   */
+  permit?(
+    range: { readonly key: Uint8Array; readonly rangeEnd: Uint8Array },
+    call: Call,
+  ): void | Promise<void> | Promise<number>;
 }

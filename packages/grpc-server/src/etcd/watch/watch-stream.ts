@@ -14,11 +14,13 @@ import type { Slices } from '@quorate/sharing';
 import { accountOf } from '../../rpc/account-of.ts';
 import type { StreamCall } from '../../rpc/call.ts';
 import type { StreamReceiver } from '../../rpc/method.ts';
-import { statusCodeNames } from '../../status/status-code.ts';
+import { RpcError } from '../../status/rpc-error.ts';
+import { StatusCode, statusCodeNames } from '../../status/status-code.ts';
 import type { MemberView } from '../backend.ts';
 import { etcdError, toEtcdError } from '../etcd-errors.ts';
 import { headerAt } from '../response-header.ts';
 import { type EtcdServiceOptions, GRPC_OVERHEAD_BYTES } from '../service-options.ts';
+import { RequestOrder } from './request-order.ts';
 import type { WatchBackend } from './watch-backend.ts';
 import type { WatchMeasures } from './watch-measures.ts';
 import { type EventsEncoder, encodeWatchResponse, splitEvents, type WatchResponseHead } from './watch-response.ts';
@@ -37,6 +39,9 @@ const fewWatchers = 100;
 
 /** Watchers that are checked for progress in a millisecond. */
 const checkedPerMs = 20_000;
+
+/** How long the end of a revoked watcher waits for the stream's others to be revoked too, in milliseconds. */
+const revocationMs = 500;
 
 const zeroKey = Uint8Array.of(0);
 
@@ -61,6 +66,11 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
   readonly #progress: ProgressTimer;
   readonly #events: EventsEncoder;
   readonly #measures: WatchMeasures;
+  readonly #order: RequestOrder;
+  /** Watchers that have lost their right, and whose client has not been told; see `#revoke`. */
+  readonly #revoked = new Set<bigint>();
+  #revocation: Http2Timer | undefined;
+  #progressCheck: Promise<void> | undefined;
   #nextId = 0n;
   #paused = false;
   /** Answers written since the stream was paused. */
@@ -84,14 +94,17 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
     this.#source = backend.open(this, call);
     this.#permit = (range, caller) => backend.permit?.(range, caller);
     this.#progress = new ProgressTimer(options, () => this.#notifyProgress());
+    this.#order = new RequestOrder(options.clock ?? systemClock, (error) => call.fail(error));
     call.onEnd(() => {
+      this.#order.close();
+      this.#revocation?.cancel();
       this.#progress.stop();
       this.#source.close();
     });
   }
 
   message(request: WatchRequest): void | Promise<void> {
-    const done = this.#answer(request);
+    const done = this.#answer(request) ?? this.#order.untilRoom();
     if (done !== undefined) return done.then(() => this.#untilRead());
     return this.#untilRead();
   }
@@ -104,12 +117,24 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
   #answer({ requestUnion }: WatchRequest): void | Promise<void> {
     switch (requestUnion?.case) {
       case 'createRequest':
-        return this.#create(requestUnion.value);
-      case 'cancelRequest':
-        this.#cancel(requestUnion.value.watchId);
+        this.#create(requestUnion.value);
         break;
-      case 'progressRequest':
-        return this.#checkProgress();
+      case 'cancelRequest': {
+        const { watchId } = requestUnion.value;
+        let isDone = false;
+        const cancel = () => {
+          if (!isDone) isDone = this.#cancel(watchId);
+        };
+        if (this.#order.isEmpty) cancel();
+        else this.#order.addOther(cancel, cancel);
+        break;
+      }
+      case 'progressRequest': {
+        if (this.#order.isEmpty) return this.#checkProgress();
+        // A response that overtakes a creation says nothing about that watcher, so another one follows.
+        const respond = () => this.#checkProgressOnce();
+        this.#order.addOther(respond, respond);
+      }
     }
   }
 
@@ -159,8 +184,11 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
 
   progressed(revision: number, watchId?: bigint): void {
     if (this.#held) return;
-    if (watchId === undefined) this.#send({ header: headerAt(this.#member, revision), watchId: noWatcher });
-    else if (this.#watchers.get(watchId)?.progressNotify === true) {
+    if (watchId === undefined) {
+      // It would be wrong for them.
+      this.#cancelRevoked();
+      this.#send({ header: headerAt(this.#member, revision), watchId: noWatcher });
+    } else if (this.#watchers.get(watchId)?.progressNotify === true) {
       this.#send({ header: headerAt(this.#member, revision), watchId });
     }
   }
@@ -173,29 +201,54 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
   /** etcd would end the whole stream here. Its clients treat an unknown cancel reason as the end of this watch only. */
   failed(watchId: bigint, error: Error): void {
     if (!this.#watchers.delete(watchId)) return;
-    const header = headerAt(this.#member, this.#member.revision());
-    const cancelReason = error.message === permissionDenied ? reasonOf(error) : error.message;
-    this.#send({ header, watchId, canceled: true, cancelReason });
+    if (error.message === permissionDenied || error.message === revokedReason) this.#revoke(watchId);
+    else this.#sendCanceled(watchId, error.message);
   }
 
-  #create(request: WatchCreateRequest): void | Promise<void> {
-    const key = request.key.length === 0 ? zeroKey : request.key;
-    if (request.startRevision < 0) {
-      this.#refuse(etcdError('compacted').message);
-      return;
-    }
+  /**
+   * etcd's Go client, which alone sends this header, drops the reason of a cancellation. It reports only a refused
+   * creation and the end of its stream. So if no watcher is left, it is made to open the stream again, and is refused
+   * then. Other watchers could be harmed by that: they need a new login, and history that may be compacted.
+   */
+  #revoke(watchId: bigint): void {
+    this.#revoked.add(watchId);
+    if (this.#call.header('client-api-version') === undefined) this.#cancelRevoked();
+    else if (this.#watchers.size === 0) this.#call.fail(new RpcError(StatusCode.Unavailable, permissionDenied));
+    else this.#revocation ??= (this.#options.clock ?? systemClock).setTimer(revocationMs, () => this.#cancelRevoked());
+  }
+
+  #cancelRevoked(): void {
+    this.#revocation?.cancel();
+    this.#revocation = undefined;
+    for (const watchId of this.#revoked) this.#sendCanceled(watchId, revokedReason);
+    this.#revoked.clear();
+  }
+
+  #sendCanceled(watchId: bigint, cancelReason = ''): void {
+    this.#send({ header: headerAt(this.#member, this.#member.revision()), watchId, canceled: true, cancelReason });
+  }
+
+  #create(received: WatchCreateRequest): void {
+    // Copies do not keep the whole received chunk alive, and the store keeps them for the watcher's lifetime.
+    const key = received.key.length === 0 ? zeroKey : Uint8Array.from(received.key);
+    const request = { ...received, key, rangeEnd: Uint8Array.from(received.rangeEnd) };
+    const decision = this.#decide(request);
+    if (typeof decision === 'function' && this.#order.isEmpty) decision();
+    else this.#order.addCreation(key.length + request.rangeEnd.length, Promise.resolve(decision));
+  }
+
+  /** Returns what responds to a creation. */
+  #decide(request: WatchCreateRequest): (() => void) | Promise<() => void> {
+    if (request.startRevision < 0) return () => this.#refuse(etcdError('compacted').message);
+    const arrivalRevision = this.#member.revision();
+    const accept = (known: unknown) => () =>
+      this.#add(request, typeof known === 'number' ? Math.max(known, arrivalRevision) : arrivalRevision);
+    const refuse = (error: unknown) => () => this.#refuse(reasonOf(error));
     try {
-      const permitted = this.#permit({ key, rangeEnd: request.rangeEnd }, this.#call);
-      if (permitted === undefined) {
-        this.#add(request, key);
-        return;
-      }
-      return permitted.then(
-        () => this.#add(request, key),
-        (error) => this.#refuse(reasonOf(error)),
-      );
+      const permitted = this.#permit(request, this.#call);
+      return permitted === undefined ? accept(undefined) : permitted.then(accept, refuse);
     } catch (error) {
-      this.#refuse(reasonOf(error));
+      return refuse(error);
     }
   }
 
@@ -205,24 +258,27 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
     this.#send({ header, watchId: noWatcher, created: true, canceled: true, cancelReason });
   }
 
-  #add(request: WatchCreateRequest, key: Uint8Array): void {
+  /** A watcher "from now" gets the events after `revision`. Clients resume it from the header of this response. */
+  #add(request: WatchCreateRequest, revision: number): void {
     // The call may have ended during the permission check.
     if (this.#call.ended) return;
-    const { rangeEnd, startRevision, filters, prevKv, progressNotify, fragment } = request;
-    const reason = this.#reasonAgainst(request, key);
+    const { key, rangeEnd, startRevision, filters, prevKv, progressNotify, fragment } = request;
+    const reason = this.#reasonAgainst(request);
     if (reason !== undefined) {
       this.#refuse(reason);
       return;
     }
     const watchId = request.watchId === 0n ? this.#freeId() : request.watchId;
+    if (this.#revoked.has(watchId)) this.#cancelRevoked();
     this.#watchers.set(watchId, { fragment, progressNotify, idle: true });
-    this.#send({ header: headerAt(this.#member, this.#member.revision()), watchId, created: true });
+    const current = this.#member.revision();
+    const isLate = startRevision === 0 && revision < current;
+    this.#send({ header: headerAt(this.#member, isLate ? revision : current), watchId, created: true });
     this.#source.add({
       watchId,
-      // The store keeps these for the watcher's lifetime. Copies do not keep the whole received chunk alive.
-      key: Uint8Array.from(key),
-      rangeEnd: Uint8Array.from(rangeEnd),
-      startRevision,
+      key,
+      rangeEnd,
+      startRevision: isLate ? revision + 1 : startRevision,
       withoutPuts: filters.includes(FilterType.Noput),
       withoutDeletes: filters.includes(FilterType.Nodelete),
       prevKv,
@@ -231,7 +287,7 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
   }
 
   /** Why a watcher cannot be created, in etcd's words. */
-  #reasonAgainst({ rangeEnd, watchId }: WatchCreateRequest, key: Uint8Array): string | undefined {
+  #reasonAgainst({ key, rangeEnd, watchId }: WatchCreateRequest): string | undefined {
     const open = rangeEnd.length === 0 || isOpenEnd(rangeEnd);
     if (!open && Buffer.compare(key, rangeEnd) >= 0) return 'mvcc: watcher range is empty';
     if (watchId !== 0n && this.#watchers.has(watchId)) {
@@ -245,17 +301,28 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
     return this.#nextId++;
   }
 
-  #cancel(watchId: bigint): void {
-    if (!this.#watchers.delete(watchId)) return;
+  /** Returns false if there is no such watcher. */
+  #cancel(watchId: bigint): boolean {
+    if (!this.#watchers.delete(watchId)) return false;
     this.#source.remove(watchId);
-    this.#send({ header: headerAt(this.#member, this.#member.revision()), watchId, canceled: true });
+    this.#sendCanceled(watchId);
+    return true;
+  }
+
+  /** For requests that have waited, of which there can be thousands. They share a check that has to wait too. */
+  #checkProgressOnce(): void {
+    this.#progressCheck ??= this.#checkProgress()
+      ?.catch((error) => this.#call.fail(error))
+      .then(() => {
+        this.#progressCheck = undefined;
+      });
   }
 
   /** A request for progress takes seven bytes, whatever the number of watchers, so the client pays for the time. */
-  #checkProgress(): void | Promise<void> {
+  #checkProgress(): Promise<void> | undefined {
     const turns = this.#options.sharing?.turns;
-    if (turns && this.#watchers.size > fewWatchers) return turns.run(accountOf(this.#call), this.#checkInTurn());
-    this.#answerProgress();
+    const takesLong = turns && this.#watchers.size > fewWatchers;
+    return (takesLong ? turns.run(accountOf(this.#call), this.#checkInTurn()) : this.#answerProgress()) ?? undefined;
   }
 
   *#checkInTurn(): Slices<void> {
@@ -340,6 +407,8 @@ function reasonOf(error: unknown): string {
   const { code, message } = isNamed ? given : etcdError('permission-denied');
   return `rpc error: code = ${statusCodeNames[code]} desc = ${message}`;
 }
+
+const revokedReason = reasonOf(etcdError('permission-denied'));
 
 /** etcd's shortest interval of progress notifications, in milliseconds. */
 const intervalMsMin = 100;
