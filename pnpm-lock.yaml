@@ -158,6 +158,9 @@ importers:
       '@quorate/console':
         specifier: workspace:^
         version: link:../console
+      '@quorate/diagnosis':
+        specifier: workspace:*
+        version: link:../../packages/diagnosis
       '@quorate/discovery':
         specifier: workspace:*
         version: link:../../packages/discovery
@@ -283,6 +286,9 @@ importers:
       '@quorate/bbolt':
         specifier: workspace:^
         version: link:../bbolt
+      '@quorate/diagnosis':
+        specifier: workspace:*
+        version: link:../diagnosis
       '@quorate/kubernetes-objects':
         specifier: workspace:^
         version: link:../kubernetes-objects
@@ -609,6 +615,9 @@ importers:
       '@quorate/bbolt':
         specifier: workspace:^
         version: link:../bbolt
+      '@quorate/diagnosis':
+        specifier: workspace:*
+        version: link:../diagnosis
       '@quorate/go-duration':
         specifier: workspace:^
         version: link:../go-duration

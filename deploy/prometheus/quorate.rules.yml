@@ -120,6 +120,14 @@ groups:
           summary: "{{ $labels.job }} has more than one leader"
           description: "They take different writes. Compare their revisions, and stop the side whose data you do not want. `quoratectl doctor` has the details."
 
+      - alert: QuorateCalledByOtherCluster
+        expr: "group by (job, instance, cluster_id) (quorate_foreign_peers) and on (job, instance) etcd_server_is_leader == 1"
+        for: 1m
+        labels: { severity: warning, condition: two-clusters }
+        annotations:
+          summary: "The cluster {{ $labels.cluster_id }} takes {{ $labels.instance }}, which leads another, for one of its members"
+          description: "They take different writes. Compare their revisions, and stop the side whose data you do not want. `quoratectl doctor` has the details."
+
       - alert: QuorateDiskFull
         expr: "min by (job, instance) (quorate_disk_free_bytes) < 268435456"
         for: 1m
@@ -142,7 +150,7 @@ groups:
         labels: { severity: critical, condition: memory-short }
         annotations:
           summary: "{{ $labels.instance }} rejects writes for lack of memory"
-          description: "The member rejects writes. Delete keys and then compact, or add memory and raise --memory-limit. `quoratectl doctor` has the details."
+          description: "The member rejects writes. Delete keys and then compact, or give every member more memory and raise --memory-limit. `quoratectl doctor` has the details."
 
       - alert: QuorateSpaceLow
         expr: "etcd_mvcc_db_total_size_in_bytes / (etcd_server_quota_backend_bytes > 0) > 0.8"
@@ -269,7 +277,7 @@ groups:
         labels: { severity: critical, condition: corrupt-alarm }
         annotations:
           summary: "Alarm CORRUPT for member {{ $labels.server_id }}"
-          description: "All writes are rejected. Replace the member that it names, and disarm it. If it names none, restore the cluster. `quoratectl doctor` has the details."
+          description: "All writes are rejected. Stop the member that it names, remove it, and disarm the alarm. Then add it again with an empty data directory. If it names none, or half of the voters, restore the cluster. `quoratectl doctor` has the details."
 
       - alert: QuorateEtcdOutdated
         expr: 'etcd_server_version{server_version=~"3[.]5[.](0|1|2|3|4|5|6|7|8|9|10|11|12|13|14|15|16|17|18|19|20|21|22|23|24|25|26|27|28|29|30|31|32|33|34|35)|3[.]6[.](0|1|2|3|4|5|6|7|8|9|10|11|12|13)|3[.]7[.](0)"} and on (job, namespace) quorate_build_info'

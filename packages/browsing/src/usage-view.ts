@@ -1,7 +1,7 @@
 import { formatBytes, formatCount, formatDuration, formatShare, plural } from '@quorate/diagnosis/internal';
+import { adviceOf, spaceAdvice } from '@quorate/diagnosis/internal/conditions';
 import { lastWriterOf, metadataOf } from '@quorate/kubernetes-objects';
 import type { KeyUsage, UsageResponse } from '@quorate/protocol';
-import { spaceAdvice } from '@quorate/protocol/internal/space-advice';
 
 /** From this share of a quota on, the view gives advice. */
 const fullShare = 0.8;
@@ -85,7 +85,7 @@ export async function usageView(usage: UsageResponse, { keyText, readValue }: Us
   const period = formatDuration(Math.ceil(growthMs / 1000));
   return {
     summary: summaryOf(usage, total, nameOf),
-    advice: isAll && isFull ? spaceAdvice(usage, { key: nameOf, bytes: formatBytes }).advice : undefined,
+    advice: isAll && isFull ? adviceOf(...spaceAdvice(usage, { key: nameOf, bytes: formatBytes }).advice) : undefined,
     prefixes,
     largestKeys,
     rewrittenKeys,

@@ -1,2 +1,4 @@
 // Apart from the checks, because every member loads this for its log.
-export { type AdviceKey, adviceOf } from './conditions/conditions.ts';
+export { type Advice, adviceOf } from './conditions/advice.ts';
+export { corruptionAdvice } from './conditions/corruption-advice.ts';
+export { spaceAdvice } from './conditions/space-advice.ts';

@@ -20,7 +20,7 @@ export {
 } from './checks/cluster-view.ts';
 export { quoratectl, quoted, withUser } from './checks/commands.ts';
 export { damageOf } from './checks/damage-findings.ts';
-export type { Finding } from './checks/finding.ts';
+export { type Finding, found, noted } from './checks/finding.ts';
 export { findingsOf } from './checks/findings.ts';
 export {
   formatBytes,

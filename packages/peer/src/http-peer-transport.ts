@@ -3,6 +3,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { type Clock, type Failpoints, type Logger, silentLogger } from '@quorate/ports';
 import { hexId, MessageType, type PeerHandler, type RaftMessage, type SnapshotBody } from '@quorate/protocol';
 import { limits } from '@quorate/sharing';
+import { ForeignPeers } from './foreign-peers.ts';
 import type { PeerHttp } from './http/peer-request.ts';
 import {
   announcedFingerprint,
@@ -48,6 +49,8 @@ export class HttpPeerTransport {
   readonly http: PeerHttp;
   /** Called for each request of a sender that names this cluster, but is no member here. */
   onStranger: ((id: bigint, urls: readonly string[]) => void) | undefined;
+  /** @internal */
+  readonly foreignPeers: ForeignPeers;
   readonly #options: HttpPeerTransportOptions;
   readonly #peers = new Map<bigint, RemotePeer>();
   readonly #strangers = new Map<bigint, RemotePeer>();
@@ -57,6 +60,7 @@ export class HttpPeerTransport {
   constructor(options: HttpPeerTransportOptions) {
     this.#options = options;
     this.http = options.http;
+    this.foreignPeers = new ForeignPeers(options.clock, options.identity.clusterId);
   }
 
   get identity(): PeerIdentity {

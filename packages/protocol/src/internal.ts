@@ -30,8 +30,8 @@ export {
 } from './piggybacks.ts';
 export { prefixLength, startsWith } from './prefix-length.ts';
 export { type RecentEvent, recentEventMinutes } from './recent-events.ts';
+export { remoteFirst } from './remote-first.ts';
 export { restoredRevisionMax, startRevisionMax } from './revision-limit.ts';
-export { type SpaceAdvice, type SpaceUsage, spaceAdvice } from './space-advice.ts';
 export { weightOf } from './traffic-weight.ts';
 export { unlessAborted } from './unless-aborted.ts';
 export { metricsOfUnreadyMember } from './unready-metrics.ts';

@@ -1,5 +1,6 @@
 import type { Transport } from '@quorate/client/raw';
 import { MemberListRequest, StatusRequest, services } from '@quorate/protocol';
+import { remoteFirst } from '@quorate/protocol/internal';
 
 /** How long to wait for an endpoint to say which member it belongs to. It is asked again later. */
 const askMsMax = 1_000;
@@ -42,6 +43,6 @@ export class MemberEndpoints {
   async #advertised(memberId: string, transport: Transport): Promise<string | undefined> {
     const { MemberList } = services['etcdserverpb.Cluster'];
     const { members } = await transport.unary(MemberList, MemberListRequest.create(), 'read');
-    return members.find(({ id }) => id.toString(16) === memberId)?.clientUrls[0];
+    return remoteFirst(members.find(({ id }) => id.toString(16) === memberId)?.clientUrls ?? [])[0];
   }
 }

@@ -5,6 +5,7 @@ import type { Member } from '@quorate/member';
 import { PeerClient, type PeerHttp } from '@quorate/peer';
 import type { Clock } from '@quorate/ports';
 import { hexId } from '@quorate/protocol';
+import { remoteFirst } from '@quorate/protocol/internal';
 import type { ServerConfig } from '../config/server-config.ts';
 import type { ClientTls } from '../tls/client-tls.ts';
 import type { ServerTls } from '../tls/server-tls.ts';
@@ -64,7 +65,7 @@ export function otherMembers(member: Member, tls: ClientTls | undefined, findGat
     originOf: (memberId) => {
       const found = member.state.membership.list().find(({ id }) => hexId(id) === memberId);
       if (found === undefined) throw new RpcError(StatusCode.NotFound, `no member has the id ${memberId}`);
-      const urls = found.clientUrls.filter((each) => /^https?:/.test(each));
+      const urls = remoteFirst(found.clientUrls).filter((each) => /^https?:/.test(each));
       // Requests contain tokens.
       const url = (tls && urls.find((each) => each.startsWith('https:'))) ?? urls[0];
       if (url === undefined) {

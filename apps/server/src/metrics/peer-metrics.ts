@@ -40,6 +40,11 @@ export function peerMetrics(transport: HttpPeerTransport): MetricGroup {
         'The faster of the last two probes of a member; +Inf if both failed, NaN before.',
         () => Array.from(peers, ([id, { probeSeconds }]) => [{ Remote: hexId(id) }, probeSeconds ?? Number.NaN]),
       ),
+      gauges('quorate_foreign_peers', 'Members of another cluster that keep calling this member as their peer.', () =>
+        transport.foreignPeers
+          .list()
+          .map(({ id, clusterId, address }) => [{ Remote: hexId(id), cluster_id: hexId(clusterId), address }, 1]),
+      ),
       counters(
         'etcd_network_peer_sent_bytes_total',
         'Bytes sent to a member.',

@@ -48,6 +48,9 @@ export function storageMetrics(member: Member): MetricGroup {
         measures.defragmentations,
       ),
       gauge('quorate_database_damaged', '1 if the database is damaged.', () => (state.damage.found ? 1 : 0)),
+      gauge('quorate_database_outvoted', '1 if a majority of the members has other keys.', () =>
+        Number(state.damage.isOutvoted),
+      ),
       gauge(
         'quorate_agreed_revision',
         'Revision up to which all members were found to have the same keys.',

@@ -1,4 +1,5 @@
 import { getHeapStatistics } from 'node:v8';
+import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import { type Clock, type Logger, RepeatedWarning } from '@quorate/ports';
 import { limits, type Sharing } from '@quorate/sharing';
 import { collectGarbage } from './collect-garbage.ts';
@@ -202,8 +203,7 @@ export class MemoryWatch {
     return {
       'needed-bytes': neededBytes,
       'memory-limit-bytes': this.#sharing.processBytes,
-      'what-to-do':
-        'give every member more memory, or delete keys and compact (see "Memory" in docs/operating.md for what keys need)',
+      'what-to-do': adviceOf('memory-short'),
     };
   }
 }

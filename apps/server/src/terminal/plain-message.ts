@@ -87,7 +87,9 @@ export function toPlainMessage(
     value === undefined ? [] : [`${name.replaceAll('-', ' ')}: ${plain(value)}`],
   );
   const text = `${message[0]?.toUpperCase() ?? ''}${message.slice(1)}${listed.length > 0 ? ` (${listed.join('; ')})` : ''}`;
-  return typeof advice === 'string' ? { text, advice: `${advice[0]?.toUpperCase()}${advice.slice(1)}.` } : { text };
+  return typeof advice === 'string'
+    ? { text, advice: `${advice[0]?.toUpperCase()}${advice.slice(1).replace(/\.$/, '')}.` }
+    : { text };
 }
 
 function plain(value: unknown): string {

@@ -1,3 +1,4 @@
+import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import type { Logger } from '@quorate/ports';
 import type { UsedCertificate } from './tls-material.ts';
 
@@ -49,10 +50,7 @@ export class ExpiryWarnings {
         subject,
         [use === 'client' ? 'remote-addr' : 'file']: source,
         'valid-until': new Date(notAfterMs).toISOString(),
-        'what-to-do':
-          use === 'client'
-            ? 'give the client a new certificate'
-            : 'replace it in the file, which is reloaded without a restart',
+        'what-to-do': adviceOf(use === 'client' ? 'certificate-expires/client' : 'certificate-expires'),
       });
     }
   }

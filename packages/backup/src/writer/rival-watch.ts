@@ -1,3 +1,4 @@
+import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import { isSucceeded, rivalsOf } from '../ancestry/rivals.ts';
 import { byCluster, type Catalog, readOutlines } from '../catalog/catalog.ts';
 import { shortIdOf } from '../catalog/names.ts';
@@ -49,8 +50,7 @@ export class RivalWatch {
     // Without a base backup, the gauge counts anyway.
     if (!catalog?.copies.length) return rivals;
     const problem = 'another cluster with this id may have a timeline in the backup target, so a restore needs --point';
-    const advice = 'if this cluster has lost its data, restore the earlier timeline; give a clone its own target';
-    this.#report('timelines', rivals.length, own, catalogs[0]?.history.begunMs, [problem, advice]);
+    this.#report('timelines', rivals.length, own, catalogs[0]?.history.begunMs, problem);
     return rivals;
   }
 
@@ -75,10 +75,7 @@ export class RivalWatch {
       const lateMs = rivals.length > 0 ? soonMs : gone.length < others.length ? running.soonMs : running.lateMs;
       this.#survey = { abandonedBytes: endedBytesOf(gone.flat(), clock.wallMs()), soonMs, lateMs };
       const problem = 'the cluster that this one was restored from has written since, so a restore needs --cluster';
-      this.#report('predecessors', rivals.length, own, own.history.begunMs, [
-        problem,
-        'stop it, or use another target',
-      ]);
+      this.#report('predecessors', rivals.length, own, own.history.begunMs, problem);
     };
     readOutlines(target, undefined, clock).then(onListed, (error) => {
       const soonMs = clock.monotonicMs() + endedMsMin;
@@ -87,12 +84,12 @@ export class RivalWatch {
     });
   }
 
-  #report(kind: 'timelines' | 'predecessors', count: number, own: Own, sinceWallMs = 0, text: [string, string]): void {
+  #report(kind: 'timelines' | 'predecessors', count: number, own: Own, sinceWallMs = 0, problem: string): void {
     const { clock, logger, target } = this.#context;
     // Each leader counts from the same time, unless the clock that named the timeline was ahead.
     if (this.count === 0) this.#sinceMs = clock.monotonicMs() - Math.max(1, clock.wallMs() - sinceWallMs);
-    const advice = `${text[1]}; if this cluster has the right data, run quoratectl backup base --make-default ${shortIdOf(own.history)}`;
-    if (count > this.#counts[kind]) logger.warn(text[0], { 'backup-to': target.url, 'what-to-do': advice });
+    const advice = adviceOf({ key: 'backup-rivals/choose', timeline: shortIdOf(own.history) });
+    if (count > this.#counts[kind]) logger.warn(problem, { 'backup-to': target.url, 'what-to-do': advice });
     this.#counts[kind] = count;
   }
 }

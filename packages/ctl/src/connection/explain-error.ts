@@ -1,4 +1,5 @@
 import { type EtcdError, isEtcdError } from '@quorate/client/raw';
+import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import { statusCodeNames } from '@quorate/protocol';
 import type { CommandContext } from '../command-spec.ts';
 import { CtlError, exitCode } from '../ctl-error.ts';
@@ -11,7 +12,6 @@ const requestTooLarge =
 const hints: Readonly<Record<string, string>> = {
   'auth-failed': 'Check the name and the password of --user.',
   'user-empty': 'The cluster requires authentication: add --user name:password.',
-  'invalid-auth-token': 'The cluster requires authentication: add --user name:password.',
   'permission-denied':
     'The user has no role with this permission. `tree` shows the keys that they may read, and `role grant-permission` adds more.',
   compacted: 'Older revisions were compacted: omit --rev, or use the revision that `endpoint status -w json` shows.',
@@ -66,10 +66,15 @@ export function explainError(error: unknown, { flags }: CommandContext): unknown
   }
   // Without a token, the connection cannot be used.
   const code = isLogin ? exitCode.badConnection : exitCode.error;
-  return new CtlError(code, statusText(error), hintFor(error));
+  return new CtlError(code, statusText(error), hintFor(error, flags));
 }
 
-function hintFor(error: EtcdError): string | undefined {
+function hintFor(error: EtcdError, flags: CommandContext['flags']): string | undefined {
+  if (error.code === 'invalid-auth-token') {
+    // After a login with a password, the client has got a new token and tried again.
+    const isGiven = flags.has('auth-jwt-token') && flags.string('auth-jwt-token') !== '';
+    return adviceOf(isGiven ? 'hint/given-token' : 'hint/token-keys');
+  }
   // The server's gRPC refuses what is far above the limit before etcd's own check.
   if (serverText(error).startsWith('grpc: received message larger than max')) return requestTooLarge;
   const isRefused = error.code === 'permission-denied' && isForAdministrators.test(error.method ?? '');

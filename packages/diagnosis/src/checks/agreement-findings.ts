@@ -1,7 +1,7 @@
 import { type ClusterView, metricOf, namesOf } from './cluster-view.ts';
 import { quoratectl } from './commands.ts';
 import { damageOf } from './damage-findings.ts';
-import type { Finding } from './finding.ts';
+import { type Finding, found } from './finding.ts';
 
 /** What the members have found by comparing their keys. */
 export interface Agreement {
@@ -30,37 +30,14 @@ export function agreementOf({ members, hashedRevision }: ClusterView): Agreement
   return { revision, text: `All members agree up to revision ${revision}.${rest}` };
 }
 
-/** Members whose keys differ without a verdict, and endpoints that belong to another cluster. */
+/** Members whose keys differ without a verdict. */
 export function agreementFindings(view: ClusterView): Finding[] {
-  const { members, clusterId, endpoints = [] } = view;
-  const findings: Finding[] = [];
+  const { members } = view;
   const differing = members.filter((member) => (metricOf(member, 'quorate_differing_members') ?? 0) > 0);
   // A member that is outvoted has a finding of its own.
   if (differing.length > 0 && !members.some(damageOf)) {
-    findings.push({
-      level: 'critical',
-      condition: 'members-differ',
-      text: `The members have different keys, as ${namesOf(differing)} found, and it is not decided which are right. Start the members that are missing, and delete no data.`,
-      command: quoratectl(view, 'endpoint hashkv --cluster'),
-    });
+    const seen = `The members have different keys, as ${namesOf(differing)} found, and it is not decided which are right.`;
+    return [found('critical', 'members-differ/undecided', seen, quoratectl(view, 'endpoint hashkv --cluster'))];
   }
-  for (const { url, answer, error } of endpoints) {
-    if (answer === undefined) {
-      // Otherwise it is probably the member that is reported as not responding.
-      const isExtra = members.every(({ status, clientUrls }) => status !== undefined && !clientUrls.includes(url));
-      if (isExtra) findings.push({ level: 'unchecked', text: `Could not compare ${url} with the others: ${error}` });
-    } else if (answer.clusterId !== clusterId || !members.some(({ id }) => id === answer.memberId)) {
-      const cause =
-        answer.clusterId === clusterId
-          ? 'Two clusters have the same id, as when a member that lost its disk has founded a new one. Stop that member.'
-          : 'Check the endpoints, and whether a member was started with an empty data directory. Either side may be the wrong one: compare their sizes and revisions before you delete anything.';
-      findings.push({
-        level: 'critical',
-        condition: 'two-clusters',
-        text: `${url} does not belong to the cluster of ${namesOf(members)}: it is the member ${answer.memberId} of a cluster with the id ${answer.clusterId}. ${cause}`,
-        command: quoratectl(view, 'endpoint status -w table'),
-      });
-    }
-  }
-  return findings;
+  return [];
 }

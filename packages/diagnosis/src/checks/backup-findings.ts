@@ -20,9 +20,8 @@ export function backupFindings(view: ClusterView): Finding[] {
       ? [`The last ${formatDuration(seconds)} are not backed up.`]
       : []),
   ];
-  const { advice } = conditions['backup-failing'];
   const rivals =
-    "The backup target may have a timeline of another cluster with this id, such as a clone or this one before it lost its data, or later writes of the cluster that it was restored from. So a restore needs --point or --cluster, and that timeline does not expire. After a loss, restore the earlier timeline. Give a clone a target of its own. If this cluster has the right data, run backup base --make-default with the timeline that the leader's log names.";
+    "The backup target may have a timeline of another cluster with this id, such as a clone or this one before it lost its data, or later writes of the cluster that it was restored from. So a restore needs --point or --cluster, and that timeline does not expire. The leader's log names the TIMELINE of this cluster.";
   const notes = [
     ended > 0 &&
       problems.length > 0 &&
@@ -32,13 +31,11 @@ export function backupFindings(view: ClusterView): Finding[] {
   ].filter((note) => note !== false);
   const command = quoratectl(view, 'backup list');
   return [
-    ...(problems.length > 0
-      ? [{ level: 'warning', condition: 'backup-failing', text: `${problems.join(' ')} ${advice}`, command } as const]
-      : []),
-    ...(hasRivals ? [{ level: 'warning', condition: 'backup-rivals', text: rivals, command } as const] : []),
+    ...(problems.length > 0 ? [found('warning', 'backup-failing', problems.join(' '), command)] : []),
+    ...(hasRivals ? [found('warning', { key: 'backup-rivals/choose', timeline: 'TIMELINE' }, rivals, command)] : []),
     ...verificationFindings(view),
     ...eventFindings(view, command),
-    ...notes.map((note) => ({ level: 'note', text: `${note} The list says how to remove them.`, command }) as const),
+    ...notes.map((note) => found('note', 'hint/old-backups', note, command)),
   ];
 }
 

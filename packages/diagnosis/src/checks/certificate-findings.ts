@@ -1,6 +1,6 @@
 import { thresholds } from '../conditions/condition.ts';
 import { type Certificate, type ClusterView, type MemberView, namesOf } from './cluster-view.ts';
-import type { Finding } from './finding.ts';
+import { type Finding, found } from './finding.ts';
 import { formatDuration, plural } from './format.ts';
 
 /** How long before its end a certificate is reported, in milliseconds. */
@@ -30,7 +30,7 @@ export function certificateFindings({ members, timeMs }: ClusterView): Finding[]
   }
   if (clients <= clientsMax) return findings;
   const text = `${plural(clients - clientsMax, 'more client certificate expires', 'more client certificates expire')} within ${formatDuration(warningMs / 1000)}.`;
-  return [...findings, { level: 'warning', condition: 'certificate-expires', text }];
+  return [...findings, found('warning', 'certificate-expires/client', text)];
 }
 
 function ownFinding(sightings: readonly Sighting[], nowMs: number): Finding {
@@ -39,14 +39,9 @@ function ownFinding(sightings: readonly Sighting[], nowMs: number): Finding {
   const members = namesOf(distinct(sightings.map(({ member }) => member)));
   const sources = distinct(sightings.map(({ source }) => source)).join(', ');
   const mayBeUnused = sightings.every(hasSuccessor);
-  const advice = mayBeUnused
-    ? 'Renew it, or remove it from the file if it has signed nothing that is still in use.'
-    : 'Replace it: connections that depend on an expired certificate are refused.';
-  return {
-    level: nowMs > notAfterMs && !mayBeUnused ? 'critical' : 'warning',
-    condition: 'certificate-expires',
-    text: `The ${uses} certificate "${subject}" of ${members} (${sources}) ${whenText(notAfterMs, nowMs)}. ${advice}`,
-  };
+  const seen = `The ${uses} certificate "${subject}" of ${members} (${sources}) ${whenText(notAfterMs, nowMs)}.`;
+  if (mayBeUnused) return found('warning', 'certificate-expires/superseded', seen);
+  return found(nowMs > notAfterMs ? 'critical' : 'warning', 'certificate-expires', seen);
 }
 
 /** Whether an authority shares its file with one that lasts longer. */
@@ -58,11 +53,8 @@ function hasSuccessor({ use, source, notAfterMs, member }: Sighting): boolean {
 function clientFinding(sightings: readonly Sighting[], nowMs: number): Finding {
   const [{ subject, source, notAfterMs }] = sightings as readonly [Sighting];
   const which = source === '' ? 'of a client, whose name only root may see,' : `"${subject}" of a client (${source})`;
-  return {
-    level: nowMs > notAfterMs ? 'critical' : 'warning',
-    condition: 'certificate-expires',
-    text: `The certificate ${which} ${whenText(notAfterMs, nowMs)}. Give the client a new one: it cannot connect with an expired certificate.`,
-  };
+  const seen = `The certificate ${which} ${whenText(notAfterMs, nowMs)}.`;
+  return found(nowMs > notAfterMs ? 'critical' : 'warning', 'certificate-expires/client', seen);
 }
 
 function whenText(notAfterMs: number, nowMs: number): string {

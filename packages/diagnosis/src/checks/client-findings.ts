@@ -2,7 +2,7 @@ import type { ActivityCaller, ActivityHolder } from '@quorate/protocol/internal'
 import type { ClusterSource } from './cluster-source.ts';
 import { type ClusterView, type MemberView, metricOf, nameOf, namesOf } from './cluster-view.ts';
 import { quoratectl, quoted } from './commands.ts';
-import type { Finding } from './finding.ts';
+import { type Finding, noted } from './finding.ts';
 import { formatCount, plural } from './format.ts';
 
 /** A watch stands out if it is this many revisions behind. Fewer are normal during a burst of writes. */
@@ -90,11 +90,11 @@ function leakFindings(view: ClusterView): Finding[] {
         `${namesOf(members)} ${members.length > 1 ? 'hold' : 'holds'} ${formatCount(sum(blamed))} ${what} for ${callerText(caller)}. If that grows, the client leaks them.`;
       if (field === 'watches') {
         const text = `${has('watches')} They end when it is restarted.`;
-        return [{ level: 'note', text, command: quoratectl(view, 'top --cluster') }];
+        return [noted('note', text, quoratectl(view, 'top --cluster'))];
       }
       const client = caller?.address || caller?.user || caller?.commonName;
       const command = client ? `lease prune ${client.startsWith('-') ? '-- ' : ''}${quoted(client)}` : 'top --cluster';
-      return [{ level: 'note', text: has('leases without keys'), command: quoratectl(view, command) }];
+      return [noted('note', has('leases without keys'), quoratectl(view, command))];
     }),
   );
 }
@@ -110,6 +110,6 @@ function lagFindings(view: ClusterView): Finding[] {
     if (worst === undefined) return [];
     const more = others.length > 0 ? `, the worst of ${formatCount(others.length + 1)} that lag` : '';
     const text = `A watch from ${worst.address} is ${plural(worst.revisions, 'revision')} behind at ${nameOf(member)}${more}. If that persists, its client reads too slowly or is stuck.`;
-    return [{ level: 'note', text, command: quoratectl(view, 'top --cluster') }];
+    return [noted('note', text, quoratectl(view, 'top --cluster'))];
   });
 }

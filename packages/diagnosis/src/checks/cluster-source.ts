@@ -18,3 +18,12 @@ export interface ClusterSource {
 export function isUnknownMethod({ message }: Error): boolean {
   return /Unimplemented|unknown (service|method)|^404 |^Not Found/.test(message);
 }
+
+/**
+ * Why a member that responds has refused a call, as the name of the hint that helps; undefined for any other failure.
+ * Several of etcd's errors share a status code, so their fixed messages identify them, as in etcd's own client.
+ */
+export function refusalIn(message: string): 'log-in' | 'token-keys' | undefined {
+  if (message.includes('invalid auth token')) return 'token-keys';
+  return /permission denied|user name is empty/.test(message) ? 'log-in' : undefined;
+}

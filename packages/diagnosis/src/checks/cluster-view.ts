@@ -1,4 +1,6 @@
 import type { ActivityHolder } from '@quorate/protocol/internal';
+import { remoteFirst } from '@quorate/protocol/internal';
+import type { SpaceAdvice } from '../conditions/space-advice.ts';
 import { readMetrics, type Sample } from './metrics-text.ts';
 
 /** A member from the cluster's member list, with its last status. */
@@ -21,6 +23,8 @@ export interface MemberView {
   readonly keepsUp?: boolean | undefined;
   /** Whether it responds, but does not show its status to this user. */
   readonly isRefusing?: boolean;
+  /** Who responds in its place, if it serves another cluster. It has no status then, because it does not count. */
+  readonly apart?: Responder & { readonly revision: number };
   readonly certificates?: readonly Certificate[] | undefined;
   readonly prefixQuotas?: readonly PrefixQuota[] | undefined;
   readonly laggingWatches?: readonly LaggingWatch[] | undefined;
@@ -46,13 +50,6 @@ export interface PrefixQuota {
   readonly refusals?: number;
 }
 
-/** What fills the fullest database, in sentences, and the steps that help. */
-export interface SpaceReport {
-  readonly cause: string;
-  readonly advice: string;
-  readonly steps: readonly ('compact' | 'defragment' | 'delete')[];
-}
-
 /** A certificate that a member depends on. */
 export interface Certificate {
   /** `server`, `peer`, `ca`, `peer-ca` or `client`. */
@@ -67,7 +64,7 @@ export interface Certificate {
 }
 
 /** A report, with the time and the sizes of the database when its keys were counted. */
-export interface CountedSpace extends SpaceReport, Pick<MemberStatus, 'sizeBytes' | 'usedBytes'> {
+export interface CountedSpace extends SpaceAdvice, Pick<MemberStatus, 'sizeBytes' | 'usedBytes'> {
   readonly timeMs: number;
 }
 
@@ -123,10 +120,15 @@ export interface ClusterView {
   readonly commandFlags?: readonly string[];
 }
 
+/** Who responds at a URL, in hexadecimal. */
+export interface Responder {
+  readonly clusterId: string;
+  readonly memberId: string;
+}
+
 export interface GivenEndpoint {
   readonly url: string;
-  /** Who responds there, in hexadecimal. */
-  readonly answer?: { readonly clusterId: string; readonly memberId: string };
+  readonly answer?: Responder;
   readonly error?: string;
 }
 
@@ -157,7 +159,13 @@ export function isInCluster({ id }: MemberView, { members }: ClusterView): boole
 /** The client URL of a member that responds, preferably of the one that listed the others. */
 export function endpointOf({ members, servingId }: ClusterView): string | undefined {
   const responding = members.filter(({ status, clientUrls }) => status !== undefined && clientUrls.length > 0);
-  return (responding.find(({ id }) => id === servingId) ?? responding[0])?.clientUrls[0];
+  const member = responding.find(({ id }) => id === servingId) ?? responding[0];
+  return member && urlOf(member);
+}
+
+/** The client URL that is most likely to lead to a member. */
+export function urlOf({ clientUrls }: Pick<MemberView, 'clientUrls'>): string | undefined {
+  return remoteFirst(clientUrls)[0];
 }
 
 /** The members that vote, the others being learners. */

@@ -1,3 +1,4 @@
+import { quoted } from '../conditions/quoted.ts';
 import { type ClusterView, endpointOf, type MemberView } from './cluster-view.ts';
 
 /** A command of `quoratectl` for the cluster, or for the member with this endpoint. */
@@ -18,7 +19,4 @@ export function withUser(flags: readonly string[], user: string): string[] {
   return [...flags.filter((flag, at) => flag !== '--user' && flags[at - 1] !== '--user'), '--user', user];
 }
 
-/** Quotes an argument for a shell, if necessary. Names of members can contain any character. */
-export function quoted(text: string): string {
-  return /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
-}
+export { quoted };

@@ -1,23 +1,54 @@
-import { type AdviceKey, adviceOf, type ConditionName, conditionOf, conditions } from '../conditions/conditions.ts';
+import { type Advice, adviceOf, conditionOf, type Steps } from '../conditions/advice.ts';
+import { type ConditionName, conditions } from '../conditions/conditions.ts';
 import type { Alarm } from './cluster-view.ts';
 
-/** Something that an operator should know, with advice on how to fix it. */
-export type Finding = Grade & {
+/** `unchecked`: a check could not run, so a problem may be hidden. */
+type Harmless = 'unchecked' | 'note';
+type Level = 'critical' | 'warning' | Harmless;
+
+/** Every problem is one of the conditions. */
+type AdviceAt<Of extends Level> = [Of] extends [Harmless]
+  ? Advice
+  : Exclude<Advice, `hint/${string}` | { readonly key: `hint/${string}` }>;
+
+/** Something that an operator should know. Only {@link found} and {@link noted} make one. */
+export type { Finding };
+
+class Finding {
+  readonly level: Level;
+  readonly condition: ConditionName | undefined;
+  /** What was seen, followed by the catalogue's advice. */
   readonly text: string;
   /** A shell command that helps. */
-  readonly command?: string;
+  readonly command: string | undefined;
   /** The alarm that was raised, if that is the problem; one of them, if several members have raised it. */
-  readonly alarm?: Alarm;
-};
+  readonly alarm: Alarm | undefined;
+  /** Keeps object literals, and copies with another text, from passing as findings. */
+  declare protected readonly isFromCatalogue: true;
 
-/** Every problem is one of the conditions. `unchecked`: a check could not run, so a problem may be hidden. */
-type Grade =
-  | { readonly level: 'critical' | 'warning' | 'unchecked' | 'note'; readonly condition: ConditionName }
-  | { readonly level: 'unchecked' | 'note'; readonly condition?: ConditionName | undefined };
+  constructor(level: Level, steps: readonly Advice[], seen: string, command?: string, alarm?: Alarm) {
+    const [first] = steps;
+    this.level = level;
+    this.condition = first && conditionOf(first);
+    const consequence = this.condition && first === this.condition && conditions[this.condition].consequence;
+    this.text = [seen, consequence, adviceOf(...steps)].filter(Boolean).join(' ');
+    this.command = command;
+    this.alarm = alarm;
+  }
+}
 
-/** A finding that says what was seen, followed by the consequence and the advice of its condition. */
-export function found(level: Finding['level'], key: AdviceKey, seen: string, command?: string): Finding {
-  const condition = conditionOf(key);
-  const text = `${seen} ${conditions[condition].consequence} ${adviceOf(key)}`.replaceAll('`', '"');
-  return { level, condition, text, ...(command !== undefined && { command }) };
+/** A finding with advice. `seen` only states facts. */
+export function found<Of extends Level>(
+  level: Of,
+  advice: AdviceAt<Of> | Steps<AdviceAt<Of>>,
+  seen: string,
+  command?: string,
+  alarm?: Alarm,
+): Finding {
+  return new Finding(level, [advice].flat() as Advice[], seen, command, alarm);
+}
+
+/** A finding that needs no advice. */
+export function noted(level: Harmless, seen: string, command?: string): Finding {
+  return new Finding(level, [], seen, command);
 }

@@ -185,7 +185,7 @@ it('a learner that was never started is called that, with the flags that it need
 
 it('a learner that will make the number odd is named instead of the advice', () => {
   expect(textsOf([member(1), member(2), member(3, {}, true)])).toEqual([
-    'note: 2 voting members tolerate no more failures than 1 would, until a learner is promoted: m3.',
+    'note: 2 voting members tolerate no more failures than 1 would, until a learner is promoted: m3. If it should be a voter, or once was, promote it.',
   ]);
 });
 
@@ -361,7 +361,9 @@ it('a second voter that never started cannot be removed, and a fourth can', () =
     textsOf([...members, added]).find((text) => text.includes('never started'));
   expect(adviceWith(member(1, { leaderId: '0' }))).toMatch(/restart m1 once with --force-new-cluster/);
   expect(adviceWith(member(1, { leaderId: '0' }), silent(2), silent(3))).toMatch(/only once there is a quorum again/);
-  expect(adviceWith(member(1), member(2), member(3))).toMatch(/Remove it, or start it/);
+  expect(adviceWith(member(1), member(2), member(3))).toMatch(
+    /Remove it, if it is not wanted. To let it join, start it/,
+  );
 });
 
 it('peer URLs that differ are updated with a command while there is a leader, and otherwise with a flag', () => {
@@ -371,4 +373,22 @@ it('peer URLs that differ are updated with a command while there is a leader, an
     shown([{ ...member(1, { leaderId }), metrics }]).find((text) => text.includes('http://old:1'));
   expect(adviceUnder('1')).toMatch(/^warning.*\$ quoratectl .* member update 1 --peer-urls http:..new:1$/);
   expect(adviceUnder('0')).toMatch(/--update-peer-urls/);
+});
+
+it('the kind of damage comes from a metric, and earlier releases get the steps for both', () => {
+  const adviceWith = (metrics: string, problem: string) =>
+    textsOf([member(1), { ...member(2, { errors: [databaseDamagedPrefix + problem] }), metrics }, member(3)])[0];
+  expect(adviceWith('quorate_database_outvoted 1', 'other words')).toMatch(/\)\. Restart it with --auto-replace/);
+  expect(adviceWith('quorate_database_outvoted 0', 'its keys differ')).not.toContain('--auto-replace');
+  expect(adviceWith('', 'its keys differ')).toMatch(/--auto-replace.* does not repair itself/);
+});
+
+it('a corrupt member is removed only once it is down, and only if a majority is left', () => {
+  const corrupt = (...ids: string[]) => ({ alarms: ids.map((memberId) => ({ memberId, kind: 'CORRUPT' })) });
+  expect(shown(three(), corrupt('3'))).toEqual(like(/Stop m3\. Once .* remove 3.* disarm.* add m3 .* \$ $/));
+  expect(shown([member(1), member(2), silent(3)], corrupt('3'))[0]).toMatch(/\$ quoratectl .* member remove 3$/);
+  expect(shown([member(1), member(2)], corrupt('3'))[0]).toMatch(/no member any more.* alarm disarm$/);
+  for (const text of [...shown(three(), corrupt('2', '3')), ...shown([member(1)], corrupt('1'))]) {
+    expect(text).not.toContain('remove');
+  }
 });

@@ -13,6 +13,7 @@ import { progressFindings } from './progress-findings.ts';
 import { quorumFindings } from './quorum-findings.ts';
 import { recoveryFindings } from './recovery-findings.ts';
 import { spaceFindings } from './space-findings.ts';
+import { splitFindings } from './split-findings.ts';
 import { versionFindings } from './version-findings.ts';
 
 /** Finds problems of a cluster, the most severe first. */
@@ -29,6 +30,7 @@ export function findingsOf(view: ClusterView, logSyncMs: SyncTimes): Finding[] {
     ['the alarms', 'the list of members'].includes(what) &&
     (isDown || view.members.some(({ id, keepsUp }) => id === memberId && keepsUp === false));
   const findings = [
+    ...splitFindings(view),
     ...recoveryFindings(view),
     ...quorum,
     ...alarmFindings(view),

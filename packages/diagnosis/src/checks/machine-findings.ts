@@ -1,5 +1,4 @@
 import { thresholds } from '../conditions/condition.ts';
-import { conditions } from '../conditions/conditions.ts';
 import { type ClusterView, type MemberView, metricOf, nameOf, namesOf, samplesOf } from './cluster-view.ts';
 import { quoratectl } from './commands.ts';
 import { type Finding, found } from './finding.ts';
@@ -29,12 +28,9 @@ export function machineFindings(view: ClusterView, syncMs: SyncTimes): Finding[]
     view.members.some(test) ? [finding(namesOf(view.members.filter(test)))] : [];
   return [
     ...view.members.flatMap(diskSpaceFindings),
-    ...where(isMemoryShort, (names) => ({
-      level: 'critical',
-      condition: 'memory-short',
-      text: `Writes are rejected at ${names}, where the data takes almost all memory. ${conditions['memory-short'].advice}`,
-      command: quoratectl(view, 'usage'),
-    })),
+    ...where(isMemoryShort, (names) =>
+      found('critical', 'memory-short', `The data takes almost all memory at ${names}.`, quoratectl(view, 'usage')),
+    ),
     ...view.members.flatMap((member) => openFilesFindings(member, view)),
     ...Object.entries({ audit: 'audit log', server: 'log' }).flatMap(([log, what]) =>
       where(
@@ -77,9 +73,9 @@ function slowDiskFindings({ members }: ClusterView, syncMs: SyncTimes): Finding[
   const slow = members.filter(({ id }) => (syncMs(id) ?? 0) > logSyncMsMax);
   if (slow.length === 0) return [];
   const times = slow.map((member) => `${formatMs(syncMs(member.id) ?? 0)} at ${nameOf(member)}`).join(', ');
-  const text = `Slow disks delay writes: syncing the log takes up to ${times}. Below 10 ms is good. ${conditions['disk-slow'].advice}`;
+  const text = `Slow disks delay writes: syncing the log takes up to ${times}. Below 10 ms is good.`;
   const isHarmful = slow.some(({ id }) => (syncMs(id) ?? 0) > thresholds.syncSeconds * 1000);
-  return [isHarmful ? { level: 'warning', condition: 'disk-slow', text } : { level: 'note', text }];
+  return [isHarmful ? found('warning', 'disk-slow', text) : found('note', 'hint/faster-disks', text)];
 }
 
 /** A note, because members may be far apart on purpose. */

@@ -51,10 +51,20 @@ it.each([
     list: changed({ peerURLs: ['http://old'] }),
     text: /^warning: .* a voter at http:\/\/old for m2.* member update 3/,
   },
-  { list: members.slice(0, 2), text: /^critical: .* but no member for m2.* member remove 3/ },
+  { list: members.slice(0, 2), text: /^critical: .* but no member for m2.* It is running, so keep it.* time. $/ },
   { list: new Error('timed out'), text: /^unchecked: Could not read the list of members of m2: timed out/ },
 ])('a member with another list is named: $text', async ({ list, text }) => {
   expect(await findings({ second: [list] })).toEqual([expect.stringMatching(text)]);
+});
+
+it('a member that some do not list is to be removed only if it is silent', async () => {
+  const status = (id: string) => {
+    if (id === '3') throw new Error('timed out');
+    return {};
+  };
+  expect(await findings({ second: [members.slice(0, 2)], status })).toContainEqual(
+    expect.stringMatching(/^critical: .* member remove 3$/),
+  );
 });
 
 it('a voter that takes itself for a learner is named', async () => {

@@ -1,7 +1,8 @@
 import { type ClusterView, type ListedMember, type MemberView, nameOf, namesOf } from './cluster-view.ts';
 import { quoratectl } from './commands.ts';
-import type { Finding } from './finding.ts';
+import { type Finding, found } from './finding.ts';
 import { readMetrics } from './metrics-text.ts';
+import { hasResponded, removalOf } from './removal.ts';
 
 /** Members that disagree about who the members are, or about users and leases. */
 export function membershipFindings(view: ClusterView): Finding[] {
@@ -24,38 +25,16 @@ function listFindings(view: ClusterView): Finding[] {
     const isUrl = entries.every((entry) => entry?.isLearner === subject.isLearner) && !groups.has('a learner');
     const start = `The members disagree about ${subject.name || 'a member'} (${subject.id}): it is ${sides}.`;
     if (isUrl) {
-      const text = `${start} Set its peer URLs again, to those at which it listens.`;
-      return [
-        {
-          level: 'warning',
-          condition: 'members-differ',
-          text,
-          command: quoratectl(view, `member update ${subject.id} --peer-urls URLS`),
-        },
-      ];
+      const command = quoratectl(view, `member update ${subject.id} --peer-urls URLS`);
+      return [found('warning', 'members-differ/peer-urls', start, command)];
     }
-    const danger = 'They count quorums differently, so writes can be lost. Do not migrate or upgrade further.';
     if (entries.includes(undefined)) {
-      const text = `${start} ${danger} Remove it if no such member runs. Otherwise replace the members that lack it, one at a time.`;
-      return [
-        {
-          level: 'critical',
-          condition: 'members-differ',
-          text,
-          command: quoratectl(view, `member remove ${subject.id}`),
-        },
-      ];
+      const advice = hasResponded(subject.id, view) ? 'members-differ/unlisted' : 'members-differ/ghost';
+      return [found('critical', advice, start, removalOf(subject.id, view))];
     }
-    const text = `${start} ${danger} If it was promoted once, run "member promote" again, which corrects the lists even if the command fails, and compare the members' hashes. If it never was, etcd 3.5 or 3.6 has changed its role in a "member update": repeat that update through a Quorate member. If the lists still differ, remove the learner and add it again.`;
     const mayBeMisfiled = asked.some(({ status }) => /^3\.[56]\./.test(status?.version ?? ''));
-    return [
-      {
-        level: 'critical',
-        condition: 'members-differ',
-        text,
-        ...(!mayBeMisfiled && { command: quoratectl(view, `member promote ${subject.id}`) }),
-      },
-    ];
+    const command = mayBeMisfiled ? undefined : quoratectl(view, `member promote ${subject.id}`);
+    return [found('critical', 'members-differ/role', start, command)];
   });
 }
 
@@ -76,8 +55,8 @@ function comparedFindings(view: ClusterView, knowsLists: boolean): Finding[] {
   const parts = { ...(!knowsLists && { members: 'lists of members' }), users: 'users or roles', leases: 'leases' };
   return Object.entries(parts).flatMap(([part, what]): Finding[] => {
     if (finders(part).length === 0) return [];
-    const text = `The members have different ${what}, as ${namesOf(finders(part))} found. Their logs say who differs from whom. Replace the member that differs from the others.`;
-    return [{ level: 'critical', condition: 'members-differ', text }];
+    const text = `The members have different ${what}, as ${namesOf(finders(part))} found.`;
+    return [found('critical', 'members-differ/state', text)];
   });
 }
 
@@ -85,10 +64,8 @@ function comparedFindings(view: ClusterView, knowsLists: boolean): Finding[] {
 function learnerFindings(view: ClusterView): Finding[] {
   const learners = view.members.filter(({ isLearner, status }) => isLearner && status !== undefined);
   if (learners.length < 2) return [];
-  return learners.map((learner) => ({
-    level: 'warning',
-    condition: 'voters-missing',
-    text: `${nameOf(learner)} is a learner: it does not vote, and refuses most requests. If it should be a voter, or once was, promote it.`,
-    command: quoratectl(view, `member promote ${learner.id}`),
-  }));
+  return learners.map((learner) => {
+    const seen = `${nameOf(learner)} is a learner: it does not vote, and refuses most requests.`;
+    return found('warning', 'voters-missing/learner', seen, quoratectl(view, `member promote ${learner.id}`));
+  });
 }

@@ -1,7 +1,7 @@
 import { recentEventMinutes } from '@quorate/protocol/internal';
 import { thresholds } from '../conditions/condition.ts';
 import { type ClusterView, leaderOf, type MemberView, metricOf, nameOf, namesOf, samplesOf } from './cluster-view.ts';
-import { type Finding, found } from './finding.ts';
+import { type Finding, found, noted } from './finding.ts';
 import { formatDuration, plural } from './format.ts';
 import { brokenLinksOf } from './links.ts';
 
@@ -40,7 +40,7 @@ function memberFindings(member: MemberView, { members }: ClusterView, isCommitti
   }
   if (keepsUp !== false || !isCommitting) return [];
   if (status.build === undefined && metricOf(member, 'etcd_disk_defrag_inflight')) {
-    return [{ level: 'note', text: `${name} applies no writes until its defragmentation has ended.` }];
+    return [noted('note', `${name} applies no writes until its defragmentation has ended.`)];
   }
   return [found('warning', 'member-behind', `${name} responds, but has not stored a new write within seconds.`)];
 }

@@ -8,124 +8,92 @@ import {
   votersOf,
 } from './cluster-view.ts';
 import { joinFlags, quoratectl } from './commands.ts';
-import type { Finding } from './finding.ts';
+import { type Finding, found, noted } from './finding.ts';
 
 /** Whether enough members respond, and have a leader. */
 export function quorumFindings(view: ClusterView): Finding[] {
   const { members } = view;
   const voters = votersOf(members);
   const missing = members.filter((member) => member.status === undefined && !member.isRefusing);
-  const hidden = missing.filter((member) => member.clientUrls.length > 0 && isInCluster(member, view));
+  const hidden = missing.filter((member) => member.clientUrls.length > 0 && !member.apart && isInCluster(member, view));
   const silent = voters.filter((member) => missing.includes(member) && !hidden.includes(member));
   const quorum = quorumOf(voters.length);
   const spare = voters.length - silent.length - quorum;
-  const names = namesOf(silent);
+  // A member that has left for another cluster has a finding of its own.
+  const down = silent.filter(({ apart }) => apart === undefined);
+  const areDown = `${namesOf(down)} ${down.length === 1 ? 'is' : 'are'} not responding`;
   const leaderless = members.filter(({ status }) => status?.leaderId === '0');
   const isLeaderless = leaderOf(members) === undefined && leaderless.length > 0;
+  const statuses = quoratectl(view, 'endpoint status --cluster -w table');
   const findings: Finding[] = [];
   if (hidden.length > 0) {
     const reason = hidden[0]?.error?.replace(/\.$/, '');
-    findings.push({
-      level: 'warning',
-      condition: 'member-down',
-      text: `${namesOf(hidden)} ${hidden.length === 1 ? 'is' : 'are'} connected to the other members, but cannot be asked from here${reason ? `: ${reason}` : ''}. Check the advertised client URLs and their certificates. After a start, a member serves only once it has a leader.`,
-    });
+    const seen = `${namesOf(hidden)} ${hidden.length === 1 ? 'is' : 'are'} connected to the other members, but cannot be asked from here${reason ? `: ${reason}` : ''}.`;
+    findings.push(found('warning', 'member-down/hidden', seen));
   }
-  if (spare < 0 && view.hasCommitted) {
-    findings.push({
-      level: 'warning',
-      condition: 'member-down',
-      text: `${names} cannot be reached from here, although the cluster has a quorum. Check the client URLs that the members advertise, and the network.`,
-    });
-  } else if (spare < 0) {
-    findings.push({
-      level: 'critical',
-      condition: 'member-down',
-      text: `${names} ${silent.length === 1 ? 'is' : 'are'} not responding, and ${quorum} of ${voters.length} members are needed for writes. Start the missing members.`,
-    });
-  } else if (silent.length > 0 && silent.some(({ name }) => name !== '')) {
+  if (spare < 0 && down.length > 0 && view.hasCommitted) {
+    const seen = `${namesOf(down)} cannot be reached from here, although the cluster has a quorum.`;
+    findings.push(found('warning', 'member-down/unreachable', seen));
+  } else if (spare < 0 && down.length > 0) {
+    const seen = `${areDown}, and ${quorum} of ${voters.length} members are needed for writes.`;
+    findings.push(found('critical', 'member-down/no-quorum', seen));
+  } else if (down.some(({ name }) => name !== '')) {
     // A member that was never started has a finding of its own.
     const margin = spare === 0 ? 'If one more fails, writes will stop.' : `${spare} more may fail.`;
     const outlook = isLeaderless ? 'The others have no leader, and may need its vote.' : margin;
-    const text = `${names} ${silent.length === 1 ? 'is' : 'are'} not responding. ${outlook}`;
-    const advice = ' Start it again. If its data is lost, replace it.';
-    findings.push({ level: 'warning', condition: 'member-down', text: text + advice });
+    findings.push(found('warning', 'member-down/silent', `${areDown}. ${outlook}`));
   }
-  if (isLeaderless && spare >= 0) {
-    findings.push({
-      level: 'critical',
-      condition: 'no-leader',
-      text: 'There is no leader, so nothing can be written. An election usually takes a few seconds. If this persists, check that the members can reach each other at their peer URLs. A member that waits for others before it votes says so in its log.',
-      command: quoratectl(view, 'endpoint status --cluster -w table'),
-    });
+  if (isLeaderless && (spare >= 0 || down.length === 0)) {
+    findings.push(found('critical', 'no-leader/anywhere', 'There is no leader, so nothing can be written.', statuses));
   } else if (leaderOf(members) !== undefined && leaderless.length > 0) {
-    findings.push({
-      level: 'warning',
-      condition: 'no-leader',
-      text: `${namesOf(leaderless)} ${leaderless.length === 1 ? 'responds, but knows' : 'respond, but know'} of no leader, so requests there fail. Check that the members can reach each other at their peer URLs.`,
-    });
+    const seen = `${namesOf(leaderless)} ${leaderless.length === 1 ? 'responds, but knows' : 'respond, but know'} of no leader, so requests there fail.`;
+    findings.push(found('warning', 'no-leader/cut-off', seen));
   }
   const leading = members.filter(({ id, status }) => status?.leaderId === id);
   if (leading.length > 1) {
-    findings.push({
-      level: 'critical',
-      condition: 'two-clusters',
-      text: `${namesOf(leading)} each claim to be the leader. During an election, that passes within seconds. Otherwise they have become separate clusters, as after --force-new-cluster, and take different writes: stop the one whose data you do not want.`,
-      command: quoratectl(view, 'endpoint status --cluster -w table'),
-    });
-  }
-  if (voters.length === 1) {
-    findings.push({
-      level: 'note',
-      text: 'There is only one member: no other machine has a copy of the data, and the service is down whenever this member is.',
-    });
-  } else if (voters.length % 2 === 0) {
-    const learners = members.filter(({ isLearner }) => isLearner);
-    const outlook =
-      learners.length > 0 ? `, until a learner is promoted: ${namesOf(learners)}.` : '. Use an odd number.';
-    findings.push({
-      level: 'note',
-      ...(voters.length === 2 && { condition: 'voters-missing' }),
-      text: `${voters.length} voting members tolerate no more failures than ${voters.length - 1} would${outlook}`,
-    });
+    const seen = `${namesOf(leading)} each claim to be the leader.`;
+    findings.push(found('critical', 'two-clusters/leaders', seen, statuses));
   }
   return [
     ...findings,
+    ...sizeFindings(members),
     ...members.flatMap((member) => memberFindings(member, view, spare >= 0 || view.hasCommitted === true)),
   ];
+}
+
+function sizeFindings(members: readonly MemberView[]): Finding[] {
+  const count = votersOf(members).length;
+  if (count === 1) {
+    const seen =
+      'There is only one member: no other machine has a copy of the data, and the service is down whenever this member is.';
+    return [noted('note', seen)];
+  }
+  if (count % 2 === 1) return [];
+  const seen = `${count} voting members tolerate no more failures than ${count - 1} would`;
+  const learners = members.filter(({ isLearner }) => isLearner);
+  if (learners.length === 0) return [found('note', count === 2 ? 'voters-missing/two' : 'hint/odd-voters', `${seen}.`)];
+  const waiting = `${seen}, until a learner is promoted: ${namesOf(learners)}.`;
+  return [count === 2 ? found('note', 'voters-missing/learner', waiting) : noted('note', waiting)];
 }
 
 function memberFindings(member: MemberView, view: ClusterView, hasQuorum: boolean): Finding[] {
   const { status, isLearner } = member;
   if (member.name === '') {
-    const started = votersOf(view.members).filter(({ name }) => name !== '');
+    const seen = `The ${isLearner ? 'learner' : 'member'} for ${member.peerUrls.join(', ')} was added, but never started.${isLearner ? '' : ' It counts as a failed member.'}`;
+    const join = { key: 'member-down/join', flags: joinFlags(member.peerUrls, view.members) } as const;
+    if (hasQuorum) return [found('warning', ['member-down/unwanted', join], seen)];
     // A removal goes through the log.
+    const started = votersOf(view.members).filter(({ name }) => name !== '');
     const wayBack =
       started.length === 1
-        ? `Without it there is no quorum to remove it: if it was a mistake, restart ${namesOf(started)} once with --force-new-cluster, which keeps all data. Otherwise`
-        : 'It can be removed only once there is a quorum again. Start the other members, or';
-    const marker = hasQuorum
-      ? ''
-      : ' If it runs, its log says why it waits, such as for a marker file of --auto-replace.';
-    return [
-      {
-        level: 'warning',
-        condition: 'member-down',
-        text: `The ${isLearner ? 'learner' : 'member'} for ${member.peerUrls.join(', ')} was added, but never started.${isLearner ? '' : ' It counts as a failed member.'}${marker} ${hasQuorum ? 'Remove it, or' : wayBack} start it with an empty data directory. Beside its usual flags (name, listen URLs, TLS), set these, with its name for NAME: ${joinFlags(member.peerUrls, view.members)}`,
-      },
-    ];
+        ? ({ key: 'member-down/second-voter', founder: namesOf(started) } as const)
+        : 'member-down/unremovable';
+    return [found('warning', ['member-down/marker', wayBack, join], seen)];
   }
-  if (status !== undefined || member.isRefusing || !isLearner) return [];
-  if (member.clientUrls.length > 0 && isInCluster(member, view)) return [];
+  if (status !== undefined || member.isRefusing || member.apart || !isLearner) return [];
   if (member.clientUrls.length === 0) {
-    const text = `${member.name} was replaced, and waits to be started with its usual flags and an empty data directory.`;
-    return [{ level: 'warning', condition: 'member-down', text }];
+    return [found('warning', 'member-down/replaced', `${member.name} was replaced, and waits to be started.`)];
   }
-  return [
-    {
-      level: 'warning',
-      condition: 'member-down',
-      text: `The learner ${member.name} is not responding. Start it again, or remove it.`,
-    },
-  ];
+  if (isInCluster(member, view)) return [];
+  return [found('warning', 'member-down/learner', `The learner ${member.name} is not responding.`)];
 }

@@ -1,5 +1,5 @@
 import { readClients } from './client-findings.ts';
-import { type ClusterSource, isUnknownMethod } from './cluster-source.ts';
+import { type ClusterSource, isUnknownMethod, refusalIn } from './cluster-source.ts';
 import {
   type Alarm,
   type Certificate,
@@ -56,9 +56,45 @@ interface StatusJson {
  * @param earlier the last result, so that keys are not counted again and again
  */
 export async function readCluster(source: ClusterSource, earlier?: ClusterView): Promise<ClusterView> {
-  const gaps: Gap[] = [];
   const list = await source.call<ListJson>('cluster/member/list', {});
-  const asked = await Promise.all((list.members ?? []).map((member) => withStatus(source, listedMember(member), gaps)));
+  const view = await readMembers(source, list, []);
+  // Their terms, indexes and lists have spoilt the reading.
+  const seceded = secededIn(view);
+  const read = seceded.length === 0 ? view : await readMembers(source, list, seceded);
+  return { ...read, space: await readSpace(source, read, earlier?.space) };
+}
+
+/**
+ * The members that have a quorum of their own under the same cluster id, as after `--force-new-cluster`. Their lists
+ * lack the member that was asked first. That also happens if it was removed, but then it has no quorum itself.
+ */
+function secededIn({ members, servingId, clusterId }: ClusterView): MemberView[] {
+  const serving = members.find(({ id }) => id === servingId);
+  return members.flatMap((member) => {
+    const { id, status, listed } = member;
+    if (!serving?.status || !status || !listed || listed.some((each) => each.id === servingId)) return [];
+    if (status.leaderId === serving.status.leaderId || (!serving.listed && listed.length > 1)) return [];
+    return [asApart(member, { clusterId, memberId: id, revision: status.revision })];
+  });
+}
+
+function asApart(member: ListedMember, apart: NonNullable<MemberView['apart']>): MemberView {
+  const { id, name, clientUrls, peerUrls, isLearner } = member;
+  return { id, name, clientUrls, peerUrls, isLearner, status: undefined, error: 'serves another cluster', apart };
+}
+
+async function readMembers(
+  source: ClusterSource,
+  list: ListJson,
+  seceded: readonly MemberView[],
+): Promise<ClusterView> {
+  const gaps: Gap[] = [];
+  const clusterId = hexId(list.header.cluster_id ?? '0');
+  const asked = await Promise.all(
+    (list.members ?? [])
+      .map(listedMember)
+      .map(async (member) => seceded.find(({ id }) => id === member.id) ?? withStatus(source, member, clusterId, gaps)),
+  );
   const probe = commitEntry(source, asked, gaps);
   const [{ alarms }, lists, detailed] = await Promise.all([
     probe,
@@ -70,9 +106,9 @@ export async function readCluster(source: ClusterSource, earlier?: ClusterView):
   const members = await Promise.all(
     read.map(async (member) => ({ ...member, ...(await readClients(source, member, read).catch(() => undefined)) })),
   );
-  const view = {
+  return {
     timeMs: Date.now(),
-    clusterId: hexId(list.header.cluster_id ?? '0'),
+    clusterId,
     servingId: hexId(list.header.member_id ?? '0'),
     // Members that were never started have no name, and come last.
     members: members.sort((a, b) => Number(a.name === '') - Number(b.name === '') || a.name.localeCompare(b.name)),
@@ -80,7 +116,6 @@ export async function readCluster(source: ClusterSource, earlier?: ClusterView):
     hasCommitted: alarms !== undefined || members.some(({ keepsUp }) => keepsUp),
     gaps,
   };
-  return { ...view, space: await readSpace(source, view, earlier?.space) };
 }
 
 /** A handler for `catch` that records what is missing. */
@@ -121,7 +156,7 @@ async function commitEntry(
 }
 
 function isRefusal({ message }: Error): boolean {
-  return /permission denied|user name is empty/.test(message);
+  return refusalIn(message) !== undefined;
 }
 
 /** Members know the alarms without a quorum too. */
@@ -158,12 +193,26 @@ async function listsOf(source: ClusterSource, members: readonly MemberView[], ga
   });
 }
 
-async function withStatus(source: ClusterSource, listed: ListedMember, gaps: Gap[]): Promise<MemberView> {
-  const status = await statusOf(source, listed.id, gaps).catch((error: Error) => error);
-  if (!(status instanceof Error)) return { ...listed, status, error: undefined };
-  const isRefusing = isRefusal(status);
-  if (isRefusing) noteGap(gaps, 'the status', listed.id)(status);
-  return { ...listed, status: undefined, error: status.message, isRefusing };
+async function withStatus(
+  source: ClusterSource,
+  listed: ListedMember,
+  clusterId: string,
+  gaps: Gap[],
+): Promise<MemberView> {
+  try {
+    const startMs = performance.now();
+    const answer = await source.call<StatusJson>('maintenance/status', {}, listed.id);
+    const { cluster_id = '0', member_id = '0', revision = 0 } = answer.header;
+    const responder = { clusterId: hexId(cluster_id), memberId: hexId(member_id), revision: Number(revision) };
+    // A member's id follows from its peer URLs, so it can be the same in a cluster that it has founded.
+    if (responder.clusterId !== clusterId) return asApart(listed, responder);
+    if (responder.memberId !== listed.id) throw new Error('its advertised client URL leads to another member');
+    return { ...listed, status: await statusOf(source, listed.id, answer, startMs, gaps), error: undefined };
+  } catch (error) {
+    const isRefusing = isRefusal(error as Error);
+    if (isRefusing) noteGap(gaps, 'the status', listed.id)(error as Error);
+    return { ...listed, status: undefined, error: (error as Error).message, isRefusing };
+  }
 }
 
 async function withDetails(
@@ -213,12 +262,13 @@ async function certificatesOf(source: ClusterSource, member: MemberView): Promis
   return source.presentedCertificates(member);
 }
 
-async function statusOf(source: ClusterSource, id: string, gaps: Gap[]): Promise<MemberStatus> {
-  const startMs = performance.now();
-  const answer = await source.call<StatusJson>('maintenance/status', {}, id);
-  if (hexId(answer.header.member_id ?? '0') !== id) {
-    throw new Error('its advertised client URL leads to another member');
-  }
+async function statusOf(
+  source: ClusterSource,
+  id: string,
+  answer: StatusJson,
+  startMs: number,
+  gaps: Gap[],
+): Promise<MemberStatus> {
   const number = (text: string | undefined) => Number(text ?? 0);
   return {
     version: answer.version ?? '',

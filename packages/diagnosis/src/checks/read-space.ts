@@ -1,4 +1,4 @@
-import { spaceAdvice } from '@quorate/protocol/internal/space-advice';
+import { spaceAdvice } from '../conditions/space-advice.ts';
 import { type ClusterSource, isUnknownMethod } from './cluster-source.ts';
 import type { ClusterView, CountedSpace, MemberView, PrefixQuota } from './cluster-view.ts';
 import { formatBytes } from './format.ts';

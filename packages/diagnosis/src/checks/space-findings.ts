@@ -1,7 +1,8 @@
 import { thresholds } from '../conditions/condition.ts';
-import { type ClusterView, type MemberView, metricOf, nameOf, namesOf, type SpaceReport } from './cluster-view.ts';
+import type { SpaceAdvice } from '../conditions/space-advice.ts';
+import { type ClusterView, type MemberView, metricOf, nameOf, namesOf, urlOf } from './cluster-view.ts';
 import { quoratectl, quoted } from './commands.ts';
-import type { Finding } from './finding.ts';
+import { type Finding, found } from './finding.ts';
 import { formatBytes, formatDuration, formatShare, plural } from './format.ts';
 import { readMetrics } from './metrics-text.ts';
 
@@ -47,7 +48,7 @@ function growthFindings(view: ClusterView): Finding[] {
     const first = forecasts.find(({ labels }) => labels.resource === resource);
     if (first === undefined) return [];
     const text = `At the current growth, ${nameOf(first.member)} ${outcome} in ${formatDuration(first.value)}.`;
-    return [{ level: 'note', condition: 'space-running-out', text, command: quoratectl(view, 'usage') }];
+    return [found('note', 'space-running-out', text, quoratectl(view, 'usage'))];
   });
 }
 
@@ -74,8 +75,8 @@ function shortFinding(view: ClusterView, fullest: MemberView): Finding {
   const alarm = view.alarms.find(({ kind }) => kind === 'NOSPACE');
   const share = shareOf(fullest);
   if (alarm !== undefined && share > 0 && share <= quotaShareMax) {
-    const text = `All writes are rejected, because a database had reached its quota. The fullest has only ${formatShare(share)} of it now, so disarm the alarm.`;
-    return { level: 'critical', condition: 'database-full', text, command: quoratectl(view, 'alarm disarm'), alarm };
+    const text = `All writes are rejected, because a database had reached its quota. The fullest has only ${formatShare(share)} of it now.`;
+    return found('critical', 'database-full/disarm', text, quoratectl(view, 'alarm disarm'), alarm);
   }
   const isFull = alarm !== undefined || view.members.some(hasNoRoom);
   const { cause, advice, steps } = view.space ?? guessedReport(fullest, view.timeMs);
@@ -93,12 +94,14 @@ function shortFinding(view: ClusterView, fullest: MemberView): Finding {
   const state = isFull
     ? `The database of ${names} has reached its ${quota}, so all writes are rejected.`
     : `The database of ${names} has reached ${formatShare(share)} of its ${quota}. ${outlook}`;
-  const text = [state, cause, advice, isFull ? 'Then disarm the alarm.' : ''].filter((each) => each !== '').join(' ');
-  return { level: isFull ? 'critical' : 'warning', condition: 'database-full', text, command, ...(alarm && { alarm }) };
+  const seen = `${state} ${cause}`.trim();
+  return isFull
+    ? found('critical', [...advice, 'database-full/then-disarm'], seen, command, alarm)
+    : found('warning', advice, seen, command);
 }
 
 /** Advice for a member that does not say what fills it. */
-function guessedReport(member: MemberView, nowMs: number): SpaceReport {
+function guessedReport(member: MemberView, nowMs: number): SpaceAdvice {
   const { sizeBytes = 0, usedBytes = 0, revision = 0 } = member.status ?? {};
   const freeBytes = sizeBytes - usedBytes;
   const revisions = revision - Math.max(0, metricOf(member, 'etcd_debugging_mvcc_compact_revision') ?? 0);
@@ -107,15 +110,14 @@ function guessedReport(member: MemberView, nowMs: number): SpaceReport {
   const history = `It has the history of ${plural(Math.max(0, revisions), 'revision')}`;
   const cause =
     agoSeconds < recentSecondsMax ? `${history}, and was compacted ${formatDuration(agoSeconds)} ago.` : `${history}.`;
-  const otherwise = 'keys and then compact, or raise --quota-backend-bytes on every member.';
   if (!isCompacted && freeBytes < sizeBytes / 2) {
-    const advice = `Compact and defragment. If that frees too little, delete ${otherwise}`;
-    return { cause, advice, steps: ['compact', 'defragment'] };
+    return { cause, advice: ['database-full/guess'], steps: ['compact', 'defragment'] };
   }
   if (freeBytes > sizeBytes * freeShareWorthwhile) {
-    return { cause: '', advice: `A defragmentation frees ${formatBytes(freeBytes)}.`, steps: ['defragment'] };
+    const free = formatBytes(freeBytes);
+    return { cause: '', advice: [{ key: 'database-full/defragment', free }], steps: ['defragment'] };
   }
-  return { cause, advice: `Delete ${otherwise}`, steps: ['delete'] };
+  return { cause, advice: ['database-full/delete'], steps: ['delete'] };
 }
 
 function wasteFindings(view: ClusterView): Finding[] {
@@ -125,13 +127,9 @@ function wasteFindings(view: ClusterView): Finding[] {
   );
   const [first, second] = wasteful;
   if (first?.status === undefined) return [];
-  return [
-    {
-      level: 'note',
-      text: `${formatBytes(freeOf(first))} of the ${formatBytes(first.status.sizeBytes)} database of ${namesOf(wasteful)} are free space. Defragment it to free them.`,
-      command: second ? quoratectl(view, 'defrag --cluster') : quoratectl(view, 'defrag', first.clientUrls[0]),
-    },
-  ];
+  const seen = `${formatBytes(freeOf(first))} of the ${formatBytes(first.status.sizeBytes)} database of ${namesOf(wasteful)} are free space.`;
+  const command = second ? quoratectl(view, 'defrag --cluster') : quoratectl(view, 'defrag', urlOf(first));
+  return [found('note', 'hint/defragment', seen, command)];
 }
 
 /**
@@ -149,17 +147,12 @@ function prefixFindings(view: ClusterView): Finding[] {
     if (share < quotaShareMax && refusals === 0) return [];
     if (share < 0.5) {
       // Most of the quota is free, so there is little to gain by making room.
-      const text = `Writes below ${prefix} are too large for its quota of ${formatBytes(limitBytes)}, of which ${formatShare(share)} is in use. Rejected in the last ten minutes: ${plural(refusals, 'write')}. Write smaller values, or raise --quota-prefix.`;
-      return [{ level: 'warning', condition: 'prefix-full', text }];
+      const text = `Writes below ${prefix} are too large for its quota of ${formatBytes(limitBytes)}, of which ${formatShare(share)} is in use. Rejected in the last ten minutes: ${plural(refusals, 'write')}.`;
+      return [found('warning', 'prefix-full/too-large', text)];
     }
     const lately = refusals > 0 ? `: ${plural(refusals, 'write')} in the last ten minutes` : '';
-    return [
-      {
-        level: share >= 1 ? 'critical' : 'warning',
-        condition: 'prefix-full',
-        text: `The keys below ${prefix} and their history take ${formatShare(share)} of their quota of ${formatBytes(limitBytes)}. Writes that would exceed it are rejected${lately}. See what fills it: history needs a compaction, and other keys a deletion first. Or raise --quota-prefix.`,
-        command: quoratectl(view, `usage ${prefix.startsWith('-') ? '-- ' : ''}${quoted(prefix)}`),
-      },
-    ];
+    const seen = `The keys below ${prefix} and their history take ${formatShare(share)} of their quota of ${formatBytes(limitBytes)}. Writes that would exceed it are rejected${lately}.`;
+    const command = quoratectl(view, `usage ${prefix.startsWith('-') ? '-- ' : ''}${quoted(prefix)}`);
+    return [found(share >= 1 ? 'critical' : 'warning', 'prefix-full/filled', seen, command)];
   });
 }

@@ -121,6 +121,7 @@ function obstacleIn({ members }: ClusterView): string | undefined {
 
 function weaknessOf(member: MemberView, view: ClusterView): Weakness | undefined {
   const { id, name, status, isRefusing, keepsUp } = member;
+  if (member.apart) return { what: 'serves another cluster' };
   if (name === '') return { what: 'has never started' };
   if (status === undefined) {
     const isUnknown = isRefusing === true || isInCluster(member, view);

@@ -1,3 +1,4 @@
+import { adviceOf } from '../conditions/advice.ts';
 import { type ClusterView, type MemberView, metricOf } from './cluster-view.ts';
 import { readMetrics } from './metrics-text.ts';
 
@@ -39,7 +40,7 @@ export function wayBackOf({ members }: ClusterView): WayBack | undefined {
   if (ours.some(({ isDowngrading }) => isDowngrading)) return said(true, `${way} is open: a downgrade is in progress.`);
   const holds = members.map(holdsVersion);
   if (holds.includes(true)) {
-    return said(true, `${way} is open. To close it for good, restart every member with hold-cluster-version=false.`);
+    return said(true, `${way} is open. ${adviceOf('hint/close-way-back')}`);
   }
   return said(true, `${way} is still open.`, !holds.includes(undefined));
 }

@@ -14,7 +14,7 @@ export interface Condition {
   readonly evidence: string;
   readonly consequence: string;
   readonly advice: string;
-  /** The advice for each case that needs other steps. Its key is `condition/case`. */
+  /** Replaces the consequence and the advice where the steps depend on the case. `{name}` stands for a detail. */
   readonly cases?: Readonly<Record<string, string>>;
   /** Or the condition whose alerts fire, because the member serves no metrics meanwhile. */
   readonly alerts: readonly Alert[] | 'member-down';

@@ -4,7 +4,8 @@ import { ofData } from './of-data.ts';
 import { ofQuorum } from './of-quorum.ts';
 import { ofResources } from './of-resources.ts';
 
-const all = { ...ofQuorum, ...ofResources, ...ofData, ...ofBackups };
+/** With the exact type of each text, from which the keys and the details of advice follow. */
+export const all = { ...ofQuorum, ...ofResources, ...ofData, ...ofBackups };
 
 export type ConditionName = keyof typeof all;
 
@@ -13,20 +14,3 @@ export type ConditionName = keyof typeof all;
  * The alert rules and the manual's table are generated from them, and each has a scenario in `tools/e2e`.
  */
 export const conditions: Readonly<Record<ConditionName, Condition>> = all;
-
-/** A condition, or one of its cases. */
-export type AdviceKey = {
-  [Name in ConditionName]:
-    | Name
-    | ((typeof all)[Name] extends { cases: infer Cases } ? `${Name}/${keyof Cases & string}` : never);
-}[ConditionName];
-
-export function conditionOf(key: AdviceKey): ConditionName {
-  return key.split('/')[0] as ConditionName;
-}
-
-/** What to do, as plain text for a terminal or a log. */
-export function adviceOf(key: AdviceKey): string {
-  const { advice, cases } = conditions[conditionOf(key)];
-  return (cases?.[key.split('/')[1] ?? ''] ?? advice).replaceAll('`', '"');
-}

@@ -50,6 +50,10 @@ export const ofBackups = {
     consequence: 'A restore must choose with --point.',
     advice:
       'After a loss, restore the earlier timeline. Otherwise stop the clone, and run `backup base --make-default`.',
+    cases: {
+      choose:
+        'After a loss, restore the earlier timeline. Stop a clone or a predecessor, or give it a target of its own. If this cluster has the right data, run `quoratectl backup base --make-default {timeline}`.',
+    },
     alerts: [
       {
         name: 'QuorateBackupRivals',

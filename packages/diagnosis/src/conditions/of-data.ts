@@ -9,12 +9,30 @@ const outdatedEtcd = [5, 6, 7]
   })
   .join('|');
 
+/** The steps while no majority says which data is right. */
+const undecided =
+  'Start the members that are missing, and delete no data. If all run, compare them with `etcdctl endpoint hashkv --cluster`, which stalls an etcd member while it reads all its keys. Then restore the cluster from the snapshot of a member that you trust.';
+
+const outvoted =
+  'Restart it with --auto-replace, and it takes the data of the majority. If it has that flag, its log says why it waits.';
+
+const disputedVotes = 'They count quorums differently, so writes can be lost. Do not migrate or upgrade further.';
+
 /** Whether the members have the right data, and keep the way back to etcd. */
 export const ofData = {
   'database-damaged': {
     evidence: 'A database is damaged, or a majority has other keys.',
     consequence: 'The member may not survive a restart.',
     advice: 'Its log says why it has not repaired itself. Restore a single member from a backup.',
+    cases: {
+      repairing: 'If it does not repair itself within minutes, its log says why.',
+      outvoted: outvoted,
+      either: `If a majority has other keys, it waits for you. ${outvoted} If it does not repair itself from other damage within minutes, its log says why.`,
+      exhausted:
+        'It will not try again. Check its disk, then delete member/repairs in its data directory to allow more.',
+      alone: 'It may not survive a restart. Restore it from a backup.',
+      'no-donor': 'Leave it running. If no member has intact data, restore with `{command}`.',
+    },
     alerts: [
       {
         name: 'QuorateDatabaseDamaged',
@@ -29,6 +47,10 @@ export const ofData = {
     evidence: 'A member has repaired its database within 24 hours.',
     consequence: 'The damage may return.',
     advice: 'Check its disk and memory. Then delete member/snap/db.damaged and member/repairs, and restart it.',
+    cases: {
+      check:
+        'Check its disk, then delete {file}, if it is there. The warning about it ends after 24 hours, or if you delete member/repairs too and restart it.',
+    },
     alerts: [
       {
         name: 'QuorateDatabaseRepaired',
@@ -42,6 +64,15 @@ export const ofData = {
     evidence: 'The members have different keys, members, users or leases.',
     consequence: 'Answers depend on the member that is asked.',
     advice: 'Start the missing members, and delete no data. Replace the member that differs from the others.',
+    cases: {
+      undecided: undecided,
+      'beside-etcd': 'Switch no more members, and delete no data.',
+      state: 'Their logs say who differs from whom. Replace the member that differs from the others.',
+      'peer-urls': 'Set its peer URLs again, to those at which it listens.',
+      unlisted: `${disputedVotes} It is running, so keep it. Replace the members that lack it, one at a time.`,
+      ghost: `${disputedVotes} Remove it if no such member runs. Otherwise replace the members that lack it, one at a time.`,
+      role: `${disputedVotes} If it was promoted once, run "member promote" again, which corrects the lists even if the command fails, and compare the members' hashes. If it never was, etcd 3.5 or 3.6 has changed its role in a "member update": repeat that update through a Quorate member. If the lists still differ, stop the learner, remove it and add it again.`,
+    },
     alerts: [
       {
         name: 'QuorateMembersDiffer',
@@ -55,13 +86,29 @@ export const ofData = {
   'corrupt-alarm': {
     evidence: 'The alarm CORRUPT is raised.',
     consequence: 'All writes are rejected.',
-    advice: 'Replace the member that it names, and disarm it. If it names none, restore the cluster.',
+    advice:
+      'Stop the member that it names, remove it, and disarm the alarm. Then add it again with an empty data directory. If it names none, or half of the voters, restore the cluster.',
+    cases: {
+      member:
+        'Stop {name}. Once it is down, run `etcdctl member remove {id}` and `etcdctl alarm disarm`. Then move its data directory aside, run `etcdctl member add {name} --peer-urls={peerUrls}`, and start it with --initial-cluster-state=existing.',
+      removed: 'Run `etcdctl alarm disarm`.',
+      'no-majority': undecided,
+      unknown: 'This release does not know what it means. See the log of that member.',
+    },
     alerts: [alarmAlert('CORRUPT')],
   },
   'etcd-outdated': {
     evidence: 'An old patch release of etcd runs beside Quorate.',
     consequence: 'It applies some writes that Quorate refuses.',
     advice: 'Upgrade it, or switch it too.',
+    cases: {
+      before:
+        'Before a migration to Quorate, upgrade {members} from etcd {version} to {wanted} or a later patch release.',
+      mixed:
+        'To end that, upgrade {members} from etcd {version} to {wanted} or a later patch release. Until then, let clients use only the Quorate members.',
+      forgetful:
+        'It keeps promotions and changed peer URLs only in its log and its .snap files, so upgrade it before you go to etcd 3.6 too. If you cannot, migrate the whole data directory, and run doctor again after each member.',
+    },
     alerts: [
       {
         name: 'QuorateEtcdOutdated',
@@ -76,6 +123,10 @@ export const ofData = {
     evidence: 'An older etcd runs beside Quorate, and no member holds the cluster version.',
     consequence: 'Once it is switched too, etcd can no longer start.',
     advice: 'Restart the Quorate members without hold-cluster-version=false.',
+    cases: {
+      unheld:
+        'It rises as soon as no member runs etcd {version}, which can then no longer start. To keep the way back open, restart the Quorate members without hold-cluster-version=false.',
+    },
     alerts: [
       {
         name: 'QuorateWayBackClosing',

@@ -13,6 +13,21 @@ export const ofQuorum = {
     consequence: 'Writes need more than half of the voters.',
     advice:
       'Start it, and check its log and its client URL. If its data is lost, replace it. If it is not wanted, remove it.',
+    cases: {
+      silent: 'Start it again. If its data is lost, replace it.',
+      'no-quorum': 'Start the missing members.',
+      hidden:
+        'Check the advertised client URLs and their certificates. After a start, a member serves only once it has a leader.',
+      unreachable: 'Check the client URLs that the members advertise, and the network.',
+      learner: 'Start it again, or remove it.',
+      replaced: 'Give it its usual flags and an empty data directory.',
+      marker: 'If it runs, its log says why it waits, such as for a marker file of --auto-replace.',
+      unwanted: 'Remove it, if it is not wanted.',
+      'second-voter':
+        'Without it there is no quorum to remove it. Start it, or, if it was a mistake, restart {founder} once with --force-new-cluster, which keeps all data.',
+      unremovable: 'It can be removed only once there is a quorum again, so start the other members.',
+      join: 'To let it join, start it with an empty data directory. Beside its usual flags (name, listen URLs, TLS), set these, with its name for NAME: {flags}',
+    },
     alerts: [
       {
         name: 'QuorateMemberDown',
@@ -47,6 +62,11 @@ export const ofQuorum = {
     evidence: 'A member knows of no leader.',
     consequence: 'Writes and linearizable reads fail there.',
     advice: 'Start the missing members, and check that they can reach each other at their peer URLs.',
+    cases: {
+      anywhere:
+        'An election usually takes a few seconds. If this persists, start the missing members, and check that they can reach each other at their peer URLs. A member that waits for others before it votes says so in its log.',
+      'cut-off': 'Check that the members can reach each other at their peer URLs.',
+    },
     alerts: [
       {
         name: 'QuorateNoLeader',
@@ -61,6 +81,10 @@ export const ofQuorum = {
     evidence: 'A member on copied or incomplete files waits for another.',
     consequence: 'Without its vote there is no leader.',
     advice: 'Start the member that it waits for.',
+    cases: {
+      waiting:
+        'Start {awaited}. Or, if {member} has not run since its files were copied, as after a move, say so: create the file {file} while it runs. If it has, that gives up the writes that only {awaited} had. If they are lost for good, restart {member} with --lost-members={ids}, which gives up those writes too.',
+    },
     alerts: 'member-down',
   },
   'writes-fail': {
@@ -149,6 +173,10 @@ export const ofQuorum = {
     evidence: 'There are two voters, or several learners.',
     consequence: 'The cluster tolerates fewer failures than it seems to.',
     advice: 'Promote the learners, or add a member.',
+    cases: {
+      learner: 'If it should be a voter, or once was, promote it.',
+      two: 'Use an odd number.',
+    },
     alerts: [
       {
         name: 'QuorateVotersMissing',
@@ -163,6 +191,11 @@ export const ofQuorum = {
     evidence: 'A member advertises other peer URLs than the cluster has stored.',
     consequence: 'The others look for it at the stored ones.',
     advice: 'Correct its --initial-advertise-peer-urls, or run `member update`.',
+    cases: {
+      update: 'If those are right, correct its --initial-advertise-peer-urls. Otherwise update the member.',
+      'no-leader':
+        'If those are right, correct its --initial-advertise-peer-urls. If the addresses have changed, restart every member once with --update-peer-urls, and all new URLs in --initial-cluster.',
+    },
     alerts: [
       {
         name: 'QuoratePeerUrlsDiffer',
@@ -174,9 +207,19 @@ export const ofQuorum = {
     ],
   },
   'two-clusters': {
-    evidence: 'Members that belong together have different leaders.',
+    evidence: 'Members that belong together have different leaders or cluster ids.',
     consequence: 'They take different writes.',
     advice: 'Compare their revisions, and stop the side whose data you do not want.',
+    cases: {
+      leaders:
+        'During an election, that passes within seconds. Otherwise they have become separate clusters, as after --force-new-cluster, and take different writes: stop the one whose data you do not want.',
+      endpoint:
+        'Check the endpoints, and whether a member was started with an empty data directory. Either side may be the wrong one: compare their sizes and revisions before you delete anything.',
+      founder:
+        'What was written to {member} since is not in the first cluster. Compare the two, and delete no data. To keep the first, stop {member}, move its data directory aside, run `quoratectl member replace {id}` against the others, and start it with all members in --initial-cluster. To keep its data instead, stop the others, and start {member} once with --force-new-cluster.',
+      called:
+        'This may be a second cluster, founded on an empty disk or an old copy. Run `quoratectl doctor` with the endpoints of both sides, and delete no data. If the callers are left over from an earlier cluster, stop them.',
+    },
     alerts: [
       {
         name: 'QuorateTwoLeaders',
@@ -184,6 +227,13 @@ export const ofQuorum = {
         for: '1m',
         severity: 'critical',
         summary: '{{ $labels.job }} has more than one leader',
+      },
+      {
+        name: 'QuorateCalledByOtherCluster',
+        expr: 'group by (job, instance, cluster_id) (quorate_foreign_peers) and on (job, instance) etcd_server_is_leader == 1',
+        for: '1m',
+        severity: 'warning',
+        summary: `The cluster {{ $labels.cluster_id }} takes ${instance}, which leads another, for one of its members`,
       },
     ],
   },

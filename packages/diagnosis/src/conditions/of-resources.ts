@@ -29,7 +29,7 @@ export const ofResources = {
   'memory-short': {
     evidence: 'The data takes almost all memory.',
     consequence: 'The member rejects writes.',
-    advice: 'Delete keys and then compact, or add memory and raise --memory-limit.',
+    advice: 'Delete keys and then compact, or give every member more memory and raise --memory-limit.',
     alerts: [
       {
         name: 'QuorateMemoryShort',
@@ -44,6 +44,18 @@ export const ofResources = {
     evidence: `A database has reached ${percent(thresholds.quotaShare)} of its quota.`,
     consequence: 'At 100 %, the alarm NOSPACE stops all writes.',
     advice: 'Delete keys or raise --quota-backend-bytes. Compact, defragment, and disarm the alarm.',
+    cases: {
+      compact: 'A compaction frees {history}, and a defragmentation after it returns {total} to the disk.',
+      defragment: 'A defragmentation frees {free}.',
+      'no-history': 'There is little history to compact.',
+      live: 'A compaction or a defragmentation frees little.',
+      delete: 'Delete keys and then compact, or raise --quota-backend-bytes on every member.',
+      'delete-too': 'For more room, delete keys and then compact, or raise --quota-backend-bytes on every member.',
+      guess:
+        'Compact and defragment. If that frees too little, delete keys and then compact, or raise --quota-backend-bytes on every member.',
+      'then-disarm': 'Then disarm the alarm.',
+      disarm: 'There is room again, so disarm the alarm.',
+    },
     alerts: [
       {
         name: 'QuorateSpaceLow',
@@ -72,6 +84,11 @@ export const ofResources = {
     evidence: `A prefix has reached ${percent(thresholds.quotaShare)} of its quota, or has refused a write.`,
     consequence: 'Writes that do not fit are rejected.',
     advice: 'Delete keys and compact, or raise --quota-prefix.',
+    cases: {
+      'too-large': 'Write smaller values, or raise --quota-prefix.',
+      filled:
+        'See what fills it with `quoratectl usage PREFIX`: history needs a compaction, and other keys a deletion first. Or raise --quota-prefix.',
+    },
     alerts: [
       {
         name: 'QuoratePrefixQuotaLow',
@@ -155,6 +172,10 @@ export const ofResources = {
     evidence: `A certificate expires within ${thresholds.certificateDays} days.`,
     consequence: 'Connections that depend on it are then refused.',
     advice: 'Replace it. Members reload the files without a restart.',
+    cases: {
+      client: 'Give the client a new one: it cannot connect with an expired certificate.',
+      superseded: 'Renew it, or remove it from the file if it has signed nothing that is still in use.',
+    },
     alerts: [
       {
         name: 'QuorateCertificateExpiring',

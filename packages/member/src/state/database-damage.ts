@@ -1,4 +1,5 @@
 import { DatabaseError } from '@quorate/bbolt';
+import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import { StoreError } from '@quorate/mvcc-store';
 import { DiskError, Listeners, type Logger, recoveryAdvice } from '@quorate/ports';
 import { RequestError } from '@quorate/protocol';
@@ -49,7 +50,10 @@ export class DatabaseDamage {
     // Wrong content counts for more, because no scrub can show that it is gone.
     if (before?.kind === 'content' || before?.kind === damage.kind) return;
     this.#found = damage;
-    this.#logger.error('the database is damaged', { error: `${damage.problem}${this.#advice}` });
+    const fields = this.isOutvoted
+      ? { error: damage.problem, 'what-to-do': adviceOf('database-damaged/outvoted') }
+      : { error: `${damage.problem}${this.#advice}` };
+    this.#logger.error('the database is damaged', fields);
     for (const listener of this.#listeners.all) listener();
   }
 

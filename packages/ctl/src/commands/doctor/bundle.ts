@@ -6,6 +6,7 @@ import {
   isUnknownMethod,
   type MemberView,
   nameOf,
+  noted,
 } from '@quorate/diagnosis/internal';
 
 /** Text files by their paths in the bundle. */
@@ -30,13 +31,13 @@ export async function memberFiles(
       // Only a member with a console keeps one.
       else if (!isUnknownMethod(history)) {
         const text = `The bundle lacks the history of the metrics of ${nameOf(member)}: ${history.message}.`;
-        findings.push({ level: 'unchecked', text });
+        findings.push(noted('unchecked', text));
       }
     } catch (error) {
       findings.push(
         isUnknownMethod(error as Error)
-          ? { level: 'note', text: `${lacks}, which does not offer them.` }
-          : { level: 'unchecked', text: `${lacks}: ${(error as Error).message}. They need the role root.` },
+          ? noted('note', `${lacks}, which does not offer them.`)
+          : noted('unchecked', `${lacks}: ${(error as Error).message}. They need the role root.`),
       );
     }
   }

@@ -1,4 +1,12 @@
-import { type ClusterSource, type ClusterView, type Finding, nameOf, quoratectl } from '@quorate/diagnosis/internal';
+import {
+  type ClusterSource,
+  type ClusterView,
+  type Finding,
+  found,
+  nameOf,
+  noted,
+  quoratectl,
+} from '@quorate/diagnosis/internal';
 
 type Json = { readonly header: { readonly revision?: string }; readonly hash?: number; compact_revision?: string };
 
@@ -15,12 +23,12 @@ export async function compareWithEtcd(
   if (!view.hasCommitted || new Set(asked.map(({ status }) => status?.build === undefined)).size < 2) return {};
   const revision = Math.max(...asked.map(({ status }) => status?.revision ?? 0));
   const differs = (why: string): { finding: Finding } => ({
-    finding: {
-      level: 'critical',
-      condition: 'members-differ',
-      text: `The members have different keys at revision ${revision}: ${why}. Switch no more members, and delete no data.`,
-      command: quoratectl(view, `endpoint hashkv --cluster --rev ${revision}`),
-    },
+    finding: found(
+      'critical',
+      'members-differ/beside-etcd',
+      `The members have different keys at revision ${revision}: ${why}.`,
+      quoratectl(view, `endpoint hashkv --cluster --rev ${revision}`),
+    ),
   });
   let reason = 'a compaction or a write came in between';
   // Members hash the revision of a compaction by different rules, unless they are asked for the newest, with 0.
@@ -45,5 +53,5 @@ export async function compareWithEtcd(
       return asked.length < voters.length ? {} : { hashedRevision: revision };
     return differs(asked.map((member, at) => `${nameOf(member)} has the hash ${hashes[at]?.hash ?? 0}`).join(', '));
   }
-  return { finding: { level: 'unchecked', text: `Could not compare the keys with those of etcd: ${reason}` } };
+  return { finding: noted('unchecked', `Could not compare the keys with those of etcd: ${reason}`) };
 }

@@ -3,7 +3,9 @@ import {
   type ClusterView,
   type Finding,
   findingsOf,
+  found,
   histogramOf,
+  noted,
   quantileBetween,
   readCluster,
   readMetrics,
@@ -38,8 +40,8 @@ export async function examine(source: MemberSource, commandFlags: readonly strin
     ({ status, certificates = [] }) => status?.build === undefined && certificates.length > 0,
   );
   if (isSeenFromOutside) {
-    const text = 'etcd does not report its CA files and the certificates of other clients. Check them yourself.';
-    findings.push({ level: 'note', text });
+    const text = 'etcd does not report its CA files and the certificates of other clients.';
+    findings.push(found('note', 'hint/unseen-certificates', text));
   }
   const { hashedRevision, finding } = await compareWithEtcd(source, view);
   if (finding) findings.splice(finding.level === 'critical' ? 0 : findings.length, 0, finding);
@@ -50,7 +52,7 @@ export async function examine(source: MemberSource, commandFlags: readonly strin
 async function ofUnreadyMembers(source: MemberSource, view: ClusterView): Promise<Finding[]> {
   const unready = view.members.filter(({ status, isRefusing }) => !status && !isRefusing);
   if (view.hasCommitted || unready.length === 0) return [];
-  const pages = await source.givenMetrics(unready.flatMap(({ clientUrls }) => clientUrls.slice(0, 1)));
+  const pages = await source.givenMetrics(unready.flatMap(({ clientUrls }) => clientUrls));
   return unready.flatMap(({ id, name }) => {
     const page = pages.find(({ text }) => memberIdIn(text) === id);
     return recoveryFindingsIn(page?.text ?? '', name || id, view);
@@ -71,14 +73,11 @@ async function withoutMembers(source: MemberSource, error: Error): Promise<Exami
   const metrics = await source.givenMetrics();
   const leaderless = metrics.filter(({ text }) => /^etcd_server_has_leader 0$/m.test(text));
   const hint = 'hint' in error && error.hint !== undefined ? `. ${error.hint}` : '';
-  const finding: Finding =
+  const seen = `There is no leader at ${leaderless.map(({ endpoint }) => endpoint).join(', ')}, so nothing can be written there, and nobody can log in with a password. Nothing else could be checked.`;
+  const finding =
     leaderless.length > 0
-      ? {
-          level: 'critical',
-          condition: 'no-leader',
-          text: `There is no leader at ${leaderless.map(({ endpoint }) => endpoint).join(', ')}, so nothing can be written there, and nobody can log in with a password. Start the missing members, and check that they can reach each other at their peer URLs. A member that waits for others before it votes says so in its log. Nothing else could be checked.`,
-        }
-      : { level: 'unchecked', text: `Nothing could be checked: ${error.message}${hint}` };
+      ? found('critical', 'no-leader/anywhere', seen)
+      : noted('unchecked', `Nothing could be checked: ${error.message}${hint}`);
   return { view: undefined, findings: [finding, ...recoveryFindingsOf(metrics)], metrics };
 }
 

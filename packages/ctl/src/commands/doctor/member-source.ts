@@ -4,7 +4,7 @@ import { fromJson, gatewayMethod, toJson } from '@quorate/grpc-server/internal';
 import { hostTimerMsMax } from '@quorate/ports';
 import { keyText } from '@quorate/ports/internal';
 import { hexId, type MemberListResponse, services } from '@quorate/protocol';
-import { metricsOfUnreadyMember, patientHashMs } from '@quorate/protocol/internal';
+import { metricsOfUnreadyMember, patientHashMs, remoteFirst } from '@quorate/protocol/internal';
 import type { CommandContext } from '../../command-spec.ts';
 import type { Cluster } from '../../connection/cluster.ts';
 import { fetchPage } from '../../connection/fetch-page.ts';
@@ -20,6 +20,10 @@ export interface EndpointMetrics {
   readonly text: string;
 }
 
+interface Probe extends Omit<GivenEndpoint, 'error'> {
+  readonly failure?: unknown;
+}
+
 /** Gives the checks the gateway's JSON over gRPC, which works even where the gateway is off. */
 export class MemberSource implements ClusterSource {
   readonly keyText = keyText;
@@ -28,25 +32,24 @@ export class MemberSource implements ClusterSource {
   readonly #context: CommandContext;
   readonly #cluster: Cluster;
   readonly #settings: ClientOptions;
-  /** The members of the given endpoints, by id. What members advertise may not be reachable from here. */
-  readonly #given = new Map<string, string>();
-  #members: MemberListResponse['members'] = [];
+  /** Who responds at each URL that has been tried. */
+  readonly #probes = new Map<string, Promise<Probe>>();
+  /** The given endpoints that have responded. What members advertise may not be reachable from here. */
+  readonly #given: Probe[] = [];
+  readonly #chosen = new Map<string, Promise<string>>();
+  #list: MemberListResponse | undefined;
 
   constructor(context: CommandContext, cluster: Cluster, settings: ClientOptions) {
     this.#context = context;
     this.#cluster = cluster;
     this.#settings = settings;
     this.endpoints = Promise.all(
-      cluster.endpoints.map((url) =>
-        cluster.read(Status, Status.request.create(), { endpoint: url }).then(
-          ({ header }) => {
-            const answer = { clusterId: hexId(header?.clusterId ?? 0n), memberId: hexId(header?.memberId ?? 0n) };
-            this.#given.set(answer.memberId, url);
-            return { url, answer };
-          },
-          (error) => ({ url, error: (withCause(error, url) as Error).message }),
-        ),
-      ),
+      cluster.endpoints.map(async (url) => {
+        const probe = await this.#probe(url);
+        if (probe.answer === undefined) return { url, error: (probe.failure as Error).message };
+        this.#given.push(probe);
+        return { url, answer: probe.answer };
+      }),
     );
   }
 
@@ -57,9 +60,12 @@ export class MemberSource implements ClusterSource {
     const isLong = method.path === HashKV.path && !this.#context.flags.isGiven('command-timeout');
     const options = { endpoint, ...(isLong && { timeoutMs: patientHashMs }) };
     try {
-      const response = await this.#cluster.read(method, fromJson(method.request, request), options);
-      if (method.path === MemberList.path && memberId === undefined)
-        this.#members = (response as MemberListResponse).members;
+      let response = await this.#cluster.read(method, fromJson(method.request, request), options);
+      if (method.path === MemberList.path && memberId === undefined) {
+        this.#list = await this.#longestList(response as MemberListResponse);
+        this.#chosen.clear();
+        response = this.#list;
+      }
       return toJson(method.response, response) as Answer;
     } catch (error) {
       throw withCause(error, endpoint);
@@ -115,18 +121,61 @@ export class MemberSource implements ClusterSource {
   }
 
   async presentedCertificates({ id, peerUrls }: MemberView): Promise<readonly Certificate[]> {
-    const urls = { client: await this.#endpointOf(id), peer: peerUrls[0] };
+    const urls = { client: await this.#endpointOf(id), peer: remoteFirst(peerUrls)[0] };
     return visibleCertificates(urls, this.#settings.tls, this.#signal());
   }
 
-  async #endpointOf(memberId: string): Promise<string> {
-    const advertised = this.#members.find(({ id }) => hexId(id) === memberId)?.clientUrls ?? [];
-    const same = advertised.find((url) => this.#cluster.endpoints.includes(url));
-    if (same !== undefined) return same;
-    if (!this.#given.has(memberId)) await this.endpoints;
-    const endpoint = this.#given.get(memberId) ?? advertised[0];
-    if (endpoint === undefined) throw new Error('it advertises no client URL');
-    return endpoint;
+  /** A member that has founded a second cluster lists only itself, and the list of the first shows both. */
+  async #longestList(first: MemberListResponse): Promise<MemberListResponse> {
+    if (first.members.length >= this.#cluster.endpoints.length) return first;
+    const strangers = (await this.endpoints).filter(
+      ({ answer }) => answer && !first.members.some(({ id }) => hexId(id) === answer.memberId),
+    );
+    const lists = strangers.map(({ url }) =>
+      this.#cluster.read(MemberList, MemberList.request.create(), { endpoint: url }).catch(() => first),
+    );
+    return (await Promise.all(lists)).reduce((a, b) => (b.members.length > a.members.length ? b : a), first);
+  }
+
+  #probe(url: string): Promise<Probe> {
+    const probe =
+      this.#probes.get(url) ??
+      this.#cluster.read(Status, Status.request.create(), { endpoint: url }).then(
+        ({ header }) => ({
+          url,
+          answer: { clusterId: hexId(header?.clusterId ?? 0n), memberId: hexId(header?.memberId ?? 0n) },
+        }),
+        (error) => ({ url, failure: withCause(error, url) }),
+      );
+    this.#probes.set(url, probe);
+    return probe;
+  }
+
+  #endpointOf(memberId: string): Promise<string> {
+    const chosen = this.#chosen.get(memberId) ?? this.#find(memberId);
+    this.#chosen.set(memberId, chosen);
+    return chosen;
+  }
+
+  /** Tries all URLs, because one such as 127.0.0.1 leads to whichever member runs here. */
+  async #find(memberId: string): Promise<string> {
+    const clusterId = hexId(this.#list?.header?.clusterId ?? 0n);
+    const isMeant = ({ answer }: Probe) => answer?.memberId === memberId && answer.clusterId === clusterId;
+    const given = this.#given.filter(isMeant).map(({ url }) => url);
+    const advertised = remoteFirst(this.#list?.members.find(({ id }) => hexId(id) === memberId)?.clientUrls ?? []);
+    const known = advertised.find((url) => given.includes(url)) ?? given[0];
+    if (known !== undefined) return known;
+    const probes = [...this.#cluster.endpoints, ...advertised].map((url) => this.#probe(url));
+    const meant = probes.map(async (probe) => (isMeant(await probe) ? (await probe).url : Promise.reject()));
+    return Promise.any(meant).catch(async () => {
+      // The checks report who responds in its place: itself in another cluster, or whoever is at its address.
+      const namesake = (await Promise.all(probes)).find(({ answer }) => answer?.memberId === memberId);
+      const url = namesake?.url ?? advertised[0];
+      if (url === undefined) throw new Error('it advertises no client URL');
+      const { answer, failure } = await this.#probe(url);
+      if (answer === undefined) throw failure;
+      return url;
+    });
   }
 
   #signal(): AbortSignal {

@@ -1,3 +1,4 @@
+import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import { DiskError, mark } from '@quorate/ports';
 import { RaftSnapshot } from '@quorate/protocol';
 import { encodeMembershipStore, saveSnapFile } from '@quorate/snapshot';
@@ -55,7 +56,7 @@ export async function installDatabase(files: BootOptions & MemberFiles, hasDoubt
   await recovery.forgetDamage();
   await disk.rename(layout.fetchedPath, databasePath);
   await disk.syncDirectory(snapDirectory);
-  const advice = `check the disk${names.includes('db') ? `, then delete ${snapDirectory}/${aside}` : ''}`;
+  const advice = adviceOf({ key: 'database-repaired/check', file: `${snapDirectory}/${aside}` });
   logger.warn('replaced the damaged database with that of another member', { index, 'what-to-do': advice });
   return true;
 }

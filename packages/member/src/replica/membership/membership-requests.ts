@@ -1,3 +1,4 @@
+import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import { pause } from '@quorate/ports';
 import { type ConfChange, ConfChangeType, hexId } from '@quorate/protocol';
 import type { RawNode } from '@quorate/raft';
@@ -51,7 +52,7 @@ export class MembershipRequests {
     this.checkAddition(member.isLearner);
     if (!member.isLearner && membership.voters().length === 1) {
       this.#options.logger.warn('adding a second voter: there is no quorum until it runs', {
-        'what-to-do': 'start it; if it was a mistake, restart this member once with --force-new-cluster',
+        'what-to-do': adviceOf({ key: 'member-down/second-voter', founder: 'this member' }),
       });
     }
     if (!member.isLearner) return propose(additionOf(member));

@@ -1,3 +1,4 @@
+import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import { RepeatedWarning } from '@quorate/ports';
 import { hexId } from '@quorate/protocol';
 import type { BootedMember } from '../../boot/open-state.ts';
@@ -53,10 +54,13 @@ export class AwaitedVoters {
     this.#warning.add({
       reason: doubts[withheld.doubt],
       'waits-for': ids,
-      'what-to-do':
-        `start them. If this member has not run since its files were copied, as after a move, create the file ` +
-        `${this.#booted.layout.upToDatePath} instead. If they are lost for good, restart this member with --lost-members=${ids}, ` +
-        'which gives up the writes that only they had',
+      'what-to-do': adviceOf({
+        key: 'vote-withheld/waiting',
+        member: 'this member',
+        awaited: ids.join(' and '),
+        ids: ids.join(),
+        file: this.#booted.layout.upToDatePath,
+      }),
     });
     void this.#obeyOperator();
   }

@@ -1,3 +1,4 @@
+import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import type { Store } from '@quorate/mvcc-store';
 import { recordOverheadBytes } from '@quorate/mvcc-store/internal';
 import type { Logger } from '@quorate/ports';
@@ -137,8 +138,7 @@ export class PrefixQuotas {
       prefix: keyText(prefix),
       'used-bytes': this.#usedBytes(at),
       'quota-bytes': limitBytes,
-      'what-to-do':
-        'quoratectl usage PREFIX shows what fills it; compact, delete keys and then compact, or raise --quota-prefix',
+      'what-to-do': adviceOf('prefix-full/filled'),
     });
   }
 

@@ -1,14 +1,15 @@
+import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import { silentLogger } from '@quorate/ports';
 import { AlarmAction, AlarmRequest, AlarmType } from '@quorate/protocol';
 import { expect, it } from 'vitest';
 import { TestCluster } from '../../testdata/test-cluster.ts';
 
-async function clusterWithLog() {
+async function clusterWithLog(size = 1) {
   const lines: Record<string, unknown>[] = [];
   const note = (message: string, fields?: object) => {
     if (message.startsWith('alarm ')) lines.push({ message, ...fields });
   };
-  const cluster = await TestCluster.started(1, { logger: { ...silentLogger, info: note, warn: note } });
+  const cluster = await TestCluster.started(size, { logger: { ...silentLogger, info: note, warn: note } });
   const request = async (action: AlarmAction, alarm: AlarmType, memberId: bigint) => {
     const alarmRequest = AlarmRequest.create({ action, alarm, memberId });
     const { member } = cluster.leader;
@@ -48,12 +49,14 @@ it('a full database without history gets no advice to compact now', async () => 
   expect(lines[0]?.['what-to-do']).toMatch(/^delete keys .* then run etcdctl compaction --physical REVISION;/);
 });
 
-it('the advice for a corrupt member is to replace it', async () => {
-  const { lines, request } = await clusterWithLog();
-  await request(AlarmAction.Activate, AlarmType.Corrupt, 1n);
-  await request(AlarmAction.Activate, AlarmType.Corrupt, 0n);
-  expect(lines.map((line) => line['what-to-do'])).toEqual([
-    expect.stringMatching(/^run etcdctl member remove 1 && .* etcdctl member add m1 --peer-urls=http:\/\/m1:2380,/),
-    expect.stringMatching(/^no majority of the members has the same data/),
-  ]);
+it('the advice for a corrupt member is to replace it, unless no majority is left', async () => {
+  const { lines, request } = await clusterWithLog(3);
+  const adviceAfter = async (memberId: bigint) => {
+    await request(AlarmAction.Activate, AlarmType.Corrupt, memberId);
+    return lines.findLast(({ from }) => from === `${memberId}`)?.['what-to-do'];
+  };
+  expect(await adviceAfter(1n)).toBe(
+    adviceOf({ key: 'corrupt-alarm/member', id: '1', name: 'm1', peerUrls: 'http://m1:2380' }),
+  );
+  for (const id of [2n, 0n]) expect(await adviceAfter(id)).toBe(adviceOf('corrupt-alarm/no-majority'));
 });

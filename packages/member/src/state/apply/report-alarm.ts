@@ -1,8 +1,8 @@
+import { adviceOf, corruptionAdvice, spaceAdvice } from '@quorate/diagnosis/internal/conditions';
 import type { CountedUsage } from '@quorate/mvcc-store';
 import type { Logger } from '@quorate/ports';
 import { keyText } from '@quorate/ports/internal';
 import { type AlarmMember, AlarmType, AlarmTypeTable, hexId } from '@quorate/protocol';
-import { spaceAdvice } from '@quorate/protocol/internal';
 import type { MemberState } from '../member-state.ts';
 
 /**
@@ -18,25 +18,14 @@ export function reportAlarm(
   if (change === 'disarmed') logger.info('alarm disarmed', fields);
   else if (alarm === AlarmType.Nospace)
     reportNoSpace(state, (more) => logger.warn('alarm raised', { ...fields, ...more }));
-  else
-    logger.warn('alarm raised', {
-      ...fields,
-      'what-to-do': memberId === 0n ? restoreAll : replaceMember(memberId, state),
-    });
+  else logger.warn('alarm raised', { ...fields, 'what-to-do': corruptionSteps(memberId, state) });
 }
 
-function replaceMember(memberId: bigint, { membership }: MemberState): string {
-  const member = membership.get(memberId);
-  const add = `etcdctl member add ${member?.name || 'NAME'} --peer-urls=${member?.peerUrls.join(',') || 'URL'}`;
-  return (
-    `run etcdctl member remove ${hexId(memberId)} && etcdctl alarm disarm; then delete that member's data directory, ` +
-    `${add}, and start it with --initial-cluster-state=existing`
-  );
+function corruptionSteps(memberId: bigint, { alarms, membership }: MemberState): string {
+  const namedIds = [memberId, ...alarms.list(AlarmType.Corrupt).map((alarm) => alarm.memberId)].map(hexId);
+  const members = membership.list().map((member) => ({ ...member, id: hexId(member.id) }));
+  return adviceOf(corruptionAdvice(hexId(memberId), namedIds, members));
 }
-
-const restoreAll =
-  'no majority of the members has the same data: compare them with etcdctl endpoint hashkv --cluster, then restore the cluster from the ' +
-  'snapshot of a member that you trust';
 
 /**
  * Passes `log` the fields that explain a NOSPACE alarm: what fills the database, and the commands that help. Many keys
@@ -50,7 +39,7 @@ function reportNoSpace(state: MemberState, log: (fields: Record<string, string>)
     // Joined with semicolons, because defragmenting fails while a member is down, and the alarm can be disarmed anyway.
     const commands = `${steps[0] === 'defragment' ? '' : compaction}etcdctl defrag --cluster; etcdctl alarm disarm`;
     const first = steps[0] === 'delete' ? 'delete keys that quoratectl usage shows, then ' : '';
-    log({ cause, 'what-to-do': `${first}run ${commands} (${advice})` });
+    log({ cause, 'what-to-do': `${first}run ${commands} (${adviceOf(...advice)})` });
   };
   const counted = state.store.usage();
   // Counting fails only when the member stops.

@@ -1,3 +1,4 @@
+import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import { pause } from '@quorate/ports';
 import { hexId } from '@quorate/protocol';
 import type { ClusterView, JoinPeers } from '../../boot/join/joiner.ts';
@@ -154,9 +155,8 @@ export class SecondCluster {
     const { member, dataDirectory } = this.#options;
     return new FatalMemberError(
       `this member has founded a second cluster with the id ${hexId(member.clusterId)}: it started without data or on ` +
-        `an old copy, but is a member of a cluster with ${firstCluster}. What was written here since is not in that ` +
-        `cluster. Move ${dataDirectory} away, remove the member ${hexId(member.id)} there, add it again, and start it ` +
-        'with the flags that `member add` prints. To keep this cluster instead, start it once with --force-new-cluster',
+        `an old copy in ${dataDirectory}, but is a member of a cluster with ${firstCluster}. ` +
+        adviceOf({ key: 'two-clusters/founder', member: 'this member', id: hexId(member.id) }),
     );
   }
 }

@@ -1,3 +1,4 @@
+import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import type { CompactionHash } from '@quorate/mvcc-store';
 import { Periodic, pause } from '@quorate/ports';
 import { AlarmAction, AlarmRequest, AlarmType, hexId } from '@quorate/protocol';
@@ -110,8 +111,8 @@ export class CorruptionChecks {
     this.#isInitialCheckOpen = isUndecided && opinions.some(({ isCopy, isOutvoted }) => isCopy || isOutvoted);
     if (isUndecided ? this.#isInitialCheckOpen : !suspectIds.includes(id) || repairsDivergence) return;
     const advice = isUndecided
-      ? 'No majority says which data is right, so delete nothing. Start all other members, and then this one again'
-      : 'They are a majority. Start this member with --auto-replace, or remove it from the cluster and add it again with an empty data directory';
+      ? `No majority says which data is right. ${adviceOf('members-differ/undecided')}`
+      : `They are a majority. ${adviceOf('database-damaged/outvoted')}`;
     throw new FatalMemberError(
       `${hexId(id)} found data inconsistency with peers: at revision ${revision} the keys of ` +
         `${differingIds.map(hexId).join(' and ')} have a different hash. ${advice}`,

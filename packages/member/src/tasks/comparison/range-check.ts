@@ -1,3 +1,4 @@
+import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import type { Logger } from '@quorate/ports';
 import type { ClusterMember } from '@quorate/snapshot';
 import type { RangeQuestion } from '../../replica/peers/agreement.ts';
@@ -139,6 +140,7 @@ export class RangeCheck {
       this.#logger.error('members have different keys', {
         ...differenceFields(compared),
         'after-revision': range.from,
+        ...(compared.suspectIds.includes(0n) && { 'what-to-do': adviceOf('members-differ/undecided') }),
       });
     }
     agreement.revision = this.#agreed.upTo;

@@ -1,3 +1,4 @@
+import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import type { Logger } from '@quorate/ports';
 import { hexId } from '@quorate/protocol';
 import type { ClusterMember } from '@quorate/snapshot';
@@ -76,7 +77,7 @@ export class StateComparison {
         'remote-peer-id': hexId(id),
         here: own[part],
         there: theirs[part],
-        'what-to-do': 'run `quoratectl doctor`',
+        'what-to-do': part === 'members' ? 'run `quoratectl doctor`' : adviceOf('members-differ/state'),
       });
     }
   }

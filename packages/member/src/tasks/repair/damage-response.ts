@@ -1,3 +1,4 @@
+import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import type { Timer } from '@quorate/ports';
 import { exponentialBackoffMs } from '@quorate/protocol/internal';
 import type { ClusterMember } from '@quorate/snapshot';
@@ -83,7 +84,10 @@ export class DamageResponse {
         if (signal.aborted) return;
         logger.warn('cannot repair the damaged database yet', {
           error: problemIn(error),
-          'what-to-do': `if no member has intact data, restore with \`${repair.restoreCommand ?? 'quoratectl snapshot restore'}\``,
+          'what-to-do': adviceOf({
+            key: 'database-damaged/no-donor',
+            command: repair.restoreCommand ?? 'quoratectl snapshot restore',
+          }),
         });
         const delayMs = exponentialBackoffMs(failures + 1, electionMs, retryMsMax);
         this.#retry = clock.setTimer(delayMs, () => this.#respond(failures + 1));

@@ -270,6 +270,27 @@ export const ofQuorum: readonly Fault[] = [
   },
   {
     condition: 'two-clusters',
+    name: 'a member loses its disk, and founds a cluster with another id',
+    alerts: ['QuorateCalledByOtherCluster'],
+    async run(world, signals) {
+      const [a, b, c] = await signals.watch(await world.cluster());
+      await a.stop();
+      await a.wipe();
+      a.start([a]);
+      await a.ready();
+      await signals.raised(/^m1 does not belong to the cluster of m2 and m3/);
+      signals.members = [a];
+      await signals.named(/takes m1 for one of its members/);
+      await a.stop();
+      await a.wipe();
+      signals.members = [b, c];
+      await eventually('replacement', async () => (await signals.ctl('member', 'replace', 'm1')).status === 0);
+      a.start([a, b, c]);
+      signals.members = [a, b, c];
+    },
+  },
+  {
+    condition: 'two-clusters',
     name: 'a member is forced into a cluster of its own',
     alerts: ['QuorateTwoLeaders'],
     async run(world, signals) {

@@ -1,4 +1,5 @@
-import type { KeyUsage, UsageResponse } from './gen/usage.ts';
+import type { KeyUsage, UsageResponse } from '@quorate/protocol';
+import type { Advice, Steps } from './advice.ts';
 
 /** A step that frees less than this share of the database is not worth advising. */
 const shareWorthwhile = 0.1;
@@ -24,7 +25,7 @@ export interface SpaceAdvice {
   /** Names the largest prefixes, and a key whose history stands out. */
   readonly cause: string;
   /** Says what each step frees. */
-  readonly advice: string;
+  readonly advice: Steps<Extract<Advice, `database-full/${string}` | { key: `database-full/${string}` }>>;
   /** In the order in which they help. Deleting keys frees nothing until it is followed by the other two. */
   readonly steps: readonly ('compact' | 'defragment' | 'delete')[];
 }
@@ -53,24 +54,22 @@ export function spaceAdvice(
     causes.push(`The key ${nameOf(rewritten.name)} alone has ${show.bytes(rewritten.historyBytes)} of history.`);
   }
 
-  const steps: SpaceAdvice['steps'][number][] = [];
-  const advice: string[] = [];
+  const cause = causes.join(' ');
+  const isLive = shareOf(liveBytes) > liveShareMax;
+  const [more, deletion] = isLive ? ([['database-full/delete-too'], ['delete']] as const) : [[], []];
   if (shareOf(historyBytes) >= shareWorthwhile) {
-    steps.push('compact', 'defragment');
-    const shrinks = show.bytes(freeBytes + historyBytes);
-    advice.push(
-      `A compaction frees ${show.bytes(historyBytes)}, and a defragmentation after it returns ${shrinks} to the disk.`,
-    );
-  } else if (freeBytes > usage.dbSize * shareWorthwhile) {
-    steps.push('defragment');
-    advice.push(`A defragmentation frees ${show.bytes(freeBytes)}. There is little history to compact.`);
-  } else {
-    advice.push('A compaction or a defragmentation frees little.');
+    const [history, total] = [show.bytes(historyBytes), show.bytes(freeBytes + historyBytes)];
+    const advice: SpaceAdvice['advice'] = [{ key: 'database-full/compact', history, total }, ...more];
+    return { cause, advice, steps: ['compact', 'defragment', ...deletion] };
   }
-  if (steps.length === 0 || shareOf(liveBytes) > liveShareMax) {
-    const lead = steps.length === 0 ? 'Delete' : 'For more room, delete';
-    steps.push('delete');
-    advice.push(`${lead} keys and then compact, or raise --quota-backend-bytes on every member.`);
+  if (freeBytes > usage.dbSize * shareWorthwhile) {
+    const free = show.bytes(freeBytes);
+    const advice: SpaceAdvice['advice'] = [
+      { key: 'database-full/defragment', free },
+      'database-full/no-history',
+      ...more,
+    ];
+    return { cause, advice, steps: ['defragment', ...deletion] };
   }
-  return { cause: causes.join(' '), advice: advice.join(' '), steps };
+  return { cause, advice: ['database-full/live', 'database-full/delete'], steps: ['delete'] };
 }
