@@ -36,7 +36,7 @@ export interface ReadBucket {
    * them, and copy what you want to keep.
    *
    * With `isTransient`, the bytes are valid only until the next read of the database. That is much faster for reading
-   * many large values once, and leaves the cache to others.
+   * many scattered or large values once, and leaves the cache to others.
    *
    * @throws DatabaseError `transaction-closed`; `corrupt` if a page on the way is damaged; or the disk's own error.
    */

@@ -1,5 +1,9 @@
+import { SimulatedDisk } from '@quorate/simulated-ports';
 import { expect, it } from 'vitest';
+import { Database } from '../database.ts';
 import { leafFlag } from '../format/layout.ts';
+import { toKey } from '../testdata/model.ts';
+import type { Reader } from '../transaction/reader.ts';
 import { Page } from './page.ts';
 import { PageCache } from './page-cache.ts';
 import { PageAllocator } from './page-memory.ts';
@@ -54,4 +58,24 @@ it.each([
   for (let id = 18; id < 18 + (4 * mib) / pageSize; id++) writePage(cache, id);
   expect(cache.peek(7)).toBeUndefined();
   expect(cache.spare.take(16 * pageSize) !== undefined).toBe(isUsedAgain);
+});
+
+it('transient reads of scattered small records cache only the leaves that they soon need again', async () => {
+  const [disk, records] = [new SimulatedDisk(), 20_000];
+  const keyAt = (index: number) => toKey(String(index).padStart(5, '0'));
+  const written = await Database.open({ disk, path: '/db', pageSize: 1024 });
+  const transaction = written.beginWrite();
+  const filled = transaction.createBucketIfMissing('key');
+  for (let index = 0; index < records; index++) filled.put(keyAt(index), keyAt(index));
+  await transaction.commit();
+  await written.close();
+  const database = await Database.open({ disk, path: '/db', readOnly: true });
+  using reader = database.beginRead() as Reader;
+  const read = (index: number) => expect(reader.bucket('key')?.get(keyAt(index), true)).toEqual(keyAt(index));
+  for (let index = 0; index < records; index += 100) read(index);
+  // It has read 200 leaves, and the branches above them.
+  expect(reader.store.cache.evictablePages).toBeLessThan(100);
+  const { pageReads } = database;
+  for (let round = 0; round < 20; round++) for (const index of [50, 5050, 9050]) read(index);
+  expect(database.pageReads - pageReads).toBeLessThanOrEqual(6);
 });

@@ -17,8 +17,14 @@ const unreadBytesMax = 4 * 1024 * 1024;
 /** Pages up to this many bytes are first read into a buffer that is used again. */
 const scratchBytes = 1024 * 1024;
 
-/** A leaf with more records than this is cached even by a transient read, which will probably want the others too. */
+/** Transient reads never cache a leaf with at most this many records. */
 const transientRecordsMax = 8;
+
+/**
+ * They cache other leaves when they need them again within about this many reads of the file. A list of keys that were
+ * written in random order wants one record of each leaf, and the cache would evict it long before the next is wanted.
+ */
+const recentLeavesMax = 256;
 
 /**
  * The share of the cache that remains for reading when unwritten pages fill it, as they do on a slow disk. Otherwise
@@ -75,6 +81,8 @@ export class PageCache implements PageSource {
   #scratch: ArrayBuffer | undefined;
   /** The leaf in `#scratch`, if it was read last and is still current. */
   #transient: Page | undefined;
+  /** The ids of leaves that were read but not cached, each at its remainder. */
+  readonly #recentLeaves = new Uint32Array(recentLeavesMax);
 
   constructor(pageSize: number, file: DiskFile | undefined, bytesMax: number) {
     this.pageSize = pageSize;
@@ -108,7 +116,10 @@ export class PageCache implements PageSource {
     if (!isTransient) return this.#keep(this.#read(id, checksum));
     if (this.#transient?.id === id) return this.#transient;
     const read = this.#read(id, checksum);
-    if (!isLargeLeaf(read) || !this.#isInScratch(read)) return this.#keep(read);
+    if (!read.isLeaf || !this.#isInScratch(read)) return this.#keep(read);
+    const slot = id % recentLeavesMax;
+    if (this.#recentLeaves[slot] === id && !isLargeLeaf(read)) return this.#keep(read);
+    this.#recentLeaves[slot] = id;
     this.#transient = read;
     return read;
   }

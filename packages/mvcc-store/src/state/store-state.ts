@@ -4,6 +4,7 @@ import type { Backend } from '../backend/backend.ts';
 import type { WrittenSums } from '../hash/written-sums.ts';
 import { RecordCounts } from '../history/record-counts.ts';
 import { RecordReader, undecodable } from '../history/record-reader.ts';
+import { withoutPage } from '../result/allocate-answer.ts';
 import { StoreError } from '../store-error.ts';
 import { keyBytes, keyText } from '../tree-index/key-text.ts';
 import type { TreeIndex } from '../tree-index/tree-index.ts';
@@ -18,6 +19,9 @@ const readAheadShareMin = 1 / 6;
 
 /** The pages of one list share one pass over the file if they follow within this many milliseconds. */
 const readAheadEveryMs = 30_000;
+
+/** Copying a record up to this size costs less than keeping its page in memory for its sake. */
+const copiedRecordBytesMax = 512;
 
 const scratchKey = new Uint8Array(revisionKeyBytes);
 const reader = new RecordReader();
@@ -229,8 +233,9 @@ export class StoreState {
 
   #read(entry: number, main: number, sub: number, bytes: number, isTransient: boolean): Uint8Array {
     writeRevisionKey(scratchKey, main, sub);
-    const kv = this.backend.bucket('key').get(scratchKey, isTransient);
-    if (kv?.length === bytes) return this.checked(main, sub, kv);
+    const isCopied = !isTransient && bytes <= copiedRecordBytesMax;
+    const kv = this.backend.bucket('key').get(scratchKey, isTransient || isCopied);
+    if (kv?.length === bytes) return this.checked(main, sub, isCopied ? withoutPage(kv) : kv);
     const shown = JSON.stringify(keyText(this.index.entries.key(entry)));
     const problem = kv === undefined ? 'is not in it' : `has ${kv.length} bytes instead of ${bytes}`;
     throw this.#damaged(`revision ${main}/${sub} of the key ${shown} ${problem}`);
