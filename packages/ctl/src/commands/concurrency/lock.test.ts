@@ -20,7 +20,9 @@ async function isDoneAtRelease(script: string, interrupts: boolean): Promise<boo
   const io = { stdin: new PassThrough(), stdout: noOutput, stderr: noOutput, env, interrupted: stop.signal };
   const held = { key: Buffer.from(folder) as Uint8Array, signal: new AbortController().signal } as HeldLock;
   const work = ': > "$D/ready"; while [ -e "$D/ready" ]; do sleep 0.02; done; sleep 0.2; : > "$D/done"';
-  const isDone = runJob(io, ['bash', '-c', script, work], held, 1).then(() => existsSync(join(folder, 'done')));
+  const isDone = runJob(io, ['bash', '-c', script, work], held, 1, 'ignore').then(() =>
+    existsSync(join(folder, 'done')),
+  );
   await vi.waitUntil(() => existsSync(join(folder, 'ready')), { timeout: 20_000 });
   if (interrupts) stop.abort();
   await rm(join(folder, 'ready'));

@@ -22,7 +22,7 @@ const lostMessage = 'the lock was lost while the command ran';
 
 /** `lock <lockname> [command…]`: holds the lock until the command has ended or, without one, until interrupted. */
 export async function lock(context: CommandContext): Promise<void> {
-  const { args, flags, io } = context;
+  const { args, flags, io, tool } = context;
   const [name, ...command] = args;
   if (name === undefined) throw badArguments('lock takes a lock name argument and an optional command to execute');
   using cluster = await Cluster.connect(context);
@@ -36,7 +36,9 @@ export async function lock(context: CommandContext): Promise<void> {
       return await untilEnd(held.signal, io.interrupted, 'session expired');
     }
     io.interrupted.throwIfAborted();
-    const failure = await runJob(io, command, held, answer.header?.revision ?? held.revision);
+    // etcdctl gives the command no input, and a loop around it may rely on that.
+    const input = tool.name === 'etcdctl' ? 'ignore' : 'inherit';
+    const failure = await runJob(io, command, held, answer.header?.revision ?? held.revision, input);
     if (held.signal.aborted) throw new CtlError(exitCode.error, '');
     // The news of a loss may still be on its way.
     const key = await client.kv.get(held.key, { timeoutMs: closeTimeoutMs }).catch(() => held.key);
@@ -49,7 +51,13 @@ export async function lock(context: CommandContext): Promise<void> {
  * Runs the command, and resolves with its error if it fails. An interrupt is passed on to it. After any signal, all
  * that it has started must end before the lock is released. If the lock is lost, all of them are told to stop.
  */
-export async function runJob(io: CtlIo, command: readonly string[], held: HeldLock, revision: number) {
+export async function runJob(
+  io: CtlIo,
+  command: readonly string[],
+  held: HeldLock,
+  revision: number,
+  input: 'inherit' | 'ignore',
+) {
   const variables = { ETCD_LOCK_KEY: losslessText(held.key), ETCD_LOCK_REV: String(revision) };
   let child: ChildProcess | undefined;
   let job: number[] = [];
@@ -70,7 +78,7 @@ export async function runJob(io: CtlIo, command: readonly string[], held: HeldLo
   const onStart = (started: ChildProcess) => {
     child = started;
   };
-  const failure = await runChild(io, command, { variables, onStart }).catch((error: unknown) => error);
+  const failure = await runChild(io, command, { variables, input, onStart }).catch((error: unknown) => error);
   const isCutShort = io.interrupted.aborted || held.signal.aborted || child?.signalCode;
   while (isCutShort && look().length > 0) await setTimeout(pollMs);
   for (const signal of signals) process.off(signal, stay);
