@@ -8,6 +8,7 @@ import { NodeDisk } from '@quorate/node-ports';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { programWorks } from '../program-works.ts';
 import { inRepository, MemberProcess } from './harness.ts';
+import { runTool } from './run-tool.ts';
 import { type Intercept, interceptedFetch, type Status, startWriteProxy } from './write-proxy.ts';
 
 let member: MemberProcess;
@@ -339,21 +340,46 @@ it("the API carries out a recovery's preview, and says which keys have changed s
   expect(await storedKeys()).toEqual(['to/101']);
 });
 
-it.each(['jsonl', 'csv', 'yaml', 'json'])(
-  'import says what becomes of the leases in an export as %s',
-  async (format) => {
-    const lease = await client.leases.grant(3600);
-    await client.kv.put('lock/a', 'old', { lease });
-    const { stdout } = await run(`get --prefix lock/ -w ${format}`);
-    const imported = async () => (await run('import -', member.endpoint, undefined, stdout)).stderr.split('\n')[0];
-    await client.kv.put('lock/a', 'new', { lease });
-    expect(await imported()).toBe('Warning: A key keeps the lease that it has in the cluster, and will expire.');
-    await lease.revoke();
-    expect(await client.kv.get('lock/a')).toBeUndefined();
-    expect(await imported()).toBe('Warning: Leases are not imported: a key that had one will not expire.');
-    expect(await client.kv.getText('lock/a')).toBe('old');
-  },
-);
+it('an export as CSV has three columns, and warns that it drops leases', async () => {
+  await using lease = await client.leases.grant(3600);
+  await client.kv.put('leased', 'old', { lease });
+  expect(await run('get leased -w csv')).toMatchObject({
+    stdout: expect.stringMatching(/key,value,encoding\r\nleased,old,\r\n$/),
+    stderr: 'Warning: CSV has no column for leases: a key that has one will not expire if this file is imported.\n',
+  });
+});
+
+it.each([
+  ['quoratectl', 'input'],
+  ['etcdctl', ''],
+] as const)('the command of `%s lock` reads "%s"', async (tool, stdout) => {
+  const args = ['--endpoints', member.endpoint, 'lock', 'L', 'cat'];
+  expect(await runTool('ours', tool, args, { stdin: 'input' })).toMatchObject({ stdout: Buffer.from(stdout) });
+});
+
+it('history --restore says what becomes of the lease', async () => {
+  const lease = await client.leases.grant(3600);
+  const { revision } = await client.kv.put('leased', 'old', { lease });
+  const restored = async () => (await run(`history leased --restore ${revision}`)).stderr;
+  await client.kv.put('leased', 'new', { lease });
+  expect(await restored()).toBe('Warning: A key keeps the lease that it has in the cluster, and will expire.\n');
+  await lease.revoke();
+  expect(await restored()).toBe('Warning: Leases are not restored: a key that had one will not expire.\n');
+  expect(await client.kv.get('leased')).toMatchObject({ lease: 0n });
+});
+
+it.each(['jsonl', 'yaml', 'json'])('import says what becomes of the leases in an export as %s', async (format) => {
+  const lease = await client.leases.grant(3600);
+  await client.kv.put('lock/a', 'old', { lease });
+  const { stdout } = await run(`get --prefix lock/ -w ${format}`);
+  const imported = async () => (await run('import -', member.endpoint, undefined, stdout)).stderr.split('\n')[0];
+  await client.kv.put('lock/a', 'new', { lease });
+  expect(await imported()).toBe('Warning: A key keeps the lease that it has in the cluster, and will expire.');
+  await lease.revoke();
+  expect(await client.kv.get('lock/a')).toBeUndefined();
+  expect(await imported()).toBe('Warning: Leases are not imported: a key that had one will not expire.');
+  expect(await client.kv.getText('lock/a')).toBe('old');
+});
 
 /** What happens to a call of a backup target, and the exit code that follows. */
 const targetFaults = [

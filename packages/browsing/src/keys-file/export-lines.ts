@@ -17,36 +17,39 @@ interface Row {
   readonly key: string;
   readonly value: string;
   readonly encoding?: Encoding;
-  /** In decimal. It is not imported, but `import` warns of it. */
+  /** In decimal, and only in JSON. It is not imported, but `import` warns of it. */
   readonly lease?: string;
 }
 
 const columns = ['key', 'value', 'encoding'] as const;
-const columnsOf = (hasLeases: boolean) => (hasLeases ? ([...columns, 'lease'] as const) : columns);
 
 export function hasLease({ lease }: Pair): boolean {
   return Boolean(lease);
 }
 
-/** What a file begins with. Spreadsheets recognise UTF-8 by the first character. */
-export function fileStart(format: ExchangeFormat, hasLeases = false): string {
-  return format === 'json' ? '' : `\ufeff${columnsOf(hasLeases).join(',')}\r\n`;
+/** For an export as CSV, in which so many keys have a lease. */
+export function droppedLeasesWarning(keys: number): string {
+  const which = keys === 1 ? 'a key that has one' : `${keys} keys that have one`;
+  return `CSV has no column for leases: ${which} will not expire if this file is imported.`;
 }
 
-/**
- * Writes keys and their values as lines of a file.
- *
- * @param hasLeases whether any key of the file has a lease. Only then does CSV get a column for them.
- */
-export function linesOf(pairs: readonly Pair[], format: ExchangeFormat, hasLeases = false): string {
+/** What a file begins with. Spreadsheets recognise UTF-8 by the first character. */
+export function fileStart(format: ExchangeFormat): string {
+  return format === 'json' ? '' : `\ufeff${columns.join(',')}\r\n`;
+}
+
+/** Writes keys and their values as lines of a file. */
+export function linesOf(pairs: readonly Pair[], format: ExchangeFormat): string {
   if (pairs.length === 0) return '';
   const rows = pairs.map((pair): Row => {
     const row = rowOf(pair);
     // Without an encoding, a row with a lease would be taken for etcdctl's, which is in base64.
-    return hasLease(pair) ? { ...row, encoding: row.encoding ?? 'text', lease: `${pair.lease}` } : row;
+    return format === 'json' && hasLease(pair)
+      ? { ...row, encoding: row.encoding ?? 'text', lease: `${pair.lease}` }
+      : row;
   });
   if (format === 'json') return `${rows.map((row) => JSON.stringify(row)).join('\n')}\n`;
-  return csvLines(rows.map((row) => columnsOf(hasLeases).map((column) => row[column] ?? '')));
+  return csvLines(rows.map((row) => columns.map((column) => row[column] ?? '')));
 }
 
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });

@@ -32,13 +32,16 @@ export async function planImport(
 }
 
 /** Says which keys will expire although the file does not say so, and the reverse. */
-export function leaseWarnings(plan: readonly Comparison[]): readonly string[] {
+export function leaseWarnings(
+  plan: readonly Pick<Comparison, 'hadLease' | 'hasLease' | 'isSame'>[],
+  verb = 'imported',
+): readonly string[] {
   const dropped = plan.filter(({ hadLease, hasLease }) => hadLease && !hasLease).length;
   const kept = plan.filter(({ hasLease, isSame }) => hasLease && !isSame).length;
   const keys = dropped === 1 ? 'a key' : `${dropped} keys`;
   const keep = kept === 1 ? 'A key keeps the lease that it has' : `${kept} keys keep the leases that they have`;
   return [
-    ...(dropped > 0 ? [`Leases are not imported: ${keys} that had one will not expire.`] : []),
+    ...(dropped > 0 ? [`Leases are not ${verb}: ${keys} that had one will not expire.`] : []),
     ...(kept > 0 ? [`${keep} in the cluster, and will expire.`] : []),
   ];
 }

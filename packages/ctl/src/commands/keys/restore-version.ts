@@ -1,3 +1,4 @@
+import { leaseWarnings } from '@quorate/browsing/internal';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { CtlError, exitCode } from '../../ctl-error.ts';
@@ -11,6 +12,8 @@ export async function restoreVersion(context: CommandContext, name: string): Pro
   const [old, latest] = [await readKey(cluster, key, revision), await readKey(cluster, key)];
   if (old === undefined) throw new CtlError(exitCode.error, `${key} did not exist at revision ${revision}`);
   const isSame = latest !== undefined && Buffer.compare(latest.value, old.value) === 0;
+  const leases = { isSame, hadLease: old.lease !== 0n, hasLease: Boolean(latest?.lease) };
+  for (const warning of leaseWarnings([leases], 'restored')) context.io.stderr.write(`Warning: ${warning}\n`);
   if (!isSame) await writePlan(context, cluster, [{ key, value: old.value, modRevision: latest?.modRevision ?? 0 }]);
   context.io.stdout.write(isSame ? 'Nothing changed\n' : 'OK\n');
 }

@@ -46,10 +46,11 @@ async function printRange(context: CommandContext, response: RangeResponse, valu
   const values = () => response.kvs.map(({ value }) => value);
   const out = new TextWriter();
   if (exported !== undefined) {
-    const { fileStart, hasLease, linesOf } = await import('@quorate/browsing/internal');
-    const hasLeases = response.kvs.some(hasLease);
-    out.put(fileStart(exported, hasLeases));
-    for (const pair of response.kvs) out.put(() => linesOf([pair], exported, hasLeases));
+    const { droppedLeasesWarning, fileStart, hasLease, linesOf } = await import('@quorate/browsing/internal');
+    const dropped = exported === 'csv' ? response.kvs.filter(hasLease).length : 0;
+    if (dropped > 0) io.stderr.write(`Warning: ${droppedLeasesWarning(dropped)}\n`);
+    out.put(fileStart(exported));
+    for (const pair of response.kvs) out.put(() => linesOf([pair], exported));
   } else if (valueOnly && format === 'yaml') {
     const { valueDocuments } = await import('../../format/value-documents.ts');
     out.put(() => valueDocuments(values()));

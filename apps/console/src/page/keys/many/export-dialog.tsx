@@ -26,25 +26,22 @@ interface ExportDialogProps {
 export function ExportDialog({ ranges, revision, onClose }: ExportDialogProps) {
   const { value: overview, error } = useOverview(ranges, revision);
   const [format, setFormat] = useState<ExchangeFormat>('json');
+  const [warning, setWarning] = useState<string>();
   const job = useJob();
   const save = async (event: Event) => {
     event.preventDefault();
     if (overview === undefined) return;
     await job.start(async (signal, report) => {
-      const { fileStart, hasLease, linesOf } = await import('@quorate/browsing/internal');
-      const read = async (hasLeases: boolean): Promise<Blob[]> => {
-        const parts = [new Blob([fileStart(format, hasLeases)])];
-        let done = 0;
-        for await (const { keyValues } of readPages(ranges, overview.revision, signal)) {
-          // All rows of a CSV file have the same columns.
-          if (format === 'csv' && !hasLeases && keyValues.some(hasLease)) return read(true);
-          parts.push(new Blob([linesOf(keyValues, format, hasLeases)]));
-          done += keyValues.length;
-          report(done);
-        }
-        return parts;
-      };
-      const parts = await read(false);
+      const { droppedLeasesWarning, fileStart, hasLease, linesOf } = await import('@quorate/browsing/internal');
+      const parts = [new Blob([fileStart(format)])];
+      let [done, leased] = [0, 0];
+      for await (const { keyValues } of readPages(ranges, overview.revision, signal)) {
+        parts.push(new Blob([linesOf(keyValues, format)]));
+        done += keyValues.length;
+        leased += keyValues.filter(hasLease).length;
+        report(done);
+      }
+      if (format === 'csv' && leased > 0) setWarning(droppedLeasesWarning(leased));
       saveFile(
         new Blob(parts, { type: formats[format].type }),
         `keys-${overview.revision}.${format === 'json' ? 'jsonl' : 'csv'}`,
@@ -77,6 +74,11 @@ export function ExportDialog({ ranges, revision, onClose }: ExportDialogProps) {
         )}
         <JobProgress job={job} verb="Exported" total={overview?.count} />
         {job.state === 'stopped' && <p>No file was saved.</p>}
+        {warning !== undefined && (
+          <p class="finding warning" role="status">
+            {warning}
+          </p>
+        )}
         <DialogActions
           onClose={onClose}
           action={`Export ${plural(overview?.count ?? 0, 'key')}`}
