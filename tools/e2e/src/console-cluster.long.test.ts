@@ -56,7 +56,7 @@ describe.runIf(hasBrowser)('the console of a cluster that changes or fails', () 
     await using window = await openConsole(endpoint, 'cluster');
     const { page, complaints } = window;
     await page.getByRole('button', { name: 'Add member' }).click();
-    await page.getByLabel('Peer URL').fill(added.peerUrl);
+    await page.getByLabel('Peer URL').fill(` ${added.peerUrl} `);
     await page.getByRole('dialog').getByRole('button', { name: 'Add' }).click();
     await page.getByText('The member was added.').waitFor();
     await page.getByText('was added, but never started.').waitFor();

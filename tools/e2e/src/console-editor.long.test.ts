@@ -56,6 +56,44 @@ describe.runIf(hasBrowser)('the editor of the web console', () => {
     expect(complaints).toEqual([]);
   });
 
+  it('overwrites no key while it says that it creates one', async () => {
+    // Both keys have the same revision, so a condition for one also holds for the other.
+    const puts = ['/taken', '/other'].map((key) => ({ request_put: { key: btoa(key), value: btoa(`old ${key}`) } }));
+    await gateway(member.endpoint, 'kv/txn', { success: puts });
+    await using window = await openConsole(member.endpoint, 'keys');
+    const { page } = window;
+    const name = page.getByRole('textbox', { name: 'Key' });
+    const createInVain = async (key: string) => {
+      await page.getByText(`This creates ${key}.`).waitFor();
+      await button(page, 'Create').click();
+      await page.getByRole('region', { name: 'Difference' }).getByText(`− old ${key}`).waitFor();
+      expect(await readValue(member.endpoint, key)).toBe(`old ${key}`);
+    };
+    await button(page, 'New key').click();
+    await name.fill('/taken');
+    await field(page).fill('mine');
+    await button(page, 'Review').click();
+    await createInVain('/taken');
+    for (const label of ['Cancel', 'Keep as draft', 'Continue']) await button(page, label).click();
+    await createInVain('/taken');
+    await button(page, 'Edit').last().click();
+    await name.fill('/other');
+    await button(page, 'Review').click();
+    await createInVain('/other');
+  });
+
+  it('grants the role that was chosen, also if its name ends with a space', async () => {
+    await gateway(member.endpoint, 'auth/user/add', { name: 'ada', options: { no_password: true } });
+    for (const name of ['ops', 'ops ']) await gateway(member.endpoint, 'auth/role/add', { name });
+    await using window = await openConsole(member.endpoint, 'users');
+    const { page } = window;
+    await button(page, 'Grant role').click();
+    await page.getByRole('dialog').getByRole('combobox').selectOption({ index: 1 });
+    await button(page, 'Grant').click();
+    await page.getByRole('dialog').waitFor({ state: 'detached' });
+    expect(await gateway(member.endpoint, 'auth/user/get', { name: 'ada' })).toMatchObject({ roles: ['ops '] });
+  });
+
   it('keeps every character, however quickly it is typed', async () => {
     await put(member.endpoint, '/typed', '[1, 2]');
     await using window = await openConsole(member.endpoint, 'keys?key=/typed');

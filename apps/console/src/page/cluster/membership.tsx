@@ -117,7 +117,7 @@ export function ReplaceMember({ member, view, onClose }: MemberActionProps) {
 export function AddMember({ view, onClose }: { readonly view: ClusterView; readonly onClose: () => void }) {
   const voters = votersOf(view.members).length;
   const add = async (fields: FormData) => {
-    const peerURLs = String(fields.get('urls')).split(/[\s,]+/);
+    const peerURLs = String(fields.get('urls')).match(/[^\s,]+/g) ?? [];
     await call('cluster/member/add', { peerURLs, isLearner: fields.get('learner') !== null });
     await refreshCluster();
     notice.value = 'The member was added. Start it with the flags below.';

@@ -34,5 +34,7 @@ export function EditDialog(props: EditDialogProps) {
     isReviewing: false,
     isTyped: false,
   };
-  return <EditForm {...props} format={format} TextEditor={TextEditor} initial={draft ?? fresh} />;
+  // A draft does not keep the newer value that a conflict has shown, so it must not replace that without a review.
+  const modRevision = Math.min((draft ?? fresh).modRevision, fresh.modRevision);
+  return <EditForm {...props} format={format} TextEditor={TextEditor} initial={{ ...(draft ?? fresh), modRevision }} />;
 }

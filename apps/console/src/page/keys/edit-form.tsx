@@ -79,6 +79,11 @@ export function EditForm(props: EditFormProps) {
     setBase(newest);
     update({ modRevision: newest?.modRevision ?? 0, isReviewing: true });
   };
+  /** What a conflict has shown of the key with the former name does not hold for this one. */
+  const rename = (typedName: string) => {
+    setBase(undefined);
+    update({ typedName, modRevision: 0 });
+  };
   const compare = () => attempt(async () => reviewAgainst((await range(key)).keyValues[0]));
   const submit = (event: Event) => {
     event.preventDefault();
@@ -135,7 +140,7 @@ export function EditForm(props: EditFormProps) {
                 <input
                   class="mono"
                   value={typedName}
-                  onInput={(event) => update({ typedName: event.currentTarget.value })}
+                  onInput={(event) => rename(event.currentTarget.value)}
                   required
                   autofocus
                   spellcheck={false}

@@ -21,7 +21,9 @@ export function AccessCheck({ access }: { readonly access: Access }) {
         <span>May</span>
         <select aria-label="User" value={name} onChange={(event) => setName(event.currentTarget.value)}>
           {access.users.map((each) => (
-            <option key={each.name}>{each.name}</option>
+            <option key={each.name} value={each.name}>
+              {each.name}
+            </option>
           ))}
         </select>
         <select

@@ -208,7 +208,9 @@ function RoleField({ access, user }: { readonly access: Access; readonly user: U
       Role
       <select name="role">
         {[...names].map((role) => (
-          <option key={role}>{role}</option>
+          <option key={role} value={role}>
+            {role}
+          </option>
         ))}
       </select>
     </label>
