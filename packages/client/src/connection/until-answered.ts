@@ -40,3 +40,17 @@ export function isOutage(error: unknown): boolean {
   if (code === 'unknown') return message.includes(serverErrors['store-damaged'][1]);
   return isTransient(code) || code === 'timeout' || code === 'deadline-exceeded' || code === 'canceled';
 }
+
+/** How the calls of an operation are made that waits through outages, unless `connectTimeoutMs` forbids that. */
+export function patienceWith(connectTimeoutMs: number | undefined): {
+  readonly timeoutMs: number | undefined;
+  isCurable(error: unknown): boolean;
+} {
+  const limitsConnecting = Number(connectTimeoutMs) < Infinity;
+  return {
+    // Otherwise the time limit of one call could cut the wait for a connection short.
+    timeoutMs: limitsConnecting ? Infinity : undefined,
+    isCurable: (error: unknown): boolean =>
+      isEtcdError(error) && error.code === 'unreachable' ? !limitsConnecting : isOutage(error),
+  };
+}

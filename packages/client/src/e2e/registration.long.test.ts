@@ -85,6 +85,20 @@ describe.concurrent.each(servers)('a registration on %s', (kind) => {
     expect([left.isRegistered, losses]).toEqual([false, []]);
   });
 
+  it('waits for a cluster that is down at its start, unless that is limited', async () => {
+    await using proxy = await startProxy();
+    await using client = new EtcdClient({ endpoints: proxy.endpoint, callTimeoutMs: 500 });
+    proxy.refuse();
+    const waiting = register(client, 'late', 'here');
+    for (const limit of [{ timeoutMs: 1000 }, { connectTimeoutMs: 1000 }])
+      await expect(register(client, 'never', 'here', limit)).rejects.toMatchObject({ code: 'unreachable' });
+    const signal = AbortSignal.timeout(100);
+    await expect(register(client, 'never', 'here', { signal })).rejects.toMatchObject({ code: 'aborted' });
+    proxy.refuse(false);
+    await using _registration = await waiting;
+    expect([await observer.kv.getText('late'), await observer.kv.get('never')]).toEqual(['here', undefined]);
+  });
+
   it('rejects if the first attempt fails', async () => {
     await expect(register(observer, '', 'here')).rejects.toMatchObject({ name: 'EtcdError' });
   });

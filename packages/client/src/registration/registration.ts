@@ -2,7 +2,7 @@ import { EventEmitter, once } from 'node:events';
 import type { CallOptions } from '../connection/call-options.ts';
 import { releaseAtEndOfScope } from '../connection/end-of-scope.ts';
 import { withinTimeLimit } from '../connection/time-limit.ts';
-import { backOff } from '../connection/until-answered.ts';
+import { backOff, patienceWith, untilAnswered } from '../connection/until-answered.ts';
 import { isEtcdError } from '../errors/etcd-error.ts';
 import { type BytesLike, text, toBytes } from '../kv/bytes.ts';
 import type { Lease } from '../lease/lease.ts';
@@ -13,7 +13,7 @@ import { contextOf } from '../store-context.ts';
 /** Long enough for the election of a leader, short enough that callers soon stop using a service that has died. */
 const ttlSecondsDefault = 10;
 
-/** The options of a call apply to the first attempt only. */
+/** The options of a call apply until the key is first written. */
 export interface RegisterOptions extends CallOptions {
   /** How long the key outlives a process that dies, in seconds. Defaults to 10. */
   readonly ttlSeconds?: number | undefined;
@@ -39,7 +39,10 @@ export interface Registration extends EventEmitter<RegistrationEvents>, AsyncDis
 
 /**
  * Registers a service: writes a key with a lease, and writes it again whenever the lease is lost or the key is deleted,
- * however long an outage lasts. Rejects with `EtcdError` if the first attempt fails. Give each instance its own key.
+ * however long an outage lasts. Give each instance its own key.
+ *
+ * If the cluster is down at the start, it waits, unless `timeoutMs` or `connectTimeoutMs` limits that. It rejects with
+ * `EtcdError` if the cluster refuses the first write.
  *
  * Keep it and its client in a `const`, and close both when the service stops. With `await using`, the key would be
  * deleted at the end of the block or module, even though a server keeps running.
@@ -99,8 +102,16 @@ class KeptRegistration extends EventEmitter<RegistrationEvents> implements Regis
   }
 
   async start(options: CallOptions): Promise<void> {
+    const context = contextOf(this.#store);
+    const { timeoutMs, isCurable } = patienceWith(options.connectTimeoutMs ?? context.connectTimeoutMs);
+    const write = () => this.#write({ ...options, timeoutMs: options.timeoutMs ?? timeoutMs });
+    // With a time limit, the calls themselves wait that long, and their error names the cause.
+    const isRetried = (error: unknown) =>
+      !Number.isFinite(Number(options.timeoutMs)) &&
+      !options.signal?.aborted &&
+      (isCurable(error) || (isEtcdError(error) && error.code === 'lease-not-found'));
     try {
-      this.#keeping = this.#keep(await this.#write(options));
+      this.#keeping = this.#keep(await untilAnswered(context, options.signal, write, isRetried));
     } catch (error) {
       // The caller does not wait for this, because its time limit may have passed.
       void this[Symbol.asyncDispose]();

@@ -2,8 +2,8 @@ import { pause } from '@quorate/client-core';
 import type { CallOptions } from '../connection/call-options.ts';
 import { releaseAtEndOfScope } from '../connection/end-of-scope.ts';
 import { withinTimeLimit } from '../connection/time-limit.ts';
-import { isOutage, untilAnswered } from '../connection/until-answered.ts';
-import { isEtcdError, LeaseLostError } from '../errors/etcd-error.ts';
+import { isOutage, patienceWith, untilAnswered } from '../connection/until-answered.ts';
+import { LeaseLostError } from '../errors/etcd-error.ts';
 import { closedError } from '../errors/local-errors.ts';
 import { type BytesLike, text } from '../kv/bytes.ts';
 import { compare } from '../kv/compare.ts';
@@ -55,15 +55,14 @@ export function holdPlace(
   const context = contextOf(store);
   const { connectTimeoutMs = context.connectTimeoutMs, endpoint, requireLeader, ttlSeconds } = options;
   const isPatient = !onlyIfFree || options.timeoutMs !== undefined;
-  const limitsConnecting = Number(connectTimeoutMs) < Infinity;
-  // Otherwise the time limit of one call could cut the wait for a connection short.
-  const timeoutMs = isPatient && limitsConnecting ? Infinity : undefined;
+  const patience = patienceWith(connectTimeoutMs);
+  const timeoutMs = isPatient ? patience.timeoutMs : undefined;
   const route = { connectTimeoutMs, endpoint, requireLeader, timeoutMs };
   const ownsSession = options.session === undefined;
   const isCurable = (error: unknown) => {
     if (!isPatient || options.signal?.aborted) return false;
     if (error instanceof LeaseLostError) return ownsSession && isOutage(error.cause);
-    return isEtcdError(error) && error.code === 'unreachable' ? !limitsConnecting : isOutage(error);
+    return patience.isCurable(error);
   };
   const attempt = async (signal: AbortSignal | undefined) => {
     const session =
