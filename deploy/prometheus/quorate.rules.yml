@@ -249,6 +249,22 @@ groups:
           summary: "{{ $labels.instance }} loses lines of its {{ $labels.log }} log"
           description: "Requests are served, but not recorded. Free its disk, or restart its reader. `quoratectl doctor` has the details."
 
+      - alert: QuorateCannotRestart
+        expr: 'quorate_start_problems{check!="directories"} > 0'
+        for: 5m
+        labels: { severity: warning, condition: cannot-restart }
+        annotations:
+          summary: "{{ $labels.instance }} would not return after a restart: check its {{ $labels.check }}"
+          description: "It runs on what it opened earlier, and would not return after a restart. Do not stop it. Repair what its log names, which needs no restart. `quoratectl doctor` has the details."
+
+      - alert: QuorateDirectoryUnwritable
+        expr: 'quorate_start_problems{check="directories"} > 0'
+        for: 1m
+        labels: { severity: critical, condition: cannot-restart }
+        annotations:
+          summary: "{{ $labels.instance }} cannot create files, and exits at its next snapshot"
+          description: "It runs on what it opened earlier, and would not return after a restart. Do not stop it. Repair what its log names, which needs no restart. `quoratectl doctor` has the details."
+
       - alert: QuorateDatabaseDamaged
         expr: "quorate_database_damaged == 1"
         for: 5m

@@ -39,7 +39,7 @@ if (subCommand === 'gateway') {
 } else {
   const { runProgram } = await import('./process/run-program.ts');
   (await import('./process/exit-despite-hung-files.ts')).exitDespiteHungFiles();
-  await runProgram(async (config, log) => {
+  await runProgram(async (config, log, configFile) => {
     const { serveMember } = await import('./compose/start-member.ts');
     const { endProcess } = await import('./process/end-process.ts');
     const { openFailpoints } = await import('./process/open-failpoints.ts');
@@ -47,6 +47,7 @@ if (subCommand === 'gateway') {
     let hasUpkeep = () => false;
     const server = await serveMember(config, log, {
       failpoints,
+      configFile,
       onOpened: (services) => {
         hasUpkeep = upkeepWatch(services);
       },

@@ -253,6 +253,7 @@ const table: Table = {
   'quoratepb.Members': { Replace: { ...clusterChange, gateway: ['cluster/member/replace'] } },
   'quoratepb.Support': {
     Certificates: { ...status, learners: 'ours', gateway: ['support/certificates'] },
+    CheckStart: { ...status, learners: 'ours', namespace: 'refuse', gateway: ['support/checkstart'] },
     Metrics: { ...status, learners: 'ours', namespace: 'refuse', gateway: ['support/metrics'] },
     Report: { ...ofMember, onlyReads: true, learners: 'ours', namespace: 'refuse', gateway: ['support/report'] },
   },

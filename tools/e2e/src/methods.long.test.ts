@@ -228,7 +228,7 @@ it('a learner serves what the table says, and records what it refuses', async ()
 const local = [
   ...['KV.Range serializable', 'KV.Txn serializable', 'Lease.LeaseKeepAlive', 'Lease.LeaseTimeToLive'],
   ...['Lease.LeaseLeases', 'Cluster.MemberList', 'Maintenance.Status', 'Maintenance.MoveLeader', 'Backup.Status'],
-  ...['Support.Certificates', 'Support.Metrics', 'Usage.Status'],
+  ...['Support.Certificates', 'Support.CheckStart', 'Support.Metrics', 'Usage.Status'],
 ];
 
 it.each(['token', 'certificate'])(

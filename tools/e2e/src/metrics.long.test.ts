@@ -32,7 +32,7 @@ function metricsShown(): string[] {
 
 /** Only these may stay constant: momentary gauges, limits, identities, and what the scenarios of signals move. */
 const mayStandStill = new RegExp(
-  `${momentary.source}|_quota_backend_bytes$|_log_lines_lost_total$|_database_(damaged|repairs)$|_differing_(members|state)$|_(stalled|lag)_seconds$|_log_failing$|_memory_is_short$|_is_learner$|_max_fds$|_(build_info|recent_events|holds_cluster_version|server_version|server_id|start_time_seconds)$`,
+  `${momentary.source}|_quota_backend_bytes$|_log_lines_lost_total$|_database_(damaged|repairs)$|_differing_(members|state)$|_(stalled|lag)_seconds$|_log_failing$|_start_problems$|_memory_is_short$|_is_learner$|_max_fds$|_(build_info|recent_events|holds_cluster_version|server_version|server_id|start_time_seconds)$`,
 );
 
 /** Puts a cluster through every kind of request and fault, and reports which families it has and which changed. */

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { AuthError, type Caller, type SignedTokens } from '@quorate/auth';
 import { parseGoDuration } from '@quorate/go-duration';
 import { type Logger, RepeatedWarning } from '@quorate/ports';
+import type { ReadFile } from '../tls/tls-material.ts';
 import { signToken, verifyToken } from './json-web-token.ts';
 import { isSigningMethod, type JwtKeys, jwtKeys, keyProblem } from './jwt-keys.ts';
 
@@ -22,7 +23,12 @@ interface Verified {
 }
 
 /** Creates the tokens for `--auth-token=jwt,…`. Throws an error with etcd's text. */
-export function jwtTokens(options: ReadonlyMap<string, string>, logger: Logger): SignedTokens {
+export function jwtTokens(
+  options: ReadonlyMap<string, string>,
+  logger: Logger,
+  readFile: ReadFile = readFileSync,
+): SignedTokens {
+  const read = (path = '') => (path === '' ? Buffer.alloc(0) : Buffer.from(readFile(path)));
   const method = options.get('sign-method') ?? '';
   const ttl = options.get('ttl') ?? '';
   // Go's library supports this method. It is refused because such tokens are not signed.
@@ -52,10 +58,6 @@ export function jwtTokens(options: ReadonlyMap<string, string>, logger: Logger):
   // etcd starts with such a key too. It may serve without authentication, or only clients with certificates.
   logger.error('nobody can log in with this JWT key', { file: privatePath || publicPath, error });
   return { sign: () => Promise.reject(new Error(`auth: ${error}`)), verify: () => undefined };
-}
-
-function read(path = ''): Buffer<ArrayBuffer> {
-  return path === '' ? Buffer.alloc(0) : Buffer.from(readFileSync(path));
 }
 
 /**

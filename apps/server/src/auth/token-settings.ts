@@ -3,6 +3,7 @@ import { AuthError, type SignedTokens } from '@quorate/auth';
 import type { AuthOptions } from '@quorate/member';
 import { type Logger, splitList } from '@quorate/ports';
 import type { ServerConfig } from '../config/server-config.ts';
+import type { ReadFile } from '../tls/tls-material.ts';
 import { bcryptPasswords } from './bcrypt-passwords.ts';
 
 /** etcd's text for every invalid `--auth-token`; the log has the details. */
@@ -22,16 +23,22 @@ export async function tokenSettings(
   authToken: string,
   ttlSeconds: number,
   logger: Logger,
+  readFile?: ReadFile,
 ): Promise<AuthOptions['tokens']> {
   try {
-    return await tokensOf(authToken, ttlSeconds, logger);
+    return await tokensOf(authToken, ttlSeconds, logger, readFile);
   } catch (error) {
     logger.warn('failed to create token provider', { error: (error as Error).message });
     throw error;
   }
 }
 
-async function tokensOf(authToken: string, ttlSeconds: number, logger: Logger): Promise<AuthOptions['tokens']> {
+async function tokensOf(
+  authToken: string,
+  ttlSeconds: number,
+  logger: Logger,
+  readFile?: ReadFile,
+): Promise<AuthOptions['tokens']> {
   const [kind = '', ...pairs] = splitList(authToken);
   const options = new Map<string, string>();
   for (const pair of pairs) {
@@ -49,7 +56,7 @@ async function tokensOf(authToken: string, ttlSeconds: number, logger: Logger): 
     case 'jwt': {
       // Most servers never need it.
       const { jwtTokens } = await import('./jwt-tokens.ts');
-      return jwtTokens(options, logger);
+      return jwtTokens(options, logger, readFile);
     }
     case '':
       return noTokens;

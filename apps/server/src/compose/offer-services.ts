@@ -38,6 +38,7 @@ import { sharingMetrics } from '../metrics/sharing-metrics.ts';
 import { SpaceForecast } from '../metrics/space-forecast.ts';
 import { storageMetrics } from '../metrics/storage-metrics.ts';
 import type { MemoryWatch } from '../process/memory-watch.ts';
+import type { StartCheck } from '../start-check/start-check.ts';
 import type { MemberTls } from '../tls/member-tls.ts';
 import type { MemberTracing } from '../tracing/member-tracing.ts';
 import { MemberUsage } from '../usage/member-usage.ts';
@@ -54,6 +55,7 @@ interface Surroundings {
   readonly transport: HttpPeerTransport;
   readonly clients: ClientSide;
   readonly memory: MemoryWatch;
+  readonly startCheck: StartCheck;
 }
 
 /**
@@ -63,7 +65,7 @@ interface Surroundings {
 export async function offerServices(
   config: ServerConfig,
   { member, defragmenter, backups }: Services,
-  { clock, sharing, log, tls, tracing, transport, clients, memory }: Surroundings,
+  { clock, sharing, log, tls, tracing, transport, clients, memory, startCheck }: Surroundings,
 ): Promise<() => void> {
   const quotaBytes = config.quotaBackendBytes ?? Number.POSITIVE_INFINITY;
   const auditLog =
@@ -81,7 +83,7 @@ export async function offerServices(
   const services = clients.createServices(backend, activity, records, [
     ...activityMethods(api, activity, config.name),
     usageMethod(api, usage, quotaBytes),
-    ...supportMethods(api, { config, tls, log, metricsText: () => scrape() }),
+    ...supportMethods(api, { config, tls, log, startCheck, metricsText: () => scrape() }),
     ...(backups ? backupMethods(api, backups) : []),
   ]);
   const health = new HealthCounts();
@@ -113,6 +115,7 @@ export async function offerServices(
     forecast,
     freeSpace,
     events,
+    startCheck,
     prefixQuotaMetrics(member.prefixQuotas, config.metricsNames === true),
     ...(config.metricsNames ? [nameMetrics(activity, () => usage.topPrefixes())] : []),
     logMetrics(log, auditLog),
@@ -131,12 +134,14 @@ export async function offerServices(
   forecast.start();
   events.start();
   activity.start();
+  startCheck.start();
   return () => {
     history.stop();
     usage.stop();
     forecast.stop();
     events.stop();
     activity.stop();
+    startCheck.stop();
     runtime.stop();
     auditLog?.close();
   };

@@ -7,6 +7,7 @@ import { clusterVersionMin, etcdVersion, hexId } from '@quorate/protocol';
 import type { Sharing } from '@quorate/sharing';
 import { hasWal } from '@quorate/wal';
 import { urlTexts } from '../config/etcd-url.ts';
+import type { ConfigFile } from '../config/read-config.ts';
 import type { ServerConfig } from '../config/server-config.ts';
 import { findFounders, patientResolver } from '../discovery/find-founders.ts';
 import { verifyBootstrap } from '../identity/verify-bootstrap.ts';
@@ -14,6 +15,8 @@ import type { RootLogger } from '../logging/root-logger.ts';
 import { calculatedUse, MemoryWatch } from '../process/memory-watch.ts';
 import { databaseRequests } from '../repair/database-request.ts';
 import { answerReplaceRequest } from '../replacement/replace-request.ts';
+import { StartCheck } from '../start-check/start-check.ts';
+import { StartRehearsal } from '../start-check/start-rehearsal.ts';
 import { MemberTls } from '../tls/member-tls.ts';
 import { MemberTracing } from '../tracing/member-tracing.ts';
 import { ClientSide } from './client-side.ts';
@@ -41,6 +44,7 @@ interface Surroundings {
   readonly onOpened?: (services: Services) => void;
   readonly isEmbedded?: boolean;
   readonly memoryDisk?: Disk | undefined;
+  readonly configFile?: ConfigFile | undefined;
 }
 
 /** Binds the peer port, and connects one start of a member to its peers and clients. */
@@ -120,7 +124,10 @@ export async function openNetwork(config: ServerConfig, surroundings: Surroundin
       surroundings.onOpened?.(services);
       memory.checkKeys(state.store.keyCount);
       reportMember(config, services.member, transport, log);
-      const parts = { clock, sharing, log, tls, tracing, transport, clients, memory };
+      const running = { config, configFile: surroundings.configFile, isInMemory: memoryDisk !== undefined };
+      const rehearsal = new StartRehearsal({ ...running, tls, transport, membership: state.membership });
+      const startCheck = new StartCheck(() => rehearsal.run(), clock, log.named('start-check/start-check.ts'));
+      const parts = { clock, sharing, log, tls, tracing, transport, clients, memory, startCheck };
       closeServices = await offerServices(config, services, parts);
     },
     servePeers(member, backups) {

@@ -3,6 +3,7 @@ import { type Machine, runMember, type Services } from '@quorate/member/internal
 import { freeBytesIn, NodeClock, NodeDisk, NodeRandom } from '@quorate/node-ports';
 import type { Disk, Failpoints } from '@quorate/ports';
 import { openBackupStorage } from '../backup/open-backup-storage.ts';
+import type { ConfigFile } from '../config/read-config.ts';
 import type { ServerConfig } from '../config/server-config.ts';
 import type { RootLogger } from '../logging/root-logger.ts';
 import { memberMemoryBytes } from '../process/process-memory.ts';
@@ -23,6 +24,7 @@ export interface MemberHost {
   readonly memoryDisk?: Disk | undefined;
   /** For fault tests; see packages/failpoints/failpoints.md. */
   readonly failpoints?: Failpoints | undefined;
+  readonly configFile?: ConfigFile | undefined;
   /** Cancels the start. */
   readonly signal?: AbortSignal | undefined;
 }

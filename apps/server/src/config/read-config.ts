@@ -31,6 +31,13 @@ export type ProgramPlan =
   /** Log `failed to verify flags` with the reason, and exit with status 1. */
   | ({ readonly action: 'refuse'; readonly reason: string } & LogPlan);
 
+/** The configuration file that a member was started with. */
+export interface ConfigFile {
+  readonly path: string;
+  /** What the same command would do with the contents that `read` returns. */
+  planWith(read: (path: string) => Uint8Array): Promise<ProgramPlan>;
+}
+
 interface LogPlan {
   /** Messages to log first. */
   readonly notices: readonly ConfigNotice[];

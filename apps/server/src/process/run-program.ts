@@ -3,7 +3,7 @@ import { basename } from 'node:path';
 import { isatty } from 'node:tty';
 import { endProgram } from '@quorate/node-ports';
 import { decodeText } from '@quorate/protocol/internal';
-import { type ProgramPlan, readConfig } from '../config/read-config.ts';
+import { type ConfigFile, type ProgramPlan, readConfig } from '../config/read-config.ts';
 import type { LogSettings, ServerConfig } from '../config/server-config.ts';
 import { visibleArguments } from '../config/visible-arguments.ts';
 import { LineWriter } from '../logging/line-writer.ts';
@@ -15,7 +15,7 @@ import { guardProcess } from './guard-process.ts';
 import { type RunningServer, serveUntilSignal } from './serve-until-signal.ts';
 
 /** Starts a member. Resolves as soon as the member can be stopped, which may be before it is ready. */
-export type StartServer = (config: ServerConfig, log: RootLogger) => Promise<RunningServer>;
+export type StartServer = (config: ServerConfig, log: RootLogger, file?: ConfigFile) => Promise<RunningServer>;
 
 /** Exit status after a failure; the same as after etcd's fatal log lines. */
 export const failedStatus = 1;
@@ -25,11 +25,12 @@ const defaultLog: LogSettings = { level: 'info', format: 'json', outputs: ['stde
 /** Runs the `quorate` process: reads the configuration, opens the log, and runs the member until the end. */
 export async function runProgram(start: StartServer): Promise<void> {
   const words = process.argv.slice(2);
-  const plan = await readConfig({
-    words,
-    environment: process.env,
-    readFile: (path) => decodeText(readFileSync(path)),
-    versionText,
+  const planWith = (read: (path: string) => Uint8Array) =>
+    readConfig({ words, environment: process.env, readFile: (path) => decodeText(read(path)), versionText });
+  let file: ConfigFile | undefined;
+  const plan = await planWith((path) => {
+    file = { path, planWith };
+    return readFileSync(path);
   });
   if (plan.action === 'print') return await endProgram(plan.exitCode, plan);
   const log = terminalLog(plan) ?? openLogOrEnd(plan.action === 'serve' ? plan.config.log : defaultLog);
@@ -44,7 +45,7 @@ export async function runProgram(start: StartServer): Promise<void> {
     return;
   }
   try {
-    const server = await start(plan.config, log);
+    const server = await start(plan.config, log, file);
     serveUntilSignal(server, log);
     // `quorate dev` waits for this. The callback takes the error if it has ended meanwhile.
     void server.ready.then(() => process.send?.('ready', () => {}));

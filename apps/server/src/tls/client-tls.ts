@@ -34,15 +34,7 @@ export class ClientTls {
    * HTTP/1.1.
    */
   options(): TlsConnectOptions {
-    const { serverName } = this.#settings;
-    return {
-      ...this.#material.current.context,
-      authorities: this.#material.current.authorities,
-      ...(serverName === undefined ? {} : { servername: serverName }),
-      rejectUnauthorized: !this.#settings.trustAnyServer,
-      ALPNProtocols: ['http/1.1'],
-      checkServerIdentity: (host, certificate) => this.#identityProblem(host, certificate),
-    };
+    return dialOptions(this.#settings, this.#material.current);
   }
 
   /**
@@ -54,14 +46,6 @@ export class ClientTls {
     const secureContext = this.#contexts.get(current) ?? createSecureContext(current.context);
     this.#contexts.set(current, secureContext);
     return { ...this.options(), secureContext };
-  }
-
-  #identityProblem(host: string, certificate: PeerCertificate): Error | undefined {
-    const problem = checkServerName(host, certificate);
-    const { policy } = this.#settings;
-    if (problem !== undefined || policy === undefined) return problem;
-    const refused = policyProblem(new X509Certificate(certificate.raw), policy);
-    return refused === undefined ? undefined : new Error(refused);
   }
 
   /** The certificates of the files in effect. */
@@ -77,4 +61,22 @@ export class ClientTls {
   close(): void {
     this.#material.close();
   }
+}
+
+/** The options of `connectTls` for these contents of the files. */
+export function dialOptions(settings: ClientTlsSettings, material: TlsMaterial): TlsConnectOptions {
+  const { serverName, trustAnyServer, policy } = settings;
+  return {
+    ...material.context,
+    authorities: material.authorities,
+    ...(serverName === undefined ? {} : { servername: serverName }),
+    rejectUnauthorized: !trustAnyServer,
+    ALPNProtocols: ['http/1.1'],
+    checkServerIdentity(host: string, certificate: PeerCertificate) {
+      const problem = checkServerName(host, certificate);
+      if (problem !== undefined || policy === undefined) return problem;
+      const refused = policyProblem(new X509Certificate(certificate.raw), policy);
+      return refused === undefined ? undefined : new Error(refused);
+    },
+  };
 }

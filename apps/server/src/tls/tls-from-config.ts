@@ -5,7 +5,7 @@ import type { EtcdUrl } from '../config/etcd-url.ts';
 import type { ServerConfig, TransportSecurity } from '../config/server-config.ts';
 import { TlsSetupError } from '../config/tls-setup-error.ts';
 import { ClientCertificates } from './client-certificates.ts';
-import { ClientTls } from './client-tls.ts';
+import { ClientTls, type ClientTlsSettings } from './client-tls.ts';
 import { type KeyPairFiles, selfSignedFiles } from './self-signed.ts';
 import { ServerTls } from './server-tls.ts';
 import type { TlsSources } from './tls-material.ts';
@@ -45,8 +45,31 @@ export function peerListenerTls(config: TlsConfig, log: Logger): ServerTls | und
 
 /** Returns TLS for connections to the peer or client listeners of other members; undefined if it is not configured. */
 export function dialerTls(config: TlsConfig, side: 'client' | 'peer', log: Logger): ClientTls | undefined {
+  const settings = dialerSettings(config, side, keyPairFiles(config, side, log));
+  return settings && new ClientTls(settings, log);
+}
+
+/**
+ * What a start would read for one side, without reading or creating anything. Files that the member creates for itself
+ * are left out, and listed as `selfSigned`. Throws a `TlsSetupError`.
+ */
+export function plannedTls(config: TlsConfig, side: 'client' | 'peer') {
   const tls = side === 'client' ? config.clientTls : config.peerTls;
-  const files = keyPairFiles(config, side, log);
+  const isAuto = tls.certFile === '' && tls.auto;
+  const files = isAuto ? { certFile: '', keyFile: '' } : tls.certFile === '' ? undefined : tls;
+  return {
+    listener: files && listenerSources(config, tls, files),
+    dialer: dialerSettings(config, side, files),
+    selfSigned: isAuto ? ['cert.pem', 'key.pem'].map((name) => join(selfSignedFolder(config, side), name)) : [],
+  };
+}
+
+function dialerSettings(
+  config: TlsConfig,
+  side: 'client' | 'peer',
+  files: KeyPairFiles | undefined,
+): ClientTlsSettings | undefined {
+  const tls = side === 'client' ? config.clientTls : config.peerTls;
   if (files === undefined && tls.trustedCaFile === '') return undefined;
   const own = { certFile: files?.certFile ?? '', keyFile: files?.keyFile ?? '', renew: files?.renew };
   const presented = tls.clientCertFile === '' ? own : { certFile: tls.clientCertFile, keyFile: tls.clientKeyFile };
@@ -54,7 +77,7 @@ export function dialerTls(config: TlsConfig, side: 'client' | 'peer', log: Logge
   const sources = { ...bounds(config), ...presented, trustedCaFile: tls.trustedCaFile, crlFile: '' };
   const serverName = expectedName(config, side);
   // A member is both server and client to the others, so the names allowed for clients apply to servers as well.
-  return new ClientTls({ sources, trustAnyServer, serverName, ...(side === 'peer' ? { policy: tls } : {}) }, log);
+  return { sources, trustAnyServer, serverName, ...(side === 'peer' ? { policy: tls } : {}) };
 }
 
 /**
@@ -71,7 +94,7 @@ function expectedName({ discovery, peerTls }: TlsConfig, side: 'client' | 'peer'
 /**
  * Throws a `TlsSetupError` if a URL requires TLS that is not configured. The flags for it begin with the prefix.
  */
-export function requireTls(urls: readonly EtcdUrl[], tls: ServerTls | undefined, prefix: '' | 'peer-'): void {
+export function requireTls(urls: readonly EtcdUrl[], tls: object | undefined, prefix: '' | 'peer-'): void {
   const secure = urls.find((url) => url.scheme === 'https' || url.scheme === 'unixs');
   if (secure !== undefined && tls === undefined) {
     throw new TlsSetupError(
@@ -90,15 +113,29 @@ function keyPairFiles(config: TlsConfig, side: 'client' | 'peer', log: Logger): 
   if (tls.certFile !== '') return tls;
   if (!tls.auto) return undefined;
   const urls = side === 'client' ? config.listenClientUrls : config.listenPeerUrls;
-  const folder = join(config.dataDir, 'fixtures', side);
   const hosts = urls.map((url) => url.host);
-  const files = selfSignedFiles(folder, hosts, config.selfSignedCertValidityYears);
+  const files = selfSignedFiles(selfSignedFolder(config, side), hosts, config.selfSignedCertValidityYears);
   if (files.isNew) log.info('created a self-signed certificate', { 'cert-file': files.certFile, hosts });
   return files;
 }
 
+function selfSignedFolder({ dataDir }: TlsConfig, side: 'client' | 'peer'): string {
+  return join(dataDir, 'fixtures', side);
+}
+
 function bounds(config: TlsConfig): Pick<TlsSources, 'cipherSuites' | 'minVersion' | 'maxVersion'> {
   return { cipherSuites: config.cipherSuites, minVersion: config.tlsMinVersion, maxVersion: config.tlsMaxVersion };
+}
+
+function listenerSources(config: TlsConfig, tls: TransportSecurity, files: KeyPairFiles): TlsSources {
+  if (tls.allowedCommonNames.length > 0 && tls.allowedHostnames.length > 0) {
+    throw new TlsSetupError(
+      'files',
+      `AllowedCN and AllowedHostname are mutually exclusive (cn=${JSON.stringify(tls.allowedCommonNames)}, hostname=${JSON.stringify(tls.allowedHostnames)})`,
+    );
+  }
+  const { certFile, keyFile, renew } = files;
+  return { ...bounds(config), certFile, keyFile, renew, trustedCaFile: tls.trustedCaFile, crlFile: tls.crlFile };
 }
 
 function listenerTls(
@@ -109,22 +146,9 @@ function listenerTls(
   log: Logger,
   clients?: ClientCertificates,
 ): ServerTls {
-  if (tls.allowedCommonNames.length > 0 && tls.allowedHostnames.length > 0) {
-    throw new TlsSetupError(
-      'files',
-      `AllowedCN and AllowedHostname are mutually exclusive (cn=${JSON.stringify(tls.allowedCommonNames)}, hostname=${JSON.stringify(tls.allowedHostnames)})`,
-    );
-  }
   return new ServerTls(
     {
-      sources: {
-        ...bounds(config),
-        certFile: files.certFile,
-        keyFile: files.keyFile,
-        renew: files.renew,
-        trustedCaFile: tls.trustedCaFile,
-        crlFile: tls.crlFile,
-      },
+      sources: listenerSources(config, tls, files),
       policy: {
         allowedCommonNames: tls.allowedCommonNames,
         allowedHostnames: tls.allowedHostnames,

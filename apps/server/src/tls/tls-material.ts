@@ -52,13 +52,22 @@ export interface TlsMaterial {
   };
 }
 
+/** Returns the contents of a file, or throws the system's error. */
+export type ReadFile = (path: string) => Buffer;
+
 const versions = { 'TLS1.2': 'TLSv1.2', 'TLS1.3': 'TLSv1.3' } as const;
 
 /**
  * Reads and checks the files. Throws a `TlsSetupError` that names the file. If there is `earlier` material, a part that
  * is unusable is taken from that instead, and the error is added to `problems`.
  */
-export function loadTlsMaterial(sources: TlsSources, earlier?: TlsMaterial, problems: unknown[] = []): TlsMaterial {
+export function loadTlsMaterial(
+  sources: TlsSources,
+  earlier?: TlsMaterial,
+  problems: unknown[] = [],
+  readFile: ReadFile = readFileSync,
+): TlsMaterial {
+  const contentsOf = (path: string) => readOrExplain(path, readFile);
   const { certFile, keyFile, trustedCaFile, crlFile } = sources;
   const limits = {
     minVersion: versions[sources.minVersion],
@@ -74,9 +83,9 @@ export function loadTlsMaterial(sources: TlsSources, earlier?: TlsMaterial, prob
       return old;
     }
   };
-  const pair = part(certFile + keyFile, () => readPair(sources, limits), earlier?.parts.pair);
-  const ca = part(trustedCaFile, () => readAuthorities(trustedCaFile), earlier?.parts.ca);
-  const revoked = part(crlFile, () => readRevoked(crlFile), earlier?.parts.revoked);
+  const pair = part(certFile + keyFile, () => readPair(sources, limits, contentsOf), earlier?.parts.pair);
+  const ca = part(trustedCaFile, () => readAuthorities(trustedCaFile, contentsOf), earlier?.parts.ca);
+  const revoked = part(crlFile, () => readRevoked(crlFile, contentsOf), earlier?.parts.revoked);
   const context = withChosenOptions({ ...limits, ...pair, ca: ca?.authorities.pem ?? [] });
   return {
     context,
@@ -95,25 +104,29 @@ function usedIn(pem: Buffer | undefined, use: UsedCertificate['use'], source: st
   return pem === undefined ? [] : expiriesIn(pem).map((expiry) => ({ ...expiry, use, source }));
 }
 
-function readPair({ certFile, keyFile }: TlsSources, limits: SecureContextOptions): TlsMaterial['parts']['pair'] {
+function readPair(
+  { certFile, keyFile }: TlsSources,
+  limits: SecureContextOptions,
+  read: ReadFile,
+): TlsMaterial['parts']['pair'] {
   if (certFile === '' || keyFile === '') {
     throw new TlsSetupError('files', `KeyFile and CertFile must both be present[key: ${keyFile}, cert: ${certFile}]`);
   }
-  const pair = { cert: readOrExplain(certFile), key: readOrExplain(keyFile) };
+  const pair = { cert: read(certFile), key: read(keyFile) };
   const mistake = () => pemFileProblem(certFile, pair.cert) ?? pemFileProblem(keyFile, pair.key);
   explained(`cannot use ${certFile}, ${keyFile}`, () => checkKeyPair({ ...limits, ...pair }), mistake);
   return pair;
 }
 
-function readAuthorities(path: string): TlsMaterial['parts']['ca'] {
-  const file = readOrExplain(path);
+function readAuthorities(path: string, read: ReadFile): TlsMaterial['parts']['ca'] {
+  const file = read(path);
   const authorities = explained(`cannot use ${path}`, () => usableAuthoritiesIn(file));
   if (authorities.size === 0) throw new TlsSetupError('files', `there are no certificates in ${path}`);
   return { file, authorities };
 }
 
-function readRevoked(path: string): RevokedSerials {
-  const file = readOrExplain(path);
+function readRevoked(path: string, read: ReadFile): RevokedSerials {
+  const file = read(path);
   return explained(`${path} is not a certificate revocation list`, () => readRevocationLists(file));
 }
 
@@ -125,9 +138,9 @@ function explained<Result>(what: string, work: () => Result, reason?: () => stri
   }
 }
 
-function readOrExplain(path: string): Buffer {
+function readOrExplain(path: string, read: ReadFile): Buffer {
   try {
-    return readFileSync(path);
+    return read(path);
   } catch (error) {
     const missing = error instanceof Error && 'code' in error && error.code === 'ENOENT';
     throw new TlsSetupError('files', `open ${path}: ${missing ? 'no such file or directory' : String(error)}`, {

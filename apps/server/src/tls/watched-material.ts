@@ -2,6 +2,7 @@ import { type Stats, statSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { hostTimerMsMax, type Logger } from '@quorate/ports';
+import { inTurn, noteDevice } from '../process/file-system-turns.ts';
 import { needsRenewal } from './self-signed.ts';
 import { loadTlsMaterial, type TlsMaterial, type TlsSources } from './tls-material.ts';
 
@@ -14,13 +15,8 @@ const pollMsDefault = 2_000;
 /** After so many checks without a response from the file system, there is a warning. */
 const missedPollsMax = 5;
 
-/** The checks on each file system take turns, so that one that hangs takes only one of the disk's threads. */
-const lastChecks = new Map<number | undefined, Promise<unknown>>();
-
-function statInTurn(path: string, device: number | undefined): Promise<Stats | NodeJS.ErrnoException> {
-  const found = (lastChecks.get(device) ?? Promise.resolve()).then(() => stat(path)).catch((error) => error);
-  lastChecks.set(device, found);
-  return found;
+function statInTurn(path: string): Promise<Stats | NodeJS.ErrnoException> {
+  return inTurn(path, () => stat(path)).catch((error) => error);
 }
 
 /**
@@ -40,8 +36,6 @@ export class WatchedMaterial {
   readonly #sources: TlsSources;
   readonly #log: Logger;
   readonly #listeners = new Set<(material: TlsMaterial) => void>();
-  /** The file system that each file was last seen on. */
-  readonly #devices = new Map<string, number>();
   readonly #timer: NodeJS.Timeout;
   #current: TlsMaterial;
   #stamp: string;
@@ -85,7 +79,7 @@ export class WatchedMaterial {
       this.#log.warn('cannot check the TLS files, because a file system does not respond', { files: this.#paths() });
     }
     if (this.#duePolls++ > 0) return;
-    void Promise.all(this.#paths().map((path) => statInTurn(path, this.#devices.get(path)))).then((found) => {
+    void Promise.all(this.#paths().map(statInTurn)).then((found) => {
       this.#duePolls = 0;
       if (!this.#isClosed && found.map(stampOf).join() !== this.#stamp) this.refresh();
     });
@@ -145,7 +139,7 @@ export class WatchedMaterial {
     const stamps = this.#paths().map((path) => {
       try {
         const stats = statSync(path);
-        this.#devices.set(path, stats.dev);
+        noteDevice(path, stats.dev);
         return stampOf(stats);
       } catch (error) {
         return stampOf(error as NodeJS.ErrnoException);

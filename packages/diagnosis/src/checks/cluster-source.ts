@@ -12,6 +12,8 @@ export interface ClusterSource {
   pause?(ms: number): Promise<void>;
   /** The certificates that a member presents to connections. etcd has no other way to tell. */
   presentedCertificates?(member: MemberView): Promise<readonly Certificate[]>;
+  /** Why the others would refuse the certificate at a member's peer URL, as far as that shows from outside. */
+  peerCertificateProblem?(member: MemberView): Promise<string | undefined>;
 }
 
 /** Whether a call failed because the member is an etcd, or an older Quorate. */

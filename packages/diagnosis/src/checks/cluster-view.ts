@@ -21,6 +21,9 @@ export interface MemberView {
   readonly metrics?: string | undefined;
   /** Whether it has stored and applied an entry that was proposed during the check; `undefined` if not known. */
   readonly keepsUp?: boolean | undefined;
+  /** How often it had synced its log before that entry, if it runs a release that does not tell what it has synced. */
+  readonly earlierSyncs?: number | undefined;
+  readonly start?: StartView | undefined;
   /** Whether it responds, but does not show its status to this user. */
   readonly isRefusing?: boolean;
   /** Who responds in its place, if it serves another cluster. It has no status then, because it does not count. */
@@ -33,6 +36,22 @@ export interface MemberView {
 }
 
 export type ListedMember = Pick<MemberView, 'id' | 'name' | 'clientUrls' | 'peerUrls' | 'isLearner'>;
+
+/** Whether a member could start again. */
+export interface StartView {
+  readonly problems: readonly StartProblem[];
+  /** `outside`: it runs etcd or an earlier release, which do not check themselves. `stale`: the result is not fresh. */
+  readonly basis: 'own' | 'outside' | 'stale';
+}
+
+/** Something that would keep a member from starting or from rejoining. */
+export interface StartProblem {
+  /** One of the cases of the condition `cannot-restart`, unless the member runs a later release. */
+  readonly check: string;
+  readonly text: string;
+  /** For `peers`: the member to which a new connection fails. */
+  readonly peerId?: string | undefined;
+}
 
 /** The slowest watch of a stream that is behind. Its key is left out, because findings go into support bundles. */
 export interface LaggingWatch {

@@ -14,6 +14,7 @@ import { quorumFindings } from './quorum-findings.ts';
 import { recoveryFindings } from './recovery-findings.ts';
 import { spaceFindings } from './space-findings.ts';
 import { splitFindings } from './split-findings.ts';
+import { startFindings } from './start-findings.ts';
 import { versionFindings } from './version-findings.ts';
 
 /** Finds problems of a cluster, the most severe first. */
@@ -41,6 +42,7 @@ export function findingsOf(view: ClusterView, logSyncMs: SyncTimes): Finding[] {
     ...progress,
     ...machineFindings(view, logSyncMs),
     ...certificateFindings(view),
+    ...startFindings(view),
     ...backupFindings(view),
     ...gapFindings({ ...view, gaps: (view.gaps ?? []).filter((gap) => !isExplained(gap)) }),
     ...versionFindings(view),

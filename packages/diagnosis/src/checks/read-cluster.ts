@@ -12,8 +12,9 @@ import {
   metricOf,
 } from './cluster-view.ts';
 import { hexId } from './format.ts';
-import { type Expectation, withProgress } from './read-progress.ts';
+import { type Expectation, withEarlierSyncs, withProgress } from './read-progress.ts';
 import { readPrefixQuotas, readSpace } from './read-space.ts';
+import { readStart } from './read-start.ts';
 
 interface HeaderJson {
   readonly cluster_id?: string;
@@ -57,10 +58,11 @@ interface StatusJson {
  */
 export async function readCluster(source: ClusterSource, earlier?: ClusterView): Promise<ClusterView> {
   const list = await source.call<ListJson>('cluster/member/list', {});
-  const view = await readMembers(source, list, []);
+  const isWatching = earlier !== undefined;
+  const view = await readMembers(source, list, [], isWatching);
   // Their terms, indexes and lists have spoilt the reading.
   const seceded = secededIn(view);
-  const read = seceded.length === 0 ? view : await readMembers(source, list, seceded);
+  const read = seceded.length === 0 ? view : await readMembers(source, list, seceded, isWatching);
   return { ...read, space: await readSpace(source, read, earlier?.space) };
 }
 
@@ -87,6 +89,7 @@ async function readMembers(
   source: ClusterSource,
   list: ListJson,
   seceded: readonly MemberView[],
+  isWatching: boolean,
 ): Promise<ClusterView> {
   const gaps: Gap[] = [];
   const clusterId = hexId(list.header.cluster_id ?? '0');
@@ -96,12 +99,15 @@ async function readMembers(
       .map(async (member) => seceded.find(({ id }) => id === member.id) ?? withStatus(source, member, clusterId, gaps)),
   );
   const probe = commitEntry(source, asked, gaps);
-  const [{ alarms }, lists, detailed] = await Promise.all([
+  const startOf = (member: MemberView) =>
+    member.status && readStart(source, member, isWatching).catch(noteGap(gaps, 'the start check', member.id));
+  const [{ alarms }, starts, lists, detailed] = await Promise.all([
     probe,
+    Promise.all(asked.map(startOf)),
     listsOf(source, asked, gaps),
     Promise.all(asked.map((member) => withDetails(source, member, probe, gaps))),
   ]);
-  const read = detailed.map((member, at) => ({ ...member, listed: lists[at] }));
+  const read = detailed.map((member, at) => ({ ...member, listed: lists[at], start: starts[at] }));
   // Clients lead only to notes, so a user who may not see them must not get another exit status.
   const members = await Promise.all(
     read.map(async (member) => ({ ...member, ...(await readClients(source, member, read).catch(() => undefined)) })),
@@ -207,7 +213,8 @@ async function withStatus(
     // A member's id follows from its peer URLs, so it can be the same in a cluster that it has founded.
     if (responder.clusterId !== clusterId) return asApart(listed, responder);
     if (responder.memberId !== listed.id) throw new Error('its advertised client URL leads to another member');
-    return { ...listed, status: await statusOf(source, listed.id, answer, startMs, gaps), error: undefined };
+    const status = await statusOf(source, listed.id, answer, startMs, gaps);
+    return withEarlierSyncs(source, { ...listed, status, error: undefined });
   } catch (error) {
     const isRefusing = isRefusal(error as Error);
     if (isRefusing) noteGap(gaps, 'the status', listed.id)(error as Error);

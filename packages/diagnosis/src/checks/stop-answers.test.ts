@@ -16,12 +16,15 @@ interface Trouble {
   readonly metrics?: string | Error | ((readings: number) => string);
   /** Its release of Quorate, or `etcd`. Default: today's. */
   readonly build?: string;
+  /** Its responses to the question whether it could start again, by their number. */
+  readonly start?: (count: number) => object;
 }
 
 /** Checks members 1, 2 and so on, of which the first leads. */
 async function check(...troubles: Trouble[]) {
   const members = troubles.map(({ isLearner }, at) => ({ ID: `${at + 1}`, name: `m${at + 1}`, isLearner }));
   const readings: string[] = [];
+  let questions = 0;
   const commits = troubles.filter(({ lateFor, isDown }) => !lateFor && !isDown).length > troubles.length / 2;
   let raftIndex = troubles[0]?.isLoaded ? '9' : '10';
   const source: ClusterSource = {
@@ -31,6 +34,8 @@ async function check(...troubles: Trouble[]) {
       if (path === 'maintenance/alarm') raftIndex = '11';
       const build = troubles[Number(id) - 1]?.build;
       if (path === 'build/status') return { version: build ?? '0.3.0' } as Answer;
+      if (path === 'support/checkstart' && build) throw new Error('Unimplemented');
+      if (path === 'support/checkstart') return (troubles[Number(id) - 1]?.start?.(++questions) ?? {}) as Answer;
       const status = { version: build === 'etcd' ? '3.5.36' : '3.7.1', leader: '1', raftIndex, raftAppliedIndex: '10' };
       return { header: { member_id: id }, members, ...status } as Answer;
     },
@@ -45,7 +50,8 @@ async function check(...troubles: Trouble[]) {
       const count = readings.filter((each) => each === id).length;
       const applied = commits && count > lateFor ? 11 : 10;
       const more = typeof metrics === 'string' ? metrics : metrics(count);
-      const synced = build ? '' : `quorate_log_synced_index ${applied}`;
+      const syncs = `etcd_disk_wal_fsync_duration_seconds_count ${raftIndex}`;
+      const synced = build ? syncs : `quorate_log_synced_index ${applied}`;
       return ['etcd_server_id 1', `etcd_server_proposals_applied_total ${applied}`, ...links, more, synced].join('\n');
     },
     keyText: String,
@@ -55,7 +61,10 @@ async function check(...troubles: Trouble[]) {
   const { answers, text } = stopAnswersOf(view);
   const problems = findingsOf(view, () => 1).filter(({ level }) => level !== 'note');
   return {
-    answers: answers.map(({ canStop }) => (canStop === undefined ? '?' : canStop ? 'y' : 'n')).join(''),
+    answers: answers
+      .map(({ canStop, canReturn = true }) => (canStop === undefined ? '?' : canStop ? 'y' : canReturn ? 'n' : 'r'))
+      .join(''),
+    texts: answers.map(({ text }) => text),
     conditions: problems.map(({ condition = 'unchecked' }) => condition),
     text,
   };
@@ -63,6 +72,10 @@ async function check(...troubles: Trouble[]) {
 
 const never = { lateFor: Number.POSITIVE_INFINITY };
 const third = (metrics: Trouble['metrics'] = '') => [{}, {}, { metrics }];
+const problem = (check: string, peer_id?: string) => ({
+  start: () => ({ problems: [{ check, text: 'broken', peer_id }] }),
+});
+const syncs = (count: number) => ({ build: '0.2.3', metrics: `etcd_disk_wal_fsync_duration_seconds_count ${count}` });
 const etcd = { build: 'etcd' };
 const short = { metrics: 'quorate_memory_is_short 1' };
 const stalled = (seconds: number) => `quorate_disk_stalled_seconds{file="database"} ${seconds}`;
@@ -83,7 +96,35 @@ it.each<[string, Trouble[], string, string[]]>([
   ['a database hangs', third(stalled(9)), 'nny', ['disk-hangs']],
   ['a database has just begun to hang', third((count) => stalled(count / 4)), 'nny', ['disk-hangs']],
   ['a commit takes a second', third((count) => stalled(count < 5 ? count / 4 : 0)), 'yyy', []],
-  ['an earlier release does not tell what it has synced', [{}, {}, { build: '0.2.3' }], '??y', []],
+  ['two run 0.2, and sync the entry', [{}, { build: '0.2.3' }, { build: '0.2.3' }], 'yyy', []],
+  ['one runs 0.2, has applied the entry, and finishes no sync', [{}, {}, syncs(7)], 'nny', ['member-behind']],
+  ['one runs 0.2 without syncs', [{}, {}, syncs(0)], '??y', []],
+  ['two are down', [{}, { isDown: true }, { isDown: true }], 'nyy', ['member-down']],
+  [
+    'one is down, and another has a full disk',
+    [{}, { metrics: 'quorate_disk_free_bytes{file="log"} 500000' }, { isDown: true }],
+    'nny',
+    ['disk-full', 'member-down'],
+  ],
+  ['one has lost its key', [{}, {}, problem('certificates')], 'yyr', ['cannot-restart']],
+  ['one has a problem that only a later release knows', [{}, {}, problem('other')], 'yyr', ['cannot-restart']],
+  [
+    'one has lost its key, and stores nothing',
+    [{}, {}, { ...never, ...problem('keys') }],
+    'nny',
+    ['member-behind', 'cannot-restart'],
+  ],
+  [
+    'one has lost its key, and another is down',
+    [{}, { isDown: true }, problem('keys')],
+    'nyn',
+    ['member-down', 'cannot-restart'],
+  ],
+  ['one cannot create files', [{}, {}, problem('directories')], 'nnr', ['cannot-restart']],
+  ['one of five cannot create files', [{}, {}, {}, {}, problem('directories')], 'yyyyr', ['cannot-restart']],
+  ['new connections from the third to the first fail', [{}, {}, problem('peers', '1')], 'ryr', ['cannot-restart']],
+  ['a problem is gone before it is confirmed', [{}, {}, { start: (count) => ({ is_pending: count < 4 }) }], 'yyy', []],
+  ['one has only an old result', [{}, {}, { start: () => ({ is_pending: true }) }], '???', ['unchecked']],
   ['all run etcd', [etcd, etcd, etcd], '?yy', []],
   ['five run etcd', [etcd, etcd, etcd, etcd, etcd], '?yyyy', []],
   ['one runs etcd, and stores nothing', [{}, {}, { ...etcd, ...never }], 'nny', ['member-behind']],
@@ -107,11 +148,22 @@ it.each<[string, Trouble[], string, string[]]>([
   expect(await check(...troubles)).toMatchObject({ answers, conditions });
 });
 
+it('a yes says what could not be checked', async () => {
+  expect((await check({}, etcd, { build: '0.2.3' })).texts).toEqual([
+    'm1 can be stopped now. New connections to it from m2 and m3 could not be checked.',
+    expect.stringMatching(/^m2 can be stopped now\. It runs etcd, so .* could not be checked\.$/),
+    expect.stringMatching(/^m3 can be stopped now\. It runs an earlier release, so /),
+  ]);
+});
+
 it('the answer for all members names the reasons', async () => {
   const textFor = async (...troubles: Trouble[]) => (await check(...troubles)).text;
   expect(await textFor({}, {}, {})).toBe('Any one member can be stopped now.');
   expect(await textFor({}, { unreached: [3] }, {})).toBe(
     'Only m2 or m3 can be stopped now: m2 and m3 cannot reach each other.',
+  );
+  expect(await textFor({}, {}, problem('keys'))).toBe(
+    'Only m1 or m2 can be stopped now: m3 would not return after a restart.',
   );
   expect(await textFor({})).toBe('No member can be stopped without an outage: writes need the only voter.');
 });

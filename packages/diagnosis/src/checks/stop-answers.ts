@@ -13,12 +13,15 @@ import { damageOf } from './damage-findings.ts';
 import { brokenLinksOf, isProbing, type Pair, pairsOf } from './links.ts';
 import { isDiskFull, isMemoryShort } from './machine-findings.ts';
 import { hangOf } from './progress-findings.ts';
+import { obstaclesToReturn, uncheckedOf } from './start-findings.ts';
 
-/** Whether the others go on serving if a member stops now. */
+/** Whether the others go on serving if a member stops now, and it can return. */
 export interface StopAnswer {
   readonly member: MemberView;
   /** Undefined if that depends on members that could not be checked. */
   readonly canStop: boolean | undefined;
+  /** Set if the others would go on, but the member would not return. Waiting does not help then. */
+  readonly canReturn?: false;
   readonly text: string;
 }
 
@@ -27,11 +30,14 @@ interface Weakness {
   readonly what: string;
   /** Whether the member may be fine, and could only not be checked. */
   readonly isUnknown?: boolean;
+  /** Whether it still serves its clients, and so is worth keeping alive. */
+  readonly serves?: boolean;
 }
 
 /**
  * For each member, whether it can stop: the other voters must include a quorum of which each has just stored a new
- * entry, has no other weakness, and reaches all others. `text` answers for all members.
+ * entry, has no other weakness, and reaches all others. A member that serves must also be able to start again. `text`
+ * answers for all members.
  */
 export function stopAnswersOf(view: ClusterView): { readonly answers: readonly StopAnswer[]; readonly text: string } {
   const voters = votersOf(view.members);
@@ -75,14 +81,50 @@ export function stopAnswersOf(view: ClusterView): { readonly answers: readonly S
       return obstacle === undefined && !isLastToAccept && hasGroup(others, quorum, apart);
     };
     const name = nameOf(member);
-    if (!isUnproven && serves((weakness) => !weakness, [...broken, ...untried, ...(member === leader ? unseen : [])]))
+    if (obstacle === undefined && isOut(member, view))
       return { member, canStop: true, text: `${name} can be stopped now.` };
+    if (!isUnproven && serves((weakness) => !weakness, [...broken, ...untried, ...(member === leader ? unseen : [])]))
+      return returnAnswerOf(member, view);
     const reasons = reasonsWithout(member);
     return serves((weakness) => !weakness || weakness.isUnknown, broken)
       ? { member, canStop: undefined, text: `It is not known whether ${name} can be stopped: ${reasons}.` }
       : { member, canStop: false, text: `${name} cannot be stopped now: ${reasons}.` };
   });
-  return { answers, text: summaryOf(answers, reasonsWithout()) };
+  const stuck = answers.flatMap(({ member, canReturn }) => (canReturn === false ? [member] : []));
+  const reasons = [reasonsWithout(), stuck.length > 0 ? `${namesOf(stuck)} would not return after a restart` : ''];
+  return { answers, text: summaryOf(answers, reasons.filter((reason) => reason !== '').join('; ')) };
+}
+
+/** The answer for a member without which the others go on serving. */
+function returnAnswerOf(member: MemberView, view: ClusterView): StopAnswer {
+  const name = nameOf(member);
+  const yes = { member, canStop: true, text: `${name} can be stopped now.` };
+  const weakness = weaknessOf(member, view);
+  if (weakness && !weakness.serves && !weakness.isUnknown) return yes;
+  const obstacles = obstaclesToReturn(member, view);
+  if (obstacles.length > 0) {
+    const text = `${name} would not return after a restart, although the others would go on: ${obstacles.join('; ')}.`;
+    return { member, canStop: false, canReturn: false, text };
+  }
+  if (member.start === undefined || member.start.basis === 'stale') {
+    const text = `It is not known whether ${name} can be stopped: it has not said whether it could start again.`;
+    return { member, canStop: undefined, text };
+  }
+  return { ...yes, text: [yes.text, uncheckedOf(member, view) ?? []].flat().join(' ') };
+}
+
+/**
+ * Whether stopping a member changes nothing, however the others are. One that only lacks a leader is not out unless the
+ * others commit without it: the next election may need it.
+ */
+function isOut(member: MemberView, view: ClusterView): boolean {
+  const { status, isRefusing, keepsUp, error = '' } = member;
+  if (member.apart) return false;
+  const voters = votersOf(view.members);
+  const storing = voters.filter((other) => other !== member && other.keepsUp && hangOf(other) === undefined);
+  const isSpare = storing.length >= quorumOf(voters.length) && storing.some((each) => each === leaderOf(view.members));
+  if (status !== undefined) return isSpare && status.leaderId === '0' && !keepsUp;
+  return !isRefusing && !isInCluster(member, view) && (isSpare || /connection refused|ECONNREFUSED/.test(error));
 }
 
 /** Whether this many of the members all reach each other. */
@@ -120,7 +162,7 @@ function obstacleIn({ members }: ClusterView): string | undefined {
 }
 
 function weaknessOf(member: MemberView, view: ClusterView): Weakness | undefined {
-  const { id, name, status, isRefusing, keepsUp } = member;
+  const { id, name, status, isRefusing, keepsUp, start } = member;
   if (member.apart) return { what: 'serves another cluster' };
   if (name === '') return { what: 'has never started' };
   if (status === undefined) {
@@ -132,8 +174,16 @@ function weaknessOf(member: MemberView, view: ClusterView): Weakness | undefined
   const isCorrupt = view.alarms.some(({ kind, memberId }) => kind === 'CORRUPT' && memberId === id);
   if (isCorrupt || damageOf(member) !== undefined) return { what: 'has a damaged database' };
   if (hangOf(member) !== undefined) return { what: 'has a disk that hangs' };
-  if (isDiskFull(member)) return { what: 'has a full disk' };
-  if (metricOf(member, 'quorate_log_in_doubt') === 1) return { what: 'may have lost the end of its log' };
-  if (keepsUp === undefined) return { what: 'could not be checked', isUnknown: true };
-  return keepsUp ? undefined : { what: 'has not stored the latest write' };
+  if (isDiskFull(member)) return { what: 'has a full disk', serves: true };
+  if (metricOf(member, 'quorate_log_in_doubt') === 1) return { what: 'may have lost the end of its log', serves: true };
+  if (keepsUp === false) return { what: 'has not stored the latest write' };
+  if (start?.problems.some(({ check }) => check === 'directories'))
+    return { what: 'cannot create files, and exits at its next snapshot', serves: true };
+  if (keepsUp === undefined && member.earlierSyncs === 0)
+    return {
+      what: `runs Quorate ${status.build} without syncs, which cannot be checked until it is upgraded`,
+      isUnknown: true,
+    };
+  const isChecked = keepsUp && start !== undefined && start.basis !== 'stale';
+  return isChecked ? undefined : { what: 'could not be checked', isUnknown: true };
 }

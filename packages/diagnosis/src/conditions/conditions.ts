@@ -3,9 +3,10 @@ import { ofBackups } from './of-backups.ts';
 import { ofData } from './of-data.ts';
 import { ofQuorum } from './of-quorum.ts';
 import { ofResources } from './of-resources.ts';
+import { ofRestarts } from './of-restarts.ts';
 
 /** With the exact type of each text, from which the keys and the details of advice follow. */
-export const all = { ...ofQuorum, ...ofResources, ...ofData, ...ofBackups };
+export const all = { ...ofQuorum, ...ofResources, ...ofRestarts, ...ofData, ...ofBackups };
 
 export type ConditionName = keyof typeof all;
 

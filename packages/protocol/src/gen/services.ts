@@ -5,7 +5,7 @@ import { BackupDiffRequest, BackupDiffResponse, BackupRangeRequest, BackupRangeR
 import { BuildStatusRequest, BuildStatusResponse } from './build.ts';
 import { HealthCheckRequest, HealthCheckResponse, HealthListRequest, HealthListResponse } from './health.ts';
 import { AlarmRequest, AlarmResponse, AuthDisableRequest, AuthDisableResponse, AuthEnableRequest, AuthEnableResponse, AuthRoleAddRequest, AuthRoleAddResponse, AuthRoleDeleteRequest, AuthRoleDeleteResponse, AuthRoleGetRequest, AuthRoleGetResponse, AuthRoleGrantPermissionRequest, AuthRoleGrantPermissionResponse, AuthRoleListRequest, AuthRoleListResponse, AuthRoleRevokePermissionRequest, AuthRoleRevokePermissionResponse, AuthStatusRequest, AuthStatusResponse, AuthUserAddRequest, AuthUserAddResponse, AuthUserChangePasswordRequest, AuthUserChangePasswordResponse, AuthUserDeleteRequest, AuthUserDeleteResponse, AuthUserGetRequest, AuthUserGetResponse, AuthUserGrantRoleRequest, AuthUserGrantRoleResponse, AuthUserListRequest, AuthUserListResponse, AuthUserRevokeRoleRequest, AuthUserRevokeRoleResponse, AuthenticateRequest, AuthenticateResponse, CompactionRequest, CompactionResponse, DefragmentRequest, DefragmentResponse, DeleteRangeRequest, DeleteRangeResponse, DowngradeRequest, DowngradeResponse, HashKVRequest, HashKVResponse, HashRequest, HashResponse, LeaseGrantRequest, LeaseGrantResponse, LeaseKeepAliveRequest, LeaseKeepAliveResponse, LeaseLeasesRequest, LeaseLeasesResponse, LeaseRevokeRequest, LeaseRevokeResponse, LeaseTimeToLiveRequest, LeaseTimeToLiveResponse, Member, MemberAddRequest, MemberAddResponse, MemberListRequest, MemberListResponse, MemberPromoteRequest, MemberPromoteResponse, MemberRemoveRequest, MemberRemoveResponse, MemberUpdateRequest, MemberUpdateResponse, MoveLeaderRequest, MoveLeaderResponse, PutRequest, PutResponse, RangeRequest, RangeResponse, RangeStreamResponse, SnapshotRequest, SnapshotResponse, StatusRequest, StatusResponse, TxnRequest, TxnResponse, WatchRequest, WatchResponse } from './rpc.ts';
-import { SupportCertificatesRequest, SupportCertificatesResponse, SupportMetricsRequest, SupportMetricsResponse, SupportReportRequest, SupportReportResponse } from './support.ts';
+import { SupportCertificatesRequest, SupportCertificatesResponse, SupportCheckStartRequest, SupportCheckStartResponse, SupportMetricsRequest, SupportMetricsResponse, SupportReportRequest, SupportReportResponse } from './support.ts';
 import { UsageRequest, UsageResponse } from './usage.ts';
 import { CampaignRequest, CampaignResponse, LeaderRequest, LeaderResponse, ProclaimRequest, ProclaimResponse, ResignRequest, ResignResponse } from './v3electionpb.ts';
 import { LockRequest, LockResponse, UnlockRequest, UnlockResponse } from './v3lockpb.ts';
@@ -121,6 +121,15 @@ export const services = {
       name: 'Metrics',
       request: SupportMetricsRequest,
       response: SupportMetricsResponse,
+      clientStreaming: false,
+      serverStreaming: false,
+    }),
+    CheckStart: method({
+      path: '/quoratepb.Support/CheckStart',
+      service: 'quoratepb.Support',
+      name: 'CheckStart',
+      request: SupportCheckStartRequest,
+      response: SupportCheckStartResponse,
       clientStreaming: false,
       serverStreaming: false,
     }),

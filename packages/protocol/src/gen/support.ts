@@ -6,10 +6,292 @@ import { cursor } from '../wire/cursor.ts';
 import { describeField } from '../wire/describe.ts';
 import { checkFull, checkPart, checkRoom, located, skipUnknown } from '../wire/message.ts';
 import { readInt64 } from '../wire/read-integer.ts';
-import { readLength, readTag } from '../wire/read-varint.ts';
+import { readBool, readLength, readTag } from '../wire/read-varint.ts';
 import { readString, utf8Size, writeString } from '../wire/text.ts';
 import { varintSize, writeVarint } from '../wire/write-varint.ts';
 import { ResponseHeader, readResponseHeader, sizeResponseHeader, writeResponseHeader } from './rpc.ts';
+
+export interface SupportCheckStartRequest {
+  /** A check that began at most so many milliseconds ago is recent enough. */
+  maxAgeMs: number;
+}
+
+export function readSupportCheckStartRequest(bytes: Uint8Array, start: number, end: number): SupportCheckStartRequest {
+  const message: SupportCheckStartRequest = { maxAgeMs: 0 };
+  let position = start;
+  let tag = 0;
+  try {
+    while (position < end) {
+      tag = bytes[position] as number;
+      if (tag < 0x80) {
+        position++;
+      } else {
+        tag = readTag(bytes, position, end);
+        position = cursor.position;
+      }
+      switch (tag) {
+        case 8:
+          message.maxAgeMs = readInt64(bytes, position, end);
+          position = cursor.position;
+          break;
+        default:
+          position = skipUnknown(SupportCheckStartRequest, bytes, position, end, tag);
+      }
+    }
+  } catch (error) {
+    throw located(error, SupportCheckStartRequest, tag);
+  }
+  return message;
+}
+
+export function sizeSupportCheckStartRequest(message: SupportCheckStartRequest): number {
+  let size = 0;
+  if (message.maxAgeMs !== 0) {
+    size += 1 + varintSize(message.maxAgeMs);
+  }
+  return size;
+}
+
+export function writeSupportCheckStartRequest(message: SupportCheckStartRequest, out: Uint8Array, offset: number): number {
+  let at = offset;
+  if (message.maxAgeMs !== 0) {
+    out[at++] = 8; at = writeVarint(out, at, message.maxAgeMs);
+  }
+  return at;
+}
+
+let fieldsOfSupportCheckStartRequest: readonly FieldDescriptor[] | undefined;
+
+export const SupportCheckStartRequest: MessageCodec<SupportCheckStartRequest> = {
+  typeName: 'quoratepb.SupportCheckStartRequest',
+  get fields() {
+    fieldsOfSupportCheckStartRequest ??= [
+    describeField(1, 'max_age_ms', 'maxAgeMs', 'maxAgeMs', 'int64', { integer: 'counter' }),
+    ];
+    return fieldsOfSupportCheckStartRequest;
+  },
+  create: (init = {}) => ({ maxAgeMs: init.maxAgeMs ?? 0 }),
+  decode(bytes, start = 0, end = bytes.length) {
+    checkPart(bytes, start, end);
+    return readSupportCheckStartRequest(bytes, start, end);
+  },
+  size: sizeSupportCheckStartRequest,
+  write: (message, out, offset) => checkRoom(out, writeSupportCheckStartRequest(message, out, offset)),
+  encode(message) {
+    const out = allocate(sizeSupportCheckStartRequest(message));
+    return checkFull(out, writeSupportCheckStartRequest(message, out, 0));
+  },
+};
+
+export interface SupportCheckStartResponse {
+  header: ResponseHeader | undefined;
+  /** What two checks in a row have found. */
+  problems: SupportStartProblem[];
+  /** The problems are those of an older check. Ask again, and add the time that has passed to max_age_ms. */
+  isPending: boolean;
+}
+
+export function readSupportCheckStartResponse(bytes: Uint8Array, start: number, end: number): SupportCheckStartResponse {
+  const message: SupportCheckStartResponse = { header: undefined, problems: [], isPending: false };
+  let position = start;
+  let tag = 0;
+  try {
+    while (position < end) {
+      tag = bytes[position] as number;
+      if (tag < 0x80) {
+        position++;
+      } else {
+        tag = readTag(bytes, position, end);
+        position = cursor.position;
+      }
+      switch (tag) {
+        case 10: {
+          const length = readLength(bytes, position, end);
+          position = cursor.position;
+          message.header = readResponseHeader(bytes, position, position + length, message.header);
+          position += length;
+          break;
+        }
+        case 18: {
+          const length = readLength(bytes, position, end);
+          position = cursor.position;
+          message.problems.push(readSupportStartProblem(bytes, position, position + length));
+          position += length;
+          break;
+        }
+        case 24:
+          message.isPending = readBool(bytes, position, end);
+          position = cursor.position;
+          break;
+        default:
+          position = skipUnknown(SupportCheckStartResponse, bytes, position, end, tag);
+      }
+    }
+  } catch (error) {
+    throw located(error, SupportCheckStartResponse, tag);
+  }
+  return message;
+}
+
+export function sizeSupportCheckStartResponse(message: SupportCheckStartResponse): number {
+  let size = 0;
+  if (message.header !== undefined) {
+    size += 1 + delimitedSize(sizeResponseHeader(message.header));
+  }
+  for (const item of message.problems) {
+    size += 1 + delimitedSize(sizeSupportStartProblem(item));
+  }
+  if (message.isPending) {
+    size += 2;
+  }
+  return size;
+}
+
+export function writeSupportCheckStartResponse(message: SupportCheckStartResponse, out: Uint8Array, offset: number): number {
+  let at = offset;
+  if (message.header !== undefined) {
+    out[at++] = 10; at = writeVarint(out, at, sizeResponseHeader(message.header)); at = writeResponseHeader(message.header, out, at);
+  }
+  for (const item of message.problems) {
+    out[at++] = 18; at = writeVarint(out, at, sizeSupportStartProblem(item)); at = writeSupportStartProblem(item, out, at);
+  }
+  if (message.isPending) {
+    out[at++] = 24; out[at++] = message.isPending ? 1 : 0;
+  }
+  return at;
+}
+
+let fieldsOfSupportCheckStartResponse: readonly FieldDescriptor[] | undefined;
+
+export const SupportCheckStartResponse: MessageCodec<SupportCheckStartResponse> = {
+  typeName: 'quoratepb.SupportCheckStartResponse',
+  get fields() {
+    fieldsOfSupportCheckStartResponse ??= [
+    describeField(1, 'header', 'header', 'header', 'message', { message: ResponseHeader }),
+    describeField(2, 'problems', 'problems', 'problems', 'message', { repeated: true, message: SupportStartProblem }),
+    describeField(3, 'is_pending', 'isPending', 'isPending', 'bool'),
+    ];
+    return fieldsOfSupportCheckStartResponse;
+  },
+  create: (init = {}) => ({ header: init.header, problems: init.problems ?? [], isPending: init.isPending ?? false }),
+  decode(bytes, start = 0, end = bytes.length) {
+    checkPart(bytes, start, end);
+    return readSupportCheckStartResponse(bytes, start, end);
+  },
+  size: sizeSupportCheckStartResponse,
+  write: (message, out, offset) => checkRoom(out, writeSupportCheckStartResponse(message, out, offset)),
+  encode(message) {
+    const out = allocate(sizeSupportCheckStartResponse(message));
+    return checkFull(out, writeSupportCheckStartResponse(message, out, 0));
+  },
+};
+
+export interface SupportStartProblem {
+  /** configuration, certificates, keys, directories, files, addresses or peers. */
+  check: string;
+  /** Only root is told the details of the configuration and of keys. */
+  text: string;
+  /** For peers: the member to which a new connection fails, in hexadecimal. */
+  peerId: string;
+}
+
+export function readSupportStartProblem(bytes: Uint8Array, start: number, end: number): SupportStartProblem {
+  const message: SupportStartProblem = { check: '', text: '', peerId: '' };
+  let position = start;
+  let tag = 0;
+  try {
+    while (position < end) {
+      tag = bytes[position] as number;
+      if (tag < 0x80) {
+        position++;
+      } else {
+        tag = readTag(bytes, position, end);
+        position = cursor.position;
+      }
+      switch (tag) {
+        case 10: {
+          const length = readLength(bytes, position, end);
+          position = cursor.position;
+          message.check = readString(bytes, position, length);
+          position += length;
+          break;
+        }
+        case 18: {
+          const length = readLength(bytes, position, end);
+          position = cursor.position;
+          message.text = readString(bytes, position, length);
+          position += length;
+          break;
+        }
+        case 26: {
+          const length = readLength(bytes, position, end);
+          position = cursor.position;
+          message.peerId = readString(bytes, position, length);
+          position += length;
+          break;
+        }
+        default:
+          position = skipUnknown(SupportStartProblem, bytes, position, end, tag);
+      }
+    }
+  } catch (error) {
+    throw located(error, SupportStartProblem, tag);
+  }
+  return message;
+}
+
+export function sizeSupportStartProblem(message: SupportStartProblem): number {
+  let size = 0;
+  if (message.check !== '') {
+    size += 1 + delimitedSize(utf8Size(message.check));
+  }
+  if (message.text !== '') {
+    size += 1 + delimitedSize(utf8Size(message.text));
+  }
+  if (message.peerId !== '') {
+    size += 1 + delimitedSize(utf8Size(message.peerId));
+  }
+  return size;
+}
+
+export function writeSupportStartProblem(message: SupportStartProblem, out: Uint8Array, offset: number): number {
+  let at = offset;
+  if (message.check !== '') {
+    out[at++] = 10; at = writeString(out, at, message.check);
+  }
+  if (message.text !== '') {
+    out[at++] = 18; at = writeString(out, at, message.text);
+  }
+  if (message.peerId !== '') {
+    out[at++] = 26; at = writeString(out, at, message.peerId);
+  }
+  return at;
+}
+
+let fieldsOfSupportStartProblem: readonly FieldDescriptor[] | undefined;
+
+export const SupportStartProblem: MessageCodec<SupportStartProblem> = {
+  typeName: 'quoratepb.SupportStartProblem',
+  get fields() {
+    fieldsOfSupportStartProblem ??= [
+    describeField(1, 'check', 'check', 'check', 'string'),
+    describeField(2, 'text', 'text', 'text', 'string'),
+    describeField(3, 'peer_id', 'peerId', 'peerId', 'string'),
+    ];
+    return fieldsOfSupportStartProblem;
+  },
+  create: (init = {}) => ({ check: init.check ?? '', text: init.text ?? '', peerId: init.peerId ?? '' }),
+  decode(bytes, start = 0, end = bytes.length) {
+    checkPart(bytes, start, end);
+    return readSupportStartProblem(bytes, start, end);
+  },
+  size: sizeSupportStartProblem,
+  write: (message, out, offset) => checkRoom(out, writeSupportStartProblem(message, out, offset)),
+  encode(message) {
+    const out = allocate(sizeSupportStartProblem(message));
+    return checkFull(out, writeSupportStartProblem(message, out, 0));
+  },
+};
 
 export interface SupportCertificatesRequest {}
 

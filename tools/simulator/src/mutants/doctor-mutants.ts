@@ -23,8 +23,8 @@ export const doctorMutants: readonly Mutant[] = [
     'stop-ignores-lag',
     'a member is stopped although another one responds and stores nothing',
     serves,
-    "keepsUp ? undefined : { what: 'has not stored the latest write' }",
-    'undefined',
+    "if (keepsUp === false) return { what: 'has not stored the latest write' };",
+    'if (keepsUp === false) return undefined;',
   ),
   mutant(
     'stop-needs-all',

@@ -5,6 +5,9 @@ import { print } from '../../printing/print.ts';
 import type { MemberSource } from './member-source.ts';
 import { shownLine } from './report.ts';
 
+/** Above the statuses for which the manual's loop waits. */
+const cannotReturnStatus = 3;
+
 /** `doctor --can-stop MEMBER`. Only a yes has the exit status 0. */
 export async function canStop(context: CommandContext, source: MemberSource, wanted: string): Promise<number> {
   const view = await readCluster(source).catch((error: Error & { hint?: string }) => {
@@ -28,9 +31,11 @@ export async function canStop(context: CommandContext, source: MemberSource, wan
       id: member.id,
       name: member.name,
       ...(answer.canStop !== undefined && { canStop: answer.canStop }),
+      ...(answer.canReturn === false && { canReturn: false }),
       text,
     }),
   });
   if (answer.canStop === undefined) return exitCode.badConnection;
+  if (answer.canReturn === false) return cannotReturnStatus;
   return answer.canStop ? exitCode.ok : exitCode.error;
 }

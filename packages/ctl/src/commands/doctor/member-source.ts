@@ -9,7 +9,7 @@ import type { CommandContext } from '../../command-spec.ts';
 import type { Cluster } from '../../connection/cluster.ts';
 import { fetchPage } from '../../connection/fetch-page.ts';
 import { CtlError, exitCode } from '../../ctl-error.ts';
-import { visibleCertificates } from './visible-certificates.ts';
+import { certificateProblemAt, visibleCertificates } from './visible-certificates.ts';
 
 const { MemberList } = services['etcdserverpb.Cluster'];
 const { HashKV, Status } = services['etcdserverpb.Maintenance'];
@@ -123,6 +123,14 @@ export class MemberSource implements ClusterSource {
   async presentedCertificates({ id, peerUrls }: MemberView): Promise<readonly Certificate[]> {
     const urls = { client: await this.#endpointOf(id), peer: remoteFirst(peerUrls)[0] };
     return visibleCertificates(urls, this.#settings.tls, this.#signal());
+  }
+
+  async peerCertificateProblem({ peerUrls }: MemberView): Promise<string | undefined> {
+    if (this.#list?.members.length === 1) return undefined;
+    const problems = await Promise.all(
+      peerUrls.map((url) => certificateProblemAt(url, this.#settings.tls, this.#signal())),
+    );
+    return problems.includes(undefined) ? undefined : problems[0];
   }
 
   /** A member that has founded a second cluster lists only itself, and the list of the first shows both. */

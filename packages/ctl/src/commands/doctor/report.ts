@@ -64,10 +64,11 @@ export function reportJson(examination: Examination): GoJson {
       text,
       ...(command && { command }),
     })),
-    members: answers.map(({ member, canStop }) => ({
+    members: answers.map(({ member, canStop, canReturn }) => ({
       id: member.id,
       name: member.name,
       ...(canStop !== undefined && { canStop }),
+      ...(canReturn === false && { canReturn }),
       ...(member.status
         ? { role: roleOf(member, examination.view?.members ?? []), version: member.status.version }
         : { error: member.error ?? '' }),

@@ -1,5 +1,6 @@
+import type { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
-import { connectTls, presentedCertificates } from '@quorate/certificates';
+import { checkServerName, connectTls, presentedCertificates } from '@quorate/certificates';
 import { expiriesIn, expiryOf } from '@quorate/certificates/internal';
 import { parseEndpoint, type TlsOptions } from '@quorate/client/raw';
 import { placeOf } from '@quorate/client-core';
@@ -24,12 +25,43 @@ export async function visibleCertificates(
   return [...presented.flat(), ...given(tls?.ca, 'ca', '--cacert'), ...given(tls?.cert, 'client', '--cert')];
 }
 
+/**
+ * Why the other members would refuse the certificate at a peer URL. Undefined if nothing shows, also if the URL cannot be
+ * reached from here. Who has signed it is not checked, because only the members know whom they trust.
+ */
+export async function certificateProblemAt(
+  url: string,
+  tls: TlsOptions | undefined,
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  const chain = await chainAt(url, tls, signal).catch((error: Error) => error);
+  if (chain instanceof Error) {
+    // etcd reads its certificate and key for each handshake, and sends this alert if it cannot.
+    const isUnreadable = (chain.cause as { code?: string } | undefined)?.code === 'ERR_SSL_TLSV1_ALERT_INTERNAL_ERROR';
+    return isUnreadable ? `it cannot load the certificate or the key for ${url}` : undefined;
+  }
+  const [leaf] = chain;
+  // With --peer-auto-tls, nobody verifies it.
+  if (leaf === undefined || leaf.subject === leaf.issuer) return undefined;
+  if (expiryOf(leaf).notAfterMs < Date.now()) return `the certificate at ${url} has expired`;
+  const problem = checkServerName(parseEndpoint(url, true).host || 'localhost', leaf.toLegacyObject());
+  return problem && `the certificate at ${url} is for another host: ${problem.message}`;
+}
+
 async function presentedAt(
   url: string,
   use: string,
   tls: TlsOptions | undefined,
   signal: AbortSignal,
 ): Promise<Certificate[]> {
+  return (await chainAt(url, tls, signal)).map((each) => ({ ...expiryOf(each), use, source: url }));
+}
+
+async function chainAt(
+  url: string,
+  tls: TlsOptions | undefined,
+  signal: AbortSignal,
+): Promise<readonly X509Certificate[]> {
   const address = parseEndpoint(url, tls !== undefined);
   if (!address.secure || url.startsWith('http:')) return [];
   const socket = connectTls({
@@ -44,7 +76,7 @@ async function presentedAt(
   socket.on('error', () => undefined);
   try {
     await once(socket, 'secureConnect', { signal });
-    return presentedCertificates(socket).map((each) => ({ ...expiryOf(each), use, source: url }));
+    return presentedCertificates(socket);
   } catch (error) {
     throw new Error(`${url}: ${signal.aborted ? 'no response' : (error as Error).message}`, { cause: error });
   } finally {

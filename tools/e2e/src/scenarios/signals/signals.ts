@@ -109,6 +109,11 @@ export class Signals {
   async quiet(): Promise<void> {
     const noAlert = async () => assert.deepEqual((await this.#prometheus?.firing()) ?? [], []);
     await poll('end of the alerts', noAlert);
+    await this.well();
+  }
+
+  /** The half of `quiet` that concerns `doctor`. */
+  async well(): Promise<void> {
     const isWell = async () => {
       const { status, findings } = await this.#doctor();
       // Before a fault, a note may warn of it.
@@ -118,14 +123,27 @@ export class Signals {
     await poll('clean bill from doctor', isWell);
   }
 
-  /** Expects `doctor --can-stop` to say yes only for these members. It cannot tell for etcd's leader. */
-  async canStopOnly(...allowed: readonly MemberProcess[]): Promise<void> {
-    const ask = async (member: MemberProcess) => {
+  /** Expects `doctor --can-stop` to say yes only for these members, and no for the others. */
+  canStopOnly(...allowed: readonly MemberProcess[]): Promise<void> {
+    return this.answers((member) => (allowed.includes(member) ? 0 : 1));
+  }
+
+  /**
+   * Expects these exit statuses of `doctor --can-stop`, which cannot tell for etcd's leader. Then each member that got a
+   * yes is stopped and started again, as soon as it gets one after the previous restart.
+   */
+  async answers(statusOf: (member: MemberProcess) => number, asked = this.members): Promise<void> {
+    const isYes = async (member: MemberProcess) => {
       const { status, stdout, stderr } = await this.ctl('doctor', `--can-stop=${member.name}`);
       const isUnseen = this.#world.kind === 'etcd' && stdout.includes('move the leadership');
-      assert.equal(status, allowed.includes(member) ? (isUnseen ? 2 : 0) : 1, stdout + stderr);
+      assert.equal(status, isUnseen && statusOf(member) !== 1 ? 2 : statusOf(member), stdout + stderr);
+      return status === 0;
     };
-    await Promise.all(this.members.map(ask));
+    const answers = await Promise.all(asked.map(isYes));
+    for (const [at, member] of asked.filter((_, at) => answers[at]).entries()) {
+      if (at > 0) await poll(`yes for ${member.name}`, () => isYes(member));
+      await this.#world.drills.drill(member, this.members);
+    }
   }
 
   async #doctor(): Promise<{ status: number | null; findings: Finding[] }> {

@@ -10,9 +10,12 @@ const scenario = scenarios.find((each) => each.name === name);
 assert.ok(scenario && (kind === 'quorate' || kind === 'etcd'));
 
 const world = new World(kind, scenario.setup);
-const failed = await scenario.run(world).then(
-  () => ({}),
-  (error: unknown) => ({ failure: error instanceof Error ? error.message : String(error), logs: world.logs() }),
-);
+const failed = await scenario
+  .run(world)
+  .then(() => world.verifyStops())
+  .then(
+    () => ({}),
+    (error: unknown) => ({ failure: error instanceof Error ? error.message : String(error), logs: world.logs() }),
+  );
 const outcome: Outcome = { ...failed, timesMs: world.timesMs };
 process.stdout.write(JSON.stringify(outcome), () => process.exit(0));

@@ -12,6 +12,7 @@ import type { ServerKind } from '../../programs/server-program.ts';
 import { writes } from './gateway.ts';
 import { NameServer } from './name-server.ts';
 import type { Setup } from './setups.ts';
+import { StopDrills } from './stop-drills.ts';
 
 /** The scenario's own address, where its DNS server listens too. */
 export const ownAddress = '10.0.0.254';
@@ -31,6 +32,7 @@ export class World {
   /** For the scenario's own files. */
   readonly folder = mkdtempSync(join(tmpdir(), 'world-'));
   readonly timesMs: Record<string, number> = {};
+  readonly drills = new StopDrills();
   readonly #members: MemberProcess[] = [];
   readonly #setup: Setup | undefined;
   /** The flags that the setup gives to every member. */
@@ -128,9 +130,12 @@ export class World {
   run([program = '', ...words]: readonly string[]): Promise<CommandResult> {
     const options = { cwd: this.folder, env: bareEnvironment(), timeout: 90_000 };
     return new Promise((resolve) => {
-      const child = execFile(program, words, options, (_, stdout, stderr) =>
-        resolve({ status: child.exitCode, stdout, stderr }),
-      );
+      const child = execFile(program, words, options, (_, stdout, stderr) => {
+        const asked = /--can-stop[= ](\S+)/.exec(words.join(' '))?.[1];
+        const allowed = child.exitCode === 0 && this.#members.find(({ name }) => name === asked);
+        if (allowed) this.drills.noteYes(allowed);
+        resolve({ status: child.exitCode, stdout, stderr });
+      });
       child.stdin?.end();
     });
   }
@@ -160,6 +165,11 @@ export class World {
     const beganMs = performance.now();
     await action();
     this.timesMs[step] = Math.round(performance.now() - beganMs);
+  }
+
+  /** Fails unless every yes of `doctor --can-stop` has come true. */
+  verifyStops(): Promise<void> {
+    return this.drills.verify(this.#members);
   }
 
   /** The last lines of each member's log. */
