@@ -10,8 +10,9 @@ export interface Agreement {
   readonly text: string;
 }
 
-/** Undefined for a single member, and if no member compares its keys. */
+/** Undefined for a single member, in a split, and if no member compares its keys. */
 export function agreementOf({ members, hashedRevision }: ClusterView): Agreement | undefined {
+  if (members.some(({ apart }) => apart)) return undefined;
   if (hashedRevision) return { revision: hashedRevision, text: `All voters agree up to revision ${hashedRevision}.` };
   const gauge = 'quorate_agreed_revision';
   const revisions = members.flatMap((member) => metricOf(member, gauge) ?? []);

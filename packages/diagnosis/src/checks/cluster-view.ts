@@ -179,12 +179,13 @@ export function isInCluster({ id }: MemberView, { members }: ClusterView): boole
 export function endpointOf({ members, servingId }: ClusterView): string | undefined {
   const responding = members.filter(({ status, clientUrls }) => status !== undefined && clientUrls.length > 0);
   const member = responding.find(({ id }) => id === servingId) ?? responding[0];
-  return member && urlOf(member);
+  return member && urlOf(member, members);
 }
 
-/** The client URL that is most likely to lead to a member. */
-export function urlOf({ clientUrls }: Pick<MemberView, 'clientUrls'>): string | undefined {
-  return remoteFirst(clientUrls)[0];
+/** The client URL that is most likely to lead to a member: one that no other advertises. */
+export function urlOf(member: MemberView, members: readonly MemberView[]): string | undefined {
+  const urls = remoteFirst(member.clientUrls);
+  return urls.find((url) => members.every((other) => other === member || !other.clientUrls.includes(url))) ?? urls[0];
 }
 
 /** The members that vote, the others being learners. */

@@ -128,7 +128,9 @@ function wasteFindings(view: ClusterView): Finding[] {
   const [first, second] = wasteful;
   if (first?.status === undefined) return [];
   const seen = `${formatBytes(freeOf(first))} of the ${formatBytes(first.status.sizeBytes)} database of ${namesOf(wasteful)} are free space.`;
-  const command = second ? quoratectl(view, 'defrag --cluster') : quoratectl(view, 'defrag', urlOf(first));
+  const command = second
+    ? quoratectl(view, 'defrag --cluster')
+    : quoratectl(view, 'defrag', urlOf(first, view.members));
   return [found('note', 'hint/defragment', seen, command)];
 }
 

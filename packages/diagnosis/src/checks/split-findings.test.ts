@@ -1,10 +1,15 @@
 import { expect, it } from 'vitest';
+import { agreementOf } from './agreement-findings.ts';
 import type { ClusterSource } from './cluster-source.ts';
 import { findingsOf } from './findings.ts';
 import { readCluster } from './read-cluster.ts';
 import { stopAnswersOf } from './stop-answers.ts';
 
-const members = ['1', '2', '3'].map((ID) => ({ ID, name: `m${ID}`, clientURLs: [`http://m${ID}:2379`] }));
+const members = ['1', '2', '3'].map((ID) => ({
+  ID,
+  name: `m${ID}`,
+  clientURLs: ['http://all:2379', `http://m${ID}:2379`],
+}));
 
 /** The first member leads a cluster of its own, with a higher term. The second leads the third. */
 async function split(through: string, founder: { cluster_id: string; member_id: string }, metrics = '') {
@@ -15,7 +20,7 @@ async function split(through: string, founder: { cluster_id: string; member_id: 
       if (path === 'maintenance/status') return { header, ...status } as Answer;
       return { header, members: id === '1' ? members.slice(0, 1) : members } as Answer;
     },
-    fetchText: async () => `etcd_server_proposals_applied_total 9\n${metrics}`,
+    fetchText: async () => `etcd_server_proposals_applied_total 9\nquorate_agreed_revision 1\n${metrics}`,
     keyText: String,
   };
   const view = await readCluster(source);
@@ -31,6 +36,8 @@ it.each([
     const { view, findings } = await split(through, founder);
     expect(findings).toMatchObject([{ level: 'critical', condition: 'two-clusters' }]);
     expect(findings[0]?.text).toMatch(new RegExp(`^m1 .* of m2 and m3 .* ${id}.* revision 1, .* 5,000.* stop m1`));
+    expect(findings[0]?.command).toContain('--endpoints http://m1:2379,http://m2:2379,http://m3:2379 ');
+    expect(agreementOf(view)).toBeUndefined();
     expect(JSON.stringify(findings)).not.toContain('member remove');
     expect(stopAnswersOf(view).text).toContain('m1 serves another cluster');
   }

@@ -32,7 +32,7 @@ function apartFindings(member: MemberView, view: ClusterView): Finding[] {
   const command = quoratectl(
     view,
     'endpoint status -w table',
-    view.members.flatMap((each) => urlOf(each) ?? []).join(),
+    view.members.flatMap((each) => urlOf(each, view.members) ?? []).join(),
   );
   return [found('critical', { key: 'two-clusters/founder', member: nameOf(member), id: member.id }, seen, command)];
 }
