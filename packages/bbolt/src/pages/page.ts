@@ -185,21 +185,26 @@ export class Page {
     const length = key.length;
     let low = 0;
     let high = this.count;
+    // All keys between two others begin with the bytes that both of those share with the wanted key.
+    let sharedBelow = 0;
+    let sharedAbove = 0;
     while (low < high) {
       const middle = (low + high) >>> 1;
       const element = headerWords + middle * 4 + shift;
       const start = (element - shift) * 4 + (words[element] as number);
       const size = words[element + 1] as number;
       const common = Math.min(size, length);
-      let at = 0;
+      let at = Math.min(sharedBelow, sharedAbove);
       while (at < common && bytes[start + at] === key[at]) {
         at++;
       }
       const order = at < common ? (bytes[start + at] as number) - (key[at] as number) : size - length;
       if (order < 0) {
         low = middle + 1;
+        sharedBelow = at;
       } else if (order > 0) {
         high = middle;
+        sharedAbove = at;
       } else {
         return middle;
       }
