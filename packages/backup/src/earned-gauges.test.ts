@@ -48,6 +48,34 @@ describe('a wall clock', () => {
     },
   );
 
+  it.each([10 * second, 9 * hour])('that runs on for %i ms of a suspension gives the state before it', async (ms) => {
+    const cluster = await LoggedCluster.create();
+    const { clock } = cluster;
+    cluster.start();
+    await cluster.write(20);
+    await clock.advance(second);
+    const [content, atMs] = [cluster.content, clock.wallMs() + ms / 2];
+    clock.jumpWall(ms);
+    await cluster.write(20);
+    expect((await cluster.restore({ atMs })).content).toEqual(content);
+    await clock.advance(hour);
+    expect((await cluster.restore({ atMs })).content).toEqual(content);
+  });
+
+  it('that was behind for a while does not give later writes for the times that its correction skips', async () => {
+    const cluster = await LoggedCluster.create();
+    const { clock } = cluster;
+    cluster.start();
+    await cluster.write(20);
+    clock.jumpWall(-hour);
+    await cluster.write(10);
+    const atMs = clock.wallMs() + hour;
+    await cluster.write(10);
+    clock.jumpWall(hour);
+    await cluster.write(20);
+    await expect(cluster.restore({ atMs })).rejects.toMatchObject({ code: 'unreachable' });
+  });
+
   it('that is set back by a year still answers for an earlier time at which no writer ran', async () => {
     const cluster = await LoggedCluster.create();
     const { clock } = cluster;

@@ -47,7 +47,7 @@ export interface Summary {
 export interface TimeMark extends Position {
   readonly fromMs: number;
   readonly toMs: number;
-  /** Rises whenever the clock was set. Within an era, times only rise, and none is skipped. */
+  /** Rises whenever the clock was set. Within an era, times only rise. A gap is a time without a writer. */
   readonly era: number;
 }
 

@@ -21,6 +21,7 @@ export class Marks {
   readonly #clock: Pick<Clock, 'wallMs' | 'monotonicMs'>;
   #marks: Mark[] = [];
   #offsetMs = 0;
+  #highestMs = 0;
   #clockSteps = 0;
 
   constructor(clock: Pick<Clock, 'wallMs' | 'monotonicMs'>) {
@@ -30,9 +31,14 @@ export class Marks {
   /** Notes where the source is. */
   note({ revision, step = 0, seen }: Pick<BackupSource, 'revision' | 'step' | 'seen'>): void {
     const [nowMs, seenMs] = [this.#clock.wallMs(), this.#clock.monotonicMs()];
-    const isSteady = Math.abs(nowMs - seenMs - this.#offsetMs) <= clockSkewMsMax;
-    if (!isSteady) this.#clockSteps++;
+    const stepMs = nowMs - seenMs - this.#offsetMs;
+    const isSteady = Math.abs(stepMs) <= clockSkewMsMax;
+    // While a machine is suspended, only its wall clock runs. So a step forward counts as a time without a writer,
+    // unless the clock was behind a time that it had already shown.
+    const isPause = stepMs > 0 && nowMs - stepMs >= this.#highestMs - clockSkewMsMax;
+    if (!isSteady && !isPause) this.#clockSteps++;
     this.#offsetMs = nowMs - seenMs;
+    this.#highestMs = Math.max(this.#highestMs, nowMs);
     // A source that is asked had the position before its response, and still had it after the request.
     const times = { fromMs: seen?.toMs ?? nowMs, toMs: seen?.fromMs ?? nowMs, seenMs, clockSteps: this.#clockSteps };
     const mark = { revision, step, ...times };
