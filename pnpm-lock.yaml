@@ -186,7 +186,7 @@ importers:
         specifier: workspace:*
         version: link:../../packages/mvcc-store
       '@quorate/node-ports':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/node-ports
       '@quorate/peer':
         specifier: workspace:^

@@ -2,30 +2,19 @@ import fs from 'node:fs';
 import { dirname } from 'node:path';
 import type { Disk, DiskFile, OpenMode } from '@quorate/ports';
 import { toDiskError } from './disk-error.ts';
+import { DiskWrites } from './disk-writes.ts';
+import { poolCalls } from './file-calls.ts';
 import { namesInPages } from './names-in-pages.ts';
-import { NodeFile } from './node-file.ts';
 
-/** Only the owner may read and write a member's files, because keys and values may be secret. */
-const fileMode = 0o600;
+/** Only the owner may enter a member's directories, because keys and values may be secret. */
 const directoryMode = 0o700;
 
-const { O_CREAT, O_EXCL, O_RDONLY, O_RDWR } = fs.constants;
-const openFlags: Readonly<Record<OpenMode, number>> = {
-  read: O_RDONLY,
-  'read-write': O_RDWR,
-  create: O_RDWR | O_CREAT,
-  'create-new': O_RDWR | O_CREAT | O_EXCL,
-};
+const inPool = new DiskWrites(poolCalls);
 
 /** The machine's file system. Calls run in Node's thread pool, so they do not block the event loop. */
 export class NodeDisk implements Disk {
-  async open(path: string, mode: OpenMode): Promise<DiskFile> {
-    const descriptor = await new Promise<number>((resolve, reject) => {
-      fs.open(path, openFlags[mode], fileMode, (error, opened) =>
-        error ? reject(toDiskError(error, 'open', path)) : resolve(opened),
-      );
-    });
-    return new NodeFile(path, descriptor);
+  open(path: string, mode: OpenMode): Promise<DiskFile> {
+    return inPool.open(path, mode);
   }
 
   async list(path: string): Promise<string[]> {
@@ -52,12 +41,8 @@ export class NodeDisk implements Disk {
     }
   }
 
-  async birthOf(path: string): Promise<bigint | undefined> {
-    const look = (at: string) => attempt('look at', at, fs.promises.stat(at, { bigint: true }));
-    const { birthtimeNs, ctimeNs } = await look(path);
-    // Where the system call for it is missing or forbidden, Node gives every file the time of its last change instead.
-    const isReal = birthtimeNs !== ctimeNs || (await look('/').then((root) => root.birthtimeNs !== root.ctimeNs));
-    return isReal && birthtimeNs > 0n ? birthtimeNs : undefined;
+  birthOf(path: string): Promise<bigint | undefined> {
+    return inPool.birthOf(path);
   }
 
   async wasRetouched(path: string): Promise<boolean> {
@@ -69,8 +54,8 @@ export class NodeDisk implements Disk {
     await attempt('create directory', path, makeDirectories(path));
   }
 
-  async rename(from: string, to: string): Promise<void> {
-    await attempt(`rename to ${to}`, from, fs.promises.rename(from, to));
+  rename(from: string, to: string): Promise<void> {
+    return inPool.rename(from, to);
   }
 
   async remove(path: string): Promise<void> {
@@ -87,13 +72,8 @@ export class NodeDisk implements Disk {
     });
   }
 
-  async syncDirectory(path: string): Promise<void> {
-    const handle = await attempt('open', path, fs.promises.open(path, O_RDONLY));
-    try {
-      await attempt('sync', path, handle.sync());
-    } finally {
-      await handle.close();
-    }
+  syncDirectory(path: string): Promise<void> {
+    return inPool.syncDirectory(path);
   }
 }
 

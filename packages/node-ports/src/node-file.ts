@@ -1,12 +1,11 @@
 import fs from 'node:fs';
 import { DiskError, type DiskFile } from '@quorate/ports';
 import { toDiskError } from './disk-error.ts';
+import type { FileCalls, Finish } from './file-calls.ts';
 import { type LockRelease, lockFile } from './file-lock.ts';
 import { isOnlyDescriptor } from './only-descriptor.ts';
 
 const { O_WRONLY, O_DSYNC = 0 } = fs.constants;
-
-type Finish<T> = (error: NodeJS.ErrnoException | null, value: T) => void;
 
 /** Maximum number of arrays per call: the lowest limit (IOV_MAX) of the systems that Node supports. */
 const arraysPerWriteMax = 1_024;
@@ -26,12 +25,14 @@ const cachedBytesPerMs = 1024 * 1024;
 const slowPeriodFactor = 100;
 const slowPeriodMsMax = 1_000;
 
-/** An open file on the machine. Everything except `readNow` runs in Node's thread pool. */
+/** An open file on the machine. Everything except `readNow` runs in other threads. */
 export class NodeFile implements DiskFile {
   readonly path: string;
   readonly #descriptor: number;
+  /** Where it is changed. It is read in Node's thread pool. */
+  readonly #writes: FileCalls;
   #open = true;
-  /** Calls in the thread pool, and what to do after the last one. */
+  /** Calls in other threads, and what to do after the last one. */
   #calls = 0;
   #onIdle: (() => void) | undefined;
   /** The average duration of `readNow`, and until when it is assumed to be slow. */
@@ -42,8 +43,9 @@ export class NodeFile implements DiskFile {
   #durableDescriptor: number | undefined;
   #durable: Promise<void> | undefined;
 
-  constructor(path: string, descriptor: number) {
+  constructor(path: string, descriptor: number, writes: FileCalls) {
     this.path = path;
+    this.#writes = writes;
     this.#descriptor = descriptor;
   }
 
@@ -121,7 +123,7 @@ export class NodeFile implements DiskFile {
         if (done === source.length) resolve();
         else if (!this.#open) reject(this.#closedError('write'));
         else {
-          fs.write(descriptor, source, done, source.length - done, position + done, written);
+          this.#writes.write(descriptor, source, done, source.length - done, position + done, written);
           this.#calls++;
         }
       };
@@ -158,7 +160,7 @@ export class NodeFile implements DiskFile {
 
   /**
    * Opens a second descriptor for the same file whose writes return only when they are durable. That takes one trip
-   * through the thread pool instead of two, which makes a small write a tenth faster. If that is not possible, the
+   * to another thread instead of two, which makes a small write a tenth faster. If that is not possible, the
    * first descriptor serves for both.
    */
   async #openDurable(): Promise<void> {
@@ -166,7 +168,9 @@ export class NodeFile implements DiskFile {
     try {
       const path = `/proc/self/fd/${this.#descriptor}`;
       if (process.platform === 'linux') {
-        descriptor = await this.#call<number>('open', (finish) => fs.open(path, O_WRONLY | O_DSYNC, finish));
+        descriptor = await this.#call<number>('open', (finish) =>
+          this.#writes.open(path, O_WRONLY | O_DSYNC, 0, finish),
+        );
       }
     } catch {
       // The first descriptor works everywhere.
@@ -179,12 +183,11 @@ export class NodeFile implements DiskFile {
     let at = position;
     while (index < sources.length) {
       const group = sources.slice(index, index + arraysPerWriteMax);
-      let count = await this.#call<number>('write', (finish) => fs.writev(descriptor, group, at, finish));
+      let count = await this.#call<number>('write', (finish) => this.#writes.writev(descriptor, group, at, finish));
       at += count;
       for (const source of group) {
         if (count < source.length) {
-          // The system wrote only a part of this array, as happens when the disk is almost full. Write the rest
-          // separately.
+          // Only a part of this array was written, because it is large or the disk is almost full.
           await this.#writeOne(descriptor, source.subarray(count), at);
           at += source.length - count;
           index++;
@@ -197,11 +200,13 @@ export class NodeFile implements DiskFile {
   }
 
   async truncate(size: number): Promise<void> {
-    await this.#call<void>('truncate', (finish) => fs.ftruncate(this.#descriptor, size, (error) => finish(error)));
+    await this.#call<void>('truncate', (finish) =>
+      this.#writes.ftruncate(this.#descriptor, size, (error) => finish(error)),
+    );
   }
 
   async sync(): Promise<void> {
-    await this.#call<void>('sync', (finish) => fs.fdatasync(this.#descriptor, (error) => finish(error)));
+    await this.#call<void>('sync', (finish) => this.#writes.fdatasync(this.#descriptor, (error) => finish(error)));
   }
 
   async lock(): Promise<void> {
@@ -217,9 +222,11 @@ export class NodeFile implements DiskFile {
     this.#release?.();
     await this.#durable;
     const durable = this.#durableDescriptor;
-    if (durable !== undefined && durable !== this.#descriptor) fs.close(durable, () => {});
+    if (durable !== undefined && durable !== this.#descriptor) this.#writes.close(durable, () => {});
     await new Promise<void>((resolve, reject) => {
-      fs.close(this.#descriptor, (error) => (error ? reject(toDiskError(error, 'close', this.path)) : resolve()));
+      this.#writes.close(this.#descriptor, (error) =>
+        error ? reject(toDiskError(error, 'close', this.path)) : resolve(),
+      );
     });
   }
 

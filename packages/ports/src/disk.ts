@@ -99,7 +99,15 @@ export interface Disk {
   /** Removes a directory if it is empty, and otherwise does nothing. Others may add to it at any time. */
   removeIfEmpty?(path: string): Promise<void>;
   syncDirectory(path: string): Promise<void>;
+  /** The same file system for a log. Without it, the log's calls wait in line with all others. */
+  readonly urgent?: UrgentDisk | undefined;
 }
+
+/**
+ * Calls that never wait behind other work of the process, nor do the writes and syncs of the files that it opens. They
+ * run one at a time, so use it only for what an append has to wait for.
+ */
+export type UrgentDisk = Pick<Disk, 'open' | 'rename' | 'syncDirectory' | 'birthOf'>;
 
 /** The parent directory of a path. */
 export function parentOf(path: string): string {

@@ -1,6 +1,6 @@
 export { assert, InvariantError } from './assert.ts';
 export { type Clock, hostTimerMsMax, nextTurn, pause, type Timer } from './clock.ts';
-export type { Disk, DiskErrorCode, DiskFile, OpenMode } from './disk.ts';
+export type { Disk, DiskErrorCode, DiskFile, OpenMode, UrgentDisk } from './disk.ts';
 export { DiskError, makeDurableDirectory, parentOf, recoveryAdvice } from './disk.ts';
 export { type FailpointName, type Failpoints, failpointNames } from './failpoints.ts';
 export { exponentialBounds, Histogram, OutcomeHistograms } from './histogram.ts';

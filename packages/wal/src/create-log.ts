@@ -24,7 +24,8 @@ export async function createLog(
     for (const name of await disk.list(temporary)) {
       if (!name.startsWith(lockName)) await disk.removeTree(`${temporary}/${name}`);
     }
-    const tail = await disk.open(`${temporary}/${formatSegmentName({ sequence: 0, firstIndex: 0 })}`, 'create-new');
+    const tailPath = `${temporary}/${formatSegmentName({ sequence: 0, firstIndex: 0 })}`;
+    const tail = await (disk.urgent ?? disk).open(tailPath, 'create-new');
     opened.push(tail);
     await tail.truncate(segmentBytes);
     const records = new RecordBuffer();

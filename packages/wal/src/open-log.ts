@@ -56,7 +56,7 @@ export async function openLog(
       'the entries that were read follow the snapshot without a gap',
     );
     if (metadata === undefined) throw corrupt(end.segment.path, 0, 'it does not say which member it belongs to');
-    const tail = await disk.open(end.segment.path, 'read-write');
+    const tail = await (disk.urgent ?? disk).open(end.segment.path, 'read-write');
     opened.push(tail);
     // Whoever marks its writes also records how far they are synced.
     const isRecordLost = files.provenance === 'missing' && contents.hasMarks && !noSync;

@@ -1,6 +1,7 @@
 import type { MemberEnd } from '@quorate/member';
 import { type Machine, runMember, type Services } from '@quorate/member/internal';
-import { freeBytesIn, NodeClock, NodeDisk, NodeRandom } from '@quorate/node-ports';
+import { freeBytesIn, NodeClock, NodeRandom } from '@quorate/node-ports';
+import { MemberDisk } from '@quorate/node-ports/internal';
 import type { Disk, Failpoints } from '@quorate/ports';
 import { openBackupStorage } from '../backup/open-backup-storage.ts';
 import type { ConfigFile } from '../config/read-config.ts';
@@ -34,7 +35,27 @@ export interface MemberHost {
  * waiting for a quorum.
  */
 export async function serveMember(config: ServerConfig, log: RootLogger, host: MemberHost): Promise<RunningServer> {
-  const { memoryDisk: disk = new NodeDisk(), failpoints } = host;
+  if (host.memoryDisk !== undefined) return serveOn(host.memoryDisk, config, log, host);
+  const disk = new MemberDisk((error) => {
+    log
+      .named('compose/start-member.ts')
+      .warn('the WAL has no thread of its own, so other work may delay it', { error });
+  });
+  const onEnd = (end: MemberEnd) => {
+    host.onEnd(end);
+    void disk.close();
+  };
+  try {
+    const server = await serveOn(disk, config, log, { ...host, onEnd });
+    return { ...server, stop: () => server.stop().finally(() => disk.close()) };
+  } catch (error) {
+    await disk.close();
+    throw error;
+  }
+}
+
+async function serveOn(disk: Disk, config: ServerConfig, log: RootLogger, host: MemberHost): Promise<RunningServer> {
+  const { failpoints } = host;
   const clock = new NodeClock();
   let backupStorage: ReturnType<typeof openBackupStorage> | undefined;
   const machine: Machine = {

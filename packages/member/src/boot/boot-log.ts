@@ -167,7 +167,7 @@ function walOptions(options: BootOptions, directory: string): WalOptions {
 }
 
 /** A disk whose files are never synced, for `--unsafe-no-fsync`. */
-function withoutSyncs(disk: Disk): Disk {
+function withoutSyncs<Target extends Pick<Disk, 'open' | 'urgent'>>(disk: Target): Target {
   const replacing = <Target extends object>(target: Target, replaced: Partial<Record<keyof Target, unknown>>) =>
     new Proxy(target, {
       get(_, name) {
@@ -177,7 +177,7 @@ function withoutSyncs(disk: Disk): Disk {
     });
   const open: Disk['open'] = async (path, mode) =>
     replacing(await disk.open(path, mode), { sync: async () => {}, writeDurably: undefined });
-  return replacing(disk, { open });
+  return replacing(disk, { open, urgent: disk.urgent && withoutSyncs(disk.urgent) } as Record<keyof Target, unknown>);
 }
 
 /**

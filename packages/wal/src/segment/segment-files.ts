@@ -1,4 +1,4 @@
-import { assert, type Clock, type Disk, type DiskFile, mark } from '@quorate/ports';
+import { assert, type Clock, type Disk, type DiskFile, mark, type UrgentDisk } from '@quorate/ports';
 import { formatSegmentName, type SegmentName } from './segment-list.ts';
 import { SegmentPipeline } from './segment-pipeline.ts';
 import { type SyncedEnd, SyncedEndWriter } from './synced-end.ts';
@@ -11,7 +11,7 @@ const zeros = new Uint8Array(fillBytes);
 
 /** The current file of a log, and the next one. */
 export class SegmentFiles {
-  readonly #disk: Disk;
+  readonly #disk: UrgentDisk;
   readonly #directory: string;
   readonly #segmentBytes: number;
   readonly #pipeline: SegmentPipeline;
@@ -35,7 +35,7 @@ export class SegmentFiles {
     this.#isEndAhead = isEndAhead;
     this.#syncedEnd = new SyncedEndWriter(place.disk, place.directory, place.clock, place.noSync);
     this.#sequence = sequence;
-    this.#disk = place.disk;
+    this.#disk = place.disk.urgent ?? place.disk;
     this.#directory = place.directory;
     this.#segmentBytes = place.segmentBytes;
     this.#tail = tail;

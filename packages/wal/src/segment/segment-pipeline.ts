@@ -48,7 +48,7 @@ export class SegmentPipeline {
   }
 
   async #create(path: string): Promise<DiskFile> {
-    const file = await this.#disk.open(path, 'create');
+    const file = await (this.#disk.urgent ?? this.#disk).open(path, 'create');
     try {
       await file.truncate(0);
       await file.truncate(this.#segmentBytes);

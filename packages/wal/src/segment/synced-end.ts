@@ -1,5 +1,5 @@
 import { crc32c } from '@quorate/crc32c';
-import type { Clock, Disk, Timer } from '@quorate/ports';
+import type { Clock, Disk, Timer, UrgentDisk } from '@quorate/ports';
 
 /** A position in the log: the number of a segment, and bytes from its start. */
 export interface SyncedEnd {
@@ -54,9 +54,13 @@ export async function provenanceOf(disk: Disk, directory: string, end: SyncedEnd
 /**
  * Records how far the log has been synced, because a log that lost its end looks like a shorter one. A position is
  * written only after its sync, so the file may lag, but is never ahead.
+ *
+ * Positions are written in order, through the log's own way to the disk. One that nobody waits for is synced through the
+ * ordinary way, so that no append waits for that sync, nor for whatever that sync waits for.
  */
 export class SyncedEndWriter {
   readonly #disk: Disk;
+  readonly #urgent: UrgentDisk;
   readonly #directory: string;
   readonly #clock: Clock | undefined;
   readonly #noSync: boolean;
@@ -66,10 +70,13 @@ export class SyncedEndWriter {
   #isLogBusy = false;
   #isNameDurable = false;
   #writing: Promise<void> | undefined;
+  /** Set from the start of a write that nobody waits for until the end of its sync. */
+  #background: Promise<void> | undefined;
 
   /** With `noSync`, no position would be true, so the file is removed instead. */
   constructor(disk: Disk, directory: string, clock: Clock | undefined, noSync = false) {
     this.#disk = disk;
+    this.#urgent = disk.urgent ?? disk;
     this.#directory = directory;
     this.#clock = noSync ? undefined : clock;
     this.#noSync = noSync;
@@ -86,7 +93,13 @@ export class SyncedEndWriter {
     this.#isLogBusy = false;
     this.#unwritten = end ?? this.#unwritten;
     if (this.#unwritten === undefined) return;
-    if (this.#isDue && this.#writing === undefined) return void this.#start(this.#unwritten);
+    if (this.#isDue && this.#writing === undefined && this.#background === undefined) {
+      this.#background = this.#start(this.#unwritten, false)
+        .then(() => this.#syncInBackground())
+        .catch(() => {})
+        .then(() => (this.#background = undefined));
+      return;
+    }
     this.#timer ??= this.#clock.setTimer(lagMsMax, () => {
       this.#timer = undefined;
       this.#isDue = true;
@@ -97,24 +110,25 @@ export class SyncedEndWriter {
   /** Writes the position now. */
   async save(end: SyncedEnd): Promise<void> {
     while (this.#writing !== undefined) await this.#writing;
-    await this.#start(end);
+    await this.#start(end, true);
   }
 
   /** Replaces a position that is no longer true, or rejects. */
   correct(end: SyncedEnd): Promise<void> {
-    return this.#write(`${this.#directory}/${syncedEndName}`, end);
+    return this.#write(`${this.#directory}/${syncedEndName}`, end, true);
   }
 
   async close(): Promise<void> {
     this.#timer?.cancel();
     await (this.#unwritten === undefined ? this.#writing : this.save(this.#unwritten));
+    await this.#background;
   }
 
-  #start(end: SyncedEnd): Promise<void> {
+  #start(end: SyncedEnd, syncs: boolean): Promise<void> {
     const path = `${this.#directory}/${syncedEndName}`;
     this.#unwritten = undefined;
     this.#isDue = false;
-    this.#writing = (this.#noSync ? this.#disk.remove(path) : this.#write(path, end))
+    this.#writing = (this.#noSync ? this.#disk.remove(path) : this.#write(path, end, syncs))
       // The log itself is intact, and an older position is still true.
       .catch(() => {})
       .then(() => {
@@ -123,21 +137,31 @@ export class SyncedEndWriter {
     return this.#writing;
   }
 
-  async #write(path: string, { sequence, offset }: SyncedEnd): Promise<void> {
-    const file = await this.#disk.open(path, 'create');
+  async #write(path: string, { sequence, offset }: SyncedEnd, syncs: boolean): Promise<void> {
+    const file = await this.#urgent.open(path, 'create');
     try {
       const bytes = Buffer.alloc(fileBytes);
       bytes.writeBigUInt64LE(BigInt(sequence), 0);
       bytes.writeBigUInt64LE(BigInt(offset), 8);
       // Without a clock, this is a tool that prepares a log, which may then be copied to its member.
-      bytes.writeBigInt64LE((this.#clock && (await this.#disk.birthOf?.(path))) ?? 0n, 16);
+      bytes.writeBigInt64LE((this.#clock && (await this.#urgent.birthOf?.(path))) ?? 0n, 16);
       bytes.writeUInt32LE(crc32c(bytes, 0, 0, 24), 24);
       await file.write(bytes, 0);
-      await file.sync();
+      if (syncs) await file.sync();
     } finally {
       await file.close();
     }
-    if (!this.#isNameDurable) await this.#disk.syncDirectory(this.#directory);
+    if (syncs) await this.#syncName(this.#urgent);
+  }
+
+  async #syncInBackground(): Promise<void> {
+    const file = await this.#disk.open(`${this.#directory}/${syncedEndName}`, 'read-write');
+    await file.sync().finally(() => file.close());
+    await this.#syncName(this.#disk);
+  }
+
+  async #syncName(disk: UrgentDisk): Promise<void> {
+    if (!this.#isNameDurable) await disk.syncDirectory(this.#directory);
     this.#isNameDurable = true;
   }
 }

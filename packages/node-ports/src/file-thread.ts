@@ -1,0 +1,118 @@
+import { once } from 'node:events';
+import { Worker } from 'node:worker_threads';
+import type { FileCalls, Finish } from './file-calls.ts';
+
+/** The most that one call writes. Copying it takes a millisecond, and only the part that is used takes memory. */
+const sharedBytes = 4 * 1024 * 1024;
+
+/** Makes each call that it is sent, and responds with the result, or with the error in an array. */
+const threadSource = `
+const { parentPort, workerData: shared } = process.getBuiltinModule('node:worker_threads');
+const fs = process.getBuiltinModule('node:fs');
+const write = (descriptor, from, bytes, at) => fs.writeSync(descriptor, shared, from, bytes, at);
+parentPort.on('message', ([name, ...values]) => {
+  try {
+    parentPort.postMessage((name === 'write' ? write : fs[name + 'Sync'])(...values));
+  } catch (error) {
+    parentPort.postMessage([{ ...error, message: error.message }]);
+  }
+});
+parentPort.postMessage('ready');`;
+
+/**
+ * A thread that makes file calls in order, and nothing else. Node's pool cannot promise that a call begins at once: its
+ * queue has no priorities, and a program that embeds a member chooses its size and may fill it. A call costs the same
+ * CPU time as there, and the thread takes 7 MB.
+ */
+export class FileThread implements FileCalls {
+  readonly #worker: Worker;
+  readonly #shared: Uint8Array;
+  /** Who waits for the calls that were sent, oldest first. */
+  readonly #sent: Finish<never>[] = [];
+  /** Writes that wait for room in `#shared`, which is used from its start again once no call is left. */
+  #waiting: (() => void)[] = [];
+  #usedBytes = 0;
+  #failure: Error | undefined;
+  #isStopping = false;
+
+  /** Rejects if this process may not start threads. */
+  static async start(): Promise<FileThread> {
+    const shared = new Uint8Array(new SharedArrayBuffer(sharedBytes));
+    const worker = new Worker(threadSource, {
+      eval: true,
+      workerData: shared,
+      // It loads none of the program's hooks, leaves its outputs alone, and does not own the files that it opens.
+      execArgv: [],
+      env: {},
+      stdout: true,
+      stderr: true,
+      trackUnmanagedFds: false,
+      resourceLimits: { maxYoungGenerationSizeMb: 1 },
+    });
+    await once(worker, 'message');
+    return new FileThread(worker, shared);
+  }
+
+  private constructor(worker: Worker, shared: Uint8Array) {
+    this.#worker = worker;
+    this.#shared = shared;
+    worker.on('message', (response) => {
+      this.#finish(Array.isArray(response) ? Object.assign(new Error(), response[0]) : null, response);
+    });
+    worker.on('error', (error: Error) => (this.#failure = error));
+    worker.on('exit', () => {
+      this.#failure ??= new Error('its thread has ended');
+      while (this.#sent.length > 0) this.#finish(this.#failure, undefined);
+    });
+    worker.unref();
+  }
+
+  readonly open: FileCalls['open'] = (path, flags, mode, finish) => this.#send(['open', path, flags, mode], finish);
+  readonly ftruncate: FileCalls['ftruncate'] = (file, size, finish) => this.#send(['ftruncate', file, size], finish);
+  readonly fdatasync: FileCalls['fdatasync'] = (file, finish) => this.#send(['fdatasync', file], finish);
+  readonly fsync: FileCalls['fsync'] = (file, finish) => this.#send(['fsync', file], finish);
+  readonly close: FileCalls['close'] = (file, finish) => this.#send(['close', file], finish);
+  readonly rename: FileCalls['rename'] = (from, to, finish) => this.#send(['rename', from, to], finish);
+  readonly stat: FileCalls['stat'] = (path, options, finish) => this.#send(['stat', path, options], finish);
+
+  write(descriptor: number, source: Uint8Array, from: number, bytes: number, at: number, finish: Finish<number>): void {
+    this.writev(descriptor, [source.subarray(from, from + bytes)], at, finish);
+  }
+
+  writev(descriptor: number, sources: Uint8Array[], at: number, finish: Finish<number>): void {
+    const from = this.#usedBytes;
+    if (from > sharedBytes / 2) return void this.#waiting.push(() => this.writev(descriptor, sources, at, finish));
+    for (const source of sources) {
+      const part = source.subarray(0, sharedBytes - this.#usedBytes);
+      this.#shared.set(part, this.#usedBytes);
+      this.#usedBytes += part.length;
+    }
+    this.#send(['write', descriptor, from, this.#usedBytes - from, at], finish);
+  }
+
+  /** Ends the thread after its last call. Resolves when it has ended, or at once if a call is left, which may hang. */
+  async stop(): Promise<void> {
+    this.#isStopping = true;
+    if (this.#sent.length === 0) await this.#worker.terminate();
+  }
+
+  #send(call: unknown[], finish: Finish<never>): void {
+    // A call keeps the process alive, as in the pool.
+    if (this.#sent.push(finish) === 1) this.#worker.ref();
+    if (this.#failure === undefined) this.#worker.postMessage(call);
+    else process.nextTick(() => this.#finish(this.#failure as Error, undefined));
+  }
+
+  #finish(error: Error | null, value: unknown): void {
+    const finish = this.#sent.shift();
+    if (this.#sent.length === 0) {
+      this.#worker.unref();
+      this.#usedBytes = 0;
+      const waiting = this.#waiting;
+      this.#waiting = [];
+      for (const write of waiting) write();
+    }
+    finish?.(error, value as never);
+    if (this.#isStopping) void this.stop();
+  }
+}

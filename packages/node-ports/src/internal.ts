@@ -1,0 +1,1 @@
+export { MemberDisk } from './member-disk.ts';
