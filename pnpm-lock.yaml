@@ -384,6 +384,10 @@ importers:
         version: 4.10.2
 
   packages/certificates:
+    dependencies:
+      '@quorate/node-ports':
+        specifier: workspace:*
+        version: link:../node-ports
     devDependencies:
       '@quorate/real-etcd':
         specifier: workspace:*
@@ -503,6 +507,9 @@ importers:
       '@quorate/certificates':
         specifier: workspace:^
         version: link:../certificates
+      '@quorate/node-ports':
+        specifier: workspace:*
+        version: link:../node-ports
       '@quorate/ports':
         specifier: workspace:*
         version: link:../ports

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { DiskError } from '@quorate/ports';
+import { lockFiles } from './blocking-calls.ts';
 import { toDiskError } from './disk-error.ts';
 
 /** Releases a lock. Undefined if closing the file is enough. */
@@ -61,19 +61,19 @@ export function lockByProcessId(path: string): LockRelease {
   const content = `${process.pid} ${randomUUID()}`;
   for (let attempt = 0; attempt < 2; attempt++) {
     try {
-      writeFileSync(lockPath, content, { flag: 'wx', mode: 0o600 });
+      lockFiles.writeFileSync(lockPath, content, { flag: 'wx', mode: 0o600 });
       held.add(content);
       return () => {
         held.delete(content);
         // If the directory has been renamed, the lock file stays. It no longer counts, because it is not in `held`.
-        rmSync(lockPath, { force: true });
+        lockFiles.rmSync(lockPath, { force: true });
       };
     } catch (cause) {
       const error = toDiskError(cause, 'create', lockPath);
       if (error.code !== 'exists') throw error;
     }
-    if (isHeld(readFileSync(lockPath, 'utf8'))) break;
-    rmSync(lockPath, { force: true });
+    if (isHeld(lockFiles.readFileSync(lockPath, 'utf8'))) break;
+    lockFiles.rmSync(lockPath, { force: true });
   }
   throw lockedError(path);
 }

@@ -1,5 +1,5 @@
-import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
+import { freeSpace } from './blocking-calls.ts';
 
 /** Up to this size in bytes, the preferred size of a transfer is that of a block on all common file systems. */
 const usualBlockBytes = 4096;
@@ -14,7 +14,7 @@ export async function freeBytesIn(path: string): Promise<number> {
 
 /** The same, synchronously. */
 export function freeBytesNowIn(path: string): number {
-  return freeBytesOf(path, fs.statfsSync(path));
+  return freeBytesOf(path, freeSpace.statfs(path));
 }
 
 /** Blocks are counted in `frsize`. `bsize` is the preferred size of a transfer, which on virtiofs is 256 times that. */
@@ -25,7 +25,7 @@ function freeBytesOf(path: string, stats: fs.StatsFs & { readonly frsize?: numbe
 
 /** Older releases of Node do not report `frsize`. Returns 0 if stat(1) does not either. */
 function askBlockBytes(path: string): number {
-  const ask = () => Number(spawnSync('stat', ['-f', '-c', '%S', '--', path], { encoding: 'utf8' }).stdout) || 0;
+  const ask = () => Number(freeSpace.blockSizeText(path)) || 0;
   const bytes = blockBytesByPath.get(path) ?? ask();
   blockBytesByPath.set(path, bytes);
   return bytes;

@@ -1,5 +1,6 @@
 import fs from 'node:fs';
 import { DiskError, type DiskFile } from '@quorate/ports';
+import { databaseFiles } from './blocking-calls.ts';
 import { toDiskError } from './disk-error.ts';
 import type { FileCalls, Finish } from './file-calls.ts';
 import { type LockRelease, lockFile } from './file-lock.ts';
@@ -92,7 +93,7 @@ export class NodeFile implements DiskFile {
     try {
       let done = 0;
       while (done < target.length) {
-        const count = fs.readSync(this.#descriptor, target, done, target.length - done, position + done);
+        const count = databaseFiles.readSync(this.#descriptor, target, done, target.length - done, position + done);
         if (count === 0) break;
         done += count;
       }

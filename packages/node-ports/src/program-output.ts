@@ -1,6 +1,6 @@
-import { fstatSync, writeSync } from 'node:fs';
 import { isatty } from 'node:tty';
 import { getSystemErrorMap } from 'node:util';
+import { lastWords } from './blocking-calls.ts';
 import { endBySignal } from './end-by-signal.ts';
 
 const columnsDefault = 80;
@@ -87,7 +87,8 @@ export class ProgramOutput {
   #writeNow(data: string | Uint8Array): void {
     const bytes = typeof data === 'string' ? Buffer.from(data) : data;
     try {
-      for (let position = 0; position < bytes.length; ) position += writeSync(this.#descriptor, bytes, position);
+      for (let position = 0; position < bytes.length; )
+        position += lastWords.writeSync(this.#descriptor, bytes, position);
     } catch (error) {
       this.#fail(error as NodeJS.ErrnoException);
     }
@@ -99,7 +100,7 @@ export class ProgramOutput {
     if (this.#descriptor === 2) return;
     const reason = getSystemErrorMap().get(errno)?.[1] ?? message;
     try {
-      writeSync(2, `Error: write /dev/stdout: ${reason}\n`);
+      lastWords.writeSync(2, `Error: write /dev/stdout: ${reason}\n`);
     } catch {
       // Standard error is gone too.
     }
@@ -109,7 +110,7 @@ export class ProgramOutput {
 
 function isFile(descriptor: number): boolean {
   try {
-    const stats = fstatSync(descriptor);
+    const stats = lastWords.fstatSync(descriptor);
     return stats.isFile() || stats.isCharacterDevice();
   } catch {
     return false;

@@ -3,6 +3,7 @@ import { listMarkdown, readSteps } from '@quorate/documents';
 import { generate } from '@quorate/protogen';
 import { describe, expect, it } from 'vitest';
 import { openRepository } from './repository/repository.ts';
+import { blockingCalls } from './rules/blocking-calls.ts';
 import { forbiddenInCore } from './rules/forbidden-in-core.ts';
 import { generatedCode } from './rules/generated-code.ts';
 import { internalEntryPoints } from './rules/internal-entry-points.ts';
@@ -25,6 +26,10 @@ describe('in this repository', () => {
 
   it('the core packages leave time, randomness, disk and network to their ports', () => {
     expect(forbiddenInCore(repository)).toEqual([]);
+  });
+
+  it('a member blocks its thread only with the calls that are listed', () => {
+    expect(blockingCalls(repository)).toEqual([]);
   });
 
   it('timers whose delay may be longer than 24.8 days are set with a clock', () => {

@@ -6,8 +6,8 @@ import { type Done, subjectOf } from '../audit/request-subject.ts';
 import type { TracedCall } from '../tracing/traced-call.ts';
 import type { CallIdentity } from './call-identity.ts';
 
-/** Takes the outcome of an operation. */
-export type Recording = (error: unknown, result?: unknown) => void;
+/** Takes the outcome of an operation. Returns a promise if a stream must not send it yet. A unary call holds its own. */
+export type Recording = (error: unknown, result?: unknown) => Promise<void> | undefined;
 
 type Gate = (call: Call, raw?: Uint8Array) => unknown;
 
@@ -112,9 +112,10 @@ export class CallRecord {
       if (method !== this.#row) {
         if (row.entry) this.#steps.push(done);
         if (this.#isLasting && !this.#told && error === undefined) this.tell(undefined);
-      } else if (this.#isLasting) this.tell(error, done);
+      } else if (this.#isLasting) return this.tell(error, done);
       // A write is answered from within the pipeline, and counts even if its client has given up.
       else if (!this.#row.isShort) this.#end(error, done);
+      return undefined;
     };
   }
 
@@ -126,19 +127,20 @@ export class CallRecord {
     this.#hasEnded = true;
     const { code, message } = error === undefined ? { code: StatusCode.OK, message: '' } : toEtcdError(error);
     const isNews = code > StatusCode.Canceled && message !== (this.#told as Error | undefined)?.message;
-    if (!this.#told || isNews) this.tell(error, done);
+    const written = !this.#told || isNews ? this.tell(error, done) : undefined;
+    if (written !== undefined) this.#call.holdResponse?.(written);
     this.trace?.end(code, message);
   }
 
   /** Writes a line. Its user is the one that was identified, even if the request has since ended its token. */
-  tell(error: unknown, done: Done = { row: this.#row, request: this.request }): void {
+  tell(error: unknown, done: Done = { row: this.#row, request: this.request }): Promise<void> | undefined {
     const { auditLog, identity } = this.#options;
     this.#told = error ?? true;
-    if (auditLog === undefined) return;
+    if (auditLog === undefined) return undefined;
     const about = subjectOf(done, this.#steps);
     const user = this.#call.user ?? identity.nameOf(this.#call);
-    if (typeof user === 'string') auditLog.write(this.#call, user, error, about);
-    else void user.then((name) => auditLog.write(this.#call, name, error, about));
+    if (typeof user === 'string') return auditLog.write(this.#call, user, error, about);
+    return user.then((name) => auditLog.write(this.#call, name, error, about));
   }
 }
 

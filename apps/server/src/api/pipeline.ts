@@ -179,13 +179,15 @@ export class Operation<Request> implements WriteListener<unknown> {
       else this.failed(new AuthError('old-revision'));
       return;
     }
-    this.#recording?.(undefined, result);
-    this.#work.applied(result);
+    const recorded = this.#recording?.(undefined, result);
+    if (recorded === undefined) this.#work.applied(result);
+    else void recorded.then(() => this.#work.applied(result));
   }
 
   failed(error: unknown): void {
-    this.#recording?.(error);
-    this.#work.failed(error);
+    const recorded = this.#recording?.(error);
+    if (recorded === undefined) this.#work.failed(error);
+    else void recorded.then(() => this.#work.failed(error));
   }
 
   #maySeeAll(): boolean {

@@ -6,7 +6,7 @@ import type { LogOutput } from '../logging/line-writer.ts';
 /** Longest recorded address of a client that another member reports, in characters. */
 const addressLengthMax = 128;
 
-/** A file with one JSON line per request. Each is written at once, so that no response can leave before it. */
+/** A file or a pipe with one JSON line per request. A response leaves after its line, unless the reader is stuck. */
 export class AuditLog {
   readonly #output: GapRecorder;
   readonly #nowMs: () => number;
@@ -29,8 +29,11 @@ export class AuditLog {
     return this.#output.isLosing;
   }
 
-  /** `about` has the keys, leases, users or roles that the request concerned. Never values, passwords or tokens. */
-  write(call: Call, user: string, error: unknown, about: object): void {
+  /**
+   * `about` has the keys, leases, users or roles that the request concerned. Never values, passwords or tokens. Returns
+   * a promise if the response has to wait.
+   */
+  write(call: Call, user: string, error: unknown, about: object): Promise<void> | undefined {
     const { service, method } = call.method;
     const line = {
       ts: new Date(this.#nowMs()).toISOString(),
@@ -43,6 +46,7 @@ export class AuditLog {
       ...about,
     };
     this.#output.write(`${JSON.stringify(line)}\n`);
+    return this.#output.written();
   }
 
   close(): void {

@@ -1,6 +1,6 @@
-import { readFileSync } from 'node:fs';
 import { AuthError, type Caller, type SignedTokens } from '@quorate/auth';
 import { parseGoDuration } from '@quorate/go-duration';
+import { startupFiles } from '@quorate/node-ports/internal/blocking';
 import { type Logger, RepeatedWarning } from '@quorate/ports';
 import type { ReadFile } from '../tls/tls-material.ts';
 import { signToken, verifyToken } from './json-web-token.ts';
@@ -26,7 +26,7 @@ interface Verified {
 export function jwtTokens(
   options: ReadonlyMap<string, string>,
   logger: Logger,
-  readFile: ReadFile = readFileSync,
+  readFile: ReadFile = startupFiles.readFileSync,
 ): SignedTokens {
   const read = (path = '') => (path === '' ? Buffer.alloc(0) : Buffer.from(readFile(path)));
   const method = options.get('sign-method') ?? '';

@@ -15,8 +15,8 @@ import { supportMethods } from '../api/support-methods.ts';
 import { usageMethod } from '../api/usage-method.ts';
 import { AuditLog } from '../audit/audit-log.ts';
 import type { ServerConfig } from '../config/server-config.ts';
+import { openLogFile } from '../logging/open-log-output.ts';
 import type { RootLogger } from '../logging/root-logger.ts';
-import { RotatingFile } from '../logging/rotating-file.ts';
 import { absentMetrics } from '../metrics/absent-metrics.ts';
 import { backupMetrics } from '../metrics/backup-metrics.ts';
 import { certificateMetrics } from '../metrics/certificate-metrics.ts';
@@ -70,7 +70,7 @@ export async function offerServices(
   const quotaBytes = config.quotaBackendBytes ?? Number.POSITIVE_INFINITY;
   const auditLog =
     config.auditLog &&
-    new AuditLog(new RotatingFile(config.auditLog.path, config.auditLog.rotation), log.named('audit/audit-log.ts'));
+    new AuditLog(openLogFile(config.auditLog.path, config.auditLog.rotation), log.named('audit/audit-log.ts'));
   const activity = new Activity(clock, (id) => member.state.lessor.lookup(id)?.keys.size);
   const logger = log.named('api/etcd-backend.ts');
   const identity = new CallIdentity(member, config.clientTls.clientCertAuth, logger);

@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { startupFiles } from '@quorate/node-ports/internal/blocking';
 import { accessFlags } from './access-flags.ts';
 import { ConfigError, type ConfigNotice } from './config-error.ts';
 import { type FlagKind, FlagValueError } from './flag-kind.ts';
@@ -18,7 +18,7 @@ const otherVariables = new Set(['ETCD_CONFIG_FILE', 'ETCD_UNSUPPORTED_ARCH', 'ET
  * name of a folder that exists. etcd creates folders with quotes in their names, and the data is there.
  */
 function isLiteral(name: FlagName, text: string): boolean {
-  if (name === 'data-dir' || name === 'wal-dir') return existsSync(text);
+  if (name === 'data-dir' || name === 'wal-dir') return startupFiles.existsSync(text);
   return isSecret(name) && name !== 'discovery-token';
 }
 

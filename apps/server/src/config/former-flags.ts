@@ -1,5 +1,5 @@
-import { existsSync } from 'node:fs';
 import { parseBoolean } from '@quorate/node-ports';
+import { startupFiles } from '@quorate/node-ports/internal/blocking';
 import { ConfigError, type ConfigNotice } from './config-error.ts';
 import { type FeatureGate, parseGatePairs } from './feature-gates.ts';
 import { type FlagKind, flag } from './flag-kind.ts';
@@ -112,7 +112,7 @@ export function refuseRemovedBootstrap(settings: readonly FormerSetting[], walDi
   for (const { name, value, written } of settings) {
     const instead = name === 'discovery' ? '--initial-cluster or --discovery-endpoints' : 'grpc-proxy or gateway';
     const isUsed = name === 'discovery' ? value !== '' : name === 'proxy' && value !== '' && value !== 'off';
-    if (isUsed && !existsSync(walDir)) {
+    if (isUsed && !startupFiles.existsSync(walDir)) {
       throw new ConfigError('invalid', `${written} needs the v2 API, which has been removed; use ${instead} instead`);
     }
   }

@@ -1,4 +1,6 @@
-import type { LogOutput } from './line-writer.ts';
+import { sleepAtExit } from '@quorate/node-ports/internal/blocking';
+import { Backlog, type Chunk } from './backlog.ts';
+import type { LogOutput, Loss, Outcome } from './line-writer.ts';
 
 /** Lines that an output has lost in a row. */
 export interface Gap {
@@ -19,12 +21,42 @@ export interface GapOptions {
 /** Time between attempts to record a gap while nothing else is written, in milliseconds. */
 const retryMs = 1_000;
 
-/** Counts the lines that an output loses. Once it works again, the first line in it says what is missing. */
+/** How long anybody waits for a line, in milliseconds. A reader that takes nothing for so long is stuck. */
+const waitMsMax = 1_000;
+
+/** Time between attempts to write to a reader that is slow, and to one that is stuck, in milliseconds. */
+const [slowPollMs, stuckPollMs] = [1, 50];
+
+/** Chunks written in one turn of the event loop: a megabyte. */
+const chunksPerTurn = 256;
+
+/** How long the end of the process waits for readers, in milliseconds. Until then it keeps its ports and locks. */
+const lastWordsMsMax = 10_000;
+
+/** The recorders whose readers have not taken everything. */
+const behind = new Set<GapRecorder>();
+
+/** Blocks until the readers of all logs have taken the lines that wait for them. `process.exit` calls it by itself. */
+export function writeLastWords(): void {
+  for (const untilMs = performance.now() + lastWordsMsMax; behind.size > 0 && performance.now() < untilMs; ) {
+    for (const recorder of behind) recorder.resume();
+    if (behind.size > 0) sleepAtExit(slowPollMs);
+  }
+  behind.clear();
+}
+
+/**
+ * Passes lines to an output in order, and keeps them while its reader pauses. Counts the lines that are lost, because
+ * the output fails or too many wait. Once it works again, the first line in it says what is missing.
+ */
 export class GapRecorder {
   readonly #output: LogOutput;
   readonly #options: GapOptions;
+  readonly #backlog = new Backlog();
+  /** What the output has taken only in part, and since when. With `gap`, that is the line about this gap. */
+  #paused: { readonly sinceMs: number; readonly chunk?: Chunk; readonly gap?: Gap } | undefined;
   #gap: Gap | undefined;
-  #retry: NodeJS.Timeout | undefined;
+  #timer: NodeJS.Timeout | undefined;
   #lostLines = 0;
   #isClosed = false;
 
@@ -38,42 +70,113 @@ export class GapRecorder {
     return this.#lostLines;
   }
 
-  /** Whether the output has taken nothing since it lost a line. */
+  /** Whether the output has taken nothing since it lost a line, or its reader is stuck. */
   get isLosing(): boolean {
-    return this.#gap !== undefined;
+    return this.#gap !== undefined || this.#isStuck;
+  }
+
+  get #isStuck(): boolean {
+    return this.#paused !== undefined && performance.now() - this.#paused.sinceMs >= waitMsMax;
   }
 
   /** Writes whole lines. After `close`, the descriptor may belong to another file, so they are dropped. */
   write(lines: string): void {
     if (this.#isClosed) return;
-    const open = this.#recordGap();
-    const loss = open === undefined ? this.#output.write(lines) : { ...open, lines: lines.split('\n').length - 1 };
-    if (typeof loss !== 'object') return;
+    for (const chunk of this.#backlog.add(lines)) this.#end(chunk, lossOf(chunk, 'its reader does not keep up'));
+    if (!behind.has(this)) this.resume();
+  }
+
+  /** Resolves when the lines so far are written or lost, or after a second. Undefined if there is no reason to wait. */
+  written(): Promise<void> | undefined {
+    const last = this.#backlog.chunks.at(-1) ?? this.#paused?.chunk;
+    if (last === undefined || this.#isStuck) return undefined;
+    last.written ??= Promise.withResolvers();
+    return last.written.promise;
+  }
+
+  /** Writes what the output takes without waiting, and tries again later if something is left. */
+  resume(): void {
+    const paused = this.#paused;
+    const outcome = paused && this.#output.resume?.();
+    if (paused !== undefined && outcome !== 'paused') this.#note(outcome, paused);
+    for (let count = 0; count < chunksPerTurn && this.#paused === undefined && this.#writeNext(); count++);
+    this.#schedule();
+  }
+
+  /** Lines that wait are still written. */
+  close(): void {
+    if (this.#isClosed) return;
+    this.#isClosed = true;
+    this.resume();
+  }
+
+  /** Returns whether there may be more to write. */
+  #writeNext(): boolean {
+    const gap = this.#gap;
+    let failure: Loss | undefined;
+    if (gap !== undefined) {
+      this.#gap = undefined;
+      const outcome = this.#output.write(this.#options.lineFor(gap)) ?? undefined;
+      this.#note(outcome, { gap });
+      if (outcome === 'paused') return false;
+      failure = outcome;
+    }
+    const chunk = this.#backlog.take();
+    if (chunk === undefined) return false;
+    this.#note(failure ? lossOf(chunk, gap?.error ?? '') : (this.#output.write(chunk.text) ?? undefined), { chunk });
+    return this.#backlog.chunks.length > 0;
+  }
+
+  #note(outcome: Outcome, { chunk, gap }: { readonly chunk?: Chunk; readonly gap?: Gap }): void {
+    this.#paused = undefined;
+    if (outcome === 'paused')
+      this.#paused = { sinceMs: performance.now(), ...(chunk && { chunk }), ...(gap && { gap }) };
+    else if (chunk !== undefined) this.#end(chunk, outcome);
+    else if (gap !== undefined && outcome !== undefined)
+      this.#gap = { ...gap, lines: gap.lines + (this.#gap?.lines ?? 0) };
+  }
+
+  #end(chunk: Chunk, loss: Loss | undefined): void {
+    chunk.written?.resolve();
+    if (loss === undefined) return;
+    const open = this.#gap;
     this.#lostLines += loss.lines;
     this.#gap = {
       lines: (open?.lines ?? 0) + loss.lines,
       since: open?.since ?? new Date().toISOString(),
       error: loss.error,
     };
-    if (open !== undefined) return;
-    this.#retry = setInterval(() => this.#recordGap(), retryMs).unref();
-    this.#options.warn(loss.error);
+    if (open === undefined && this.#paused?.gap === undefined) this.#options.warn(loss.error);
   }
 
-  close(): void {
-    if (this.#isClosed) return;
-    this.#isClosed = true;
-    this.#recordGap();
-    clearInterval(this.#retry);
-    this.#output.close();
+  #schedule(): void {
+    const isBehind = this.#paused !== undefined || this.#backlog.chunks.length > 0;
+    if (!isBehind && this.#gap === undefined && this.#timer === undefined && !this.#isClosed) return;
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+    if (isBehind) {
+      // Before all other listeners, since one of them may replace the process.
+      if (!process.listeners('exit').includes(writeLastWords)) process.prependListener('exit', writeLastWords);
+      behind.add(this);
+      this.#endLongWaits();
+      this.#timer = setTimeout(() => this.resume(), this.#isStuck ? stuckPollMs : slowPollMs).unref();
+      return;
+    }
+    behind.delete(this);
+    if (this.#isClosed) this.#output.close();
+    else if (this.#gap !== undefined) this.#timer = setTimeout(() => this.resume(), retryMs).unref();
   }
 
-  /** Returns the gap if it still cannot be recorded. */
-  #recordGap(): Gap | undefined {
-    if (this.#gap === undefined || typeof this.#output.write(this.#options.lineFor(this.#gap)) === 'object')
-      return this.#gap;
-    clearInterval(this.#retry);
-    this.#gap = undefined;
-    return undefined;
+  #endLongWaits(): void {
+    const dueMs = this.#isStuck ? Number.POSITIVE_INFINITY : performance.now() - waitMsMax;
+    for (const chunk of [this.#paused?.chunk, ...this.#backlog.chunks]) {
+      if (chunk === undefined) continue;
+      if (chunk.sinceMs > dueMs) return;
+      chunk.written?.resolve();
+    }
   }
+}
+
+function lossOf({ text }: Chunk, error: string): Loss {
+  return { lines: text.split('\n').length - 1, error };
 }

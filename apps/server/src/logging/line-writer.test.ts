@@ -25,30 +25,25 @@ function readAll(): string {
 
 describe('lines to a pipe', () => {
   it('arrive complete and in order', () => {
-    const writer = new LineWriter(pipe);
+    const writer = new LineWriter(() => pipe);
     writer.write('one\n');
     writer.write('zwei ☃\n');
     expect(readAll()).toBe('one\nzwei ☃\n');
   });
 
-  it('that nobody reads are dropped, and the next one starts on a new line', () => {
-    const writer = new LineWriter(pipe);
-    const long = `${'x'.repeat(50_000)}\n`;
-    expect(writer.write(long)).toBeUndefined();
-    expect(writer.write(`fits\n${long}lost\n`)).toEqual({ lines: 2, error: expect.stringContaining('EAGAIN') });
-    for (let n = 0; n < 1_000; n++) writer.write(`dropped ${n}\n`);
+  it('that is full are continued when there is room', () => {
+    const writer = new LineWriter(() => pipe);
+    const long = `${'x'.repeat(100_000)}\n`;
+    expect([writer.write(long), writer.resume()]).toEqual(['paused', 'paused']);
     const before = readAll();
-    expect(before.startsWith(long)).toBe(true);
-    expect(before).not.toContain('dropped');
-    writer.write('after\n');
-    writer.write('and on\n');
-    expect(readAll()).toBe('\nafter\nand on\n');
+    expect(writer.resume()).toBeUndefined();
+    expect(before + readAll()).toBe(long);
   });
 
   it('that has been closed are dropped', () => {
     const closed = openSync(join(folder, 'file'), 'w');
     closeSync(closed);
-    expect(() => new LineWriter(closed).write('line\n')).not.toThrow();
+    expect(() => new LineWriter(() => closed).write('line\n')).not.toThrow();
   });
 });
 
@@ -57,13 +52,15 @@ it('a file that runs out of room keeps whole lines only', () => {
   const program = `
     import { openSync } from 'node:fs';
     import { LineWriter } from '${new URL('line-writer.ts', import.meta.url)}';
-    const writer = new LineWriter(openSync(process.argv[1], 'a'), true);
+    const file = openSync(process.argv[1], 'a');
+    const writer = new LineWriter(() => file, true);
     console.log(writer.write('one\\n' + 'x'.repeat(2_000) + '\\n').lines, writer.write('two\\n'));`;
   const limited = [
     '-c',
     'ulimit -f 1 && exec "$@"',
     'sh',
     process.execPath,
+    '--conditions=@quorate/source',
     '--input-type=module',
     '-e',
     program,

@@ -1,4 +1,5 @@
-import { fstatSync, ftruncateSync, writeSync } from 'node:fs';
+import { constants } from 'node:fs';
+import { logFiles } from '@quorate/node-ports/internal/blocking';
 
 /** Lines that were not written, or only in part. */
 export interface Loss {
@@ -7,77 +8,78 @@ export interface Loss {
   readonly error: string;
 }
 
-/** A destination for whole lines. Writes are synchronous, so that everything logged before a crash is preserved. */
+/** Nothing if all lines were written. `paused` if the reader has no room, and the output keeps the rest for later. */
+export type Outcome = Loss | 'paused' | undefined;
+
+/** A destination for whole lines. It writes at once what it can, so that a crash loses nothing, and never waits. */
 export interface LogOutput {
-  /** Returns a `Loss` if not all lines were written. */
+  /** After `paused`, call `resume` until it returns something else. */
   // biome-ignore lint/suspicious/noConfusingVoidType: an output that cannot fail returns nothing.
-  write(lines: string): Loss | void;
+  write(lines: string): Outcome | void;
+  resume?(): Outcome;
   close(): void;
 }
 
-/**
- * How often a write to a full pipe is retried, one millisecond apart. A reader may be slow for a moment, but one that
- * reads nothing for a second is stuck, and the member must not wait for it any longer.
- */
-const fullPipeRetriesMax = 1_000;
+const { O_APPEND, O_CREAT, O_NOCTTY, O_NONBLOCK, O_WRONLY } = constants;
+
+/** The flags with which a log is opened. If it is a pipe or a terminal, neither that nor a write waits for its reader. */
+export const appending: number = O_WRONLY | O_CREAT | O_APPEND | O_NONBLOCK | O_NOCTTY;
 
 const newline = 0x0a;
 
-const pause = new Int32Array(new SharedArrayBuffer(4));
-
-/**
- * Writes whole lines to a file descriptor, synchronously. While the reader of a pipe is stuck, lines are dropped
- * without waiting. The first line that fits again starts on a new line.
- */
+/** Writes whole lines to a file, or to a descriptor that does not block. After a loss, it starts on a new line. */
 export class LineWriter {
-  readonly #descriptor: number;
+  readonly #descriptor: () => number;
   readonly #isOwnFile: boolean;
-  #isStuck = false;
   /** Whether the last line was cut off in the middle. */
   #isTorn = false;
+  #bytes: Uint8Array = new Uint8Array();
+  #written = 0;
 
-  /** @param isOwnFile whether nobody else appends to it, so that a line that was cut off can be removed */
-  constructor(descriptor: number, isOwnFile = false) {
+  /**
+   * @param descriptor throws like a write while it cannot be opened
+   * @param isOwnFile whether nobody else appends to it, so that a line that was cut off can be removed
+   */
+  constructor(descriptor: () => number, isOwnFile = false) {
     this.#descriptor = descriptor;
     this.#isOwnFile = isOwnFile;
   }
 
-  write(lines: string): Loss | undefined {
-    const start = this.#isTorn ? 1 : 0;
-    const bytes = Buffer.from(this.#isTorn ? `\n${lines}` : lines);
-    const { written, error } = this.#writeSome(bytes);
-    this.#isStuck = error !== undefined;
-    if (error === undefined) {
-      this.#isTorn = false;
-      return undefined;
-    }
-    const whole = bytes.subarray(0, written).lastIndexOf(newline) + 1;
-    if (written > 0) this.#isTorn = written > whole && !this.#removeLast(written - whole);
-    return { lines: bytes.subarray(Math.max(whole, start)).filter((byte) => byte === newline).length, error };
+  write(lines: string): Outcome {
+    this.#bytes = Buffer.from(this.#isTorn ? `\n${lines}` : lines);
+    this.#written = 0;
+    return this.resume();
   }
 
   /** A full disk, or a pipe that nobody reads any more, is no reason to stop the member. */
-  #writeSome(bytes: Uint8Array): { written: number; error?: string } {
-    let written = 0;
-    let retries = 0;
-    while (written < bytes.length) {
-      try {
-        written += writeSync(this.#descriptor, bytes, written);
-      } catch (error) {
-        const { code, message } = error as NodeJS.ErrnoException;
-        if (code !== 'EAGAIN' || this.#isStuck || ++retries > fullPipeRetriesMax) return { written, error: message };
-        Atomics.wait(pause, 0, 0, 1);
-      }
+  resume(): Outcome {
+    const bytes = this.#bytes;
+    try {
+      while (this.#written < bytes.length)
+        this.#written += logFiles.writeSync(this.#descriptor(), bytes, this.#written);
+      this.#isTorn = false;
+      return undefined;
+    } catch (error) {
+      const { code, message } = error as NodeJS.ErrnoException;
+      // The second means that a named pipe has not had a reader yet.
+      if (code === 'EAGAIN' || code === 'ENXIO') return 'paused';
+      const start = this.#isTorn ? 1 : 0;
+      const written = this.#written;
+      const whole = bytes.subarray(0, written).lastIndexOf(newline) + 1;
+      if (written > 0) this.#isTorn = written > whole && !this.#removeLast(written - whole);
+      return {
+        lines: bytes.subarray(Math.max(whole, start)).filter((byte) => byte === newline).length,
+        error: message,
+      };
     }
-    return { written };
   }
 
   /** Half a line would stop programs that read the file as JSON. Returns false if the bytes stay. */
   #removeLast(bytes: number): boolean {
     try {
-      const file = fstatSync(this.#descriptor);
+      const file = logFiles.fstatSync(this.#descriptor());
       if (!this.#isOwnFile || !file.isFile() || file.size < bytes) return false;
-      ftruncateSync(this.#descriptor, file.size - bytes);
+      logFiles.ftruncateSync(this.#descriptor(), file.size - bytes);
       return true;
     } catch {
       return false;

@@ -1,5 +1,4 @@
-import { execFileSync } from 'node:child_process';
-import { closeSync, constants, mkdtempSync, openSync, readdirSync, rmSync } from 'node:fs';
+import fs, { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
@@ -74,13 +73,12 @@ it('outputs that are all full do not warn each other for ever', () => {
 it('lost lines do not rotate the file, which would remove old ones', () => {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-log-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  execFileSync('mkfifo', [join(folder, 'q.log')]);
-  const reader = openSync(join(folder, 'q.log'), constants.O_RDONLY | constants.O_NONBLOCK);
   const rotation = { sizeBytesMax: 10, ageDaysMax: 0, backupsMax: 1, localTime: false, compress: false };
   const file = new RotatingFile(join(folder, 'q.log'), rotation);
-  closeSync(reader);
-  const loss = { lines: 2, error: 'EPIPE: broken pipe, write' };
-  for (let n = 0; n < 3; n++) expect(file.write('one line\nanother\n')).toEqual(loss);
+  using _ = vi.spyOn(fs, 'writeSync').mockImplementation(() => {
+    throw new Error(error);
+  });
+  for (let n = 0; n < 3; n++) expect(file.write('one line\nanother\n')).toEqual({ lines: 2, error });
   file.close();
   expect(readdirSync(folder)).toEqual(['q.log']);
 });

@@ -1,7 +1,7 @@
 import type { LogFields, Logger } from '@quorate/ports';
 import type { LogSettings } from '../config/server-config.ts';
 import { withoutSecrets } from '../config/without-secrets.ts';
-import { GapRecorder } from './gap-recorder.ts';
+import { type Gap, GapRecorder } from './gap-recorder.ts';
 import type { LogOutput } from './line-writer.ts';
 import { formatConsole, formatJson, type Level, type LogEntry, levelOrder } from './log-line.ts';
 import { openLogOutput } from './open-log-output.ts';
@@ -67,13 +67,15 @@ export function createLog(
   const format = (entry: LogEntry) => withoutSecrets(formatted(entry));
   const warning = (message: string, fields: LogFields) =>
     format({ level: 'warn', timeMicroseconds: clockMicroseconds(), caller: 'logging/root-logger.ts', message, fields });
+  const lineFor = (gap: Gap) => warning('log lines were lost', { ...gap });
+  const toSpare = spare && new GapRecorder(spare, { lineFor, warn() {} });
   const recorders: readonly GapRecorder[] = outputs.map(
     (output, index) =>
       new GapRecorder(output, {
-        lineFor: (gap) => warning('log lines were lost', { ...gap }),
+        lineFor,
         warn(error) {
           const line = warning('a log output is losing lines', { output: settings.outputs?.[index], error });
-          for (const other of [...recorders.toSpliced(index, 1), spare]) other?.write(line);
+          for (const other of [...recorders.toSpliced(index, 1), toSpare]) other?.write(line);
         },
       }),
   );

@@ -1,62 +1,55 @@
-import {
-  closeSync,
-  existsSync,
-  fstatSync,
-  openSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
-import { basename, dirname, extname, join } from 'node:path';
-import { gzipSync } from 'node:zlib';
+import { logFiles } from '@quorate/node-ports/internal/blocking';
 import type { LogRotation } from '../config/server-config.ts';
-import { LineWriter, type LogOutput, type Loss } from './line-writer.ts';
-
-const dayMs = 86_400_000;
+import { appending, LineWriter, type LogOutput, type Outcome } from './line-writer.ts';
+import { rotatedPath, tidyRotatedFiles } from './rotated-files.ts';
 
 /**
  * A log file that is renamed before it exceeds its maximum size. The new name contains the time
- * (`quorate-2026-01-02T03-04-05.678.log`). Old files are removed by number and age. If the file is deleted, it is
- * created again.
+ * (`quorate-2026-01-02T03-04-05.678.log`). Old files are compressed and removed in the background. If the file is
+ * deleted, it is created again.
  */
 export class RotatingFile implements LogOutput {
+  /** Resolves when the old files of all rotations so far are compressed or removed. */
+  tidied: Promise<void> = Promise.resolve();
   readonly #path: string;
   readonly #rotation: LogRotation;
   readonly #nowMs: () => number;
   #descriptor: number;
   #writer: LineWriter;
   #size: number;
+  #isTidyingDue = false;
 
   constructor(path: string, rotation: LogRotation, nowMs: () => number = Date.now) {
     this.#path = path;
     this.#rotation = rotation;
     this.#nowMs = nowMs;
-    this.#descriptor = openSync(path, 'a', 0o600);
-    this.#writer = new LineWriter(this.#descriptor, true);
-    this.#size = fstatSync(this.#descriptor).size;
+    this.#descriptor = logFiles.openSync(path, appending, 0o600);
+    this.#writer = new LineWriter(() => this.#descriptor, true);
+    this.#size = logFiles.fstatSync(this.#descriptor).size;
   }
 
-  write(lines: string): Loss | undefined {
+  write(lines: string): Outcome {
     try {
       // Lines would still be accepted, and nobody could read them.
-      const file = fstatSync(this.#descriptor);
+      const file = logFiles.fstatSync(this.#descriptor);
       if (file.nlink === 0 && file.isFile()) this.#open();
     } catch (error) {
       return { lines: lines.split('\n').length - 1, error: `the file was deleted: ${(error as Error).message}` };
     }
     const length = Buffer.byteLength(lines);
     if (this.#size > 0 && this.#size + length > this.#rotation.sizeBytesMax) this.#putAside();
-    const loss = this.#writer.write(lines);
+    const outcome = this.#writer.write(lines);
     // Lost lines must not count, or empty files would take the place of the old ones.
-    if (loss === undefined) this.#size += length;
-    return loss;
+    if (outcome === undefined) this.#size += length;
+    return outcome;
+  }
+
+  resume(): Outcome {
+    return this.#writer.resume();
   }
 
   close(): void {
-    closeSync(this.#descriptor);
+    logFiles.closeSync(this.#descriptor);
   }
 
   /**
@@ -67,68 +60,40 @@ export class RotatingFile implements LogOutput {
     // Whether or not this succeeds, the next attempt follows after another full file.
     this.#size = 0;
     try {
-      const backup = this.#freeBackupPath();
-      // The file is missing if the previous attempt failed after renaming it.
-      const isThere = existsSync(this.#path);
-      if (isThere) renameSync(this.#path, backup);
+      // The file is missing if the previous attempt failed after renaming it. A link or a pipe that has taken its place
+      // stays where it is.
+      if (kindOf(this.#path)?.isFile()) logFiles.renameSync(this.#path, this.#freePath());
       this.#open();
-      if (isThere && this.#rotation.compress) compress(backup);
-      this.#removeOld();
     } catch {
       // There is no other place to report the error.
+      return;
     }
+    if (this.#isTidyingDue) return;
+    this.#isTidyingDue = true;
+    this.tidied = this.tidied.then(() => {
+      this.#isTidyingDue = false;
+      return tidyRotatedFiles(this.#path, this.#rotation, this.#nowMs());
+    });
   }
 
   /** The old file is only closed once the new one is open. Otherwise its descriptor could soon be the database's. */
   #open(): void {
-    const descriptor = openSync(this.#path, 'a', 0o600);
-    closeSync(this.#descriptor);
+    const descriptor = logFiles.openSync(this.#path, appending, 0o600);
+    logFiles.closeSync(this.#descriptor);
     this.#descriptor = descriptor;
-    this.#writer = new LineWriter(descriptor, true);
-    this.#size = fstatSync(descriptor).size;
+    this.#writer = new LineWriter(() => descriptor, true);
+    this.#size = kindOf(this.#path)?.isFile() ? logFiles.fstatSync(descriptor).size : 0;
   }
 
   /** Two rotations in the same millisecond must not overwrite each other's file. */
-  #freeBackupPath(): string {
-    const taken = new Set(readdirSync(dirname(this.#path)));
+  #freePath(): string {
     for (let atMs = this.#nowMs(); ; atMs++) {
-      const name = this.#backupName(atMs);
-      if (!taken.has(name) && !taken.has(`${name}.gz`)) return join(dirname(this.#path), name);
+      const path = rotatedPath(this.#path, atMs, this.#rotation.localTime);
+      if (kindOf(path) === undefined && kindOf(`${path}.gz`) === undefined) return path;
     }
-  }
-
-  #backupName(atMs: number): string {
-    const offsetMs = this.#rotation.localTime ? new Date(atMs).getTimezoneOffset() * 60_000 : 0;
-    const stamp = new Date(atMs - offsetMs).toISOString().slice(0, -1).replaceAll(':', '-');
-    const extension = extname(this.#path);
-    return `${basename(this.#path, extension)}-${stamp}${extension}`;
-  }
-
-  #removeOld(): void {
-    const { backupsMax, ageDaysMax } = this.#rotation;
-    const folder = dirname(this.#path);
-    const extension = extname(this.#path);
-    const prefix = `${basename(this.#path, extension)}-`;
-    const backups = readdirSync(folder)
-      .filter((name) => name.startsWith(prefix) && /^\d{4}-\d\d-\d\dT/.test(name.slice(prefix.length)))
-      .sort()
-      .reverse();
-    backups.forEach((name, index) => {
-      const tooMany = backupsMax > 0 && index >= backupsMax;
-      const tooOld = ageDaysMax > 0 && this.#nowMs() - statSync(join(folder, name)).mtimeMs > ageDaysMax * dayMs;
-      if (tooMany || tooOld) rmSync(join(folder, name));
-    });
   }
 }
 
-/** Compresses a rotated file. If there is no room for the compressed file, the original is kept. */
-function compress(path: string): void {
-  const compressed = `${path}.gz`;
-  try {
-    writeFileSync(compressed, gzipSync(readFileSync(path)), { mode: 0o600 });
-  } catch {
-    rmSync(compressed, { force: true });
-    return;
-  }
-  rmSync(path);
+function kindOf(path: string) {
+  return logFiles.lstatSync(path, { throwIfNoEntry: false });
 }

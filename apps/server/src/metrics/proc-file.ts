@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { kernelFiles } from '@quorate/node-ports/internal/blocking';
 
 /** The kernel's data about this process; zeros if there is no /proc. */
 export interface ProcessFacts {
@@ -14,7 +14,7 @@ export interface ProcessFacts {
 
 function read(path: string): string {
   try {
-    return readFileSync(path, 'utf8');
+    return kernelFiles.readFileSync(path, 'utf8');
   } catch {
     // Not on Linux, or in a locked-down container. The values are then zero.
     return '';
@@ -25,7 +25,7 @@ function read(path: string): string {
 function countOpenFiles(): number {
   const path = '/proc/self/fd';
   try {
-    return statSync(path).size || readdirSync(path).length;
+    return kernelFiles.statSync(path).size || kernelFiles.readdirSync(path).length;
   } catch {
     return 0;
   }

@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { startupFiles } from '@quorate/node-ports/internal/blocking';
 
 /**
  * Node's exit waits for its threads, so it never ends while a call hangs in a file system, such as a backup folder
@@ -10,7 +10,7 @@ export function exitDespiteHungFiles(): void {
     const { execPath, execArgv, argv, env } = process;
     const isWaiting = process.getActiveResourcesInfo().some((name) => /^(FSReq|CloseReq|MessagePort)/.test(name));
     // An upgrade may have removed them.
-    if (!isWaiting || ![execPath, argv[1] ?? ''].every(existsSync)) return;
+    if (!isWaiting || ![execPath, argv[1] ?? ''].every(startupFiles.existsSync)) return;
     process.execve?.(execPath, [execPath, ...execArgv, ...argv.slice(1)], { ...env, QUORATE_EXIT_STATUS: `${status}` });
   });
 }

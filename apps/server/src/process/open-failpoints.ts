@@ -1,6 +1,6 @@
-import { writeSync } from 'node:fs';
 import { FailpointServer, FailpointSet } from '@quorate/failpoints';
 import { NodeClock, NodeRandom } from '@quorate/node-ports';
+import { lastWords } from '@quorate/node-ports/internal/blocking';
 import type { Failpoints } from '@quorate/ports';
 import type { RootLogger } from '../logging/root-logger.ts';
 import { crashStatus } from './guard-process.ts';
@@ -41,7 +41,7 @@ export async function openFailpoints(environment: NodeJS.ProcessEnv, log: RootLo
 /** Bypasses the log, because the process may end before the log is written. */
 function printNow(line: string): void {
   try {
-    writeSync(standardError, `${line}\n`);
+    lastWords.writeSync(standardError, `${line}\n`);
   } catch {
     // The output has no reader.
   }

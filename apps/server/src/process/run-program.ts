@@ -1,12 +1,13 @@
-import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { isatty } from 'node:tty';
 import { endProgram } from '@quorate/node-ports';
+import { startupFiles } from '@quorate/node-ports/internal/blocking';
 import { decodeText } from '@quorate/protocol/internal';
 import { type ConfigFile, type ProgramPlan, readConfig } from '../config/read-config.ts';
 import type { LogSettings, ServerConfig } from '../config/server-config.ts';
 import { visibleArguments } from '../config/visible-arguments.ts';
-import { LineWriter } from '../logging/line-writer.ts';
+import { GapRecorder } from '../logging/gap-recorder.ts';
+import { openLogOutput } from '../logging/open-log-output.ts';
 import { openLog, type RootLogger } from '../logging/root-logger.ts';
 import { findProgram } from '../terminal/find-program.ts';
 import { createTerminalLog } from '../terminal/terminal-log.ts';
@@ -30,7 +31,7 @@ export async function runProgram(start: StartServer): Promise<void> {
   let file: ConfigFile | undefined;
   const plan = await planWith((path) => {
     file = { path, planWith };
-    return readFileSync(path);
+    return startupFiles.readFileSync(path);
   });
   if (plan.action === 'print') return await endProgram(plan.exitCode, plan);
   const log = terminalLog(plan) ?? openLogOrEnd(plan.action === 'serve' ? plan.config.log : defaultLog);
@@ -68,7 +69,8 @@ function terminalLog(plan: Exclude<ProgramPlan, { action: 'print' }>): RootLogge
   const isStandard = (output === 'stdout' || output === 'stderr') && others.length === 0;
   if (plan.isLogChosen || isCalledEtcd() || !isStandard || !isatty(descriptor)) return undefined;
   const { NO_COLOR: noColour = '', TERM: kind } = process.env;
-  const writer = new LineWriter(descriptor);
+  const lineFor = ({ lines }: { lines: number }) => `${lines} lines were lost\n`;
+  const writer = new GapRecorder(openLogOutput(output, undefined), { lineFor, warn() {} });
   return createTerminalLog({
     write: (text) => writer.write(text),
     isColoured: noColour === '' && kind !== 'dumb',

@@ -1,5 +1,6 @@
 import { endBySignal } from '@quorate/node-ports';
 import { hostTimerMsMax } from '@quorate/ports';
+import { writeLastWords } from '../logging/gap-recorder.ts';
 import type { RootLogger } from '../logging/root-logger.ts';
 import { notifyServiceManager, type ServiceState } from './service-manager.ts';
 
@@ -34,14 +35,18 @@ export function serveUntilSignal(server: RunningServer, log: RootLogger): void {
   const stop = (signal: keyof typeof signalNames) => {
     if (isStopping) return endBySignal(signal, 0);
     isStopping = true;
+    const end = () => {
+      writeLastWords();
+      endBySignal(signal, 0);
+    };
     logger.info('received signal; shutting down', { signal: signalNames[signal] });
     setTimeout(() => {
       logger.warn('shutdown is taking too long; exiting now', { 'limit-ms': stopMsMax });
-      endBySignal(signal, 0);
+      end();
     }, stopMsMax);
     Promise.all([notify('STOPPING=1'), server.stop()])
       .catch((error: unknown) => logger.error('failed to shut down gracefully', { error }))
-      .finally(() => endBySignal(signal, 0));
+      .finally(end);
   };
   process.on('SIGTERM', stop).on('SIGINT', stop);
 }

@@ -1,10 +1,10 @@
-import { readFileSync } from 'node:fs';
 import {
   type ClientEndpoint,
   DiscoveryError,
   discoverClientEndpoints,
   validateSecureEndpoints,
 } from '@quorate/discovery';
+import { startupFiles } from '@quorate/node-ports/internal/blocking';
 import type { Logger } from '@quorate/ports';
 import { ConfigError } from '../config/config-error.ts';
 import { flag } from '../config/flag-kind.ts';
@@ -35,7 +35,7 @@ export async function discoverEndpoints(
   const endpoints = await found(domain, values['discovery-srv-name']);
   logger.info('discovered cluster from SRV', { 'srv-server': domain, endpoints: endpoints.map(({ url }) => url) });
   if (values['insecure-discovery']) return endpoints;
-  const ca = caFile === '' ? undefined : readFileSync(caFile);
+  const ca = caFile === '' ? undefined : startupFiles.readFileSync(caFile);
   const { valid, problems } = await validateSecureEndpoints(endpoints, { serverName: domain, ca });
   if (problems.length > 0) logger.warn('failed to validate discovered endpoints', { 'srv-server': domain, problems });
   if (valid.length > 0) return valid;

@@ -1,5 +1,6 @@
-import { accessSync, constants } from 'node:fs';
+import { constants } from 'node:fs';
 import { delimiter, dirname, join, relative, resolve } from 'node:path';
+import { startupFiles } from '@quorate/node-ports/internal/blocking';
 
 /** What each of the two programs may be called, the preferred name first, and the package that contains it. */
 const programs = {
@@ -58,7 +59,7 @@ function asTyped(path: string, workingDirectory: string): string {
 
 function isProgram(path: string): boolean {
   try {
-    accessSync(path, constants.X_OK);
+    startupFiles.accessSync(path, constants.X_OK);
     return true;
   } catch {
     return false;

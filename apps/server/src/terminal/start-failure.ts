@@ -1,6 +1,6 @@
-import { existsSync } from 'node:fs';
 import { userInfo } from 'node:os';
 import { dirname, resolve } from 'node:path';
+import { startupFiles } from '@quorate/node-ports/internal/blocking';
 import { DiskError } from '@quorate/ports';
 import type { EtcdUrl } from '../config/etcd-url.ts';
 import type { ServerConfig } from '../config/server-config.ts';
@@ -65,7 +65,7 @@ function fileInTheWay(path: string, config: ServerConfig): PlainMessage {
   const { dedicatedWalDir, dataDir } = config;
   const isWal = dedicatedWalDir !== '' && resolve(path).startsWith(resolve(dedicatedWalDir));
   let file = resolve(path);
-  while (!existsSync(file)) file = dirname(file);
+  while (!startupFiles.existsSync(file)) file = dirname(file);
   return {
     text: `The ${isWal ? 'log' : 'data'} cannot be stored in ${resolve(isWal ? dedicatedWalDir : dataDir)}: ${file} is a file, not a folder.`,
     advice: `Choose another folder with --${isWal ? 'wal-dir' : 'data-dir'}.`,
@@ -80,7 +80,9 @@ function isPermission(cause: unknown): boolean {
 function noPermission(config: ServerConfig): PlainMessage {
   const folder = resolve(config.dataDir);
   const user = userInfo().username;
-  const give = existsSync(folder) ? `sudo chown -R ${user} ${folder}` : `sudo install -d -o ${user} ${folder}`;
+  const give = startupFiles.existsSync(folder)
+    ? `sudo chown -R ${user} ${folder}`
+    : `sudo install -d -o ${user} ${folder}`;
   return {
     text: `${user} may not write to ${folder}.`,
     advice: `Choose another folder with --data-dir, or give this one to ${user}:\n${give}`,

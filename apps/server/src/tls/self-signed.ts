@@ -1,16 +1,7 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
-import {
-  closeSync,
-  existsSync,
-  fsyncSync,
-  mkdirSync,
-  openSync,
-  readFileSync,
-  renameSync,
-  writeFileSync,
-} from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { createCertificate } from '@quorate/certificates';
+import { ownCertificateFiles } from '@quorate/node-ports/internal/blocking';
 
 /** A certificate that becomes valid within so many milliseconds is kept: clocks are often corrected by a little. */
 const aheadMsMax = 60_000;
@@ -48,7 +39,7 @@ export function selfSignedFiles(
     notBefore: now,
     notAfter,
   });
-  const created = mkdirSync(resolve(folder), { recursive: true, mode: 0o700 });
+  const created = ownCertificateFiles.mkdirSync(resolve(folder), { recursive: true, mode: 0o700 });
   replaceFile(files.keyFile, pair.key, 0o600);
   replaceFile(files.certFile, pair.certificate, 0o644);
   syncFolders(resolve(folder), created === undefined ? resolve(folder) : dirname(created));
@@ -62,8 +53,8 @@ export function needsRenewal(validFrom: Date, validTo: Date, now: Date): boolean
 
 /** A crash may have left files empty, or replaced only one of them. Throws if they cannot be read. */
 function isUsable({ certFile, keyFile }: KeyPairFiles, now: Date): boolean {
-  if (!existsSync(certFile) || !existsSync(keyFile)) return false;
-  const [pem, key] = [readFileSync(certFile), readFileSync(keyFile)];
+  if (!ownCertificateFiles.existsSync(certFile) || !ownCertificateFiles.existsSync(keyFile)) return false;
+  const [pem, key] = [ownCertificateFiles.readFileSync(certFile), ownCertificateFiles.readFileSync(keyFile)];
   try {
     const certificate = new X509Certificate(pem);
     const isValid = !needsRenewal(new Date(certificate.validFrom), new Date(certificate.validTo), now);
@@ -74,20 +65,20 @@ function isUsable({ certFile, keyFile }: KeyPairFiles, now: Date): boolean {
 }
 
 function replaceFile(path: string, text: string, mode: number): void {
-  writeFileSync(`${path}.tmp`, text, { mode, flush: true });
-  renameSync(`${path}.tmp`, path);
+  ownCertificateFiles.writeFileSync(`${path}.tmp`, text, { mode, flush: true });
+  ownCertificateFiles.renameSync(`${path}.tmp`, path);
 }
 
 /** Syncs a folder and its parents up to `last`. Not every system can, and lost files are only made again. */
 function syncFolders(folder: string, last: string): void {
   let descriptor: number | undefined;
   try {
-    descriptor = openSync(folder, 'r');
-    fsyncSync(descriptor);
+    descriptor = ownCertificateFiles.openSync(folder, 'r');
+    ownCertificateFiles.fsyncSync(descriptor);
   } catch {
     return;
   } finally {
-    if (descriptor !== undefined) closeSync(descriptor);
+    if (descriptor !== undefined) ownCertificateFiles.closeSync(descriptor);
   }
   if (folder !== last && dirname(folder) !== folder) syncFolders(dirname(folder), last);
 }

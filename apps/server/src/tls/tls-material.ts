@@ -1,5 +1,4 @@
 import { X509Certificate } from 'node:crypto';
-import { readFileSync } from 'node:fs';
 import type { SecureContextOptions } from 'node:tls';
 import { type Authorities, authoritiesIn } from '@quorate/certificates';
 import {
@@ -12,6 +11,7 @@ import {
   usableAuthoritiesIn,
   withChosenOptions,
 } from '@quorate/certificates/internal';
+import { tlsFiles } from '@quorate/node-ports/internal/blocking';
 import { opensslCiphers } from '../config/cipher-suites.ts';
 import type { TlsVersion } from '../config/server-config.ts';
 import { TlsSetupError } from '../config/tls-setup-error.ts';
@@ -65,7 +65,7 @@ export function loadTlsMaterial(
   sources: TlsSources,
   earlier?: TlsMaterial,
   problems: unknown[] = [],
-  readFile: ReadFile = readFileSync,
+  readFile: ReadFile = tlsFiles.readFileSync,
 ): TlsMaterial {
   const contentsOf = (path: string) => readOrExplain(path, readFile);
   const { certFile, keyFile, trustedCaFile, crlFile } = sources;

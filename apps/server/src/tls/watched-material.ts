@@ -1,6 +1,7 @@
-import { type Stats, statSync } from 'node:fs';
+import type { Stats } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { isDeepStrictEqual } from 'node:util';
+import { tlsFiles } from '@quorate/node-ports/internal/blocking';
 import { hostTimerMsMax, type Logger } from '@quorate/ports';
 import { inTurn, noteDevice } from '../process/file-system-turns.ts';
 import { needsRenewal } from './self-signed.ts';
@@ -138,7 +139,7 @@ export class WatchedMaterial {
   #stampNow(): string {
     const stamps = this.#paths().map((path) => {
       try {
-        const stats = statSync(path);
+        const stats = tlsFiles.statSync(path);
         noteDevice(path, stats.dev);
         return stampOf(stats);
       } catch (error) {

@@ -1,6 +1,6 @@
-import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { rootCertificates } from 'node:tls';
+import { systemFiles } from '@quorate/node-ports/internal/blocking';
 import { Authorities } from './authorities.ts';
 import { certificateBlocks, readableCertificate } from './read-certificates.ts';
 
@@ -44,7 +44,7 @@ export function readMachineAuthorities(env: Readonly<Record<string, string | und
 
 function textOf(path: string): string | undefined {
   try {
-    return readFileSync(path, 'latin1');
+    return systemFiles.readFileSync(path, 'latin1');
   } catch {
     return undefined;
   }
@@ -53,9 +53,10 @@ function textOf(path: string): string | undefined {
 /** Leaves out links within the folder: OpenSSL needs them, and they lead to files that are listed anyway. */
 function filesIn(folder: string): string[] {
   try {
-    return readdirSync(folder, { withFileTypes: true })
+    return systemFiles
+      .readdirSync(folder, { withFileTypes: true })
       .map((entry) => ({ path: join(folder, entry.name), isLink: entry.isSymbolicLink() }))
-      .filter(({ path, isLink }) => !isLink || readlinkSync(path).includes('/'))
+      .filter(({ path, isLink }) => !isLink || systemFiles.readlinkSync(path).includes('/'))
       .map(({ path }) => path);
   } catch {
     return [];

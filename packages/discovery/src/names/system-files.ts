@@ -1,6 +1,6 @@
 import { Resolver } from 'node:dns';
-import { readFileSync, statSync } from 'node:fs';
 import { isIP, SocketAddress } from 'node:net';
+import { systemFiles } from '@quorate/node-ports/internal/blocking';
 import { portMax, readUrl, withValidBrackets } from '@quorate/ports/internal';
 import { ownDomainLine, parseSearchDomains, type SearchDomains } from '../search-domains.ts';
 
@@ -96,9 +96,9 @@ function follow<T>(path: string, parse: (text: string) => T): () => T {
   let contents: T | undefined;
   return () => {
     try {
-      const stats = statSync(path, { throwIfNoEntry: false });
+      const stats = systemFiles.statSync(path, { throwIfNoEntry: false });
       const now = `${stats?.ino}:${stats?.size}:${stats?.ctimeMs}`;
-      if (now !== stamp) contents = parse(stats ? readFileSync(path, 'utf8') : '');
+      if (now !== stamp) contents = parse(stats ? systemFiles.readFileSync(path, 'utf8') : '');
       stamp = now;
     } catch {
       // The next lookup tries again.

@@ -1,5 +1,5 @@
 import type { X509Certificate } from 'node:crypto';
-import { rmSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import type { Server as HttpServer } from 'node:http';
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
@@ -130,7 +130,7 @@ export class ClientListener {
    * left behind by an earlier process.
    */
   async listen(address: ListenAddress): Promise<AddressInfo | string> {
-    if ('path' in address) rmSync(address.path, { force: true });
+    if ('path' in address) await rm(address.path, { force: true });
     await listenTcp(this.#server, address);
     this.#server.on('error', (error) => this.#options.onRejected?.('', error));
     const bound = this.#server.address() as AddressInfo | string;

@@ -48,6 +48,8 @@ export interface Call {
   sendHeaders(metadata: Metadata): void;
   /** Sets the metadata to send with the status. */
   setTrailers(metadata: Metadata): void;
+  /** Keeps back the response or failure of a unary call until the promise settles. Its deadline still applies. */
+  holdResponse?(until: Promise<void>): void;
 }
 
 /** Accepts the single answer to a request. */

@@ -27,6 +27,7 @@ export abstract class ServerCall implements StreamCall, Expiring {
   #metadata: Metadata | undefined = undefined;
   #endListeners: ((error?: unknown) => void)[] | undefined = undefined;
   #startedMs = 0;
+  #hold: Promise<void> | undefined = undefined;
   /** The request of a call that takes exactly one, once decoded. */
   decodedRequest: unknown = undefined;
   /** The handler of a unary call has started and not answered yet. It may outlive the call. */
@@ -108,6 +109,12 @@ export abstract class ServerCall implements StreamCall, Expiring {
     this.trailingMetadata = metadata;
   }
 
+  holdResponse(until: Promise<void>): void {
+    if (this.method.kind !== 'unary') return;
+    const release = () => (this.#hold = undefined);
+    this.#hold = until.then(release, release);
+  }
+
   /** Counts a request message. */
   countReceived(bytes: number): void {
     this.#requestBytes += bytes;
@@ -135,6 +142,7 @@ export abstract class ServerCall implements StreamCall, Expiring {
 
   /** Sends the single answer of a unary call and ends the call. */
   respond(message: EncodedMessage): void {
+    if (this.#hold !== undefined) return this.#later(this.respond, message);
     if (this.#endHandling()) return;
     try {
       this.#countSent(message);
@@ -147,6 +155,7 @@ export abstract class ServerCall implements StreamCall, Expiring {
 
   /** Sends the single answer of a unary call as the client takes it, and then ends the call. */
   stream(message: StreamedMessage): void {
+    if (this.#hold !== undefined) return this.#later(this.stream, message);
     const hasEnded = this.#endHandling();
     this.onEnd(() => message.close());
     if (hasEnded) return;
@@ -171,7 +180,13 @@ export abstract class ServerCall implements StreamCall, Expiring {
   }
 
   fail(error: unknown): void {
-    if (!this.#endHandling()) this.#conclude(this.core.mapError(error));
+    if (this.#hold !== undefined) this.#later(this.fail, error);
+    else if (!this.#endHandling()) this.#conclude(this.core.mapError(error));
+  }
+
+  #later<Value>(send: (this: ServerCall, value: Value) => void, value: Value): void {
+    this.watchDeadline();
+    void this.#hold?.then(() => send.call(this, value));
   }
 
   #conclude(status: RpcError | undefined, response?: EncodedMessage): void {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type Finding, inventRepository } from '../repository/repository.ts';
+import { blockingCalls } from './blocking-calls.ts';
 import { forbiddenInCore } from './forbidden-in-core.ts';
 import { generatedCode } from './generated-code.ts';
 import { internalEntryPoints } from './internal-entry-points.ts';
@@ -41,6 +42,28 @@ describe('the core is not allowed to', () => {
     });
     expect(forbiddenInCore(repository)).toEqual([]);
   });
+});
+
+it('blocking calls come from the list, for the files that it names', () => {
+  const list = 'packages/node-ports/src/blocking-calls.ts';
+  const listed = "import { logFiles } from '@quorate/node-ports/internal/blocking';\nlogFiles.writeSync(2, 'a');\n";
+  const repository = inventRepository({
+    [list]: '/** A reason. Used by: a.ts, gone.ts */\nexport const logFiles = fs;\nexport const bare = fs;\n',
+    'apps/server/src/a.ts': `${listed}fs.statSync(path);\nconst noSync = true;\nAtomics.wait(cell, 0, 0);\n`,
+    'apps/server/src/b.ts': listed,
+    'packages/new/src/c.ts': "import { spawnSync as run } from 'node:child_process';\nzlib.gzipSync(all);\n",
+    'packages/new/src/c.test.ts': 'readFileSync(path);\n',
+    'apps/ctl/src/d.ts': 'readFileSync(path);\n',
+  });
+  expect(places(blockingCalls(repository))).toEqual([
+    'apps/server/src/a.ts:3',
+    'apps/server/src/a.ts:5',
+    'apps/server/src/b.ts:0',
+    'packages/new/src/c.ts:1',
+    'packages/new/src/c.ts:2',
+    `${list}:0`,
+    `${list}:0`,
+  ]);
 });
 
 it('neither the server nor the simulator assembles a member', () => {
