@@ -228,6 +228,20 @@ groups:
           summary: "{{ $labels.instance }} is at the limit of what one thread can do"
           description: "Requests queue up, and writes may be rejected. Slow down the clients that `quoratectl top` names, or spread their reads over the members. `quoratectl doctor` has the details."
 
+      - alert: QuorateThreadStalled
+        expr: 'quorate_recent_events{event="stall"} > 0'
+        labels: { severity: warning, condition: thread-stalled }
+        annotations:
+          summary: "The thread of {{ $labels.instance }} was blocked for a second or more"
+          description: "It serves nobody meanwhile, which can cost an election or leases. Search its log for `event loop took too long`, which says what ran. If the cause is the disk, use a faster one. Otherwise report that line as a bug. `quoratectl doctor` has the details."
+
+      - alert: QuorateNotScheduled
+        expr: 'quorate_recent_events{event="pause"} >= 3'
+        labels: { severity: warning, condition: not-scheduled }
+        annotations:
+          summary: "The process of {{ $labels.instance }} was not scheduled for a second or more, {{ $value }} times"
+          description: "It serves nobody meanwhile, which can cost an election or leases. Raise its CPU limit, turn off swapping, or move other load off its machine or the host of that machine. `quoratectl doctor` has the details."
+
       - alert: QuorateCertificateExpiring
         expr: "quorate_certificate_remaining_seconds < 28 * 86400 >= 2 * 86400"
         labels: { severity: warning, condition: certificate-expires }

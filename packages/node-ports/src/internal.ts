@@ -1,1 +1,2 @@
 export { MemberDisk } from './member-disk.ts';
+export { noteBlocked, noteWork, type Stall, watchStalls } from './stall-watch.ts';

@@ -1,4 +1,5 @@
 import { type Clock, hostTimerMsMax, type Timer } from '@quorate/ports';
+import { noteTime } from './stall-watch.ts';
 
 /** From this delay on, a timer is set a millisecond later, because one that fires early wakes the process twice. */
 const roundedUpMsMin = 5;
@@ -6,7 +7,9 @@ const roundedUpMsMin = 5;
 /** The machine's clock. Timers keep the process alive until they fire or are cancelled. */
 export class NodeClock implements Clock {
   monotonicMs(): number {
-    return performance.now();
+    const nowMs = performance.now();
+    noteTime(nowMs);
+    return nowMs;
   }
 
   wallMs(): number {

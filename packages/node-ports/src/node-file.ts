@@ -5,6 +5,7 @@ import { toDiskError } from './disk-error.ts';
 import type { FileCalls, Finish } from './file-calls.ts';
 import { type LockRelease, lockFile } from './file-lock.ts';
 import { isOnlyDescriptor } from './only-descriptor.ts';
+import { noteBlocked } from './stall-watch.ts';
 
 const { O_WRONLY, O_DSYNC = 0 } = fs.constants;
 
@@ -106,6 +107,7 @@ export class NodeFile implements DiskFile {
 
   #noteSpeed(startedMs: number, bytes: number): void {
     const nowMs = performance.now();
+    noteBlocked(this.path, startedMs, nowMs);
     const tookMs = Math.min(Math.max(0, nowMs - startedMs - bytes / cachedBytesPerMs), slowReadMs * 5);
     this.#readMs += (tookMs - this.#readMs) / readsAveraged;
     if (tookMs <= slowReadMs || this.#readMs <= slowReadMs) return;

@@ -1,6 +1,7 @@
 import { AuthError, type Caller, nobody } from '@quorate/auth';
 import type { Call, StreamCall } from '@quorate/grpc-server';
 import { type Member, MemberError, type WriteListener } from '@quorate/member';
+import { noteWork } from '@quorate/node-ports/internal';
 import type { MethodDescriptor } from '@quorate/protocol';
 import { type MethodRow, rowFor, rowOf } from '@quorate/protocol/internal';
 import type { Account } from '@quorate/sharing';
@@ -49,6 +50,7 @@ export class Pipeline {
     mayWait = true,
   ): void {
     const row = rowFor(method, request);
+    noteWork(call.method.method);
     const recording = this.records?.of(call)?.begin(method, row, request);
     new Operation(this, row, request, call, work, recording).start(mayWait);
   }

@@ -87,7 +87,7 @@ export async function offerServices(
     ...(backups ? backupMethods(api, backups) : []),
   ]);
   const health = new HealthCounts();
-  const runtime = runtimeMetrics();
+  const runtime = runtimeMetrics(log);
   const forecast = new SpaceForecast(clock, {
     quota: () => quotaBytes - member.state.sizeInUseBytes,
     memory: () => memory.leftBytes,
@@ -101,6 +101,8 @@ export async function offerServices(
     failover: () => member.leadership.failoversSeen,
     'backup-restart': () => backups?.status.restarts ?? 0,
     'backup-eviction': () => backups?.status.evictions ?? 0,
+    stall: () => runtime.harmfulStalls.computing + runtime.harmfulStalls.disk,
+    pause: () => runtime.harmfulStalls['not-scheduled'],
   });
   const metrics = [
     memberMetrics(member, { quotaBytes, featureGates: config.featureGates }),

@@ -101,7 +101,7 @@ async function startProxy(values: ProxyValues, log: RootLogger): Promise<Running
     },
     logger,
   );
-  const runtime = runtimeMetrics();
+  const runtime = runtimeMetrics(log);
   const { watchMeasures } = methods;
   const certificates = () => [...(toClients?.certificates() ?? []), ...(toMembers?.certificates() ?? [])];
   const expiryWarnings = new ExpiryWarnings(certificates, log.named('tls/expiry-warnings.ts'));

@@ -1,4 +1,5 @@
 import { constants } from 'node:fs';
+import { noteBlocked } from '@quorate/node-ports/internal';
 import { logFiles } from '@quorate/node-ports/internal/blocking';
 
 /** Lines that were not written, or only in part. */
@@ -54,6 +55,7 @@ export class LineWriter {
   /** A full disk, or a pipe that nobody reads any more, is no reason to stop the member. */
   resume(): Outcome {
     const bytes = this.#bytes;
+    const startedMs = performance.now();
     try {
       while (this.#written < bytes.length)
         this.#written += logFiles.writeSync(this.#descriptor(), bytes, this.#written);
@@ -71,6 +73,8 @@ export class LineWriter {
         lines: bytes.subarray(Math.max(whole, start)).filter((byte) => byte === newline).length,
         error: message,
       };
+    } finally {
+      noteBlocked('the log or the audit log', startedMs, performance.now());
     }
   }
 

@@ -10,6 +10,8 @@ it('an event counts for its window, however late the first scrape comes', async 
     failover: () => failovers,
     'backup-restart': () => 0,
     'backup-eviction': () => 0,
+    stall: () => 0,
+    pause: () => 0,
   });
   const counted = () => /failover"\} (\d+)/.exec(new MetricRegistry([events]).text())?.[1];
   events.start();

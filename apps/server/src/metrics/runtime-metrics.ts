@@ -1,7 +1,9 @@
-import { constants, monitorEventLoopDelay, PerformanceObserver } from 'node:perf_hooks';
+import { constants, PerformanceObserver } from 'node:perf_hooks';
 import { getHeapStatistics } from 'node:v8';
+import type { RootLogger } from '../logging/root-logger.ts';
 import { memoryUsage } from '../process/process-memory.ts';
-import { counter, counters, gauge, gauges, type MetricFamily, sample } from './metric-family.ts';
+import { EventLoopMetrics } from './event-loop-metrics.ts';
+import { counter, counters, gauge, gauges, sample } from './metric-family.ts';
 import type { MetricGroup } from './metric-registry.ts';
 import { readProcessFacts } from './proc-file.ts';
 
@@ -13,6 +15,7 @@ export function runtimeName(): string {
 /** Metrics that collect data in the background until they are stopped. */
 export interface RuntimeMetrics {
   readonly groups: readonly MetricGroup[];
+  readonly harmfulStalls: EventLoopMetrics['harmful'];
   stop(): void;
 }
 
@@ -21,11 +24,12 @@ export interface RuntimeMetrics {
  * that Node and V8 have. Metrics without a counterpart (numbers of objects, spans, stacks) are zero. Node's own metrics
  * are named `quorate_*`.
  */
-export function runtimeMetrics(): RuntimeMetrics {
+export function runtimeMetrics(log: RootLogger): RuntimeMetrics {
   const collections = new Collections();
-  const loop = eventLoopMetrics();
+  const loop = new EventLoopMetrics(log.named('metrics/event-loop-metrics.ts'), (ms) => collections.msSince(ms));
   return {
-    groups: [collections.group, heapMetrics(), processMetrics(), loop.group],
+    groups: [collections.group, heapMetrics(), processMetrics(), loop],
+    harmfulStalls: loop.harmful,
     stop() {
       collections.stop();
       loop.stop();
@@ -38,6 +42,7 @@ class Collections {
   static readonly #quantiles = [0, 0.25, 0.5, 0.75, 1];
   /** Covers several minutes on a busy member, in two kilobytes. */
   readonly #pauses = new Float64Array(256);
+  readonly #startsMs = new Float64Array(256);
   readonly #secondsByKind = new Map<string, number>();
   readonly #observer: PerformanceObserver;
   #count = 0;
@@ -49,6 +54,16 @@ class Collections {
       for (const entry of list.getEntries()) this.#add(entry);
     });
     this.#observer.observe({ entryTypes: ['gc'] });
+  }
+
+  /** The total of the pauses that have ended since a time of the monotonic clock, in milliseconds. */
+  msSince(sinceMs: number): number {
+    for (const entry of this.#observer.takeRecords()) this.#add(entry);
+    const isSince = (ms: number, at: number) => (this.#startsMs[at] ?? 0) + ms > sinceMs;
+    return this.#pauses
+      .map((seconds) => seconds * 1_000)
+      .filter(isSince)
+      .reduce((sum, ms) => sum + ms, 0);
   }
 
   get group(): MetricGroup {
@@ -80,6 +95,7 @@ class Collections {
   #add(entry: PerformanceEntry): void {
     const seconds = entry.duration / 1_000;
     this.#pauses[this.#count % this.#pauses.length] = seconds;
+    this.#startsMs[this.#count % this.#pauses.length] = entry.startTime;
     this.#count++;
     this.#seconds += seconds;
     this.#lastAtSeconds = (performance.timeOrigin + entry.startTime + entry.duration) / 1_000;
@@ -201,29 +217,4 @@ function processMetrics(): MetricGroup {
       ),
     ],
   };
-}
-
-function eventLoopMetrics(): { readonly group: MetricGroup; stop(): void } {
-  // Each sample wakes the process, so they are no more frequent than heartbeats. Node measures from one to the next.
-  const samplePeriodMs = 100;
-  const delay = monitorEventLoopDelay({ resolution: samplePeriodMs });
-  const secondsLate = (quantile: number) => Math.max(0, delay.percentile(quantile * 100) / 1e6 - samplePeriodMs) / 1e3;
-  delay.enable();
-  // Between two scrapes that follow closely, the loop does little else than serve them.
-  const busyMsMin = 2_000;
-  let [before, share] = [performance.eventLoopUtilization(), 0];
-  const families: MetricFamily[] = [
-    gauges('quorate_event_loop_delay_seconds', 'Event loop delay since the last scrape, at 10 Hz.', () => {
-      const series = [0.5, 0.99, 1].map((quantile) => [{ quantile: String(quantile) }, secondsLate(quantile)] as const);
-      delay.reset();
-      return series;
-    }),
-    gauge('quorate_event_loop_utilization', 'Busy share of the event loop, 0 to 1, since an earlier scrape.', () => {
-      const current = performance.eventLoopUtilization();
-      const { idle, active, utilization } = performance.eventLoopUtilization(current, before);
-      if (idle + active >= busyMsMin) [before, share] = [current, utilization];
-      return share;
-    }),
-  ];
-  return { group: { families }, stop: () => delay.disable() };
 }

@@ -46,6 +46,8 @@ const known: Readonly<
     text: `The cluster has no quorum, so it takes no writes. Missing: ${plain(fields['missing-members'])}.`,
     advice: `It goes on as soon as ${fields['members-needed'] === 1 ? 'one of them is' : `${fields['members-needed']} of them are`} back.`,
   }),
+  // A person has probably suspended it, or the machine has slept.
+  'the process was not scheduled': omitted,
   // `request stats` reports the same request.
   'apply request took too long': omitted,
   'request stats': (fields) => ({

@@ -14,6 +14,7 @@ import { quorumFindings } from './quorum-findings.ts';
 import { recoveryFindings } from './recovery-findings.ts';
 import { spaceFindings } from './space-findings.ts';
 import { splitFindings } from './split-findings.ts';
+import { stallFindings } from './stall-findings.ts';
 import { startFindings } from './start-findings.ts';
 import { versionFindings } from './version-findings.ts';
 
@@ -41,6 +42,7 @@ export function findingsOf(view: ClusterView, logSyncMs: SyncTimes): Finding[] {
     ...spaceFindings(view),
     ...progress,
     ...machineFindings(view, logSyncMs),
+    ...stallFindings(view),
     ...certificateFindings(view),
     ...startFindings(view),
     ...backupFindings(view),

@@ -28,6 +28,8 @@ export const thresholds = {
   /** Smaller differences can result from asking the members at different times. */
   laggingEntries: 5_000,
   failovers: 4,
+  /** A machine may be paused once or twice, for example to be migrated. */
+  pauses: 3,
   /** From here on, a disk causes timeouts and elections. */
   syncSeconds: 0.5,
   roundTripSeconds: 0.15,

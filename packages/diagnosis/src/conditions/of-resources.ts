@@ -1,3 +1,4 @@
+import { recentEventMinutes } from '@quorate/protocol/internal';
 import { alarmAlert, type Condition, instance, quantile, thresholds } from './condition.ts';
 
 const percent = (share: number) => `${share * 100} %`;
@@ -165,6 +166,33 @@ export const ofResources = {
         for: '5m',
         severity: 'warning',
         summary: `${instance} is at the limit of what one thread can do`,
+      },
+    ],
+  },
+  'thread-stalled': {
+    evidence: `One piece of work held a member's thread for a second, within the last ${recentEventMinutes.stall} minutes.`,
+    consequence: 'It serves nobody meanwhile, which can cost an election or leases.',
+    advice:
+      'Search its log for `event loop took too long`, which says what ran. If the cause is the disk, use a faster one. Otherwise report that line as a bug.',
+    alerts: [
+      {
+        name: 'QuorateThreadStalled',
+        expr: 'quorate_recent_events{event="stall"} > 0',
+        severity: 'warning',
+        summary: `The thread of ${instance} was blocked for a second or more`,
+      },
+    ],
+  },
+  'not-scheduled': {
+    evidence: `A member's process did not run for a second, ${thresholds.pauses} times in ${recentEventMinutes.pause} minutes.`,
+    consequence: 'It serves nobody meanwhile, which can cost an election or leases.',
+    advice: 'Raise its CPU limit, turn off swapping, or move other load off its machine or the host of that machine.',
+    alerts: [
+      {
+        name: 'QuorateNotScheduled',
+        expr: `quorate_recent_events{event="pause"} >= ${thresholds.pauses}`,
+        severity: 'warning',
+        summary: `The process of ${instance} was not scheduled for a second or more, {{ $value }} times`,
       },
     ],
   },

@@ -142,7 +142,7 @@ export abstract class ServerCall implements StreamCall, Expiring {
 
   /** Sends the single answer of a unary call and ends the call. */
   respond(message: EncodedMessage): void {
-    if (this.#hold !== undefined) return this.#later(this.respond, message);
+    if (this.#hold !== undefined) return void this.#later(this.respond, message);
     if (this.#endHandling()) return;
     try {
       this.#countSent(message);
@@ -155,7 +155,7 @@ export abstract class ServerCall implements StreamCall, Expiring {
 
   /** Sends the single answer of a unary call as the client takes it, and then ends the call. */
   stream(message: StreamedMessage): void {
-    if (this.#hold !== undefined) return this.#later(this.stream, message);
+    if (this.#hold !== undefined) return void this.#later(this.stream, message);
     const hasEnded = this.#endHandling();
     this.onEnd(() => message.close());
     if (hasEnded) return;

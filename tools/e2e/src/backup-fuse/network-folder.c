@@ -6,6 +6,8 @@
 //   during  a script that runs once, after a folder of segments has been read
 //   stall   while it exists, no sync returns
 //   slow    while it exists, a sync takes 0.7 s
+//   delay   while it exists, a read takes as many milliseconds as it says
+//   local   if it exists at the start, the kernel caches as for a local disk
 //   roomy   while it exists, the free space is that of FOLDER, and not 4 MB
 
 #define FUSE_USE_VERSION 31
@@ -28,7 +30,8 @@ static const char *local(const char *path) {
 }
 
 static void *start(struct fuse_conn_info *connection, struct fuse_config *config) {
-  config->entry_timeout = config->attr_timeout = config->negative_timeout = 0;
+  if (access("local", F_OK) == 0) connection->want &= ~FUSE_CAP_AUTO_INVAL_DATA, config->kernel_cache = 1;
+  else config->entry_timeout = config->attr_timeout = config->negative_timeout = 0;
   return NULL;
 }
 
@@ -66,6 +69,10 @@ static int look(const char *path, struct stat *out, struct fuse_file_info *file)
 }
 
 static int get(const char *path, char *bytes, size_t size, off_t at, struct fuse_file_info *file) {
+  int ms = 0;
+  FILE *delay = fopen("delay", "r");
+  if (delay && fscanf(delay, "%d", &ms) == 1) usleep(ms * 1000);
+  if (delay) fclose(delay);
   return outcome(pread(file->fh, bytes, size, at));
 }
 

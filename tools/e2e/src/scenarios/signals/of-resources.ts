@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { connect } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { TlsFiles } from '../../process/tls-files.ts';
 import { startApart } from '../suite/distance.ts';
 import { call, eventually, put, type Target, writes } from '../suite/gateway.ts';
-import { type Fault, leaderFirst, restart, trickle } from './fault.ts';
-import { needsSteeredDisk, onSteeredDisks } from './steered-disk.ts';
+import { type Fault, leaderFirst, metricAt, restart, trickle } from './fault.ts';
+import { needsSteeredDisk, onSteeredDisks, steeredDisk } from './steered-disk.ts';
 
 const putMany = (target: Target, count: number, keyOf: (at: number) => string) =>
   call(target, 'kv/txn', {
@@ -162,6 +163,48 @@ export const ofResources: readonly Fault[] = [
       await signals.raised(/The thread of m1 is fully busy/);
       isListing = false;
       await Promise.all(clients);
+    },
+  },
+  {
+    condition: 'thread-stalled',
+    name: 'a read of the database takes 1.5 s',
+    alerts: ['QuorateThreadStalled'],
+    needs: needsSteeredDisk,
+    async run(world, signals) {
+      const member = await world.member();
+      const disk = steeredDisk(world, member);
+      member.start([member]);
+      await writes([member]);
+      for (let count = 0; count < 20; count++) await put(member, `data/${count}`, 'x'.repeat(20_000));
+      // After a restart, the member has none of these pages in its memory.
+      await restart([member]);
+      await signals.watch([member]);
+      world.shell(`dd if=${member.dataDir}/member/snap/db iflag=nocache count=0 status=none`);
+      disk.delayReads(1_500);
+      await call(member, 'kv/range', { key: btoa('data/3'), serializable: true });
+      disk.delayReads(0);
+      await signals.raised(/The thread of m1 was blocked/);
+      const line = member.log.parsed().findLast(({ level, cause }) => level === 'warn' && cause === 'disk');
+      assert.match(JSON.stringify(line), /event loop took too long.*snap\/db.*Range.*readNow/);
+      assert.ok((await metricAt(member, 'quorate_event_loop_stall_seconds_total{cause="disk"}')) >= 1.4);
+      await restart([member]);
+    },
+  },
+  {
+    condition: 'not-scheduled',
+    name: 'a member is suspended three times',
+    alerts: ['QuorateNotScheduled'],
+    async run(world, signals) {
+      const [member] = await signals.watch([await world.single()]);
+      const told = () => member.log.parsed().filter(({ level, msg }) => level === 'warn' && /not scheduled/.test(msg));
+      for (let pauses = 1; pauses <= 3; pauses++) {
+        member.signal('SIGSTOP');
+        await sleep(1_300);
+        member.signal('SIGCONT');
+        await eventually('log line', () => told().length >= pauses);
+      }
+      await signals.raised(/The process of m1 was not scheduled .* \d times/);
+      await restart([member]);
     },
   },
   {

@@ -6,9 +6,10 @@ import type { World } from '../suite/world.ts';
 /** Fails on a machine that cannot build and mount the disk. */
 export const needsSteeredDisk = 'exec 3<>/dev/fuse && command -v cc && test -f /usr/include/fuse3/fuse.h';
 
-/** A real file system whose syncs can hang, or be slow. */
+/** A real file system whose syncs can hang or be slow, and whose reads can be slow. */
 export interface SteeredDisk {
   set(habit: 'stall' | 'slow', isOn: boolean): void;
+  delayReads(ms: number): void;
 }
 
 /** Mounts such a disk on the folder of a member that has not started. */
@@ -19,7 +20,10 @@ export function steeredDisk(world: World, { name, folder }: MemberProcess): Stee
   if (!existsSync(`${world.folder}/fuse`)) world.shell(`cc ${source} -I/usr/include/fuse3 -lfuse3 -o fuse`);
   world.shell(`touch ${backing}/roomy; ./fuse ${backing} ${folder} >/dev/null 2>&1 &
     until test -e ${folder}/roomy; do kill -0 $!; sleep 0.05; done`);
-  return { set: (habit, isOn) => (isOn ? writeFileSync(`${backing}/${habit}`, '') : rmSync(`${backing}/${habit}`)) };
+  return {
+    set: (habit, isOn) => (isOn ? writeFileSync(`${backing}/${habit}`, '') : rmSync(`${backing}/${habit}`)),
+    delayReads: (ms) => writeFileSync(`${backing}/delay`, `${ms}`),
+  };
 }
 
 /** Starts a cluster of three on such disks. Returns the members, and the disk of each. */

@@ -1,0 +1,52 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { NodeClock } from './node-clock.ts';
+import { noteBlocked, noteWork, type Stall, watchStalls } from './stall-watch.ts';
+
+let [nowMs, cpuMs] = [0, 0];
+let stalls: Stall[] = [];
+let stop = () => {};
+
+beforeEach(() => {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
+  vi.spyOn(process, 'threadCpuUsage').mockImplementation(() => ({ user: cpuMs * 1_000, system: 0 }));
+  stalls = [];
+  stop = watchStalls({ ticked() {}, stalled: (stall) => stalls.push(stall) });
+});
+
+afterEach(() => {
+  stop();
+  vi.restoreAllMocks();
+  vi.useRealTimers();
+});
+
+function compute(ms: number): void {
+  nowMs += ms;
+  cpuMs += ms;
+  new NodeClock().monotonicMs();
+}
+
+const tick = () => vi.advanceTimersByTime(100);
+
+it('a long turn is reported with its length, its stack and the recent work, and a busy loop is not', () => {
+  noteWork('long ago');
+  for (let count = 0; count < 5; count++) [compute(150), tick()];
+  noteWork('DeleteRange');
+  compute(2_000);
+  tick();
+  expect(stalls).toMatchObject([{ cause: 'computing', cpuMs: 2_000, work: ['DeleteRange'] }]);
+  expect(stalls[0]?.tookMs).toBeGreaterThanOrEqual(1_900);
+  expect(stalls[0]?.stack.slice(0, 2)).toEqual(['NodeClock.monotonicMs', 'compute']);
+});
+
+it('slow reads are told from a process that did not run', () => {
+  for (let count = 0; count < 200; count++, nowMs += 5) noteBlocked('db', nowMs, nowMs + 5);
+  tick();
+  nowMs += 1_000;
+  compute(50);
+  tick();
+  expect(stalls).toMatchObject([
+    { cause: 'disk', blocking: { calls: 200, ms: 1_000, path: 'db' } },
+    { cause: 'not-scheduled', cpuMs: 50 },
+  ]);
+});

@@ -1,0 +1,132 @@
+/** A time in which the event loop did not get to its timers. */
+export interface Stall {
+  /** When it began, on the monotonic clock, and its length. Both may include up to 100 ms of ordinary work before it. */
+  readonly startedMs: number;
+  readonly tookMs: number;
+  /** `not-scheduled`: the thread neither ran nor was in a blocking call, so the system had stopped or starved it. */
+  readonly cause: 'computing' | 'disk' | 'not-scheduled';
+  readonly cpuMs: number;
+  /** The blocking calls in it: their number, their total time, and the file of the latest slow one. */
+  readonly blocking: { readonly calls: number; readonly ms: number; readonly path: string };
+  /** The functions that were running when the clock was first read during it, innermost first. */
+  readonly stack: readonly string[];
+  /** Whether that was only at its end, so that the stack may be that of the next work. */
+  readonly isStackLate: boolean;
+  /** What `noteWork` was told during it, and shortly before. */
+  readonly work: readonly string[];
+}
+
+export interface StallListener {
+  /** Called ten times a second with how late that is, in milliseconds. */
+  ticked(lateMs: number): void;
+  stalled(stall: Stall): void;
+}
+
+/** Each tick wakes the process, so they are no more frequent than heartbeats. */
+const tickMs = 100;
+
+/** A tick that is this late means a stall. */
+const lateMsMin = 100;
+
+/** So much time of its own makes a stall the thread's fault, however long it has also waited for a processor. */
+const ownMsMin = 500;
+
+/** A blocking call that takes longer has waited for its medium. */
+const slowCallMs = 1;
+
+const stackFramesMax = 24;
+
+// A process has one event loop, however many members it runs.
+const listeners = new Set<StallListener>();
+const tickOfWork = new Map<string, number>();
+let timer: NodeJS.Timeout | undefined;
+let ticks = 0;
+let before = { atMs: 0, cpuMs: 0, idleMs: 0 };
+let blocking = { calls: 0, ms: 0, path: '' };
+let stack: string | undefined;
+let stackAtMs = 0;
+let sampleAtMs = Number.POSITIVE_INFINITY;
+
+/** Reports the stalls of this thread until the returned function is called. It does not keep the process alive. */
+export function watchStalls(listener: StallListener): () => void {
+  listeners.add(listener);
+  if (timer === undefined) {
+    beginPeriod(measure());
+    timer = setInterval(tick, tickMs).unref();
+  }
+  return () => {
+    listeners.delete(listener);
+    if (listeners.size > 0) return;
+    clearInterval(timer);
+    [timer, sampleAtMs] = [undefined, Number.POSITIVE_INFINITY];
+  };
+}
+
+/** Names work that begins, such as a method. There must be only a few names. */
+export function noteWork(name: string): void {
+  tickOfWork.set(name, ticks);
+}
+
+/** Counts a blocking call that has just returned. */
+export function noteBlocked(path: string, startedMs: number, nowMs: number): void {
+  blocking.calls++;
+  blocking.ms += nowMs - startedMs;
+  if (nowMs - startedMs > slowCallMs) blocking.path = path;
+  noteTime(nowMs);
+}
+
+/**
+ * Called with each reading of the clock. No timer fires within a long turn, but nearly all long work reads the clock or
+ * the disk, so that is where it is caught. In other turns this costs one comparison.
+ */
+export function noteTime(nowMs: number): void {
+  if (nowMs < sampleAtMs) return;
+  sampleAtMs = Number.POSITIVE_INFINITY;
+  const { stackTraceLimit } = Error;
+  // Unlike an assignment, this does not throw where `Error` is frozen.
+  Reflect.set(Error, 'stackTraceLimit', stackFramesMax);
+  [stack, stackAtMs] = [new Error().stack, nowMs];
+  Reflect.set(Error, 'stackTraceLimit', stackTraceLimit);
+}
+
+function measure(): typeof before {
+  // Releases of Node before 22.19 only count all threads together.
+  const { user, system } = process.threadCpuUsage?.() ?? process.cpuUsage();
+  return { atMs: performance.now(), cpuMs: (user + system) / 1_000, idleMs: performance.nodeTiming.idleTime };
+}
+
+function beginPeriod(now: typeof before): void {
+  before = now;
+  blocking = { calls: 0, ms: 0, path: '' };
+  stack = undefined;
+  sampleAtMs = now.atMs + tickMs + lateMsMin / 2;
+  ticks++;
+}
+
+function tick(): void {
+  const now = measure();
+  const lateMs = Math.max(0, now.atMs - before.atMs - tickMs);
+  const stall = lateMs < lateMsMin ? undefined : stallUntil(now, lateMs);
+  beginPeriod(now);
+  for (const listener of listeners) {
+    listener.ticked(lateMs);
+    if (stall !== undefined) listener.stalled(stall);
+  }
+}
+
+function stallUntil(now: typeof before, lateMs: number): Stall {
+  const tookMs = Math.max(lateMs, now.atMs - before.atMs - (now.idleMs - before.idleMs));
+  const cpuMs = now.cpuMs - before.cpuMs;
+  const isOwn = Math.max(cpuMs, blocking.ms) >= Math.min(tookMs / 2, ownMsMin) || cpuMs + blocking.ms >= 0.8 * tookMs;
+  const names = [...String(stack).matchAll(/^\s+at (?:async )?(\S+) /gm)].map(([, name = '']) => name);
+  return {
+    startedMs: now.atMs - tookMs,
+    tookMs,
+    cause: !isOwn ? 'not-scheduled' : cpuMs >= blocking.ms ? 'computing' : 'disk',
+    cpuMs,
+    blocking,
+    stack: names.slice(1).filter((name) => name !== 'noteBlocked'),
+    isStackLate: now.atMs - stackAtMs < lateMs / 10,
+    work: [...tickOfWork].filter(([, at]) => at >= ticks - 1).map(([name]) => name),
+  };
+}
