@@ -1,6 +1,6 @@
 /** A time in which the event loop did not get to its timers. */
 export interface Stall {
-  /** When it began, on the monotonic clock, and its length. Both may include up to 100 ms of ordinary work before it. */
+  /** Its start on the monotonic clock, and its length. Both may include up to 100 ms of ordinary work before it. */
   readonly startedMs: number;
   readonly tookMs: number;
   /** `not-scheduled`: the thread neither ran nor was in a blocking call, so the system had stopped or starved it. */

@@ -1,6 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { runFreezes } from './freezes/run-freezes.ts';
 import { checkH2load } from './load/h2load.ts';
 import { LoadError } from './load/load-result.ts';
 import { type BenchOptions, parseOptions, usage } from './options/bench-options.ts';
@@ -38,6 +39,11 @@ try {
 process.exit();
 
 async function main(options: BenchOptions): Promise<void> {
+  if (options.freezes) {
+    const [ours] = await findPrograms(options);
+    if (!(await runFreezes(ours?.program ?? '', options, say))) process.exitCode = 1;
+    return;
+  }
   const isEndurance = options.enduranceMinutes > 0;
   if (options.ceiling || (!isEndurance && options.scenarios.some(({ kind }) => kind === 'fixed'))) await checkH2load();
   if (options.ceiling) {

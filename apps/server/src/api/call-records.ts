@@ -6,7 +6,7 @@ import { type Done, subjectOf } from '../audit/request-subject.ts';
 import type { TracedCall } from '../tracing/traced-call.ts';
 import type { CallIdentity } from './call-identity.ts';
 
-/** Takes the outcome of an operation. Returns a promise if a stream must not send it yet. A unary call holds its own. */
+/** Takes the outcome of an operation. Returns a promise if a stream must not send it yet. */
 export type Recording = (error: unknown, result?: unknown) => Promise<void> | undefined;
 
 type Gate = (call: Call, raw?: Uint8Array) => unknown;

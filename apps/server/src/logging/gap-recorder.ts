@@ -25,7 +25,8 @@ const retryMs = 1_000;
 const waitMsMax = 1_000;
 
 /** Time between attempts to write to a reader that is slow, and to one that is stuck, in milliseconds. */
-const [slowPollMs, stuckPollMs] = [1, 50];
+const slowPollMs = 1;
+const stuckPollMs = 50;
 
 /** Chunks written in one turn of the event loop: a megabyte. */
 const chunksPerTurn = 256;
@@ -159,7 +160,8 @@ export class GapRecorder {
       if (!process.listeners('exit').includes(writeLastWords)) process.prependListener('exit', writeLastWords);
       behind.add(this);
       this.#endLongWaits();
-      this.#timer = setTimeout(() => this.resume(), this.#isStuck ? stuckPollMs : slowPollMs).unref();
+      const resume = () => this.resume();
+      this.#timer = (this.#isStuck ? setTimeout(resume, stuckPollMs) : setTimeout(resume, slowPollMs)).unref();
       return;
     }
     behind.delete(this);

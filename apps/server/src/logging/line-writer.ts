@@ -23,7 +23,7 @@ export interface LogOutput {
 
 const { O_APPEND, O_CREAT, O_NOCTTY, O_NONBLOCK, O_WRONLY } = constants;
 
-/** The flags with which a log is opened. If it is a pipe or a terminal, neither that nor a write waits for its reader. */
+/** How a log is opened. For a pipe or a terminal, neither that nor a write waits for the reader. */
 export const appending: number = O_WRONLY | O_CREAT | O_APPEND | O_NONBLOCK | O_NOCTTY;
 
 const newline = 0x0a;

@@ -55,8 +55,8 @@ export async function provenanceOf(disk: Disk, directory: string, end: SyncedEnd
  * Records how far the log has been synced, because a log that lost its end looks like a shorter one. A position is
  * written only after its sync, so the file may lag, but is never ahead.
  *
- * Positions are written in order, through the log's own way to the disk. One that nobody waits for is synced through the
- * ordinary way, so that no append waits for that sync, nor for whatever that sync waits for.
+ * Positions are written in order, through the log's own way to the disk. One that nobody waits for is synced through
+ * the ordinary way, so that no append waits for that sync, nor for whatever that sync waits for.
  */
 export class SyncedEndWriter {
   readonly #disk: Disk;

@@ -48,6 +48,8 @@ export interface BenchOptions {
   readonly serverCpus: string | undefined;
   /** The processors for the load. */
   readonly loadCpus: string | undefined;
+  /** Only run the cases that might freeze a member, with `bulkKeys` keys. */
+  readonly freezes: boolean;
   /** Only measure the limits of the load generators. */
   readonly ceiling: boolean;
   /** Where the JSON and the chart are written. */
@@ -89,6 +91,8 @@ export const usage = `Measures Quorate beside etcd with the same loads.
   --scales N[,N]         multiplies their sizes; two scales show how costs grow (default: 1,10; with --quick 1)
   --fast-cpu-affinity one|both
                          one: servers on processor 0, the load on the others; both: everything anywhere (default)
+  --freezes              only runs what might freeze a member, with --bulk-keys keys. Needs FUSE. Writes freezes.json,
+                         and exits with 1 after a turn of more than 100 ms of CPU time, an election or a lost lease
   --ceiling              only measures what the load generators themselves can do
   --dir FOLDER           where data directories are made (default: ${tmpdir()})
   --out FOLDER           where results.json and results.svg go (default: bench-results)
@@ -135,6 +139,7 @@ export function parseOptions(argv: readonly string[]): BenchOptions | undefined 
     cases: values.cases ?? '*',
     scales: (values.scales ?? (quick ? '1' : '1,10')).split(',').map((scale) => count('--scales', scale)),
     ...affinity(values['fast-cpu-affinity'] ?? 'both'),
+    freezes: values.freezes === true,
     ceiling: values.ceiling === true,
     out: values.out ?? 'bench-results',
     directory: values.dir ?? tmpdir(),
@@ -168,6 +173,7 @@ function parse(argv: readonly string[]) {
         cases: { type: 'string' },
         scales: { type: 'string' },
         'fast-cpu-affinity': { type: 'string' },
+        freezes: { type: 'boolean' },
         ceiling: { type: 'boolean' },
         dir: { type: 'string' },
         out: { type: 'string' },

@@ -13,15 +13,19 @@ const elsewhere =
 const computations: Readonly<Record<string, string>> = {
   'compression.ts gzipSync': 'up to 16 KiB',
   'compression.ts gunzipSync': 'up to 16 KiB',
+  'node-random.ts randomFillSync': 'ids and tokens',
   'encryption-key.ts hkdfSync': 'one key',
   'create-certificate.ts generateKeyPairSync': 'one key on P-256',
   'bcrypt-passwords.ts hashSync': 'one password in an entry of etcd 3.4, which every member must hash as it applies it',
 };
 
+/** Files whose calls are in the source text of another thread. */
+const threads = ['packages/node-ports/src/file-thread.ts', 'packages/node-ports/src/names-in-pages.ts'];
+
 /** Node's modules with blocking calls are the only source of these names: `node:fs`, `node:zlib` and the like. */
 const nodeModules = ['fs', 'child_process', 'zlib', 'crypto'].map((name) => process.getBuiltinModule(name) as object);
 const names = [...nodeModules.flatMap(Object.keys).filter((name) => name.endsWith('Sync')), 'hashSync', 'verifySync'];
-const blockingCall = new RegExp(String.raw`(?:\b(\w+)\.)?\b(${names.join('|')})\b|\bAtomics\.wait\b`, 'g');
+const blockingCall = new RegExp(String.raw`(?:\b(\w+)\s*\.)?\b(${names.join('|')})\b|\bAtomics\.wait\b`, 'g');
 
 /**
  * Finds calls that block a member's thread outside the list in `node-ports`, entries of that list without a reason, and
@@ -41,7 +45,7 @@ export function blockingCalls(repository: Repository): Finding[] {
   const findings: Finding[] = [];
   const used = new Set<string>();
   for (const path of paths.filter((path) => !elsewhere.test(path))) {
-    const text = repository.text(path);
+    const text = repository.text(path).replace(threads.includes(path) ? /(?<=Source = `)[^`]*/ : /^/, blank);
     if (!/Sync\b|Atomics|blocking/.test(text)) continue;
     const code = blankComments(text);
     const file = basename(path);
@@ -55,7 +59,7 @@ export function blockingCalls(repository: Repository): Finding[] {
     }
     const isAllowed = (entry: string | undefined, call: string | undefined) =>
       own.some(({ name }) => name === entry) || `${file} ${call}` in computations;
-    const rest = code.replace(blockingCall, (match, entry, call) => (isAllowed(entry, call) ? '' : match));
+    const rest = code.replace(blockingCall, (match, entry, call) => (isAllowed(entry, call) ? blank(match) : match));
     const problem = (call: string) => `${call} blocks the thread: use its promise, or add it to ${listPath}`;
     findings.push(...findLines(path, rest, new RegExp(blockingCall.source), problem));
   }
@@ -65,4 +69,9 @@ export function blockingCalls(repository: Repository): Finding[] {
     for (const file of users) if (!used.has(`${name} ${file}`)) report(`${file} does not use ${name}`);
   }
   return findings;
+}
+
+/** Keeps the numbers of later lines. */
+function blank(text: string): string {
+  return text.replace(/[^\n]/g, '');
 }
