@@ -124,7 +124,9 @@ function openGuarded(
     ...(packedEvents && {
       packedEvents: (watchId, revision, events) => !mayReceive(watchId) || packedEvents(watchId, revision, events),
     }),
-    ...(sink.progressed && { progressed: sink.progressed.bind(sink) }),
+    progressed(revision, watchId) {
+      if (refused.size === 0) sink.progressed?.(revision, watchId);
+    },
     compacted(watchId, revision) {
       forget(watchId);
       sink.compacted(watchId, revision);

@@ -1,8 +1,10 @@
 import {
+  cursor,
   delimitedSize,
   emptyBytes,
   type PackedEvents,
   type ResponseHeader,
+  readLength,
   tagOf,
   WatchResponse,
   wireType,
@@ -81,23 +83,26 @@ function encodeEvents(events: readonly Uint8Array[]): Uint8Array {
 }
 
 /**
- * Splits the events of one response into pieces of less than `bytesMax` each. A single event is never split, so a piece
- * with one large event may exceed the limit. Returns one piece if everything fits.
+ * Splits the parts of packed events into pieces of less than `bytesMax` each, without a copy. A single event is never
+ * split, so a piece with one large event may exceed the limit. Only a part that is cut is read.
  */
-export function splitEvents(events: readonly Uint8Array[], bytesMax: number): (readonly Uint8Array[])[] {
+export function splitEvents(parts: readonly Uint8Array[], bytesMax: number): Uint8Array[][] {
   const pieces: Uint8Array[][] = [];
   let piece: Uint8Array[] = [];
   let size = 0;
-  for (const event of events) {
-    const eventSize = 1 + delimitedSize(event.length);
-    if (piece.length > 0 && size + eventSize >= bytesMax) {
-      pieces.push(piece);
-      piece = [];
-      size = 0;
+  for (const part of parts) {
+    let start = 0;
+    for (let at = 0; at < part.length && size + part.length - start >= bytesMax; ) {
+      // The field's tag takes one byte.
+      const end = readLength(part, at + 1, part.length) + cursor.position;
+      if (size + at > start && size + end - start >= bytesMax) {
+        pieces.push(at > start ? [...piece, part.subarray(start, at)] : piece);
+        [piece, size, start] = [[], 0, at];
+      }
+      at = end;
     }
-    piece.push(event);
-    size += eventSize;
+    piece.push(part.subarray(start));
+    size += part.length - start;
   }
-  pieces.push(piece);
-  return pieces.length === 1 ? [events] : pieces;
+  return [...pieces, piece];
 }

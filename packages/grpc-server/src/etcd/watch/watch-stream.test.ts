@@ -1,4 +1,4 @@
-import { EventType, FilterType, services, type WatchCreateRequest, type WatchRequest } from '@quorate/protocol';
+import { EventType, FilterType, services, unpackEvents, type WatchCreateRequest, type WatchRequest } from '@quorate/protocol';
 import { expect, it } from 'vitest';
 import { StatusCode } from '../../status/status-code.ts';
 import { LocalClient, type LocalStream } from '../../testdata/local-client.ts';
@@ -224,16 +224,19 @@ it('a large response is split only for watchers that requested it', async () => 
   expect(await stream.next()).toMatchObject({ fragment: false, events: [{}, {}, {}] });
 });
 
-it('pieces stay below the limit, and an event is never split', () => {
-  const events = [10, 10, 10, 50, 10].map((size) => new Uint8Array(size));
-  expect(splitEvents(events, 30).map((piece) => piece.map((event) => event.length))).toEqual([
-    [10, 10],
-    [10],
-    [50],
-    [10],
-  ]);
-  expect(splitEvents(events, 1_000)).toEqual([events]);
-});
+it.each([[[10, 10, 10, 50, 10]], [[10], [10, 10], [50, 10]], [[10], [10], [10], [50], [10]]])(
+  'pieces stay below the limit, and an event is never split: %j',
+  (...sizes) => {
+    const parts = sizes.map((part) => new EventsEncoder().encode(part.map((size) => new Uint8Array(size))));
+    const split = (bytesMax: number) =>
+      splitEvents(parts, bytesMax).map((piece) =>
+        unpackEvents({ parts: piece, byteLength: 0, count: 0 }).map((event) => event.length),
+      );
+    expect(split(30)).toEqual([[10, 10], [10], [50], [10]]);
+    expect(split(24)).toEqual([[10], [10], [10], [50], [10]]);
+    expect(split(1_000)).toEqual([[10, 10, 10, 50, 10]]);
+  },
+);
 
 it('watchers with the same events share their encoding', async () => {
   const encoder = new EventsEncoder();

@@ -4,7 +4,6 @@ import {
   isOpenEnd,
   type PackedEvents,
   type ResponseHeader,
-  unpackEvents,
   type WatchCreateRequest,
   type WatchRequest,
   type WatchSink,
@@ -164,7 +163,7 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
     const bytesMax = this.#options.maxRequestBytes + GRPC_OVERHEAD_BYTES;
     const writable =
       watcher.fragment && events.byteLength >= bytesMax
-        ? this.#sendFragments(header, watchId, splitEvents(unpackEvents(events), bytesMax))
+        ? this.#sendFragments(header, watchId, splitEvents(events.parts, bytesMax))
         : this.#call.write([this.#events.head(header, watchId), ...events.parts]);
     const seconds = (performance.now() - startedMs) / 1000;
     this.#measures.events.observe(seconds);
@@ -177,7 +176,7 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
     let writable = true;
     for (const [index, piece] of pieces.entries()) {
       const head = encodeWatchResponse({ header, watchId, fragment: index < pieces.length - 1 });
-      writable = this.#call.write([head, this.#events.encode(piece)]);
+      writable = this.#call.write([head, ...piece]);
     }
     return writable;
   }
