@@ -31,6 +31,7 @@ export const searches: readonly Search[] = [
   { name: 'backup-months', command: simulate('--seeds 2 --with backupDays=30') },
   { name: 'histories', command: run('histories', '--seeds 8') },
   { name: 'long-leases', command: run('histories', '--seeds 4 --linger') },
+  { name: 'go-programs', command: run('histories', '--go 40 --seeds 2') },
   { name: 'differential', command: run('differential', '--requests 5000') },
   { name: 'faults', command: run('torture', '--rounds 10') },
   { name: 'power-cuts', command: run('torture', '--power-cuts --rounds 10') },

@@ -4,6 +4,7 @@ package launch
 import (
 	"os"
 	"os/exec"
+	"strings"
 	"syscall"
 	"time"
 )
@@ -63,4 +64,15 @@ func (p *Process) Stop(signal syscall.Signal) *os.ProcessState {
 	defer time.AfterFunc(stopTimeMax, func() { p.cmd.Process.Kill() }).Stop()
 	<-p.done
 	return p.cmd.ProcessState
+}
+
+// Proxy says where a gRPC proxy listens, as host:port, and which members it serves.
+type Proxy struct {
+	Address   string
+	Endpoints []string
+}
+
+// Start runs the proxy with a program of Quorate or etcd. Its clients wait until it listens.
+func (p Proxy) Start(log, program string) (*Process, error) {
+	return Start(log, program, "grpc-proxy", "start", "--listen-addr="+p.Address, "--endpoints="+strings.Join(p.Endpoints, ","))
 }

@@ -31,6 +31,8 @@ export class Machine {
   /** False while it is stopped, killed or frozen on purpose. */
   isUp = false;
   peerUrl: string;
+  /** More flags for every start. */
+  flags: readonly string[] = [];
   #channel: Client;
 
   private constructor(process: MemberProcess, program: Program) {
@@ -64,6 +66,7 @@ export class Machine {
     this.process.startWith([
       `--listen-peer-urls=${this.peerUrl}`,
       `--initial-advertise-peer-urls=${this.peerUrl}`,
+      ...this.flags,
       ...flags,
     ]);
     this.isUp = true;

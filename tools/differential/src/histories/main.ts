@@ -3,15 +3,19 @@ import { once } from 'node:events';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { serverProgram } from '@quorate/e2e';
+import { etcdOf } from './go-history.ts';
+import { goPlanOf } from './go-plan.ts';
+import { buildGoClient } from './go-programs.ts';
 import { planOf } from './plan.ts';
 import { etcdProgram } from './programs.ts';
 import type { Outcome } from './run-history.ts';
 
-const usage = `usage: npm run histories -- [--seed N] [--seeds K] [--jobs J] [--program PATH] [--linger] [--keep] [--tell]
+const usage = `usage: npm run histories -- [--seed N] [--seeds K] [--jobs J] [--program PATH] [--go N] [--linger] [--keep] [--tell]
   --seed N        the first seed (random), or several with commas between them
   --seeds K       so many histories from each of those seeds on (1)
   --jobs J        so many at a time (4)
   --program PATH  the server to test, with quoratectl beside it (bin/quorate)
+  --go N          compare what so many programs on etcd's Go client see, in place of a migration
   --linger        stay on Quorate for five minutes, so that leases get checkpoints
   --keep          keep the data directories of a history that fails
   --tell          print each action`;
@@ -22,6 +26,7 @@ const { values } = parseArgs({
     seeds: { type: 'string', default: '1' },
     jobs: { type: 'string', default: '4' },
     program: { type: 'string', default: serverProgram('quorate') },
+    go: { type: 'string' },
     linger: { type: 'boolean', default: false },
     keep: { type: 'boolean', default: false },
     tell: { type: 'boolean', default: false },
@@ -45,7 +50,13 @@ const waiting = values.seed.split(',').flatMap((first) => {
 });
 const jobs = wholeNumber(values.jobs, 1);
 // Fetching a release blocks a process, so its history must not be running then.
-for (const { releases, releaseBack } of waiting.map(planOf)) [...releases, releaseBack].forEach(etcdProgram);
+const goPlanFor = (seed: number) => (values.go === undefined ? undefined : goPlanOf(seed, wholeNumber(values.go, 1)));
+for (const seed of waiting) {
+  const [goPlan, { releases, releaseBack }] = [goPlanFor(seed), planOf(seed)];
+  if (goPlan) etcdOf(goPlan);
+  else [...releases, releaseBack].forEach(etcdProgram);
+}
+if (values.go !== undefined) buildGoClient();
 
 const options = { program: resolve(values.program), lingers: values.linger, keeps: values.keep, tells: values.tell };
 const seeds: Record<Outcome['verdict'], number[]> = { passed: [], failed: [], 'etcd failed': [] };
@@ -54,7 +65,7 @@ async function work(): Promise<void> {
   job.on('exit', () => job.exitCode === 0 || process.exit(1));
   for (let seed = waiting.shift(); seed !== undefined; seed = waiting.shift()) {
     const startMs = Date.now();
-    job.send({ seed, options });
+    job.send({ seed, options, goPlan: goPlanFor(seed) });
     const [{ verdict, report }] = (await once(job, 'message')) as [Outcome];
     seeds[verdict].push(seed);
     console.log(`seed ${seed} ${verdict} in ${Math.round((Date.now() - startMs) / 1000)} s: ${report}`);
@@ -66,7 +77,7 @@ await Promise.all(Array.from({ length: Math.min(jobs, waiting.length) }, work));
 const counted = (list: number[]) => `${list.length}${list.length > 0 ? ` (${list})` : ''}`;
 console.log(
   `${seeds.passed.length} passed, ${counted(seeds.failed)} failed. ` +
-    `In ${counted(seeds['etcd failed'])} etcd failed before the migration.`,
+    `In ${counted(seeds['etcd failed'])} etcd failed by itself.`,
 );
 // In a range of seeds, etcd may break some clusters. Seeds that were named one by one must all pass.
 const isIncomplete = values.seeds === '1' ? seeds['etcd failed'].length > 0 : seeds.passed.length === 0;

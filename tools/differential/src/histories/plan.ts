@@ -43,7 +43,7 @@ const ways: readonly (readonly [number, Way])[] = [
 ];
 
 /** The same for every history. Most of them save time. */
-const commonSettings = {
+export const commonSettings = {
   ETCD_STRICT_RECONFIG_CHECK: 'false',
   ETCD_BCRYPT_COST: '4',
   ETCD_HEARTBEAT_INTERVAL: '200',

@@ -18,7 +18,7 @@ export interface HistoryOptions {
 }
 
 export interface Outcome {
-  /** `etcd failed` means that the cluster failed a check before Quorate had run on it. */
+  /** `etcd failed` means that the cluster failed a check before Quorate had run on it, or without it. */
   readonly verdict: 'passed' | 'failed' | 'etcd failed';
   /** What happened, for people. */
   readonly report: string;

@@ -1,4 +1,11 @@
-import { EventType, FilterType, services, unpackEvents, type WatchCreateRequest, type WatchRequest } from '@quorate/protocol';
+import {
+  EventType,
+  FilterType,
+  services,
+  unpackEvents,
+  type WatchCreateRequest,
+  type WatchRequest,
+} from '@quorate/protocol';
 import { expect, it } from 'vitest';
 import { StatusCode } from '../../status/status-code.ts';
 import { LocalClient, type LocalStream } from '../../testdata/local-client.ts';
